@@ -88,6 +88,8 @@ const boundaries: readonly Boundary[] = [
         "@quorumbook/betting-core",
         "@quorumbook/auth-server",
         "@quorumbook/client",
+        "@quorumbook/server-kit",
+        "@quorumbook/node-server/contract",
       )(one) ||
       builtIn(one) ||
       library(one),

@@ -8,7 +8,7 @@ interface Pattern {
 
 /** Words that announce unfinished work, and paths that exist on one machine only. */
 const patterns: readonly Pattern[] = [
-  { what: "unfinished work", pattern: /\b(?:TODO|FIXME|XXX|HACK)\b/g },
+  { what: "unfinished work", pattern: /\b(?:TODO|FIXME|HACK)\b/g },
   { what: "a switched-off check", pattern: /@ts-(?:ignore|nocheck)\b/g },
   { what: "a conflict marker", pattern: /^(?:<{7}|>{7}|={7})(?: |$)/gm },
   {

@@ -1,4 +1,4 @@
-// What game nodes and auth-server do alike. No page, client or tool needs any of it.
+// What the servers and the command line share: addresses, problems, settings, and text and tables from people.
 export { type ClientAddress, clientAddressBy, limitKeyOf, trustedProxies } from "./client-address.ts";
 export {
   ConfigError,
@@ -24,3 +24,9 @@ export {
   type ProblemTable,
   type Refusal,
 } from "./problem.ts";
+export { cleanText } from "./text/clean-text.ts";
+export { decodeText } from "./text/decode-text.ts";
+export { InputError } from "./text/input-error.ts";
+export { readDecimal, readWhole } from "./text/read-decimal.ts";
+export { type Columns, readTable, type Table, type TableRow } from "./text/read-table.ts";
+export { type Cell, decimalText, writeTable } from "./text/write-table.ts";

@@ -1,0 +1,41 @@
+import { isUtf8 } from "node:buffer";
+import { InputError } from "./input-error.ts";
+
+/** The first bytes of files that are often mistaken for text, in hex. */
+const BINARY_FILES = [
+  ["504b0304", "a workbook or zip archive. Save it as CSV UTF-8"],
+  ["d0cf11e0", "an Excel workbook. Save it as CSV UTF-8"],
+  ["1f8b", "compressed with gzip. Unpack it first"],
+] as const;
+
+/**
+ * The text of a file, without a byte-order mark and with `\n` at the ends of lines. It reads UTF-8, and UTF-16 with a
+ * byte-order mark. It never guesses another encoding, because a wrong guess changes names without a warning.
+ *
+ * @throws InputError for any other file
+ */
+export function decodeText(file: Uint8Array | string): string {
+  const text = typeof file === "string" ? file : decodeBytes(Buffer.from(file));
+  if (text.includes("\0")) throw new InputError("the file contains zero bytes. Save it as UTF-8 text");
+  return text.replace(/^\uFEFF+/, "").replaceAll(/\r\r\n|\r\n?/g, "\n");
+}
+
+function decodeBytes(bytes: Buffer): string {
+  const start = bytes.toString("hex", 0, 4);
+  const binary = BINARY_FILES.find(([signature]) => start.startsWith(signature));
+  if (binary !== undefined) throw new InputError(`the file is ${binary[1]}`);
+  if (start.startsWith("fffe")) return decodeUtf16(bytes, "utf-16le");
+  if (start.startsWith("feff")) return decodeUtf16(bytes, "utf-16be");
+  const text = bytes.toString("utf8");
+  if (isUtf8(bytes)) return text;
+  const line = text.slice(0, text.indexOf("\uFFFD")).split(/\r\n?|\n/).length;
+  throw new InputError(`line ${line} is not UTF-8. Save the file as UTF-8`);
+}
+
+function decodeUtf16(bytes: Buffer, encoding: string): string {
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    throw new InputError("the file starts as UTF-16 but is damaged. Save it as UTF-8");
+  }
+}

@@ -1,0 +1,34 @@
+import { stringify } from "csv-stringify/sync";
+
+/** Text, or a number with a fixed count of decimals: 1234 with 2 decimals is 12.34. */
+export type Cell = string | number | { readonly units: number; readonly decimals: number };
+
+/** A spreadsheet runs a cell that starts like this as a formula. */
+const FORMULA = /^\s*[=+\-@]/;
+
+/**
+ * CSV that a spreadsheet in the given language opens correctly. It has a byte-order mark, and semicolons where the
+ * language has a decimal comma. Text that looks like a formula gets a leading apostrophe.
+ */
+export function writeTable(rows: readonly (readonly Cell[])[], locale: string): string {
+  const point = new Intl.NumberFormat(locale).format(0.5).includes(",") ? "," : ".";
+  return stringify(
+    rows.map((row) => row.map((cell) => cellText(cell, point))),
+    { bom: true, delimiter: point === "," ? ";" : ",", record_delimiter: "windows", quoted_match: /[;\r\n]/ },
+  );
+}
+
+function cellText(cell: Cell, point: string): string {
+  if (typeof cell === "string") return FORMULA.test(cell) ? `'${cell}` : cell;
+  return (typeof cell === "number" ? String(cell) : decimalText(cell.units, cell.decimals)).replace(
+    ".",
+    point,
+  );
+}
+
+/** Moves the point in the digits, so that no amount is rounded. */
+export function decimalText(units: number, decimals: number): string {
+  if (decimals === 0) return String(units);
+  const digits = String(Math.abs(units)).padStart(decimals + 1, "0");
+  return `${units < 0 ? "-" : ""}${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`;
+}

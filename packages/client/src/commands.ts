@@ -1,6 +1,8 @@
 // Every request by name. Writes carry an idempotency key, so that a repeat after a lost answer finds the first
 // outcome instead of acting twice.
 import type { Answer, HttpClient } from "./http-client.ts";
+import { MarketCommands } from "./market-commands.ts";
+import { query } from "./query.ts";
 import type {
   AcceptPolicy,
   AccountDeed,
@@ -40,11 +42,12 @@ import type {
 /** Items of one page of a list. */
 const PAGE_SIZE = 50;
 
-export class Commands {
+export class Commands extends MarketCommands {
   readonly #http: HttpClient;
   readonly #newKey: () => string;
 
   constructor(http: HttpClient, newKey: () => string) {
+    super(http, newKey);
     this.#http = http;
     this.#newKey = newKey;
   }
@@ -75,7 +78,7 @@ export class Commands {
   withdraw(amount: number, key: string): Promise<Answer<MoneyMoved>> {
     return this.#http.post("/api/withdrawals", { body: { amount }, key, retries: 0 });
   }
-  /** One attempt; `untilDecided` repeats it. */
+  /** One attempt; `untilDecided` repeats it. A bet that waits in play is the problem `bet_waiting`. */
   placeBet(bet: BetOrder, key: string): Promise<Answer<BetPlaced>> {
     return this.#http.post("/api/bets", { body: bet, key, retries: 0 });
   }
@@ -180,8 +183,21 @@ export class Commands {
   ): Promise<Answer<Settlement>> {
     return this.#http.post(`/api/games/${id}/settle`, { body: { ...verdictOf(result), previewHash }, key });
   }
-  resettle(id: number, result: string | Verdict, reason: string, key: string): Promise<Answer<Settlement>> {
-    return this.#http.post(`/api/games/${id}/resettle`, { body: { ...verdictOf(result), reason }, key });
+  previewResettlement(id: number, result: string | Verdict): Promise<Answer<SettlePreview>> {
+    return this.#http.post(`/api/games/${id}/resettle/preview`, { body: verdictOf(result) });
+  }
+  /** @param options `voided` settles a void game after all */
+  resettle(
+    id: number,
+    result: string | Verdict,
+    reason: string,
+    key: string,
+    options: { readonly previewHash?: string; readonly voided?: boolean } = {},
+  ): Promise<Answer<Settlement>> {
+    return this.#http.post(`/api/games/${id}/resettle`, {
+      body: { ...verdictOf(result), reason, ...options },
+      key,
+    });
   }
   /** Takes an outcome out of a game. @param force also where the game may then cost the house more than its margin */
   withdrawOutcome(
@@ -190,8 +206,9 @@ export class Commands {
     reason: string,
     force: boolean,
     key: string,
+    deduction: number | "rule4" = 0,
   ): Promise<Answer<Game>> {
-    const body = force ? { outcome, reason, force } : { outcome, reason };
+    const body = { outcome, reason, ...(force && { force }), ...(deduction !== 0 && { deduction }) };
     return this.#http.post(`/api/games/${id}/withdraw`, { body, key });
   }
   /**
@@ -269,11 +286,4 @@ export class Commands {
 
 function verdictOf(result: string | Verdict): Verdict {
   return typeof result === "string" ? { winner: result } : result;
-}
-
-/** Query string of what is given; empty for nothing. */
-function query(parameters: Record<string, string | number | null | undefined>): string {
-  const given = Object.entries(parameters).filter(([, value]) => value !== null && value !== undefined);
-  if (given.length === 0) return "";
-  return `?${new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()}`;
 }

@@ -5,12 +5,13 @@ import type { Answer } from "./http-client.ts";
 import type {
   BetConfirmed,
   BetRejected,
+  BetWaiting,
   PersonalMessage,
   PublicMessage,
   ServerMessage,
   StateMessage,
 } from "./messages.ts";
-import { networkProblem, NOT_CONNECTED } from "./problem.ts";
+import { networkProblem, NOT_CONNECTED, waitingProblem } from "./problem.ts";
 import type { BetOrder, Watched } from "./types.ts";
 
 /** The part of a WebSocket, the browser's or Node's, that is used. */
@@ -275,6 +276,7 @@ export class EventStream {
         this.#handlers.onPublic(message);
         break;
       case "oddsChanged":
+      case "fixtureChanged":
       case "gameCreated":
       case "gameSuspended":
       case "gameResumed":
@@ -289,6 +291,7 @@ export class EventStream {
         this.#personalIndex = message.index;
         this.#handlers.onPersonal(message);
         break;
+      case "betWaiting":
       case "betConfirmed":
         this.#answerBet(message);
         this.#personalIndex = Math.max(this.#personalIndex, message.index - 1);
@@ -307,6 +310,8 @@ export class EventStream {
         break;
       case "betRejected":
         this.#refuseBet(message);
+        // The resume point stays: an answer to this connection can be ahead of the personal stream.
+        if (message.index !== undefined) this.#handlers.onPersonal({ ...message, index: message.index });
         break;
       case "error":
         this.#handlers.onRefused?.(message.code, message.detail);
@@ -318,7 +323,12 @@ export class EventStream {
     }
   }
 
-  #answerBet(message: BetConfirmed): void {
+  #answerBet(message: BetConfirmed | BetWaiting): void {
+    if (message.type === "betWaiting") {
+      const { requestId, decideAt } = message;
+      this.#bets.get(requestId)?.settle({ ok: false, problem: waitingProblem({ decideAt }) });
+      return;
+    }
     const { requestId = "", index, bet } = message;
     const asked = this.#bets.get(requestId);
     // The stream tells of all the user's bets, also of one under the key of another, which is to be refused for that.

@@ -1,6 +1,14 @@
 // Requests to the entry point. Any game node may answer any of them, so each carries the newest log index that this
 // client has seen: a node that is behind waits instead of showing the past.
-import { type Problem, isSafeToRetry, networkProblem, numberOf, readProblem } from "./problem.ts";
+import {
+  type Problem,
+  isSafeToRetry,
+  networkProblem,
+  numberOf,
+  readProblem,
+  waitingProblem,
+} from "./problem.ts";
+import type { WaitingBet } from "./types.ts";
 
 export type Answer<Value> =
   | {
@@ -15,6 +23,8 @@ export type Answer<Value> =
 
 export interface RequestOptions {
   readonly body?: unknown;
+  /** A table to send as `text/csv`, instead of `body`. */
+  readonly csv?: string | Blob;
   /** Idempotency key of a write: the same key gives the first outcome again. */
   readonly key?: string;
   /** How often a refusal that did nothing (no leader, overloaded, behind) is tried again; 4 unless told. */
@@ -102,6 +112,9 @@ export class HttpClient {
     if (options.body !== undefined) {
       headers["content-type"] = "application/json";
       init.body = JSON.stringify(options.body);
+    } else if (options.csv !== undefined) {
+      headers["content-type"] = "text/csv";
+      init.body = options.csv;
     }
     if (options.signal) init.signal = options.signal;
     try {
@@ -110,6 +123,11 @@ export class HttpClient {
       if (Number.isSafeInteger(index)) this.sawIndex(index);
       if (!response.ok) return { ok: false, problem: await readProblem(response) };
       const value: unknown = response.status === 204 ? undefined : await response.json();
+      if (response.status === 202 && path === "/api/bets") {
+        const problem = waitingProblem((value as { waiting: WaitingBet }).waiting);
+        const pause = numberOf(response.headers, "retry-after", "retryAfter");
+        return { ok: false, problem: { ...problem, ...pause, index } };
+      }
       const decided = numberOf(response.headers, "book-command-index", "commandIndex");
       return { ok: true, value: value as Value, index, ...decided };
     } catch (cause) {

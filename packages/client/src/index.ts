@@ -9,10 +9,12 @@ export {
   type StreamState,
 } from "./event-stream.ts";
 export { type Answer, HttpClient, type HttpPorts, type RequestOptions, retryPause } from "./http-client.ts";
+export type { MarketCommands } from "./market-commands.ts";
 export type * from "./messages.ts";
 export { newKey } from "./new-key.ts";
 export { PasswordSession, type PasswordSessionPorts } from "./password-session.ts";
 export {
+  BET_WAITING,
   factNumber,
   isSafeToRetry,
   leavesOutcomeOpen,

@@ -7,9 +7,11 @@ import type {
   Book,
   Cluster,
   ClusterFigures,
+  Fixture,
   Game,
   OutcomePrice,
   TakenBet,
+  WaitingBet,
 } from "./types.ts";
 
 interface Logged {
@@ -26,6 +28,8 @@ export interface OddsChanged extends GameMoved {
   readonly type: "oddsChanged";
   readonly outcomes: readonly OutcomePrice[];
   readonly totalStaked: number;
+  /** Of a quoted game. */
+  readonly priceVersion?: number;
 }
 
 export interface GameStatusChanged extends GameMoved {
@@ -42,7 +46,8 @@ export type PublicMessage =
   | GameStatusChanged
   | (GameMoved & { readonly type: "outcomeWithdrawn"; readonly outcome: string })
   | (Logged & { readonly type: "gameCreated"; readonly game: Game })
-  | (GameMoved & { readonly type: "gameSettled" } & Pick<Game, "winner" | "winners" | "push">)
+  | (GameMoved & { readonly type: "gameSettled" } & Pick<Game, "winner" | "winners" | "push" | "grades">)
+  | (Logged & { readonly type: "fixtureChanged"; readonly fixture: Fixture })
   | (Logged & { readonly type: "snapshot"; readonly games: readonly Game[] });
 
 export interface BetConfirmed extends Logged {
@@ -59,18 +64,29 @@ export interface PersonalSnapshot extends Logged, Omit<Balance, "userId"> {
   readonly type: "personalSnapshot";
   /** The newest 1000. */
   readonly openBets: readonly BetListing[];
+  /** Bets in play that are not decided yet. */
+  readonly waiting?: readonly (WaitingBet & { readonly requestId: string })[];
+}
+
+/** A bet in play waits. `betConfirmed` or `betRejected` follows with the same `requestId`. */
+export interface BetWaiting extends Logged {
+  readonly type: "betWaiting";
+  readonly requestId: string;
+  readonly decideAt: string;
 }
 
 /** Own bets and money. */
 export type PersonalMessage =
   | BetConfirmed
+  | BetWaiting
+  | (BetRejected & Logged)
   | (Logged & { readonly type: "betSettled"; readonly bet: Bet })
   | (Logged & Omit<Balance, "userId"> & { readonly type: "balanceChanged"; readonly cause: string })
   | PersonalSnapshot;
 
 /** State of the moment: pushed when it changes, never replayed. */
 export type StateMessage =
-  | ({ readonly type: "bookChanged" } & Pick<Book, "index" | "house" | "escrow" | "exposure">)
+  | ({ readonly type: "bookChanged" } & Pick<Book, "index" | "house" | "escrow" | "exposure" | "debts">)
   | ({ readonly type: "clusterChanged" } & Omit<Cluster, "nodeId">)
   | ({ readonly type: "clusterFigures" } & ClusterFigures)
   /**
@@ -85,7 +101,7 @@ export type StateMessage =
       readonly ended: readonly Pick<TakenBet, "id" | "status">[];
     };
 
-/** An answer to the asking connection; the facts of the refusal stand beside. */
+/** The answer to `placeBet`, or the end of a waiting bet. The facts of the refusal are further fields. */
 export interface BetRejected {
   readonly type: "betRejected";
   readonly requestId: string;

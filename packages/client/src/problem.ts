@@ -3,7 +3,7 @@
 import type { ProblemCode } from "@quorumbook/node-server/contract";
 
 export interface Problem {
-  /** Stable and machine-readable: one of docs/errors.md, or one of the three of this file. */
+  /** Stable and machine-readable: one of docs/errors.md, or one of the four of this file. */
   readonly code: string;
   /** HTTP status, 0 where no answer came. */
   readonly status: number;
@@ -24,11 +24,14 @@ export const NETWORK_FAILED = "network_failed";
 export const NOT_UNDERSTOOD = "not_understood";
 /** There was no connection to send on, so nothing was sent. */
 export const NOT_CONNECTED = "not_connected";
+/** A bet in play is not decided before `facts.decideAt`. A repeat with the same key gets the decision. */
+export const BET_WAITING = "bet_waiting";
 
 const OUTCOME_OPEN: ReadonlySet<string> = new Set([
   "outcome_unknown" satisfies ProblemCode,
   NETWORK_FAILED,
   NOT_UNDERSTOOD,
+  BET_WAITING,
 ]);
 const SAFE_TO_RETRY: ReadonlySet<string> = new Set<ProblemCode | typeof NOT_CONNECTED>([
   "no_leader",
@@ -75,6 +78,12 @@ export async function readProblem(response: Response): Promise<Problem> {
 export function networkProblem(cause: unknown): Problem {
   const detail = cause instanceof Error ? cause.message : String(cause);
   return { code: NETWORK_FAILED, status: 0, detail, facts: {} };
+}
+
+/** A bet that waits: neither taken nor refused yet. */
+export function waitingProblem(waiting: { readonly decideAt: string }): Problem {
+  const detail = `The bet will be decided at ${waiting.decideAt}.`;
+  return { code: BET_WAITING, status: 202, detail, facts: waiting };
 }
 
 /** A header that is a number, under the name of a field; nothing where it is none. */

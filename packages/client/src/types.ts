@@ -108,11 +108,12 @@ export type LimitWindows = Limits["deposit"];
 export type LimitsWanted = Wire<contract.LimitsRequest>;
 
 export type NewGame = Wire<contract.GameRequest>;
-/** What came out of a game: its winner, the winners of a dead heat, or a push, in which all stakes go back. */
+/** What came out of a game: its winner, the winners of a dead heat, a push (all stakes go back), or one grade per outcome. */
 export type Verdict =
   | { readonly winner: string }
   | { readonly winners: readonly string[] }
-  | { readonly push: true };
+  | { readonly push: true }
+  | { readonly grades: readonly string[] };
 /** `winners` counts bets, `accounts` the users who would be paid. */
 export type SettlePreview = Wire<contract.SettlePreview>;
 export type Settlement = Wire<contract.Settled>;
@@ -123,6 +124,49 @@ export type SureWin = NonNullable<NonNullable<Exposure["arbitrage"]>["example"]>
 /** What a game was opened with, defaults filled in. */
 export type GameTerms = Wire<contract.Terms>;
 export type AuditItem = Wire<contract.AuditPage["items"][number]>;
+
+export type MarketType = Wire<contract.MarketType>;
+export type FixtureState = Wire<contract.FixtureState>;
+/** A match, a race or a season. `main` is its first market. */
+export type Fixture = Wire<contract.Fixture>;
+/** A fixture with all its markets. */
+export type FixtureDetail = Wire<contract.FixtureDetail>;
+/** A fixture with what the house can win or lose on it. */
+export type ExposedFixture = Wire<contract.ExposedFixture>;
+/** What an import did with one fixture. */
+export type ImportItem = Wire<contract.ImportItem>;
+export type FactsPreview = Wire<contract.FactsPreview>;
+export type FactsRecorded = Wire<contract.FactsRecorded>;
+export type VoidedBets = Wire<contract.VoidedBets>;
+export type Rules = Wire<contract.Rules>;
+export type Customer = Wire<contract.Customer>;
+export type WriteOff = Wire<contract.WriteOff>;
+export type CustomerBet = Wire<contract.CustomerBet>;
+export type CustomerTerms = Wire<contract.CustomerTerms>;
+/** A bet in play that the book decides at `decideAt`. It holds no money. */
+export type WaitingBet = Wire<contract.WaitingBet>;
+export type HouseMovement = Wire<contract.HouseMovement>;
+export type NewFixture = Wire<contract.NewFixture>;
+/** What happened in a fixture. */
+export type Facts = Wire<contract.Facts>;
+export type NewPrices = Wire<contract.NewPrices>;
+export type NewTimes = Wire<contract.NewTimes>;
+export type BetsToVoid = Wire<contract.BetsToVoid>;
+export type RulesChange = Wire<contract.RulesChange>;
+export type BetCorrection = Wire<contract.BetCorrection>;
+/** `from` and `to` are about `startsAt`; `q` finds fixtures that have all its words. */
+export interface FixtureFilter extends PageFilter {
+  readonly competition?: string | undefined;
+  readonly state?: FixtureState | undefined;
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
+  readonly q?: string | undefined;
+}
+export interface PageFilter {
+  readonly cursor?: string | null | undefined;
+  /** 1 to 200. */
+  readonly limit?: number;
+}
 
 export type ClusterNode = Wire<contract.ClusterNode>;
 /** `nodeId` is the node that answered; absent where the cluster was pushed. */

@@ -9,18 +9,26 @@ import {
   closed,
   Count,
   GameStatus,
+  Grade,
   Id,
   Index,
+  Line,
+  MarketType,
   Odds,
   OddsOrNull,
+  OutcomeKey as Key,
   pageOf,
+  Period,
   Strategy,
   Time,
   UserId,
 } from "./scalars.ts";
+import { customerTermFields } from "./market-requests.ts";
 import { limitFields } from "./requests.ts";
 
-const Key = Type.String({ pattern: "^opt[1-9][0-9]?$" });
+const Deduction = Type.Optional(
+  Type.Integer({ minimum: 0, maximum: 90, description: "Percent off the winnings" }),
+);
 
 /** `odds` is null where the outcome is not offered; `cap` is the largest stake that would be taken now. */
 export const OutcomeAnswer = closed({
@@ -30,12 +38,14 @@ export const OutcomeAnswer = closed({
   cap: Count,
   staked: Count,
   withdrawn: Type.Optional(Type.Literal(true, { description: "It cannot win any more" })),
+  deduction: Deduction,
 });
 /** What came out of a settled game; `winners` in a dead heat, `push` where all stakes went back. */
 const resultFields = {
   winner: Type.Optional(Key),
   winners: Type.Optional(Type.Array(Key)),
   push: Type.Optional(Type.Literal(true)),
+  grades: Type.Optional(Type.Array(Grade)),
 };
 export const GameAnswer = closed({
   id: Id,
@@ -53,6 +63,15 @@ export const GameAnswer = closed({
   closedAt: Type.Optional(Time),
   settledAt: Type.Optional(Time),
   strategy: Type.Optional(Strategy),
+  stakeMin: Type.Optional(Amount),
+  fixtureId: Type.Optional(Id),
+  type: Type.Optional(MarketType),
+  line: Type.Optional(Line),
+  period: Type.Optional(Period),
+  places: Type.Optional(Count),
+  warnings: Type.Optional(Type.Array(Type.String(), { description: "Only in the answer to new prices" })),
+  priceVersion: Type.Optional(Count),
+  pricesValidUntil: Type.Optional(Time),
 });
 export type GameAnswer = Type.Static<typeof GameAnswer>;
 export type OutcomeAnswer = Type.Static<typeof OutcomeAnswer>;
@@ -73,28 +92,47 @@ const betFields = {
   payout: Type.Union([Count, Type.Null()]),
   placedAt: Time,
   index: Index,
+  grade: Type.Optional(Grade),
+  deduction: Deduction,
+  replaces: Type.Optional(Id),
+  replacedBy: Type.Optional(Id),
 };
 export const BetAnswer = closed(betFields);
 export type BetAnswer = Type.Static<typeof BetAnswer>;
-export const BetDetailAnswer = closed({
+const betDetailFields = {
   ...betFields,
   question: Type.String(),
   label: Type.String(),
   gameStatus: GameStatus,
-});
+};
+export const BetDetailAnswer = closed(betDetailFields);
 export type BetDetailAnswer = Type.Static<typeof BetDetailAnswer>;
 export const BetsPage = pageOf(BetDetailAnswer);
+/** A bet as admins see it. */
+export const CustomerBetAnswer = closed({ ...betDetailFields, userId: UserId });
+export const CustomerBetsPage = pageOf(CustomerBetAnswer);
 
 /** The game around a bet. */
 const BetGame = closed({ id: Id, version: Count, outcomes: Type.Array(OutcomeAnswer) });
 export type BetGameAnswer = Type.Static<typeof BetGame>;
 export const PlacedAnswer = closed({ bet: BetAnswer, balance: Balance, seq: Count, game: BetGame });
 export type PlacedAnswer = Type.Static<typeof PlacedAnswer>;
+/** A bet in play that the book decides at `decideAt`. */
+export const WaitingAnswer = closed({
+  waiting: closed({ decideAt: Time, gameId: Id, outcome: Key, stake: Amount, odds: Odds }),
+});
+export type WaitingAnswer = Type.Static<typeof WaitingAnswer>;
 
 /** `version` of the game: the price holds until it changes. */
 export const CashOutQuoteAnswer = closed({ price: Count, version: Count });
 
-export const BalanceAnswer = closed({ userId: UserId, balance: Balance, openStake: Count, seq: Count });
+export const BalanceAnswer = closed({
+  userId: UserId,
+  balance: Balance,
+  withdrawable: Type.Optional(Count),
+  openStake: Count,
+  seq: Count,
+});
 export const BookedAnswer = closed({ balance: Balance, seq: Count, index: Index });
 
 export const TransactionsPage = pageOf(
@@ -110,14 +148,21 @@ export const TransactionsPage = pageOf(
   }),
 );
 
+export const CustomerTermsAnswer = closed(customerTermFields);
 export const LimitsAnswer = closed({
   ...limitFields,
   pending: Type.Optional(closed({ ...limitFields, at: Time })),
+  terms: Type.Optional(CustomerTermsAnswer),
 });
 export type LimitsAnswer = Type.Static<typeof LimitsAnswer>;
 
 const settlement = { winners: Count, paid: Count, bookResult: Balance };
-export const SettlePreviewAnswer = closed({ ...settlement, accounts: Count, previewHash: Type.String() });
+export const SettlePreviewAnswer = closed({
+  ...settlement,
+  accounts: Count,
+  grades: Type.Optional(Type.Array(Grade)),
+  previewHash: Type.String(),
+});
 export const SettledAnswer = closed({ game: GameAnswer, ...settlement });
 
 const Hex32 = Type.String({ pattern: "^[0-9a-f]{64}$" });
@@ -143,6 +188,8 @@ export const BookAnswer = closed({
   withdrawals: Count,
   exposure: Count,
   openGames: Count,
+  debts: Type.Optional(Count),
+  customerFunds: Type.Optional(Count),
 });
 
 export const StatementPage = pageOf(
@@ -153,6 +200,7 @@ export const StatementPage = pageOf(
     amount: Balance,
     house: Balance,
     gameId: Type.Optional(Id),
+    fixtureId: Type.Optional(Id),
     userId: Type.Optional(UserId),
   }),
 );
@@ -185,11 +233,14 @@ export const ExposureAnswer = closed({
 /** The terms that the game was opened with. */
 export const TermsAnswer = closed({
   strategy: Strategy,
-  virtualStake: Amount,
+  virtualStake: Count,
   commissionBp: Count,
   margin: Count,
   tick: Count,
   prior: Type.Optional(Type.Array(Count)),
+  odds: Type.Optional(Type.Array(OddsOrNull)),
+  pushBp: Type.Optional(Count),
+  stakeMin: Type.Optional(Amount),
 });
 
 export type ExposureAnswer = Type.Static<typeof ExposureAnswer>;
@@ -224,6 +275,7 @@ export const AuditPage = pageOf(
     actor: Type.String(),
     action: Type.String(),
     gameId: Type.Optional(Id),
+    fixtureId: Type.Optional(Id),
     userId: Type.Optional(UserId),
     reason: Type.Optional(Type.String()),
     before: Type.Optional(Facts),

@@ -2,6 +2,8 @@
 // is nothing here at run time.
 import type { Static } from "typebox";
 import type * as answers from "./answers.ts";
+import type * as marketAnswers from "./market-answers.ts";
+import type * as marketRequests from "./market-requests.ts";
 import type * as requests from "./requests.ts";
 import type * as scalars from "./scalars.ts";
 
@@ -44,3 +46,27 @@ export type Snapshot = Static<typeof answers.SnapshotAnswer>;
 export type BetRequest = requests.BetRequest;
 export type GameRequest = requests.GameRequest;
 export type LimitsRequest = requests.LimitsRequest;
+
+export type MarketType = Static<typeof scalars.MarketType>;
+export type FixtureState = Static<typeof scalars.FixtureState>;
+export type Fixture = Static<typeof marketAnswers.FixtureAnswer>;
+export type FixtureDetail = Static<typeof marketAnswers.FixtureDetailAnswer>;
+export type ExposedFixture = Static<typeof marketAnswers.ExposedFixturesPage>["items"][number];
+export type ImportItem = Static<typeof marketAnswers.ImportAnswer>["items"][number];
+export type FactsPreview = Static<typeof marketAnswers.FactsPreviewAnswer>;
+export type FactsRecorded = Static<typeof marketAnswers.FactsAnswer>;
+export type VoidedBets = Static<typeof marketAnswers.VoidedBetsAnswer>;
+export type Rules = Static<typeof marketAnswers.RulesAnswer>;
+export type Customer = Static<typeof marketAnswers.CustomerAnswer>;
+export type WriteOff = Static<typeof marketAnswers.WriteOffAnswer>;
+export type CustomerBet = Static<typeof answers.CustomerBetAnswer>;
+export type CustomerTerms = Static<typeof answers.CustomerTermsAnswer>;
+export type WaitingBet = Static<typeof answers.WaitingAnswer>["waiting"];
+export type HouseMovement = Static<typeof answers.StatementPage>["items"][number];
+export type NewFixture = Static<typeof marketRequests.FixtureRequest>;
+export type Facts = Static<typeof marketRequests.Facts>;
+export type NewPrices = Static<typeof marketRequests.PricesBody>;
+export type NewTimes = Static<typeof marketRequests.RescheduleBody>;
+export type BetsToVoid = Static<typeof marketRequests.VoidBetsBody>;
+export type RulesChange = Static<typeof marketRequests.RulesBody>;
+export type BetCorrection = Static<typeof requests.VoidBetBody>;

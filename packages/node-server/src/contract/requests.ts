@@ -4,15 +4,21 @@ import {
   AcceptPolicy,
   Amount,
   AMOUNT_MAX,
+  AmountOrZero,
   BetStatus,
   Category,
   closed,
   GameStatus,
+  Grade,
   Id,
   Index,
+  Line,
+  MarketType,
   Name,
   NodeId,
   Odds,
+  OddsOrNull,
+  PreviewHash,
   Strategy,
   Text,
   Time,
@@ -21,7 +27,7 @@ import {
 export const Consistency = Type.Optional(
   Type.Enum(["linearizable"], { description: "A ReadIndex read instead of one from the local replica" }),
 );
-const paging = {
+export const paging = {
   limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 200, default: 50 })),
   cursor: Type.Optional(Type.String({ pattern: "^[1-9][0-9]{0,14}$" })),
 };
@@ -68,17 +74,27 @@ export type BetRequest = Type.Static<typeof BetBody>;
 /** Bounds of the pricing formulas: virtual and real stakes of a game together stay below 9e11. */
 export const VIRTUAL_STAKES_MAX = 900_000_000_000;
 
-const Pricing = closed({
+/** One price per outcome; null where the outcome is not offered. */
+export const Prices = Type.Array(OddsOrNull, { minItems: 2, maxItems: 32 });
+/** The part of a game's pricing for which the book's rules have defaults. */
+export const defaultPricingFields = {
   strategy: Type.Optional(Strategy),
-  virtualStake: Type.Optional(Type.Integer({ minimum: 1, maximum: AMOUNT_MAX, default: 10_000 })),
-  commissionBp: Type.Optional(Type.Integer({ minimum: 0, maximum: 9_999, default: 5_000 })),
-  margin: Type.Optional(Type.Integer({ minimum: 0, maximum: AMOUNT_MAX, default: 5_000 })),
-  tick: Type.Optional(Type.Integer({ minimum: 1, maximum: 10_000, default: 100 })),
+  virtualStake: Type.Optional(Amount),
+  commissionBp: Type.Optional(Type.Integer({ minimum: 0, maximum: 9_999 })),
+  margin: Type.Optional(AmountOrZero),
+  tick: Type.Optional(Type.Integer({ minimum: 1, maximum: 10_000 })),
+  stakeMin: Type.Optional(Amount),
+};
+export const Pricing = closed({
+  ...defaultPricingFields,
+  odds: Type.Optional(Prices),
+  pushBp: Type.Optional(Type.Integer({ minimum: 0, maximum: 9_999 })),
   /** cpmm and lmsr price by ratios of chances: each must be 1 at least. */
   prior: Type.Optional(
     Type.Array(Type.Integer({ minimum: 0, maximum: 10_000 }), { minItems: 2, maxItems: 32 }),
   ),
 });
+export type PricingRequest = Type.Static<typeof Pricing>;
 const Draw = closed({
   commitments: Type.Array(Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of a seed" }), {
     minItems: 2,
@@ -91,7 +107,11 @@ export const GameBody = closed({
   category: Category,
   outcomes: Type.Array(Text, { minItems: 2, maxItems: 32 }),
   startsAt: Type.Optional(Time),
-  closesAt: Type.Optional(Time),
+  closesAt: Type.Optional(
+    Type.Union([Time, Type.Null()], { description: "Default: startsAt. Null keeps the game open" }),
+  ),
+  type: Type.Optional(MarketType),
+  line: Type.Optional(Line),
   pricing: Type.Optional(Pricing),
   draw: Type.Optional(Draw),
 });
@@ -99,7 +119,7 @@ export type GameRequest = Type.Static<typeof GameBody>;
 
 /** The body itself may be left out. */
 export const ReasonBody = closed({ reason: Type.Optional(Text) });
-/** Exactly one of the three; see commands/verdict.ts. */
+/** Exactly one of the four; see commands/verdict.ts. */
 const verdictFields = {
   winner: Type.Optional(Name),
   winners: Type.Optional(
@@ -110,20 +130,35 @@ const verdictFields = {
     }),
   ),
   push: Type.Optional(Type.Literal(true, { description: "Nothing was decided: all stakes go back" })),
+  grades: Type.Optional(Type.Array(Grade, { minItems: 2, maxItems: 32, description: "One per outcome" })),
 };
-export const VerdictBody = closed(verdictFields, { description: "One of winner, winners and push" });
+export const VerdictBody = closed(verdictFields, { description: "One of winner, winners, push and grades" });
 export type VerdictRequest = Type.Static<typeof VerdictBody>;
-export const SettleBody = closed({
+export const SettleBody = closed({ ...verdictFields, previewHash: Type.Optional(PreviewHash) });
+const Voided = Type.Optional(Type.Boolean({ description: "Settles a void game after all" }));
+export const ResettlePreviewBody = closed({ ...verdictFields, voided: Voided });
+export const ResettleBody = closed({
   ...verdictFields,
-  previewHash: Type.Optional(Type.String({ pattern: "^[\\x21-\\x7e]{1,128}$" })),
+  reason: Text,
+  voided: Voided,
+  previewHash: Type.Optional(PreviewHash),
 });
-export const ResettleBody = closed({ ...verdictFields, reason: Text });
 export const VoidBetBody = closed({
   reason: Text,
   force: Type.Optional(Type.Boolean()),
   gameId: Type.Optional({ ...Id, description: "Where given, a bet of another game is not found" }),
+  odds: Type.Optional(Odds),
 });
-export const WithdrawBody = closed({ outcome: Name, reason: Text, force: Type.Optional(Type.Boolean()) });
+export const WithdrawBody = closed({
+  outcome: Name,
+  reason: Text,
+  force: Type.Optional(Type.Boolean()),
+  deduction: Type.Optional(
+    Type.Union([Type.Integer(), Type.Literal("rule4")], {
+      description: "Percent taken off the winnings of earlier bets: a multiple of 5 up to 90",
+    }),
+  ),
+});
 /** The price that the bettor saw; `accept` as with odds. */
 export const CashOutBody = closed({
   price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),

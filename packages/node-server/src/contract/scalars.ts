@@ -41,15 +41,40 @@ export const GameStatus = Type.Enum(["open", "suspended", "closed", "settled", "
 export const BetStatus = Type.Enum(["open", "won", "lost", "void", "cashedOut"]);
 export const AcceptPolicy = Type.Enum(["exact", "better", "any"]);
 
-/** How a game's odds follow its bets. */
-export const Strategy = Type.Enum(["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"]);
+/** How a game's odds follow its bets. Under `quoted` they do not: people or feeds set them. */
+export const Strategy = Type.Enum(["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote", "quoted"]);
+
+export const OutcomeKey = Type.String({ pattern: "^opt[1-9][0-9]?$" });
+export const BasisPoints = Type.Integer({ minimum: 0, maximum: 10_000 });
+export const AmountOrZero = Type.Integer({ minimum: 0, maximum: AMOUNT_MAX });
+export const PreviewHash = Type.String({ pattern: "^[\\x21-\\x7e]{1,128}$" });
+
+export const MarketType = Type.Enum([
+  "1x2",
+  "doubleChance",
+  "drawNoBet",
+  "total",
+  "handicap",
+  "europeanHandicap",
+  "bothScore",
+  "correctScore",
+  "halfFull",
+  "outright",
+]);
+export const Line = Type.Number({ description: "Goals, a head start, or the number of places paid" });
+export const Period = Type.Enum(["firstHalf"], { description: "Absent for the whole match" });
+export const FixtureState = Type.Enum(["scheduled", "halfTime", "final", "abandoned", "postponed"]);
+export const Grade = Type.String({
+  pattern: "^(won|lost|void|halfWon|halfLost|[1-9][0-9]?/[1-9][0-9]?)$",
+  description: "won, lost, void, halfWon, halfLost, or a part such as 1/3",
+});
 
 /** An object that has these fields and no others. */
 export function closed<Fields extends Type.TProperties>(fields: Fields, options: Type.TObjectOptions = {}) {
   return Type.Object(fields, { ...options, additionalProperties: false });
 }
 
-/** One page of a list, newest first. */
+/** One page of a list. */
 export function pageOf<Item extends Type.TSchema>(item: Item) {
   return closed({
     items: Type.Array(item),

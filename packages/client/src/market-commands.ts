@@ -1,0 +1,165 @@
+// The requests of docs/markets.md: fixtures, prices, rules and customers. `Commands` includes them.
+import type { Answer, HttpClient } from "./http-client.ts";
+import { query } from "./query.ts";
+import type {
+  BetCorrection,
+  BetListing,
+  BetsToVoid,
+  Customer,
+  CustomerBet,
+  CustomerTerms,
+  ExposedFixture,
+  Facts,
+  FactsPreview,
+  FactsRecorded,
+  Fixture,
+  FixtureDetail,
+  FixtureFilter,
+  Game,
+  HouseMovement,
+  ImportItem,
+  NewFixture,
+  NewPrices,
+  NewTimes,
+  Page,
+  PageFilter,
+  Rules,
+  RulesChange,
+  Transaction,
+  UserRow,
+  VoidedBets,
+  WriteOff,
+} from "./types.ts";
+
+/** The largest page: most match days need one request. */
+const FIXTURES_PAGE_SIZE = 200;
+
+/** Each write takes an idempotency key as its last argument, and creates one if there is none. */
+export class MarketCommands {
+  readonly #http: HttpClient;
+  readonly #newKey: () => string;
+
+  constructor(http: HttpClient, newKey: () => string) {
+    this.#http = http;
+    this.#newKey = newKey;
+  }
+
+  rules(): Promise<Answer<Rules>> {
+    return this.#http.get("/api/rules");
+  }
+  setRules(change: RulesChange, key?: string): Promise<Answer<Rules>> {
+    return this.#write("PUT", "/api/admin/rules", change, key);
+  }
+
+  /** Earliest start first. */
+  fixtures(filter: FixtureFilter = {}): Promise<Answer<Page<Fixture>>> {
+    return this.#http.get(`/api/fixtures${query({ limit: FIXTURES_PAGE_SIZE, ...filter })}`);
+  }
+  fixture(id: number): Promise<Answer<FixtureDetail>> {
+    return this.#http.get(`/api/fixtures/${id}`);
+  }
+  exposedFixtures(filter: FixtureFilter = {}): Promise<Answer<Page<ExposedFixture>>> {
+    return this.#http.get(`/api/admin/fixtures${query({ limit: FIXTURES_PAGE_SIZE, ...filter })}`);
+  }
+  /**
+   * Creates or updates up to 500 fixtures. A repeat is safe: the same `ref` is the same fixture.
+   *
+   * @param fixtures a list, or CSV as text or as a file
+   */
+  importFixtures(
+    fixtures: readonly NewFixture[] | string | Blob,
+    { dryRun = false }: { readonly dryRun?: boolean } = {},
+  ): Promise<Answer<{ readonly items: readonly ImportItem[] }>> {
+    const isCsv = typeof fixtures === "string" || fixtures instanceof Blob;
+    const path = dryRun ? "/api/fixtures?dryRun=true" : "/api/fixtures";
+    return this.#http.post(path, isCsv ? { csv: fixtures } : { body: { fixtures } });
+  }
+  changeFixture(
+    id: number,
+    action: "suspend" | "resume",
+    reason = "",
+    key?: string,
+  ): Promise<Answer<FixtureDetail>> {
+    return this.#write("POST", `/api/fixtures/${id}/${action}`, reason === "" ? {} : { reason }, key);
+  }
+  previewFacts(id: number, facts: Facts): Promise<Answer<FactsPreview>> {
+    return this.#http.post(`/api/fixtures/${id}/facts/preview`, { body: { facts } });
+  }
+  /** Settles all markets of the fixture. A correction needs a `reason`. */
+  recordFacts(
+    id: number,
+    facts: Facts,
+    options: { readonly previewHash?: string; readonly reason?: string } = {},
+    key?: string,
+  ): Promise<Answer<FactsRecorded>> {
+    return this.#write("POST", `/api/fixtures/${id}/facts`, { facts, ...options }, key);
+  }
+
+  /** Creates no key: the book would keep one for a day, and a feed sends many prices a second. */
+  setPrices(gameId: number, prices: NewPrices, key?: string): Promise<Answer<Game>> {
+    return this.#http.request("PUT", `/api/games/${gameId}/prices`, {
+      body: prices,
+      ...(key !== undefined && { key }),
+    });
+  }
+  reschedule(gameId: number, times: NewTimes, key?: string): Promise<Answer<Game>> {
+    return this.#write("POST", `/api/games/${gameId}/reschedule`, times, key);
+  }
+  voidBets(gameId: number, bets: BetsToVoid, key?: string): Promise<Answer<VoidedBets>> {
+    return this.#write("POST", `/api/games/${gameId}/void-bets`, bets, key);
+  }
+  /** Voids a bet. With `odds`, its stake is taken again at these odds as a new bet. */
+  correctBet(id: number, correction: BetCorrection, key?: string): Promise<Answer<BetListing>> {
+    return this.#write("POST", `/api/admin/bets/${id}/void`, correction, key);
+  }
+
+  /** Users whose name contains the text. */
+  findUsers(q: string, page: PageFilter = {}): Promise<Answer<Page<UserRow>>> {
+    return this.#http.get(`/api/auth/users${query({ q, ...page })}`);
+  }
+  customer(userId: string): Promise<Answer<Customer>> {
+    return this.#http.get(customerPath(userId));
+  }
+  customerBets(
+    userId: string,
+    filter: PageFilter & { readonly gameId?: number; readonly status?: string | undefined } = {},
+  ): Promise<Answer<Page<BetListing>>> {
+    return this.#http.get(`${customerPath(userId)}/bets${query({ ...filter })}`);
+  }
+  customerTransactions(userId: string, page: PageFilter = {}): Promise<Answer<Page<Transaction>>> {
+    return this.#http.get(`${customerPath(userId)}/transactions${query({ ...page })}`);
+  }
+  /** Replaces the customer's terms as a whole. */
+  setCustomerTerms(
+    userId: string,
+    terms: CustomerTerms,
+    reason: string,
+    key?: string,
+  ): Promise<Answer<CustomerTerms>> {
+    return this.#write("PUT", `${customerPath(userId)}/terms`, { ...terms, reason }, key);
+  }
+  writeOff(userId: string, reason: string, key?: string): Promise<Answer<WriteOff>> {
+    return this.#write("POST", `${customerPath(userId)}/write-off`, { reason }, key);
+  }
+  /** One bet of any customer. */
+  customerBet(id: number): Promise<Answer<CustomerBet>> {
+    return this.#http.get(`/api/admin/bets/${id}`);
+  }
+  gameBets(
+    gameId: number,
+    filter: PageFilter & { readonly status?: string | undefined } = {},
+  ): Promise<Answer<Page<CustomerBet>>> {
+    return this.#http.get(`/api/admin/games/${gameId}/bets${query({ ...filter })}`);
+  }
+  houseStatement(page: PageFilter = {}): Promise<Answer<Page<HouseMovement>>> {
+    return this.#http.get(`/api/admin/statement${query({ ...page })}`);
+  }
+
+  #write<Value>(method: string, path: string, body: object, key = this.#newKey()): Promise<Answer<Value>> {
+    return this.#http.request(method, path, { body, key });
+  }
+}
+
+function customerPath(userId: string): string {
+  return `/api/admin/users/${encodeURIComponent(userId)}`;
+}

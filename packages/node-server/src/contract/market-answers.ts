@@ -1,0 +1,112 @@
+// Answers about fixtures, rules and customers: see docs/markets.md.
+import { Type } from "typebox";
+import { CustomerTermsAnswer, GameAnswer, LimitsAnswer } from "./answers.ts";
+import { Currency, Facts, Score } from "./market-requests.ts";
+import {
+  Amount,
+  Balance,
+  BasisPoints,
+  closed,
+  Count,
+  FixtureState,
+  Grade,
+  Id,
+  OutcomeKey,
+  pageOf,
+  Strategy,
+  Time,
+  UserId,
+} from "./scalars.ts";
+
+const fixtureFields = {
+  id: Id,
+  ref: Type.String(),
+  competition: Type.String(),
+  name: Type.String(),
+  participants: Type.Array(Type.String()),
+  startsAt: Time,
+  inPlay: Type.Boolean(),
+  delayMs: Count,
+  state: FixtureState,
+  facts: Type.Optional(Facts),
+  gameIds: Type.Array(Id),
+  /** The first market, so that a page shows a day with one request. */
+  main: Type.Optional(GameAnswer),
+};
+export const FixtureAnswer = closed(fixtureFields);
+export type FixtureAnswer = Type.Static<typeof FixtureAnswer>;
+export const FixturesPage = pageOf(FixtureAnswer);
+export const FixtureDetailAnswer = closed({ ...fixtureFields, games: Type.Array(GameAnswer) });
+
+const FixtureExposure = closed({
+  markets: Type.Array(
+    closed({ gameId: Id, outcomes: Type.Array(closed({ key: OutcomeKey, staked: Count, result: Balance })) }),
+  ),
+  worst: closed({ score: Type.Optional(Score), result: Balance }),
+});
+export const ExposedFixturesPage = pageOf(closed({ ...fixtureFields, exposure: FixtureExposure }));
+
+/** In a dry run, a new fixture has no `fixtureId`, and `gameIds` lacks the new markets. */
+const Imported = closed({
+  ref: Type.String(),
+  result: Type.Enum(["created", "changed", "same"]),
+  fixtureId: Type.Optional(Id),
+  gameIds: Type.Array(Id),
+});
+const NotImported = closed({
+  ref: Type.String(),
+  result: Type.Literal("refused"),
+  code: Type.String(),
+  detail: Type.String(),
+  errors: Type.Optional(Type.Array(closed({ path: Type.String(), message: Type.String() }))),
+  state: Type.Optional(FixtureState),
+  house: Type.Optional(Balance),
+  margin: Type.Optional(Count),
+});
+export const ImportAnswer = closed({ items: Type.Array(Type.Union([Imported, NotImported])) });
+export type ImportItem = Type.Static<typeof ImportAnswer>["items"][number];
+
+const gradingFields = {
+  markets: Type.Array(
+    closed({
+      gameId: Id,
+      change: Type.Enum(["settled", "resettled", "same", "open"]),
+      grades: Type.Optional(Type.Array(Grade)),
+      paid: Count,
+      bookResult: Balance,
+    }),
+  ),
+  paid: Count,
+  bookResult: Balance,
+};
+export const FactsPreviewAnswer = closed({ ...gradingFields, previewHash: Type.String() });
+export const FactsAnswer = closed({ ...gradingFields, fixture: FixtureAnswer });
+
+export const VoidedBetsAnswer = closed({ voided: Count, refunded: Count });
+
+export const RulesAnswer = closed({
+  version: Count,
+  currency: Currency,
+  welcome: closed({ amount: Count, stakeFirst: Type.Boolean() }),
+  shareBp: BasisPoints,
+  pricing: closed({
+    strategy: Strategy,
+    virtualStake: Amount,
+    commissionBp: Count,
+    margin: Count,
+    tick: Count,
+    stakeMin: Type.Optional(Amount),
+  }),
+});
+
+export const CustomerAnswer = closed({
+  userId: UserId,
+  balance: Balance,
+  withdrawable: Count,
+  openStake: Count,
+  seq: Count,
+  openedAt: Time,
+  limits: LimitsAnswer,
+  terms: CustomerTermsAnswer,
+});
+export const WriteOffAnswer = closed({ written: Count, balance: Balance, seq: Count });

@@ -1,0 +1,128 @@
+// Requests about fixtures, prices, rules and customers: see docs/markets.md.
+import { Type } from "typebox";
+import { Consistency, defaultPricingFields, paging, Prices, Pricing } from "./requests.ts";
+import {
+  AmountOrZero,
+  BasisPoints,
+  BetStatus,
+  closed,
+  Count,
+  FixtureState,
+  Line,
+  MarketType,
+  Period,
+  PreviewHash,
+  Text,
+  Time,
+  UserId,
+} from "./scalars.ts";
+
+/** Fixtures in one request. */
+export const FIXTURES_MAX = 500;
+
+const Market = closed({
+  type: MarketType,
+  line: Type.Optional(Line),
+  period: Type.Optional(Period),
+  pricing: Pricing,
+});
+export type MarketRequest = Type.Static<typeof Market>;
+export const FixtureRequest = closed({
+  ref: Type.String({ pattern: "^[A-Za-z0-9._~:/-]{1,64}$", description: "The sender's own id" }),
+  competition: Text,
+  participants: Type.Array(Text, { minItems: 2, maxItems: 32, description: "The home side is first" }),
+  name: Type.Optional(Text),
+  startsAt: Time,
+  inPlay: Type.Optional(Type.Boolean()),
+  delayMs: Type.Optional(Type.Integer({ minimum: 0, maximum: 30_000 })),
+  markets: Type.Optional(Type.Array(Market, { maxItems: 64 })),
+});
+export type FixtureRequest = Type.Static<typeof FixtureRequest>;
+export const FixturesBody = closed({
+  fixtures: Type.Array(FixtureRequest, { minItems: 1, maxItems: FIXTURES_MAX }),
+});
+export const ImportQuery = closed({
+  dryRun: Type.Optional(
+    Type.Enum(["true", "false"], { description: "true: a preview that changes nothing" }),
+  ),
+});
+export const FixturesQuery = closed({
+  competition: Type.Optional(Text),
+  state: Type.Optional(FixtureState),
+  from: Type.Optional(Time),
+  to: Type.Optional(Time),
+  q: Type.Optional(Text),
+  ...paging,
+  consistency: Consistency,
+});
+export type FixturesQuery = Type.Static<typeof FixturesQuery>;
+
+export const Score = Type.Array(Type.Integer({ minimum: 0, maximum: 999 }), {
+  minItems: 2,
+  maxItems: 2,
+  description: "Home, away",
+});
+const Tied = Type.Array(Type.Integer({ minimum: 1, maximum: 32 }), { minItems: 1, maxItems: 32 });
+export const Facts = closed({
+  state: Type.Enum(["halfTime", "final", "abandoned", "postponed"]),
+  score: Type.Optional(Score),
+  halfTime: Type.Optional(Score),
+  order: Type.Optional(
+    Type.Array(Tied, { maxItems: 32, description: "Participants by number, from 1; a tie is one group" }),
+  ),
+});
+export type Facts = Type.Static<typeof Facts>;
+export const FactsPreviewBody = closed({ facts: Facts });
+export const FactsBody = closed({
+  facts: Facts,
+  previewHash: Type.Optional(PreviewHash),
+  reason: Type.Optional(Text),
+});
+
+export const PricesBody = closed({
+  odds: Prices,
+  validMs: Type.Optional(Type.Integer({ minimum: 1_000, maximum: 86_400_000 })),
+  ifPriceVersion: Type.Optional(Count),
+});
+export const RescheduleBody = closed({
+  startsAt: Type.Optional(Time),
+  closesAt: Type.Optional(Time),
+  reason: Text,
+});
+export const VoidBetsBody = closed({
+  from: Time,
+  until: Type.Optional(Time),
+  reason: Text,
+  force: Type.Optional(Type.Boolean()),
+});
+
+export const Currency = closed({
+  code: Type.String({ pattern: "^[A-Z]{3}$", description: "ISO 4217; XXX is no currency" }),
+  exponent: Type.Integer({ minimum: 0, maximum: 4, description: "Decimals of an amount" }),
+});
+const ruleFields = {
+  welcome: Type.Optional(closed({ amount: AmountOrZero, stakeFirst: Type.Optional(Type.Boolean()) })),
+  shareBp: Type.Optional(BasisPoints),
+  pricing: Type.Optional(closed(defaultPricingFields)),
+};
+export const RulesBody = closed({ ...ruleFields, reason: Text });
+/** The value of `QUORUMBOOK_RULES`. It may be a copy of `GET /api/rules`. */
+export const NewRules = closed({
+  version: Type.Optional(Type.Literal(2)),
+  currency: Type.Optional(Currency),
+  ...ruleFields,
+});
+export type NewRules = Type.Static<typeof NewRules>;
+
+export const UserParams = closed({ id: UserId });
+export const GameBetsQuery = closed({
+  status: Type.Optional(BetStatus),
+  ...paging,
+  consistency: Consistency,
+});
+export const customerTermFields = {
+  stakeMax: Type.Optional(AmountOrZero),
+  shareBp: Type.Optional(BasisPoints),
+};
+export const CustomerTermsBody = closed({ ...customerTermFields, reason: Text });
+export const WriteOffBody = closed({ reason: Text });

@@ -90,6 +90,7 @@ const boundaries: readonly Boundary[] = [
         "@quorumbook/client",
         "@quorumbook/server-kit",
         "@quorumbook/node-server/contract",
+        "@quorumbook/node-server/fixtures-csv",
       )(one) ||
       builtIn(one) ||
       library(one),

@@ -53,9 +53,16 @@ export class Commands extends MarketCommands {
   }
 
   games(
-    filter: { status?: string; category?: string; q?: string; cursor?: string | null } = {},
+    filter: {
+      status?: string;
+      category?: string;
+      q?: string;
+      standalone?: boolean;
+      limit?: number;
+      cursor?: string | null;
+    } = {},
   ): Promise<Answer<Page<Game>>> {
-    return this.#http.get(`/api/games${query({ ...filter, limit: PAGE_SIZE })}`);
+    return this.#http.get(`/api/games${query({ limit: PAGE_SIZE, ...filter })}`);
   }
   game(id: number): Promise<Answer<Game>> {
     return this.#http.get(`/api/games/${id}`);

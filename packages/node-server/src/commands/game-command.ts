@@ -15,6 +15,9 @@ import type { Asker } from "../services.ts";
 /** @throws ProblemError `invalid_request` */
 export function gameCommand(request: GameRequest, asker: Asker): CommandOf<"createGame"> {
   const { question, category, outcomes, startsAt, closesAt, draw } = request;
+  const twice = outcomes.findIndex((label, at) => outcomes.indexOf(label) < at);
+  if (twice >= 0)
+    throw invalidField(`/outcomes/${twice}`, `repeats "${outcomes[twice]}"; each outcome needs its own name`);
   return {
     type: "createGame",
     ...asker,
@@ -22,7 +25,7 @@ export function gameCommand(request: GameRequest, asker: Asker): CommandOf<"crea
     category,
     outcomes,
     ...(startsAt === undefined ? {} : { startsAt: wireTime(startsAt, "/startsAt") }),
-    ...(closesAt === undefined ? {} : { closesAt: wireTime(closesAt, "/closesAt") }),
+    ...(closesAt === undefined || closesAt === null ? {} : { closesAt: wireTime(closesAt, "/closesAt") }),
     pricing: pricingOf(request),
     ...(draw === undefined ? {} : { draw: { ...draw, revealBy: wireTime(draw.revealBy, "/draw/revealBy") } }),
   };
@@ -30,6 +33,7 @@ export function gameCommand(request: GameRequest, asker: Asker): CommandOf<"crea
 
 function pricingOf({ pricing = {}, outcomes }: GameRequest): Pricing {
   const { prior, strategy = DEFAULT_PRICING.strategy } = pricing;
+  if (strategy === "quoted") throw invalidField("/pricing/odds", "is required");
   const virtualStake = pricing.virtualStake ?? DEFAULT_PRICING.virtualStake;
   const tick = pricing.tick ?? DEFAULT_PRICING.tick;
   if (virtualStake * outcomes.length > VIRTUAL_STAKES_MAX) {

@@ -3,7 +3,6 @@ import { Type } from "typebox";
 import {
   AcceptPolicy,
   Amount,
-  AMOUNT_MAX,
   AmountOrZero,
   BetStatus,
   Category,
@@ -38,6 +37,9 @@ export const GamesQuery = closed({
   status: Type.Optional(GameStatus),
   category: Type.Optional(Category),
   q: Type.Optional(Text),
+  standalone: Type.Optional(
+    Type.Enum(["true", "false"], { description: "true: only games without a fixture" }),
+  ),
   ...paging,
   consistency: Consistency,
 });

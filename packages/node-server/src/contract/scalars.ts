@@ -2,7 +2,7 @@
 import { Type } from "typebox";
 
 /** Largest single amount, in minor units (1e11). */
-export const AMOUNT_MAX = 100_000_000_000;
+const AMOUNT_MAX = 100_000_000_000;
 const SAFE = Number.MAX_SAFE_INTEGER;
 
 export const Amount = Type.Integer({
@@ -22,12 +22,10 @@ export const Odds = Type.Number({
 });
 export const OddsOrNull = Type.Union([Odds, Type.Null()]);
 
-/** Printable text that is not blank; 1–200 characters. Shown as text, never as markup. */
-export const Text = Type.String({
-  minLength: 1,
-  maxLength: 200,
-  pattern: "^(?=[\\s\\S]*\\S)[^\\u0000-\\u001f\\u007f]*$",
-});
+export const TEXT_LENGTH_MAX = 200;
+export const TEXT_PATTERN = "^(?=[\\s\\S]*\\S)[^\\u0000-\\u001f\\u007f]*$";
+/** Printable text that is not blank. Shown as text, never as markup. */
+export const Text = Type.String({ minLength: 1, maxLength: TEXT_LENGTH_MAX, pattern: TEXT_PATTERN });
 /** Text that is looked up rather than shown: what it may name is decided by the book. */
 export const Name = Type.String({ minLength: 1, maxLength: 64 });
 export const NodeId = Type.String({ pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$" });

@@ -2,7 +2,7 @@
 import type { App } from "../http/app.ts";
 import { HEADERS_TOO_LARGE, NOT_WELL_FORMED } from "../http/client-error.ts";
 import { problemBody } from "../http/problem.ts";
-import { BODY_BYTES_MAX } from "../http/request-limits.ts";
+import { bodyBytesMax } from "../http/request-limits.ts";
 import type { Services } from "../services.ts";
 import type { UwsExchange } from "./uws-exchange.ts";
 import type { UwsRequestHead } from "./uws-request-head.ts";
@@ -60,7 +60,7 @@ async function answerByRoutes(
   const answer = await app.inject({
     method: isKnown ? method : "GET",
     url: isKnown && isAsWritten(url) ? url : NOWHERE,
-    headers: body === undefined ? { ...headers, "content-length": BODY_BYTES_MAX + 1 } : headers,
+    headers: body === undefined ? { ...headers, "content-length": bodyBytesMax(url) + 1 } : headers,
     remoteAddress: exchange.remoteAddress,
     payloadAsStream: true,
     ...(body === undefined || body.length === 0 ? {} : { payload: body }),

@@ -46,29 +46,24 @@ export class UwsExchange implements Exchange {
    * large the rest is waited for as well: answered before, a client that sends on is reset where the connection is to be
    * closed, and never sees the answer.
    */
-  collect(then: (body: Buffer | undefined) => void): void {
-    let before: Buffer | undefined;
+  collect(then: (body: Buffer | undefined) => void, bytesMax = BODY_BYTES_MAX): void {
+    const chunks: Buffer[] = [];
     let bytes = 0;
     let isOver = false;
     this.#response.onData((chunk, isLast) => {
       if (isOver) return;
       bytes += chunk.byteLength;
-      if (bytes > BODY_BYTES_MAX) {
-        before = undefined;
+      if (bytes > bytesMax) {
+        chunks.length = 0;
         if (!isLast && bytes < DROPPED_BYTES_MAX) return;
         isOver = true;
         then(undefined);
         return;
       }
       // The memory behind a chunk is the library's, and is taken back: what is to stay is copied.
-      if (isLast && before === undefined) then(bytes === 0 ? EMPTY : Buffer.from(Buffer.from(chunk)));
-      else {
-        before =
-          before === undefined
-            ? Buffer.from(Buffer.from(chunk))
-            : Buffer.concat([before, Buffer.from(chunk)]);
-        if (isLast) then(before);
-      }
+      const copy = bytes === 0 ? EMPTY : Buffer.from(Buffer.from(chunk));
+      chunks.push(copy);
+      if (isLast) then(chunks.length === 1 ? copy : Buffer.concat(chunks));
     });
   }
 

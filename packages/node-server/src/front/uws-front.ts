@@ -1,6 +1,7 @@
 // REST and WebSocket on uWebSockets.js. What is not served here is handed to fastify within the process, so that a
 // node has one port and one set of routes.
 import type { App } from "../http/app.ts";
+import { bodyBytesMax } from "../http/request-limits.ts";
 import type { RequestLog } from "../http/request-log.ts";
 import type { Services } from "../services.ts";
 import type { SocketGate } from "../socket/socket-server.ts";
@@ -54,7 +55,10 @@ export function createUwsFront(
       return;
     }
     const head = new UwsRequestHead(request);
-    exchange.collect((body) => answered(exchange, handToRest(rest, exchange, head, body, services)));
+    exchange.collect(
+      (body) => answered(exchange, handToRest(rest, exchange, head, body, services)),
+      bodyBytesMax(head.url),
+    );
   });
   return {
     sockets,

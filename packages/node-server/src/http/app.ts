@@ -9,6 +9,7 @@ import Fastify, {
   LogController,
 } from "fastify";
 import type { TSchema } from "typebox";
+import { cleanTexts } from "../contract/clean-texts.ts";
 import { INTERNAL_ERROR, type ProblemCode, ProblemError } from "../contract/problem-codes.ts";
 import { compileCheck } from "../contract/validation.ts";
 import type { Services } from "../services.ts";
@@ -152,7 +153,9 @@ function validator(schema: TSchema, httpPart: string | undefined) {
       return (data: unknown) => {
         const value = textToTyped(schema, data);
         const errors = check(value);
-        return errors === undefined ? { value } : { error: malformed("query", errors) };
+        return errors === undefined
+          ? { value: cleanTexts(schema, value) }
+          : { error: malformed("query", errors) };
       };
     case undefined:
     default:
@@ -160,7 +163,9 @@ function validator(schema: TSchema, httpPart: string | undefined) {
         // Without a body: as one without fields. The body parser lets no other `null` through.
         const value = data ?? {};
         const errors = check(value);
-        return errors === undefined ? { value } : { error: malformed("body", errors) };
+        return errors === undefined
+          ? { value: cleanTexts(schema, value) }
+          : { error: malformed("body", errors) };
       };
   }
 }

@@ -1,0 +1,37 @@
+// Gives every `Text` of a request one spelling, so that names that look the same are the same.
+import { cleanText } from "@quorumbook/server-kit";
+import { invalidField } from "./invalid-field.ts";
+import { TEXT_LENGTH_MAX, TEXT_PATTERN } from "./scalars.ts";
+
+interface Schema {
+  readonly pattern?: string;
+  readonly items?: Schema;
+  readonly properties?: Readonly<Record<string, Schema>>;
+}
+
+/**
+ * @param value one that the schema accepts
+ * @throws ProblemError `invalid_request` for a text that is broken, or has only invisible characters
+ */
+export function cleanTexts({ pattern, items, properties }: Schema, value: unknown, path = ""): unknown {
+  if (pattern === TEXT_PATTERN) return cleanOne(value as string, path);
+  if (items !== undefined)
+    return (value as unknown[]).map((item, at) => cleanTexts(items, item, `${path}/${at}`));
+  if (properties === undefined) return value;
+  return Object.fromEntries(
+    Object.entries(value as object).map(([name, field]) => [
+      name,
+      cleanTexts(properties[name] ?? {}, field, `${path}/${name}`),
+    ]),
+  );
+}
+
+function cleanOne(text: string, path: string): string {
+  if (!text.isWellFormed()) throw invalidField(path, "must be valid Unicode, without half a surrogate pair");
+  const clean = cleanText(text);
+  // Composition makes a few characters longer.
+  if (clean === "" || Array.from(clean).length > TEXT_LENGTH_MAX) {
+    throw invalidField(path, `must have 1 to ${TEXT_LENGTH_MAX} visible characters`);
+  }
+  return clean;
+}

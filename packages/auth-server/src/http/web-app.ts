@@ -5,6 +5,8 @@ import type { App } from "./fastify-types.ts";
 
 /** Paths that belong to machines: an unknown one is an error, never the app's page. */
 const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz)(?:[/?]|$)/;
+/** Where the addresses of the app begin. */
+const PAGES = /^\/(?:matches|games|draw|bets|account|settings|login|admin|cluster)(?:\/|$)/;
 /** The bundler puts a hash of the content into these names, so a name never changes its content. */
 const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
 
@@ -31,7 +33,9 @@ export function isNavigation(request: FastifyRequest): boolean {
   if (/\.\.|%2f|%5c/i.test(path)) return false;
   // A missing script or image is an error too, and shall look like one.
   if (/\.[A-Za-z0-9]+$/.test(path)) return false;
-  return (headers.accept ?? "").includes("text/html");
+  const accept = headers.accept ?? "*/*";
+  // Messengers and link checkers accept any type (RFC 9110, §12.5.1). They get the page at its own addresses only.
+  return accept.includes("text/html") || (PAGES.test(path) && /(?:\*|text)\/\*/.test(accept));
 }
 
 export function sendFirstPage(reply: FastifyReply): FastifyReply {

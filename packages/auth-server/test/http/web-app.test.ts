@@ -54,6 +54,14 @@ describe("the web app", () => {
     expect(refusalOf(response)).toEqual(refused(404, "not_found"));
   });
 
+  it.each([{}, { accept: "*/*" }])("opens a shared link for a messenger that sends %j", async (headers) => {
+    const { app } = await testServer({ webRoot });
+    for (const url of ["/games/17", "/matches/3"]) {
+      expect(await app.inject({ url, headers })).toMatchObject({ statusCode: 200, body: PAGE });
+    }
+    expect(refusalOf(await app.inject({ url: "/nowhere", headers }))).toEqual(refused(404, "not_found"));
+  });
+
   it("is not what a program gets for a page, nor what answers a write", async () => {
     const { app } = await testServer({ webRoot });
     const asProgram = await app.inject({ url: "/games/17", headers: { accept: "application/json" } });

@@ -1,52 +1,105 @@
 // Money as text and back. Amounts are integers of minor units all the way: no float ever holds a fraction of one.
+import { signal } from "@preact/signals";
 import { AMOUNT_MAX } from "@quorumbook/betting-core";
 
-/** Digits after the decimal point: minor units are hundredths. */
-const FRACTION_DIGITS = 2;
-const MINOR_PER_MAJOR = 10 ** FRACTION_DIGITS;
+/** ISO 4217's code for "no currency". */
+const NO_CURRENCY = "XXX";
+
+/** The book's currency; `exponent` is its number of decimals. Everything that shows money follows this signal. */
+export const currency = signal({ code: NO_CURRENCY, exponent: 2 });
+
+/** Code points of the digit 0 in Arabic, Persian, Devanagari, Bengali, Thai and Burmese. */
+const ZEROS = [0x660, 0x6f0, 0x966, 0x9e6, 0xe50, 0x1040];
 
 const formats = new Map<string, Intl.NumberFormat>();
 
 /**
  * @param amount minor units, a safe integer of either sign
- * @returns `1,234.50` in the reader's locale, exact: the formatter is given decimal text, not a float
+ * @returns `£1,234.50` in the reader's locale. It is exact: the formatter gets decimal text, not a float
  */
 export function formatMoney(amount: number, options: { sign?: boolean; locale?: string } = {}): string {
-  const magnitude = Math.abs(amount);
-  const fraction = String(magnitude % MINOR_PER_MAJOR).padStart(FRACTION_DIGITS, "0");
-  const decimal = `${amount < 0 ? "-" : ""}${Math.floor(magnitude / MINOR_PER_MAJOR)}.${fraction}`;
-  return formatFor(options.locale, options.sign ?? false).format(decimal as `${number}`);
+  return formatFor(options.locale, options.sign ?? false).format(decimalText(amount, ".") as `${number}`);
+}
+
+/** The amount as the reader would type it into a field: `12.50` or `12,50`, without grouping or currency. */
+export function editableMoney(amount: number, locale?: string): string {
+  return decimalText(amount, partOf("decimal", locale) ?? ".");
 }
 
 /**
- * What a person typed, as minor units.
+ * Reads an amount as people type or paste it: `12,5`, `£1,234.50`, `1 000,50 €`, `5,-`, or in other digits.
  *
- * @param text digits with at most two after a point or a comma; blanks around it do not matter
- * @returns 1 … AMOUNT_MAX, or null for anything else: an amount is never guessed
+ * @returns 1 … AMOUNT_MAX minor units, or null: too many decimals and foreign currencies are never guessed at
  */
-export function parseMoney(text: string): number | null {
-  const match = /^\s*(\d{0,10})(?:[.,](\d{0,2}))?\s*$/.exec(text);
-  const whole = match?.[1] ?? "";
-  const fraction = match?.[2] ?? "";
-  if (whole === "" && fraction === "") return null;
-  const amount = Number(whole) * MINOR_PER_MAJOR + Number(fraction.padEnd(FRACTION_DIGITS, "0"));
+export function parseMoney(text: string, locale?: string): number | null {
+  const { exponent } = currency.value;
+  const bare = withoutCurrency(plain(text), locale).replace(/^\+ ?|(?<digit>\d)[.,][-–]+$/g, "$<digit>");
+  const [, whole = "", fraction = ""] = /^(\d*)(?:[.,](\d*))?$/.exec(ungrouped(bare, locale)) ?? [];
+  if (fraction.length > exponent) return null;
+  const amount = Number(whole + fraction.padEnd(exponent, "0"));
   return amount >= 1 && amount <= AMOUNT_MAX ? amount : null;
 }
 
-/** The amount as a person would type it, for an input field: `12.50`, no grouping. */
-export function editableMoney(amount: number): string {
-  const fraction = String(amount % MINOR_PER_MAJOR).padStart(FRACTION_DIGITS, "0");
-  return `${Math.floor(amount / MINOR_PER_MAJOR)}.${fraction}`;
+function decimalText(amount: number, point: string): string {
+  const { exponent } = currency.value;
+  if (exponent === 0) return String(amount);
+  const digits = String(Math.abs(amount)).padStart(exponent + 1, "0");
+  return `${amount < 0 ? "-" : ""}${digits.slice(0, -exponent)}${point}${digits.slice(-exponent)}`;
+}
+
+/** The text with ASCII digits and separators, and without invisible marks. */
+function plain(text: string): string {
+  return text
+    .normalize("NFKC")
+    .toUpperCase()
+    .replace(/\p{Cf}/gu, "")
+    .replace(/[\s'’٬]/g, " ")
+    .replaceAll("٫", ".")
+    .replace(/\p{Nd}/gu, (digit) => {
+      const values = ZEROS.map((zero) => digit.charCodeAt(0) - zero);
+      return String(values.find((value) => value >= 0 && value <= 9) ?? digit);
+    })
+    .trim();
+}
+
+/** Removes the book's currency from either end. A book without a currency takes any sign. */
+function withoutCurrency(text: string, locale: string | undefined): string {
+  const { code } = currency.value;
+  if (code === NO_CURRENCY) return text.replace(/^\p{Sc} ?| ?\p{Sc}$/u, "");
+  const shown = partOf("currency", locale) ?? code;
+  // "US$" is also typed as "$".
+  for (const name of [code, shown, `+${shown}`, /\p{Sc}/u.exec(shown)?.[0] ?? code]) {
+    if (text.startsWith(name)) return text.slice(name.length).trim();
+    if (text.endsWith(name)) return text.slice(0, -name.length).trim();
+  }
+  return text;
+}
+
+/** Removes thousands separators. `1,000` alone is a thousand only where the reader's locale writes it so. */
+function ungrouped(text: string, locale: string | undefined): string {
+  const separator = /^[1-9]\d{0,2}([ .,])(?:\d{2,3}\1)*\d{3}(?:(?!\1)[.,]\d*)?$/.exec(text)?.[1];
+  if (separator === undefined) return text;
+  const isDecimal = /^\d+[.,]\d+$/.test(text) && separator !== partOf("group", locale);
+  return isDecimal ? text : text.replaceAll(separator, "");
+}
+
+function partOf(type: Intl.NumberFormatPartTypes, locale: string | undefined): string | undefined {
+  const part = formatFor(locale, false)
+    .formatToParts(1_000_000)
+    .find((one) => one.type === type);
+  return part && plain(part.value);
 }
 
 function formatFor(locale: string | undefined, sign: boolean): Intl.NumberFormat {
-  const key = `${locale ?? ""}|${sign}`;
+  const { code, exponent } = currency.value;
+  const key = [locale, sign, code, exponent].join();
   const known = formats.get(key);
   if (known) return known;
   const made = new Intl.NumberFormat(locale, {
-    minimumFractionDigits: FRACTION_DIGITS,
-    maximumFractionDigits: FRACTION_DIGITS,
-    signDisplay: sign ? "exceptZero" : "negative",
+    ...(code !== NO_CURRENCY && { style: "currency", currency: code }),
+    minimumFractionDigits: exponent,
+    maximumFractionDigits: exponent,
+    signDisplay: sign ? "exceptZero" : "auto",
   });
   formats.set(key, made);
   return made;

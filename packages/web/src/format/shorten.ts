@@ -1,7 +1,8 @@
-const segments = new Intl.Segmenter();
-
-/** The text, or as many whole characters of it as fit beside an ellipsis. */
+/** The text, or as many whole characters of it as fit before an ellipsis. */
 export function shorten(text: string, most: number): string {
-  const characters = Array.from(segments.segment(text), ({ segment }) => segment);
+  // Firefox before version 125 has no Segmenter.
+  const characters = Intl.Segmenter
+    ? Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment)
+    : Array.from(text);
   return characters.length <= most ? text : `${characters.slice(0, most - 1).join("")}…`;
 }

@@ -3,6 +3,24 @@
 const dateTime = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 const dateTimeSeconds = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "medium" });
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: "medium" });
+const timeOfDay = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
+const day = new Intl.DateTimeFormat(undefined, { weekday: "short", day: "numeric", month: "short" });
+
+/** `15:00` or `3:00 PM`. @param at milliseconds since 1970 */
+export function formatTimeOfDay(at: number): string {
+  return timeOfDay.format(at);
+}
+
+/** `Sat 2 Sept`. @param at milliseconds since 1970 */
+export function formatDay(at: number): string {
+  return day.format(at);
+}
+
+/** The reader's midnight that begins the day of `at`, or the day so many days later. */
+export function startOfDay(at: number, daysLater = 0): number {
+  const date = new Date(at);
+  return new Date(date.getFullYear(), date.getMonth(), date.getDate() + daysLater).getTime();
+}
 
 export function formatTime(at: string): string {
   return dateTime.format(new Date(at));

@@ -44,5 +44,7 @@ export const frame = {
   notLoaded: "This page could not be loaded.",
   tryAgain: "Try again",
   unknown: "unknown",
+  cancel: "Cancel",
+  reason: "Reason",
   refresh: "Refresh",
 } as const;

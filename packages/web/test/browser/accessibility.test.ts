@@ -1,17 +1,10 @@
 // Every page against the rules of WCAG 2.2 A and AA that a program can check, in light and dark.
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import type { AxeResults, RunOptions } from "axe-core";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { onPhone, violations } from "./support/axe.ts";
 import { bet, createGame, launchChromium, openPage, register, signIn } from "./support/browser.ts";
 import { type System, startSystem } from "./support/system.ts";
-
-const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const RULES: RunOptions = {
-  runOnly: { type: "tag", values: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] },
-};
 
 const [SEED, OTHER_SEED] = ["11", "22"].map((byte) => byte.repeat(32)) as [string, string];
 const COMMITMENT = createHash("sha256").update(Buffer.from(SEED, "hex")).digest("hex");
@@ -34,30 +27,6 @@ afterAll(async () => {
   await browser?.close();
   await system?.stop();
 });
-
-/** What axe finds on the page as it is, in a form that a failure shows well. */
-async function violations(page: Page): Promise<string[]> {
-  await page.evaluate(AXE);
-  const results = await page.evaluate(
-    (rules) =>
-      (globalThis as unknown as { axe: { run(options: object): Promise<AxeResults> } }).axe.run(rules),
-    RULES as object,
-  );
-  return results.violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ html, failureSummary }) => `${page.url()} ${id}: ${html}\n${failureSummary ?? ""}`),
-  );
-}
-
-/** The same on a narrow phone, where nothing may be wider than the screen. Colours are the same there. */
-async function onPhone(page: Page): Promise<string[]> {
-  const before = page.viewportSize();
-  await page.setViewportSize({ width: 360, height: 740 });
-  const found = await violations(page);
-  const sideways = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-  if (sideways > 0) found.push(`${page.url()} is ${sideways} pixels wider than a phone`);
-  if (before) await page.setViewportSize(before);
-  return found;
-}
 
 describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
   test("no page breaks a rule", async () => {

@@ -1,8 +1,12 @@
-import { assert, integer, property } from "fast-check";
-import { describe, expect, test } from "vitest";
-import { editableMoney, formatMoney, parseMoney } from "../../src/format/money.ts";
+import { assert, constantFrom, integer, property } from "fast-check";
+import { afterEach, describe, expect, test } from "vitest";
+import { currency, editableMoney, formatMoney, parseMoney } from "../../src/format/money.ts";
 
 const locale = "en-GB";
+const none = currency.value;
+afterEach(() => {
+  currency.value = none;
+});
 
 describe("money as text", () => {
   test("is exact to the minor unit up to the largest safe integer", () => {
@@ -37,9 +41,11 @@ describe("an amount as typed", () => {
     "0",
     "0.00",
     "1.234",
-    "1,000.00",
+    "1,00.00",
+    "0,500",
+    "1,000,5",
+    "5k",
     "-1",
-    "+1",
     "1e3",
     "0x10",
     "abc",
@@ -47,7 +53,7 @@ describe("an amount as typed", () => {
     "NaN",
     "∞",
   ])("is never guessed: %o is no amount", (text) => {
-    expect(parseMoney(text)).toBeNull();
+    expect(parseMoney(text, locale)).toBeNull();
   });
 
   test("ends at the largest amount that the book takes", () => {
@@ -55,11 +61,70 @@ describe("an amount as typed", () => {
     expect(parseMoney("1000000000.01")).toBeNull();
   });
 
-  test("comes back unchanged from its editable form", () => {
+  test.each([
+    ["£5", "en-GB", 500],
+    ["+5", "en-GB", 500],
+    ["5,- €", "de", 500],
+    ["1,000", "en-GB", 100_000],
+    ["1,000", "de", null],
+    ["1.000", "de", 100_000],
+    ["1.000,50", "en-GB", 100_050],
+    ["1 000,50", "en-GB", 100_050],
+    ["１２．５", "ja", 1_250],
+    ["٥٫٥\u200f", "ar-EG", 550],
+  ])("%j in %s is %s", (text, reader, amount) => {
+    expect(parseMoney(text, reader)).toBe(amount);
+  });
+
+  test("may name the book's currency, and no other", () => {
+    currency.value = { code: "EUR", exponent: 2 };
+    expect(["5 eur", "€5", "£5", "5 USD"].map((text) => parseMoney(text, locale))).toEqual([
+      500,
+      500,
+      null,
+      null,
+    ]);
+  });
+});
+
+describe.each([
+  ["XXX", 2, "12.34"],
+  ["JPY", 0, "JP¥1,234"],
+  ["EUR", 2, "€12.34"],
+  ["KWD", 3, "KWD\u00a01.234"],
+  ["CLF", 4, "CLF\u00a00.1234"],
+])("in %s with %i decimals", (code, exponent, shown) => {
+  test(`1234 minor units are ${shown}`, () => {
+    currency.value = { code, exponent };
+    expect(formatMoney(1234, { locale })).toBe(shown);
+  });
+
+  test("every amount that the page shows can be pasted back", () => {
+    currency.value = { code, exponent };
+    const readers = constantFrom(
+      "en-GB",
+      "en-IN",
+      "de",
+      "de-CH",
+      "de-AT",
+      "fr",
+      "es",
+      "it",
+      "ar-EG",
+      "fa",
+      "ja",
+    );
     assert(
-      property(integer({ min: 1, max: 100_000_000_000 }), (amount) => {
-        expect(parseMoney(editableMoney(amount))).toBe(amount);
-      }),
+      property(
+        integer({ min: 1, max: 100_000_000_000 }),
+        integer({ min: 0, max: 10 }),
+        readers,
+        (large, cut, reader) => {
+          const amount = Math.ceil(large / 10 ** cut);
+          expect(parseMoney(editableMoney(amount, reader), reader)).toBe(amount);
+          expect(parseMoney(formatMoney(amount, { locale: reader }), reader)).toBe(amount);
+        },
+      ),
     );
   });
 });

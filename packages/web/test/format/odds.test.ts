@@ -1,6 +1,6 @@
 import { assert, integer, property } from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatImplied, formatOdds, oddsToUnits } from "../../src/format/odds.ts";
+import { formatImplied, formatOdds, oddsToUnits, stepOdds } from "../../src/format/odds.ts";
 
 describe("odds as text", () => {
   test("decimal odds have two decimals at least and four at most", () => {
@@ -11,8 +11,10 @@ describe("odds as text", () => {
     expect(formatOdds(1.9525, "decimal", "de")).toBe("1,9525");
   });
 
-  test("fractional odds are the profit to the stake in lowest terms", () => {
-    expect(formatOdds(1.85, "fractional")).toBe("17/20");
+  test("fractional odds are the fractions that bookmakers quote", () => {
+    expect(formatOdds(1.85, "fractional")).toBe("5/6");
+    expect(formatOdds(1.83, "fractional")).toBe("5/6");
+    expect(formatOdds(13.51, "fractional")).toBe("12/1");
     expect(formatOdds(3, "fractional")).toBe("2/1");
     expect(formatOdds(1.0001, "fractional")).toBe("1/10000");
   });
@@ -36,13 +38,18 @@ describe("odds as text", () => {
     );
   });
 
-  test("a fraction in lowest terms is the same number as the decimal odds", () => {
+  test("a step goes to the next fraction, and stops at the ends of the ladder", () => {
+    expect([stepOdds(1.83, 1), stepOdds(1.85, -1), stepOdds(1.83, -1)]).toEqual([1.91, 1.83, 1.8]);
+    expect([stepOdds(1.01, -1), stepOdds(1000, 1)]).toEqual([1.01, 1000]);
+  });
+
+  test("a fraction never promises more than the decimal odds, to two places", () => {
     assert(
       property(integer({ min: 10_001, max: 10_000_000 }), (units) => {
         const [over = 0, under = 0] = formatOdds(units / 10_000, "fractional")
           .split("/")
           .map(Number);
-        expect(BigInt(over) * 10_000n).toBe(BigInt(units - 10_000) * BigInt(under));
+        expect((over * 10_000) / under).toBeLessThan(units - 10_000 + 50);
       }),
     );
   });

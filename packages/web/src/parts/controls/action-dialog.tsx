@@ -30,7 +30,7 @@ export function ActionDialog(props: {
     <Dialog title={props.title} onClose={props.onClose}>
       <form class="form" onSubmit={(event) => void confirm(event)}>
         <label>
-          <span>{strings.admin.reason}</span>
+          <span>{strings.reason}</span>
           <input
             value={reason.value}
             maxLength={200}

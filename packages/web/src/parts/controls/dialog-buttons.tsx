@@ -20,7 +20,7 @@ export function DialogButtons(props: {
         {props.action}
       </BusyButton>
       <button type="button" class="button" onClick={props.onClose}>
-        {strings.admin.cancel}
+        {strings.cancel}
       </button>
     </p>
   );

@@ -59,7 +59,7 @@ export function ForcibleDialog(props: {
         {props.children}
         <p class="hint">{props.hint}</p>
         <label>
-          <span>{strings.admin.reason}</span>
+          <span>{strings.reason}</span>
           <input
             required
             maxLength={200}

@@ -2,7 +2,8 @@
 // are closed after each test.
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
-import { type Watched, createGame, launchChromium, openPage, signIn } from "./browser.ts";
+import { type Watched, launchChromium, openPage, signIn } from "./browser.ts";
+import { type Call, callAs } from "./rest.ts";
 import { type System, startSystem } from "./system.ts";
 
 export interface Suite {
@@ -11,8 +12,10 @@ export interface Suite {
   readonly admin: Page;
   /** A page of another person. */
   readonly open: (path?: string, options?: Parameters<typeof openPage>[3]) => Promise<Page>;
+  /** A request as the admin. */
+  readonly call: Call;
   /** A game that no other test touches. @returns its id */
-  readonly newGame: (outcomes?: readonly string[], name?: string) => Promise<number>;
+  readonly newGame: (outcomes?: readonly string[], name?: string, more?: object) => Promise<number>;
   /** What pages did that none may do, so far. */
   readonly faults: () => string[];
 }
@@ -25,7 +28,7 @@ export function eventually<Value>(read: () => Value): ReturnType<typeof expect.p
 /** Call once at the top of a test file. @param options of `npm start` */
 export function startSuite(...options: readonly string[]): Suite {
   const watched: Watched[] = [];
-  let running: { browser: Browser; system: System; admin: Page } | undefined;
+  let running: { browser: Browser; system: System; admin: Page; call: Call } | undefined;
   let games = 0;
 
   const now = () => {
@@ -44,7 +47,7 @@ export function startSuite(...options: readonly string[]): Suite {
     try {
       const system = await startSystem(...options);
       const first = await openPage(browser, system);
-      running = { browser, system, admin: first.page };
+      running = { browser, system, admin: first.page, call: callAs(system.origin, system.admin) };
       watched.push(first);
       await signIn(first.page, system.admin.username, system.admin.password);
     } catch (error) {
@@ -72,8 +75,12 @@ export function startSuite(...options: readonly string[]): Suite {
       return now().admin;
     },
     open,
-    newGame: (outcomes = ["Home", "Draw", "Away"], name = `Match ${++games}`) =>
-      createGame(now().admin, name, outcomes),
+    call: (method, path, body) => now().call(method, path, body),
+    newGame: async (outcomes = ["Home", "Draw", "Away"], question = `Match ${++games}`, more = {}) => {
+      const pricing = { virtualStake: 50_000, margin: 50_000, commissionBp: 600 };
+      const game = { question, category: "real", outcomes, pricing, ...more };
+      return (await now().call<{ id: number }>("POST", "/api/games", game)).id;
+    },
     faults: () => watched.flatMap(({ faults }) => faults),
   };
 }

@@ -1,0 +1,38 @@
+// Requests that prepare a test. They are quicker than the same steps on the page.
+import { randomUUID } from "node:crypto";
+import { HttpClient } from "@quorumbook/client";
+import { setTimeout as wait } from "node:timers/promises";
+import type { System } from "./system.ts";
+
+/** Sends a request and returns the body of its answer. @throws Error with the refusal */
+export type Call = <Value>(method: string, path: string, body?: unknown) => Promise<Value>;
+
+/** Makes requests as this user, and signs in again when the token has ended. */
+export function callAs(origin: string, user: System["admin"]): Call {
+  let token: string | null = null;
+  const signIn = async (): Promise<boolean> => {
+    const headers = { "content-type": "application/json" };
+    const answer = await fetch(`${origin}/api/auth/login`, {
+      method: "POST",
+      headers,
+      body: JSON.stringify(user),
+    });
+    if (!answer.ok) throw new Error(`${user.username} cannot sign in: ${await answer.text()}`);
+    token = ((await answer.json()) as { accessToken: string }).accessToken;
+    return true;
+  };
+  const http = new HttpClient({
+    fetch: (path, init) => fetch(origin + path, init),
+    token: async () => token,
+    renew: signIn,
+    wait,
+    random: Math.random,
+  });
+  return async <Value>(method: string, path: string, body?: unknown) => {
+    if (token === null) await signIn();
+    const key = method === "GET" ? {} : { key: randomUUID() };
+    const answer = await http.request<Value>(method, path, { body, retries: 10, ...key });
+    if (!answer.ok) throw new Error(`${method} ${path} was refused: ${JSON.stringify(answer.problem)}`);
+    return answer.value;
+  };
+}

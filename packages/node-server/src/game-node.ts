@@ -26,6 +26,7 @@ import type { Services } from "./services.ts";
 import { Broadcaster } from "./socket/broadcaster.ts";
 import { startKeepAlive } from "./socket/keep-alive.ts";
 import { Session } from "./socket/session.ts";
+import { startUnreadLimit } from "./socket/unread-bytes.ts";
 import type { UwsModule } from "./uws/uws-module.ts";
 import { ownReport } from "./views/cluster-answer.ts";
 import { clusterFigures, ownFigures } from "./views/cluster-figures.ts";
@@ -181,6 +182,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     () => gateway.inFlight > 0,
   );
   const stopKeepAlive = startKeepAlive(broadcaster.sessions);
+  const stopUnreadLimit = startUnreadLimit(broadcaster.sessions, options.rateLimit);
 
   return {
     app,
@@ -198,12 +200,13 @@ export async function createGameNode<Log extends ReplicatedLog>(
           ? createNodeFront(app, services, requestLog, gate)
           : createUwsFront(options.uws, app, services, requestLog, gate);
       front.sockets.onConnection(
-        (connection) =>
+        (connection, { peer, forwardedFor }) =>
           new Session(connection, {
+            address: services.addressOf(peer, forwardedFor),
             services,
             broadcaster,
             now,
-            onError: (error) => logger.error({ err: error }, "a bet over the socket failed"),
+            onError: (error) => logger.error({ err: error }, "a WebSocket request failed"),
             onClosing: metrics.onSocketClosing,
           }),
       );
@@ -215,6 +218,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       tokens.stop();
       revocations?.stop();
       stopKeepAlive();
+      stopUnreadLimit();
       stopDuties();
       stopHashing();
       await front?.sockets.close(GOING_AWAY, "the node is going away");

@@ -8,14 +8,23 @@ import { compileGuard } from "./validation.ts";
 /** More games than these are asked for as "all". */
 const GAMES_MAX = 1_000;
 
-export const Games = Type.Union([Type.Literal("all"), Type.Array(Id, { maxItems: GAMES_MAX })]);
+export const Games = Type.Union([
+  Type.Literal("all"),
+  Type.Literal("open"),
+  Type.Array(Id, { maxItems: GAMES_MAX }),
+]);
 
 const Authenticate = closed({
   type: Type.Literal("authenticate"),
   token: Type.String(),
   from: Type.Optional(Index),
 });
-const Subscribe = closed({ type: Type.Literal("subscribe"), games: Games, from: Type.Optional(Index) });
+const Subscribe = closed({
+  type: Type.Literal("subscribe"),
+  games: Games,
+  from: Type.Optional(Index),
+  snapshot: Type.Optional(Type.Boolean()),
+});
 const Unsubscribe = closed({ type: Type.Literal("unsubscribe") });
 const Ping = closed({ type: Type.Literal("ping") });
 const PlaceBet = closed({ type: Type.Literal("placeBet"), requestId: IdempotencyKey, ...betFields });

@@ -71,7 +71,7 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
     };
     settle(() => {
       // A token that is known costs nothing; to check signatures for strangers without end would.
-      const takeWork = (): void => takeOfAddress(request, services);
+      const takeWork = (): void => services.rates.takeTokenCheck(addressOf(request, services));
       const identity = services.tokens.verify(bearer(request), takeWork);
       return identity instanceof Promise ? identity.then(admit) : admit(identity);
     }, done);
@@ -84,7 +84,8 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
 
   app.addHook("preHandler", (request, _reply, done) => {
     request.deadline.leaveOut(performance.now() - request.bodyAwaitedAt);
-    settle(() => prepare(request, services), done);
+    const isPublic = request.identity === null && request.routeOptions.config.internal !== true;
+    settle(() => prepare(request, services), isPublic ? withinBudget(request, services, done) : done);
   });
 
   app.addHook("onSend", (_request, reply, _payload, done) => {
@@ -111,12 +112,22 @@ function settle(step: () => Promise<void> | undefined | void, proceed: (error?: 
     );
 }
 
+/** Charges the route's handler, which runs inside of `proceed`, to the client's address. */
+function withinBudget(request: FastifyRequest, services: Services, proceed: (error?: Error) => void) {
+  const { rates } = services;
+  const address = addressOf(request, services);
+  const handle = (error?: Error): void => rates.budgetOf(address).charge(() => proceed(error));
+  // Checked again here, because many requests can wait for the same index and then run together.
+  return (error?: Error): void =>
+    error === undefined ? settle(() => rates.requireBudget(address), handle) : proceed(error);
+}
+
 /** @throws ProblemError `rate_limited` */
 function takeOfAddress(request: FastifyRequest, services: Services): void {
   services.rates.takeOfAddress(addressOf(request, services));
 }
 
-function addressOf(request: FastifyRequest, services: Services): string {
+export function addressOf(request: FastifyRequest, services: Services): string {
   const forwardedFor = request.headers["x-forwarded-for"];
   return services.addressOf(request.socket.remoteAddress, forwardedFor?.toString());
 }

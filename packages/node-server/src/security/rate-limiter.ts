@@ -1,5 +1,6 @@
 // How much one user, one address and one connection may ask of a node: a token bucket each, refilled by time.
 import { ProblemError } from "../contract/problem-codes.ts";
+import { cpuMs } from "./cpu-time.ts";
 import { TokenBucket } from "./token-bucket.ts";
 
 /** Requests a second of one user on one node in the long run; a person does a few, a bot some hundred. */
@@ -22,6 +23,11 @@ export type DearRequest = keyof typeof DEAR;
  */
 const ADDRESS_REFILL_PER_SECOND = 200;
 const ADDRESS_BURST = 1_000;
+/** Milliseconds of CPU for one address: a quarter of the node's thread in the long run. */
+const WORK_MS_PER_SECOND = 250;
+const WORK_MS_BURST = 2_000;
+/** A token is verified off the thread, where it cannot be measured, so it has a fixed price. */
+const TOKEN_CHECK_MS = 0.5;
 /** WebSockets that one address may have open, and open a second in the long run. */
 const SOCKETS_OF_ADDRESS_MAX = 500;
 const SOCKET_BURST = 200;
@@ -32,9 +38,22 @@ const CONNECTION_REFILL_PER_SECOND = 5;
 /** Buckets kept; a full bucket is the same as none, so the oldest are dropped. */
 const BUCKETS_MAX = 50_000;
 
+/** The CPU time that one address may use, over REST and WebSocket together. */
+export interface WorkBudget {
+  isUsedUp(): boolean;
+  /** Runs the work and charges its time, even if the budget is used up. */
+  charge<Result>(work: () => Result): Result;
+}
+
+const UNLIMITED: WorkBudget = { isUsedUp: () => false, charge: (work) => work() };
+
 export class RateLimiter {
   readonly #factor: number;
   readonly #now: () => number;
+  readonly #cpuMs: () => number;
+  readonly #work = new Map<string, TokenBucket>();
+  /** Work inside of measured work is not charged twice. */
+  #isMeasuring = false;
   readonly #users = new Map<string, TokenBucket>();
   readonly #dear = {
     cashOut: new Map<string, TokenBucket>(),
@@ -50,7 +69,8 @@ export class RateLimiter {
    * @param factor on the limits; 0 switches them off
    * @param now milliseconds, monotonic
    */
-  constructor(factor: number, now: () => number) {
+  constructor(factor: number, now: () => number, cpu: () => number = cpuMs) {
+    this.#cpuMs = cpu;
     this.#factor = factor;
     this.#now = now;
   }
@@ -69,6 +89,45 @@ export class RateLimiter {
   /** @throws ProblemError `rate_limited` where strangers at that address have asked too much */
   takeOfAddress(address: string): void {
     this.#takeOf(this.#addresses, address, ADDRESS_BURST, ADDRESS_REFILL_PER_SECOND);
+    this.requireBudget(address);
+  }
+
+  /** @throws ProblemError `rate_limited` if the address may not have another token verified */
+  takeTokenCheck(address: string): void {
+    if (this.#factor === 0) return;
+    this.takeOfAddress(address);
+    this.#workOf(address).charge(TOKEN_CHECK_MS, this.#now());
+  }
+
+  /** @throws ProblemError `rate_limited` if the address has used up its CPU time */
+  requireBudget(address: string): void {
+    if (this.#factor === 0) return;
+    const wait = this.#workOf(address).secondsToWait(this.#now());
+    if (wait > 0) throw limited(wait);
+  }
+
+  budgetOf(address: string): WorkBudget {
+    if (this.#factor === 0) return UNLIMITED;
+    return {
+      isUsedUp: () => this.#workOf(address).secondsToWait(this.#now()) > 0,
+      charge: (work) => (this.#isMeasuring ? work() : this.#measure(address, work)),
+    };
+  }
+
+  #measure<Result>(address: string, work: () => Result): Result {
+    const start = this.#cpuMs();
+    this.#isMeasuring = true;
+    try {
+      return work();
+    } finally {
+      this.#isMeasuring = false;
+      this.#workOf(address).charge(this.#cpuMs() - start, this.#now());
+    }
+  }
+
+  /** A small factor lowers the rate but not the burst: one garbage collection must not use it up. */
+  #workOf(address: string): TokenBucket {
+    return this.#bucketOf(this.#work, address, WORK_MS_BURST / Math.min(1, this.#factor), WORK_MS_PER_SECOND);
   }
 
   /**
@@ -103,13 +162,22 @@ export class RateLimiter {
 
   #takeOf(buckets: Map<string, TokenBucket>, key: string, burst: number, refillPerSecond: number): void {
     if (this.#factor === 0) return;
+    this.#takeFrom(this.#bucketOf(buckets, key, burst, refillPerSecond));
+  }
+
+  #bucketOf(
+    buckets: Map<string, TokenBucket>,
+    key: string,
+    burst: number,
+    refillPerSecond: number,
+  ): TokenBucket {
     let bucket = buckets.get(key);
     if (bucket === undefined) {
       bucket = this.#bucket(burst, refillPerSecond);
       buckets.set(key, bucket);
       if (buckets.size > BUCKETS_MAX) dropOldest(buckets);
     }
-    this.#takeFrom(bucket);
+    return bucket;
   }
 
   #bucket(burst: number, refillPerSecond: number): TokenBucket {

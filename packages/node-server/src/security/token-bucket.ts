@@ -1,4 +1,4 @@
-// So much at once, and so much a second in the long run.
+// A token bucket: allows a burst at once, and a steady rate after it.
 
 export class TokenBucket {
   readonly #burst: number;
@@ -14,12 +14,26 @@ export class TokenBucket {
     this.#at = now;
   }
 
-  /** @returns 0 where there was one to take, else the seconds until there is */
+  /** Takes one token. Returns 0 if there was one, else the seconds until there is. */
   take(now: number): number {
+    const wait = this.secondsToWait(now);
+    if (wait === 0) this.#tokens -= 1;
+    return wait;
+  }
+
+  /** Takes tokens for work that is already done. The bucket can go into debt. */
+  charge(tokens: number, now: number): void {
+    this.#refill(now);
+    this.#tokens -= tokens;
+  }
+
+  secondsToWait(now: number): number {
+    this.#refill(now);
+    return this.#tokens < 1 ? (1 - this.#tokens) / this.#refillPerSecond : 0;
+  }
+
+  #refill(now: number): void {
     this.#tokens = Math.min(this.#burst, this.#tokens + ((now - this.#at) / 1000) * this.#refillPerSecond);
     this.#at = now;
-    if (this.#tokens < 1) return (1 - this.#tokens) / this.#refillPerSecond;
-    this.#tokens -= 1;
-    return 0;
   }
 }

@@ -9,7 +9,6 @@ import {
   type SettlementItem,
 } from "../replication/feed/event-feed.ts";
 import type { Services } from "../services.ts";
-import { gameAnswer } from "../views/game-answer.ts";
 import { clusterNow } from "../views/cluster-now.ts";
 import { Conflation, type ConflationClock } from "./conflation.ts";
 import {
@@ -22,6 +21,7 @@ import {
 import type { Session } from "./session.ts";
 import { SettlementNews } from "./settlement-news.ts";
 import { Subscriptions } from "./subscriptions.ts";
+import { TurnQueue } from "./turn-queue.ts";
 
 /** How often the house's money is told to admins at most. */
 const BOOK_INTERVAL_MS = 200;
@@ -34,6 +34,8 @@ export class Broadcaster implements MachineListener {
   readonly feed: EventFeed;
   readonly subscriptions = new Subscriptions<Session>();
   readonly sessions = new Set<Session>();
+  /** Shared by the long answers of all sessions. */
+  readonly turns = new TurnQueue();
   readonly #services: Services;
   readonly #clock: ConflationClock;
   readonly #onError: (error: unknown) => void;
@@ -44,8 +46,6 @@ export class Broadcaster implements MachineListener {
   #clusterTimer: (() => void) | undefined;
   #clusterTold: string | undefined;
   readonly #unsubscribe: () => void;
-  /** The snapshot of all games, as long as nothing public has happened since. */
-  #allGames: { readonly index: number; readonly bytes: Buffer } | undefined;
 
   constructor(
     services: Services,
@@ -165,7 +165,6 @@ export class Broadcaster implements MachineListener {
     this.feed.reset(index);
     this.#conflation.reset();
     this.#news.reset();
-    this.#allGames = undefined;
     for (const session of this.sessions) {
       try {
         session.startOver();
@@ -260,23 +259,6 @@ export class Broadcaster implements MachineListener {
     if (isFirst || this.sessions.size === 0) return;
     const text = clusterChangedText(cluster);
     for (const session of this.sessions) session.tell(text);
-  }
-
-  /** The `snapshot` message of all games. */
-  allGames(): { readonly index: number; readonly bytes: Buffer } {
-    const index = this.feed.lastPublicIndex;
-    if (this.#allGames?.index !== index) {
-      const { book } = this.#services.machine;
-      const games = [];
-      let cursor: number | null = null;
-      do {
-        const page = book.games({ limit: 200, ...(cursor === null ? {} : { cursor }) });
-        games.push(...page.items.map(gameAnswer));
-        cursor = page.nextCursor;
-      } while (cursor !== null);
-      this.#allGames = { index, bytes: Buffer.from(JSON.stringify({ type: "snapshot", index, games })) };
-    }
-    return this.#allGames;
   }
 
   stop(): void {

@@ -1,84 +1,109 @@
-// What a session sends: bounded by what the client takes in. Who reads too slowly is let go, so that it costs
-// this node at most a megabyte.
+// Everything a session sends, in order and no faster than the client reads. Slow clients are disconnected, so a
+// connection costs the node about a megabyte at most.
+import type { WorkBudget } from "../security/rate-limiter.ts";
+import { type LongAnswer, PART_LENGTH } from "./long-answer.ts";
 import type { SocketConnection } from "./socket-server.ts";
+import type { TurnQueue } from "./turn-queue.ts";
 
-/** A connection whose buffer passes this is closed with 1013: its client resumes where it was. */
+/** A connection with more unread bytes is closed with 1013. Its client resumes where it was. */
 export const BUFFER_BYTES_MAX = 1_048_576;
-const TRY_AGAIN_LATER = 1013;
-/** How long a slow client may take to read its way to the close frame, which tells it why. */
+/** The next part of a long answer waits while the connection buffers more than this. */
+const WINDOW_BYTES = 2 * PART_LENGTH;
+const POLL_MS = 20;
+/** The time a client has to make room for the next part. */
+const STALL_MS_MAX = 10_000;
+/** The time a slow client has to reach the close frame, which gives the reason. */
 const LINGER_MS = 10_000;
+const TRY_AGAIN_LATER = 1013;
+
+type Item = string | Uint8Array | LongAnswer;
+
+interface OutboxOptions {
+  /** Pays for long answers. They pause while it is used up. */
+  readonly budget: WorkBudget;
+  readonly turns: TurnQueue;
+  readonly onError: (error: unknown) => void;
+  readonly onClosing?: ((code: number) => void) | undefined;
+}
 
 export class Outbox {
   readonly #connection: SocketConnection;
-  /** Bytes of a snapshot or replay the client asked for: they do not count against it until they are through. */
-  #granted = 0;
-  /** Something was sent right behind such an answer. */
-  #followed = false;
-  readonly #onClosing: (code: number) => void;
+  readonly #options: OutboxOptions;
+  /** Empty, or an unfinished long answer and everything that waits behind it. */
+  #queue: Item[] = [];
+  #queuedBytes = 0;
+  /** Counted in polls, so that a pause of the node is not blamed on the client. */
+  #stalledMs = 0;
   #closed = false;
 
-  /** @param onClosing told why the node closes the connection, where it does */
-  constructor(connection: SocketConnection, onClosing: (code: number) => void = () => undefined) {
+  constructor(connection: SocketConnection, options: OutboxOptions) {
     this.#connection = connection;
-    this.#onClosing = onClosing;
+    this.#options = options;
   }
 
   get isOpen(): boolean {
     return !this.#closed;
   }
 
-  send(message: string | Uint8Array): void {
+  get unreadBytes(): number {
+    return this.#connection.bufferedBytes + this.#queuedBytes;
+  }
+
+  send(item: Item): void {
     if (this.#closed) return;
-    const buffered = this.#connection.bufferedBytes;
-    if (buffered <= BUFFER_BYTES_MAX) this.#granted = 0;
-    else if (buffered > BUFFER_BYTES_MAX + this.#granted) {
-      this.close(TRY_AGAIN_LATER, "too slow");
-      return;
+    if (this.unreadBytes > BUFFER_BYTES_MAX) this.close(TRY_AGAIN_LATER, "too slow");
+    else if (this.#queue.length === 0 && typeof item !== "function") this.#connection.send(item);
+    else {
+      this.#queuedBytes += bytesOf(item);
+      if (this.#queue.push(item) === 1) this.#flush();
     }
-    this.#connection.send(message);
   }
 
-  /** Sends an answer of any size, where the client has taken in what it was sent before. */
-  sendLarge(messages: readonly (string | Uint8Array)[]): void {
-    if (this.#closed || messages.length === 0) return;
-    if (this.#connection.bufferedBytes > BUFFER_BYTES_MAX) this.close(TRY_AGAIN_LATER, "too slow");
-    else this.#grant(messages);
+  #flush(): void {
+    try {
+      for (let item = this.#queue[0]; item !== undefined; item = this.#queue[0]) {
+        if (typeof item !== "function") this.#connection.send(item);
+        else if (!this.#sendPart(item)) return;
+        this.#queue.shift();
+        this.#queuedBytes -= bytesOf(item);
+      }
+    } catch (error) {
+      this.gone();
+      this.#connection.terminate();
+      this.#options.onError(error);
+    }
   }
 
-  /**
-   * The same for one of some hundred kilobytes, which may also come right behind a large one that is still on its way: a
-   * client asks for the games and for its own bets in one breath. Once, until it has read both.
-   */
-  sendBehindLarge(messages: readonly (string | Uint8Array)[]): void {
-    if (this.#closed || messages.length === 0) return;
-    const buffered = this.#connection.bufferedBytes;
-    if (buffered <= BUFFER_BYTES_MAX) this.#followed = false;
-    else if (this.#followed || buffered > BUFFER_BYTES_MAX + this.#granted) {
-      this.close(TRY_AGAIN_LATER, "too slow");
-      return;
-    }
-    this.#followed = true;
-    this.#grant(messages);
-  }
-
-  #grant(messages: readonly (string | Uint8Array)[]): void {
-    for (const message of messages) {
-      // At most four bytes of UTF-8 an UTF-16 unit, counted generously: the grant is an upper bound.
-      this.#granted += typeof message === "string" ? message.length * 4 : message.byteLength;
-      this.#connection.send(message);
-    }
+  /** Returns whether the answer is complete. If not, the next flush is scheduled. */
+  #sendPart(answer: LongAnswer): boolean {
+    const { budget, turns } = this.#options;
+    const flushLater = (): void => turns.add(() => this.#flush());
+    const isFull = this.#connection.bufferedBytes > WINDOW_BYTES;
+    this.#stalledMs = isFull ? this.#stalledMs + POLL_MS : 0;
+    if (this.#stalledMs > STALL_MS_MAX) this.close(TRY_AGAIN_LATER, "too slow");
+    else if (isFull || budget.isUsedUp()) setTimeout(flushLater, POLL_MS).unref();
+    else if (budget.charge(() => answer(this.#connection))) return true;
+    else flushLater();
+    return false;
   }
 
   close(code: number, reason: string): void {
     if (this.#closed) return;
-    this.#closed = true;
-    this.#onClosing(code);
+    this.gone();
+    this.#options.onClosing?.(code);
     this.#connection.close(code, reason);
     setTimeout(() => this.#connection.terminate(), LINGER_MS).unref();
   }
 
-  /** The connection is gone. */
+  /** The connection has ended: drops everything that waits. */
   gone(): void {
     this.#closed = true;
+    this.#queue = [];
+    this.#queuedBytes = 0;
   }
+}
+
+/** A long answer counts as one part, which limits how many can wait. */
+function bytesOf(item: Item): number {
+  return typeof item === "function" ? PART_LENGTH : item.length;
 }

@@ -2,6 +2,7 @@
 import type { UserId } from "@quorumbook/betting-core";
 import type { Identity } from "../security/token-verifier.ts";
 import { betDetailAnswer } from "../views/bet-answer.ts";
+import { jsonPieces, type LongAnswer, manyMessages, oneMessage } from "./long-answer.ts";
 import { asReplay, personalText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { Session, SessionContext } from "./session.ts";
@@ -62,16 +63,14 @@ export class PersonalStream {
     const missed =
       from > index ? undefined : broadcaster.feed.personalSince(userId, from, services.machine.book);
     if (missed === undefined) {
-      this.#outbox.sendBehindLarge([this.#snapshot(userId, index)]);
+      this.#outbox.send(this.#snapshot(userId, index));
       return;
     }
     const { book } = services.machine;
-    const replay: string[] = [];
-    for (const item of missed) replay.push(asReplay(personalText(item, book)));
-    this.#outbox.sendBehindLarge(replay);
+    this.#outbox.send(manyMessages(missed, (item) => asReplay(personalText(item, book))));
   }
 
-  #snapshot(userId: UserId, index: number): string {
+  #snapshot(userId: UserId, index: number): LongAnswer {
     const { book } = this.#context.services.machine;
     const openBets = [];
     let cursor: number | null = null;
@@ -82,14 +81,16 @@ export class PersonalStream {
       cursor = page.nextCursor;
     } while (cursor !== null && ++pages < OPEN_BETS_PAGES_MAX);
     const { balance = 0, openStake = 0, seq = 0 } = book.account(userId) ?? {};
-    return JSON.stringify({ type: "personalSnapshot", index, balance, openStake, seq, openBets });
+    return oneMessage(
+      jsonPieces({ type: "personalSnapshot", index, balance, openStake, seq }, "openBets", openBets),
+    );
   }
 
   /** The client gets the user's new state, in place of what happened. */
   startOver(): void {
     if (this.#identity === undefined) return;
     const index = this.#context.services.gateway.index;
-    this.#outbox.sendBehindLarge([this.#snapshot(this.#identity.userId, index)]);
+    this.#outbox.send(this.#snapshot(this.#identity.userId, index));
   }
 
   revoke(): void {

@@ -1,18 +1,21 @@
 // The games that one connection follows: a snapshot or what was missed, and from there on every message.
-import { gameId } from "@quorumbook/betting-core";
+import type { SubscribeMessage } from "../contract/socket-messages.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
-import { gameAnswer } from "../views/game-answer.ts";
+import { gamesSnapshot } from "./games-snapshot.ts";
+import { type LongAnswer, manyMessages } from "./long-answer.ts";
 import { asReplay, publicText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { Session, SessionContext } from "./session.ts";
 
-type Games = "all" | readonly number[];
+type Games = SubscribeMessage["games"];
 
 export class PublicStream {
   readonly #session: Session;
   readonly #outbox: Outbox;
   readonly #context: SessionContext;
   #following: Games | undefined;
+  /** If not, snapshots are empty: they only signal that the client must read its lists again. */
+  #wantsSnapshot = true;
   /** What has this index or a lower one is in the snapshot or replay that the client was given. */
   floor = 0;
 
@@ -22,32 +25,25 @@ export class PublicStream {
     this.#context = context;
   }
 
-  /**
-   * Begins, in place of what was before.
-   *
-   * @param from the last public index that the client has seen, where it wants what it missed
-   */
-  begin(games: Games, from: number | undefined): void {
+  /** Replaces the subscription. With `from`, replays what came after that index if the feed still has it. */
+  begin({ games, from, snapshot = true }: SubscribeMessage): void {
     const { services, broadcaster } = this.#context;
     const index = services.gateway.index;
     this.#following = games;
-    broadcaster.subscriptions.follow(this.#session, games);
+    this.#wantsSnapshot = snapshot;
+    // "open" differs from "all" only in its snapshot.
+    broadcaster.subscriptions.follow(this.#session, games === "open" ? "all" : games);
     this.#outbox.send(JSON.stringify({ type: "subscribed", games, index }));
     const missed = from === undefined || from > index ? undefined : broadcaster.feed.publicSince(from);
     if (missed === undefined) this.#sendSnapshot(games);
-    else this.#outbox.sendLarge(replay(games, missed));
+    else this.#outbox.send(replay(games, missed));
     this.floor = index;
   }
 
   #sendSnapshot(games: Games): void {
     const { services, broadcaster } = this.#context;
-    if (games === "all") {
-      this.#outbox.sendLarge([broadcaster.allGames().bytes]);
-      return;
-    }
-    const found = [...new Set(games)].flatMap((id) => services.machine.book.game(gameId(id)) ?? []);
-    const index = services.gateway.index;
-    this.#outbox.sendLarge([JSON.stringify({ type: "snapshot", index, games: found.map(gameAnswer) })]);
+    const index = typeof games === "string" ? broadcaster.feed.lastPublicIndex : services.gateway.index;
+    this.#outbox.send(gamesSnapshot(services.machine.book, this.#wantsSnapshot ? games : [], index));
   }
 
   /** The book was replaced: the client gets the new state of what it follows. */
@@ -64,11 +60,10 @@ export class PublicStream {
 }
 
 /** Followers of some games hear nothing of the others, nor of new ones. */
-function replay(games: Games, missed: readonly PublicItem[]): string[] {
-  const wanted = games === "all" ? undefined : new Set(games);
-  return missed.flatMap((item) => {
-    const { type, gameId } = item.event;
-    const isWanted = wanted === undefined || (type !== "gameCreated" && wanted.has(gameId));
-    return isWanted ? [asReplay(publicText(item))] : [];
-  });
+function replay(games: Games, missed: readonly PublicItem[]): LongAnswer {
+  const wanted = typeof games === "string" ? undefined : new Set(games);
+  const items = missed.filter(
+    ({ event }) => wanted === undefined || (event.type !== "gameCreated" && wanted.has(event.gameId)),
+  );
+  return manyMessages(items, (item) => asReplay(publicText(item)));
 }

@@ -6,6 +6,7 @@ import {
   parseClientMessage,
   type WatchMessage,
 } from "../contract/socket-messages.ts";
+import type { WorkBudget } from "../security/rate-limiter.ts";
 import type { Identity } from "../security/token-verifier.ts";
 import type { Services } from "../services.ts";
 import { BetDesk } from "./bet-desk.ts";
@@ -27,6 +28,8 @@ const POLICY_VIOLATION = 1008;
 const INTERNAL_FAILURE = 1011;
 
 export interface SessionContext {
+  /** The client's address, which limits are counted by. */
+  readonly address: string;
   readonly services: Services;
   readonly broadcaster: Broadcaster;
   /** Milliseconds since 1970. */
@@ -39,6 +42,7 @@ export interface SessionContext {
 export class Session implements ConnectionListener {
   readonly #context: SessionContext;
   readonly #connection: SocketConnection;
+  readonly #budget: WorkBudget;
   readonly #outbox: Outbox;
   readonly #public: PublicStream;
   readonly #personal: PersonalStream;
@@ -53,10 +57,16 @@ export class Session implements ConnectionListener {
   lastHeardAt: number;
 
   constructor(connection: SocketConnection, context: SessionContext) {
-    const { services, broadcaster, now } = context;
+    const { services, broadcaster, now, onError, onClosing } = context;
     this.#context = context;
     this.#connection = connection;
-    this.#outbox = new Outbox(connection, context.onClosing);
+    this.#budget = services.rates.budgetOf(context.address);
+    this.#outbox = new Outbox(connection, {
+      budget: this.#budget,
+      turns: broadcaster.turns,
+      onError,
+      onClosing,
+    });
     this.#public = new PublicStream(this, this.#outbox, context);
     this.#personal = new PersonalStream(this, this.#outbox, context);
     this.#bets = new BetDesk(this.#outbox, this.#personal, context);
@@ -65,6 +75,14 @@ export class Session implements ConnectionListener {
     this.lastHeardAt = performance.now();
     broadcaster.sessions.add(this);
     this.tell(welcomeText(services.log.status().nodeId, services.gateway.index, now()));
+  }
+
+  get address(): string {
+    return this.#context.address;
+  }
+
+  get unreadBytes(): number {
+    return this.#outbox.unreadBytes;
   }
 
   // What the connection says.
@@ -80,7 +98,9 @@ export class Session implements ConnectionListener {
   onText(text: string, bytes: number): void {
     if (!this.#outbox.isOpen) return;
     try {
-      this.#hear(text, bytes);
+      if (this.#personal.identity !== undefined || this.#queue !== undefined) this.#hear(text, bytes);
+      // Past its address's budget, a stranger still gets a few messages a second: a neighbour may be the cause.
+      else if (!this.#budget.isUsedUp() || this.#mayAsk()) this.#budget.charge(() => this.#hear(text, bytes));
     } catch (error) {
       this.#fail(error);
     }
@@ -140,7 +160,7 @@ export class Session implements ConnectionListener {
         if (this.#mayAsk()) this.#authenticate(message);
         break;
       case "subscribe":
-        if (this.#mayAsk()) this.#public.begin(message.games, message.from);
+        if (this.#mayAsk()) this.#public.begin(message);
         break;
       case "unsubscribe":
         this.#public.stop();
@@ -184,7 +204,8 @@ export class Session implements ConnectionListener {
   #authenticate({ token, from }: AuthenticateMessage): void {
     let verified: Identity | Promise<Identity>;
     try {
-      verified = this.#context.services.tokens.verify(token);
+      const { tokens, rates } = this.#context.services;
+      verified = tokens.verify(token, () => rates.takeTokenCheck(this.address));
     } catch (error) {
       this.#refuseToken(error);
       return;

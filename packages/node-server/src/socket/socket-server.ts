@@ -1,9 +1,15 @@
 // WebSockets as a port: what sessions need from whatever carries their messages.
 
+export type FragmentPosition = "first" | "middle" | "last";
+
+export type AcceptConnection = (connection: SocketConnection, handshake: Handshake) => ConnectionListener;
+
 /** One connection, as the sessions see it. */
 export interface SocketConnection {
   /** Queues one text message. Nothing happens on a connection that is closing. */
   send(message: string | Uint8Array): void;
+  /** Queues a fragment of a text message. No other message may be sent between the first and the last. */
+  sendFragment(text: string, position: FragmentPosition): void;
   /** Bytes that were queued and have not left the process. */
   readonly bufferedBytes: number;
   ping(): void;
@@ -58,7 +64,7 @@ export interface SocketGate {
  */
 export interface SocketServer {
   /** To be called once, before the first connection. */
-  onConnection(listen: (connection: SocketConnection) => ConnectionListener): void;
+  onConnection(listen: AcceptConnection): void;
   readonly connections: number;
   /** Refuses new connections and closes all with that code; returns when all are gone, or cut after a while. */
   close(code: number, reason: string): Promise<void>;

@@ -2,8 +2,11 @@
 import { STATUS_CODES } from "node:http";
 import type { UwsApp, UwsSocket } from "../uws/uws-module.ts";
 import {
+  type AcceptConnection,
   type ConnectionListener,
   FRAME_BYTES_MAX,
+  type FragmentPosition,
+  type Handshake,
   type HandshakeAnswer,
   type SocketConnection,
   type SocketGate,
@@ -14,6 +17,7 @@ import {
 const IDLE_S_MAX = 120;
 
 interface Held {
+  readonly handshake: Handshake;
   /** Frees the place that the connection was admitted to. */
   readonly release: () => void;
   connection: UwsConnection | undefined;
@@ -22,7 +26,7 @@ interface Held {
 
 export class UwsSocketServer implements SocketServer {
   readonly #connections = new Set<UwsConnection>();
-  #listen: ((connection: SocketConnection) => ConnectionListener) | undefined;
+  #listen: AcceptConnection | undefined;
   #isClosing = false;
 
   constructor(app: UwsApp, gate: SocketGate) {
@@ -47,19 +51,20 @@ export class UwsSocketServer implements SocketServer {
           refuse(gate.refuse("stopping"));
           return;
         }
-        const release = gate.admit({
+        const handshake = {
           peer: Buffer.from(response.getRemoteAddressAsText()).toString("latin1"),
           forwardedFor: header("x-forwarded-for"),
           origin: header("origin"),
           host: header("host"),
-        });
+        };
+        const release = gate.admit(handshake);
         if (typeof release !== "function") {
           refuse(release);
           return;
         }
         response.cork(() =>
           response.upgrade(
-            { release, connection: undefined, listener: undefined } satisfies Held,
+            { handshake, release, connection: undefined, listener: undefined } satisfies Held,
             request.getHeader("sec-websocket-key"),
             request.getHeader("sec-websocket-protocol"),
             "",
@@ -72,7 +77,7 @@ export class UwsSocketServer implements SocketServer {
         const connection = new UwsConnection(ws);
         this.#connections.add(connection);
         held.connection = connection;
-        held.listener = this.#listen?.(connection);
+        held.listener = this.#listen?.(connection, held.handshake);
       },
       message: (ws, message, isBinary) => {
         const { listener } = ws.getUserData();
@@ -94,7 +99,7 @@ export class UwsSocketServer implements SocketServer {
     });
   }
 
-  onConnection(listen: (connection: SocketConnection) => ConnectionListener): void {
+  onConnection(listen: AcceptConnection): void {
     this.#listen = listen;
   }
 
@@ -126,6 +131,14 @@ class UwsConnection implements SocketConnection {
     if (this.#queued.length === 0) queueMicrotask(() => this.#flush());
     this.#queued.push(message);
     this.#queuedBytes += message.length;
+  }
+
+  sendFragment(text: string, position: FragmentPosition): void {
+    this.#flush();
+    if (!this.#isOpen) return;
+    if (position === "first") this.#ws.sendFirstFragment(text, false);
+    else if (position === "middle") this.#ws.sendFragment(text);
+    else this.#ws.sendLastFragment(text);
   }
 
   #flush(): void {

@@ -3,8 +3,9 @@ import { type IncomingMessage, type Server, STATUS_CODES } from "node:http";
 import type { Duplex } from "node:stream";
 import { type RawData, type WebSocket, WebSocketServer } from "ws";
 import {
-  type ConnectionListener,
+  type AcceptConnection,
   FRAME_BYTES_MAX,
+  type Handshake,
   type HandshakeAnswer,
   type SocketConnection,
   type SocketGate,
@@ -19,7 +20,7 @@ export class WsSocketServer implements SocketServer {
   readonly #ws: WebSocketServer;
   readonly #gate: SocketGate;
   readonly #onUpgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
-  #listen: ((connection: SocketConnection) => ConnectionListener) | undefined;
+  #listen: AcceptConnection | undefined;
 
   constructor(http: Server, gate: SocketGate) {
     this.#http = http;
@@ -33,7 +34,7 @@ export class WsSocketServer implements SocketServer {
     http.on("upgrade", this.#onUpgrade);
   }
 
-  onConnection(listen: (connection: SocketConnection) => ConnectionListener): void {
+  onConnection(listen: AcceptConnection): void {
     this.#listen = listen;
   }
 
@@ -49,21 +50,24 @@ export class WsSocketServer implements SocketServer {
     }
     const { origin, host, "x-forwarded-for": forwardedFor } = request.headers;
     const peer = request.socket.remoteAddress;
-    const release = this.#gate.admit({ peer, forwardedFor: forwardedFor?.toString(), origin, host });
+    const handshake = { peer, forwardedFor: forwardedFor?.toString(), origin, host };
+    const release = this.#gate.admit(handshake);
     if (typeof release !== "function") {
       refuse(socket, release);
       return;
     }
     socket.once("close", release);
-    this.#ws.handleUpgrade(request, socket, head, (connection) => this.#accept(connection, socket));
+    this.#ws.handleUpgrade(request, socket, head, (connection) =>
+      this.#accept(connection, socket, handshake),
+    );
   }
 
-  #accept(ws: WebSocket, socket: Duplex): void {
+  #accept(ws: WebSocket, socket: Duplex, handshake: Handshake): void {
     if (this.#listen === undefined) {
       ws.close(1013, "starting");
       return;
     }
-    const listener = this.#listen(connectionOf(ws, socket));
+    const listener = this.#listen(connectionOf(ws, socket), handshake);
     ws.on("message", (data: RawData, isBinary: boolean) => {
       listener.onAlive();
       if (isBinary) listener.onBinary();
@@ -99,16 +103,18 @@ function connectionOf(ws: WebSocket, socket: Duplex): SocketConnection {
     isHeld = false;
     socket.uncork();
   };
+  const send = (message: string | Uint8Array, fin: boolean): void => {
+    if (ws.readyState !== ws.OPEN) return;
+    if (!isHeld) {
+      isHeld = true;
+      socket.cork();
+      setImmediate(letGo);
+    }
+    ws.send(message, { binary: false, fin });
+  };
   return {
-    send: (message) => {
-      if (ws.readyState !== ws.OPEN) return;
-      if (!isHeld) {
-        isHeld = true;
-        socket.cork();
-        setImmediate(letGo);
-      }
-      ws.send(message, { binary: false });
-    },
+    send: (message) => send(message, true),
+    sendFragment: (text, position) => send(text, position === "last"),
     get bufferedBytes() {
       return ws.bufferedAmount;
     },

@@ -73,6 +73,9 @@ export interface UwsBehavior<Held> {
 export interface UwsSocket<Held> {
   getUserData(): Held;
   send(message: string | Uint8Array, isBinary: boolean): number;
+  sendFirstFragment(text: string, isBinary: boolean): number;
+  sendFragment(text: string): number;
+  sendLastFragment(text: string): number;
   cork(write: () => void): this;
   getBufferedAmount(): number;
   ping(): number;

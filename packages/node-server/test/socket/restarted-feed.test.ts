@@ -65,6 +65,6 @@ describe("the feed of a node that started from a snapshot", () => {
 
   it("gives a snapshot of all games that one may resume from", async () => {
     const index = await restarted();
-    expect(node.broadcaster.allGames().index).toBe(index);
+    expect(node.broadcaster.feed.lastPublicIndex).toBe(index);
   });
 });

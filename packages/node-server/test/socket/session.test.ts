@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { unauthenticated } from "../../src/security/token-verifier.ts";
 import { Session } from "../../src/socket/session.ts";
-import type { SocketConnection } from "../../src/socket/socket-server.ts";
+import type { FragmentPosition, SocketConnection } from "../../src/socket/socket-server.ts";
 import { startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 /** Says that it has closed in the very call that closes it, as uWebSockets.js does. */
@@ -11,6 +11,14 @@ class Connection implements SocketConnection {
   readonly sent: string[] = [];
   closedWith: number | undefined;
   listener: Session | undefined;
+
+  #fragments = "";
+
+  sendFragment(text: string, position: FragmentPosition): void {
+    this.#fragments = position === "first" ? text : this.#fragments + text;
+    this.bufferedBytes += text.length;
+    if (position === "last") this.sent.push((JSON.parse(this.#fragments) as { type: string }).type);
+  }
 
   send(message: string | Uint8Array): void {
     const text = Buffer.from(message).toString();
@@ -32,18 +40,26 @@ class Connection implements SocketConnection {
   }
 }
 
+const ADDRESS = "192.0.2.1";
+
 let node: TestNode;
 let connection: Connection;
 let session: Session;
 
 beforeEach(async () => {
-  node = await startMemoryNode();
+  node = await startMemoryNode({ rateLimit: 1 });
   const { services, broadcaster } = node.node;
   connection = new Connection();
   const onError = (error: unknown): never => {
     throw error;
   };
-  session = new Session(connection, { services, broadcaster, now: () => node.log.now(), onError });
+  session = new Session(connection, {
+    address: ADDRESS,
+    services,
+    broadcaster,
+    now: () => node.log.now(),
+    onError,
+  });
   connection.listener = session;
 });
 afterEach(() => node.close());
@@ -81,19 +97,43 @@ describe("of a connection that has closed nothing is left", () => {
   });
 });
 
-it("a client of a large book gets its games and its own bets in one breath, and not twice", async () => {
+it("a client of a large book gets its games and its own bets as it reads them", async () => {
   const labels = Array.from({ length: 32 }, (_, at) => `${"Somebody ".repeat(6)}${at}`);
   for (let game = 0; game < 400; game += 1) await node.openGame(labels);
   await node.get("/api/balance", { as: "ann" });
   say({ type: "authenticate", token: await node.token("ann") });
   await expect.poll(() => connection.sent).toContain("authenticated");
   say({ type: "subscribe", games: "all" });
-  expect(connection.bufferedBytes).toBeGreaterThan(1 << 20);
-  connection.bufferedBytes = 0;
-  connection.sent.length = 0;
-  session.startOver();
-  expect(connection.sent).toEqual(["snapshot", "personalSnapshot"]);
-  expect(connection.closedWith).toBeUndefined();
   session.startPersonalOver();
-  expect(connection.closedWith).toBe(1013);
+  expect(session.unreadBytes).toBeLessThan(1 << 18);
+  connection.sent.length = 0;
+  let read = 0;
+  while (connection.sent.length < 2 && connection.closedWith === undefined) {
+    await new Promise(setImmediate);
+    read += connection.bufferedBytes;
+    connection.bufferedBytes = 0;
+  }
+  expect(connection.sent).toEqual(["snapshot", "personalSnapshot"]);
+  expect(read).toBeGreaterThan(1 << 20);
+});
+
+it("REST and WebSocket share the work budget of an address", async () => {
+  const from = (address: string) => ({ headers: { "x-forwarded-for": address } });
+  const { book } = node.node.services.machine;
+  const usage = { user: 0, system: 0 };
+  const cpu = vi.spyOn(process, "threadCpuUsage").mockReturnValue(usage);
+  vi.spyOn(book, "games").mockImplementationOnce(() => {
+    usage.user += 600e6;
+    return { items: [], nextCursor: null };
+  });
+  expect((await node.get("/api/games", from(ADDRESS))).status).toBe(200);
+  cpu.mockRestore();
+  expect((await node.get("/api/games", from(ADDRESS))).body["code"]).toBe("rate_limited");
+  expect((await node.get("/api/games", from("192.0.2.2"))).status).toBe(200);
+  say({ type: "authenticate", token: await node.token("ann") });
+  say({ type: "ping" });
+  say({ type: "subscribe", games: "open" });
+  expect(connection.sent).toEqual(["welcome", "error", "pong", "subscribed"]);
+  for (let ping = 0; ping < 1_000; ping += 1) say({ type: "ping" });
+  expect(connection.closedWith).toBe(1008);
 });

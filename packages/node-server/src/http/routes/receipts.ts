@@ -10,7 +10,7 @@ import { invalidField } from "../../contract/invalid-field.ts";
 import { ConsistencyQuery, IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Services } from "../../services.ts";
 import type { App } from "../app.ts";
-import { askerOf, readAt } from "../request-hooks.ts";
+import { addressOf, askerOf, readAt } from "../request-hooks.ts";
 import { betNotFound } from "./bets.ts";
 
 export function receiptRoutes(app: App, services: Services): void {
@@ -62,7 +62,9 @@ export function receiptRoutes(app: App, services: Services): void {
       const larger = to ?? size;
       if (larger > history.size) throw invalidField("/to", `must not be above ${history.size}`);
       if (from > larger) throw invalidField("/from", `must not be above ${larger}`);
-      return reply.send({ from, to: larger, path: history.proveConsistency(from, larger).map(base64) });
+      const budget = services.rates.budgetOf(addressOf(request, services));
+      const path = budget.charge(() => history.proveConsistency(from, larger));
+      return reply.send({ from, to: larger, path: path.map(base64) });
     },
   );
 

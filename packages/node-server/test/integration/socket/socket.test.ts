@@ -150,12 +150,13 @@ describe("a connection", () => {
   it("that does not read is let go with 1013, and keeps its place until it has read that", async () => {
     const large = await startMemoryNode();
     const { broadcaster } = large.node;
-    const text = JSON.stringify({ type: "snapshot", games: "x".repeat(20 << 20) });
-    vi.spyOn(broadcaster, "allGames").mockReturnValue({ index: 0, bytes: Buffer.from(text) });
     const slow = await SocketClient.connect(await large.port());
     slow.pause();
-    slow.send({ type: "subscribe", games: "all" });
-    slow.send({ type: "subscribe", games: "all" });
+    const text = JSON.stringify({ type: "snapshot", games: "x".repeat(20 << 20) });
+    for (const session of broadcaster.sessions) {
+      session.tell(text);
+      session.tell(text);
+    }
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(broadcaster.sessions.size).toBe(1);
     slow.resume();
@@ -203,6 +204,37 @@ describe("the public stream", () => {
     const games = socket.heard[2]?.["games"] as GameAnswer[];
     const game = (await node.get(`/api/games/${id}`)).body;
     expect(games.find((each) => each.id === id)).toEqual(game);
+  });
+
+  it("sends a large snapshot as one message, and leaves finished games out of `open`", async () => {
+    const large = await startMemoryNode();
+    const labels = Array.from({ length: 32 }, (_, at) => `${"Müller ⚽ ".repeat(6)}${at}`);
+    const ids: number[] = [];
+    for (let game = 0; game < 210; game += 1) ids.unshift(await large.openGame(labels));
+    await large.post("/api/games/3/close", {}, { as: "admin" });
+    await large.post("/api/games/100/void", { reason: "Rain" }, { as: "admin" });
+    for (const [games, expected] of [
+      ["all", ids],
+      ["open", ids.filter((id) => id !== 100)],
+    ] as const) {
+      const socket = await SocketClient.connect(await large.port());
+      socket.send({ type: "subscribe", games });
+      await socket.settled();
+      expect(socket.types()).toEqual(["welcome", "subscribed", "snapshot", "pong"]);
+      const sent = socket.heard[2]?.["games"] as GameAnswer[];
+      expect(sent.map(({ id }) => id)).toEqual(expected);
+      expect(sent.at(-1)).toEqual((await large.get("/api/games/1")).body);
+    }
+    await large.close();
+  });
+
+  it("sends an empty snapshot to a client that reads its lists over REST", async () => {
+    await node.openGame();
+    const socket = await client();
+    const snapshot = await socket.ask({ type: "subscribe", games: "all", snapshot: false }, "snapshot");
+    expect(snapshot["games"]).toEqual([]);
+    await node.openGame();
+    await socket.next("gameCreated");
   });
 
   it("tells the life of a game in order of the log", async () => {
@@ -650,7 +682,7 @@ describe("when something extraordinary happens", () => {
     await other.ask({ type: "subscribe", games: [gameId] }, "snapshot");
     const after = other.heard.length;
     const { machine } = node.node.services;
-    const broken = vi.spyOn(node.node.broadcaster, "allGames").mockImplementation(() => {
+    const broken = vi.spyOn(node.node.broadcaster.feed, "lastPublicIndex", "get").mockImplementation(() => {
       throw new Error("no memory");
     });
     await machine.restore(machine.snapshot().encode());

@@ -1,0 +1,36 @@
+// The `snapshot` message. Games are read as their part is sent, so those in later parts can be newer than `index`.
+import { type Book, gameId, type GameView, type Page } from "@quorumbook/betting-core";
+import type { SubscribeMessage } from "../contract/socket-messages.ts";
+import { gameAnswer } from "../views/game-answer.ts";
+import { jsonPieces, type LongAnswer, oneMessage, PAUSE } from "./long-answer.ts";
+
+const PAGE_GAMES = 200;
+
+type Items = Generator<object | typeof PAUSE>;
+
+export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], index: number): LongAnswer {
+  // Games created from now on arrive as `gameCreated`.
+  const newest = book.games({ limit: 1 }).items[0]?.id ?? 0;
+  const items = typeof games === "string" ? gamesUpTo(book, newest, games) : gamesById(book, games);
+  return oneMessage(jsonPieces({ type: "snapshot", index }, "games", items));
+}
+
+function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {
+  let cursor: number | null = newest + 1;
+  while (cursor !== null) {
+    const page: Page<GameView> = book.games({ limit: PAGE_GAMES, cursor });
+    const found = page.items.filter(
+      ({ status }) => which === "all" || (status !== "settled" && status !== "voided"),
+    );
+    for (const game of found) yield gameAnswer(game);
+    cursor = page.nextCursor;
+    if (cursor !== null && found.length < PAGE_GAMES) yield PAUSE;
+  }
+}
+
+function* gamesById(book: Book, ids: readonly number[]): Items {
+  for (const id of new Set(ids)) {
+    const game = book.game(gameId(id));
+    if (game !== undefined) yield gameAnswer(game);
+  }
+}

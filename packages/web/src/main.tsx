@@ -9,7 +9,6 @@ import "./styles/tables.css";
 import "./styles/dialogs.css";
 import "./styles/forms.css";
 import "./styles/pages.css";
-import "./styles/console.css";
 import "./styles/virtual.css";
 import "./styles/touch.css";
 import { render } from "preact";

@@ -8,9 +8,8 @@ export type Route =
   | { readonly page: "draw"; readonly gameId: number | null }
   | { readonly page: "bets" }
   | { readonly page: "account" }
+  /** Everything below /admin: views/console.tsx picks the screen. */
   | { readonly page: "admin" }
-  | { readonly page: "admin-game"; readonly gameId: number }
-  | { readonly page: "audit" }
   | { readonly page: "cluster" }
   | { readonly page: "login" }
   | { readonly page: "not-found" };
@@ -25,13 +24,11 @@ export function parsePath(path: string): Route {
     return route.page === "game" ? { page: "draw", gameId: route.gameId } : route;
   }
   if (first === "draw" && depth === 0) return { page: "draw", gameId: null };
-  if (first === "admin" && second === "audit" && depth === 1) return { page: "audit" };
-  if (first === "admin" && second === "games" && depth === 2) return withId("admin-game", third);
+  if (first === "admin") return { page: "admin" };
   if (depth > 0) return { page: "not-found" };
   switch (first) {
     case "bets":
     case "account":
-    case "admin":
     case "cluster":
     case "login":
       return { page: first };
@@ -40,7 +37,7 @@ export function parsePath(path: string): Route {
   }
 }
 
-function withId(page: "game" | "admin-game", text: string | undefined): Route {
+function withId(page: "game", text: string | undefined): Route {
   return /^[1-9]\d{0,9}$/.test(text ?? "") ? { page, gameId: Number(text) } : { page: "not-found" };
 }
 

@@ -10,8 +10,8 @@ test.each<[string, Route]>([
   ["/account", { page: "account" }],
   ["/admin", { page: "admin" }],
   ["/admin/", { page: "admin" }],
-  ["/admin/games/3", { page: "admin-game", gameId: 3 }],
-  ["/admin/audit", { page: "audit" }],
+  ["/admin/games/3", { page: "admin" }],
+  ["/admin/audit", { page: "admin" }],
   ["/cluster", { page: "cluster" }],
   ["/login", { page: "login" }],
 ])("%s is a page", (path, route) => {
@@ -29,7 +29,6 @@ test.each([
   "/draw/1",
   "/nothing",
   "/bets/1",
-  "/admin/x",
 ])("%s is none", (path) => {
   expect(parsePath(path)).toEqual({ page: "not-found" });
 });

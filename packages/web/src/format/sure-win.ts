@@ -1,6 +1,6 @@
 // How bettors would win for sure, in words: for the admin who sets the terms.
 import type { SureWin } from "@quorumbook/client";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/staff.ts";
 import { formatMoney } from "./money.ts";
 
 /**

@@ -2,7 +2,6 @@
 import { type Bet, factNumber, type Problem } from "@quorumbook/client";
 import { formatMoney } from "../format/money.ts";
 import type { Tone } from "../stores/notices.ts";
-import { admins } from "./admins.ts";
 import { frame } from "./frame.ts";
 
 /** Sentences for refusals, by code. What is not listed says what the server said. */
@@ -38,7 +37,7 @@ const problems = new Map<string, (problem: Problem) => string>(
     insufficient_balance: (problem: Problem) =>
       `Not enough money: your balance is ${money(problem, "balance")}.`,
     house_underfunded: () => "The house cannot cover this margin.",
-    preview_stale: () => admins.admin.stale,
+    preview_stale: () => "The book changed since the preview. Look again.",
     margin_exceeded: () => "Without these stakes the house could lose more on the game than its margin.",
     drawn_game: () => "This result is drawn: the parties' seeds decide it, and nobody else.",
     unknown_seed: () => "This seed opens no commitment of this draw.",

@@ -8,7 +8,7 @@ import { StatusBadge } from "../parts/controls/status-badge.tsx";
 import { VoidBetDialog } from "../parts/house/void-bet-dialog.tsx";
 import { WithdrawOutcome } from "../parts/house/withdraw-outcome.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/staff.ts";
 import { DrawLink } from "../virtual/draw-link.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 

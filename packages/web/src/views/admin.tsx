@@ -11,7 +11,7 @@ import { isTyping } from "../parts/controls/use-shortcuts.ts";
 import { useAgain } from "../parts/controls/use-again.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { formatMoney } from "../format/money.ts";
-import { problemText, strings } from "../strings.ts";
+import { problemText, strings } from "../strings/staff.ts";
 
 export function AdminPage() {
   useTitle(strings.admin.title);

@@ -17,9 +17,7 @@ import { LoginPage } from "./login.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 
 const DrawPage = lazyPage(async () => (await import("./draw.tsx")).DrawPage);
-const AdminPage = lazyPage(async () => (await import("./admin.tsx")).AdminPage);
-const AdminGamePage = lazyPage(async () => (await import("./admin-game.tsx")).AdminGamePage);
-const AuditPage = lazyPage(async () => (await import("./audit.tsx")).AuditPage);
+const Console = lazyPage(async () => (await import("./console.tsx")).Console);
 const ClusterPage = lazyPage(async () => (await import("./cluster.tsx")).ClusterPage);
 
 /** Pages on which bets are made have the slip beside them. */
@@ -70,19 +68,7 @@ function Page({ route }: { route: Route }) {
     case "admin":
       return (
         <SignedIn roles={["admin"]}>
-          <AdminPage />
-        </SignedIn>
-      );
-    case "admin-game":
-      return (
-        <SignedIn roles={["admin"]}>
-          <AdminGamePage key={route.gameId} gameId={route.gameId} />
-        </SignedIn>
-      );
-    case "audit":
-      return (
-        <SignedIn roles={["admin"]}>
-          <AuditPage />
+          <Console />
         </SignedIn>
       );
     case "cluster":

@@ -9,7 +9,7 @@ import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { download } from "../parts/controls/download.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { PagedList } from "../stores/paged-list.ts";
-import { problemText, strings } from "../strings.ts";
+import { problemText, strings } from "../strings/staff.ts";
 
 const MONEY_FIELDS = new Set([
   "house",

@@ -1,3 +1,4 @@
+import "../styles/console.css";
 import { useEffect, useState } from "preact/hooks";
 import type { Cluster, ClusterNode, NodeFigures } from "@quorumbook/client";
 import { cluster, commands, notices, session, streamState, watching } from "../client.ts";
@@ -10,7 +11,7 @@ import { Fact } from "../parts/controls/facts.tsx";
 import { Leadership } from "../parts/cluster/leadership.tsx";
 import { AddLearnerForm, MemberActions } from "../parts/cluster/member-actions.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { problemText, strings } from "../strings.ts";
+import { problemText, strings } from "../strings/staff.ts";
 
 export function ClusterPage() {
   useTitle(strings.cluster.title);

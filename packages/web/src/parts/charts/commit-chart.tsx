@@ -1,7 +1,7 @@
 import { useRef } from "preact/hooks";
 import { cluster } from "../../client.ts";
 import { formatCount, formatTenths } from "../../format/number.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { useLines } from "./use-lines.ts";
 
 /** How long commands waited until a majority had them, over all nodes, since the page was opened. */

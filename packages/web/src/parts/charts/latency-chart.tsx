@@ -1,7 +1,7 @@
 import { useRef } from "preact/hooks";
 import { demo } from "../../client.ts";
 import { formatTenths } from "../../format/number.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { useLines } from "./use-lines.ts";
 
 /** How long bets took from sending to the answer that a majority has them, over the last two minutes. */

@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import { demo, notices } from "../../client.ts";
 import { formatCount } from "../../format/number.ts";
 import type { DemoAction, DemoFigures, DemoNode } from "@quorumbook/client";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { LatencyChart } from "../charts/latency-chart.tsx";
 import { BusyButton } from "../controls/busy-button.tsx";
 

@@ -1,7 +1,7 @@
 import { cluster, serverClock } from "../../client.ts";
 import { formatClock } from "../../format/time.ts";
 import type { Election } from "../../stores/cluster.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 
 /** Percent of the band, however wide it is. */
 const WIDTH = 100;

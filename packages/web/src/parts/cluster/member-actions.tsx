@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { Answer, Cluster, ClusterNode } from "@quorumbook/client";
 import { cluster, commands, notices } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 
 /** What operators may do with a member: hand it the lead, give it a vote, take it out. */

@@ -6,7 +6,7 @@ import { formatMoney, parseMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { formatClock } from "../../format/time.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/staff.ts";
 import { VoidBetDialog } from "./void-bet-dialog.tsx";
 
 const LINES_SHOWN = 12;

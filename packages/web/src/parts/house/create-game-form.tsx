@@ -5,7 +5,7 @@ import { commands, games, intentions, notices } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { readTerms, sureWinUnder, type TermsFault } from "../../format/game-terms.ts";
 import { formatMoney } from "../../format/money.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { TimeInput } from "../controls/time-input.tsx";
 

@@ -7,7 +7,7 @@ import { hasWon } from "../../format/winners.ts";
 import { sureWinText } from "../../format/sure-win.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { NumberColumns } from "../controls/number-columns.tsx";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { Bars } from "../charts/bars.tsx";
 import { WhatIf } from "./what-if.tsx";
 import { useExposure } from "./use-exposure.ts";

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { GameStatus } from "@quorumbook/client";
 import { commands, games, notices } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/staff.ts";
 import { ActionDialog } from "../controls/action-dialog.tsx";
 import { SettleDialog } from "./settle-dialog.tsx";
 

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { commands, games } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { GameActions } from "./game-actions.tsx";
 import { StatusBadge } from "../controls/status-badge.tsx";
 import { isAtRisk } from "./use-worst-cases.ts";

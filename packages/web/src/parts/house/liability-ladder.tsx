@@ -1,7 +1,7 @@
 import { book, games } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatPercent } from "../../format/odds.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { Bars } from "../charts/bars.tsx";
 import { useWorstCases } from "./use-worst-cases.ts";
 

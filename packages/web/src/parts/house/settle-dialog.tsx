@@ -11,7 +11,7 @@ import { commands, games, notices } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatCount } from "../../format/number.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { problemText, strings } from "../../strings.ts";
+import { problemText, strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 import { Facts } from "../controls/facts.tsx";
 import { Segmented } from "../controls/segmented.tsx";

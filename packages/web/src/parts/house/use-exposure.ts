@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Exposure } from "@quorumbook/client";
 import { commands } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { problemText } from "../../strings.ts";
+import { problemText } from "../../strings/staff.ts";
 import { useAgain } from "../controls/use-again.ts";
 
 /**

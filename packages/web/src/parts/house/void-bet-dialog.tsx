@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { commands, games, notices, preferences, ticker } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { ForcibleDialog } from "../controls/forcible-dialog.tsx";
 

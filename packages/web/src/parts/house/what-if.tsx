@@ -9,7 +9,7 @@ import { formatOdds } from "../../format/odds.ts";
 import { type Change, type Outlook, outlookOf, type Position } from "../../format/what-if.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { NumberColumns } from "../controls/number-columns.tsx";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 
 type Kind = Change["type"];
 

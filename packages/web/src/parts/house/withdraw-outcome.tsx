@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { commands, games, notices } from "../../client.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/staff.ts";
 import { ForcibleDialog } from "../controls/forcible-dialog.tsx";
 
 /** So many must be left to bet on. */

@@ -52,6 +52,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} takes {{ $value }} s to write and sync."
 
+      - alert: QuorumbookBookInTheFuture
+        expr: min(quorumbook_log_time_ahead_seconds) > 60
+        labels: { severity: page }
+        annotations:
+          summary: "The book's time is {{ $value }} s ahead of the clocks. Games and breaks end early."
+
       - alert: QuorumbookClockWrong
         expr: abs(quorumbook_clock_offset_seconds) > 1
         for: 1m

@@ -1,6 +1,7 @@
 // The WebSocket as one endless stream: it reconnects by itself to whatever node answers, resumes both streams after
 // the last index it got, and says how current what came is. Duplicates at the seam are possible (it resumes one
 // index early, as a connection may be cut between two messages of one entry); the stores drop them by version and seq.
+import type { BookHistory } from "./book-history.ts";
 import type { Answer } from "./http-client.ts";
 import type {
   BetConfirmed,
@@ -24,6 +25,8 @@ export interface Socket {
 }
 
 export interface EventStreamPorts {
+  /** `HttpClient.history`. With it, the stream starts over when the book was restored or replaced. */
+  readonly history?: BookHistory;
   openSocket(): Socket;
   /** The access token, fresh if need be; null for a guest. */
   token(): Promise<string | null>;
@@ -71,7 +74,7 @@ const REAUTHENTICATE_MS = 5_000;
 export class EventStream {
   readonly #ports: EventStreamPorts;
   readonly #handlers: EventStreamHandlers;
-  #games: "all" | readonly number[];
+  #games: "all" | "open" | readonly number[];
   /** Bets that were sent and not answered, by their key. */
   readonly #bets = new Map<
     string,
@@ -94,12 +97,15 @@ export class EventStream {
   #personalUser: string | null = null;
   #authenticatedWith: string | null = null;
   #stopped = false;
+  #wantsSnapshot = true;
+  #isAuthenticating = false;
+  #leaveHistory: (() => void) | undefined;
 
   /** @param games which of them to follow; none for whoever wants the personal stream alone */
   constructor(
     ports: EventStreamPorts,
     handlers: EventStreamHandlers,
-    games: "all" | readonly number[] = "all",
+    games: "all" | "open" | readonly number[] = "all",
   ) {
     this.#ports = ports;
     this.#handlers = handlers;
@@ -113,11 +119,14 @@ export class EventStream {
   /** Connects, and stays connected until `stop`. */
   start(): void {
     this.#stopped = false;
+    this.#leaveHistory ??= this.#ports.history?.onChanged(() => this.#startOver());
     this.#connect();
   }
 
   stop(): void {
     this.#stopped = true;
+    this.#leaveHistory?.();
+    this.#leaveHistory = undefined;
     this.#dropSocket();
   }
 
@@ -139,6 +148,7 @@ export class EventStream {
     }
     if (token === this.#authenticatedWith) return;
     this.#authenticatedWith = token;
+    this.#isAuthenticating = true;
     const from = this.#personalIndex > 0 ? { from: this.#personalIndex } : {};
     this.#send({ type: "authenticate", token, ...from });
   }
@@ -153,10 +163,22 @@ export class EventStream {
   }
 
   /** Follows these games from now on, beginning with a snapshot of them. */
-  follow(games: "all" | readonly number[]): void {
+  follow(games: "all" | "open" | readonly number[]): void {
     this.#games = games;
+    this.#wantsSnapshot = true;
     this.#publicIndex = 0;
     if (this.#nodeId !== "") this.#subscribe(0);
+  }
+
+  /**
+   * Follows all changes after the index `from`, for a caller that has read the games by REST. If a node cannot resume
+   * from there, it sends an empty snapshot, and the caller must read again.
+   */
+  followChanges(from: number): void {
+    this.#games = "all";
+    this.#wantsSnapshot = false;
+    this.#publicIndex = from;
+    if (this.#nodeId !== "") this.#subscribe(from);
   }
 
   /** Watches this from now on, on every connection, for as long as the role allows it. */
@@ -219,6 +241,13 @@ export class EventStream {
     );
   }
 
+  #startOver(): void {
+    this.#publicIndex = 0;
+    this.#personalIndex = 0;
+    // A connection that was not welcomed yet has not subscribed, and can stay.
+    if (this.#nodeId !== "") this.#reconnectNow();
+  }
+
   #reconnectNow(): void {
     this.#dropSocket();
     this.#connect();
@@ -244,8 +273,16 @@ export class EventStream {
     this.#lastHeard = this.#ports.now();
     this.#watchSilence();
     const message = JSON.parse(data) as ServerMessage;
+    if (message.type === "welcome") this.#compareHistory(message.bookId, message.index);
     if ("index" in message && typeof message.index === "number") this.#handlers.onIndex(message.index);
     this.#dispatch(message);
+  }
+
+  #compareHistory(bookId: string | undefined, index: number): void {
+    const { history } = this.#ports;
+    if (history === undefined || bookId === undefined) return;
+    history.sawBook(bookId);
+    if (index < history.seenIndex) void history.check();
   }
 
   #dispatch(message: ServerMessage): void {
@@ -263,6 +300,7 @@ export class EventStream {
         this.#caughtUp();
         break;
       case "authenticated":
+        this.#isAuthenticating = false;
         this.#handlers.onAuthenticated(message.index, this.#personalIndex > 0);
         if (this.#personalIndex === 0) this.#personalIndex = message.index;
         if (Object.keys(this.#watched).length > 0) this.#send({ type: "watch", ...this.#watched });
@@ -315,7 +353,7 @@ export class EventStream {
         break;
       case "error":
         this.#handlers.onRefused?.(message.code, message.detail);
-        if (message.code === "unauthenticated") this.#authenticateLater();
+        if (this.#isTokenRefused(message.code)) this.#authenticateLater();
         break;
       default:
         // A newer server may say more than this program understands.
@@ -348,7 +386,15 @@ export class EventStream {
     this.#bets.get(requestId)?.settle({ ok: false, problem });
   }
 
+  #isTokenRefused(code: string): boolean {
+    return (
+      code === "unauthenticated" ||
+      (this.#isAuthenticating && (code === "rate_limited" || code === "overloaded"))
+    );
+  }
+
   #authenticateLater(): void {
+    this.#isAuthenticating = false;
     const socket = this.#socket;
     this.#authenticatedWith = null;
     this.#ports.after(REAUTHENTICATE_MS, () => {
@@ -361,7 +407,8 @@ export class EventStream {
     const behind = this.#publicIndex > 0 ? Math.max(0, serverIndex - this.#publicIndex) : 0;
     this.#become(this.#publicIndex > 0 ? { type: "catching-up", behind } : { type: "connecting" });
     const from = this.#publicIndex > 0 ? { from: this.#publicIndex } : {};
-    this.#send({ type: "subscribe", games: this.#games, ...from });
+    const snapshot = this.#wantsSnapshot ? {} : { snapshot: false };
+    this.#send({ type: "subscribe", games: this.#games, ...snapshot, ...from });
     void this.authenticate();
     this.#send({ type: "ping" });
   }

@@ -1,5 +1,6 @@
 // Requests to the entry point. Any game node may answer any of them, so each carries the newest log index that this
 // client has seen: a node that is behind waits instead of showing the past.
+import { BookHistory } from "./book-history.ts";
 import {
   type Problem,
   isSafeToRetry,
@@ -49,9 +50,25 @@ export interface HttpPorts {
 const RETRY_MS = 200;
 const RETRY_MS_MAX = 3_000;
 
+/** A client remembers the history of so many of its latest keys. */
+const KEYS_MAX = 1_000;
+
+const HISTORY_CHANGED: Problem = {
+  code: "history_changed",
+  status: 409,
+  detail: "The book was restored or replaced. Read everything again.",
+  facts: {},
+};
+
 export class HttpClient {
+  /** Tells when the book was restored or replaced. */
+  readonly history: BookHistory = new BookHistory(async () => {
+    const answer = await this.#once("GET", "/api/cluster?consistency=linearizable", { minIndex: 0 }, null);
+    return answer.ok ? answer.index : undefined;
+  });
   readonly #ports: HttpPorts;
-  #seenIndex = 0;
+  /** `history.changes` at the first use of each idempotency key. */
+  readonly #keys = new Map<string, number>();
 
   constructor(ports: HttpPorts) {
     this.#ports = ports;
@@ -59,12 +76,12 @@ export class HttpClient {
 
   /** The newest log index that any answer or message has shown. */
   get seenIndex(): number {
-    return this.#seenIndex;
+    return this.history.seenIndex;
   }
 
   /** Raises the least index that later answers must contain. Messages of the event stream report theirs here. */
   sawIndex(index: number): void {
-    if (index > this.#seenIndex) this.#seenIndex = index;
+    this.history.sawIndex(index);
   }
 
   get<Value>(path: string, options: RequestOptions = {}): Promise<Answer<Value>> {
@@ -81,12 +98,18 @@ export class HttpClient {
    * @returns the parsed answer, or the problem; never throws for what the network or a server does
    */
   async request<Value>(method: string, path: string, options: RequestOptions = {}): Promise<Answer<Value>> {
+    const changes = this.#changesAtFirstUse(options.key);
     let renewed = false;
     let retriesLeft = options.retries ?? 4;
     for (let pause = RETRY_MS; ; pause = Math.min(pause * 2, RETRY_MS_MAX)) {
       const token = await this.#ports.token();
+      // A write is never carried into another history, where its ids can mean other games.
+      if (method !== "GET" && changes !== this.history.changes)
+        return { ok: false, problem: HISTORY_CHANGED };
       const answer = await this.#once<Value>(method, path, options, token);
       if (answer.ok) return answer;
+      if (answer.problem.code === "history_changed" && method === "GET" && retriesLeft-- > 0) continue;
+      if (answer.problem.code === "replica_behind") await this.history.check();
       if (answer.problem.code === "unauthenticated" && token !== null && !renewed) {
         renewed = true;
         if (await this.#ports.renew(token)) continue;
@@ -97,6 +120,14 @@ export class HttpClient {
     }
   }
 
+  #changesAtFirstUse(key: string | undefined): number {
+    if (key === undefined) return this.history.changes;
+    const changes = this.#keys.get(key) ?? this.history.changes;
+    this.#keys.set(key, changes);
+    if (this.#keys.size > KEYS_MAX) this.#keys.delete(this.#keys.keys().next().value ?? key);
+    return changes;
+  }
+
   async #once<Value>(
     method: string,
     path: string,
@@ -105,7 +136,9 @@ export class HttpClient {
   ): Promise<Answer<Value>> {
     const headers: Record<string, string> = { accept: "application/json" };
     if (token !== null) headers["authorization"] = `Bearer ${token}`;
-    const minIndex = options.minIndex ?? this.#seenIndex;
+    const { bookId, seenIndex, changes } = this.history;
+    if (bookId !== undefined) headers["book-id"] = bookId;
+    const minIndex = options.minIndex ?? seenIndex;
     if (minIndex > 0 && !path.startsWith("/api/auth/")) headers["book-min-index"] = String(minIndex);
     if (options.key !== undefined) headers["idempotency-key"] = options.key;
     const init: RequestInit = { method, headers, credentials: "same-origin" };
@@ -120,7 +153,12 @@ export class HttpClient {
     try {
       const response = await this.#ports.fetch(path, init);
       const index = Number(response.headers.get("book-index") ?? 0);
-      if (Number.isSafeInteger(index)) this.sawIndex(index);
+      // A late answer from before a change must not bring the old history back.
+      if (changes === this.history.changes) {
+        const answeredBy = response.headers.get("book-id");
+        if (answeredBy !== null) this.history.sawBook(answeredBy);
+        this.sawIndex(index);
+      }
       if (!response.ok) return { ok: false, problem: await readProblem(response) };
       const value: unknown = response.status === 204 ? undefined : await response.json();
       if (response.status === 202 && path === "/api/bets") {

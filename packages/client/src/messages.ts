@@ -114,7 +114,13 @@ export interface BetRejected {
 
 /** Answers on this connection. */
 export type ConnectionMessage =
-  | { readonly type: "welcome"; readonly nodeId: string; readonly index: number; readonly serverTime: string }
+  | {
+      readonly type: "welcome";
+      readonly bookId?: string;
+      readonly nodeId: string;
+      readonly index: number;
+      readonly serverTime: string;
+    }
   | { readonly type: "subscribed"; readonly index: number }
   | { readonly type: "authenticated"; readonly userId: string; readonly index: number }
   | { readonly type: "authExpired" }

@@ -1,6 +1,6 @@
 // Somebody who is logged in by name and password, and stays so: for programs, which keep the refresh cookie themselves.
 // A page in a browser cannot see it, and has a session of its own.
-import { type Problem, networkProblem, readProblem } from "./problem.ts";
+import { type Problem, networkProblem, NOT_UNDERSTOOD, readProblem } from "./problem.ts";
 import type { SecondFactor, User } from "./types.ts";
 
 export interface PasswordSessionPorts {
@@ -20,6 +20,9 @@ interface Entered extends Renewed {
 /** A token is renewed when this share of its life is over, so that no request meets its end. */
 const RENEW_AFTER_SHARE = 0.8;
 
+/** The pause after `rate_limited`, if the server names none. */
+const LIMITED_SECONDS = 60;
+
 export class PasswordSession {
   readonly #ports: PasswordSessionPorts;
   #credentials: { readonly username: string; readonly password: string } | undefined;
@@ -27,6 +30,7 @@ export class PasswordSession {
   /** By name. Empty in a browser, which keeps them to itself. */
   readonly #cookies = new Map<string, string>();
   #user: User | undefined;
+  #loginNotBefore = Number.NEGATIVE_INFINITY;
   #renewing: Promise<boolean> | undefined;
 
   constructor(ports: PasswordSessionPorts) {
@@ -73,8 +77,25 @@ export class PasswordSession {
   async #renewOrLogIn(): Promise<boolean> {
     if (this.#credentials === undefined) return false;
     if (this.#cookies.size > 0 && (await this.#renewByCookie())) return true;
-    const { username, password } = this.#credentials;
-    return (await this.login(username, password)) === null;
+    return this.#logInAgain();
+  }
+
+  /** Failed logins count against the owner and the address. So a refused password is dropped until `login` is called. */
+  async #logInAgain(): Promise<boolean> {
+    const credentials = this.#credentials;
+    if (credentials === undefined || this.#ports.now() < this.#loginNotBefore) return false;
+    const problem = await this.login(credentials.username, credentials.password);
+    if (problem === null) return true;
+    if (problem.code === "rate_limited") {
+      this.#loginNotBefore = this.#ports.now() + (problem.retryAfter ?? LIMITED_SECONDS) * 1000;
+    }
+    const isRefused = problem.code !== NOT_UNDERSTOOD && (problem.status === 401 || problem.status === 403);
+    if (isRefused && credentials === this.#credentials) {
+      this.#credentials = undefined;
+      this.#token = undefined;
+      this.#user = undefined;
+    }
+    return false;
   }
 
   async #renewByCookie(): Promise<boolean> {

@@ -88,10 +88,14 @@ export class QuorumbookClient {
    *
    * @param handlers what to do with messages; what is left out is not heard
    */
-  follow(handlers: Partial<EventStreamHandlers>, games: "all" | readonly number[] = "all"): EventStream {
+  follow(
+    handlers: Partial<EventStreamHandlers>,
+    games: "all" | "open" | readonly number[] = "all",
+  ): EventStream {
     const nothing = (): void => undefined;
     const stream = new EventStream(
       {
+        history: this.http.history,
         openSocket: () => openSocket(this.#url),
         token: () => this.session.token(),
         now: Date.now,

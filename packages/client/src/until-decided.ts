@@ -56,7 +56,8 @@ export async function untilDecided<Value>(
     open ||= leavesOutcomeOpen(problem);
     // "Did nothing" speaks of this attempt alone: an earlier one that got no answer may still take effect.
     const didNothing = isSafeToRetry(problem) || problem.code === "rate_limited";
-    if (problem.code === "unauthenticated" && open) return { type: "undecided", problem };
+    const cannotAsk = problem.code === "unauthenticated" || problem.code === "history_changed";
+    if (cannotAsk && open) return { type: "undecided", problem };
     if (!leavesOutcomeOpen(problem) && !didNothing) return { type: "refused", problem };
     if (!open && ++safeRefusals > safeRetries) return { type: "refused", problem };
     await ports.wait(retryPause(pause, ports.random(), problem.retryAfter));

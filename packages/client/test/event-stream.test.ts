@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { BookHistory } from "../src/book-history.ts";
 import { EventStream, type Socket } from "../src/event-stream.ts";
 import type { PersonalMessage, PublicMessage } from "../src/messages.ts";
 
@@ -43,6 +44,7 @@ function streamOf(initialToken: string | null = null) {
   let timerId = 0;
   const stream = new EventStream(
     {
+      history: new BookHistory(async () => undefined),
       openSocket: () => {
         const socket = new FakeSocket();
         sockets.push(socket);
@@ -105,6 +107,24 @@ const oddsChanged = (index: number) => ({
 });
 
 describe("the public stream", () => {
+  test("starts over with a snapshot in a restored book", () => {
+    const { stream, socket, advance } = streamOf();
+    stream.start();
+    socket().say({ ...welcome(10), bookId: "a" }, oddsChanged(15));
+    socket().cut();
+    advance(300);
+    socket().say({ ...welcome(40), bookId: "b" });
+    expect(socket().last("subscribe")).toEqual({ type: "subscribe", games: "all" });
+  });
+
+  test("can follow changes from an index without a snapshot", () => {
+    const { stream, socket } = streamOf();
+    stream.followChanges(7);
+    stream.start();
+    socket().say(welcome(10));
+    expect(socket().last("subscribe")).toEqual({ type: "subscribe", games: "all", snapshot: false, from: 7 });
+  });
+
   test("begins with a snapshot and is live when the pong behind it has come", () => {
     const { stream, socket, heard } = streamOf();
     stream.start();

@@ -144,3 +144,46 @@ describe("a refused token", () => {
     expect(sent).toHaveLength(2);
   });
 });
+
+describe("another history", () => {
+  const at = (bookId: string, index: number, answer = json({})): Response => {
+    answer.headers.set("book-id", bookId);
+    answer.headers.set("book-index", String(index));
+    return answer;
+  };
+
+  test("a read starts over in a restored book", async () => {
+    const { client, sent } = clientOf([
+      at("a", 40),
+      at("b", 20, problem("history_changed", 409)),
+      at("b", 20),
+    ]);
+    await client.get("/api/games");
+    expect(await client.get("/api/games")).toMatchObject({ ok: true, index: 20 });
+    const asked = sent.map(({ headers }) => `${headers.get("book-id")} ${headers.get("book-min-index")}`);
+    expect(asked).toEqual(["null null", "a 40", "b 20"]);
+    expect(client.history.changes).toBe(1);
+  });
+
+  test("a bet that got no answer is not repeated in the other book", async () => {
+    const { client, sent } = clientOf([at("a", 40), new Error("cut")]);
+    await client.get("/api/games");
+    await client.post("/api/bets", { key: "key-0001" });
+    client.history.sawBook("b");
+    expect(await client.post("/api/bets", { key: "key-0001" })).toMatchObject({
+      problem: { code: "history_changed" },
+    });
+    expect(sent).toHaveLength(2);
+  });
+
+  test.each([
+    ["a late node is no change", 40, 0],
+    ["a majority with fewer entries is a change", 20, 1],
+  ])("under the same id, %s", async (_title, newest, changes) => {
+    const behind = at("a", 20, problem("replica_behind", 503));
+    const { client } = clientOf([at("a", 40), behind, at("a", newest), at("a", newest)]);
+    await client.get("/api/games");
+    expect((await client.get("/api/games")).ok).toBe(true);
+    expect([client.history.changes, client.seenIndex]).toEqual([changes, newest]);
+  });
+});

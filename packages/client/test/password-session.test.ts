@@ -86,3 +86,25 @@ test("a wrong password is a problem, and leaves a guest", async () => {
   expect(await session.login("ann", "wrong")).toMatchObject({ code: "invalid_credentials", status: 401 });
   expect(await session.token()).toBeNull();
 });
+
+test.each([
+  ["invalid_credentials", 401, 1],
+  ["second_factor_required", 401, 1],
+  ["rate_limited", 429, 2],
+  ["overloaded", 503, 10],
+])("after %s (%i), ten requests in 100 s cause %i logins", async (code, status, expected) => {
+  const server = { refuses: false, refused: 0, now: 0 };
+  const fetch = async (): Promise<Response> => {
+    if (!server.refuses) return Response.json({ user: {}, accessToken: "token", expiresIn: 100 });
+    server.refused += 1;
+    return Response.json({ code }, { status, headers: { "content-type": "application/problem+json" } });
+  };
+  const session = new PasswordSession({ fetch, now: () => server.now });
+  await session.login("ann", "old");
+  server.refuses = true;
+  for (; server.now < 100_000; server.now += 10_000) expect(await session.renew("token")).toBe(false);
+  expect(server.refused).toBe(expected);
+  server.refuses = false;
+  await session.login("ann", "new");
+  expect(await session.token()).toBe("token");
+});

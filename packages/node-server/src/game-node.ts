@@ -1,6 +1,6 @@
 // A game node put together: machine, log, gateway, routes, sockets. `main.ts` gives it a replicated log and the
 // real clock; tests a log in memory.
-import type { KeyObject } from "node:crypto";
+import { hash, type KeyObject } from "node:crypto";
 import { clientAddressBy } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { Front } from "./front/front.ts";
@@ -16,6 +16,7 @@ import { BettingStateMachine } from "./replication/book/betting-state-machine.ts
 import { CommandGateway } from "./replication/book/command-gateway.ts";
 import { startHashing } from "./receipts/hash-history.ts";
 import { Notary, originOf } from "./receipts/notary.ts";
+import { watchBookTime } from "./replication/book/book-time.ts";
 import { startDuties } from "./replication/book/leader-duties.ts";
 import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
@@ -133,6 +134,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       commits,
     });
   const services: Services = {
+    bookId: hash("sha256", options.clusterId).slice(0, 16),
     machine,
     log,
     gateway,
@@ -181,6 +183,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     () => machine.book,
     () => gateway.inFlight > 0,
   );
+  const stopTimeWatch = watchBookTime(services, (message) => logger.error(message));
   const stopKeepAlive = startKeepAlive(broadcaster.sessions);
   const stopUnreadLimit = startUnreadLimit(broadcaster.sessions, options.rateLimit);
 
@@ -218,6 +221,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       tokens.stop();
       revocations?.stop();
       stopKeepAlive();
+      stopTimeWatch();
       stopUnreadLimit();
       stopDuties();
       stopHashing();

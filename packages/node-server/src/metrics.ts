@@ -3,6 +3,7 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom
 import { keptBy } from "./metrics/kept-by.ts";
 import { TimeHistogram, type TimeTally } from "./metrics/time-histogram.ts";
 import type { AppliedEntry, BettingStateMachine } from "./replication/book/betting-state-machine.ts";
+import { bookAheadMs } from "./replication/book/book-time.ts";
 import type { CommandGateway } from "./replication/book/command-gateway.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
 
@@ -81,6 +82,11 @@ function addGauges(registry: Registry, measured: Measured): void {
   );
   gauge("quorumbook_log_time_seconds", "Time of the last entry applied, since 1970", () =>
     machine.opened ? machine.book.at / 1000 : 0,
+  );
+  gauge(
+    "quorumbook_log_time_ahead_seconds",
+    "How far the book's time is ahead of the clocks",
+    () => bookAheadMs(measured) / 1000,
   );
   gauge("quorumbook_commands_in_flight", "Commands that wait for their commit", () => gateway.inFlight);
   gauge("quorumbook_socket_connections", "Open WebSockets", connections);

@@ -12,6 +12,8 @@ import type { Identity, TokenVerifier } from "./security/token-verifier.ts";
 import type { PeerReports } from "./views/cluster-answer.ts";
 
 export interface Services {
+  /** Names this book's history in answers. A restored or new book has another id. */
+  readonly bookId: string;
   readonly machine: BettingStateMachine;
   readonly log: ReplicatedLog;
   readonly gateway: CommandGateway;

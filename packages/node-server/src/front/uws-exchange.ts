@@ -5,7 +5,7 @@ import { BODY_BYTES_MAX } from "../http/request-limits.ts";
 import type { UwsResponse } from "../uws/uws-module.ts";
 import type { Exchange } from "./exchange.ts";
 
-/** An idle connection is closed after 8 to 12 seconds: a client must have let go of it by then. */
+/** uWebSockets.js closes an idle connection after 8 to 30 seconds, depending on its build. Clients must close first. */
 const KEEP_ALIVE = headerLines(["keep-alive", "timeout=7"]);
 
 const EMPTY = Buffer.alloc(0);

@@ -12,6 +12,7 @@ import type { TSchema } from "typebox";
 import { cleanTexts } from "../contract/clean-texts.ts";
 import { INTERNAL_ERROR, type ProblemCode, ProblemError } from "../contract/problem-codes.ts";
 import { compileCheck } from "../contract/validation.ts";
+import { withClockNote } from "../replication/book/book-time.ts";
 import type { Services } from "../services.ts";
 import { answerClientError } from "./client-error.ts";
 import { parseJsonBody } from "./json-body.ts";
@@ -96,7 +97,7 @@ export async function createApp(
     }
     if (refusal !== undefined) {
       const isForNobody = request.is404 && BODY_FAULTS.has(refusal.code);
-      return sendProblem(reply, isForNobody ? NOT_FOUND : refusal);
+      return sendProblem(reply, isForNobody ? NOT_FOUND : withClockNote(refusal, services));
     }
     log.failed(error, request.id, request.url);
     return sendProblem(reply, request.method === "GET" ? INTERNAL_ERROR : FAILED_WRITE);

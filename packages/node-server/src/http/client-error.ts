@@ -1,4 +1,5 @@
 // Answers to what is not even HTTP, in the form of every other refusal.
+import { STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { problemBody } from "./problem.ts";
@@ -8,12 +9,21 @@ interface ClientError extends Error {
 }
 
 export const HEADERS_TOO_LARGE: Refusal = {
-  code: "payload_too_large",
-  detail: "The headers are too large.",
+  code: "headers_too_large",
+  detail: "The headers are too large. Send fewer or shorter headers and cookies.",
 };
 export const NOT_WELL_FORMED: Refusal = {
   code: "invalid_request",
   detail: "This is not a well-formed HTTP request.",
+};
+
+/** By the error code of Node's HTTP server. */
+const REFUSALS: Readonly<Record<string, Refusal>> = {
+  HPE_HEADER_OVERFLOW: HEADERS_TOO_LARGE,
+  ERR_HTTP_REQUEST_TIMEOUT: {
+    code: "request_timeout",
+    detail: "The request did not arrive in time. Send it again.",
+  },
 };
 
 /** @param index the log index that this replica vouches for */
@@ -22,11 +32,10 @@ export function answerClientError(error: ClientError, socket: Socket, index: num
     socket.destroy();
     return;
   }
-  const tooLarge = error.code === "HPE_HEADER_OVERFLOW";
-  const body = problemBody(tooLarge ? HEADERS_TOO_LARGE : NOT_WELL_FORMED);
+  const body = problemBody(REFUSALS[error.code ?? ""] ?? NOT_WELL_FORMED);
   const text = JSON.stringify(body);
   socket.end(
-    `HTTP/1.1 ${body.status} ${tooLarge ? "Payload Too Large" : "Bad Request"}\r\n` +
+    `HTTP/1.1 ${body.status} ${STATUS_CODES[body.status]}\r\n` +
       "content-type: application/problem+json\r\n" +
       `content-length: ${Buffer.byteLength(text)}\r\n` +
       `book-index: ${index}\r\n` +

@@ -19,6 +19,7 @@ interface Document {
 const ref = (kind: string, name: string): Json => ({ $ref: `#/components/${kind}/${name}` });
 
 const HEADERS: Readonly<Record<string, Json>> = {
+  "Book-Id": header("string", "Names the history; a restored or new book has another id"),
   "Book-Index": header("integer", "The log index that the answering replica had applied"),
   "Book-Command-Index": header("integer", "Index of the entry that decided, of the first one when repeated"),
   "Retry-After": header("integer", "Seconds after which a repeat may help"),
@@ -51,6 +52,7 @@ function completeOperation(operation: Operation): Operation {
   const answers = mapValues(responses, (response) => {
     const decided = isWrite ? { "Book-Command-Index": ref("headers", "Book-Command-Index") } : {};
     const headers = {
+      "Book-Id": ref("headers", "Book-Id"),
       "Book-Index": ref("headers", "Book-Index"),
       "X-Request-Id": ref("headers", "X-Request-Id"),
       ...decided,
@@ -67,11 +69,9 @@ function completeOperation(operation: Operation): Operation {
 }
 
 function refusedWith({ tags = [], requestBody }: Operation): readonly number[] {
-  const statuses = [400, 404, 429, 500, 503];
+  const statuses = [400, 404, 409, 429, 500, 503];
   if (!tags.includes("anyone")) statuses.push(401, 403);
-  if (requestBody !== undefined) statuses.push(409, 413, 415, 422);
-  // Members are changed without a body as well.
-  if (tags.includes("operators") && requestBody === undefined) statuses.push(409);
+  if (requestBody !== undefined) statuses.push(413, 415, 422);
   return statuses.toSorted((a, b) => a - b);
 }
 

@@ -59,6 +59,7 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
       reply.raw.setHeader(SECURITY_HEADERS[at] ?? "", SECURITY_HEADERS[at + 1] ?? "");
     }
     reply.raw.setHeader(REQUEST_ID_HEADER, request.id);
+    reply.raw.setHeader("book-id", services.bookId);
     const { access = "anyone", internal = false } = request.routeOptions.config;
     if (access === "anyone") {
       settle(() => (internal ? undefined : takeOfAddress(request, services)), done);
@@ -145,6 +146,7 @@ function forbidden(role: Role): ProblemError {
 function prepare(request: FastifyRequest, services: Services): Promise<void> | undefined {
   const { config } = request.routeOptions;
   if (config.internal === true) return undefined;
+  refuseOtherBook(request, services);
   if (config.key !== undefined) request.idempotencyKey = readKey(request, config.key);
   // Once the request is known to be well-formed: what is not costs little.
   if (config.dear !== undefined) {
@@ -172,6 +174,15 @@ async function wait(
   if (identity !== null) await gateway.ensureAccount(identity.userId, deadline);
 }
 
+/** In another book the same game id can mean another game, so nothing of such a request may be done. */
+function refuseOtherBook(request: FastifyRequest, { bookId }: Services): void {
+  if ((request.headers["book-id"] ?? bookId) === bookId) return;
+  throw new ProblemError({
+    code: "history_changed",
+    detail: `The book was restored or replaced. Read everything again, and send Book-Id: ${bookId}.`,
+  });
+}
+
 function readKey(request: FastifyRequest, need: "optional" | "required"): string | null {
   const key = request.headers["idempotency-key"];
   if (key === undefined || key === "") {
@@ -181,7 +192,9 @@ function readKey(request: FastifyRequest, need: "optional" | "required"): string
       detail: "Send an Idempotency-Key header of 8 to 64 URL-safe characters, a UUID say.",
     });
   }
-  if (typeof key === "string" && isKey(key)) return key;
+  // Libraries that follow the IETF draft of this header put the key in quotes.
+  const bare = String(key).replace(/^"(.*)"$/, "$1");
+  if (isKey(bare)) return bare;
   throw invalidField("Idempotency-Key", "must have 8 to 64 URL-safe characters");
 }
 

@@ -202,7 +202,7 @@ export class TokenVerifier {
   }
 
   async #key(...[header, jws, now]: [...Parameters<RemoteJWKSet>, number]): ReturnType<RemoteJWKSet> {
-    const known = this.#keys.jwks() !== undefined;
+    const known = this.#keys.jwks()?.keys.some(({ kid }) => kid === header?.kid) === true;
     if (!known && now - this.#fetchFailedAt < FETCH_PAUSE_MS) throw keysUnavailable();
     try {
       return await this.#keys(header, jws);

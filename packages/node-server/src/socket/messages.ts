@@ -90,8 +90,8 @@ export function asReplay(text: string): string {
   return `${text.slice(0, -1)},"replay":true}`;
 }
 
-export function welcomeText(nodeId: string, index: number, now: number): string {
-  return JSON.stringify({ type: "welcome", nodeId, index, serverTime: timeToWire(now) });
+export function welcomeText(nodeId: string, bookId: string, index: number, now: number): string {
+  return JSON.stringify({ type: "welcome", nodeId, bookId, index, serverTime: timeToWire(now) });
 }
 
 export function errorText(code: string, detail: string, requestId?: string): string {

@@ -74,7 +74,7 @@ export class Session implements ConnectionListener {
     this.#takeAsk = services.rates.ofConnection();
     this.lastHeardAt = performance.now();
     broadcaster.sessions.add(this);
-    this.tell(welcomeText(services.log.status().nodeId, services.gateway.index, now()));
+    this.tell(welcomeText(services.log.status().nodeId, services.bookId, services.gateway.index, now()));
   }
 
   get address(): string {

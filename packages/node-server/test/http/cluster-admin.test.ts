@@ -1,6 +1,7 @@
 // What operators do with the cluster, over a log of one node.
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { ClusterAnswer, ClusterFiguresAnswer, SnapshotAnswer } from "../../src/contract/answers.ts";
+import { LogError } from "../../src/replication/log/replicated-log.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 let node: TestNode;
@@ -83,9 +84,18 @@ describe("an operator", () => {
     expect(answer.body["detail"]).not.toContain("Key");
   });
 
+  it("gets a current backup from a node with no snapshot, an old one, or no leader", async () => {
+    const first = await node.get("/api/cluster/backup", op);
+    expect(first.text).toBe(node.digest());
+    await node.openGame();
+    const headers = { "book-min-index": String(first.bookIndex) };
+    expect((await node.get("/api/cluster/backup", { ...op, headers })).text).toBe(first.text);
+    vi.spyOn(node.log, "barrier").mockRejectedValueOnce(new LogError("no_leader", "no leader"));
+    expect((await node.get("/api/cluster/backup", op)).text).toBe(node.digest());
+  });
+
   it("has a snapshot taken and fetches it as a backup", async () => {
     const fresh = await startMemoryNode();
-    expectProblem(await fresh.get("/api/cluster/backup", op), 404, "not_found");
     const taken = await fresh.post("/api/cluster/snapshot", undefined, { ...op, key: freshKey() });
     expect(taken.status, taken.text).toBe(200);
     conforms(SnapshotAnswer, taken.body);

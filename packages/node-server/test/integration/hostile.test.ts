@@ -59,8 +59,8 @@ describe("a client that speaks no HTTP", () => {
 
   it("is told that its headers are too large", async () => {
     const answer = await raw(`GET /api/games HTTP/1.1\r\nhost: x\r\nx-long: ${"x".repeat(40_000)}\r\n\r\n`);
-    expect(answer).toMatch(/^HTTP\/1\.1 413 /);
-    expect(answer).toContain('"code":"payload_too_large"');
+    expect(answer).toMatch(/^HTTP\/1\.1 431 /);
+    expect(answer).toContain('"code":"headers_too_large"');
   });
 });
 

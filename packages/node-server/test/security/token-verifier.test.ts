@@ -1,5 +1,5 @@
 import { generateKeyPair, SignJWT } from "jose";
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
 import { TokenVerifier } from "../../src/security/token-verifier.ts";
 import { createTokenIssuer, type TokenIssuer } from "../support/token-issuer.ts";
@@ -168,6 +168,17 @@ describe("while auth-server is down", () => {
     issuer.down = true;
     for (let i = 0; i < 50; i += 1) expect(await refusal(await issuer.token(`user${i}`))).toBe("overloaded");
     expect(issuer.fetches).toBe(1);
+  });
+
+  it("a flood of tokens with an unknown key causes one fetch", async () => {
+    await verifier.verify(await issuer.token("ann"));
+    issuer.down = true;
+    // jose has its own pause after a successful fetch, by the real clock.
+    const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000);
+    onTestFinished(() => clock.mockRestore());
+    for (let i = 0; i < 50; i += 1) await refusal(`${base64({ alg: "EdDSA", kid: `new${i}` })}.e30.AAAA`);
+    expect(issuer.fetches).toBe(2);
+    expect(await refusal(await issuer.token("bob"))).toBe("none");
   });
 
   it("the keys that are known go on to hold", async () => {

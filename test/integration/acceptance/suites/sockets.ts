@@ -27,7 +27,13 @@ const lifecycle = (name: string): Form =>
 
 /** The form of every message that a node may send. */
 export const messages: Readonly<Record<string, Form>> = {
-  welcome: object({ type: text(), nodeId: text(/^node\d$/), index: form.count, serverTime: form.time }),
+  welcome: object({
+    type: text(),
+    bookId: text(),
+    nodeId: text(/^node\d$/),
+    index: form.count,
+    serverTime: form.time,
+  }),
   error: object({ type: text(), code: text(), detail: text() }, { requestId: text() }),
   pong: object({ type: text() }),
   authenticated: object({ type: text(), userId: text(), role: text(), index: form.count }),

@@ -98,6 +98,9 @@ export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   outcome_unknown: "suites/faults.ts, without a majority",
   overloaded: "node-server's http/interface.test.ts",
   change_in_progress: "node-server's http/cluster-admin.test.ts",
+  history_changed: "node-server's http/history.test.ts",
+  request_timeout: "node-server's http/client-error.test.ts",
+  headers_too_large: "node-server's http/client-error.test.ts",
   transfer_failed: "node-server's http/cluster-admin.test.ts",
 };
 

@@ -13,6 +13,7 @@ import {
   VersionBody,
 } from "../../contract/requests.ts";
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
+import { backupIncluding, newestIndex } from "../../replication/log/current-backup.ts";
 import { logRefusalOf } from "../../replication/log/log-refusals.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../../views/cluster-now.ts";
@@ -143,19 +144,14 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     "/api/cluster/backup",
     {
       schema: {
-        summary: "The answering node's latest snapshot, as bytes with checksums of their own",
+        summary: "A snapshot of the book as it is now, as bytes with their own checksums",
         querystring: ReadQuery,
       },
       config: { access: "operator" },
     },
-    async (_request, reply) => {
-      const backup = await tried(log.backup());
-      if (backup === undefined) {
-        throw new ProblemError({
-          code: "not_found",
-          detail: "This node has no snapshot yet: have one taken.",
-        });
-      }
+    async (request, reply) => {
+      const wanted = Number(request.headers["book-min-index"] ?? (await tried(newestIndex(log))));
+      const backup = await tried(backupIncluding(log, wanted));
       return reply
         .header("book-index", backup.index)
         .header("content-length", backup.bytes)

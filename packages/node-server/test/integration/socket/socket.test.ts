@@ -68,6 +68,7 @@ describe("a connection", () => {
     const { heard } = await client();
     expect(heard[0]).toEqual({
       type: "welcome",
+      bookId: node.node.services.bookId,
       nodeId: "node1",
       index: node.log.status().appliedIndex,
       serverTime: "2026-11-22T12:00:00.000Z",

@@ -1,0 +1,43 @@
+// The book's time never goes back. After all clocks were ahead, it stands still until real time has reached it.
+// This file makes that visible in the log and in refusals.
+import type { Refusal } from "../../contract/problem-codes.ts";
+import type { ReplicatedLog } from "../log/replicated-log.ts";
+import type { BettingStateMachine } from "./betting-state-machine.ts";
+
+interface Timed {
+  readonly machine: BettingStateMachine;
+  readonly log: ReplicatedLog;
+}
+
+const MINUTE_MS = 60_000;
+const CHECK_EVERY_MS = 1_000;
+
+/** How far the book's time is ahead of the members' clocks; 0 if it is not. */
+export function bookAheadMs({ machine, log }: Timed): number {
+  return machine.opened ? Math.max(0, machine.book.at - log.now()) : 0;
+}
+
+/** Reports once each time that the book gets ahead of the clocks. Returns a function that stops the watch. */
+export function watchBookTime(timed: Timed, report: (message: string) => void): () => void {
+  let wasAhead = false;
+  const timer = setInterval(() => {
+    const note = clockNote(timed);
+    if (note !== undefined && !wasAhead) report(`${note} See "A clock was ahead" in docs/recovery.md.`);
+    wasAhead = note !== undefined;
+  }, CHECK_EVERY_MS).unref();
+  return () => clearInterval(timer);
+}
+
+/** Adds the cause to a refusal that the book's wrong time may have produced. */
+export function withClockNote(refusal: Refusal, timed: Timed): Refusal {
+  const isAboutTime = refusal.code === "invalid_request" && /closesAt|startsAt|revealBy/.test(refusal.detail);
+  const note = isAboutTime ? clockNote(timed) : undefined;
+  return note === undefined ? refusal : { ...refusal, detail: `${refusal.detail} ${note}` };
+}
+
+function clockNote(timed: Timed): string | undefined {
+  const aheadMs = bookAheadMs(timed);
+  if (aheadMs < MINUTE_MS) return undefined;
+  const at = new Date(timed.machine.book.at).toISOString();
+  return `The book's time is ${at}, ${Math.round(aheadMs / MINUTE_MS)} min ahead of the servers' clocks. All earlier times count as past.`;
+}

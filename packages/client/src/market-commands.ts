@@ -5,6 +5,7 @@ import type {
   BetCorrection,
   BetListing,
   BetsToVoid,
+  Book,
   Customer,
   CustomerBet,
   CustomerTerms,
@@ -117,6 +118,13 @@ export class MarketCommands {
   findUsers(q: string, page: PageFilter = {}): Promise<Answer<Page<UserRow>>> {
     return this.#http.get(`/api/auth/users${query({ q, ...page })}`);
   }
+  /** @param ids at most 50 */
+  usersById(ids: readonly string[]): Promise<Answer<Page<UserRow>>> {
+    return this.#http.get(`/api/auth/users${query({ ids: ids.join(",") })}`);
+  }
+  changeUser(userId: string, change: Partial<Pick<UserRow, "role" | "disabled">>): Promise<Answer<UserRow>> {
+    return this.#http.request("PATCH", `/api/auth/users/${encodeURIComponent(userId)}`, { body: change });
+  }
   customer(userId: string): Promise<Answer<Customer>> {
     return this.#http.get(customerPath(userId));
   }
@@ -150,6 +158,9 @@ export class MarketCommands {
     filter: PageFilter & { readonly status?: string | undefined } = {},
   ): Promise<Answer<Page<CustomerBet>>> {
     return this.#http.get(`/api/admin/games/${gameId}/bets${query({ ...filter })}`);
+  }
+  addBankroll(amount: number, reason: string, key?: string): Promise<Answer<Book>> {
+    return this.#write("POST", "/api/admin/bankroll", { amount, reason }, key);
   }
   houseStatement(page: PageFilter = {}): Promise<Answer<Page<HouseMovement>>> {
     return this.#http.get(`/api/admin/statement${query({ ...page })}`);

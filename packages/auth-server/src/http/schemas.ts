@@ -92,7 +92,14 @@ const PageQuery = Type.Object(
 
 /** With a name: the one user of that name, whatever its case, or none. */
 export const UsersQuery = Type.Object(
-  { ...PageQuery.properties, username: Type.Optional(Type.String({ minLength: 1, maxLength: 32 })) },
+  {
+    ...PageQuery.properties,
+    username: Type.Optional(Type.String({ minLength: 1, maxLength: 32 })),
+    q: Type.Optional(Type.String({ maxLength: 200, description: "A part of the name" })),
+    ids: Type.Optional(
+      Type.String({ pattern: "^[0-9]{1,15}(,[0-9]{1,15}){0,49}$", description: "Up to 50, with commas" }),
+    ),
+  },
   closed,
 );
 

@@ -27,7 +27,7 @@ export function usersRoutes(app: App, services: Services): void {
     {
       config: { needs: "admin" },
       schema: {
-        summary: "All users, newest first; or the one of a name",
+        summary: "Users, newest first: all, or by name, part of a name or ids",
         security: [{ accessToken: [] }],
         querystring: UsersQuery,
         response: {
@@ -37,14 +37,19 @@ export function usersRoutes(app: App, services: Services): void {
       },
     },
     async (request) => {
-      const { limit = PAGE_DEFAULT, cursor, username } = request.query;
+      const { limit = PAGE_DEFAULT, cursor, username, q, ids } = request.query;
       if (username !== undefined) {
         const named = await users.findCredentials(username);
         return { items: named === undefined ? [] : [toUserAnswer(named)], nextCursor: null };
       }
       const before = cursor === undefined ? undefined : parseUserId(cursor);
       // One more than asked for tells whether there is a next page.
-      const found = await users.list({ limit: limit + 1, ...(before !== undefined && { before }) });
+      const found = await users.list({
+        limit: limit + 1,
+        namePart: q?.trim(),
+        ids: ids?.split(",").flatMap((id) => parseUserId(id) ?? []),
+        ...(before !== undefined && { before }),
+      });
       const items = found.slice(0, limit);
       const nextCursor = found.length > limit ? (items.at(-1)?.id ?? null) : null;
       return { items: items.map(toUserAnswer), nextCursor };

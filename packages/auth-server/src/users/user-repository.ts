@@ -42,7 +42,13 @@ export interface UserRepository {
   findCredentials(username: string): Promise<Credentials | undefined>;
   findCredentialsById(id: UserId): Promise<Credentials | undefined>;
   /** Newest first, at most `limit`, older than `before` where given. */
-  list(page: { readonly before?: UserId; readonly limit: number }): Promise<readonly User[]>;
+  list(page: {
+    readonly before?: UserId;
+    readonly limit: number;
+    /** Only users whose name contains this text, in any case. */
+    readonly namePart?: string | undefined;
+    readonly ids?: readonly UserId[] | undefined;
+  }): Promise<readonly User[]>;
   /** Replaces the hash only if it still is `from`, so that an upgrade never undoes a change of password. */
   upgradePasswordHash(id: UserId, from: string, to: string): Promise<boolean>;
   /** As {@link upgradePasswordHash}, and revokes every refresh token of the user in the same transaction. */

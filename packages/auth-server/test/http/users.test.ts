@@ -57,6 +57,22 @@ describe("the list of users", () => {
     });
   });
 
+  it("finds users by a part of their name, without wildcards, and by their ids", async () => {
+    const server = await testServer();
+    const { bearer } = await server.join("boss", "admin");
+    await server.join("Maria.K");
+    await server.join("ann_marie");
+    const names = async (query: string) => {
+      const answer = await server.get(`${USERS}?${query}`, { headers: bearer });
+      return answer.json<{ items: { username: string }[] }>().items.map(({ username }) => username);
+    };
+    expect(await names("q=MARI")).toEqual(["ann_marie", "Maria.K"]);
+    expect(await names("q=_")).toEqual(["ann_marie"]);
+    expect(await names("q=%25")).toEqual([]);
+    expect(await names("ids=1,3,99")).toEqual(["ann_marie", "boss"]);
+    expect(await names("ids=0")).toEqual([]);
+  });
+
   it("shows nothing that proves who somebody is", async () => {
     const server = await testServer();
     const { bearer } = await server.join("boss", "admin");

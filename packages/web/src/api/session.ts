@@ -1,7 +1,14 @@
 // Who is signed in. The access token lives in memory alone; the refresh cookie is out of reach for scripts. Tabs
 // share that cookie, and a cookie used twice revokes them all, so only one tab at a time may refresh.
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
-import { networkProblem, type Problem, readProblem, type Role, type User } from "@quorumbook/client";
+import {
+  networkProblem,
+  type Problem,
+  readProblem,
+  type Role,
+  type SecondFactor,
+  type User,
+} from "@quorumbook/client";
 
 export interface SessionPorts {
   fetch(path: string, init: RequestInit): Promise<Response>;
@@ -86,11 +93,11 @@ export class Session {
   }
 
   register(username: string, password: string): Promise<Problem | null> {
-    return this.#enter("/api/auth/register", username, password);
+    return this.#enter("/api/auth/register", { username, password });
   }
 
-  login(username: string, password: string): Promise<Problem | null> {
-    return this.#enter("/api/auth/login", username, password);
+  login(username: string, password: string, secondFactor?: SecondFactor): Promise<Problem | null> {
+    return this.#enter("/api/auth/login", { username, password, secondFactor });
   }
 
   /** Ends this session, or all of this user's. The page is a guest's afterwards, whatever the server says. */
@@ -120,10 +127,10 @@ export class Session {
     if (this.user.peek() && this.user.peek()?.id !== userId) this.#leave();
   }
 
-  async #enter(path: string, username: string, password: string): Promise<Problem | null> {
+  async #enter(path: string, credentials: object): Promise<Problem | null> {
     try {
       const headers = { "content-type": "application/json" };
-      const response = await this.#post(path, headers, JSON.stringify({ username, password }));
+      const response = await this.#post(path, headers, JSON.stringify(credentials));
       if (!response.ok) return await readProblem(response);
       const answer = (await response.json()) as TokenAnswer;
       this.#era += 1;

@@ -12,6 +12,7 @@ import { RequestLog } from "./http/request-log.ts";
 import { CommitTimes } from "./commit-times.ts";
 import { createMetrics } from "./metrics.ts";
 import { PeerReporter } from "./peer-reports.ts";
+import { peerUrls } from "./peer-urls.ts";
 import { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import { CommandGateway } from "./replication/book/command-gateway.ts";
 import { startHashing } from "./receipts/hash-history.ts";
@@ -110,7 +111,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   });
   const isRevoked = (identity: Identity) => revocations?.isRevoked(identity) === true;
   const tokens = new TokenVerifier({ ...options, now, isRevoked });
-  const peers = new PeerReporter(options.peerUrls);
+  const peers = new PeerReporter(() => peerUrls(options.peerUrls, log.status()));
   const readiness = new ReadinessWatch({
     log,
     opened: () => machine.opened,

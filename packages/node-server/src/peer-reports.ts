@@ -1,5 +1,6 @@
 // What the other nodes say of themselves, asked for once a second over their own ports, for show alone: nothing
 // in the cluster depends on it.
+import { setTimeout as wait } from "node:timers/promises";
 import { FiguresReport, NodeAnswer } from "./contract/answers.ts";
 import { compileGuard } from "./contract/validation.ts";
 import type { HeardFigures } from "./views/cluster-figures.ts";
@@ -11,13 +12,13 @@ const isStatus = compileGuard(NodeAnswer).accepts;
 const isFigures = compileGuard(FiguresReport).accepts;
 
 export class PeerReporter {
-  readonly #urls: ReadonlyMap<string, URL>;
+  readonly #urls: () => ReadonlyMap<string, URL>;
   readonly #reports = new Map<string, NodeAnswer>();
   readonly #figures = new Map<string, { readonly report: FiguresReport; readonly at: number }>();
   readonly #stop = new AbortController();
 
   /** @param urls base URLs by node id, this node's own not among them */
-  constructor(urls: ReadonlyMap<string, URL>) {
+  constructor(urls: () => ReadonlyMap<string, URL>) {
     this.#urls = urls;
   }
 
@@ -35,24 +36,28 @@ export class PeerReporter {
   }
 
   start(): void {
-    for (const [nodeId, url] of this.#urls) void this.#watch(nodeId, url);
+    void this.#watch();
   }
 
-  async #watch(nodeId: string, url: URL): Promise<void> {
-    const [statusUrl, figuresUrl] = [new URL("/statusz", url), new URL("/figuresz", url)];
+  async #watch(): Promise<void> {
     while (!this.#stop.signal.aborted) {
-      const started = performance.now();
-      const [said, report] = await Promise.all([
-        this.#ask(statusUrl, isStatus),
-        this.#ask(figuresUrl, isFigures),
-      ]);
-      if (report?.nodeId === nodeId) this.#figures.set(nodeId, { report, at: performance.now() });
-      const before = this.#reports.get(nodeId);
-      if (said?.nodeId === nodeId) this.#reports.set(nodeId, said);
-      else if (before !== undefined)
-        this.#reports.set(nodeId, { ...before, role: "unknown", reachable: false });
-      await this.#pause(ASK_EVERY_MS - (performance.now() - started));
+      const urls = this.#urls();
+      for (const nodeId of this.#reports.keys()) if (!urls.has(nodeId)) this.#reports.delete(nodeId);
+      const asked = [...urls].map(([nodeId, url]) => this.#askNode(nodeId, url));
+      await Promise.all([...asked, wait(ASK_EVERY_MS, undefined, { ref: false })]);
     }
+  }
+
+  async #askNode(nodeId: string, url: URL): Promise<void> {
+    const [said, report] = await Promise.all([
+      this.#ask(new URL("/statusz", url), isStatus),
+      this.#ask(new URL("/figuresz", url), isFigures),
+    ]);
+    if (report?.nodeId === nodeId) this.#figures.set(nodeId, { report, at: performance.now() });
+    const before = this.#reports.get(nodeId);
+    if (said?.nodeId === nodeId) this.#reports.set(nodeId, said);
+    else if (before !== undefined)
+      this.#reports.set(nodeId, { ...before, role: "unknown", reachable: false });
   }
 
   async #ask<Report>(url: URL, is: (answer: unknown) => answer is Report): Promise<Report | undefined> {
@@ -64,21 +69,6 @@ export class PeerReporter {
       // Down, paused or cut off: that it says nothing is what there is to report.
       return undefined;
     }
-  }
-
-  #pause(ms: number): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = setTimeout(resolve, Math.max(0, ms));
-      timer.unref();
-      this.#stop.signal.addEventListener(
-        "abort",
-        () => {
-          clearTimeout(timer);
-          resolve();
-        },
-        { once: true },
-      );
-    });
   }
 
   stop(): void {

@@ -237,8 +237,11 @@ export class Broadcaster implements MachineListener {
   #tellFigures(): void {
     const { clusterWatchers } = this.subscriptions;
     if (clusterWatchers.size === 0) return;
-    const text = clusterFiguresText(this.#services.clusterFigures());
-    for (const { watch } of clusterWatchers) watch.tellCluster(text);
+    const texts = [
+      clusterChangedText(clusterNow(this.#services)),
+      clusterFiguresText(this.#services.clusterFigures()),
+    ];
+    for (const { watch } of clusterWatchers) for (const text of texts) watch.tellCluster(text);
   }
 
   #watchCluster(): void {

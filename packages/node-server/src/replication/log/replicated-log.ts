@@ -6,6 +6,8 @@ export type LogRole = "leader" | "follower" | "candidate" | "learner";
 
 export interface LogMember {
   readonly nodeId: string;
+  /** `host:port` of its Raft transport, if the log has one. */
+  readonly address?: string;
   readonly voter: boolean;
   readonly reachable: boolean;
   /** How far the member's log is known to agree with the leader's; only a leader knows. */

@@ -27,7 +27,7 @@ const RETRY = {
   RAFT_SHUTDOWN: "safe",
   /** A write or sync failed; the node has stopped, since the disk's state can no longer be known. */
   RAFT_STORAGE_FAILED: "no",
-  /** The machine threw where it was asked for its state: there is no snapshot of it, and the log grows until there is. */
+  /** The machine threw while it made a snapshot (the log grows meanwhile), or `apply` returned a promise (the node stops). */
   RAFT_MACHINE_FAILED: "no",
   /** The data on disk is not what was written; the node will not start (or go on) with it. */
   RAFT_STORAGE_CORRUPT: "no",

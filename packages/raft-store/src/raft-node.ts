@@ -110,7 +110,7 @@ export class RaftNode {
     });
     this.#resendTicks = coreOptions.electionTicks;
     const fail = (error: unknown): void => this.#fail(error);
-    const failStorage = (error: unknown): void => this.#fail(asStorageError(error));
+    const failStorage = (error: unknown): void => this.#fail(asStorageError(error, this.#options.directory));
     this.#loop = new StepLoop(this.#core, (effects, input) => this.#perform(effects, input), fail);
     this.#turn = new TurnEnd(runtime.scheduler, () => this.#endTurn());
     this.#storage = new StorageQueue(
@@ -379,7 +379,7 @@ export class RaftNode {
       const part = await data.log.read(after, tuning.appendBytesMax);
       if (!this.#stopped) this.#step({ type: "entriesRead", to, after, ...(part !== undefined && { part }) });
     } catch (error) {
-      this.#fail(asStorageError(error));
+      this.#fail(asStorageError(error, this.#options.directory));
     }
   }
 
@@ -528,7 +528,9 @@ export class RaftNode {
   }
 
   #cutLog(through: LogIndex): void {
-    this.#options.data.log.compact(through).catch((error: unknown) => this.#fail(asStorageError(error)));
+    this.#options.data.log
+      .compact(through)
+      .catch((error: unknown) => this.#fail(asStorageError(error, this.#options.directory)));
   }
 
   #onCoreEvent(event: CoreEvent): void {

@@ -29,6 +29,11 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly codec?: CommandCodec<Command>;
   /** Shown by every node to every other when they connect. */
   readonly secret?: string;
+  /**
+   * A second secret that this node accepts and never shows. To change the secret, restart the nodes one by one three
+   * times: with the new secret here, with the two swapped, and without the old one.
+   */
+  readonly otherSecret?: string | undefined;
   /** Encrypts all traffic between the members, who know each other by certificates; on all of them or on none. */
   readonly tls?: TlsCredentials;
 }

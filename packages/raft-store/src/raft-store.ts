@@ -1,9 +1,11 @@
+import { resolve as resolvePath } from "node:path";
 import { longestCommand, type ResolvedTuning, resolveTuning } from "./config.ts";
 import { commandMachine } from "./driver/commands/command-machine.ts";
 import { configuration, NO_MEMBERS } from "./core/configuration.ts";
 import type { Backup } from "./driver/snapshots/backup.ts";
 import type { RaftListener } from "./driver/raft-events.ts";
 import { type DataDirectory, openDataDirectory } from "./driver/disk/recover.ts";
+import { asStorageError, isNoSpace } from "./driver/disk/failures.ts";
 import { RaftError, type RaftErrorCode } from "./errors.ts";
 import { messagePack } from "./message-pack.ts";
 import { nodeRuntime } from "./node-runtime.ts";
@@ -98,20 +100,25 @@ export class RaftStore<Command, Result> {
     if (listen === undefined)
       throw new RaftError("RAFT_CONFIG_INVALID", `node ${id} is not among the members`);
     const codec = options.codec ?? messagePack<Command>();
-    await nodeFileSystem.makeDirectory(options.dataDir);
-    const lock = await lockOf(options.dataDir);
+    // The process may change its working directory later.
+    const directory = resolvePath(options.dataDir);
+    const failStorage = (error: unknown): never => {
+      throw asStorageError(error, directory);
+    };
+    await nodeFileSystem.makeDirectory(directory).catch(failStorage);
+    const lock = await lockOf(directory);
     let node: RaftNode | undefined;
     let data: DataDirectory | undefined;
     try {
       data = await openDataDirectory({
         fileSystem: nodeFileSystem,
-        directory: options.dataDir,
+        directory,
         random: nodeRuntime.random,
         clusterId: options.clusterId,
         nodeId: id,
         bootstrap: joins ? NO_MEMBERS : named,
         segmentBytes: tuning.segmentBytes,
-      });
+      }).catch(failStorage);
       const { machine, clusterId, secret, tls } = options;
       const { incarnation, epoch } = data.identity;
       const transport = new TcpTransport(
@@ -123,6 +130,7 @@ export class RaftStore<Command, Result> {
           listen,
           frameBytesMax: frameBytesMax(tuning),
           ...(secret !== undefined && { secret }),
+          otherSecret: options.otherSecret,
           ...(tls !== undefined && { tls }),
         },
         nodeRuntime,
@@ -132,7 +140,7 @@ export class RaftStore<Command, Result> {
         addresses: new Map(named.members.map((member) => [member.nodeId, member.address])),
         runtime: nodeRuntime,
         fileSystem: nodeFileSystem,
-        directory: options.dataDir,
+        directory,
         data,
         transport,
         machine: commandMachine(machine, codec),
@@ -367,6 +375,8 @@ async function lockOf(dataDir: string): Promise<DirectoryLock> {
   try {
     return await nodeFileSystem.lock(dataDir);
   } catch (cause) {
+    const reason = (cause as Error).cause;
+    if (reason !== undefined && isNoSpace(reason)) throw asStorageError(reason, dataDir);
     throw new RaftError("RAFT_CONFIG_INVALID", (cause as Error).message, { cause });
   }
 }

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { accessSync, constants } from "node:fs";
+import { accessSync, constants, existsSync, writeFileSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { DatabaseSync } from "node:sqlite";
 import { type DirectoryLock, LOCK_NAME } from "./file-system.ts";
@@ -44,6 +44,9 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
 function lockedDatabase(directory: string): DatabaseSync {
   let database: DatabaseSync | undefined;
   try {
+    // Any user who can read the file can lock it. An existing file is not opened here: closing it would drop a lock.
+    if (!existsSync(`${directory}/${LOCK_NAME}`))
+      writeFileSync(`${directory}/${LOCK_NAME}`, "", { mode: 0o600 });
     database = new DatabaseSync(`${directory}/${LOCK_NAME}`);
     // Of a file that it may not write SQLite gives a lock that others can have as well.
     accessSync(`${directory}/${LOCK_NAME}`, constants.W_OK);

@@ -10,17 +10,22 @@ export const nodeFileSystem: FileSystem = {
   list: async (path) => (await fs.readdir(path)).sort(),
   open: (path, mode) =>
     new Promise((resolve, reject) => {
-      open(path, FLAGS[mode], (error, fd) => (error === null ? resolve(new NodeFile(fd)) : reject(error)));
+      open(path, FLAGS[mode], OWNER_ONLY.file, (error, fd) =>
+        error === null ? resolve(new NodeFile(fd)) : reject(error),
+      );
     }),
   rename: (from, to) => fs.rename(from, to),
   remove: (path) => fs.unlink(path),
   syncDirectory,
   freeBytes: async (directory) => {
-    const { bavail, bsize } = await fs.statfs(directory);
-    return bavail * bsize;
+    // Blocks are counted in `frsize`, which older versions of Node.js do not report.
+    const stats: { bavail: number; bsize: number; frsize?: number } = await fs.statfs(directory);
+    return stats.bavail * (stats.frsize ?? stats.bsize);
   },
   lock: lockDirectory,
 };
+
+const OWNER_ONLY = { file: 0o600, directory: 0o700 };
 
 const { O_RDONLY, O_RDWR, O_CREAT, O_TRUNC, O_DSYNC } = constants;
 const FLAGS = {
@@ -111,7 +116,7 @@ function withoutPrefix(chunks: readonly Uint8Array[], bytes: number): readonly U
 }
 
 async function makeDirectory(path: string): Promise<void> {
-  const first = await fs.mkdir(path, { recursive: true });
+  const first = await fs.mkdir(path, { recursive: true, mode: OWNER_ONLY.directory });
   if (first === undefined) return;
   // Each new directory is a name in the one above it, and a name lasts once its directory is synced.
   const above = dirname(resolve(first));

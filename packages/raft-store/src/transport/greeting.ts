@@ -20,6 +20,7 @@ export interface Self {
   readonly incarnation: string;
   readonly epoch: string | null;
   readonly secret: string;
+  readonly otherSecret?: string | undefined;
   readonly address?: string;
   readonly process?: string;
 }
@@ -71,7 +72,7 @@ export function greetAsListener(
       return { reply: encodeHandshake({ type: "welcome", version, from: me, nonce, proof }) };
     }
     if (handshake.type === "proof" && transcript !== undefined) {
-      if (!sameProof(handshake.proof, proofOf("dialer", self.secret, transcript))) {
+      if (!isProved(self, "dialer", handshake.proof, transcript)) {
         return refuse(`${transcript.dialer.nodeId} does not know the cluster's secret`);
       }
       const refusal = await world.admit(identityOf(transcript.dialer, transcript.version));
@@ -110,7 +111,7 @@ export function greetAsDialer(
         listener: handshake.from,
         listenerNonce: handshake.nonce,
       };
-      if (!sameProof(handshake.proof, proofOf("listener", self.secret, transcript))) {
+      if (!isProved(self, "listener", handshake.proof, transcript)) {
         return { refusal: `${peer} does not know the cluster's secret` };
       }
       const refusal = await admit(identityOf(handshake.from, handshake.version));
@@ -144,6 +145,12 @@ function greeting(step: (handshake: Handshake) => Promise<GreetingStep>): Greeti
       }
     },
   };
+}
+
+function isProved(self: Self, side: "dialer" | "listener", proof: string, transcript: Transcript): boolean {
+  return [self.secret, self.otherSecret].some(
+    (secret) => secret !== undefined && sameProof(proof, proofOf(side, secret, transcript)),
+  );
 }
 
 function refuse(reason: string): GreetingStep {

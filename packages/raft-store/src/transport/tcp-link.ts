@@ -3,6 +3,7 @@ import { connect, createServer, isIP, type Server, type Socket } from "node:net"
 import * as tls from "node:tls";
 import { RaftError } from "../errors.ts";
 import { parseAddress } from "./tcp-options.ts";
+import { type GreetingPlaces, originOf } from "./greeting-places.ts";
 
 /** A node's certificate and key, and who issues its peers': PEM, as text or bytes. */
 export interface TlsCredentials {
@@ -18,8 +19,6 @@ export interface LinkHandler {
   onSocket(socket: Socket, certifies: (id: string) => boolean): void;
   /** Whoever it was did not get as far as a socket. */
   onRefused(reason: string): void;
-  /** Whether one more may come, who has shown nothing yet. */
-  hasRoom(connections: number): boolean;
 }
 
 /**
@@ -51,15 +50,15 @@ export class TcpLink {
     this.#server?.setSecureContext(this.#credentials);
   }
 
-  createServer(handler: LinkHandler): Server {
-    let connections = 0;
+  createServer(places: GreetingPlaces, handler: LinkHandler): Server {
     const onConnection = (socket: Socket): void => {
-      connections += 1;
-      socket.once("close", () => {
-        connections -= 1;
-      });
-      if (!handler.hasRoom(connections)) socket.destroy();
-      else if (this.#credentials === undefined) handler.onSocket(socket, () => true);
+      const origin = originOf(socket);
+      if (!places.take(origin)) {
+        socket.destroy();
+        return;
+      }
+      socket.once("close", () => places.release(origin));
+      if (this.#credentials === undefined) handler.onSocket(socket, () => true);
     };
     if (this.#credentials === undefined) return createServer(onConnection);
     const server = tls.createServer({
@@ -75,7 +74,9 @@ export class TcpLink {
       handler.onSocket(socket, (id) => names.includes(id));
     });
     server.on("tlsClientError", (error, socket) => {
-      handler.onRefused(`${socket.remoteAddress}: no TLS connection: ${error.message}`);
+      handler.onRefused(`${originOf(socket).address}: no TLS connection: ${error.message}`);
+      // After a time-out of the handshake, Node.js leaves the socket open.
+      socket.destroy();
     });
     this.#server = server;
     return server;

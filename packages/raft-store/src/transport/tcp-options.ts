@@ -14,6 +14,8 @@ export interface TcpTransportOptions {
   readonly listen: string;
   /** Known to every member and nobody else. Empty: the cluster id alone keeps clusters apart. */
   readonly secret?: string;
+  /** Accepted from peers as well, while the secret is being changed. */
+  readonly otherSecret?: string | undefined;
   /** Encrypts every connection, and lets in only whom the certificates name. */
   readonly tls?: TlsCredentials;
   /** Longest frame sent or accepted, in bytes. */
@@ -32,6 +34,7 @@ export type ResolvedTcpOptions = Required<Omit<TcpTransportOptions, "tls">>;
 export function resolveTcpOptions({ tls: _, ...options }: TcpTransportOptions): ResolvedTcpOptions {
   return {
     secret: "",
+    otherSecret: undefined,
     epoch: "",
     frameBytesMax: FRAME_BYTES_MAX,
     // A peer that is this far behind is better served by probing again than by a queue: the core resends.

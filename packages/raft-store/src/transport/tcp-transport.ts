@@ -15,9 +15,7 @@ import {
   type TcpTransportOptions,
 } from "./tcp-options.ts";
 import type { PeerIdentity, Transport, TransportHandler } from "./transport.ts";
-
-/** Sockets that have not finished their greeting. Strangers can hold no more than this many. */
-const STRANGERS_MAX = 64;
+import { GreetingPlaces, originOf } from "./greeting-places.ts";
 
 interface Caller {
   readonly socket: FramedSocket;
@@ -35,6 +33,7 @@ export class TcpTransport implements Transport {
   readonly #outgoing = new Map<NodeId, OutgoingConnection>();
   readonly #incoming = new Map<NodeId, Caller>();
   readonly #strangers = new Set<FramedSocket>();
+  readonly #places = new GreetingPlaces();
   #server: Server | undefined;
   #handler: TransportHandler | undefined;
   /** Drawn at each start, so that a copy of this node can be told from it. */
@@ -64,10 +63,9 @@ export class TcpTransport implements Transport {
   async start(handler: TransportHandler): Promise<void> {
     this.#handler = handler;
     const { host, port } = parseAddress(this.#options.listen);
-    const server = this.#link.createServer({
+    const server = this.#link.createServer(this.#places, {
       onSocket: (socket, certifies) => this.#onSocket(socket, certifies),
       onRefused: (reason) => this.#handler?.onWarning(reason),
-      hasRoom: (connections) => connections - this.#incoming.size <= STRANGERS_MAX,
     });
     this.#server = server;
     await new Promise<void>((resolve, reject) => {
@@ -182,6 +180,7 @@ export class TcpTransport implements Transport {
       socket.destroy();
       return;
     }
+    const origin = originOf(socket);
     let caller: PeerIdentity | undefined;
     const greeting = greetAsListener(this.#self, {
       certifies,
@@ -193,11 +192,12 @@ export class TcpTransport implements Transport {
     let peer: NodeId | undefined;
     const greet = async (body: Uint8Array): Promise<void> => {
       const step = await greeting.take(body);
-      if ("refusal" in step) this.#warnOnce(`${socket.remoteAddress}: ${step.refusal}`);
+      if ("refusal" in step) this.#warnOnce(`${origin.address}: ${step.refusal}`);
       if (step.reply !== undefined) framed.send(FrameKind.handshake, [step.reply]);
       if ("refusal" in step) framed.finish("refused");
       if ("admitted" in step && caller !== undefined && this.#strangers.has(framed)) {
         peer = step.admitted;
+        this.#places.admit(origin);
         this.#onAdmitted({ identity: caller, socket: framed });
       }
     };
@@ -217,7 +217,7 @@ export class TcpTransport implements Transport {
           if (this.#outgoing.get(peer)?.ready !== true) this.#handler?.onGone(peer);
           this.#dialPeers();
         }
-        const who = peer ?? socket.remoteAddress;
+        const who = peer ?? origin.address;
         if (reason.startsWith("malformed")) this.#handler?.onWarning(`${who}: ${reason}`);
       },
     });

@@ -1,10 +1,11 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { freeAddress } from "@quorumbook/test-support";
 import { type RaftEvent, RaftStore, type RaftStoreOptions, type StateMachine } from "../../src/index.ts";
 import { until } from "./cluster.ts";
+import { nodeFileSystem } from "../../src/storage/node-file-system.ts";
 
 type Store = RaftStore<unknown, number>;
 
@@ -93,4 +94,41 @@ test("a warning of the start reaches the first who listens", async () => {
   store?.on((event) => late.push(event));
   await store?.submit("two");
   expect(late.filter(({ type }) => type === "warning")).toEqual([]);
+});
+
+test("an asynchronous apply stops the node before a command is acknowledged", async () => {
+  const only = await open({ machine: Object.assign(new Counter(), { apply: async () => 1 }) });
+  await expect(only.submit("one")).rejects.toMatchObject({ code: "RAFT_OUTCOME_UNKNOWN" });
+  expect(heard.find((event) => event.type === "fatal")?.error.message).toContain("apply returned a promise");
+});
+
+test("a relative data directory stays the same when the process changes its working directory", async () => {
+  const before = process.cwd();
+  onTestFinished(() => process.chdir(before));
+  process.chdir(dataDir);
+  const only = await open({ dataDir: "data" });
+  process.chdir(before);
+  const { index } = await only.submit("one");
+  expect(await only.takeSnapshot()).toBeGreaterThanOrEqual(index);
+});
+
+test("only the owner can read the data", async () => {
+  const only = await open({ dataDir: join(dataDir, "data") });
+  await only.submit("one");
+  await only.takeSnapshot();
+  await only.close();
+  const names = await readdir(dataDir, { recursive: true });
+  expect(names.length).toBeGreaterThan(6);
+  for (const name of names) expect((await stat(join(dataDir, name))).mode & 0o077, name).toBe(0);
+});
+
+test("a start on a full disk names the directory", async () => {
+  const full = vi
+    .spyOn(nodeFileSystem, "open")
+    .mockRejectedValue(Object.assign(new Error("no space"), { code: "ENOSPC" }));
+  onTestFinished(() => full.mockRestore());
+  await expect(open()).rejects.toMatchObject({
+    code: "RAFT_STORAGE_FAILED",
+    message: expect.stringContaining(`${dataDir} is full`) as string,
+  });
 });

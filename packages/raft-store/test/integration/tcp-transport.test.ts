@@ -210,7 +210,7 @@ describe("the TCP transport", () => {
       const chatter = setInterval(() => socket.write(encodeFrameHeader(FrameKind.ping, [])), 10);
       socket.once("close", () => clearInterval(chatter));
     });
-    expect(one.warnings[1]).toContain("no greeting in time");
+    expect(one.warnings[1]).toMatch(/^127\.0\.0\.1: .*no greeting in time/);
   });
 
   test("closes on a peer whose frames are no messages, which may then try again", async () => {

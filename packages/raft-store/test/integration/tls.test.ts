@@ -13,6 +13,7 @@ import { Authority } from "./certificates.ts";
 import { until } from "./cluster.ts";
 import { StoreCluster } from "./store-cluster.ts";
 import { freeAddress } from "@quorumbook/test-support";
+import { GreetingPlaces } from "../../src/transport/greeting-places.ts";
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -112,13 +113,12 @@ describe("nodes with certificates", () => {
     await other.transport.close();
     // A certificate of the right authority, for c: its holder listens where b did, and dials as b.
     const link = new TcpLink("c", authority.issue("c"), 2000);
-    const server = link.createServer({
+    const server = link.createServer(new GreetingPlaces(), {
       onSocket: (socket) => {
         socket.on("error", () => socket.destroy());
         socket.resume();
       },
       onRefused: () => {},
-      hasRoom: () => true,
     });
     const { host, port } = parseAddress(other.transport.address());
     await new Promise<void>((resolve) => server.listen(port, host, resolve));

@@ -50,6 +50,21 @@ describe("two nodes that greet", () => {
     expect(await greet(self("a"), self("b"))).toMatchObject({ dialer: { admitted: "b" } });
   });
 
+  test("admit each other at neighbouring steps of a change of the secret, and at no others", async () => {
+    const steps = [
+      { secret: "old" },
+      { secret: "old", otherSecret: "new" },
+      { secret: "new", otherSecret: "old" },
+      { secret: "new" },
+    ];
+    for (const [i, one] of steps.entries()) {
+      for (const [j, other] of steps.entries()) {
+        const { dialer } = await greet(self("a", one), self("b", other));
+        expect("admitted" in dialer, `steps ${i} and ${j}`).toBe(Math.abs(i - j) <= 1);
+      }
+    }
+  });
+
   test("a newer program that still speaks this version is spoken to in it", async () => {
     const called = greetAsListener(self("b"), {
       certifies: () => true,

@@ -25,6 +25,8 @@ export interface RaftLogOptions {
   readonly nodeId: string;
   readonly clusterId: string;
   readonly clusterSecret: string | undefined;
+  /** Accepted from peers as well, while the secret is being changed. */
+  readonly clusterSecretOther?: string | undefined;
   /** Certificate and key of this node, and the authority of its peers', in PEM. */
   readonly raftTls?: TlsCredentials | undefined;
   readonly dataDir: string;
@@ -92,6 +94,7 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     // The gateway checks what it submits, whatever the log is.
     codec: { encode: (command) => machine.encode(command), decode: decodeLogged, checked: true },
     ...(clusterSecret === undefined ? {} : { secret: clusterSecret }),
+    otherSecret: options.clusterSecretOther,
     ...(raftTls === undefined ? {} : { tls: raftTls }),
   });
   return new RaftLog(store, onWarning);
@@ -221,6 +224,11 @@ export class RaftLog implements ReplicatedLog {
         ? new LogError("replica_behind", error.message, { cause: error })
         : error;
     }
+  }
+
+  /** Uses these certificates for new connections. @throws RaftError if they are unusable; the old ones stay in use */
+  reloadTls(credentials: TlsCredentials): void {
+    this.#store.reloadTls(credentials);
   }
 
   now(): number {

@@ -3,6 +3,7 @@ import type { Run } from "../../core/run.ts";
 import type { CommandCodec, StateMachine } from "../../state-machine.ts";
 import { CommandsAhead } from "./commands-ahead.ts";
 import type { NodeMachine } from "./replica.ts";
+import { RaftError } from "../../errors.ts";
 
 /** A machine of commands as one of entries, which are bytes. */
 export function commandMachine<Command, Result>(
@@ -12,7 +13,7 @@ export function commandMachine<Command, Result>(
   const ahead = new CommandsAhead(codec);
   const apply = (entry: Entry, version: number): Result => {
     const { index, term, at } = entry;
-    return machine.apply({ index, term, at, command: ahead.take(entry), version });
+    return synchronous("apply", machine.apply({ index, term, at, command: ahead.take(entry), version }));
   };
   return {
     apply,
@@ -23,7 +24,10 @@ export function commandMachine<Command, Result>(
         for (const run of runs) {
           for (let place = 0; place < run.length; place++) commands.push(codec.decode(run.dataAt(place)));
         }
-        const results = machine.applyRun?.({ index, term, at, version, commands }) ?? [];
+        const results = synchronous(
+          "applyRun",
+          machine.applyRun?.({ index, term, at, version, commands }) ?? [],
+        );
         if (results.length !== commands.length)
           throw new Error(`applyRun returned ${results.length} results for ${commands.length} commands`);
         return results;
@@ -37,4 +41,14 @@ export function commandMachine<Command, Result>(
     onVersion: (version) => machine.onVersion?.(version),
     ...(machine.digest !== undefined && { stateDigest: machine.digest.bind(machine) }),
   };
+}
+
+/** Promises settle in another order on each replica, so the replicas would differ. */
+function synchronous<Result>(method: string, result: Result): Result {
+  if (!(result instanceof Promise)) return result;
+  result.catch(() => undefined);
+  throw new RaftError(
+    "RAFT_MACHINE_FAILED",
+    `the machine's ${method} returned a promise. It must finish before it returns: remove async and await from it`,
+  );
 }

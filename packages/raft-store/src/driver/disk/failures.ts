@@ -3,11 +3,13 @@ import type { UnknownEntryError } from "../../encoding/entry-codec.ts";
 import type { NodeId } from "../../units.ts";
 
 /** What a rejection of the disk's is to the node's owner; what is known more precisely stays as it is. */
-export function asStorageError(error: unknown): unknown {
+export function asStorageError(error: unknown, directory: string): unknown {
   if (error instanceof RaftError || error instanceof RaftInvariantError) return error;
-  return new RaftError("RAFT_STORAGE_FAILED", `the disk failed: ${(error as Error).message}`, {
-    cause: error,
-  });
+  const { message } = error as Error;
+  const text = isNoSpace(error)
+    ? `the disk of ${directory} is full (${message}). No data are lost: make room, then start the node again`
+    : `the disk failed in ${directory}: ${message}`;
+  return new RaftError("RAFT_STORAGE_FAILED", text, { cause: error });
 }
 
 /** Whether a write failed because there was no room for it. */

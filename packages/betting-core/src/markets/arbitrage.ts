@@ -1,0 +1,14 @@
+// Whether quoted prices let a bettor win for sure by backing every outcome.
+
+import { mulDivCeil } from "../numbers/mul-div.ts";
+import { ODDS_SCALE } from "../units.ts";
+
+/** The chance 1. Chances are integers, so that every node gets the same answer. */
+const CERTAIN = 100_000_000;
+
+/** `odds` are those of the outcomes that were not withdrawn, with 0 for one that is not offered. */
+export function isArbitrage(odds: readonly number[], places: number): boolean {
+  let chances = 0;
+  for (const price of odds) chances += price === 0 ? CERTAIN : mulDivCeil(CERTAIN, ODDS_SCALE, price);
+  return chances < places * CERTAIN;
+}

@@ -1,0 +1,37 @@
+// Search by words, without regard to order, case and accents. For reads only: it uses the runtime's Unicode tables.
+
+/** Letters that Unicode does not split into a base letter and an accent. */
+const PLAIN_LETTERS: Readonly<Record<string, string>> = {
+  ß: "ss",
+  æ: "ae",
+  œ: "oe",
+  ø: "o",
+  ł: "l",
+  đ: "d",
+  ð: "d",
+  þ: "th",
+  ħ: "h",
+  ı: "i",
+  ς: "σ",
+  "’": "'",
+};
+const SPECIAL_LETTER = new RegExp(`[${Object.keys(PLAIN_LETTERS).join("")}]`, "g");
+
+/** A test whether some texts together contain every word of the query. A part of a word is enough. */
+export function wordSearch(query: string): (texts: readonly string[]) => boolean {
+  const words = fold(query).match(/\S+/g);
+  if (words === null) return () => true;
+  return (texts) => {
+    const folded = fold(texts.join(" "));
+    return words.every((word) => folded.includes(word));
+  };
+}
+
+function fold(text: string): string {
+  return text
+    .normalize("NFKD")
+    .toLowerCase()
+    .replaceAll(/[\u0300-\u036f]/g, "")
+    .replaceAll(/\p{Dash}/gu, "-")
+    .replaceAll(SPECIAL_LETTER, (letter) => PLAIN_LETTERS[letter] ?? letter);
+}

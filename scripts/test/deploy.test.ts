@@ -12,7 +12,7 @@ const deploy = (path: string): string => readFileSync(join(projectRoot, "deploy"
 
 /** Values in the places of secrets that an installation brings itself. */
 const SECRETS: Environment = {
-  QUORUMBOOK_CLUSTER_SECRET: "a secret of the cluster",
+  QUORUMBOOK_CLUSTER_SECRET: "a secret of the cluster, long enough",
   QUORUMBOOK_ADMIN: "root.admin:keeper of a hundred books",
   MARIADB_PASSWORD: "secret",
   GRAFANA_PASSWORD: "secret",

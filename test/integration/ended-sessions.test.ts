@@ -5,7 +5,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type AuthServer, createAuthServer, readConfig, replaceKeysNow } from "@quorumbook/auth-server";
-import { QuorumbookClient } from "@quorumbook/client";
+import { type KeyScope, QuorumbookClient, readApproval } from "@quorumbook/client";
 import { createGameNode, type GameNode, type GameNodeOptions, MemoryLog } from "@quorumbook/node-server";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Socket } from "./acceptance/support/socket.ts";
@@ -57,6 +57,7 @@ beforeAll(async () => {
     clusterId: "sessions",
     receiptKey: generateKeyPairSync("ed25519").privateKey,
     rateLimit: 0,
+    secondPerson: ["bankroll", "settle"],
     logger: silent,
     onFatal: fail,
   });
@@ -226,4 +227,93 @@ describe("a token whose session has ended", () => {
       await socket[Symbol.asyncDispose]();
     },
   );
+});
+
+/** The requests of a client that sends this token or key to the node, or to auth-server. */
+function commandsWith(key: string, url = `http://127.0.0.1:${nodePort}`) {
+  return new QuorumbookClient({ url, key }).commands;
+}
+
+async function createKey(scope: KeyScope) {
+  const admin = commandsWith(await logIn(), authUrl);
+  const created = await admin.createKey({ name: "A program", scope });
+  if (!created.ok) throw new Error(created.problem.detail);
+  return { ...created.value, admin };
+}
+
+describe("the key of a program", () => {
+  it.each<[KeyScope, RegExp]>([
+    ["prices", /^(PUT|POST) \/api\/(games|fixtures)\/\d+\/(prices|suspend|resume)$/],
+    ["results", /^POST .*\/(close|settle|facts)(\/preview)?$/],
+    ["bets", /^GET \/api\/(balance|transactions|limits)$| \/api\/bets/],
+    ["read", /^GET \/api\/(?!auth|cluster\/backup)/],
+  ])("with the scope %s opens its routes and no others", async (scope, allowed) => {
+    const statuses = await statusesFor((await createKey(scope)).key, await allRoutes());
+    const open = [...statuses]
+      .filter(([, status]) => status !== 401 && status !== 403)
+      .map(([route]) => route);
+    expect(open, "see security/scopes.ts").toEqual(
+      [...statuses.keys()].filter((route) => allowed.test(route)),
+    );
+  });
+
+  it("keeps to its scope on the fast paths of a bet, is counted, and stops working when it is ended", async () => {
+    const { key, id, admin } = await createKey("read");
+    const bet = { gameId: 1, outcome: "opt1", stake: 100, odds: 1.5 };
+    await using socket = await Socket.open(nodePort);
+    await socket.ask({ type: "authenticate", token: key }, "authenticated");
+    expect(
+      await socket.ask({ type: "placeBet", requestId: "by-socket", ...bet }, "betRejected"),
+    ).toMatchObject({ code: "forbidden" });
+    expect((await commandsWith(key).balance()).ok).toBe(true);
+    expect(await commandsWith(key).placeBet(bet, "over-rest")).toMatchObject({
+      problem: { code: "forbidden" },
+    });
+    await expect.poll(() => admin.keys()).toHaveProperty("value.items.0.uses", 4);
+    await admin.endKey(id);
+    await untilAnswered(key, 401);
+    await socket.next("authExpired");
+  });
+
+  it.each(["prices", "bets"] as const)("with the scope %s cannot watch the bets of others", async (scope) => {
+    await using socket = await Socket.open(nodePort);
+    socket.send({ type: "authenticate", token: (await createKey(scope)).key });
+    socket.send({ type: "watch", bets: {} });
+    expect(await socket.next(({ detail }) => String(detail).includes("watch"))).toMatchObject({
+      code: "forbidden",
+    });
+  });
+});
+
+it("the audit log shows who approved, exported, copied the book or was refused at a node", async () => {
+  const { id, token } = await newAdmin("second");
+  const url = `http://127.0.0.1:${nodePort}`;
+  const first = new QuorumbookClient({ url, key: await logIn() });
+  const body = { amount: 100, reason: "Für das Derby" };
+  const asked = await first.http.post("/api/admin/bankroll", { body, key: "more-money" });
+  const approval = asked.ok ? "" : String(asked.problem.facts["approval"]);
+  expect(readApproval(approval)).toMatchObject({ by: "1", body });
+  expect(await commandsWith(token).approve(approval)).toMatchObject({ ok: true });
+
+  const routes = ["cluster/backup", "admin/audit", "admin/audit"].map((path) => ({
+    method: "GET",
+    url: `${url}/api/${path}`,
+  }));
+  await statusesFor(token, routes);
+  const accounts = commandsWith(token, authUrl);
+  const created = await accounts.createKey({ name: "Reader", scope: "read" });
+  await statusesFor(created.ok ? created.value.key : "", routes);
+  const entries = async () => {
+    const page = await accounts.accountAudit(null, id);
+    const items = page.ok ? page.value.items.filter(({ after }) => after?.includes("/api/") === true) : [];
+    return items.map(({ action, after, address }) => `${action} ${after} ${address}`).toSorted();
+  };
+  await expect
+    .poll(entries)
+    .toEqual([
+      "approved POST /api/admin/bankroll 127.0.0.1",
+      "backup_downloaded GET /api/cluster/backup 127.0.0.1",
+      "book_exported GET /api/admin/audit 127.0.0.1",
+      "refused GET /api/cluster/backup 127.0.0.1",
+    ]);
 });

@@ -8,6 +8,7 @@ import type { AuthConfig } from "./config.ts";
 import { authenticateCallers } from "./http/authenticate.ts";
 import { errorHandler, notFound } from "./http/error-handler.ts";
 import type { App } from "./http/fastify-types.ts";
+import { acceptJsonOnly } from "./http/json-body.ts";
 import { ProblemError } from "./http/problem.ts";
 import { NoQuery } from "./http/schemas.ts";
 import { addSecurityHeaders } from "./http/security-headers.ts";
@@ -16,9 +17,11 @@ import { compileValidator } from "./http/validation.ts";
 import { isNavigation, sendFirstPage, serveWebApp } from "./http/web-app.ts";
 import { auditRoute } from "./routes/audit.ts";
 import { jwksRoute } from "./routes/jwks.ts";
+import { keysRoutes } from "./routes/keys.ts";
 import { loginRoute } from "./routes/login.ts";
 import { logoutRoutes } from "./routes/logout.ts";
 import { meRoute } from "./routes/me.ts";
+import { nodeReportRoutes } from "./routes/node-reports.ts";
 import { operationsRoutes } from "./routes/operations.ts";
 import { passwordRoute } from "./routes/password.ts";
 import { refreshRoute } from "./routes/refresh.ts";
@@ -73,20 +76,11 @@ export async function buildApp({ config, services, logger, onFatal }: AppOptions
     webRoot !== undefined && isNavigation(request) ? sendFirstPage(reply) : notFound(reply),
   );
   operationsRoutes(app, services);
+  nodeReportRoutes(app, services);
   await app.register(async (api) => addApi(api as App, config, services), { prefix: "/api/auth" });
   if (webRoot !== undefined) await serveWebApp(app, webRoot);
   await app.ready();
   return app;
-}
-
-/** Bodies are JSON. An empty one is none, whatever its type says: the route's schema decides whether it may be. */
-function acceptJsonOnly(app: App): void {
-  const parse = app.getDefaultJsonParser("error", "error");
-  app.removeAllContentTypeParsers();
-  app.addContentTypeParser("application/json", { parseAs: "string" }, (request, body, done) => {
-    if (body.length === 0) done(null, undefined);
-    else void parse(request, body.toString(), done);
-  });
 }
 
 async function addApi(
@@ -124,6 +118,7 @@ async function addApi(
   secondFactorsRoutes(api, services);
   jwksRoute(api, services);
   usersRoutes(api, services);
+  keysRoutes(api, services);
   auditRoute(api, services);
   api.get("/openapi.json", { schema: { hide: true, querystring: NoQuery } }, async () => api.swagger());
 }

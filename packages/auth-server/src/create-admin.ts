@@ -1,9 +1,11 @@
 // The command that makes an admin, beside a running server or before it first starts.
 import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import type { AuthConfig } from "./config.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { passwordWeakness } from "./passwords/password-policy.ts";
-import { openDatabase } from "./storage/open-database.ts";
+import { openDatabase, sqliteFileOf } from "./storage/open-database.ts";
 import { sqlUserRepository } from "./storage/sql-user-repository.ts";
 import { wallClock } from "./units.ts";
 import { USERNAME_PATTERN } from "./users/user.ts";
@@ -23,6 +25,7 @@ export async function createAdmin(
   config: Pick<AuthConfig, "dataDir" | "databaseUrl">,
   username: string,
   given: string | undefined,
+  warn: (message: string) => void = (message) => void process.stderr.write(`${message}\n`),
 ): Promise<{ readonly username: string; readonly password: string }> {
   if (!new RegExp(USERNAME_PATTERN).test(username)) {
     throw new CommandError("the name must be 3 to 32 of A-Z a-z 0-9 . _ -");
@@ -32,6 +35,11 @@ export async function createAdmin(
   if (weakness !== undefined) throw new CommandError(`the password ${weakness}`);
   const hasher = await createPasswordHasher();
   const passwordHash = await hasher.hash(password);
+  if (config.databaseUrl === undefined && !existsSync(sqliteFileOf(config.dataDir))) {
+    warn(
+      `Creating a new account store in ${resolve(config.dataDir)}. If auth-server already has one, check QUORUMBOOK_AUTH_DATA and DATABASE_URL.`,
+    );
+  }
   const database = await openDatabase(config);
   try {
     const users = sqlUserRepository(database);

@@ -1,6 +1,6 @@
 // The process: command line, signals, exit codes.
 import { readFileSync } from "node:fs";
-import { ConfigError, EXIT_BAD_CONFIG, EXIT_FATAL } from "@quorumbook/server-kit";
+import { ConfigError, decodeText, EXIT_BAD_CONFIG, EXIT_FATAL, InputError } from "@quorumbook/server-kit";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { readConfig, readStoreConfig, VARIABLES } from "./config.ts";
 import { CommandError, createAdmin } from "./create-admin.ts";
@@ -23,7 +23,7 @@ program
   .option("--json", "print {username, password} as JSON")
   .action(async (options: { username: string; passwordStdin?: true; json?: true }) => {
     // One newline at the end is the shell's, not the password's.
-    const given = options.passwordStdin ? readFileSync(0, "utf8").replace(/\r?\n$/, "") : undefined;
+    const given = options.passwordStdin ? decodeText(readFileSync(0)).replace(/\n$/, "") : undefined;
     const made = await createAdmin(readStoreConfig(process.env), options.username, given);
     const text =
       given === undefined ? `made ${made.username}, password ${made.password}` : `made ${made.username}`;
@@ -85,7 +85,7 @@ function report(error: unknown): number {
     process.stderr.write(`auth-server: ${error.message}\n`);
     return EXIT_BAD_CONFIG;
   }
-  if (error instanceof CommandError) {
+  if (error instanceof CommandError || error instanceof InputError) {
     process.stderr.write(`auth-server: ${error.message}\n`);
     return 1;
   }

@@ -1,5 +1,8 @@
 // The command that starts a new signing key. The server deletes those that no valid token needs any more.
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import type { AuthConfig } from "./config.ts";
+import { CommandError } from "./create-admin.ts";
 import { keyFolderOf } from "./serve.ts";
 import { addKey, deleteKeys, readKeys } from "./tokens/key-store.ts";
 import { unixMillis, wallClock } from "./units.ts";
@@ -20,13 +23,22 @@ export function wordsOf({ kid, signsFrom, withdrawn }: Rotated): string {
   return `key ${kid} signs from ${signsFrom}${gone}`;
 }
 
-/** @throws KeyStoreError */
+/** A mistyped folder must not look like a successful rotation. */
+async function existingKeys(folder: string) {
+  const keys = existsSync(folder) ? await readKeys(folder) : [];
+  if (keys.length > 0) return keys;
+  throw new CommandError(
+    `${resolve(folder)} has no signing keys to rotate. Set QUORUMBOOK_AUTH_DATA to the folder that auth-server uses`,
+  );
+}
+
+/** @throws KeyStoreError, or CommandError if the folder has no keys */
 export async function rotateKeys(
   { dataDir }: Pick<AuthConfig, "dataDir">,
   leadSeconds: number,
 ): Promise<Rotated> {
   const folder = keyFolderOf(dataDir);
-  await readKeys(folder);
+  await existingKeys(folder);
   const key = await addKey(folder, unixMillis(wallClock() + leadSeconds * 1000));
   return { kid: key.kid, signsFrom: new Date(key.signsFrom).toISOString(), withdrawn: [] };
 }
@@ -39,7 +51,7 @@ export async function rotateKeys(
  */
 export async function replaceKeysNow({ dataDir }: Pick<AuthConfig, "dataDir">): Promise<Rotated> {
   const folder = keyFolderOf(dataDir);
-  const leaked = await readKeys(folder);
+  const leaked = await existingKeys(folder);
   const made = await rotateKeys({ dataDir }, 0);
   await deleteKeys(folder, leaked);
   return { ...made, withdrawn: leaked.map(({ kid }) => kid) };

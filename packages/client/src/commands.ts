@@ -1,5 +1,6 @@
 // Every request by name. Writes carry an idempotency key, so that a repeat after a lost answer finds the first
 // outcome instead of acting twice.
+import { readApproval } from "./approval.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { MarketCommands } from "./market-commands.ts";
 import { query } from "./query.ts";
@@ -27,7 +28,9 @@ import type {
   MoneyMoved,
   NewGame,
   OddsPoint,
+  NewProgramKey,
   Page,
+  ProgramKey,
   Receipt,
   ReceiptKey,
   SecondFactors,
@@ -252,6 +255,28 @@ export class Commands extends MarketCommands {
   /** Takes passkeys and recovery codes from a user who has lost them all. */
   resetSecondFactors(userId: string): Promise<Answer<void>> {
     return this.#http.request("DELETE", `/api/auth/users/${encodeURIComponent(userId)}/second-factors`);
+  }
+
+  keys(cursor: string | null = null): Promise<Answer<Page<ProgramKey>>> {
+    return this.#http.get(`/api/auth/keys${query({ cursor, limit: PAGE_SIZE })}`);
+  }
+  /** Only this answer contains the key itself. */
+  createKey(body: NewProgramKey): Promise<Answer<ProgramKey & { readonly key: string }>> {
+    return this.#http.post("/api/auth/keys", { body, retries: 0 });
+  }
+  endKey(id: string): Promise<Answer<void>> {
+    return this.#http.request("DELETE", `/api/auth/keys/${encodeURIComponent(id)}`);
+  }
+
+  /** Carries out the request of another admin. Safe to repeat. */
+  async approve(approval: string): Promise<Answer<unknown>> {
+    const asked = readApproval(approval);
+    if (asked !== null)
+      return await this.#http.post(asked.path, { body: asked.body, approval, key: this.#newKey() });
+    return {
+      ok: false,
+      problem: { code: "invalid_request", status: 400, detail: "The text is not an approval.", facts: {} },
+    };
   }
 
   /** The user of that name, whatever its case; null where there is none. */

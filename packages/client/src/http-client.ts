@@ -32,6 +32,8 @@ export interface RequestOptions {
   readonly retries?: number;
   /** Least log index that the answer must contain; the newest seen unless told, and none for 0. */
   readonly minIndex?: number;
+  /** Confirms the request of another admin: the `approval` of its refusal. */
+  readonly approval?: string;
   readonly signal?: AbortSignal;
 }
 
@@ -141,6 +143,7 @@ export class HttpClient {
     const minIndex = options.minIndex ?? seenIndex;
     if (minIndex > 0 && !path.startsWith("/api/auth/")) headers["book-min-index"] = String(minIndex);
     if (options.key !== undefined) headers["idempotency-key"] = options.key;
+    if (options.approval !== undefined) headers["book-approval"] = options.approval;
     const init: RequestInit = { method, headers, credentials: "same-origin" };
     if (options.body !== undefined) {
       headers["content-type"] = "application/json";

@@ -1,4 +1,5 @@
 // A client of Quorumbook: see docs/client.md.
+export { type Approval, readApproval } from "./approval.ts";
 export type { BookHistory } from "./book-history.ts";
 export { Commands } from "./commands.ts";
 export type * from "./demo-state.ts";

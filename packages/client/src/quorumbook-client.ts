@@ -11,6 +11,8 @@ import { type Decision, type DecisionOptions, untilDecided } from "./until-decid
 export interface QuorumbookClientOptions {
   /** The entry point, `http://host:port`. */
   readonly url: string;
+  /** The key of a program (`qbk_…`), used instead of a login. */
+  readonly key?: string | undefined;
   /** How long one exchange may take, in ms; longer than the entry point's own 7 s, so that its answer is seen. */
   readonly timeoutMs?: number;
 }
@@ -31,15 +33,17 @@ export class QuorumbookClient {
   /** Every request by name; each resolves to an answer or a problem, and repeats what was refused safely. */
   readonly commands: Commands;
   readonly #url: string;
+  readonly #token: () => Promise<string | null>;
 
-  constructor({ url, timeoutMs = TIMEOUT_MS }: QuorumbookClientOptions) {
+  constructor({ url, key, timeoutMs = TIMEOUT_MS }: QuorumbookClientOptions) {
     this.#url = url;
+    this.#token = async () => key ?? (await this.session.token());
     const fetchFrom = (path: string, init: RequestInit): Promise<Response> =>
       fetch(new URL(path, url), { signal: AbortSignal.timeout(timeoutMs), ...init });
     this.session = new PasswordSession({ fetch: fetchFrom, now: Date.now });
     this.http = new HttpClient({
       fetch: fetchFrom,
-      token: () => this.session.token(),
+      token: this.#token,
       renew: (refused) => this.session.renew(refused),
       wait,
       random: Math.random,
@@ -97,7 +101,7 @@ export class QuorumbookClient {
       {
         history: this.http.history,
         openSocket: () => openSocket(this.#url),
-        token: () => this.session.token(),
+        token: this.#token,
         now: Date.now,
         random: Math.random,
         after,

@@ -34,6 +34,26 @@ export interface SecondFactors {
   readonly recoveryCodesLeft: number;
 }
 
+export type KeyScope = "prices" | "results" | "bets" | "read";
+
+export interface NewProgramKey {
+  readonly name: string;
+  readonly scope: KeyScope;
+  /** 90 days from now by default, two years at most. */
+  readonly expiresAt?: string;
+  /** The account that the program acts for: your own by default, or a bettor's. */
+  readonly userId?: string;
+}
+
+/** A long-lived key of a feed or bot, without its secret. */
+export interface ProgramKey extends Required<NewProgramKey> {
+  readonly id: string;
+  readonly username: string;
+  readonly createdAt: string;
+  readonly uses: number;
+  readonly lastUsedAt: string | null;
+}
+
 /** Somewhere that the user is logged in. */
 export interface UserSession {
   readonly id: string;

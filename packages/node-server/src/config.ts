@@ -17,6 +17,7 @@ import {
 } from "@quorumbook/server-kit";
 import { receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
+import { GUARDED_ROUTES, type GuardedAction } from "./security/second-person.ts";
 
 /** Everything a game node is told from outside. */
 export interface NodeConfig {
@@ -35,6 +36,10 @@ export interface NodeConfig {
   readonly dataDir: string;
   readonly clusterId: string;
   readonly clusterSecret: string | undefined;
+  /** Also accepted from other members, while the secret is being changed. */
+  readonly clusterSecretOther: string | undefined;
+  /** Actions that need two admins. */
+  readonly secondPerson: readonly GuardedAction[];
   /** Signs checkpoints of the history; the same on every node. */
   readonly receiptKey: KeyObject;
   /** Of the Raft transport, read from the files named; undefined: it is not encrypted. */
@@ -63,6 +68,9 @@ export type SocketChoice = "auto" | "uws" | "ws";
 /** The largest amount that one command may carry (1e11 minor units), also the most a bankroll may begin with. */
 const BANKROLL_MAX = 100_000_000_000;
 
+const SECRET_LENGTH_MIN = 32;
+const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/;
+
 export const VARIABLES: Variables = [
   ["QUORUMBOOK_NODE_ID", undefined, "this node's id, as it stands in QUORUMBOOK_PEERS"],
   ["QUORUMBOOK_HOST", "127.0.0.1", "address to listen on"],
@@ -86,7 +94,16 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_PEER_URLS", "", "where members answer HTTP, to show their state: node1=http://host:port,…"],
   ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log and snapshots"],
   ["QUORUMBOOK_CLUSTER_ID", undefined, "name of the cluster; a node of another one is refused"],
-  ["QUORUMBOOK_CLUSTER_SECRET", "", "shared secret of the members"],
+  [
+    "QUORUMBOOK_CLUSTER_SECRET",
+    "",
+    "shared secret of the members; at least 32 characters unless on loopback",
+  ],
+  [
+    "QUORUMBOOK_CLUSTER_SECRET_OTHER",
+    "",
+    "a second secret that is accepted while the secret is being changed",
+  ],
   ["QUORUMBOOK_RAFT_TLS_KEY", "", "PEM file: this node's key; with the two below, Raft traffic is encrypted"],
   [
     "QUORUMBOOK_RAFT_TLS_CERT",
@@ -113,6 +130,7 @@ export const VARIABLES: Variables = [
     "",
     "where auth-server lists users whose tokens are void before their end (its /internal/revocations)",
   ],
+  ["QUORUMBOOK_SECOND_PERSON", "", "actions that need two admins: any of settle,void,bankroll"],
   ["QUORUMBOOK_ISSUER", "quorumbook", "required `iss` of a token"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],
   ["QUORUMBOOK_BANKROLL", "100000000", "house money of a new book, in minor units"],
@@ -155,7 +173,8 @@ export function readConfig(env: Environment): NodeConfig {
     peerUrls: readPeerUrls(optional(env, "QUORUMBOOK_PEER_URLS")),
     dataDir: required(env, "QUORUMBOOK_NODE_DATA"),
     clusterId: required(env, "QUORUMBOOK_CLUSTER_ID"),
-    clusterSecret: optional(env, "QUORUMBOOK_CLUSTER_SECRET") || undefined,
+    ...readClusterSecrets(env, nats === undefined),
+    secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
     receiptKey: readReceiptKey(env),
     raftTls: readRaftTls(env),
     nats,
@@ -169,6 +188,46 @@ export function readConfig(env: Environment): NodeConfig {
     sockets: readSockets(optional(env, "QUORUMBOOK_SOCKETS")),
     logLevel: readLogLevel("QUORUMBOOK_LOG_LEVEL", optional(env, "QUORUMBOOK_LOG_LEVEL")),
   };
+}
+
+function readClusterSecrets(
+  env: Environment,
+  usesRaft: boolean,
+): Pick<NodeConfig, "clusterSecret" | "clusterSecretOther"> {
+  const secret = optional(env, "QUORUMBOOK_CLUSTER_SECRET");
+  const other = optional(env, "QUORUMBOOK_CLUSTER_SECRET_OTHER");
+  const host = optional(env, "QUORUMBOOK_HOST");
+  const makesReceiptKey = optional(env, "QUORUMBOOK_RECEIPT_KEY") === "";
+  if (other !== "" && secret === "")
+    throw new ConfigError("QUORUMBOOK_CLUSTER_SECRET", "must be set if QUORUMBOOK_CLUSTER_SECRET_OTHER is");
+  if (other !== "" && makesReceiptKey) {
+    throw new ConfigError(
+      "QUORUMBOOK_RECEIPT_KEY",
+      "must be set before the secret changes, or the key of receipts changes with it. Save the key with: quorumbook game-node --print-receipt-key",
+    );
+  }
+  // One long secret is enough during a change, so that a running cluster can leave a short one behind.
+  const isShort = Math.max(secret.length, other.length) < SECRET_LENGTH_MIN;
+  if (isShort && (usesRaft || makesReceiptKey) && !LOOPBACK.test(host)) {
+    throw new ConfigError(
+      "QUORUMBOOK_CLUSTER_SECRET",
+      `must have at least ${SECRET_LENGTH_MIN} characters, because the node listens on ${host}. Create one with: openssl rand -base64 32`,
+    );
+  }
+  return { clusterSecret: secret || undefined, clusterSecretOther: other || undefined };
+}
+
+function readSecondPerson(value: string): GuardedAction[] {
+  return (value.match(/[^\s,]+/g) ?? []).map((action) => {
+    if (Object.hasOwn(GUARDED_ROUTES, action)) return action as GuardedAction;
+    throw new ConfigError("QUORUMBOOK_SECOND_PERSON", `"${action}" must be settle, void or bankroll`);
+  });
+}
+
+/** The key that the nodes sign with now, as PEM. @throws ConfigError if they have no lasting key */
+export function receiptKeyPem(env: Environment): string {
+  if (optional(env, "QUORUMBOOK_RECEIPT_KEY") === "") required(env, "QUORUMBOOK_CLUSTER_SECRET");
+  return readReceiptKey(env).export({ format: "pem", type: "pkcs8" }).toString();
 }
 
 function readReceiptKey(env: Environment): KeyObject {
@@ -186,7 +245,7 @@ function readReceiptKey(env: Environment): KeyObject {
 }
 
 /** All three or none. The files' contents are checked by the transport. */
-function readRaftTls(env: Environment): NodeConfig["raftTls"] {
+export function readRaftTls(env: Environment): NodeConfig["raftTls"] {
   const variables = [
     "QUORUMBOOK_RAFT_TLS_KEY",
     "QUORUMBOOK_RAFT_TLS_CERT",

@@ -21,9 +21,14 @@ import { watchBookTime } from "./replication/book/book-time.ts";
 import { startDuties } from "./replication/book/leader-duties.ts";
 import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
+import { AccessLog } from "./security/access-log.ts";
+import { authLink, type PostToAuth } from "./security/auth-link.ts";
+import type { Identity } from "./security/identity.ts";
+import { ProgramKeys } from "./security/program-keys.ts";
 import { RateLimiter } from "./security/rate-limiter.ts";
 import { Revocations, type RevocationsOptions } from "./security/revocations.ts";
-import { type Identity, TokenVerifier, type TokenVerifierOptions } from "./security/token-verifier.ts";
+import { type GuardedAction, SecondPerson } from "./security/second-person.ts";
+import { TokenVerifier, type TokenVerifierOptions } from "./security/token-verifier.ts";
 import type { Services } from "./services.ts";
 import { Broadcaster } from "./socket/broadcaster.ts";
 import { startKeepAlive } from "./socket/keep-alive.ts";
@@ -40,6 +45,9 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   /** Where auth-server tells whose tokens it has called back, if it is to be asked. */
   readonly revocationsUrl?: URL | undefined;
   readonly fetchRevocations?: RevocationsOptions["fetchList"];
+  readonly postToAuth?: PostToAuth;
+  /** Actions that need two admins. */
+  readonly secondPerson?: readonly GuardedAction[];
   readonly issuer: string;
   readonly audience: string;
   /** How the keys are fetched; by default over HTTP. */
@@ -100,17 +108,19 @@ export async function createGameNode<Log extends ReplicatedLog>(
   // Not this machine's own clock, which may be wrong: tokens would end early, or live on.
   const now = (): number => log.now();
   const gateway = new CommandGateway(log, machine);
+  const onRevoked = (users: readonly string[]): void => {
+    for (const user of users) for (const session of broadcaster.subscriptions.ofUser(user)) session.revoke();
+  };
+  const post = options.postToAuth ?? (options.revocationsUrl && authLink(options.revocationsUrl));
+  const programKeys = new ProgramKeys({ post, now, onRevoked });
   const revocations = openRevocations(options, {
-    onRevoked: (users) => {
-      for (const user of users)
-        for (const session of broadcaster.subscriptions.ofUser(user)) session.revoke();
-    },
+    onRevoked,
     onKeys: (published) => {
       if (tokens.follow(published)) for (const session of broadcaster.sessions) session.revoke();
     },
   });
   const isRevoked = (identity: Identity) => revocations?.isRevoked(identity) === true;
-  const tokens = new TokenVerifier({ ...options, now, isRevoked });
+  const tokens = new TokenVerifier({ ...options, now, isRevoked, programKeys });
   const peers = new PeerReporter(() => peerUrls(options.peerUrls, log.status()));
   const readiness = new ReadinessWatch({
     log,
@@ -141,6 +151,9 @@ export async function createGameNode<Log extends ReplicatedLog>(
     gateway,
     tokens,
     isRevoked: (identity) => tokens.isRevoked(identity),
+    programKeys,
+    secondPerson: new SecondPerson(options.secondPerson ?? [], options.receiptKey, options.clusterId, now),
+    accessLog: new AccessLog(logger, post),
     notary: new Notary({
       book: () => machine.book,
       key: options.receiptKey,
@@ -196,6 +209,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     async listen(host, port) {
       tokens.start((error) => logger.warn({ err: error }, "the token keys cannot be fetched yet"));
       revocations?.start();
+      programKeys.start();
       peers.start();
       readiness.start();
       const gate = createSocketGate(services);
@@ -230,6 +244,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       broadcaster.stop();
       await (front ?? app).close();
       await log.close();
+      await programKeys.stop();
     },
   };
 }

@@ -2,19 +2,28 @@
 import { ConfigError, EXIT_BAD_CONFIG, EXIT_FATAL } from "@quorumbook/server-kit";
 import { Command } from "commander";
 import pino from "pino";
-import { readConfig, VARIABLES } from "./config.ts";
+import { type NodeConfig, readConfig, readRaftTls, receiptKeyPem, VARIABLES } from "./config.ts";
 import { createGameNode, type GameNode } from "./game-node.ts";
 import { openLog } from "./replication/log/open-log.ts";
+import { tlsReloader } from "./security/reload-tls.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
 
 /** A stop that takes longer than this ends by force; whatever waited for a commit has been answered by then. */
 const STOP_MS_MAX = 10_000;
+/** For places where nothing sends SIGHUP after a renewal, such as Kubernetes. */
+const TLS_RELOAD_MS = 60_000;
 
 async function main(): Promise<void> {
-  new Command("game-node")
+  const { printReceiptKey } = new Command("game-node")
     .description("A node of Quorumbook: the replicated book behind REST and WebSocket.")
+    .option("--print-receipt-key", "print the private key of receipts, for QUORUMBOOK_RECEIPT_KEY, and exit")
     .addHelpText("after", `\nEnvironment:\n${variablesHelp()}`)
-    .parse();
+    .parse()
+    .opts<{ printReceiptKey?: true }>();
+  if (printReceiptKey) {
+    process.stdout.write(orExit(() => receiptKeyPem(process.env)));
+    return;
+  }
   const config = orExit(() => readConfig(process.env));
   const { uws, sockets, why } = orExit(() => chooseSockets(config.sockets));
   const logger = pino({ level: config.logLevel, base: { node: config.nodeId, pid: process.pid } });
@@ -42,6 +51,18 @@ async function main(): Promise<void> {
     return;
   }
   stopOnSignal(node, logger);
+  watchTlsFiles(node, config, logger);
+}
+
+function watchTlsFiles({ log }: GameNode, { raftTls }: NodeConfig, logger: pino.Logger): void {
+  const reload = tlsReloader(
+    raftTls,
+    () => readRaftTls(process.env),
+    (files) => files && log.reloadTls?.(files),
+    logger,
+  );
+  process.on("SIGHUP", reload);
+  setInterval(reload, TLS_RELOAD_MS).unref();
 }
 
 function orExit<T>(configured: () => T): T {
@@ -57,7 +78,7 @@ function orExit<T>(configured: () => T): T {
 function variablesHelp(): string {
   return VARIABLES.map(
     ([name, fallback, means]) =>
-      `  ${name.padEnd(27)}${means}${fallback === undefined ? " (required)" : fallback === "" ? "" : ` (${fallback})`}`,
+      `  ${name.padEnd(33)}${means}${fallback === undefined ? " (required)" : fallback === "" ? "" : ` (${fallback})`}`,
   ).join("\n");
 }
 

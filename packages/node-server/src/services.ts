@@ -7,8 +7,12 @@ import type { CommandGateway } from "./replication/book/command-gateway.ts";
 import type { Readiness } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
 import type { Notary } from "./receipts/notary.ts";
+import type { AccessLog } from "./security/access-log.ts";
+import type { Identity } from "./security/identity.ts";
+import type { ProgramKeys } from "./security/program-keys.ts";
 import type { RateLimiter } from "./security/rate-limiter.ts";
-import type { Identity, TokenVerifier } from "./security/token-verifier.ts";
+import type { SecondPerson } from "./security/second-person.ts";
+import type { TokenVerifier } from "./security/token-verifier.ts";
 import type { PeerReports } from "./views/cluster-answer.ts";
 
 export interface Services {
@@ -20,6 +24,9 @@ export interface Services {
   readonly tokens: TokenVerifier;
   /** Whether auth-server has called back the token that this identity came from. */
   readonly isRevoked: (identity: Identity) => boolean;
+  readonly programKeys: ProgramKeys;
+  readonly secondPerson: SecondPerson;
+  readonly accessLog: AccessLog;
   readonly notary: Notary;
   readonly rates: RateLimiter;
   readonly addressOf: ClientAddress;

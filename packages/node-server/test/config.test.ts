@@ -1,6 +1,9 @@
-import { describe, expect, it } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { ConfigError } from "@quorumbook/server-kit";
-import { readConfig } from "../src/config.ts";
+import { readConfig, receiptKeyPem } from "../src/config.ts";
 
 const good = {
   QUORUMBOOK_NODE_ID: "node1",
@@ -52,6 +55,7 @@ describe("the configuration", () => {
     ["QUORUMBOOK_BANKROLL", "0"],
     ["QUORUMBOOK_BANKROLL", "1.5"],
     ["QUORUMBOOK_BANKROLL", "100000000001"],
+    ["QUORUMBOOK_SECOND_PERSON", "settle,viod"],
     ["QUORUMBOOK_RATE_LIMIT", "-1"],
     ["QUORUMBOOK_HOST", "not a host"],
     ["QUORUMBOOK_TRUSTED_PROXIES", "10.0.0.1,proxy"],
@@ -109,5 +113,33 @@ describe("the configuration", () => {
     ]) {
       expect(() => readConfig({ ...plain, [variable as string]: value })).toThrow(variable);
     }
+  });
+});
+
+describe("the cluster's secret", () => {
+  const long = "s".repeat(32);
+
+  it.each(["", "hush"])("may be %j only on loopback", (secret) => {
+    const env = { ...good, QUORUMBOOK_CLUSTER_SECRET: secret };
+    expect(readConfig({ ...env, QUORUMBOOK_HOST: "::1" }).host).toBe("::1");
+    expect(() => readConfig({ ...env, QUORUMBOOK_HOST: "0.0.0.0" })).toThrow(/SECRET.*32 characters/);
+  });
+
+  it("can be changed once the receipt key is saved, which then stays the same", () => {
+    const folder = mkdtempSync(join(tmpdir(), "receipt-key-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const before = { ...good, QUORUMBOOK_CLUSTER_SECRET: "hush" };
+    const during = {
+      ...good,
+      QUORUMBOOK_HOST: "0.0.0.0",
+      QUORUMBOOK_CLUSTER_SECRET: long,
+      QUORUMBOOK_CLUSTER_SECRET_OTHER: "hush",
+    };
+    expect(() => readConfig(during)).toThrow(/--print-receipt-key/);
+    const file = join(folder, "key.pem");
+    writeFileSync(file, receiptKeyPem(before));
+    const config = readConfig({ ...during, QUORUMBOOK_RECEIPT_KEY: file });
+    expect(config).toMatchObject({ clusterSecret: long, clusterSecretOther: "hush" });
+    expect(config.receiptKey.equals(readConfig(before).receiptKey)).toBe(true);
   });
 });

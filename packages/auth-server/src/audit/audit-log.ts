@@ -17,7 +17,12 @@ export type AuditAction =
   | "passkey_removed"
   | "recovery_codes_made"
   | "recovery_code_used"
-  | "second_factor_reset";
+  | "second_factor_reset"
+  | "key_created"
+  | "key_ended"
+  | "backup_downloaded"
+  | "book_exported"
+  | "approved";
 
 /** Who did it and when. */
 export interface By {

@@ -1,5 +1,4 @@
-// What the browser keeps for us and sends back: the refresh token, and by what its device is known again. Cookies that
-// no script reads and no other site sends.
+// The refresh token and the device cookie. Scripts cannot read them, and other sites cannot send them.
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { DEVICE_LIFETIME } from "../accounts/known-devices.ts";
 import type { Held } from "../tokens/refresh-tokens.ts";
@@ -18,30 +17,50 @@ function attributes(request: FastifyRequest) {
   } as const;
 }
 
+/**
+ * Browsers share cookies between the ports of a host, so two installations would overwrite each other's. Each cookie
+ * therefore has a copy that is named after the port and takes priority. Programs may send the plain one alone.
+ */
+function nameForPort(name: string, { host, protocol }: FastifyRequest): string {
+  return `${name}_${/:(\d{1,5})$/.exec(host)?.[1] ?? (protocol === "https" ? 443 : 80)}`;
+}
+
+function setCookie(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  name: string,
+  value: string,
+  maxAge: number,
+): void {
+  for (const each of [name, nameForPort(name, request)])
+    reply.setCookie(each, value, { ...attributes(request), maxAge });
+}
+
+function readCookie(request: FastifyRequest, name: string): string | undefined {
+  return request.cookies[nameForPort(name, request)] ?? request.cookies[name];
+}
+
 export function setRefreshCookie(
   request: FastifyRequest,
   reply: FastifyReply,
   { token, expiresAt }: Pick<Held, "token" | "expiresAt">,
   now: UnixMillis,
 ): void {
-  reply.setCookie(REFRESH, token, {
-    ...attributes(request),
-    maxAge: Math.floor((expiresAt - now) / 1000),
-  });
+  setCookie(request, reply, REFRESH, token, Math.floor((expiresAt - now) / 1000));
 }
 
 export function clearRefreshCookie(request: FastifyRequest, reply: FastifyReply): void {
-  reply.clearCookie(REFRESH, attributes(request));
+  for (const name of [REFRESH, nameForPort(REFRESH, request)]) reply.clearCookie(name, attributes(request));
 }
 
 export function readRefreshCookie(request: FastifyRequest): string | undefined {
-  return request.cookies[REFRESH];
+  return readCookie(request, REFRESH);
 }
 
 export function setDeviceCookie(request: FastifyRequest, reply: FastifyReply, device: string): void {
-  reply.setCookie(DEVICE, device, { ...attributes(request), maxAge: DEVICE_LIFETIME });
+  setCookie(request, reply, DEVICE, device, DEVICE_LIFETIME);
 }
 
 export function readDeviceCookie(request: FastifyRequest): string | undefined {
-  return request.cookies[DEVICE];
+  return readCookie(request, DEVICE);
 }

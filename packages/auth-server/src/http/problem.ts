@@ -44,6 +44,14 @@ export const OVERLOADED: Refusal = {
   retryAfter: 1,
 };
 
+export function invalidField(path: string, message: string): ProblemError {
+  return new ProblemError({
+    code: "invalid_request",
+    detail: `The field ${path.slice(1)} ${message}.`,
+    facts: { errors: [{ path, message }] },
+  });
+}
+
 export function sendProblem(reply: FastifyReply, refusal: Refusal): FastifyReply {
   const body = kit.problemBody(PROBLEMS, refusal);
   const headers = kit.problemHeaders(PROBLEMS, refusal, "Bearer");

@@ -65,10 +65,10 @@ export const LoginBody = Type.Object(
 
 export const ConfirmBody = Type.Object({ currentPassword: Type.String({ maxLength: 1024 }) }, closed);
 
-export const PasskeyBody = Type.Object(
-  { name: Type.String({ pattern: "^[^\\p{C}]{1,64}$" }), passkey: CreatedPasskey },
-  closed,
-);
+/** The name of a passkey or key. Joiners are allowed: Persian and emoji need them. */
+export const Label = Type.String({ pattern: "^(?:[^\\p{C}]|\\u200C|\\u200D){1,64}$" });
+
+export const PasskeyBody = Type.Object({ name: Label, passkey: CreatedPasskey }, closed);
 
 export const PasswordBody = Type.Object(
   { currentPassword: Type.String({ maxLength: 1024 }), newPassword: Type.String(newPassword) },
@@ -82,7 +82,7 @@ export const UserChangeBody = Type.Object(
 
 export const UserParams = Type.Object({ id: Type.String() });
 
-const PageQuery = Type.Object(
+export const PageQuery = Type.Object(
   {
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 200, description: "50 unless given" })),
     cursor: Type.Optional(Type.String({ pattern: "^[1-9][0-9]{0,14}$" })),
@@ -90,7 +90,7 @@ const PageQuery = Type.Object(
   closed,
 );
 
-/** With a name: the one user of that name, whatever its case, or none. */
+/** `username` is a whole name and `q` a part of one. Both ignore case. */
 export const UsersQuery = Type.Object(
   {
     ...PageQuery.properties,
@@ -127,7 +127,7 @@ export const UserListAnswer = Type.Object({
 
 export const SessionParams = Type.Object({ id: Type.String({ maxLength: 64 }) });
 
-const DateTime = Type.String({ format: "date-time" });
+export const DateTime = Type.String({ format: "date-time" });
 
 export const SessionListAnswer = Type.Object({
   items: Type.Array(
@@ -143,12 +143,12 @@ export const SessionListAnswer = Type.Object({
   ),
 });
 
-const Id = Type.String({ pattern: "^[1-9][0-9]{0,14}$" });
+export const Id = Type.String({ pattern: "^[1-9][0-9]{0,14}$" });
 
 /** With a user's id: what was done to that account. */
 export const AuditQuery = Type.Object({ ...PageQuery.properties, userId: Type.Optional(Id) }, closed);
 
-const OrNull = <Schema extends TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
+export const OrNull = <Schema extends TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
 const Person = Type.Object({ id: Type.String(), username: Type.String() });
 
 export const AuditListAnswer = Type.Object({

@@ -11,12 +11,14 @@ import { knownDevices } from "../accounts/known-devices.ts";
 import { WRONG_LOGINS_MAX } from "../accounts/log-in.ts";
 import type { AuditLog } from "../audit/audit-log.ts";
 import type { AuthConfig } from "../config.ts";
+import type { KeyRepository } from "../keys/program-key.ts";
 import type { PasswordHasher } from "../passwords/password-hasher.ts";
 import { workQueue } from "../passwords/work-queue.ts";
 import { createSecondFactors, type SecondFactors } from "../second-factor/second-factors.ts";
 import type { SessionRepository } from "../sessions/session-repository.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { sqlAuditLog } from "../storage/sql-audit.ts";
+import { sqlKeyRepository } from "../storage/sql-key-repository.ts";
 import { sqlRefreshTokenRepository } from "../storage/sql-refresh-token-repository.ts";
 import { sqlSecondFactorRepository } from "../storage/sql-second-factor-repository.ts";
 import { sqlSessionRepository } from "../storage/sql-session-repository.ts";
@@ -36,6 +38,7 @@ export interface Services {
   readonly accessTokens: AccessTokens;
   readonly refreshTokens: RefreshTokens;
   readonly sessions: SessionRepository;
+  readonly programKeys: KeyRepository;
   readonly audit: AuditLog;
   readonly secondFactors: SecondFactors;
   /** Where the page is, as configured: `https://bets.example`. */
@@ -96,6 +99,7 @@ export function createServices(parts: ServiceParts): Services {
       () => metrics.refreshReuses.inc(),
     ),
     sessions: sqlSessionRepository(database),
+    programKeys: sqlKeyRepository(database),
     audit: sqlAuditLog(database),
     secondFactors: createSecondFactors(
       sqlSecondFactorRepository(database),

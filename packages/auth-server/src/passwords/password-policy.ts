@@ -15,6 +15,8 @@ const COMMON = new Set(
 
 /** What is wrong with a new password, in words for its owner; undefined where nothing is. */
 export function passwordWeakness(password: string): string | undefined {
+  // Node decodes variables and standard input this way, which would make different passwords equal.
+  if (/[\uFFFD\p{Cs}]/u.test(password)) return "has characters that are not UTF-8; enter it as UTF-8";
   const length = Array.from(password).length;
   if (length < PASSWORD_LENGTH_MIN) return `must have at least ${PASSWORD_LENGTH_MIN} characters`;
   if (length > PASSWORD_LENGTH_MAX) return `must have at most ${PASSWORD_LENGTH_MAX} characters`;

@@ -1,11 +1,10 @@
 // GET /api/auth/audit: who did what to accounts, for admins.
 import type { AuditEntry } from "../audit/audit-log.ts";
 import type { App } from "../http/fastify-types.ts";
+import { readPage } from "../http/paging.ts";
 import { AuditListAnswer, AuditQuery, problemAnswers } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import { parseUserId } from "../units.ts";
-
-const PAGE_DEFAULT = 50;
 
 export function auditRoute(app: App, { audit }: Services): void {
   app.get(
@@ -24,19 +23,8 @@ export function auditRoute(app: App, { audit }: Services): void {
       },
     },
     async (request) => {
-      const { limit = PAGE_DEFAULT, cursor, userId } = request.query;
-      // One more than asked for tells whether there is a next page.
-      const found = await audit.list({
-        limit: limit + 1,
-        before: cursor === undefined ? undefined : Number(cursor),
-        userId: userId === undefined ? undefined : parseUserId(userId),
-      });
-      const items = found.slice(0, limit);
-      const last = items.at(-1);
-      return {
-        items: items.map(toAnswer),
-        nextCursor: found.length > limit && last !== undefined ? String(last.id) : null,
-      };
+      const userId = parseUserId(request.query.userId ?? "");
+      return await readPage(request.query, (page) => audit.list({ ...page, userId }), toAnswer);
     },
   );
 }

@@ -2,6 +2,7 @@
 import { callerOf } from "../http/authenticate.ts";
 import { logDeed } from "../http/deeds.ts";
 import type { App } from "../http/fastify-types.ts";
+import { readPage } from "../http/paging.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import {
@@ -16,8 +17,6 @@ import {
 } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import { parseUserId } from "../units.ts";
-
-const PAGE_DEFAULT = 50;
 
 export function usersRoutes(app: App, services: Services): void {
   const { users, clock } = services.accounts;
@@ -37,22 +36,13 @@ export function usersRoutes(app: App, services: Services): void {
       },
     },
     async (request) => {
-      const { limit = PAGE_DEFAULT, cursor, username, q, ids } = request.query;
+      const { username, q, ids } = request.query;
       if (username !== undefined) {
         const named = await users.findCredentials(username);
         return { items: named === undefined ? [] : [toUserAnswer(named)], nextCursor: null };
       }
-      const before = cursor === undefined ? undefined : parseUserId(cursor);
-      // One more than asked for tells whether there is a next page.
-      const found = await users.list({
-        limit: limit + 1,
-        namePart: q?.trim(),
-        ids: ids?.split(",").flatMap((id) => parseUserId(id) ?? []),
-        ...(before !== undefined && { before }),
-      });
-      const items = found.slice(0, limit);
-      const nextCursor = found.length > limit ? (items.at(-1)?.id ?? null) : null;
-      return { items: items.map(toUserAnswer), nextCursor };
+      const filter = { namePart: q, ids: ids?.split(",").flatMap((id) => parseUserId(id) ?? []) };
+      return await readPage(request.query, (page) => users.list({ ...page, ...filter }), toUserAnswer);
     },
   );
 

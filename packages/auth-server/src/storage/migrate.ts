@@ -6,6 +6,7 @@ import { auditByTime } from "./migrations/002-audit-by-time.ts";
 import { sessions } from "./migrations/003-sessions.ts";
 import { auditOrigin } from "./migrations/004-audit-origin.ts";
 import { secondFactor } from "./migrations/005-second-factor.ts";
+import { programKeys } from "./migrations/006-program-keys.ts";
 import type { SqlDatabase } from "./schema.ts";
 
 /** All of them, by the names under which they are recorded. What has been released is never changed. */
@@ -16,6 +17,7 @@ export function migrationsOf(kind: SqlDatabase["kind"]): Record<string, Migratio
     "003-sessions": sessions(kind),
     "004-audit-origin": auditOrigin(kind),
     "005-second-factor": secondFactor(kind),
+    "006-program-keys": programKeys(kind),
   };
 }
 

@@ -23,7 +23,7 @@ export async function openDatabase(
   } catch (error) {
     throw new StoreError("STORE_FAILED", `${dataDir} cannot be made: ${messageOf(error)}`, { cause: error });
   }
-  const file = join(dataDir, "accounts.sqlite");
+  const file = sqliteFileOf(dataDir);
   const database = databaseUrl === undefined ? openSqliteDatabase(file) : openMysqlDatabase(databaseUrl);
   try {
     await migrateWhenUp(database, onWait);
@@ -32,6 +32,10 @@ export async function openDatabase(
     await database.close();
     throw error;
   }
+}
+
+export function sqliteFileOf(dataDir: string): string {
+  return join(dataDir, "accounts.sqlite");
 }
 
 async function migrateWhenUp(database: SqlDatabase, onWait: (error: StoreError) => void): Promise<void> {

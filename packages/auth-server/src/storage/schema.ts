@@ -72,6 +72,20 @@ interface PasskeyChallengesTable {
   readonly expires_at: number;
 }
 
+interface ProgramKeysTable {
+  readonly id: Generated<number>;
+  readonly key_hash: string;
+  readonly name: string;
+  readonly scope: string;
+  readonly user_id: number;
+  readonly created_by: number;
+  readonly created_at: number;
+  readonly expires_at: number;
+  readonly ended_at: number | null;
+  readonly uses: Generated<number>;
+  readonly used_at: number | null;
+}
+
 export interface Schema {
   readonly users: UsersTable;
   readonly refresh_families: RefreshFamiliesTable;
@@ -80,6 +94,7 @@ export interface Schema {
   readonly passkeys: PasskeysTable;
   readonly recovery_codes: RecoveryCodesTable;
   readonly passkey_challenges: PasskeyChallengesTable;
+  readonly program_keys: ProgramKeysTable;
 }
 
 /** What the two databases do differently, for the repositories that are the same for both. */

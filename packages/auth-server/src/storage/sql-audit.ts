@@ -8,6 +8,7 @@ import { checkedId } from "./user-row.ts";
 
 /** Old entries forgotten with each new one of their kind: more than it adds, so that the table shrinks by itself. */
 const FORGET_BATCH = 10;
+const VALUE_LENGTH_MAX = 64;
 const VISITS: ReadonlySet<AuditAction> = new Set(["logged_in", "login_failed", "refused"]);
 
 export function sqlAuditLog(database: SqlDatabase): AuditLog {
@@ -60,12 +61,17 @@ export async function insertAudit(trx: Transaction<Schema>, event: AuditEvent): 
       actor: event.actor === undefined ? null : Number(event.actor),
       user_id: Number(event.userId),
       action: event.action,
-      before_value: event.before ?? null,
-      after_value: event.after ?? null,
+      before_value: fitted(event.before),
+      after_value: fitted(event.after),
       device: event.origin?.device ?? null,
       address: event.origin?.address ?? null,
     })
     .execute();
+}
+
+/** MySQL refuses a value that is longer than its column. */
+function fitted(value: string | undefined): string | null {
+  return value === undefined ? null : Array.from(value).slice(0, VALUE_LENGTH_MAX).join("");
 }
 
 async function hasHappenedSince(

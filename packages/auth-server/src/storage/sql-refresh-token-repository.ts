@@ -5,6 +5,7 @@ import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
 import type { Credentials } from "../users/user.ts";
 import { inTransaction } from "./guard.ts";
 import { insertAudit } from "./sql-audit.ts";
+import { endKeysOf } from "./sql-key-repository.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 import { toUser } from "./user-row.ts";
 
@@ -139,6 +140,7 @@ export async function revokeFamilies(
     .where("user_id", "=", Number(userId))
     .where("revoked_at", "is", null)
     .execute();
+  await endKeysOf(trx, userId, at);
 }
 
 async function revokeFamily(trx: Transaction<Schema>, family: string, at: UnixMillis): Promise<void> {

@@ -43,7 +43,7 @@ export interface UserRepository {
   findCredentialsById(id: UserId): Promise<Credentials | undefined>;
   /** Newest first, at most `limit`, older than `before` where given. */
   list(page: {
-    readonly before?: UserId;
+    readonly before?: UserId | number | undefined;
     readonly limit: number;
     /** Only users whose name contains this text, in any case. */
     readonly namePart?: string | undefined;

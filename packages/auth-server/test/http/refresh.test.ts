@@ -50,7 +50,7 @@ describe("refreshing", () => {
       const response = await refresh(server, `quorumbook_refresh=${value}`);
       expect(refusalOf(response)).toEqual(refused(401, "unauthenticated"));
       expect(response.body).toBe(missing.body);
-      expect(response.headers["set-cookie"]).toContain("quorumbook_refresh=;");
+      expect(String(response.headers["set-cookie"])).toMatch(/quorumbook_refresh=;.*quorumbook_refresh_80=;/);
     }
     const headers = { authorization: "Bearer abc" };
     expect((await server.get("/api/auth/me", { headers })).body).toBe(missing.body);
@@ -179,7 +179,7 @@ describe("logging out", () => {
     const response = await server.post("/api/auth/logout", undefined, { headers: { cookie } });
     expect(response.statusCode).toBe(204);
     expect(response.body).toBe("");
-    expect(response.headers["set-cookie"]).toContain("quorumbook_refresh=;");
+    expect(String(response.headers["set-cookie"])).toMatch(/quorumbook_refresh=;.*quorumbook_refresh_80=;/);
     expect((await refresh(server, cookie)).statusCode).toBe(401);
     expect((await refresh(server, other)).statusCode).toBe(200);
   });

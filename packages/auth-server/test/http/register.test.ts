@@ -48,7 +48,7 @@ describe("registering", () => {
     const body = { username: "alice", password: PASSWORD };
     const response = await server.post(REGISTER, body, { headers: { "x-forwarded-proto": "https" } });
     const cookies = [response.headers["set-cookie"]].flat();
-    expect(cookies.filter((cookie) => cookie?.includes("; Secure"))).toHaveLength(2);
+    expect(cookies.filter((cookie) => cookie?.includes("; Secure"))).toHaveLength(4);
     expect(response.headers["strict-transport-security"]).toMatch(/^max-age=/);
   });
 
@@ -86,7 +86,7 @@ describe("registering", () => {
     ["too short a name", { username: "ab", password: PASSWORD }, "/username"],
     ["too long a name", { username: "a".repeat(33), password: PASSWORD }, "/username"],
     ["a space in the name", { username: "al ice", password: PASSWORD }, "/username"],
-    ["a line break after the name", { username: "alice\n", password: PASSWORD }, "/username"],
+    ["a line break inside the name", { username: "alice\nx", password: PASSWORD }, "/username"],
     ["letters that look like others", { username: "аlice", password: PASSWORD }, "/username"],
     ["a name that is no text", { username: 12345, password: PASSWORD }, "/username"],
     ["a name that is null", { username: null, password: PASSWORD }, "/username"],

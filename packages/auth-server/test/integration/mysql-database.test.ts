@@ -13,6 +13,7 @@ import { sqlSecondFactorRepository } from "../../src/storage/sql-second-factor-r
 import { sqlSessionRepository } from "../../src/storage/sql-session-repository.ts";
 import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
 import { auditLogContract } from "../contract/audit-log-contract.ts";
+import { keyRepositoryContract } from "../contract/key-repository-contract.ts";
 import { migrationContract } from "../contract/migration-contract.ts";
 import { refreshTokenRepositoryContract } from "../contract/refresh-token-repository-contract.ts";
 import { secondFactorRepositoryContract } from "../contract/second-factor-repository-contract.ts";
@@ -60,6 +61,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
   describe("second factors", () => secondFactorRepositoryContract(openRepositories));
   describe("sessions", () => sessionRepositoryContract(openRepositories));
   migrationContract(openWithoutTables);
+  keyRepositoryContract(openWithoutTables);
 
   it("migrates once when two servers start together", async () => {
     const url = new URL(await mariadb.newDatabase());

@@ -224,7 +224,11 @@ describe("the commands", () => {
   it("create-admin takes a password from standard input and does not show it", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
     const made = await run(["create-admin", "--username", "boss", "--password-stdin"], env, `${PASSWORD}\n`);
-    expect(made).toEqual({ code: 0, stdout: "made boss\n", stderr: "" });
+    expect(made).toEqual({
+      code: 0,
+      stdout: "made boss\n",
+      stderr: expect.stringContaining(`new account store in ${env.QUORUMBOOK_AUTH_DATA}`),
+    });
     const server = await serve(env);
     expect(await tokenFor(server, "boss")).toBeTypeOf("string");
   });

@@ -8,6 +8,7 @@ import { sqlSecondFactorRepository } from "../../src/storage/sql-second-factor-r
 import { sqlSessionRepository } from "../../src/storage/sql-session-repository.ts";
 import { sqlUserRepository } from "../../src/storage/sql-user-repository.ts";
 import { auditLogContract } from "../contract/audit-log-contract.ts";
+import { keyRepositoryContract } from "../contract/key-repository-contract.ts";
 import { migrationContract } from "../contract/migration-contract.ts";
 import { refreshTokenRepositoryContract } from "../contract/refresh-token-repository-contract.ts";
 import { secondFactorRepositoryContract } from "../contract/second-factor-repository-contract.ts";
@@ -46,6 +47,7 @@ describe("the embedded store, sessions", () => sessionRepositoryContract(openRep
 
 describe("the embedded store", () => {
   migrationContract(openWithoutTables);
+  keyRepositoryContract(openWithoutTables);
 
   it("records each migration and takes none twice", async () => {
     const database = await openEmpty();

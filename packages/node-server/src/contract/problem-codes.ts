@@ -8,6 +8,7 @@ export const PROBLEMS = {
   idempotency_key_required: [400, "An Idempotency-Key header is required"],
   unauthenticated: [401, "A valid access token is required"],
   forbidden: [403, "The role does not allow this"],
+  second_person_required: [403, "Another admin must approve this"],
   limit_reached: [403, "A limit of the account is reached"],
   excluded: [403, "The account is excluded from betting"],
   not_found: [404, "There is nothing here"],

@@ -12,7 +12,7 @@ import { REQUEST_ID_HEADER, requestIdOf } from "../http/request-id.ts";
 import type { RequestLog } from "../http/request-log.ts";
 import { SECURITY_HEADERS } from "../http/security-headers.ts";
 import { Deadline } from "../replication/log/deadline.ts";
-import type { Identity } from "../security/token-verifier.ts";
+import type { Identity } from "../security/identity.ts";
 import type { Services } from "../services.ts";
 import { placedAnswer } from "../views/placed-answer.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";

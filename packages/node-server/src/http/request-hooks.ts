@@ -5,10 +5,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { invalidField } from "../contract/invalid-field.ts";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { Deadline } from "../replication/log/deadline.ts";
-import type { Identity, Role } from "../security/token-verifier.ts";
-import { unauthenticated } from "../security/token-verifier.ts";
+import { type Identity, unauthenticated } from "../security/identity.ts";
 import type { Asker, Services } from "../services.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";
+import { addressOf, authorize, bearer, recordExport, requireSecondPerson } from "./authorize.ts";
 import { keptBody } from "./early-body.ts";
 import { indexOf, isKey } from "./request-headers.ts";
 import { REQUEST_ID_HEADER } from "./request-id.ts";
@@ -37,14 +37,6 @@ declare module "fastify" {
   }
 }
 
-const ALLOWED: Record<"user" | "operator" | "admin", ReadonlySet<Role>> = {
-  user: new Set(["bettor", "operator", "admin"]),
-  operator: new Set(["operator", "admin"]),
-  admin: new Set(["admin"]),
-};
-
-const BEARER = /^Bearer +([^ ]+)$/i;
-
 export function addRequestHooks(app: FastifyInstance, services: Services): void {
   app.decorateRequest("identity", null);
   app.decorateRequest("idempotencyKey", null);
@@ -66,7 +58,7 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
       return;
     }
     const admit = (identity: Identity): void => {
-      if (!ALLOWED[access].has(identity.role)) throw forbidden(identity.role);
+      authorize(request, services, identity, access);
       services.rates.take(identity.userId);
       request.identity = identity;
     };
@@ -89,7 +81,8 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
     settle(() => prepare(request, services), isPublic ? withinBudget(request, services, done) : done);
   });
 
-  app.addHook("onSend", (_request, reply, _payload, done) => {
+  app.addHook("onSend", (request, reply, _payload, done) => {
+    if (reply.statusCode === 200) recordExport(request, services);
     // A read sets its own, of the moment it was made; what is left are refusals and writes, which are newer.
     if (!reply.hasHeader("book-index")) reply.header("book-index", services.gateway.index);
     done();
@@ -128,26 +121,12 @@ function takeOfAddress(request: FastifyRequest, services: Services): void {
   services.rates.takeOfAddress(addressOf(request, services));
 }
 
-export function addressOf(request: FastifyRequest, services: Services): string {
-  const forwardedFor = request.headers["x-forwarded-for"];
-  return services.addressOf(request.socket.remoteAddress, forwardedFor?.toString());
-}
-
-function bearer(request: FastifyRequest): string {
-  const token = BEARER.exec(request.headers.authorization ?? "")?.[1];
-  if (token === undefined) throw unauthenticated();
-  return token;
-}
-
-function forbidden(role: Role): ProblemError {
-  return new ProblemError({ code: "forbidden", detail: `A ${role} may not do this.`, facts: { role } });
-}
-
 function prepare(request: FastifyRequest, services: Services): Promise<void> | undefined {
   const { config } = request.routeOptions;
   if (config.internal === true) return undefined;
   refuseOtherBook(request, services);
   if (config.key !== undefined) request.idempotencyKey = readKey(request, config.key);
+  requireSecondPerson(request, services);
   // Once the request is known to be well-formed: what is not costs little.
   if (config.dear !== undefined) {
     services.rates.takeDear(config.dear, request.identity?.userId ?? addressOf(request, services));

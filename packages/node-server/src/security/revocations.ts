@@ -3,7 +3,7 @@
 import { type UserId, userId } from "@quorumbook/betting-core";
 import { Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
-import type { Identity } from "./token-verifier.ts";
+import type { Identity } from "./identity.ts";
 
 /** With the time of an answer and of what it changes, a token ends here within five seconds of its session. */
 const ASK_EVERY_MS = 2_000;

@@ -1,5 +1,5 @@
 // Who sends a request: access tokens, verified with auth-server's public keys alone. A game node cannot mint one.
-import { type UserId, userId } from "@quorumbook/betting-core";
+import { userId } from "@quorumbook/betting-core";
 import {
   createRemoteJWKSet,
   customFetch,
@@ -10,25 +10,12 @@ import {
   type RemoteJWKSet,
 } from "jose";
 import { ProblemError } from "../contract/problem-codes.ts";
-
-export type Role = "bettor" | "operator" | "admin";
-
-/** Whom a token speaks for. */
-export interface Identity {
-  readonly userId: UserId;
-  readonly role: Role;
-  /** The login that the token descends from, where it says so. */
-  readonly sessionId?: string;
-  /** The key that signed the token. */
-  readonly keyId: string;
-  /** When the token was given out, in seconds since 1970. */
-  readonly issuedAt: number;
-  /** When the token ends, in milliseconds since 1970. */
-  readonly expiresAt: number;
-}
+import { type Identity, unauthenticated } from "./identity.ts";
+import { PROGRAM_KEY, type ProgramKeys } from "./program-keys.ts";
 
 export interface TokenVerifierOptions {
   readonly jwksUrl: URL;
+  readonly programKeys?: ProgramKeys;
   readonly issuer: string;
   readonly audience: string;
   /** Milliseconds since 1970. */
@@ -128,6 +115,7 @@ export class TokenVerifier {
 
   /** Whether the token that this identity came from was called back since. */
   isRevoked(identity: Identity): boolean {
+    if (identity.scope !== undefined) return this.#options.programKeys?.isRevoked(identity) ?? true;
     return this.#withdrawn.has(identity.keyId) || this.#options.isRevoked?.(identity) === true;
   }
 
@@ -138,6 +126,8 @@ export class TokenVerifier {
    *         are needed and cannot be had, so that nothing is known of the token
    */
   verify(token: string, beforeWork?: () => void): Identity | Promise<Identity> {
+    const { programKeys } = this.#options;
+    if (programKeys !== undefined && PROGRAM_KEY.test(token)) return programKeys.verify(token, beforeWork);
     if (token.length > TOKEN_LENGTH_MAX || !COMPACT_JWS.test(token)) throw unauthenticated();
     const cached = this.#cached(token);
     if (cached !== undefined) {
@@ -148,7 +138,7 @@ export class TokenVerifier {
     return this.#verifyAnew(token);
   }
 
-  /** As {@link verify}, of a token that was verified in the last minute; undefined for any other. */
+  /** As {@link verify}, of a token that was verified in the last minute; undefined for any other, and for a program's key. */
   known(token: string): Identity | undefined {
     if (token.length > TOKEN_LENGTH_MAX) return undefined;
     const cached = this.#cached(token);
@@ -232,14 +222,6 @@ function identityOf({ sub, role, iat, exp, sid }: JWTPayload, keyId: string | un
   } catch (error) {
     throw unauthenticated(error);
   }
-}
-
-/** Missing, malformed, forged, expired: the same answer, so that it teaches nothing. */
-export function unauthenticated(cause?: unknown): ProblemError {
-  return new ProblemError(
-    { code: "unauthenticated", detail: "Send a valid access token: Authorization: Bearer …" },
-    { cause },
-  );
 }
 
 function keysUnavailable(cause?: unknown): ProblemError {

@@ -3,7 +3,8 @@ import type { Applied, CommandOf } from "@quorumbook/betting-core";
 import { betCommand } from "../commands/bet-command.ts";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "../contract/socket-messages.ts";
-import { unauthenticated } from "../security/token-verifier.ts";
+import { unauthenticated } from "../security/identity.ts";
+import { PLACE_BET, requireScope } from "../security/scopes.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";
 import { asReplay, betConfirmedText, betGame, betRejectedText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
@@ -44,6 +45,7 @@ export class BetDesk {
     this.#waiting += 1;
     try {
       if (identity === undefined || identity.expiresAt <= now()) throw unauthenticated();
+      if (identity.scope !== undefined) requireScope(services.programKeys.use(identity.keyId), PLACE_BET);
       if (this.#waiting > WAITING_MAX) throw new ProblemError(TOO_MANY);
       services.rates.take(identity.userId);
       const command = betCommand(message, { actor: identity.userId, key: requestId });

@@ -1,6 +1,6 @@
 // One user's bets and money on one connection: from its token on, until the token ends.
 import type { UserId } from "@quorumbook/betting-core";
-import type { Identity } from "../security/token-verifier.ts";
+import type { Identity } from "../security/identity.ts";
 import { betDetailAnswer } from "../views/bet-answer.ts";
 import { jsonPieces, type LongAnswer, manyMessages, oneMessage } from "./long-answer.ts";
 import { asReplay, personalText } from "./messages.ts";

@@ -7,7 +7,8 @@ import {
   type WatchMessage,
 } from "../contract/socket-messages.ts";
 import type { WorkBudget } from "../security/rate-limiter.ts";
-import type { Identity } from "../security/token-verifier.ts";
+import type { Identity } from "../security/identity.ts";
+import { PERSONAL_STREAM, requireScope } from "../security/scopes.ts";
 import type { Services } from "../services.ts";
 import { BetDesk } from "./bet-desk.ts";
 import type { Broadcaster } from "./broadcaster.ts";
@@ -206,6 +207,7 @@ export class Session implements ConnectionListener {
     try {
       const { tokens, rates } = this.#context.services;
       verified = tokens.verify(token, () => rates.takeTokenCheck(this.address));
+      verified = verified instanceof Promise ? verified.then(allowStream) : allowStream(verified);
     } catch (error) {
       this.#refuseToken(error);
       return;
@@ -266,4 +268,9 @@ export class Session implements ConnectionListener {
   terminate(): void {
     this.#connection.terminate();
   }
+}
+
+function allowStream(identity: Identity): Identity {
+  requireScope(identity, PERSONAL_STREAM);
+  return identity;
 }

@@ -3,7 +3,7 @@
 import type { BetView } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { WatchMessage } from "../contract/socket-messages.ts";
-import type { Role } from "../security/token-verifier.ts";
+import type { Role } from "../security/identity.ts";
 import { betsTakenText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";

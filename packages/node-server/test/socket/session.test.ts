@@ -1,6 +1,6 @@
 // One session over a connection that a test holds: what is left of it once it has closed, and how much it may be sent.
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { unauthenticated } from "../../src/security/token-verifier.ts";
+import { unauthenticated } from "../../src/security/identity.ts";
 import { Session } from "../../src/socket/session.ts";
 import type { FragmentPosition, SocketConnection } from "../../src/socket/socket-server.ts";
 import { startMemoryNode, type TestNode } from "../support/memory-node.ts";

@@ -9,6 +9,7 @@ import { createGameNode, type GameNode } from "../../src/game-node.ts";
 import { loadUws } from "../../src/uws/load-uws.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
+import type { GuardedAction } from "../../src/security/second-person.ts";
 import { carrier } from "./carrier.ts";
 import { createTokenIssuer, type TokenIssuer } from "./token-issuer.ts";
 
@@ -52,6 +53,7 @@ export interface TestNode {
 
 interface MemoryNodeOptions {
   readonly rateLimit?: number;
+  readonly secondPerson?: readonly GuardedAction[];
   readonly bankroll?: number;
   readonly open?: boolean;
   /** Requests go through a socket, as they always do on uWebSockets.js. */
@@ -83,6 +85,8 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     fetchKeys: issuer.fetchKeys,
     revocationsUrl: new URL("http://auth.invalid/internal/revocations"),
     fetchRevocations: async () => ({ items: self.revoked }),
+    postToAuth: async () => ({ valid: [] }),
+    secondPerson: options.secondPerson ?? [],
     issuer: "quorumbook",
     audience: "quorumbook",
     bankroll: options.bankroll ?? 100_000_000,

@@ -59,6 +59,14 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   const admin = { token: world.admin.token };
   expectStatus(await http.get("/api/auth/users", admin), 200);
   expectStatus(await http.get(`/api/auth/audit?userId=${me.body.id}`, admin), 200);
+  const created = await http.post<{ id: string; key: string }>(
+    "/api/auth/keys",
+    { name: "Tour", scope: "read" },
+    admin,
+  );
+  expectStatus(created, 201);
+  expectStatus(await http.get("/api/auth/keys", admin), 200);
+  expectStatus(await http.send("DELETE", `/api/auth/keys/${created.body.id}`, undefined, admin), 204);
   const path = `/api/auth/users/${me.body.id}`;
   expectStatus(await http.send("PATCH", path, { role: "bettor" }, admin), 200);
   expectStatus(await http.send("DELETE", `${path}/second-factors`, undefined, admin), 204);

@@ -58,6 +58,9 @@ export const AUTH_ROUTES = [
   "POST /api/auth/logout-all",
   "GET /api/auth/me",
   "PUT /api/auth/password",
+  "GET /api/auth/keys",
+  "POST /api/auth/keys",
+  "DELETE /api/auth/keys/{id}",
   "GET /api/auth/sessions",
   "DELETE /api/auth/sessions/{id}",
   "GET /api/auth/.well-known/jwks.json",
@@ -84,6 +87,7 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
 /** Codes of game nodes that the tour does not meet, and where they are. */
 export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   second_factor_required: "auth-server's http/second-factor.test.ts",
+  second_person_required: "node-server's security/second-person.test.ts",
   drawn_game: "node-server's http/draws.test.ts",
   reveal_too_late: "node-server's http/draws.test.ts",
   unknown_seed: "node-server's http/draws.test.ts",

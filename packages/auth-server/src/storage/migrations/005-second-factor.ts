@@ -4,7 +4,7 @@ import type { Migration } from "kysely/migration";
 import type { SqlDatabase } from "../schema.ts";
 import { addColumns, addIndex } from "./add-if-missing.ts";
 
-const DIALECTS = {
+export const DIALECTS = {
   sqlite: { id: "integer primary key autoincrement", reference: "integer", exact: "", end: "" },
   mysql: {
     id: "integer unsigned not null auto_increment primary key",

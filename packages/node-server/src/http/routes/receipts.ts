@@ -10,7 +10,8 @@ import { invalidField } from "../../contract/invalid-field.ts";
 import { ConsistencyQuery, IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Services } from "../../services.ts";
 import type { App } from "../app.ts";
-import { addressOf, askerOf, readAt } from "../request-hooks.ts";
+import { addressOf } from "../authorize.ts";
+import { askerOf, readAt } from "../request-hooks.ts";
 import { betNotFound } from "./bets.ts";
 
 export function receiptRoutes(app: App, services: Services): void {

@@ -133,4 +133,6 @@ export interface ReplicatedLog extends LogAdministration {
 
   /** Leaves in good order: leadership is handed over first. Waiting submits end with an error. */
   close(): Promise<void>;
+  /** Uses these PEM texts for new connections between members. Throws and keeps the old ones if they are unusable. */
+  reloadTls?(files: { readonly key: string; readonly cert: string; readonly ca: string }): void;
 }

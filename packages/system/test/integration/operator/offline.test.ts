@@ -4,6 +4,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { createAuthServer, readConfig } from "@quorumbook/auth-server";
 import {
   type Applied,
   type Command,
@@ -235,6 +236,13 @@ describe("quorumbook create-admin and rotate-keys", () => {
     const made = await runProgram(["create-admin", "root.admin", "--json"], env);
     expect(made.json).toMatchObject([{ username: "root.admin", password: expect.any(String) as string }]);
     expect(String((await runProgram(["create-admin", "root.admin"], env)).error)).toContain("is taken");
+    for (const flags of [[], ["--now"]]) {
+      expect(String((await runProgram(["rotate-keys", ...flags], env)).error)).toContain(
+        "auth/keys has no signing keys",
+      );
+    }
+    const config = readConfig({ ...env, QUORUMBOOK_AUTH_PORT: "0" });
+    await (await createAuthServer({ config, logger: false, onFatal: () => undefined })).close();
     expect((await runProgram(["rotate-keys", "--lead", "5"], env)).out).toMatch(/^key \S+ signs from 20/);
     expect(String((await runProgram(["rotate-keys"])).error)).toContain("QUORUMBOOK_AUTH_DATA");
   });

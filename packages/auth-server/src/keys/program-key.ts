@@ -1,0 +1,53 @@
+// Long-lived keys for feeds and bots. Only the hash of a key is stored.
+import { hash, randomBytes } from "node:crypto";
+import type { By } from "../audit/audit-log.ts";
+import type { UnixMillis, UserId } from "../units.ts";
+import type { User } from "../users/user.ts";
+
+export const SCOPES = ["prices", "results", "bets", "read"] as const;
+export type Scope = (typeof SCOPES)[number];
+
+export interface ProgramKey {
+  readonly id: number;
+  readonly keyHash: string;
+  readonly name: string;
+  readonly scope: Scope;
+  /** The account that the program acts for. */
+  readonly user: User;
+  readonly createdAt: UnixMillis;
+  readonly expiresAt: UnixMillis;
+  readonly uses: number;
+  readonly lastUsedAt: UnixMillis | undefined;
+}
+
+/**
+ * Port. A key also ends when all sessions of its account or of its creator are ended: otherwise a stolen token could
+ * be turned into a key that outlives it.
+ *
+ * @throws StoreError from every method
+ */
+export interface KeyRepository {
+  create(
+    key: Pick<ProgramKey, "keyHash" | "name" | "scope" | "user" | "expiresAt">,
+    by: By & { readonly actor: UserId },
+  ): Promise<ProgramKey>;
+  /** Keys that nobody has ended, expired ones included, newest first. */
+  list(page: {
+    readonly limit: number;
+    readonly before?: number | undefined;
+  }): Promise<readonly ProgramKey[]>;
+  /** The keys with these hashes that are valid at that time. */
+  findValid(keyHashes: readonly string[], at: UnixMillis): Promise<readonly ProgramKey[]>;
+  addUses(keyHash: string, uses: number, at: UnixMillis): Promise<void>;
+  /** Returns the key, or undefined if there is none to end. */
+  end(id: number, by: By): Promise<ProgramKey | undefined>;
+}
+
+/** The prefix lets nodes and secret scanners recognise a key. */
+export function generateKey(): string {
+  return `qbk_${randomBytes(32).toString("base64url")}`;
+}
+
+export function hashKey(key: string): string {
+  return hash("sha256", key);
+}

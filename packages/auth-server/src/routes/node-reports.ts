@@ -1,0 +1,58 @@
+// What game nodes report: uses of keys, and events for the audit log. The entry point hides these paths.
+import { Type } from "typebox";
+import { deviceName } from "../http/device-name.ts";
+import type { App } from "../http/fastify-types.ts";
+import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
+import type { Services } from "../http/services.ts";
+import { hashKey } from "../keys/program-key.ts";
+
+const KeyUses = Type.Object({
+  keys: Type.Array(
+    Type.Object({
+      keyHash: Type.String({ pattern: "^[0-9a-f]{64}$" }),
+      uses: Type.Integer({ minimum: 0, maximum: 1e12 }),
+    }),
+    { minItems: 1, maxItems: 100 },
+  ),
+});
+
+const NodeEvent = Type.Object({
+  /** The user's own token or key, so that nobody can write an entry in another name. */
+  token: Type.String(),
+  action: Type.Enum(["refused", "backup_downloaded", "book_exported", "approved"]),
+  route: Type.String({ maxLength: 256 }),
+  address: Type.String({ maxLength: 45 }),
+  userAgent: Type.String(),
+});
+
+export function nodeReportRoutes(app: App, { accounts, accessTokens, audit, programKeys }: Services): void {
+  app.post("/internal/keys/check", { schema: { hide: true, body: KeyUses } }, async ({ body: { keys } }) => {
+    const now = accounts.clock();
+    for (const { keyHash, uses } of keys) if (uses > 0) await programKeys.addUses(keyHash, uses, now);
+    const valid = await programKeys.findValid(
+      keys.map(({ keyHash }) => keyHash),
+      now,
+    );
+    return {
+      valid: valid.map(({ keyHash, user, scope, expiresAt }) => ({
+        keyHash,
+        userId: user.id,
+        role: user.role,
+        scope,
+        expiresAt,
+      })),
+    };
+  });
+
+  app.post("/internal/audit", { schema: { hide: true, body: NodeEvent } }, async ({ body }) => {
+    const { token, action, route, address, userAgent } = body;
+    const at = accounts.clock();
+    const userId =
+      (await accessTokens.verify(token))?.userId ??
+      (await programKeys.findValid([hashKey(token)], at))[0]?.user.id;
+    if (userId === undefined) throw new ProblemError(UNAUTHENTICATED);
+    const origin = { address, device: deviceName(userAgent) };
+    await audit.record({ action, userId, actor: userId, after: route, at, origin });
+    return {};
+  });
+}

@@ -1,0 +1,34 @@
+// The `approval` of a `second_person_required` refusal: one admin's request, for another admin to confirm.
+
+export interface Approval {
+  /** The id of the admin who asked. */
+  readonly by: string;
+  readonly method: "POST";
+  readonly path: string;
+  readonly body: Readonly<Record<string, unknown>>;
+  readonly expiresAt: string;
+}
+
+const GUARDED_PATH =
+  /^\/api\/(games|fixtures|admin)\/((bets\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|withdraw|bankroll|write-off)$/;
+
+/** The request in an approval, or null if the text is not one. Only a node can check the signature. */
+export function readApproval(text: string): Approval | null {
+  try {
+    const payload = /^([\w-]+)\.[\w-]+$/.exec(text)?.[1] ?? "";
+    const bytes = Uint8Array.from(
+      atob(payload.replaceAll("-", "+").replaceAll("_", "/")),
+      (byte) => byte.codePointAt(0) ?? 0,
+    );
+    const { by, method, path, body, expiresAt } = JSON.parse(new TextDecoder().decode(bytes)) as Record<
+      string,
+      unknown
+    >;
+    if (method !== "POST" || typeof path !== "string" || !GUARDED_PATH.test(path)) return null;
+    if (typeof by !== "string" || typeof body !== "object" || body === null) return null;
+    if (typeof expiresAt !== "string" || Number.isNaN(Date.parse(expiresAt))) return null;
+    return { by, method, path, body: body as Approval["body"], expiresAt };
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,98 @@
+// Decides whether a verified caller may use a route, and records what the audit log must show.
+import type { FastifyRequest } from "fastify";
+import { ProblemError } from "../contract/problem-codes.ts";
+import { type AccessEvent, EXPORTS } from "../security/access-log.ts";
+import { type Identity, type Role, unauthenticated } from "../security/identity.ts";
+import { requireScope } from "../security/scopes.ts";
+import type { Services } from "../services.ts";
+
+const ALLOWED: Record<"user" | "operator" | "admin", ReadonlySet<Role>> = {
+  user: new Set(["bettor", "operator", "admin"]),
+  operator: new Set(["operator", "admin"]),
+  admin: new Set(["admin"]),
+};
+
+const BEARER = /^Bearer +([^ ]+)$/i;
+const TEXT_LENGTH_MAX = 256;
+
+export function addressOf(request: FastifyRequest, services: Services): string {
+  const forwardedFor = request.headers["x-forwarded-for"];
+  return services.addressOf(request.socket.remoteAddress, forwardedFor?.toString());
+}
+
+export function bearer(request: FastifyRequest): string {
+  const token = BEARER.exec(request.headers.authorization ?? "")?.[1];
+  if (token === undefined) throw unauthenticated();
+  return token;
+}
+
+/** @throws ProblemError `forbidden` if the role or the key's scope does not allow the route */
+export function authorize(
+  request: FastifyRequest,
+  services: Services,
+  identity: Identity,
+  access: keyof typeof ALLOWED,
+): void {
+  const { role } = identity;
+  try {
+    requireScope(identity, routeOf(request));
+    if (ALLOWED[access].has(role)) return;
+    throw new ProblemError({
+      code: "forbidden",
+      detail: `The role ${role} may not do this.`,
+      facts: { role },
+    });
+  } catch (error) {
+    record(request, services, identity, "refused");
+    throw error;
+  }
+}
+
+/**
+ * An approved request runs in the first admin's name and under that admin's idempotency key. So it takes effect once,
+ * however many admins approve it.
+ *
+ * @throws ProblemError `second_person_required`, or `forbidden` for an approval that does not hold
+ */
+export function requireSecondPerson(request: FastifyRequest, services: Services): void {
+  const { secondPerson } = services;
+  const { identity, method, url: path, body = {} } = request;
+  const approval = request.headers["book-approval"];
+  if (identity === null || method === "GET" || routeOf(request).endsWith("/preview")) return;
+  if (approval !== undefined) {
+    const { by, key } = secondPerson.approve({ method, path, body }, String(approval), identity);
+    record(request, services, identity, "approved", `${method} ${path}`);
+    request.identity = { ...identity, userId: by };
+    request.idempotencyKey = key;
+  } else if (secondPerson.isRequiredFor(routeOf(request))) {
+    throw secondPerson.propose({ method, path, body }, identity.userId, request.idempotencyKey ?? undefined);
+  }
+}
+
+/** Call this before a successful answer is sent, so that a download that is cut short is recorded too. */
+export function recordExport(request: FastifyRequest, services: Services): void {
+  if (request.identity === null) return;
+  const action = EXPORTS.get(routeOf(request));
+  if (action !== undefined) record(request, services, request.identity, action);
+}
+
+function routeOf({ method, routeOptions }: FastifyRequest): string {
+  return `${method} ${routeOptions.url ?? ""}`;
+}
+
+function record(
+  request: FastifyRequest,
+  services: Services,
+  { userId }: Identity,
+  action: AccessEvent["action"],
+  route = routeOf(request),
+): void {
+  services.accessLog.record({
+    action,
+    userId,
+    route: route.slice(0, TEXT_LENGTH_MAX),
+    address: addressOf(request, services),
+    userAgent: request.headers["user-agent"]?.slice(0, TEXT_LENGTH_MAX) ?? "",
+    token: bearer(request),
+  });
+}

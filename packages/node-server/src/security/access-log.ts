@@ -1,0 +1,49 @@
+// Who was refused, copied the book or approved a request: a line in the node's log, and an entry in auth-server's.
+import type { FastifyBaseLogger } from "fastify";
+import type { PostToAuth } from "./auth-link.ts";
+
+/** Refusals and pages of an export repeat, so they are recorded once in this time for each user and route. */
+const QUIET_MS = 60_000;
+
+export interface AccessEvent {
+  readonly action: "refused" | "backup_downloaded" | "book_exported" | "approved";
+  readonly userId: string;
+  readonly route: string;
+  readonly address: string;
+  readonly userAgent: string;
+  /** Proves the user to auth-server. Never logged. */
+  readonly token: string;
+}
+
+/** Routes that hand out the book, or whole tables of it. */
+export const EXPORTS: ReadonlyMap<string, AccessEvent["action"]> = new Map([
+  ["GET /api/cluster/backup", "backup_downloaded"],
+  ["GET /api/admin/audit", "book_exported"],
+  ["GET /api/admin/statement", "book_exported"],
+]);
+
+export class AccessLog {
+  readonly #logger: FastifyBaseLogger;
+  readonly #post: PostToAuth | undefined;
+  readonly #recent = new Set<string>();
+
+  constructor(logger: FastifyBaseLogger, post: PostToAuth | undefined) {
+    this.#logger = logger;
+    this.#post = post;
+  }
+
+  /** Does not wait for auth-server: a backup must work while that is down. */
+  record({ token, ...event }: AccessEvent): void {
+    const { action, userId, route } = event;
+    if (action === "refused" || action === "book_exported") {
+      const name = `${action} ${userId} ${route}`;
+      if (this.#recent.has(name)) return;
+      this.#recent.add(name);
+      setTimeout(() => this.#recent.delete(name), QUIET_MS).unref();
+    }
+    this.#logger.info(event, `audit: ${action.replaceAll("_", " ")}`);
+    this.#post?.("audit", { ...event, token }).catch((error: unknown) => {
+      this.#logger.warn({ ...event, err: error }, "auth-server did not store an audit entry");
+    });
+  }
+}

@@ -1,0 +1,140 @@
+// Long-lived keys of feeds and bots. A node asks auth-server about a key at its first use, and then every two seconds,
+// when it also reports the uses. While auth-server is down, its last answer holds.
+import { hash } from "node:crypto";
+import { type UserId, userId } from "@quorumbook/betting-core";
+import { Type } from "typebox";
+import { ProblemError } from "../contract/problem-codes.ts";
+import { compileGuard } from "../contract/validation.ts";
+import type { PostToAuth } from "./auth-link.ts";
+import { type Identity, unauthenticated } from "./identity.ts";
+import { SCOPES } from "./scopes.ts";
+
+export const PROGRAM_KEY = /^qbk_[\w-]{43}$/;
+
+const CHECK_EVERY_MS = 2_000;
+const KEYS_PER_REQUEST = 100;
+
+const guard = compileGuard(
+  Type.Object({
+    valid: Type.Array(
+      Type.Object({
+        keyHash: Type.String(),
+        userId: Type.String(),
+        role: Type.Enum(["bettor", "operator", "admin"]),
+        scope: Type.Enum(SCOPES),
+        expiresAt: Type.Integer(),
+      }),
+    ),
+  }),
+);
+
+interface ProgramKeysOptions {
+  /** Without it, no key is valid. */
+  readonly post: PostToAuth | undefined;
+  /** Milliseconds since 1970. */
+  readonly now: () => number;
+  readonly onRevoked: (users: readonly UserId[]) => void;
+}
+
+export class ProgramKeys {
+  readonly #options: ProgramKeysOptions;
+  /** Valid keys by hash, with the uses that are not reported yet. Only admins can make this grow. */
+  readonly #known = new Map<string, { readonly identity: Identity; uses: number }>();
+  readonly #lookups = new Map<string, Promise<void>>();
+  #timer: NodeJS.Timeout | undefined;
+  #checking: Promise<void> | undefined;
+
+  constructor(options: ProgramKeysOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Counts one use.
+   *
+   * @param beforeWork called before auth-server is asked; it may throw to prevent that
+   * @throws ProblemError `unauthenticated`, or `overloaded` if a new key cannot be checked
+   */
+  verify(key: string, beforeWork?: () => void): Identity | Promise<Identity> {
+    const keyHash = hash("sha256", key);
+    if (this.#known.has(keyHash)) return this.use(keyHash);
+    beforeWork?.();
+    const lookup = this.#lookups.get(keyHash) ?? this.#lookUp(keyHash);
+    this.#lookups.set(keyHash, lookup);
+    return lookup.then(() => this.use(keyHash));
+  }
+
+  /** Counts one use. @throws ProblemError `unauthenticated` */
+  use(keyHash: string): Identity {
+    const known = this.#known.get(keyHash);
+    if (known === undefined || known.identity.expiresAt <= this.#options.now()) throw unauthenticated();
+    known.uses += 1;
+    return known.identity;
+  }
+
+  isRevoked({ keyId }: Identity): boolean {
+    return !this.#known.has(keyId);
+  }
+
+  start(): void {
+    this.#timer = setInterval(() => void this.check(), CHECK_EVERY_MS).unref();
+  }
+
+  /** Reports the last uses. */
+  async stop(): Promise<void> {
+    clearInterval(this.#timer);
+    await this.check();
+  }
+
+  /** Reports uses and drops keys that have ended. Never throws: the next check makes up for a failed one. */
+  check(): Promise<void> {
+    this.#checking ??= this.#checkAll()
+      .catch(() => undefined)
+      .finally(() => {
+        this.#checking = undefined;
+      });
+    return this.#checking;
+  }
+
+  async #checkAll(): Promise<void> {
+    const all = [...this.#known];
+    while (all.length > 0) {
+      const batch = all
+        .splice(0, KEYS_PER_REQUEST)
+        .map(([keyHash, known]) => ({ keyHash, known, uses: known.uses }));
+      const valid = await this.#ask(batch.map(({ keyHash, uses }) => ({ keyHash, uses })));
+      for (const { keyHash, known, uses } of batch) {
+        known.uses -= uses;
+        if (valid.some(({ keyId }) => keyId === keyHash)) continue;
+        this.#known.delete(keyHash);
+        this.#options.onRevoked([known.identity.userId]);
+      }
+    }
+  }
+
+  async #lookUp(keyHash: string): Promise<void> {
+    try {
+      const [identity] = await this.#ask([{ keyHash, uses: 0 }]);
+      if (identity !== undefined) this.#known.set(keyHash, { identity, uses: 0 });
+    } catch (cause) {
+      const detail = "The key cannot be checked because auth-server does not answer. Try again.";
+      throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
+    } finally {
+      this.#lookups.delete(keyHash);
+    }
+  }
+
+  async #ask(keys: readonly { keyHash: string; uses: number }[]): Promise<Identity[]> {
+    if (this.#options.post === undefined) return [];
+    const answer = await this.#options.post("keys/check", { keys });
+    if (!guard.accepts(answer)) throw new Error("auth-server's answer is not a list of keys");
+    return answer.valid.map(({ keyHash, userId: user, role, scope, expiresAt }) => ({
+      userId: userId(user),
+      // A bot on an admin's account must not receive the admins' messages.
+      role: scope === "bets" ? "bettor" : role,
+      scope,
+      keyId: keyHash,
+      issuedAt: 0,
+      expiresAt,
+    }));
+  }
+}

@@ -13,8 +13,13 @@ const UNKNOWN = "unknown";
  * @param trusted addresses and networks (`10.1.0.0/16`) of proxies, beside loopback
  */
 export function trustedProxies(trusted: readonly string[]): (peer: string) => boolean {
+  return networksOf(["127.0.0.0/8", "::1", ...trusted]);
+}
+
+/** Tells whether a peer is one of these addresses, or in one of these networks. */
+export function networksOf(networks: readonly string[]): (peer: string) => boolean {
   const proxies = new BlockList();
-  for (const proxy of ["127.0.0.0/8", "::1", ...trusted]) {
+  for (const proxy of networks) {
     const [address = "", prefix] = proxy.split("/", 2);
     if (prefix === undefined) proxies.addAddress(address, familyOf(address));
     else proxies.addSubnet(address, Number(prefix), familyOf(address));

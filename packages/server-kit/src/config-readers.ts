@@ -1,5 +1,7 @@
 // Readers of single settings, each naming the variable that is missing or wrong.
+import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
+import { decodeText } from "./text/decode-text.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -73,4 +75,14 @@ export function readProxies(variable: string, value: string): readonly string[] 
 export function readLogLevel(variable: string, value: string): string {
   if (!LOG_LEVELS.includes(value)) throw new ConfigError(variable, `"${value}" is not a level`);
   return value;
+}
+
+/** The text of a file that a setting names, such as a PEM file, however an editor saved it. Lines lose their padding. */
+export function readTextFile(variable: string, path: string): string {
+  try {
+    const lines = decodeText(readFileSync(path)).split("\n");
+    return lines.map((line) => line.trim()).join("\n");
+  } catch (error) {
+    throw new ConfigError(variable, `${path} cannot be read: ${(error as Error).message}`);
+  }
 }

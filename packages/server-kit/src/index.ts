@@ -1,5 +1,11 @@
 // What the servers and the command line share: addresses, problems, settings, and text and tables from people.
-export { type ClientAddress, clientAddressBy, limitKeyOf, trustedProxies } from "./client-address.ts";
+export {
+  type ClientAddress,
+  clientAddressBy,
+  limitKeyOf,
+  networksOf,
+  trustedProxies,
+} from "./client-address.ts";
 export {
   ConfigError,
   type Environment,
@@ -12,6 +18,7 @@ export {
   readLogLevel,
   readProxies,
   readSwitch,
+  readTextFile,
   required,
   type Variables,
 } from "./config-readers.ts";

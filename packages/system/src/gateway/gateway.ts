@@ -1,13 +1,15 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
+import { networksOf } from "@quorumbook/server-kit";
 import { sendProblem } from "./answers.ts";
-import { forward, type Targets } from "./forward.ts";
-import { requestIdOf } from "./headers.ts";
-import { makeUpstream, NodePool, type Upstream } from "./node-pool.ts";
+import { Forwarding } from "./forward.ts";
+import { forwardedHeaders, requestIdOf } from "./headers.ts";
+import { NodePool } from "./node-pool.ts";
 import { type Route, routeOf } from "./route-of.ts";
 import type { GatewaySettings } from "./settings.ts";
 import { passUpgrade } from "./upgrade.ts";
+import { only, type Targets, Upstream } from "./upstream.ts";
 
 /** The largest request body that is taken, in bytes; the servers behind have smaller limits of their own. */
 const BODY_BYTES_MAX = 1024 * 1024;
@@ -20,31 +22,26 @@ const IDLE_TIMEOUT_MS = 65_000;
 /** How long answers that have begun may take to end when the gateway stops, in ms. */
 const DRAIN_MS = 2_000;
 
-/** The single entry point: `/api` and `/ws` to game nodes in turn, everything else to auth-server. */
+/** The single entry point: `/api` and `/ws` to game nodes, everything else to auth-server. */
 export class Gateway {
   readonly #server: Server;
   readonly #pool: NodePool;
-  readonly #auth: ReturnType<typeof makeUpstream>;
-  readonly #toNodes: Targets;
+  readonly #auth: Upstream;
+  readonly #isBalancer: (peer: string) => boolean;
   readonly #toAuth: Targets;
-  readonly #demo: ReturnType<typeof makeUpstream> | undefined;
+  readonly #demo: Upstream | undefined;
   readonly #toDemo: Targets | undefined;
   /** Connections that have become WebSockets, which the server no longer knows of. */
   readonly #upgraded = new Set<Socket>();
 
   private constructor(settings: GatewaySettings) {
-    const pool = new NodePool(settings.nodes);
-    const auth = makeUpstream(settings.auth);
+    const pool = new NodePool(settings.silentMs);
+    const auth = new Upstream(settings.auth);
     this.#pool = pool;
     this.#auth = auth;
-    this.#toNodes = {
-      pick: (avoid) => pool.pick(avoid),
-      failed: (node) => pool.failed(node),
-      onSilent: (node, callback) => pool.onSilent(node, callback),
-      whenNone: "no_leader",
-    };
+    this.#isBalancer = networksOf(settings.balancers);
     this.#toAuth = only(auth);
-    this.#demo = settings.demo && makeUpstream(settings.demo);
+    this.#demo = settings.demo && new Upstream(settings.demo);
     this.#toDemo = this.#demo && only(this.#demo);
     this.#server = createServer(
       {
@@ -63,16 +60,21 @@ export class Gateway {
       this.#upgraded.add(socket);
       socket.once("close", () => this.#upgraded.delete(socket));
       socket.setNoDelay(true);
-      passUpgrade(request, socket, head, pool);
+      const headers = forwardedHeaders(request, requestIdOf(request), this.#isBalancer);
+      passUpgrade({ incoming: request, client: socket, head, headers }, pool);
     });
   }
 
   /** Listens, once every node was asked whether it is ready. */
   static async open(settings: GatewaySettings): Promise<Gateway> {
     const gateway = new Gateway(settings);
-    await gateway.#pool.open();
-    gateway.#server.listen(settings.port, settings.host);
-    await once(gateway.#server, "listening");
+    await gateway.setNodes(settings.nodes);
+    try {
+      await once(gateway.#server.listen(settings.port, settings.host), "listening");
+    } catch (error) {
+      gateway.#pool.close();
+      throw error;
+    }
     return gateway;
   }
 
@@ -102,19 +104,20 @@ export class Gateway {
   #targetsOf(route: Exclude<Route, "nowhere">): Targets {
     switch (route) {
       case "node":
-        return this.#toNodes;
+        return this.#pool;
       case "auth":
         return this.#toAuth;
       case "demo":
         // Where there is no demonstration it is a path like any other that the nodes do not know.
-        return this.#toDemo ?? this.#toNodes;
+        return this.#toDemo ?? this.#pool;
       default:
         return route satisfies never;
     }
   }
 
   #take(request: IncomingMessage, response: ServerResponse): void {
-    response.setHeader("x-request-id", requestIdOf(request));
+    const requestId = requestIdOf(request);
+    response.setHeader("x-request-id", requestId);
     const route = routeOf(request.url ?? "");
     if (route === "nowhere") {
       request.resume();
@@ -129,19 +132,10 @@ export class Gateway {
         sendProblem(response, "payload_too_large");
         return;
       }
-      void forward(request, response, body, this.#targetsOf(route));
+      const headers = forwardedHeaders(request, requestId, this.#isBalancer);
+      new Forwarding(response, { headers, body }, this.#targetsOf(route)).start();
     });
   }
-}
-
-/** A single server, which is asked once. */
-function only(upstream: Upstream): Targets {
-  return {
-    pick: (avoid) => (avoid.has(upstream) ? undefined : upstream),
-    failed: () => undefined,
-    onSilent: () => () => undefined,
-    whenNone: "overloaded",
-  };
 }
 
 const EMPTY = Buffer.alloc(0);

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
+import { isIP } from "node:net";
 
 /** Headers that belong to one connection, not to the message (RFC 9110 §7.6.1). */
 const HOP_BY_HOP = new Set([
@@ -48,7 +49,11 @@ export function requestIdOf({ headers }: IncomingMessage): string {
 }
 
 /** The headers of a request as the server behind gets them: the real client's address instead of claimed ones. */
-export function forwardedHeaders(request: IncomingMessage, requestId: string): string[] {
+export function forwardedHeaders(
+  request: IncomingMessage,
+  requestId: string,
+  isBalancer: (peer: string) => boolean,
+): string[] {
   const kept: string[] = [];
   const own = endToEndHeaders(request);
   for (let at = 0; at + 1 < own.length; at += 2) {
@@ -58,9 +63,23 @@ export function forwardedHeaders(request: IncomingMessage, requestId: string): s
     if (SAID_BY_US.has(lower) || lower === "content-length" || lower === "expect") continue;
     kept.push(name, own[at + 1] ?? "");
   }
-  kept.push("X-Forwarded-For", request.socket.remoteAddress ?? "");
-  kept.push("X-Forwarded-Proto", "http");
+  const { address, protocol } = clientOf(request, isBalancer);
+  kept.push("X-Forwarded-For", address, "X-Forwarded-Proto", protocol);
   kept.push("X-Request-Id", requestId);
   if (request.headers.host !== undefined) kept.push("X-Forwarded-Host", request.headers.host);
   return kept;
+}
+
+/** Each load balancer appends its peer to X-Forwarded-For. The client is the last address that is no balancer. */
+function clientOf({ socket, headers }: IncomingMessage, isBalancer: (peer: string) => boolean) {
+  let address = socket.remoteAddress ?? "";
+  const chain = headers["x-forwarded-for"];
+  if (chain === undefined || !isBalancer(address)) return { address, protocol: "http" };
+  for (const hop of String(chain).split(",").toReversed()) {
+    // Some balancers add the port: 192.0.2.1:4711, [2001:db8::1]:4711.
+    const bare = hop.trim().replace(/^([\d.]+):\d+$|^\[(.+)\](?::\d+)?$/, "$1$2");
+    if (isIP(bare) === 0 || !isBalancer(address)) break;
+    address = bare;
+  }
+  return { address, protocol: headers["x-forwarded-proto"] === "https" ? "https" : "http" };
 }

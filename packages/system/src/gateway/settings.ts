@@ -1,4 +1,11 @@
-import { readFileSync } from "node:fs";
+import {
+  ConfigError,
+  type Environment,
+  readHost,
+  readProxies,
+  readTextFile,
+  required,
+} from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 
@@ -15,7 +22,14 @@ export interface GatewaySettings {
   readonly nodes: readonly Address[];
   /** Where a demonstration is controlled; undefined: there is none. */
   readonly demo: Address | undefined;
+  /** Addresses and networks of the load balancers in front. */
+  readonly balancers: readonly string[];
+  /** After so long without an answer to a probe, a node's requests also go to another node. */
+  readonly silentMs: number;
 }
+
+/** A healthy Node.js process can pause for 100 ms. */
+const SILENT_MS = 150;
 
 export const GATEWAY_HELP = `The entry point: passes each request to auth-server or to a game node that is ready.
 
@@ -26,52 +40,59 @@ Settings (environment):
   QUORUMBOOK_GATEWAY_NODES       game nodes, host:port,host:port,…
   QUORUMBOOK_GATEWAY_NODES_FILE  a file with one game node a line, instead of the list; SIGHUP reads it again
   QUORUMBOOK_GATEWAY_DEMO        the controls of a demonstration, host:port
+  QUORUMBOOK_GATEWAY_BALANCERS   load balancers in front, whose X-Forwarded-For is used: 10.0.0.20,10.1.0.0/16
+  QUORUMBOOK_GATEWAY_SILENT_MS   when a node is silent for so long, another node is asked too (${SILENT_MS})
 
 SIGTERM and SIGINT stop it.
 `;
 
 /** @throws CommandError (exit 78) that names the variable */
-export function readGatewaySettings(env: Readonly<Record<string, string | undefined>>): GatewaySettings {
-  return {
-    host: env["QUORUMBOOK_HOST"] ?? "127.0.0.1",
-    port: readPort("QUORUMBOOK_GATEWAY_PORT", env["QUORUMBOOK_GATEWAY_PORT"] ?? ""),
-    auth: readAddress("QUORUMBOOK_GATEWAY_AUTH", env["QUORUMBOOK_GATEWAY_AUTH"] ?? ""),
-    demo: readOptionalAddress("QUORUMBOOK_GATEWAY_DEMO", env["QUORUMBOOK_GATEWAY_DEMO"]),
-    nodes: readNodes(env),
-  };
-}
-
-/** From a list, or from a file with one address a line, which may be another at each reading. */
-function readNodes(env: Readonly<Record<string, string | undefined>>): readonly Address[] {
-  const file = env["QUORUMBOOK_GATEWAY_NODES_FILE"];
-  if (file === undefined || file === "") {
-    const list = (env["QUORUMBOOK_GATEWAY_NODES"] ?? "").split(",");
-    return list.map((text) => readAddress("QUORUMBOOK_GATEWAY_NODES", text));
-  }
-  let lines: string[];
+export function readGatewaySettings(env: Environment): GatewaySettings {
+  const read = <Value>(name: string, reader: (name: string, text: string) => Value, fallback?: string) =>
+    reader(name, env[name] || (fallback ?? required(env, name)));
   try {
-    lines = readFileSync(file, "utf8").trim().split("\n");
+    return {
+      host: read("QUORUMBOOK_HOST", readHost, "127.0.0.1"),
+      port: read("QUORUMBOOK_GATEWAY_PORT", readPort),
+      auth: read("QUORUMBOOK_GATEWAY_AUTH", readAddress),
+      demo: env["QUORUMBOOK_GATEWAY_DEMO"] ? read("QUORUMBOOK_GATEWAY_DEMO", readAddress) : undefined,
+      nodes: env["QUORUMBOOK_GATEWAY_NODES_FILE"]
+        ? read("QUORUMBOOK_GATEWAY_NODES_FILE", (name, path) => readNodes(name, readTextFile(name, path)))
+        : read("QUORUMBOOK_GATEWAY_NODES", readNodes),
+      balancers: read("QUORUMBOOK_GATEWAY_BALANCERS", readProxies, ""),
+      silentMs: read("QUORUMBOOK_GATEWAY_SILENT_MS", readMilliseconds, String(SILENT_MS)),
+    };
   } catch (error) {
-    throw new CommandError(`QUORUMBOOK_GATEWAY_NODES_FILE: ${String(error)}`, exitCodes.config, {
-      cause: error,
-    });
+    if (!(error instanceof ConfigError)) throw error;
+    throw new CommandError(error.message, exitCodes.config, { cause: error });
   }
-  return lines.map((text) => readAddress("QUORUMBOOK_GATEWAY_NODES_FILE", text.trim()));
 }
 
-function readOptionalAddress(name: string, text: string | undefined): Address | undefined {
-  return text === undefined || text === "" ? undefined : readAddress(name, text);
+/** `host:port`, with brackets around an IPv6 address. */
+export function addressText({ host, port }: Address): string {
+  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
+}
+
+/** Addresses on lines or between commas; `#` starts a comment. */
+function readNodes(name: string, text: string): readonly Address[] {
+  const words = new Set(text.replaceAll(/#.*/g, "").match(/[^\s,;]+/g));
+  if (words.size === 0) throw new ConfigError(name, "lists no node. Add one as host:port");
+  return [...words].map((word) => readAddress(name, word));
 }
 
 function readAddress(name: string, text: string): Address {
-  const colon = text.lastIndexOf(":");
-  const host = text.slice(0, Math.max(0, colon));
-  if (host === "") throw new CommandError(`${name}: "${text}" is not host:port`, exitCodes.config);
-  return { host, port: readPort(name, text.slice(colon + 1)) };
+  const [, host, port = ""] = /^\[?([\w.-]+|[\da-f:]+)\]?:(\w+)$/i.exec(text.trim()) ?? [];
+  if (host === undefined) throw new ConfigError(name, `"${text}" must be host:port, such as 10.0.0.1:8090`);
+  return { host, port: readPort(name, port) };
 }
 
 function readPort(name: string, text: string): number {
   const port = Number(text);
   if (/^\d{1,5}$/.test(text) && port >= 1 && port <= 65_535) return port;
-  throw new CommandError(`${name}: "${text}" is not a port`, exitCodes.config);
+  throw new ConfigError(name, `"${text}" must be a port from 1 to 65535`);
+}
+
+function readMilliseconds(name: string, text: string): number {
+  if (/^\d+$/.test(text) && Number(text) >= 50 && Number(text) <= 5_000) return Number(text);
+  throw new ConfigError(name, `"${text}" must be a number of milliseconds from 50 to 5000`);
 }

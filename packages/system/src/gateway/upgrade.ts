@@ -1,9 +1,17 @@
 import { type IncomingMessage, request } from "node:http";
 import type { Duplex } from "node:stream";
 import { problemBody, problems, type ProblemCode } from "./answers.ts";
-import { forwardedHeaders, requestIdOf } from "./headers.ts";
-import type { NodePool, Upstream } from "./node-pool.ts";
 import { routeOf } from "./route-of.ts";
+import type { Targets, Upstream } from "./upstream.ts";
+
+interface Handshake {
+  readonly incoming: IncomingMessage;
+  readonly client: Duplex;
+  /** What the client sent after its request. */
+  readonly head: Buffer;
+  /** The headers for the node. */
+  readonly headers: readonly string[];
+}
 
 /** How long a node may take to accept a WebSocket, in ms. */
 const UPGRADE_TIMEOUT_MS = 5_000;
@@ -14,7 +22,8 @@ const LINGER_MS = 2_000;
  * Passes a WebSocket's opening handshake to a ready node and from then on bytes both ways. A handshake does nothing
  * that may not be repeated, so another node is tried until one answers.
  */
-export function passUpgrade(incoming: IncomingMessage, client: Duplex, head: Buffer, pool: NodePool): void {
+export function passUpgrade(handshake: Handshake, pool: Targets): void {
+  const { incoming, client } = handshake;
   // A client that vanishes is the ordinary end of a WebSocket.
   client.on("error", () => client.destroy());
   const path = (incoming.url ?? "").split("?")[0];
@@ -26,16 +35,11 @@ export function passUpgrade(incoming: IncomingMessage, client: Duplex, head: Buf
     refuse(client, "not_found");
     return;
   }
-  tryNext(incoming, client, head, pool, new Set());
+  tryNext(handshake, pool, new Set());
 }
 
-function tryNext(
-  incoming: IncomingMessage,
-  client: Duplex,
-  head: Buffer,
-  pool: NodePool,
-  tried: Set<Upstream>,
-): void {
+function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): void {
+  const { incoming, client, head, headers } = handshake;
   const node = pool.pick(tried);
   if (node === undefined) {
     refuse(client, "no_leader");
@@ -46,29 +50,28 @@ function tryNext(
     host: node.address.host,
     port: node.address.port,
     path: incoming.url ?? "/ws",
-    headers: [
-      ...forwardedHeaders(incoming, requestIdOf(incoming)),
-      "Connection",
-      "Upgrade",
-      "Upgrade",
-      "websocket",
-    ],
+    headers: [...headers, "Connection", "Upgrade", "Upgrade", "websocket"],
     agent: false,
     setHost: false,
   });
   const timer = setTimeout(() => opening.destroy(new Error("no answer in time")), UPGRADE_TIMEOUT_MS);
+  const endWait = node.wait(() => {
+    if (pool.pick(tried)?.isSilent === false) opening.destroy(new Error("the node is silent"));
+  });
   const clientGone = () => opening.destroy();
   client.once("close", clientGone);
-  opening.once("error", () => {
+  const stopWaiting = () => {
     clearTimeout(timer);
     client.off("close", clientGone);
+    endWait("cancelled");
+  };
+  opening.once("error", () => {
+    stopWaiting();
     if (client.destroyed) return;
-    pool.failed(node);
-    tryNext(incoming, client, head, pool, tried);
+    tryNext(handshake, pool, tried);
   });
   opening.once("upgrade", (answer, server, serverHead) => {
-    clearTimeout(timer);
-    client.off("close", clientGone);
+    stopWaiting();
     client.write(headOf(answer));
     if (serverHead.length > 0) client.write(serverHead);
     if (head.length > 0) server.write(head);
@@ -78,12 +81,11 @@ function tryNext(
     server.pipe(client).pipe(server);
   });
   opening.once("response", (answer) => {
-    clearTimeout(timer);
-    client.off("close", clientGone);
+    stopWaiting();
     if (answer.statusCode === 503) {
       // It cannot at the moment, as when it is stopping.
       answer.resume();
-      tryNext(incoming, client, head, pool, tried);
+      tryNext(handshake, pool, tried);
       return;
     }
     // The node declines: its answer is the answer.

@@ -1,18 +1,22 @@
 import { readFileSync } from "node:fs";
-import type { GatewaySettings } from "../gateway/settings.ts";
+import { addressText, type GatewaySettings } from "../gateway/settings.ts";
 import { productFile } from "../lib/program-files.ts";
 
 export const TEMPLATE = productFile("nginx.conf.template", "deploy/nginx/quorumbook.conf.template");
 
 /** The configuration of the entry point for nginx's `http` block: the template of deploy/nginx, filled in. */
-export function entryPointConfig({ host, port, nodes, auth }: GatewaySettings): string {
-  return fillIn(readFileSync(TEMPLATE, "utf8"), {
-    QUORUMBOOK_LISTEN: `${host}:${port}`,
-    QUORUMBOOK_NODE_SERVERS: nodes
-      .map((node) => `server ${node.host}:${node.port} max_fails=1 fail_timeout=2s;`)
-      .join("\n    "),
-    QUORUMBOOK_AUTH_SERVER: `${auth.host}:${auth.port}`,
-  });
+export function entryPointConfig({ host, port, nodes, auth, balancers }: GatewaySettings): string {
+  const trusted = balancers.map((network) => `set_real_ip_from ${network};\n`).join("");
+  return (
+    trusted +
+    fillIn(readFileSync(TEMPLATE, "utf8"), {
+      QUORUMBOOK_LISTEN: addressText({ host, port }),
+      QUORUMBOOK_NODE_SERVERS: nodes
+        .map((node) => `server ${addressText(node)} max_fails=1 fail_timeout=2s;`)
+        .join("\n    "),
+      QUORUMBOOK_AUTH_SERVER: addressText(auth),
+    })
+  );
 }
 
 /** As envsubst does it: `${NAME}` of the names given, and nothing else that begins with a dollar sign. */

@@ -10,6 +10,7 @@ import {
   type ServerResponse,
 } from "node:http";
 import { type AddressInfo, connect } from "node:net";
+import { gzipSync } from "node:zlib";
 import { afterEach, describe, expect, it } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import type { GatewaySettings } from "../../src/gateway/settings.ts";
@@ -22,6 +23,7 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 /** A server behind the gateway that counts what it gets and answers as the test says. */
 class Upstream {
   readonly seen: string[] = [];
+  bodyBytes = 0;
   ready = true;
   /** What it says with 503 where it is not. */
   status = "starting";
@@ -43,7 +45,7 @@ class Upstream {
         response.end(JSON.stringify({ status: this.ready ? "ready" : this.status }));
         return;
       }
-      incoming.resume();
+      incoming.on("data", (chunk: Buffer) => (this.bodyBytes += chunk.length));
       incoming.once("end", () => {
         this.seen.push(`${incoming.method} ${incoming.url}`);
         this.handler(incoming, response);
@@ -67,6 +69,7 @@ class Upstream {
   }
 }
 
+const KEYED = { method: "POST", body: {}, headers: { "idempotency-key": "0123456789" } };
 const WRITES = ["POST", "PUT", "PATCH", "DELETE"];
 
 /** An entry point that listens. */
@@ -83,7 +86,10 @@ afterEach(async () => {
 });
 
 /** Two nodes and an auth-server with the entry point in front of them, until the test ends. */
-export async function systemBehind(open: (settings: GatewaySettings) => Promise<EntryPoint>) {
+export async function systemBehind(
+  open: (settings: GatewaySettings) => Promise<EntryPoint>,
+  settings: Partial<GatewaySettings> = {},
+) {
   const [a, b, auth] = await Promise.all([
     new Upstream("a").listen(),
     new Upstream("b").listen(),
@@ -95,6 +101,9 @@ export async function systemBehind(open: (settings: GatewaySettings) => Promise<
     auth: auth.address,
     nodes: [a.address, b.address],
     demo: undefined,
+    balancers: [],
+    silentMs: 500,
+    ...settings,
   });
   cleanups.push(
     () => a.close(),
@@ -265,6 +274,117 @@ export function describeEntryPoint(
       expect(b.seen).toHaveLength(4);
     });
 
+    it("sends a bet with a key to another node when the first hangs", async () => {
+      const { a, b, url } = await system();
+      a.stopped = true;
+      const answers = await Promise.all([1, 2, 3, 4].map(() => httpJson(`${url}/api/bets`, KEYED)));
+      expect(answers.map(from)).toEqual(["b", "b", "b", "b"]);
+      expect(b.bodyBytes).toBe(2 * b.seen.length);
+    });
+
+    it.each([
+      [401, {}, 502],
+      [429, {}, 502],
+      [503, {}, 502],
+      [422, { "book-command-index": "9" }, 422],
+    ])(
+      "after a cut bet, a second node's %i %o reaches the client as %i",
+      async (status, headers, expected) => {
+        const { a, b, url } = await system();
+        a.handler = (incoming, response) => {
+          if (a.seen.length + b.seen.length === 1) incoming.socket.destroy();
+          else
+            response.writeHead(status, { "content-type": "application/problem+json", ...headers }).end("{}");
+        };
+        b.handler = a.handler;
+        expect((await httpJson(`${url}/api/bets`, KEYED)).status).toBe(expected);
+        expect([a.seen, b.seen]).toEqual([["POST /api/bets"], ["POST /api/bets"]]);
+      },
+    );
+
+    it("never says that nothing was done while a hung node has the bet", async () => {
+      const { a, b, url } = await system();
+      for (const node of [a, b]) {
+        node.handler = (_, response) => {
+          if (a.seen.length + b.seen.length === 1) node.stopped = true;
+          else
+            response
+              .writeHead(503, { "content-type": "application/problem+json" })
+              .end('{"code":"no_leader"}');
+        };
+      }
+      expect(await httpJson(`${url}/api/bets`, KEYED)).toMatchObject({
+        status: 502,
+        mediaType: "text/plain",
+      });
+    });
+
+    it("says that nothing was done with a bet that reached no node", async () => {
+      const { a, b, url } = await system();
+      a.close();
+      b.close();
+      expect((await httpJson(`${url}/api/bets`, KEYED)).json).toMatchObject({ code: "no_leader" });
+    });
+
+    it.each(["/api/fixtures", "/api/cluster/learners", "/api/%63luster/leader"])(
+      "never repeats %s, which ignores its key",
+      async (path) => {
+        const { a, b, url } = await system();
+        a.handler = (incoming) => incoming.socket.destroy();
+        b.handler = a.handler;
+        expect((await httpJson(url + path, KEYED)).status).toBe(502);
+        expect([...a.seen, ...b.seen]).toHaveLength(1);
+      },
+    );
+
+    it("sends requests to the node where the fewest are waiting", async () => {
+      const { a, b, url } = await system();
+      const held: ServerResponse[] = [];
+      a.handler = (incoming, response) =>
+        incoming.url === "/api/slow" ? held.push(response) : response.end();
+      b.handler = a.handler;
+      const slow = httpJson(`${url}/api/slow`, { method: "POST", body: {} });
+      await expect.poll(() => held).toHaveLength(1);
+      for (let i = 0; i < 4; i += 1) await httpJson(`${url}/api/games`, { method: "POST", body: {} });
+      expect(new Set([a.seen.length, b.seen.length])).toEqual(new Set([1, 4]));
+      held[0]?.end();
+      await slow;
+    });
+
+    it.each([
+      ["POST", "/api/fixtures?dryRun=true", "text/csv"],
+      ["POST", "/api/fixtures", "application/json"],
+      ["PUT", "/api/games/1/prices", "application/json"],
+    ])("passes %s %s with 1 MiB of %s, and a compressed answer", async (method, path, type) => {
+      const { a, b, url } = await system();
+      a.handler = ({ headers }, response) =>
+        response
+          .writeHead(200, { "content-encoding": "gzip", "set-cookie": ["a=1", "b=2"] })
+          .end(gzipSync(JSON.stringify(headers)));
+      b.handler = a.handler;
+      const headers = { "content-type": type, "accept-encoding": "gzip" };
+      const answer = await fetch(url + path, { method, headers, body: "ö".repeat(1 << 19) });
+      expect(await answer.json()).toMatchObject(headers);
+      expect(answer.headers.getSetCookie()).toEqual(["a=1", "b=2"]);
+      expect(a.bodyBytes + b.bodyBytes).toBe(1 << 20);
+    });
+
+    it.each([
+      [["127.0.0.1", "10.1.0.0/16"], "192.0.2.7", "https"],
+      [["10.1.0.0/16"], "127.0.0.1", "http"],
+    ])("behind the load balancers %j the client is %s over %s", async (balancers, address, protocol) => {
+      const { url } = await systemBehind(open, { balancers });
+      const headers = {
+        "x-forwarded-for": "192.0.2.66, 192.0.2.7:4711, 10.1.2.3",
+        "x-forwarded-proto": "https",
+      };
+      for (const path of ["/api/games", "/api/auth/me"]) {
+        expect((await httpJson(url + path, { headers })).json).toMatchObject({
+          headers: { "x-forwarded-for": address, "x-forwarded-proto": protocol },
+        });
+      }
+    });
+
     it("streams an answer as it comes", async () => {
       const { a, b, url } = await system();
       let more = () => {};
@@ -382,8 +502,12 @@ export function describeEntryPoint(
       timeout: 30_000,
     }, async () => {
       const { a, b, gateway, url } = await system();
-      a.handler = () => undefined;
+      const held: ServerResponse[] = [];
+      a.handler = (_, response) => held.push(response);
       b.handler = a.handler;
+      // An import may take longer than all of this.
+      const imported = fetch(`${url}/api/fixtures`, { method: "POST" });
+      await expect.poll(() => held).toHaveLength(1);
       const socket = connect(gateway.port, "127.0.0.1");
       await once(socket, "connect");
       socket.write("GET /api/games HTTP/1.1\r\nHost: x\r\n");
@@ -392,8 +516,10 @@ export function describeEntryPoint(
       // Each is waited for to its end, so both at once.
       const answer = await httpJson(`${url}/api/bets`, { method: "POST", body: {} });
       expect([answer.status, answer.mediaType]).toEqual([504, "text/plain"]);
-      expect([...a.seen, ...b.seen]).toEqual(["POST /api/bets"]);
+      expect([...a.seen, ...b.seen].toSorted()).toEqual(["POST /api/bets", "POST /api/fixtures"]);
       await cut;
+      held[0]?.end();
+      expect((await imported).status).toBe(200);
     });
   });
 }

@@ -1,0 +1,34 @@
+// Which requests may go to a second node, and how long an answer may take. deploy/nginx has the same rules.
+import type { IncomingMessage } from "node:http";
+
+/** `read` changes nothing. `keyed` takes effect once, however often it is sent. `once` must not be sent twice. */
+export type RequestKind = "read" | "keyed" | "once";
+
+const READ_METHODS = new Set(["GET", "HEAD", "OPTIONS"]);
+/** Routes that take an Idempotency-Key and ignore it. A path with an escape could be one of them. */
+const KEY_IGNORED = /^\/api\/(?:cluster\/|fixtures\/?(?:\?|$))|^[^?]*%/;
+const LONG_RUNNING = /^(?:POST \/api\/(?:fixtures|cluster\/snapshot)|GET \/api\/cluster\/backup)(?:\?|$)/;
+
+/** A game node ends its wait for a commit after 5 s. */
+const ANSWER_MS = 7_000;
+const LONG_ANSWER_MS = 300_000;
+/** Refusals of the request's form, which every node gives. */
+const MALFORMED = new Set([400, 413, 415]);
+
+export function kindOf({ method = "", url = "", headers }: IncomingMessage): RequestKind {
+  if (READ_METHODS.has(method)) return "read";
+  return (headers["idempotency-key"] ?? "") === "" || KEY_IGNORED.test(url) ? "once" : "keyed";
+}
+
+/** How long a server may take to begin its answer. */
+export function answerTimeoutMs({ method, url }: IncomingMessage): number {
+  return LONG_RUNNING.test(`${method} ${url}`) ? LONG_ANSWER_MS : ANSWER_MS;
+}
+
+/**
+ * Whether this answer to a keyed write holds for all its copies. "No leader" or "too many requests" does not: it says
+ * that nothing was done, while another node may still place the bet.
+ */
+export function holdsForAllCopies({ statusCode = 0, headers }: IncomingMessage): boolean {
+  return statusCode < 300 || MALFORMED.has(statusCode) || headers["book-command-index"] !== undefined;
+}

@@ -1,0 +1,42 @@
+import { Agent } from "node:http";
+import type { Address } from "./settings.ts";
+
+/** Servers close idle connections after 5 s or more. The gateway closes first, so that no request meets a closing one. */
+const IDLE_MS = 4_000;
+
+/** A server behind the gateway, with its connections. */
+export class Upstream {
+  readonly address: Address;
+  readonly agent = new Agent({ keepAlive: true, timeout: IDLE_MS, maxFreeSockets: 256 });
+  /** Whether it has stopped answering. Only game nodes are watched for that. */
+  isSilent = false;
+
+  constructor(address: Address) {
+    this.address = address;
+  }
+
+  /**
+   * Registers a request that waits for this server.
+   *
+   * @param _onSilent called again and again while the server is silent
+   * @returns ends the wait
+   */
+  wait(_onSilent: () => void): (end: WaitEnd) => void {
+    return () => undefined;
+  }
+}
+
+export type WaitEnd = "answered" | "failed" | "cancelled";
+
+/** The servers that can take a request. */
+export interface Targets {
+  /** The best server that was not tried yet. */
+  pick(tried: ReadonlySet<Upstream>): Upstream | undefined;
+  /** The refusal if there is no server and nothing was sent. */
+  readonly whenNone: "no_leader" | "overloaded";
+}
+
+/** A single server, which is asked once. */
+export function only(upstream: Upstream): Targets {
+  return { pick: (tried) => (tried.has(upstream) ? undefined : upstream), whenNone: "overloaded" };
+}

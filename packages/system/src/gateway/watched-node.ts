@@ -1,0 +1,97 @@
+// A game node that the gateway keeps asking for /readyz. The probes tell a hung node from a slow request: a node that
+// waits for a commit still answers them.
+import { request } from "node:http";
+import type { Address } from "./settings.ts";
+import { Upstream, type WaitEnd } from "./upstream.ts";
+
+/** `impaired`: its book is open, but it is behind or cut off. `out`: it gets no requests. */
+type Health = "ready" | "impaired" | "out";
+
+const PROBE_IDLE_MS = 250;
+/** The pause between probes while requests wait. */
+const PROBE_BUSY_MS = 50;
+/** After so long without any answer a node gets no requests, even if it is the last one. */
+const OUT_AFTER_MS = 2_000;
+/** Silence is counted in timer ticks, not by the clock. So a stall of the gateway itself counts as one tick. */
+const TICK_MS = 25;
+
+export class WatchedNode extends Upstream {
+  health: Health = "out";
+  readonly #silentAfterMs: number;
+  readonly #waiting = new Set<() => void>();
+  #silenceMs = 0;
+  #nextProbe: { readonly timer: NodeJS.Timeout; readonly pauseMs: number } | undefined;
+  #isStopped = false;
+
+  constructor(address: Address, silentAfterMs: number) {
+    super(address);
+    this.#silentAfterMs = silentAfterMs;
+  }
+
+  /** How many requests wait for its answer. */
+  get waiting(): number {
+    return this.#waiting.size;
+  }
+
+  override wait(onSilent: () => void): (end: WaitEnd) => void {
+    this.#waiting.add(onSilent);
+    if (this.#nextProbe?.pauseMs === PROBE_IDLE_MS) this.#probeAfter(PROBE_BUSY_MS);
+    return (end) => {
+      if (!this.#waiting.delete(onSilent)) return;
+      if (end === "answered") this.#heard();
+      if (end === "failed") this.health = "out";
+    };
+  }
+
+  /** Probes until `stop`. Resolves after the first probe. */
+  async watch(): Promise<void> {
+    this.#nextProbe = undefined;
+    this.#silenceMs = 0;
+    const giveUp = new AbortController();
+    const ticker = setInterval(() => this.#tick(giveUp), TICK_MS);
+    this.health = await probe(this.address, giveUp.signal);
+    clearInterval(ticker);
+    if (!giveUp.signal.aborted) this.#heard();
+    if (!this.#isStopped) this.#probeAfter(this.waiting > 0 ? PROBE_BUSY_MS : PROBE_IDLE_MS);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#nextProbe?.timer);
+    this.#nextProbe = undefined;
+  }
+
+  #probeAfter(pauseMs: number): void {
+    clearTimeout(this.#nextProbe?.timer);
+    this.#nextProbe = { pauseMs, timer: setTimeout(() => void this.watch(), pauseMs) };
+  }
+
+  #heard(): void {
+    this.#silenceMs = 0;
+    this.isSilent = false;
+  }
+
+  #tick(giveUp: AbortController): void {
+    this.#silenceMs += TICK_MS;
+    if (this.#isStopped) giveUp.abort();
+    if (this.#silenceMs < this.#silentAfterMs) return;
+    this.isSilent = true;
+    for (const onSilent of this.#waiting) onSilent();
+    if (this.#silenceMs >= OUT_AFTER_MS) giveUp.abort();
+  }
+}
+
+/** Each probe opens a new connection, so that it also tests the listener. */
+function probe({ host, port }: Address, signal: AbortSignal): Promise<Health> {
+  return new Promise((resolve) => {
+    const asked = request({ host, port, path: "/readyz", agent: false, signal }, (answer) => {
+      let body = "";
+      answer.on("data", (chunk: Buffer) => (body += chunk.toString()));
+      answer.once("close", () => {
+        if (answer.statusCode === 200) resolve("ready");
+        else resolve(/"(behind|cut-off)"/.test(body) ? "impaired" : "out");
+      });
+    });
+    asked.on("error", () => resolve("out")).end();
+  });
+}

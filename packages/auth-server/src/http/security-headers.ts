@@ -2,7 +2,7 @@
 import helmet from "@fastify/helmet";
 import type { App } from "./fastify-types.ts";
 
-/** Two years, as browsers' preload lists want it. */
+/** Two years, subdomains included (ASVS 14.4.5). It does not ask for browsers' preload lists. */
 const HSTS = "max-age=63072000; includeSubDomains";
 
 export async function addSecurityHeaders(app: App): Promise<void> {

@@ -34,8 +34,11 @@ export async function createPasswordHasher(cost: HashCost = HASH_COST): Promise<
   return {
     hash: hashOf,
     async verify(passwordHash, password) {
-      const matches = await verify(passwordHash ?? nobody, canonical(password));
-      return passwordHash !== undefined && matches;
+      // Older hashes were made from the spaces as they were typed.
+      for (const form of new Set([canonical(password), password.normalize("NFC")])) {
+        if (await verify(passwordHash ?? nobody, form)) return passwordHash !== undefined;
+      }
+      return false;
     },
     isOutdated(passwordHash) {
       const made = costOf(passwordHash);
@@ -45,9 +48,9 @@ export async function createPasswordHasher(cost: HashCost = HASH_COST): Promise<
   };
 }
 
-/** The same password typed on another keyboard may come as other code points (RFC 8265 §4.2.2: NFC). */
+/** The same password typed on another keyboard may come as other code points (RFC 8265 §4.2.2: spaces, NFC). */
 function canonical(password: string): string {
-  return password.normalize("NFC");
+  return password.replaceAll(/\p{Zs}/gu, " ").normalize("NFC");
 }
 
 const PHC = /^\$argon2id\$v=19\$(?<cost>[^$]+)\$/;

@@ -1,10 +1,18 @@
 // MySQL or MariaDB: a pool of connections that comes back by itself after the database was away.
-import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
-import { ConfigError } from "@quorumbook/server-kit";
-import { CompiledQuery, Kysely, MysqlDialect, type MysqlPool, type MysqlPoolConnection } from "kysely";
+import { ConfigError, readTextFile } from "@quorumbook/server-kit";
+import {
+  CompiledQuery,
+  type DatabaseConnection,
+  Kysely,
+  MysqlDialect,
+  type MysqlPool,
+  type MysqlPoolConnection,
+} from "kysely";
 import { createPool, type Pool, type PoolConnection, type PoolOptions } from "mysql2";
-import { messageOf, StoreError } from "../errors.ts";
+import { StoreError } from "../errors.ts";
+import { guarded } from "./guard.ts";
+import { codeOf, DEADLOCK, DUPLICATE, numberOf, toStoreError } from "./mysql-errors.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 
 /** The server answers in a fraction of a millisecond, so ten carry more logins than the processors can hash. */
@@ -12,18 +20,10 @@ const CONNECTIONS_MAX = 10;
 /** Requests that wait for a connection; more than that is refused at once rather than later. */
 const WAITING_MAX = 200;
 const CONNECT_TIMEOUT_MS = 3_000;
+/** The longest wait for a free connection. The refusal must come before the entry point gives up at 7 s. */
+const WAIT_TIMEOUT_MS = 4_000;
 /** A query that takes this long hangs on a database that is stuck; its connection is given up. */
 const QUERY_TIMEOUT_MS = 5_000;
-
-const DUPLICATE = 1062;
-/** Deadlock: rolled back whole by the server, so the transaction may be run again at once. */
-const DEADLOCK = 1213;
-/**
- * The server's own ways to say "not now": 1021 disk full, 1040 too many connections, 1053 shutting down,
- * 1205 lock wait timeout, 1290 read-only, 1836 read-only, 3101 rolled back by the cluster.
- */
-const UNAVAILABLE = new Set([1021, 1040, 1053, 1205, 1290, 1836, 3101, DEADLOCK]);
-const NETWORK = /^(?:E[A-Z]+|PROTOCOL_CONNECTION_LOST|PROTOCOL_SEQUENCE_TIMEOUT|POOL_CLOSED)$/;
 
 /**
  * Opens a pool for `mysql://user:password@host:port/database`. Connects at the first query.
@@ -38,12 +38,7 @@ export function openMysqlDatabase(url: URL): SqlDatabase {
   const queries = new Kysely<Schema>({
     dialect: new MysqlDialect({
       pool: prepared(pool),
-      onCreateConnection: async (connection) => {
-        // The queries say themselves which rows they lock; gap locks would only make them wait for one another.
-        await connection.executeQuery(
-          CompiledQuery.raw("set session transaction isolation level read committed"),
-        );
-      },
+      onCreateConnection: setUp,
     }),
   });
   return {
@@ -51,10 +46,7 @@ export function openMysqlDatabase(url: URL): SqlDatabase {
     kind: "mysql",
     isUniqueViolation: (error) => numberOf(error) === DUPLICATE,
     isDeadlock: (error) => numberOf(error) === DEADLOCK,
-    toStoreError(error) {
-      const isAway = UNAVAILABLE.has(numberOf(error) ?? 0) || isNetworkFailure(error);
-      return isAway ? new StoreError("STORE_UNAVAILABLE", messageOf(error), { cause: error }) : undefined;
-    },
+    toStoreError,
     async close() {
       // Kysely closes the pool only if it has used it; a pool may be ended twice.
       await queries.destroy();
@@ -63,10 +55,24 @@ export function openMysqlDatabase(url: URL): SqlDatabase {
   };
 }
 
+async function setUp(connection: DatabaseConnection): Promise<void> {
+  // The queries name the rows that they lock; gap locks would only make them wait for one another.
+  await connection.executeQuery(CompiledQuery.raw("set session transaction isolation level read committed"));
+}
+
+/** @throws ConfigError if the server would refuse every write: it cannot log statements at READ COMMITTED */
+export async function checkMysqlSettings(database: SqlDatabase): Promise<void> {
+  const query =
+    "show variables where variable_name in ('log_bin', 'binlog_format') and value in ('ON', 'STATEMENT')";
+  const { rows } = await guarded(database, () => database.queries.executeQuery(CompiledQuery.raw(query)));
+  if (rows.length < 2) return;
+  throw new ConfigError("DATABASE_URL", "the database has binlog_format=STATEMENT. Set it to ROW or MIXED");
+}
+
 function poolOptions(url: URL): PoolOptions {
   const tls = tlsOptions(url);
   return {
-    host: url.hostname,
+    host: withoutBrackets(url.hostname),
     port: url.port === "" ? 3306 : Number(url.port),
     user: decodeURIComponent(url.username),
     password: decodeURIComponent(url.password),
@@ -96,7 +102,7 @@ function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
       "with tls names the server by its name, or its authority by tls-ca",
     );
   }
-  const trust = file === null ? {} : { ca: readAuthorities(file) };
+  const trust = file === null ? {} : { ca: readTextFile("DATABASE_URL", file) };
   return {
     ...trust,
     minVersion: "TLSv1.2",
@@ -106,16 +112,12 @@ function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
   };
 }
 
-function readAuthorities(file: string): string {
-  try {
-    return readFileSync(file, "utf8");
-  } catch (error) {
-    throw new ConfigError("DATABASE_URL", `tls-ca cannot be read: ${messageOf(error)}`);
-  }
+function withoutBrackets(host: string): string {
+  return host.replace(/^\[|\]$/g, "");
 }
 
 function isAddress(host: string): boolean {
-  return isIP(host.replace(/^\[|\]$/g, "")) !== 0;
+  return isIP(withoutBrackets(host)) !== 0;
 }
 
 function isThisMachine(host: string): boolean {
@@ -128,7 +130,15 @@ function prepared(pool: Pool): MysqlPool {
   return {
     end: (callback) => pool.end(callback),
     getConnection(callback) {
+      let isLate = false;
+      const timer = setTimeout(() => {
+        isLate = true;
+        const message = `no database connection became free within ${WAIT_TIMEOUT_MS / 1000} s`;
+        callback(new StoreError("STORE_UNAVAILABLE", message), undefined as never);
+      }, WAIT_TIMEOUT_MS);
       pool.getConnection((error, connection) => {
+        clearTimeout(timer);
+        if (isLate) return error === null ? connection.release() : undefined;
         // On failure Kysely looks at the error alone.
         if (error !== null) return callback(error, connection);
         const known = adapted.get(connection) ?? adapt(connection);
@@ -164,24 +174,4 @@ function adapt(connection: PoolConnection): MysqlPoolConnection {
       };
     },
   };
-}
-
-function numberOf(error: unknown): number | undefined {
-  return error instanceof Error && "errno" in error && typeof error.errno === "number"
-    ? error.errno
-    : undefined;
-}
-
-function codeOf(error: unknown): string | undefined {
-  return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : undefined;
-}
-
-function isNetworkFailure(error: unknown): boolean {
-  if (NETWORK.test(codeOf(error) ?? "")) return true;
-  if (!(error instanceof Error)) return false;
-  // mysql2 marks errors after which a connection is of no use, and names a full queue only in its message.
-  return (
-    ("fatal" in error && error.fatal === true && numberOf(error) === undefined) ||
-    error.message === "Queue limit reached."
-  );
 }

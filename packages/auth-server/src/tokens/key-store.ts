@@ -1,6 +1,6 @@
 // Signing keys on disk: one file a key in a folder of mode 0700, each file of mode 0600.
 import { randomUUID } from "node:crypto";
-import { chmod, mkdir, open, readdir, readFile, rename, stat, unlink } from "node:fs/promises";
+import { chmod, mkdir, open, readdir, rename, stat, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { calculateJwkThumbprint, importJWK } from "jose";
 import { KeyStoreError, messageOf } from "../errors.ts";
@@ -66,15 +66,25 @@ export async function deleteKeys(folder: string, dead: readonly SigningKey[]): P
   });
 }
 
-async function readKey(path: string): Promise<SigningKey> {
+/**
+ * Reads a file that only its owner may read. Kubernetes sets mode 0660 on every file each time it mounts a volume with
+ * `fsGroup`; that mode is repaired, and any other open mode is refused.
+ */
+export async function readPrivateFile(path: string): Promise<string> {
   const file = await open(path, "r");
   try {
-    const { mode } = await file.stat();
-    if ((mode & 0o077) !== 0) throw new KeyStoreError(`${path} is readable by others: its mode must be 0600`);
+    const { mode, uid } = await file.stat();
+    if ((mode & 0o777) === 0o660 && uid === process.getuid?.()) await file.chmod(0o600);
+    else if ((mode & 0o077) !== 0)
+      throw new KeyStoreError(`${path} is readable by others: its mode must be 0600`);
+    return await file.readFile("utf8");
   } finally {
     await file.close();
   }
-  const stored = JSON.parse(await readFile(path, "utf8")) as Partial<SigningKey> & { format?: unknown };
+}
+
+async function readKey(path: string): Promise<SigningKey> {
+  const stored = JSON.parse(await readPrivateFile(path)) as Partial<SigningKey> & { format?: unknown };
   const { format, kid, signsFrom, jwk } = stored;
   if (format !== FORMAT || typeof kid !== "string" || typeof signsFrom !== "number" || jwk === undefined) {
     throw new KeyStoreError(`${path} is not a key of this program`);

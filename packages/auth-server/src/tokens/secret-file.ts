@@ -1,9 +1,9 @@
 // A secret of the server on disk, beside the signing keys: made once, the same for all servers that share the folder.
 import { randomBytes, randomUUID } from "node:crypto";
-import { link, mkdir, open, readFile, unlink } from "node:fs/promises";
+import { link, mkdir, open, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
 import { KeyStoreError, messageOf } from "../errors.ts";
-import { syncFolder, TEMPORARY } from "./key-store.ts";
+import { readPrivateFile, syncFolder, TEMPORARY } from "./key-store.ts";
 
 const SECRET_BYTES = 32;
 const FORM = /^[A-Za-z0-9_-]{43}\n$/;
@@ -24,15 +24,8 @@ export async function readOrMakeSecret(path: string): Promise<Buffer> {
 }
 
 async function readSecret(path: string): Promise<Buffer | undefined> {
-  const file = await open(path, "r").catch(unlessCode("ENOENT"));
-  if (file === undefined) return undefined;
-  try {
-    const { mode } = await file.stat();
-    if ((mode & 0o077) !== 0) throw new KeyStoreError(`${path} is readable by others: its mode must be 0600`);
-  } finally {
-    await file.close();
-  }
-  const text = await readFile(path, "utf8");
+  const text = await readPrivateFile(path).catch(unlessCode("ENOENT"));
+  if (text === undefined) return undefined;
   if (!FORM.test(text)) throw new KeyStoreError(`${path} is not a secret of this program`);
   return Buffer.from(text, "base64url");
 }

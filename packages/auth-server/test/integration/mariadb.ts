@@ -27,7 +27,7 @@ type Pem = string | Buffer;
 export interface Mariadb {
   /** A new, empty database; its URL as DATABASE_URL takes it. */
   newDatabase(): Promise<string>;
-  start(): Promise<void>;
+  start(...options: string[]): Promise<void>;
   stop(signal: "SIGTERM" | "SIGKILL"): Promise<void>;
   pause(): void;
   resume(): void;
@@ -79,7 +79,7 @@ export async function installMariadb(): Promise<Mariadb> {
     await exited;
   }
 
-  async function start(): Promise<void> {
+  async function start(...options: string[]): Promise<void> {
     const place = [`--datadir=${data}`, `--socket=${join(folder, "socket")}`, `--port=${port}`];
     const args = [
       "--no-defaults",
@@ -90,6 +90,7 @@ export async function installMariadb(): Promise<Mariadb> {
         ? [`--ssl-key=${tls.key}`, `--ssl-cert=${tls.cert}`, `--ssl-ca=${tls.ca}`]
         : []),
       ...user,
+      ...options,
     ];
     child = spawn(program, args, { stdio: "ignore" });
     await vi.waitUntil(isUp, { timeout: 60_000, interval: 100 });

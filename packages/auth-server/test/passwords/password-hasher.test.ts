@@ -1,3 +1,4 @@
+import { hash } from "argon2";
 import { describe, expect, it } from "vitest";
 import { createPasswordHasher, HASH_COST } from "../../src/passwords/password-hasher.ts";
 import { CHEAP } from "../fixtures.ts";
@@ -7,6 +8,12 @@ describe("the password hasher", () => {
     const hasher = await createPasswordHasher();
     expect(HASH_COST).toEqual({ memoryKiB: 19_456, passes: 2, lanes: 1 });
     expect(await hasher.hash("secret")).toMatch(/^\$argon2id\$v=19\$m=19456,p=1,t=2\$/);
+  });
+
+  it("takes every keyboard's space, and still opens older hashes of such a space", async () => {
+    const hasher = await createPasswordHasher(CHEAP);
+    expect(await hasher.verify(await hasher.hash("a\u00A0b c"), "a b\u3000c")).toBe(true);
+    expect(await hasher.verify(await hash("a\u3000b", { memoryCost: 1024 }), "a\u3000b")).toBe(true);
   });
 
   it("salts, so that the same password never gives the same hash", async () => {

@@ -1,0 +1,66 @@
+// What the errors of MySQL, MariaDB, mysql2 and the network mean for a request.
+import { messageOf, StoreError } from "../errors.ts";
+
+export const DUPLICATE = 1062;
+/** The server has rolled the whole transaction back, so it may run again at once. */
+export const DEADLOCK = 1213;
+
+/** The ways in which a server says "not now". */
+const UNAVAILABLE = new Set([
+  DEADLOCK,
+  1021, // disk full
+  1037, // out of memory
+  1040, // too many connections
+  1041, // out of resources
+  1047, // a Galera node that is not ready
+  1053, // shutting down
+  1114, // table full
+  1135, // no new thread
+  1203, // too many connections of this user
+  1205, // lock wait time-out
+  1226, // a limit of this user
+  1290, // read-only
+  1317, // query interrupted
+  1461, // too many prepared statements
+  1836, // read-only
+  1927, // connection killed (MariaDB)
+  1969, // statement time-out (MariaDB)
+  3024, // statement time-out (MySQL)
+  3101, // rolled back by the cluster
+  4031, // idle connection closed (MySQL)
+]);
+
+/** EAI_AGAIN and its kin come from the name server. */
+const NETWORK = /^(?:E[A-Z]+|EAI_[A-Z]+|PROTOCOL_CONNECTION_LOST|PROTOCOL_SEQUENCE_TIMEOUT|POOL_CLOSED)$/;
+
+const TLS_ADVICE =
+  "Add ?tls-ca=FILE to DATABASE_URL to trust the database's certificate, or ?tls=off on a private network";
+
+/** Undefined for an error that is a bug, and not a fault of the environment. */
+export function toStoreError(error: unknown): StoreError | undefined {
+  if (error instanceof StoreError) return error;
+  const isTls = /^HANDSHAKE_.*SSL/.test(codeOf(error) ?? "");
+  if (!isTls && !UNAVAILABLE.has(numberOf(error) ?? 0) && !isNetworkFailure(error)) return undefined;
+  const message = isTls ? `${messageOf(error)}. ${TLS_ADVICE}` : messageOf(error);
+  return new StoreError("STORE_UNAVAILABLE", message, { cause: error });
+}
+
+export function numberOf(error: unknown): number | undefined {
+  return error instanceof Error && "errno" in error && typeof error.errno === "number"
+    ? error.errno
+    : undefined;
+}
+
+export function codeOf(error: unknown): string | undefined {
+  return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : undefined;
+}
+
+function isNetworkFailure(error: unknown): boolean {
+  if (NETWORK.test(codeOf(error) ?? "")) return true;
+  if (!(error instanceof Error)) return false;
+  // mysql2 marks errors after which a connection is of no use, and names a full queue only in its message.
+  return (
+    ("fatal" in error && error.fatal === true && numberOf(error) === undefined) ||
+    error.message === "Queue limit reached."
+  );
+}

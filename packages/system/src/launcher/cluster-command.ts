@@ -6,23 +6,23 @@ import { until } from "../lib/until.ts";
 import { ControlClient } from "./control-client.ts";
 import { leaderOf, type NodeStatus, readNodeStatuses } from "./node-status.ts";
 import { readDataDir } from "./settings.ts";
-import { nodeActions } from "./supervisor.ts";
+import { type NodeAction, nodeActions } from "./supervisor.ts";
 
 const HELP = `Shows, breaks and repairs the nodes of the system that runs on this machine.
 
 Usage: ${typedCommand("cluster COMMAND")}
 
   status [--json]   a table of the nodes, or one JSON document
-  kill NODE         SIGKILL; the node stays down until it is restarted
-  pause NODE        SIGSTOP
-  resume NODE       SIGCONT
-  restart NODE      starts the node again; one that runs is stopped cleanly first
+  kill NODE…        SIGKILL; the node stays down until it is restarted
+  pause NODE…       SIGSTOP
+  resume NODE…      SIGCONT
+  restart NODE…     starts dead and paused nodes together, then restarts running ones one by one
   join [--voter]    starts one more node: a learner, which serves readers, or a voter
 
-A restart asks for no majority: of three nodes with one down, it stops the second, and nothing can be written until one
-of the two is back.
+restart does not check for a majority. If one of three nodes is down and you restart a second, writes stop until one
+of them is back.
 
-NODE is a node's id (node1, node2, …), "leader", or where the system has them a NATS server's (nats1, …).
+NODE is a node id (node1, node2, …), a NATS server (nats1, …), "leader", or "all" for all game nodes.
 The system is found by its data folder, QUORUMBOOK_DATA (./data unless set).
 `;
 
@@ -37,7 +37,7 @@ export async function clusterCommand(
   tell: (text: string) => void,
 ): Promise<number> {
   const { values, positionals } = parse(argv);
-  const [verb, target, ...extra] = positionals;
+  const [verb, ...targets] = positionals;
   if (values.help === true) {
     out(HELP);
     return 0;
@@ -46,7 +46,7 @@ export async function clusterCommand(
   const action = nodeActions.find((one) => one === verb);
   if (verb !== "status" && verb !== "join" && action === undefined)
     throw new CommandError(`there is no "${verb}"; see --help`);
-  if (extra.length > 0 || (action === undefined && target !== undefined)) {
+  if (action === undefined && targets.length > 0) {
     throw new CommandError(`too many arguments: ${positionals.join(" ")}; see --help`);
   }
 
@@ -69,11 +69,39 @@ export async function clusterCommand(
     else out(statusTable(statuses));
     return 0;
   }
-  if (target === undefined) throw new CommandError(`${verb} which node? Give its id or "leader"`);
-  const message = await control.act(action, target === "leader" ? await findLeader(control) : target);
+  if (targets.length === 0) throw new CommandError(`${verb} which node? Give its id, "leader" or "all"`);
+  const message = (await actOn(control, action, targets)).join("\n");
   if (values.json === true) out(`${JSON.stringify({ message })}\n`);
   else tell(`${message}\n`);
   return 0;
+}
+
+/** Checks all names before it touches a node. Returns one sentence for each node. */
+async function actOn(
+  control: ControlClient,
+  action: NodeAction,
+  targets: readonly string[],
+): Promise<string[]> {
+  const { nodes, processes } = await control.report();
+  const leader = targets.includes("leader") ? await findLeader(control) : "";
+  const groups = new Map([
+    ["all", nodes.map(({ name }) => name)],
+    ["leader", [leader]],
+  ]);
+  const servers = [...nodes, ...processes.filter(({ name }) => name.startsWith("nats"))];
+  const chosen = [...new Set(targets.flatMap((target) => groups.get(target) ?? [target]))].map((target) => {
+    const server = servers.find(({ name }) => name === target);
+    if (server !== undefined) return server;
+    throw new CommandError(
+      `there is no node ${target}; there are ${servers.map(({ name }) => name).join(", ")}`,
+    );
+  });
+  // Dead nodes need each other for a majority. Running nodes keep it only if they restart one by one.
+  const oneByOne = action === "restart" ? chosen.filter(({ state }) => state === "up") : [];
+  const together = chosen.filter((server) => !oneByOne.includes(server));
+  const messages = await Promise.all(together.map(({ name }) => control.act(action, name)));
+  for (const { name } of oneByOne) messages.push(await control.act(action, name));
+  return messages;
 }
 
 /** The current leader's id; waits out an election. */

@@ -1,3 +1,4 @@
+import { pathToFileURL } from "node:url";
 import { productFile, sourceFlags } from "../lib/program-files.ts";
 
 /** The programs that make up the system; a test may put small stand-ins in their places. */
@@ -22,7 +23,8 @@ export const commandFile = productFile("main.js", "packages/system/src/main.ts")
 /** Flags of Node for a program that ends when the process that started it is gone. */
 export const childFlags: readonly string[] = [
   ...sourceFlags,
-  `--import=${productFile("exit-with-parent.js", "packages/system/src/launcher/exit-with-parent.ts")}`,
+  // Node reads this as a URL: a plain path would break in a folder with #, % or ? in its name.
+  `--import=${pathToFileURL(productFile("exit-with-parent.js", "packages/system/src/launcher/exit-with-parent.ts")).href}`,
 ];
 
 export const webRoot = productFile("web", "packages/web/dist");

@@ -42,6 +42,7 @@ const READY_MS = 120_000;
 const CRASHES_AT_START_MAX = 4;
 /** How long `restart` waits for readiness, in ms. Without a majority there is none to wait for, so not for ever. */
 const RESTART_READY_MS = 15_000;
+const OTHERS_START_MS = 1_000;
 /** How long processes that an earlier, killed supervisor left behind get to end by themselves, in ms. */
 const LEFT_BEHIND_MS = 6_000;
 
@@ -201,15 +202,30 @@ export class Supervisor {
         return `${name} is paused`;
       case "resume":
         return `${name} runs again`;
-      case "restart": {
-        const ready = await until(() => this.#stopping || node.isReady(), RESTART_READY_MS);
-        return ready === true
-          ? `${name} is ready (process ${node.identity?.pid})`
-          : `${name} is started, but not ready yet; its log: ${node.spec.logFile}`;
-      }
+      case "restart":
+        return this.#describeRestart(node);
       default:
         return action satisfies never;
     }
+  }
+
+  async #describeRestart(node: ManagedProcess): Promise<string> {
+    const { name, logFile } = node.spec;
+    // Other nodes of the same command may be starting at this moment.
+    if ((await until(() => this.#mayHaveMajority() || node.isReady(), OTHERS_START_MS)) !== true) {
+      return `${name} is started, but a majority of the nodes is down; start them with: ${typedCommand("cluster restart all")}`;
+    }
+    const ready = await until(() => this.#stopping || node.isReady(), RESTART_READY_MS);
+    return ready === true
+      ? `${name} is ready (process ${node.identity?.pid})`
+      : `${name} is started, but not ready yet; its log: ${logFile}`;
+  }
+
+  /** Joined nodes may be learners, so this counts on the smallest possible majority. On NATS, nodes need none. */
+  #mayHaveMajority(): boolean {
+    const founders = this.#specs.filter(({ env }) => env["QUORUMBOOK_JOIN"] !== "1").length;
+    const running = this.#nodes.filter(({ state }) => state === "up").length;
+    return this.#plan.joining === undefined || running > founders / 2;
   }
 
   /**

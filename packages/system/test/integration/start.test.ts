@@ -418,6 +418,17 @@ describe("npm run cluster", () => {
     expect((await statuses())[2]?.role).toBe("follower");
   });
 
+  it("acts on several nodes or all, and on none if a name is wrong", async () => {
+    await start();
+    const running = async () => (await statuses()).map(({ pid }) => pid !== null);
+    expect((await command("kill", "node3", "node9")).code).toBe(1);
+    expect((await command("kill", "node1", "leader")).code).toBe(0);
+    expect(await running()).toEqual([false, false, true]);
+    expect((await command("restart", "all")).code).toBe(0);
+    expect(await running()).toEqual([true, true, true]);
+    leftOvers.push(...children());
+  });
+
   it("stops a live node gracefully before it restarts it", async () => {
     await start();
     const [before] = await statuses();

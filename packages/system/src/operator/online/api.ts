@@ -136,9 +136,10 @@ export class ClusterApi {
     );
   }
 
-  /** The latest snapshot of whichever node answers. The stream has its own end: a cut one is damaged. */
-  async backup(): Promise<OpenBackup> {
-    const response = await this.#ask("GET", "/api/cluster/backup", true, {});
+  /** A snapshot that includes the entry `minIndex`. The stream has its own end: a cut one is damaged. */
+  async backup(minIndex: number): Promise<OpenBackup> {
+    const headers = { "book-min-index": String(minIndex) };
+    const response = await this.#ask("GET", "/api/cluster/backup", true, { headers });
     if (!response.ok) throw await refusalOf(response);
     if (response.body === null) throw new CommandError("the backup is empty");
     return { index: Number(response.headers.get("book-index")), data: response.body };

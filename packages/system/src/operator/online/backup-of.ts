@@ -8,13 +8,13 @@ const TRIES_MAX = 100;
 const PAUSE_MS = 100;
 
 /**
- * Opens the snapshot, or a later one. Behind an entry point any node may answer, with an older one or none: asked again,
- * another does.
+ * Opens the snapshot, or a later one. A node of an older release can answer with an older snapshot or none, so this asks
+ * again.
  */
 export async function backupOf(api: ClusterApi, { nodeId, index }: TakenSnapshot): Promise<OpenBackup> {
   for (let tried = 0; tried < TRIES_MAX; tried += 1) {
     if (tried > 0) await pause(PAUSE_MS);
-    const backup = await api.backup().catch((error: unknown) => {
+    const backup = await api.backup(index).catch((error: unknown) => {
       if (error instanceof Refused && error.code === "not_found") return undefined;
       throw error;
     });

@@ -93,7 +93,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
         const { api, output } = shell.of(command);
         const { index, data } =
           options.latest === true
-            ? await api.backup()
+            ? await api.backup(0)
             : await backupOf(api, await takeSnapshot(api, options.wait * 1000, output.progress));
         const { bytes, stateBytes } = await writeBackup(data, file);
         output.answer(

@@ -1,51 +1,48 @@
-// Where everything meets: the one place that knows the browser's clock, storage, network and randomness, and that
-// says which message changes which store.
-import { effect, type ReadonlySignal, signal } from "@preact/signals";
+// Creates the stores, and gives them the browser's clock, storage, network and randomness. `sync.ts` keeps them current.
+import { computed, effect, signal, untracked } from "@preact/signals";
 import {
-  type BetPlaced,
   Commands,
-  EventStream,
+  type GameStatus,
   HttpClient,
+  type Limits,
   newKey,
-  type PersonalMessage,
   type Problem,
-  type PublicMessage,
-  type Socket,
-  type StateMessage,
+  type Rules,
   type StreamState,
   type Watched,
 } from "@quorumbook/client";
-import { FrameQueue } from "./api/frame-queue.ts";
+import { readAnew } from "./api/read-anew.ts";
 import { Session } from "./api/session.ts";
-import { editableMoney } from "./format/money.ts";
+import { SafeStorage } from "./api/storage.ts";
 import { AccountStore } from "./stores/account.ts";
 import { BetsStore } from "./stores/bets.ts";
 import { BookStore } from "./stores/book.ts";
 import { CashOutDesk } from "./stores/cash-outs.ts";
 import { ClusterStore } from "./stores/cluster.ts";
 import { DemoStore } from "./stores/demo.ts";
+import { FixturesStore } from "./stores/fixtures.ts";
 import { GamesStore } from "./stores/games.ts";
 import { HouseKey } from "./stores/house-key.ts";
 import { Intentions } from "./stores/intentions.ts";
 import { Notices } from "./stores/notices.ts";
-import { type Decision, type Order, OrderDesk } from "./stores/orders.ts";
+import { Offer } from "./stores/offer.ts";
+import { type Order, OrderDesk } from "./stores/orders.ts";
 import { Preferences } from "./stores/preferences.ts";
-import { Receipts } from "./stores/receipts.ts";
 import { ServerClock } from "./stores/server-clock.ts";
-import { SlipStore } from "./stores/slip.ts";
+import { type SlipEntry, SlipStore } from "./stores/slip.ts";
 import { TickerStore } from "./stores/ticker.ts";
-import { settledNotice } from "./strings.ts";
 
-const SIGNED_IN_HINT = "quorumbook.signed-in-as";
-const ORDERS_KEY = "quorumbook.orders";
+export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
 
 /** Longer than the entry point's own 7 s, so that its answer is seen; a connection can die without a word. */
 const REQUEST_MS = 10_000;
+/** The pause before a failed reading is repeated. */
+const READ_AGAIN_MS = 3_000;
 
 /** The demonstration's stream, which has no end, brings a signal of its own. */
 const fetchSameOrigin = (path: string, init: RequestInit): Promise<Response> =>
   fetch(path, { signal: AbortSignal.timeout(REQUEST_MS), ...init });
-const after = (milliseconds: number, work: () => void): (() => void) => {
+export const after = (milliseconds: number, work: () => void): (() => void) => {
   const timer = setTimeout(work, milliseconds);
   return () => clearTimeout(timer);
 };
@@ -54,16 +51,35 @@ export const wait = (milliseconds: number): Promise<void> =>
     after(milliseconds, resolve);
   });
 
-export const preferences = new Preferences(localStorage);
+const browserStorage = new SafeStorage(() => localStorage);
+/** Each tab has its own slip, and follows up its own orders. */
+export const tabStorage = new SafeStorage(() => sessionStorage);
+export const storedPicks = tabStorage.list<SlipEntry>("quorumbook.picks");
+export const storedOrders = tabStorage.list<Order>("quorumbook.orders");
+
+export const preferences = new Preferences(browserStorage);
 export const notices = new Notices(after);
 export const serverClock = new ServerClock(Date.now);
 export const games = new GamesStore();
+export const fixtures = new FixturesStore(games);
 export const account = new AccountStore();
 export const bets = new BetsStore();
-export const slip = new SlipStore();
+export const slip = new SlipStore(storedPicks.load());
 export const cluster = new ClusterStore();
 export const book = new BookStore();
 export const ticker = new TickerStore();
+/** The rules of the book; null until they are read. */
+export const rules = signal<Rules | null>(null);
+/** The limits and terms of who is signed in. */
+export const limits = signal<Limits | null>(null);
+/** The end of the user's break from betting; null without one. */
+export const breakUntil = computed(() => {
+  const until = limits.value?.excludedUntil;
+  return until !== undefined && Date.parse(until) > serverClock.now.value ? until : null;
+});
+export const streamState = signal<StreamState>({ type: "connecting" });
+/** 0 until the servers have answered. It grows whenever the page may have missed changes. */
+export const refreshes = signal(0);
 
 export const session = new Session({
   fetch: fetchSameOrigin,
@@ -71,11 +87,8 @@ export const session = new Session({
     // Locks exist in secure contexts only; elsewhere tabs that start at the same instant may sign each other out.
     "locks" in navigator ? navigator.locks.request("quorumbook.refresh", work) : work(),
   hint: {
-    get: () => localStorage.getItem(SIGNED_IN_HINT),
-    set: (userId) => {
-      if (userId === null) localStorage.removeItem(SIGNED_IN_HINT);
-      else localStorage.setItem(SIGNED_IN_HINT, userId);
-    },
+    get: () => browserStorage.getItem(SIGNED_IN_HINT),
+    set: (userId) => browserStorage.setItem(SIGNED_IN_HINT, userId),
   },
   now: Date.now,
   wait,
@@ -89,7 +102,7 @@ export const demo = new DemoStore({
   now: Date.now,
 });
 
-const http = new HttpClient({
+export const http = new HttpClient({
   fetch: fetchSameOrigin,
   token: () => session.token(),
   renew: (refused) => session.renew(refused),
@@ -99,54 +112,20 @@ const http = new HttpClient({
 export const commands = new Commands(http, newKey);
 /** Browsers check signatures on secure addresses alone. */
 export const canVerify = "subtle" in crypto;
-export const houseKey = new HouseKey(localStorage);
-export const receipts = new Receipts(commands, houseKey, canVerify);
-
-const publicMessages = new FrameQueue<PublicMessage>(
-  { onFrame: (work) => requestAnimationFrame(work), after },
-  (messages) => games.applyAll(messages),
-);
-
-const connection = signal<StreamState>({ type: "connecting" });
-/** How current the page is. */
-export const streamState: ReadonlySignal<StreamState> = connection;
-
-export const stream = new EventStream(
-  {
-    openSocket: () => new WebSocket(`${location.origin.replace(/^http/, "ws")}/ws`) as Socket,
-    token: () => session.token(),
-    now: Date.now,
-    random: Math.random,
-    after,
-  },
-  {
-    onPublic: (message) => publicMessages.push(message),
-    onPersonal: takePersonal,
-    onState: takeState,
-    onAuthenticated: (_index, resumed) => {
-      // The stream brings what comes; what was before must be read once.
-      if (!resumed) void readOwn();
-    },
-    onIndex: (index) => http.sawIndex(index),
-    onServerTime: (at) => serverClock.set(at),
-    onStateChanged: (state) => {
-      connection.value = state;
-    },
-    onRefused: (code, detail) => console.warn(`the server refused a message: ${code}`, detail),
-  },
-);
+export const houseKey = new HouseKey(browserStorage);
+export const offer = new Offer(commands, games, fixtures);
 
 export const orders = new OrderDesk({
   userId: () => session.user.peek()?.id ?? null,
   send: (order) => commands.placeBet(order.bet, order.key),
   wait: untilConnected,
-  // The tab's own storage: another tab's orders are that tab's to pursue.
-  storage: { load: loadOrders, save: (list) => sessionStorage.setItem(ORDERS_KEY, JSON.stringify(list)) },
+  storage: storedOrders,
   newKey,
   now: Date.now,
   random: Math.random,
 });
 orders.onChecking = (key) => slip.checking(key);
+orders.onWaiting = (key, decideAt) => slip.waiting(key, decideAt);
 
 export const cashOuts = new CashOutDesk({
   quote: (betId) => commands.cashOutQuote(betId),
@@ -155,7 +134,6 @@ export const cashOuts = new CashOutDesk({
   newKey,
   random: Math.random,
 });
-cashOuts.onSold = (sold, asOf) => takePlaced(sold, asOf);
 
 export const intentions = new Intentions({
   wait: untilConnected,
@@ -166,7 +144,7 @@ export const intentions = new Intentions({
 
 games.onIncomplete = (gameId) => void readGame(gameId);
 
-const watched = signal<Watched>({});
+export const watched = signal<Watched>({});
 /** What the page that is open watches beside the streams. */
 export const watching = {
   bets(bets: NonNullable<Watched["bets"]> | null): void {
@@ -179,43 +157,6 @@ export const watching = {
   },
 };
 
-/** Connects, takes up an earlier session and keeps everything current from here on. */
-export function start(): void {
-  stream.start();
-  void session.restore();
-  let userId: string | null = null;
-  effect(() => {
-    const state = session.state.value;
-    if (state.type === "unknown") return;
-    const next = state.type === "user" ? state.user.id : null;
-    if (next !== userId) {
-      const before = userId;
-      userId = next;
-      becomeUser(next, before);
-    }
-  });
-  effect(() => stream.watch(watched.value));
-  setInterval(() => serverClock.tick(), 1000);
-  // Tabs share one cookie: whoever signs out, or in as somebody else, in one tab ends the session of the others.
-  addEventListener("storage", (event) => {
-    if (event.key === SIGNED_IN_HINT) session.heardOf(event.newValue);
-  });
-  addEventListener("online", () => stream.nudge());
-  document.addEventListener("visibilitychange", () => {
-    if (document.visibilityState === "visible") stream.nudge();
-  });
-}
-
-/** Sends an entry of the slip; its state tells how it goes. */
-export function placeEntry(id: string): void {
-  const user = session.user.peek();
-  const order = slip.order(id, preferences.accept.peek());
-  if (!user || !order) return;
-  const { key, decision } = orders.place(user.id, order);
-  slip.sent(id, key);
-  void decision.then((decided) => takeDecision(key, decided));
-}
-
 /** Pays in or out. @returns the problem, or null */
 export async function moveMoney(direction: "deposit" | "withdraw", amount: number): Promise<Problem | null> {
   const user = session.user.peek();
@@ -227,101 +168,44 @@ export async function moveMoney(direction: "deposit" | "withdraw", amount: numbe
   return null;
 }
 
-/** Reads a game that the messages alone do not tell in full. True if it exists. */
+/** @returns whether the game could be read */
 export async function readGame(gameId: number): Promise<boolean> {
-  const answer = await commands.game(gameId);
-  if (answer.ok) games.put(answer.value);
-  return answer.ok;
+  return (await offer.readGame(gameId)).ok;
 }
 
-function becomeUser(userId: string | null, before: string | null): void {
-  account.clear();
-  bets.clear();
-  cashOuts.clear();
-  intentions.clear();
-  book.clear();
-  ticker.clear();
-  cluster.clearFigures();
-  demo.clear();
-  // What a guest picked is still wanted after signing in; what a user picked is nobody else's.
-  if (before !== null) slip.clear();
-  stream.switchUser(userId);
-  if (userId === null) return;
-  void readOwn();
-  for (const { order, decision } of orders.resume(userId)) {
-    slip.restore(order, editableMoney(order.bet.stake));
-    void decision.then((decided) => takeDecision(order.key, decided));
-  }
+/** Reads a fixture with all its markets. @returns whether it could be read */
+export async function readFixture(fixtureId: number): Promise<boolean> {
+  return (await offer.readFixture(fixtureId)).ok;
 }
 
-/** Balance and newest bets. The first such request of a user's life opens the account. */
-async function readOwn(): Promise<void> {
-  const user = session.user.peek();
-  const balance = await commands.balance();
-  const newest = await commands.bets({});
-  if (session.user.peek() !== user) return;
-  if (balance.ok) account.apply(balance.value);
-  if (newest.ok) bets.putAll(newest.value.items, newest.index);
+/** Reads the games that have no fixture. @returns whether all could be read */
+export function readGames(status?: GameStatus): Promise<boolean> {
+  return offer.readGames(status);
 }
 
-function takeDecision(key: string, decision: Decision): void {
-  if (decision.type === "placed" && decision.placed) takePlaced(decision.placed);
-  slip.decided(key, decision);
-}
-
-function takePlaced(
-  placed: Omit<BetPlaced, "game"> & { game: BetPlaced["game"] | null },
-  asOf = placed.bet.index,
-): void {
-  account.apply(placed);
-  bets.put(placed.bet, asOf);
-  if (placed.game) games.applyBet(placed.game);
-}
-
-function takePersonal(message: PersonalMessage): void {
-  switch (message.type) {
-    case "betConfirmed":
-      takePlaced(message);
-      if (message.requestId !== undefined) {
-        orders.confirmed(message.requestId, message.bet);
-        // Also an order that is not asked for any more.
-        slip.decided(message.requestId, { type: "placed", bet: message.bet });
-      }
-      break;
-    case "betSettled":
-      bets.put(message.bet, message.index);
-      if (message.replay !== true) notices.show(...settledNotice(message.bet));
-      break;
-    case "balanceChanged":
-      account.apply(message);
-      break;
-    case "personalSnapshot":
-      account.apply(message);
-      bets.putAll(message.openBets, message.index);
-      void readOwn();
-      break;
-    default:
-      message satisfies never;
-  }
-}
-
-function takeState(message: StateMessage): void {
-  switch (message.type) {
-    case "bookChanged":
-      book.put(message);
-      break;
-    case "clusterChanged":
-      cluster.put(message, Date.now());
-      break;
-    case "clusterFigures":
-      cluster.putFigures(message, Date.now());
-      break;
-    case "betsTaken":
-      ticker.add(message.bets, message.left, message.ended);
-      break;
-    default:
-      message satisfies never;
-  }
+/**
+ * Reads now, again after a failure, and again whenever the page may have missed changes.
+ *
+ * @param read returns whether it succeeded
+ * @returns a function that ends it
+ */
+export function keepReading(read: () => Promise<boolean>): () => void {
+  let isWanted = true;
+  const readNow: () => void = readAnew(
+    async () => {
+      if (!isWanted || (await read())) return;
+      await untilConnected(READ_AGAIN_MS);
+      readNow();
+    },
+    () => Promise.resolve(),
+  );
+  const dispose = effect(() => {
+    if (refreshes.value > 0) untracked(readNow);
+  });
+  return () => {
+    isWanted = false;
+    dispose();
+  };
 }
 
 /** Waits so long, or until the stream is live again: then the cluster answers, and an open order can be asked for. */
@@ -337,20 +221,10 @@ export function untilConnected(milliseconds: number): Promise<void> {
       const live = streamState.value.type === "live";
       if (started && live) {
         cancel();
+        dispose();
         resolve();
       }
       started = true;
     });
   });
-}
-
-function loadOrders(): Order[] {
-  const text = sessionStorage.getItem(ORDERS_KEY);
-  if (text === null) return [];
-  try {
-    return JSON.parse(text) as Order[];
-  } catch (cause) {
-    console.warn("stored orders were not readable", cause);
-    return [];
-  }
 }

@@ -3,10 +3,13 @@ import { type ReadonlySignal, computed, signal } from "@preact/signals";
 
 export type Route =
   | { readonly page: "games" }
+  | { readonly page: "match"; readonly fixtureId: number }
   | { readonly page: "game"; readonly gameId: number }
   /** The draw of a game; without one, of whatever values the reader has. */
   | { readonly page: "draw"; readonly gameId: number | null }
+  /** The matches, with "My bets" open. */
   | { readonly page: "bets" }
+  | { readonly page: "settings" }
   | { readonly page: "account" }
   /** Everything below /admin: views/console.tsx picks the screen. */
   | { readonly page: "admin" }
@@ -14,32 +17,26 @@ export type Route =
   | { readonly page: "login" }
   | { readonly page: "not-found" };
 
-export function parsePath(path: string): Route {
-  const [first = "", second, third, ...rest] = path.split("/").slice(1);
-  const depth = [second, third, ...rest].filter((part) => part !== undefined && part !== "").length;
-  if (first === "" && depth === 0) return { page: "games" };
-  if (first === "games" && depth === 1) return withId("game", second);
-  if (first === "games" && third === "draw" && depth === 2) {
-    const route = withId("game", second);
-    return route.page === "game" ? { page: "draw", gameId: route.gameId } : route;
-  }
-  if (first === "draw" && depth === 0) return { page: "draw", gameId: null };
-  if (first === "admin") return { page: "admin" };
-  if (depth > 0) return { page: "not-found" };
-  switch (first) {
-    case "bets":
-    case "account":
-    case "cluster":
-    case "login":
-      return { page: first };
-    default:
-      return { page: "not-found" };
-  }
+const PLAIN_PAGES = ["bets", "settings", "account", "cluster", "login"] as const;
+
+export function parsePath(address: string): Route {
+  const path = address.replace(/\/+$/, "");
+  if (path === "") return { page: "games" };
+  if (path === "/draw") return { page: "draw", gameId: null };
+  if (/^\/admin(\/|$)/.test(path)) return { page: "admin" };
+  const [, kind, id, draw] = /^\/(games|matches)\/([1-9]\d{0,9})(\/draw)?$/.exec(path) ?? [];
+  if (kind === "games") return { page: draw ? "draw" : "game", gameId: Number(id) };
+  if (kind === "matches" && !draw) return { page: "match", fixtureId: Number(id) };
+  return { page: PLAIN_PAGES.find((page) => path === `/${page}`) ?? "not-found" };
 }
 
-function withId(page: "game", text: string | undefined): Route {
-  return /^[1-9]\d{0,9}$/.test(text ?? "") ? { page, gameId: Number(text) } : { page: "not-found" };
+/** Pages with prices have the slip. */
+export function hasSlip({ page }: Route): boolean {
+  return page === "games" || page === "match" || page === "game" || page === "bets";
 }
+
+/** The state of the history entry that an open sheet adds, so that "Back" closes it. */
+const SHEET = "sheet";
 
 /** Names the box that pages are shown in. */
 export const CONTENT_ID = "content";
@@ -48,22 +45,46 @@ export class Router {
   readonly #path = signal(location.pathname);
   readonly path: ReadonlySignal<string> = this.#path;
   readonly route: ReadonlySignal<Route> = computed(() => parsePath(this.#path.value));
+  readonly #isSheetOpen = signal(history.state === SHEET);
+  readonly isSheetOpen: ReadonlySignal<boolean> = this.#isSheetOpen;
+  /** The page before this one. */
+  previousPath = "/";
 
   constructor() {
-    addEventListener("popstate", () => this.#show());
+    addEventListener("popstate", () => {
+      // Closing the sheet must not scroll the list back to where it was when the sheet opened.
+      const top = scrollY;
+      if (this.#path.peek() === location.pathname && location.hash === "")
+        requestAnimationFrame(() => scrollTo(0, top));
+      this.#show();
+    });
     document.addEventListener("click", (event) => this.#follow(event));
   }
 
   go(path: string, options: { replace?: boolean } = {}): void {
-    if (options.replace) history.replaceState(null, "", path);
+    if (options.replace || this.#isSheetOpen.peek()) history.replaceState(null, "", path);
     else history.pushState(null, "", path);
     this.#show();
     scrollTo(0, 0);
   }
 
+  openSheet(): void {
+    if (this.#isSheetOpen.peek()) return;
+    history.pushState(SHEET, "");
+    this.#show();
+  }
+
+  closeSheet(): void {
+    if (!this.#isSheetOpen.peek()) return;
+    this.#isSheetOpen.value = false;
+    history.back();
+  }
+
   /** The focus goes to a new page, as it does where the browser loads one: else screen readers do not tell of it. */
   #show(): void {
+    this.#isSheetOpen.value = history.state === SHEET;
     if (this.#path.peek() === location.pathname) return;
+    this.previousPath = this.#path.peek();
     this.#path.value = location.pathname;
     document.getElementById(CONTENT_ID)?.focus({ preventScroll: true });
   }

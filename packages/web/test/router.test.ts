@@ -5,6 +5,8 @@ test.each<[string, Route]>([
   ["/", { page: "games" }],
   ["/games/12", { page: "game", gameId: 12 }],
   ["/games/12/draw", { page: "draw", gameId: 12 }],
+  ["/matches/7/", { page: "match", fixtureId: 7 }],
+  ["/settings", { page: "settings" }],
   ["/draw", { page: "draw", gameId: null }],
   ["/bets", { page: "bets" }],
   ["/account", { page: "account" }],
@@ -27,6 +29,7 @@ test.each([
   "/games/0/draw",
   "/games/12/draw/1",
   "/draw/1",
+  "/matches/7/draw",
   "/nothing",
   "/bets/1",
 ])("%s is none", (path) => {

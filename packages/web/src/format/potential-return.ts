@@ -1,4 +1,5 @@
 import { minorUnits, odds, payoutOf } from "@quorumbook/betting-core";
+import type { Bet } from "@quorumbook/client";
 import { oddsToUnits } from "./odds.ts";
 
 /**
@@ -9,4 +10,13 @@ import { oddsToUnits } from "./odds.ts";
  */
 export function potentialReturn(stake: number, decimalOdds: number): number {
   return payoutOf(minorUnits(stake), odds(oddsToUnits(decimalOdds)));
+}
+
+/** What an open bet pays if it wins, after late withdrawals took their percentage off the winnings. */
+export function afterDeduction({
+  stake,
+  potentialPayout,
+  deduction = 0,
+}: Pick<Bet, "stake" | "potentialPayout" | "deduction">): number {
+  return stake + Number((BigInt(potentialPayout - stake) * BigInt(100 - deduction)) / 100n);
 }

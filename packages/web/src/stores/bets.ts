@@ -17,6 +17,8 @@ interface Known {
 export class BetsStore {
   readonly #known = new Map<number, Known>();
   readonly #changes = signal(0);
+  /** Called once for each result or correction that the page sees happen. */
+  onSettled: (bet: BetRecord) => void = () => undefined;
   /** Newest first. */
   readonly all: ReadonlySignal<readonly BetRecord[]> = computed(() => {
     void this.#changes.value;
@@ -26,6 +28,12 @@ export class BetsStore {
   /** @param asOf log index at which the bet was as it is told here */
   put(bet: Bet | BetListing, asOf: number): void {
     if (this.#take(bet, asOf)) this.#changes.value += 1;
+  }
+
+  /** Takes a bet that was just decided. It is news also if the page had not read it. */
+  settled(bet: Bet, asOf: number): void {
+    if (!this.#known.has(bet.id)) this.onSettled(bet);
+    this.put(bet, asOf);
   }
 
   putAll(bets: readonly (Bet | BetListing)[], asOf: number): void {
@@ -47,7 +55,10 @@ export class BetsStore {
     // A settled bet never opens again: a repeat shows a bet as it was accepted, whatever became of it since.
     const older = asOf < before.asOf || (bet.status === "open" && before.bet.status !== "open");
     if (older) return false;
-    this.#known.set(bet.id, { bet: { ...before.bet, ...bet }, asOf });
+    const { question, label, status, payout } = before.bet;
+    const now = { ...(question !== undefined && label !== undefined && { question, label }), ...bet };
+    this.#known.set(bet.id, { bet: now, asOf });
+    if (now.status !== status || now.payout !== payout) this.onSettled(now);
     return true;
   }
 }

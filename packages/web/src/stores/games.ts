@@ -1,23 +1,15 @@
-// All games as last told. Messages may arrive twice, or late on one of the two streams: prices and status each have
-// the version they hold from, and nothing older replaces them.
-import { type ReadonlySignal, type Signal, batch, computed, signal } from "@preact/signals";
-import type {
-  BetGame,
-  Category,
-  Game,
-  GameStatus,
-  Outcome,
-  OutcomePrice,
-  PublicMessage,
-} from "@quorumbook/client";
+// The games that the page has read or received. Messages may arrive twice, or late on one of the two streams. Prices
+// and status each keep the version that they hold from, and nothing older replaces them.
+import { type ReadonlySignal, type Signal, computed, signal } from "@preact/signals";
+import type { BetGame, Game, GameStatus, Outcome, OutcomePrice, PublicMessage } from "@quorumbook/client";
 
-export type Direction = "up" | "down";
+type Direction = "up" | "down";
 
 /** The last movement of an outcome's odds that happened while the reader could see it. */
 export interface Move {
   readonly direction: Direction;
-  /** Version of the game that brought it: a new number is a new movement. */
-  readonly version: number;
+  /** Local milliseconds. */
+  readonly at: number;
 }
 
 export interface LiveOutcome extends Outcome {
@@ -31,33 +23,38 @@ export interface LiveGame extends Omit<Game, "outcomes"> {
 }
 
 /** What lists sort and filter by. Changes seldom, while odds change all the time. */
-export interface CatalogEntry {
-  readonly id: number;
-  readonly question: string;
-  readonly category: Category;
-  readonly status: GameStatus;
+export type CatalogEntry = Pick<
+  Game,
+  "id" | "question" | "category" | "status" | "fixtureId" | "startsAt" | "closesAt"
+>;
+
+type GameMessage = Exclude<PublicMessage, { type: "fixtureChanged" }>;
+type Result = Pick<Game, "winner" | "winners" | "push" | "grades" | "reason">;
+
+/** Whether the game takes bets, or will again when it is resumed. */
+export function isOnOffer({ status }: Pick<Game, "status">): boolean {
+  return status === "open" || status === "suspended";
 }
 
 export class GamesStore {
   readonly #games = new Map<number, Signal<LiveGame>>();
-  readonly #catalog = signal<ReadonlyMap<number, CatalogEntry>>(new Map());
-  readonly #loaded = signal(false);
-  /** Index of the newest snapshot or message: an older snapshot does not take games away. */
-  #index = 0;
-  /** Asked to read a game whose prices are not known from the messages alone. */
+  readonly #catalog = new Map<number, CatalogEntry>();
+  readonly #catalogChanges = signal(0);
+  /** The newest version that a message named, of each game that was not known then. */
+  readonly #missed = new Map<number, number>();
+  /** Called when a game must be read again, because the messages alone do not give its state. */
   onIncomplete: (gameId: number) => void = () => undefined;
 
   /** Newest first. */
-  readonly catalog: ReadonlySignal<readonly CatalogEntry[]> = computed(() =>
-    [...this.#catalog.value.values()].sort((a, b) => b.id - a.id),
-  );
-  /** False until the first snapshot: an empty list then means "not known yet". */
-  readonly loaded: ReadonlySignal<boolean> = this.#loaded;
+  readonly catalog: ReadonlySignal<readonly CatalogEntry[]> = computed(() => {
+    void this.#catalogChanges.value;
+    return [...this.#catalog.values()].sort((a, b) => b.id - a.id);
+  });
 
   /** The game, to be watched; also undefined is watched, until the game appears. */
   find(gameId: number): ReadonlySignal<LiveGame> | undefined {
     const known = this.#games.get(gameId);
-    if (!known) void this.#catalog.value;
+    if (!known) void this.#catalogChanges.value;
     return known;
   }
 
@@ -66,17 +63,14 @@ export class GamesStore {
     return this.#games.get(gameId)?.peek();
   }
 
-  /** Takes messages of the public stream in one go, so that what depends on them is drawn once. */
-  applyAll(messages: readonly PublicMessage[]): void {
-    batch(() => {
-      for (const message of messages) this.apply(message);
-    });
-  }
-
-  apply(message: PublicMessage): void {
+  apply(message: GameMessage): void {
+    if ("gameId" in message && !this.#games.has(message.gameId)) {
+      this.#missed.set(message.gameId, message.version);
+      return;
+    }
     switch (message.type) {
       case "snapshot":
-        this.#replace(message.games, message.index);
+        for (const game of message.games) this.put(game);
         break;
       case "gameCreated":
         this.put(message.game);
@@ -105,7 +99,6 @@ export class GamesStore {
       default:
         message satisfies never;
     }
-    this.#index = Math.max(this.#index, message.index);
   }
 
   /** Takes a whole game, as read or created, unless it is older than what is known. */
@@ -114,16 +107,20 @@ export class GamesStore {
     if (!known) {
       this.#games.set(game.id, signal(asLive(game)));
       this.#list(game);
+      // It changed while the answer was on its way.
+      if (game.version < (this.#missed.get(game.id) ?? 0)) this.onIncomplete(game.id);
+      this.#missed.delete(game.id);
       return;
     }
     const before = known.peek();
     if (game.version < before.statusVersion && game.version < before.pricesVersion) return;
-    const prices = game.version >= before.pricesVersion ? stillWithdrawn(asLive(game), before) : before;
+    const prices = game.version >= before.pricesVersion ? following(asLive(game), before) : before;
     const words = game.version >= before.statusVersion ? game : before;
     known.value = {
       ...words,
       outcomes: prices.outcomes,
       totalStaked: prices.totalStaked,
+      ...(prices.priceVersion !== undefined && { priceVersion: prices.priceVersion }),
       version: Math.max(game.version, before.version),
       pricesVersion: prices.pricesVersion,
       statusVersion: Math.max(game.version, before.statusVersion),
@@ -136,41 +133,24 @@ export class GamesStore {
     this.#reprice(game.id, game, true);
   }
 
-  #replace(games: readonly Game[], index: number): void {
-    batch(() => {
-      if (index >= this.#index) {
-        const kept = new Set(games.map((game) => game.id));
-        for (const id of this.#games.keys()) if (!kept.has(id)) this.#games.delete(id);
-        this.#catalog.value = new Map([...this.#catalog.value].filter(([id]) => kept.has(id)));
-      }
-      const listed = new Map(this.#catalog.peek());
-      for (const game of games) {
-        if (this.#games.has(game.id)) this.put(game);
-        else this.#games.set(game.id, signal(asLive(game)));
-        const now = this.peek(game.id);
-        if (now) listed.set(game.id, entryOf(now));
-      }
-      this.#catalog.value = listed;
-      this.#loaded.value = true;
-    });
-  }
-
   #reprice(
     gameId: number,
-    change: { version: number; outcomes: readonly OutcomePrice[]; totalStaked?: number },
+    change: {
+      version: number;
+      outcomes: readonly OutcomePrice[];
+      totalStaked?: number;
+      priceVersion?: number;
+    },
     seen: boolean,
   ): void {
     const known = this.#games.get(gameId);
-    if (!known) {
-      this.onIncomplete(gameId);
-      return;
-    }
+    if (!known) return;
     const before = known.peek();
     if (change.version <= before.pricesVersion) return;
     const outcomes = before.outcomes.map((outcome): LiveOutcome => {
       const price = change.outcomes.find((candidate) => candidate.key === outcome.key);
       if (!price) return outcome;
-      const move = seen ? moveOf(outcome, price, change.version) : null;
+      const move = seen ? moveOf(outcome, price) : null;
       return { ...outcome, odds: price.odds, cap: price.cap, staked: price.staked, move };
     });
     const totalStaked = change.totalStaked ?? outcomes.reduce((sum, outcome) => sum + outcome.staked, 0);
@@ -180,6 +160,7 @@ export class GamesStore {
       totalStaked,
       version: Math.max(before.version, change.version),
       pricesVersion: change.version,
+      ...(change.priceVersion !== undefined && { priceVersion: change.priceVersion }),
     };
   }
 
@@ -188,13 +169,10 @@ export class GamesStore {
     version: number,
     status: GameStatus,
     prices: readonly OutcomePrice[] | undefined,
-    { winner, winners, push, reason }: Pick<Game, "winner" | "winners" | "push" | "reason"> = {},
+    { winner, winners, push, grades, reason }: Result = {},
   ): void {
     const known = this.#games.get(gameId);
-    if (!known) {
-      this.onIncomplete(gameId);
-      return;
-    }
+    if (!known) return;
     const before = known.peek();
     if (version <= before.statusVersion) return;
     known.value = {
@@ -205,6 +183,7 @@ export class GamesStore {
       ...(winner === undefined ? {} : { winner }),
       ...(winners === undefined ? {} : { winners }),
       ...(push === undefined ? {} : { push }),
+      ...(grades === undefined ? {} : { grades }),
       ...(reason === undefined ? {} : { reason }),
     };
     if (prices) this.#reprice(gameId, { version, outcomes: prices }, false);
@@ -217,19 +196,24 @@ export class GamesStore {
 
   #withdraw(gameId: number, key: string): void {
     const known = this.#games.get(gameId);
-    if (!known) {
-      this.onIncomplete(gameId);
-      return;
-    }
+    if (!known) return;
     const before = known.peek();
     const outcomes = before.outcomes.map((outcome) => (outcome.key === key ? withdrawn(outcome) : outcome));
     known.value = { ...before, outcomes };
+    // The message does not name the deduction.
+    this.onIncomplete(gameId);
   }
 
-  #list(game: Game | LiveGame): void {
-    const listed = this.#catalog.peek().get(game.id);
-    if (listed && listed.status === game.status && listed.question === game.question) return;
-    this.#catalog.value = new Map(this.#catalog.peek()).set(game.id, entryOf(game));
+  #list(game: CatalogEntry): void {
+    const listed = this.#catalog.get(game.id);
+    if (
+      listed?.status === game.status &&
+      listed.startsAt === game.startsAt &&
+      listed.closesAt === game.closesAt
+    )
+      return;
+    this.#catalog.set(game.id, game);
+    this.#catalogChanges.value = this.#catalogChanges.peek() + 1;
   }
 }
 
@@ -242,11 +226,12 @@ function withdrawn(outcome: LiveOutcome): LiveOutcome {
   return { ...outcome, odds: null, cap: 0, withdrawn: true };
 }
 
-/** What was withdrawn stays so: a game that was read just before may arrive after the message. */
-function stillWithdrawn(game: LiveGame, before: LiveGame): LiveGame {
-  const outcomes = game.outcomes.map((outcome, position) =>
-    before.outcomes[position]?.withdrawn ? withdrawn(outcome) : outcome,
-  );
+/** Keeps movements and withdrawals: a game that was read just before a withdrawal may arrive after its message. */
+function following(game: LiveGame, before: LiveGame): LiveGame {
+  const outcomes = game.outcomes.map((outcome, position) => {
+    const earlier = before.outcomes[position] ?? outcome;
+    return earlier.withdrawn ? withdrawn(outcome) : { ...outcome, move: moveOf(earlier, outcome) };
+  });
   return { ...game, outcomes };
 }
 
@@ -256,15 +241,12 @@ function undecided(game: LiveGame): LiveGame {
   delete bare.winner;
   delete bare.winners;
   delete bare.push;
+  delete bare.grades;
   delete bare.reason;
   return bare;
 }
 
-function entryOf({ id, question, category, status }: Game | LiveGame): CatalogEntry {
-  return { id, question, category, status };
-}
-
-function moveOf(before: LiveOutcome, now: OutcomePrice, version: number): Move | null {
+function moveOf(before: LiveOutcome, now: OutcomePrice): Move | null {
   if (before.odds === null || now.odds === null || before.odds === now.odds) return before.move;
-  return { direction: now.odds > before.odds ? "up" : "down", version };
+  return { direction: now.odds > before.odds ? "up" : "down", at: Date.now() };
 }

@@ -3,6 +3,7 @@
 import {
   type Answer,
   type Bet,
+  BET_WAITING,
   type BetOrder,
   type BetPlaced,
   type Problem,
@@ -50,6 +51,8 @@ export class OrderDesk {
   #stored: readonly Order[];
   /** Called when an order's answer is overdue and is being asked for again. */
   onChecking: (key: string) => void = () => undefined;
+  /** Called when a bet in play waits. `decideAt` is server time in milliseconds. */
+  onWaiting: (key: string, decideAt: number) => void = () => undefined;
 
   constructor(ports: OrderPorts) {
     this.#ports = ports;
@@ -76,11 +79,16 @@ export class OrderDesk {
     this.#open.get(key)?.decide({ type: "placed", bet });
   }
 
+  /** The personal stream says that a waiting bet was refused. */
+  refused(key: string, problem: Problem): void {
+    this.#open.get(key)?.decide({ type: "refused", problem });
+  }
+
   async #pursue(order: Order, mayHaveHappened: boolean): Promise<Decision> {
-    const { promise, resolve } = Promise.withResolvers<Decision>();
-    this.#open.set(order.key, { order, decide: resolve });
-    void this.#sendUntilDecided(order, mayHaveHappened).then(resolve);
-    const decision = await promise;
+    const decision = await new Promise<Decision>((decide) => {
+      this.#open.set(order.key, { order, decide });
+      void this.#sendUntilDecided(order, mayHaveHappened).then(decide);
+    });
     this.#open.delete(order.key);
     // Whoever was told that it is not known may bet anew; whoever signed out has still to learn of it.
     const isLeft = decision.type === "undecided" && this.#ports.userId() !== order.userId;
@@ -89,19 +97,27 @@ export class OrderDesk {
   }
 
   async #sendUntilDecided(order: Order, mayHaveHappened: boolean): Promise<Decision> {
-    const decision = await untilDecided(() => this.#ports.send(order), this.#ports, {
+    const decision = await untilDecided(() => this.#send(order), this.#ports, {
       mayHaveHappened,
-      goOn: () => {
+      goOn: ({ code }) => {
         // Whoever signed in during the pause would pay for this bet.
         const isOwn = this.#ports.userId() === order.userId;
         if (!isOwn || !this.#isRecent(order) || !this.#open.has(order.key)) return false;
-        this.onChecking(order.key);
+        if (code !== BET_WAITING) this.onChecking(order.key);
         return true;
       },
     });
     if (decision.type === "undecided") return { type: "undecided" };
     if (decision.type === "refused") return decision;
     return { type: "placed", bet: decision.value.bet, placed: decision.value };
+  }
+
+  async #send(order: Order): Promise<Answer<BetPlaced>> {
+    const answer = await this.#ports.send(order);
+    if (!answer.ok && answer.problem.code === BET_WAITING) {
+      this.onWaiting(order.key, Date.parse(String(answer.problem.facts["decideAt"])));
+    }
+    return answer;
   }
 
   #isRecent(order: Order): boolean {

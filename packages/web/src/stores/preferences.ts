@@ -3,20 +3,33 @@ import { type Signal, effect, signal } from "@preact/signals";
 import type { AcceptPolicy } from "@quorumbook/client";
 import { ODDS_FORMATS, type OddsFormat } from "../format/odds.ts";
 
+export const LANGUAGES = ["en", "de", "es", "it"] as const;
+export type Language = (typeof LANGUAGES)[number];
+
 export interface TextStorage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;
 }
 
 const ACCEPT_POLICIES = ["exact", "better", "any"] as const satisfies readonly AcceptPolicy[];
+const SWITCH = ["on", "off"] as const;
 
 export class Preferences {
   readonly oddsFormat: Signal<OddsFormat>;
   readonly accept: Signal<AcceptPolicy>;
+  /** `auto` follows the browser. */
+  readonly language: Signal<Language | "auto">;
+  /** Whether single keys such as `/` are commands. */
+  readonly shortcuts: Signal<"on" | "off">;
+  /** Whether the device shows a notification when a bet is settled. */
+  readonly notifications: Signal<"on" | "off">;
 
   constructor(storage: TextStorage) {
     this.oddsFormat = kept(storage, "quorumbook.odds-format", ODDS_FORMATS, "decimal");
     this.accept = kept(storage, "quorumbook.accept", ACCEPT_POLICIES, "exact");
+    this.language = kept(storage, "quorumbook.language", ["auto", ...LANGUAGES], "auto");
+    this.shortcuts = kept(storage, "quorumbook.shortcuts", SWITCH, "on");
+    this.notifications = kept(storage, "quorumbook.notifications", SWITCH, "off");
   }
 }
 

@@ -19,6 +19,12 @@ export class ServerClock {
     this.tick();
   }
 
+  /** Server time at this very moment. Whoever reads it is updated once a second, as with `now`. */
+  exact(): number {
+    void this.#now.value;
+    return this.#local() + this.#offset;
+  }
+
   tick(): void {
     this.#now.value = this.#local() + this.#offset;
   }

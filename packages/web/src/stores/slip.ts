@@ -10,6 +10,8 @@ export type EntryState =
   | { readonly type: "placing"; readonly key: string }
   /** The answer is overdue; the same key is being asked for again. */
   | { readonly type: "checking"; readonly key: string }
+  /** A bet in play, which the book decides at this server time. */
+  | { readonly type: "waiting"; readonly key: string; readonly decideAt: number }
   /** The server refused the odds: these are the current ones. */
   | { readonly type: "moved"; readonly currentOdds: number | null }
   | { readonly type: "refused"; readonly problem: Problem }
@@ -35,8 +37,18 @@ export class SlipStore {
   readonly #entries = signal<readonly SlipEntry[]>([]);
   readonly entries: ReadonlySignal<readonly SlipEntry[]> = this.#entries;
   readonly selected: ReadonlySignal<ReadonlySet<string>> = computed(
-    () => new Set(this.#entries.value.map(entryId)),
+    () => new Set(this.#entries.value.filter((entry) => !isOver(entry)).map(entryId)),
   );
+
+  /** The entries that can still be changed and placed. */
+  readonly picks: ReadonlySignal<readonly SlipEntry[]> = computed(() =>
+    this.#entries.value.filter(isEditable),
+  );
+
+  /** @param picks what was on the slip before the page was reloaded */
+  constructor(picks: readonly SlipEntry[] = []) {
+    this.#entries.value = picks.map((pick) => ({ ...pick, state: { type: "editing" } }));
+  }
 
   /** Puts a selection on the slip, or takes it off; an entry that is under way stays. */
   toggle(gameId: number, outcome: string, odds: number): void {
@@ -48,7 +60,11 @@ export class SlipStore {
       return;
     }
     const entry: SlipEntry = { gameId, outcome, odds, stakeText: "", state: { type: "editing" } };
-    this.#entries.value = [entry, ...this.#entries.value.filter((other) => entryId(other) !== id)];
+    // Placed bets make room: they are under "My bets".
+    const others = this.#entries.value.filter(
+      (other) => entryId(other) !== id && other.state.type !== "placed",
+    );
+    this.#entries.value = [entry, ...others];
   }
 
   remove(id: string): void {
@@ -86,6 +102,10 @@ export class SlipStore {
     this.#changeKey(key, (entry) => ({ ...entry, state: { type: "checking", key } }));
   }
 
+  waiting(key: string, decideAt: number): void {
+    this.#changeKey(key, (entry) => ({ ...entry, state: { type: "waiting", key, decideAt } }));
+  }
+
   /** Shows an order that an earlier load of the page left undecided. */
   restore(order: Order, stakeText: string): void {
     const { gameId, outcome, odds } = order.bet;
@@ -110,10 +130,12 @@ export class SlipStore {
 }
 
 /** True while the entry's order is with the servers: it cannot be changed or taken back. */
-export function isUnderWay(
-  entry: SlipEntry,
-): entry is SlipEntry & { state: Extract<EntryState, { type: "placing" | "checking" }> } {
-  return entry.state.type === "placing" || entry.state.type === "checking";
+export function isUnderWay({ state }: SlipEntry): boolean {
+  return state.type === "placing" || state.type === "checking" || state.type === "waiting";
+}
+
+function isEditable(entry: SlipEntry): boolean {
+  return !isUnderWay(entry) && !isOver(entry);
 }
 
 /** True once nothing more becomes of the entry: picking the same again begins another. */

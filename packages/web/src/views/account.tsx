@@ -1,17 +1,19 @@
 import { useSignal } from "@preact/signals";
+import type { Balance } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { account, moveMoney, notices, session } from "../client.ts";
+import { account, commands, moveMoney, notices, session } from "../client.ts";
 import { formatMoney, parseMoney } from "../format/money.ts";
+import { BreakForm } from "../parts/account/break-form.tsx";
 import { LimitsForm } from "../parts/account/limits-form.tsx";
 import { PasswordForm } from "../parts/account/password-form.tsx";
-import { Statement } from "../parts/betting/statement.tsx";
+import { Statement } from "../parts/account/statement.tsx";
+import { useReading } from "../parts/controls/use-reading.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { problemText, strings } from "../strings.ts";
+import { badAmountText, problemText, strings } from "../strings.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 
 export function AccountPage() {
   useTitle(strings.account.title);
-  const money = account.money.value;
   const [unread, setUnread] = useState<ReadonlySet<string>>(new Set(["statement", "limits"]));
   const read = (part: string): void =>
     setUnread((before) => new Set([...before].filter((one) => one !== part)));
@@ -21,25 +23,46 @@ export function AccountPage() {
         <h1>{strings.account.title}</h1>
       </div>
       <div class="panel">
-        <dl class="figures">
-          <div>
-            <dt>{strings.account.balance}</dt>
-            <dd class="figure">{money ? formatMoney(money.balance) : "…"}</dd>
-          </div>
-          <div>
-            <dt>{strings.account.openStake}</dt>
-            <dd class="figure">{money ? formatMoney(money.openStake) : "…"}</dd>
-          </div>
-        </dl>
+        <Figures />
         <MoveMoney />
       </div>
       {/* Below the fold all of it appears at once: what is read later would push away what was there before. */}
       <div class="page" hidden={unread.size > 0}>
         <Statement onRead={() => read("statement")} />
         <LimitsForm onRead={() => read("limits")} />
+        <BreakForm />
         <Profile />
       </div>
     </section>
+  );
+}
+
+function Figures() {
+  const money = account.money.value;
+  const [read, setRead] = useState<Balance | null>(null);
+  // The stream does not say what can be withdrawn.
+  useReading(async () => {
+    const answer = await commands.balance();
+    if (answer.ok) setRead((before) => (before && before.seq > answer.value.seq ? before : answer.value));
+    return answer.ok;
+  }, [money]);
+  const figures = { ...money, withdrawable: read?.withdrawable ?? read?.balance };
+  return (
+    <>
+      <dl class="figures">
+        {(["balance", "withdrawable", "openStake"] as const).map((name) => (
+          <div key={name}>
+            <dt>{strings.account[name]}</dt>
+            <dd class="figure" data-testid={`account-${name}`}>
+              {figures[name] === undefined ? "…" : formatMoney(figures[name])}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {read?.withdrawable !== undefined && read.withdrawable < read.balance && (
+        <p class="quiet">{strings.account.locked}</p>
+      )}
+    </>
   );
 }
 
@@ -51,7 +74,7 @@ function MoveMoney() {
   const move = async (direction: "deposit" | "withdraw"): Promise<void> => {
     const amount = parseMoney(text.value);
     if (amount === null) {
-      trouble.value = strings.slip.badStake;
+      trouble.value = badAmountText();
       return;
     }
     busy.value = true;

@@ -1,32 +1,39 @@
 import type { ComponentChildren } from "preact";
-import { session } from "../client.ts";
+import { useLayoutEffect } from "preact/hooks";
+import { session, slip } from "../client.ts";
 import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
-import { SlipPanel } from "../parts/betting/slip-panel.tsx";
-import { TabBar } from "../parts/frame/tab-bar.tsx";
+import { SlipPanel } from "../parts/slip/slip-panel.tsx";
+import { showSlip } from "../parts/slip/slip-view.ts";
 import { useShortcuts } from "../parts/controls/use-shortcuts.ts";
-import { CONTENT_ID, type Route } from "../router.ts";
+import { CONTENT_ID, hasSlip, type Route } from "../router.ts";
 import { router } from "../routing.ts";
 import { strings } from "../strings.ts";
-import { AccountPage } from "./account.tsx";
-import { BetsPage } from "./bets.tsx";
-import { GamePage } from "./game.tsx";
-import { GamesPage } from "./games.tsx";
-import { LoginPage } from "./login.tsx";
+import { MatchDayPage } from "./match-day.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 
+const MatchPage = lazyPage(async () => (await import("./match.tsx")).MatchPage);
+const GamePage = lazyPage(async () => (await import("./game.tsx")).GamePage);
+const AccountPage = lazyPage(async () => (await import("./account.tsx")).AccountPage);
+const SettingsPage = lazyPage(async () => (await import("./settings.tsx")).SettingsPage);
+const LoginPage = lazyPage(async () => (await import("./login.tsx")).LoginPage);
 const DrawPage = lazyPage(async () => (await import("./draw.tsx")).DrawPage);
 const Console = lazyPage(async () => (await import("./console.tsx")).Console);
 const ClusterPage = lazyPage(async () => (await import("./cluster.tsx")).ClusterPage);
 
-/** Pages on which bets are made have the slip beside them. */
-const WITH_SLIP: readonly Route["page"][] = ["games", "game", "bets"];
+/** Pages that have no translation. */
+const IN_ENGLISH: readonly Route["page"][] = ["admin", "cluster", "draw"];
 
 export function App() {
   useShortcuts();
   const route = router.route.value;
-  const withSlip = WITH_SLIP.includes(route.page);
+  const withSlip = hasSlip(route);
+  useLayoutEffect(() => {
+    if (route.page !== "bets") return;
+    router.go("/", { replace: true });
+    showSlip("bets");
+  }, [route]);
   return (
     <>
       <a class="skip" href={`#${CONTENT_ID}`}>
@@ -34,12 +41,11 @@ export function App() {
       </a>
       <Header />
       <div class={withSlip ? "frame with-slip" : "frame"}>
-        <main id={CONTENT_ID} tabIndex={-1}>
+        <main id={CONTENT_ID} tabIndex={-1} lang={IN_ENGLISH.includes(route.page) ? "en" : undefined}>
           <Page route={route} />
         </main>
         {withSlip && <SlipPanel />}
       </div>
-      <TabBar />
       <NoticeList />
     </>
   );
@@ -48,17 +54,16 @@ export function App() {
 function Page({ route }: { route: Route }) {
   switch (route.page) {
     case "games":
-      return <GamesPage />;
+    case "bets":
+      return <MatchDayPage />;
+    case "match":
+      return <MatchPage key={route.fixtureId} fixtureId={route.fixtureId} />;
     case "game":
       return <GamePage key={route.gameId} gameId={route.gameId} />;
     case "draw":
       return <DrawPage key={String(route.gameId)} gameId={route.gameId} />;
-    case "bets":
-      return (
-        <SignedIn>
-          <BetsPage />
-        </SignedIn>
-      );
+    case "settings":
+      return <SettingsPage />;
     case "account":
       return (
         <SignedIn>
@@ -74,7 +79,11 @@ function Page({ route }: { route: Route }) {
     case "cluster":
       return <ClusterPage />;
     case "login":
-      return <LoginPage />;
+      return (
+        <SignedIn>
+          <BackToSlip />
+        </SignedIn>
+      );
     case "not-found":
       return <NotFoundPage />;
     default:
@@ -85,8 +94,17 @@ function Page({ route }: { route: Route }) {
 /** What takes an account. The servers decide what a role may do; this spares others an empty page. */
 function SignedIn({ roles, children }: { roles?: readonly string[]; children: ComponentChildren }) {
   const state = session.state.value;
-  if (state.type === "unknown") return <p class="quiet">{strings.game.loading}</p>;
+  if (state.type === "unknown") return <p class="quiet">{strings.loading}</p>;
   if (state.type === "guest") return <LoginPage />;
   if (roles && !roles.includes(state.user.role)) return <p class="quiet">{strings.forbidden}</p>;
   return <>{children}</>;
+}
+
+/** After signing in, the bettor is back on the page before, with the picks in sight. */
+function BackToSlip() {
+  useLayoutEffect(() => {
+    router.go(router.previousPath, { replace: true });
+    if (slip.picks.peek().length > 0 && hasSlip(router.route.peek())) showSlip("slip");
+  }, []);
+  return null;
 }

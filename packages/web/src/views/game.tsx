@@ -1,59 +1,51 @@
-import { useComputed } from "@preact/signals";
-import { useEffect, useState } from "preact/hooks";
-import { whenOk } from "../api/when-ok.ts";
-import { bets, commands, games, readGame, session } from "../client.ts";
+import { games, offer, session } from "../client.ts";
+import { pathOf } from "../format/market-names.ts";
 import { formatMoney } from "../format/money.ts";
 import { formatPercent } from "../format/odds.ts";
 import { formatTime } from "../format/time.ts";
-import { BetCard } from "../parts/betting/bet-card.tsx";
+import { Market } from "../parts/betting/markets.tsx";
+import { OwnBets } from "../parts/betting/my-bets.tsx";
+import { OddsHistory } from "../parts/betting/odds-history.tsx";
+import { statusText } from "../parts/betting/outcome-group.tsx";
 import { Countdown } from "../parts/controls/countdown.tsx";
-import { OddsHistory } from "../parts/charts/odds-history.tsx";
-import { OutcomeGroup } from "../parts/betting/outcome-group.tsx";
-import { StatusBadge } from "../parts/controls/status-badge.tsx";
-import { useTitle } from "../parts/controls/use-title.ts";
-import { VirtualShow } from "../virtual/virtual-show.tsx";
+import { useFound } from "../parts/controls/use-found.ts";
+import { MatchFrame } from "../parts/day/match-frame.tsx";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings.ts";
+import "../styles/virtual.css";
+import { VirtualShow } from "../virtual/virtual-show.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 
+/** One game by itself: a special, a drawn game, or one market of a match. */
 export function GamePage({ gameId }: { gameId: number }) {
+  const isFound = useFound(() => offer.readGame(gameId));
   const game = games.find(gameId)?.value;
-  const [missing, setMissing] = useState(false);
-  useTitle(game?.question ?? strings.games.title);
-  useEffect(() => {
-    // Opened by its address, the page need not wait for the list of all games.
-    if (!games.peek(gameId)) void readGame(gameId).then((found) => setMissing(!found));
-  }, [gameId]);
-  if (!game) return missing ? <NotFoundPage /> : <p class="quiet">{strings.game.loading}</p>;
+  if (!game) return isFound === false ? <NotFoundPage /> : <p class="empty">{strings.loading}</p>;
+  const details = (
+    <>
+      {game.startsAt !== undefined && <strong>{formatTime(game.startsAt)}</strong>}
+      <Countdown game={game} />
+      {game.fixtureId !== undefined && <a href={pathOf(game)}>{strings.game.allMarkets}</a>}
+      {session.user.value?.role === "admin" && <a href={`/admin/games/${game.id}`}>{strings.game.manage}</a>}
+    </>
+  );
   return (
-    <article class="page game">
-      <p class="crumbs">
-        <a href="/">{strings.game.back}</a>
+    <MatchFrame name={game.question} details={details}>
+      <p
+        class={game.status === "suspended" ? "banner stopped" : "banner"}
+        role="status"
+        data-testid="match-state"
+      >
+        {statusText(game)}
       </p>
-      <div class="page-head">
-        <h1>{game.question}</h1>
-        <StatusBadge status={game.status} />
+      <div class="panel markets">
+        <Market gameId={gameId} />
+        <OddsHistory gameId={gameId} />
       </div>
-      <p class="card-foot">
-        <span class="badge">{strings.category[game.category]}</span>
-        <Countdown game={game} />
-        <span>
-          {strings.game.created} {formatTime(game.createdAt)}
-        </span>
-        {session.user.value?.role === "admin" && (
-          <a href={`/admin/games/${game.id}`}>{strings.game.manage}</a>
-        )}
-      </p>
-      <OutcomeGroup game={game} />
-      {game.push === true && <p class="quiet">{strings.game.push}</p>}
-      {session.state.value.type === "guest" && game.status === "open" && (
-        <p class="quiet">{strings.game.guest}</p>
-      )}
       {game.category === "virtual" && <VirtualShow game={game} />}
+      <OwnBets gameIds={[gameId]} />
       <Totals game={game} />
-      <OddsHistory gameId={game.id} />
-      {session.user.value && <OwnBets gameId={game.id} />}
-    </article>
+    </MatchFrame>
   );
 }
 
@@ -94,23 +86,5 @@ function ShareBar({ share }: { share: number }) {
       <rect width="100" height="8" class="share-all" />
       <rect width={share * 100} height="8" class="share-part" />
     </svg>
-  );
-}
-
-function OwnBets({ gameId }: { gameId: number }) {
-  useEffect(() => {
-    void whenOk(commands.bets({ gameId }), (page, index) => bets.putAll(page.items, index));
-  }, [gameId]);
-  const own = useComputed(() => bets.all.value.filter((bet) => bet.gameId === gameId)).value;
-  if (own.length === 0) return null;
-  return (
-    <section>
-      <h2 class="section-title">{strings.game.yourBets}</h2>
-      <ul class="rows">
-        {own.map((bet) => (
-          <BetCard key={bet.id} bet={bet} />
-        ))}
-      </ul>
-    </section>
   );
 }

@@ -1,6 +1,6 @@
 import { effect } from "@preact/signals";
 import { describe, expect, test } from "vitest";
-import type { Game, PublicMessage } from "@quorumbook/client";
+import type { Game, OddsChanged } from "@quorumbook/client";
 import { GamesStore } from "../../src/stores/games.ts";
 
 const game = (change: Partial<Game> = {}): Game => ({
@@ -18,7 +18,7 @@ const game = (change: Partial<Game> = {}): Game => ({
   ...change,
 });
 
-const moved = (version: number, first: number, replay?: true): PublicMessage => ({
+const moved = (version: number, first: number, replay?: true): OddsChanged => ({
   type: "oddsChanged",
   index: 10 + version,
   gameId: 1,
@@ -119,7 +119,7 @@ describe("an outcome that is withdrawn", () => {
     const store = started();
     store.apply(gone);
     expect(first(store)).toMatchObject({ odds: null, cap: 0, withdrawn: true });
-    const { outcomes } = moved(2, 1.9) as Extract<PublicMessage, { type: "oddsChanged" }>;
+    const { outcomes } = moved(2, 1.9);
     const left = outcomes.map((price) => (price.key === "opt1" ? { ...price, odds: null, cap: 0 } : price));
     store.apply({ type: "oddsChanged", index: 12, gameId: 1, version: 2, outcomes: left, totalStaked: 0 });
     expect(first(store)).toMatchObject({ odds: null, withdrawn: true });
@@ -133,11 +133,13 @@ describe("an outcome that is withdrawn", () => {
     expect(first(store)).toMatchObject({ odds: null, cap: 0, withdrawn: true });
   });
 
-  test("of a game that is not known has the game read", () => {
+  test("while its game is being read has the game read again", () => {
     const store = new GamesStore();
     const asked: number[] = [];
     store.onIncomplete = (id) => asked.push(id);
     store.apply(gone);
+    expect(asked).toEqual([]);
+    store.put(game());
     expect(asked).toEqual([1]);
   });
 });
@@ -171,12 +173,5 @@ describe("the list of games", () => {
     store.apply({ type: "gameCreated", index: 20, game: game({ id: 2 }) });
     store.apply({ type: "snapshot", index: 15, games: [game()] });
     expect(store.catalog.value.map(({ id }) => id)).toEqual([2, 1]);
-  });
-
-  test("loses a game that a newer snapshot does not have", () => {
-    const store = started();
-    store.apply({ type: "snapshot", index: 30, games: [game({ id: 2 })] });
-    expect(store.catalog.value.map(({ id }) => id)).toEqual([2]);
-    expect(store.peek(1)).toBeUndefined();
   });
 });

@@ -7,9 +7,8 @@ import { formText } from "../../format/form-text.ts";
 import { lastAskedFor, LIMIT_KINDS, LIMIT_WINDOWS, limitsWanted } from "../../format/limits-wanted.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
 import { formatTime } from "../../format/time.ts";
-import { problemText, strings } from "../../strings.ts";
+import { badAmountText, problemText, strings } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
-import { TimeInput } from "../controls/time-input.tsx";
 
 /** A bettor's own limits, as last asked for. Shown where the servers offer them. */
 export function LimitsForm({ onRead }: { onRead: () => void }) {
@@ -40,7 +39,7 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
     event.preventDefault();
     const filled = readForm(new FormData(event.currentTarget as HTMLFormElement));
     if (!filled) {
-      trouble.value = strings.slip.badStake;
+      trouble.value = badAmountText();
       return;
     }
     busy.value = true;
@@ -54,8 +53,8 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
         <h2>{strings.limits.title}</h2>
       </div>
       <p class="quiet">{strings.limits.intro}</p>
-      {current.excludedUntil !== undefined && (
-        <p>{strings.limits.excludedUntil(formatTime(current.excludedUntil))}</p>
+      {current.terms?.stakeMax !== undefined && (
+        <p>{strings.limits.stakeMax(formatMoney(current.terms.stakeMax))}</p>
       )}
       {current.pending && <p>{strings.limits.pending(formatTime(current.pending.at))}</p>}
       <form ref={form} onSubmit={(event) => void submit(event)}>
@@ -81,16 +80,6 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
               ))}
             </fieldset>
           ))}
-          <fieldset>
-            <legend>{strings.limits.exclude}</legend>
-            <label>
-              <span>{strings.limits.excludeUntil}</span>
-              <TimeInput name="excludedUntil" describedBy="exclude-hint" />
-            </label>
-            <p class="hint" id="exclude-hint">
-              {strings.limits.excludeHint}
-            </p>
-          </fieldset>
         </div>
         <p class="trouble" role="alert">
           {trouble.value}
@@ -112,9 +101,7 @@ function readForm(form: FormData): LimitsWanted | null {
   const kinds = LIMIT_KINDS.map((kind) => readWindows(form, kind));
   const [deposit, stake, loss] = kinds;
   if (!deposit || !stake || !loss) return null;
-  const picked = formText(form, "excludedUntil");
-  const pause = picked === "" ? {} : { excludedUntil: new Date(picked).toISOString() };
-  return { deposit, stake, loss, ...pause };
+  return { deposit, stake, loss };
 }
 
 function readWindows(form: FormData, kind: string): LimitWindows | null {

@@ -1,61 +1,72 @@
-import { useState } from "preact/hooks";
-import { games, preferences, receipts } from "../../client.ts";
+import { useEffect, useState } from "preact/hooks";
+import { canVerify, commands, games, houseKey, preferences, readGame, refreshes } from "../../client.ts";
 import { type BetFate, fateOf } from "../../format/bet-fate.ts";
 import { formatList } from "../../format/list.ts";
+import { gameName, outcomeName, pathOf } from "../../format/market-names.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { formatTimeExact } from "../../format/time.ts";
+import { afterDeduction } from "../../format/potential-return.ts";
+import { formatTime } from "../../format/time.ts";
 import type { BetRecord } from "../../stores/bets.ts";
+import { Receipts } from "../../stores/receipts.ts";
 import { problemText, strings } from "../../strings.ts";
 import { CashOut } from "./cash-out.tsx";
 import { download } from "../controls/download.ts";
-import { Fact } from "../controls/facts.tsx";
+
+const receipts = new Receipts(commands, houseKey, canVerify);
 
 export function BetCard({ bet }: { bet: BetRecord }) {
+  const words = strings.bets;
   const [verdict, setVerdict] = useState("");
   const game = games.find(bet.gameId)?.value;
-  const question = game?.question ?? bet.question ?? strings.bets.game(bet.gameId);
-  const label =
-    game?.outcomes.find((outcome) => outcome.key === bet.outcome)?.label ?? bet.label ?? bet.outcome;
+  useEffect(() => {
+    if (!game || refreshes.peek() > 1) void readGame(bet.gameId);
+  }, [bet.status]);
+  const question = game ? gameName(game) : (bet.question ?? words.game(bet.gameId));
+  const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label ?? bet.label ?? bet.outcome;
   const fate = fateOf(bet, game);
-  const paid = bet.status === "open" ? null : (bet.payout ?? 0);
+  const { deduction = 0, status } = bet;
   return (
-    <li class={`card bet-card ${bet.status}`} data-testid={`bet-${bet.id}`} data-status={bet.status}>
-      <div class="card-head">
-        <div>
-          <strong class="bet-label">{label}</strong>{" "}
-          <span class="odds">{formatOdds(bet.odds, preferences.oddsFormat.value)}</span>
-          <p class="bet-question">
-            <a href={`/games/${bet.gameId}`}>{question}</a>
-          </p>
-        </div>
-        <span class={`badge bet-${bet.status}`}>{strings.bets.status[bet.status]}</span>
-      </div>
-      <dl class="facts">
-        <Fact name={strings.bets.stake} value={formatMoney(bet.stake)} />
-        {paid === null ? (
-          <Fact name={strings.bets.potential} value={formatMoney(bet.potentialPayout)} />
-        ) : (
-          <Fact name={strings.bets.paid} value={formatMoney(paid)} />
-        )}
-        <Fact name={strings.bets.placed} value={formatTimeExact(bet.placedAt)} />
-      </dl>
-      {fate && <p class="fate">{fateText(fate)}</p>}
-      {bet.status === "open" && <CashOut bet={bet} />}
-      <p class="card-foot">
+    <li class="bet-card" data-testid={`bet-${bet.id}`} data-status={status}>
+      <p class="bet-head">
         <span>
-          {strings.bets.reference(bet.id)} · {strings.bets.logEntry(bet.index)}
+          <strong>{outcomeName(game ?? {}, label)}</strong>{" "}
+          {words.at(formatOdds(bet.odds, preferences.oddsFormat.value))}
         </span>
-        <button type="button" class="link" onClick={() => void saveReceipt(bet, question, label, setVerdict)}>
-          {strings.bets.receipt}
+        <span class="number">
+          {formatMoney(bet.stake)} →{" "}
+          <span class="visually-hidden">{status === "open" ? strings.slip.returns : words.paid} </span>
+          <strong>{formatMoney(bet.payout ?? afterDeduction(bet))}</strong>
+        </span>
+      </p>
+      <p class="bet-head">
+        <a class="hint" href={pathOf(game ?? { id: bet.gameId })}>
+          {question}
+        </a>
+        <span class={`badge bet-${status}`}>{words.status[status]}</span>
+      </p>
+      {fate && <p class="fate">{fateText(fate)}</p>}
+      {deduction > 0 && (status === "open" || status === "won") && (
+        <p class="fate">{words.deduction(deduction)}</p>
+      )}
+      {bet.replaces !== undefined && <p class="fate">{words.replaces(bet.replaces)}</p>}
+      <p class="card-foot">
+        <span>{`${words.reference(bet.id)} · ${formatTime(bet.placedAt)}`}</span>
+        <button
+          type="button"
+          class="link"
+          onClick={() => void saveReceipt(bet, game?.question ?? question, label, setVerdict)}
+        >
+          {words.receipt}
         </button>
         <button type="button" class="link" onClick={() => void verify(bet, setVerdict)}>
-          {strings.bets.verify}
+          {words.verify}
         </button>
       </p>
       <p class="verdict" role="status">
         {verdict}
       </p>
+      {status === "open" && <CashOut bet={bet} />}
     </li>
   );
 }
@@ -69,6 +80,12 @@ function fateText(fate: BetFate): string {
       return words.deadHeat(formatList(fate.winners));
     case "withdrawn":
       return words.withdrawn(fate.label);
+    case "share":
+      return words.share(fate.part);
+    case "replaced":
+      return words.replaced(fate.by);
+    case "halfWon":
+    case "halfLost":
     case "waiting":
     case "gameVoid":
     case "push":
@@ -83,7 +100,7 @@ function fateText(fate: BetFate): string {
 async function verify(bet: BetRecord, say: (verdict: string) => void): Promise<void> {
   say(strings.bets.verifying);
   const verdict = await receipts.verify(bet);
-  if (verdict.type === "proven") say(strings.bets.proven(verdict.entries));
+  if (verdict.type === "proven") say(strings.bets.proven);
   else say(verdict.type === "problem" ? problemText(verdict.problem) : strings.bets.unproven[verdict.type]);
 }
 

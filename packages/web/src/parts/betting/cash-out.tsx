@@ -11,8 +11,9 @@ export function CashOut({ bet }: { bet: BetRecord }) {
   const state = cashOuts.states.value.get(bet.id);
   const game = games.find(bet.gameId)?.value;
   const box = useKeptFocus<HTMLDivElement>(state?.type);
-  // A pool has no price, and a game that takes no bets buys none back.
-  if (state === undefined && game && (game.status !== "open" || isPool(game))) return null;
+  // Pools and games with several winners have no price. A game that takes no bets buys none back.
+  if (state === undefined && game && (game.status !== "open" || isPool(game) || (game.places ?? 1) > 1))
+    return null;
   return (
     <div
       ref={box}
@@ -42,6 +43,7 @@ function Step({ betId, state }: { betId: number; state: CashOutState | undefined
       return (
         <>
           <span role="status">{words.offered(formatMoney(state.price))}</span>
+          <span class="hint">{words.why}</span>
           {state.problem && (
             <span class="trouble" role="alert">
               {problemText(state.problem)}
@@ -59,9 +61,9 @@ function Step({ betId, state }: { betId: number; state: CashOutState | undefined
       return <span role="status">{state.isChecking ? words.checking : words.selling}</span>;
     case "moved":
       return (
-        <div class={state.to > state.from ? "moved up" : "moved down"} role="alert">
+        <div class="moved" role="alert">
           <span>{words.moved(formatMoney(state.from), formatMoney(state.to))}</span>
-          <Answers betId={betId} yes={words.accept} no={words.cancel} kind="button small" />
+          <Answers betId={betId} yes={strings.slip.accept} no={strings.cancel} kind="button small" />
         </div>
       );
     case "refused":

@@ -1,3 +1,4 @@
+import { gameName } from "../../format/market-names.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeButton } from "./outcome-button.tsx";
@@ -5,33 +6,32 @@ import { OutcomeButton } from "./outcome-button.tsx";
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /**
- * The outcomes of a game. Arrow keys go from one to the next; a suspended game keeps its prices in sight under a veil.
+ * The prices of a game. Arrow keys go from one to the next.
  *
- * @param most how many to show at most; all unless told
+ * @param layout where the names stand: next to the prices, above them, or in the head of the list
  */
-export function OutcomeGroup({ game, most = Number.POSITIVE_INFINITY }: { game: LiveGame; most?: number }) {
-  const shown = game.outcomes.slice(0, most);
+export function OutcomeGroup({ game, layout }: { game: LiveGame; layout: "rows" | "stacked" | "columns" }) {
   return (
     <div
-      class={`outcomes${game.status === "suspended" ? " suspended" : ""}${shown.length === 4 ? " pairs" : ""}`}
+      class={`outcomes in-${layout}`}
+      data-count={game.outcomes.length}
       role="group"
-      aria-label={strings.outcome.group(game.question)}
+      aria-label={gameName(game)}
       onKeyDown={moveFocus}
     >
-      {shown.map((outcome) => (
+      {game.outcomes.map((outcome) => (
         <OutcomeButton key={outcome.key} game={game} outcome={outcome} />
       ))}
-      {game.status === "suspended" && (
-        <p class="veil">
-          <span>
-            {game.reason === undefined
-              ? strings.outcome.suspended
-              : strings.outcome.suspendedFor(game.reason)}
-          </span>
-        </p>
+      {game.status !== "open" && game.status !== "settled" && (
+        <small class="veil">{strings.status[game.status]}</small>
       )}
     </div>
   );
+}
+
+/** `Suspended: Team news` */
+export function statusText({ status, reason }: LiveGame): string {
+  return reason === undefined ? strings.status[status] : `${strings.status[status]}: ${reason}`;
 }
 
 function moveFocus(event: KeyboardEvent): void {

@@ -12,9 +12,9 @@ export function Countdown({ game }: { game: LiveGame }) {
   const text =
     game.closesAt === undefined
       ? remaining === null
-        ? strings.games.started
-        : strings.games.startsIn(remaining)
-      : strings.games.closesIn(remaining ?? "0:00");
+        ? strings.game.started
+        : strings.game.startsIn(remaining)
+      : strings.game.closesIn(remaining ?? "0:00");
   return (
     <time class="countdown" dateTime={at} title={formatTime(at)}>
       {text}

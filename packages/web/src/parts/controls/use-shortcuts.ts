@@ -1,30 +1,27 @@
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
+import { preferences } from "../../client.ts";
+import { hasSlip } from "../../router.ts";
 import { router } from "../../routing.ts";
+import { focusStake } from "../slip/slip-view.ts";
 
 /** Marks the field that `/` jumps to. */
 export const SEARCH_FIELD_ID = "search";
 
-/** `/` goes to the search field, from any page; not while something is being typed. */
+/** `/` goes to the search field and `S` to the slip; not while something is being typed. */
 export function useShortcuts(): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== "/" || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (preferences.shortcuts.peek() === "off" || event.ctrlKey || event.metaKey || event.altKey) return;
       if (isTyping(event.target) || document.querySelector("dialog[open]")) return;
+      const field = document.getElementById(SEARCH_FIELD_ID);
+      if (event.key === "/" && field) field.focus();
+      else if (/^s$/i.test(event.key) && hasSlip(router.route.peek())) focusStake();
+      else return;
       event.preventDefault();
-      // Before the next key: a frame later, the first letters of a quick typist would be lost.
-      if (router.route.peek().page === "games") focusSearch();
-      else {
-        router.go("/");
-        queueMicrotask(focusSearch);
-      }
     };
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
   }, []);
-}
-
-function focusSearch(): void {
-  document.getElementById(SEARCH_FIELD_ID)?.focus();
 }
 
 /** Whether a key pressed there is a character of a field, and no command. */

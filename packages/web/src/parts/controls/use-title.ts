@@ -1,9 +1,8 @@
 import { useEffect } from "preact/hooks";
-import { strings } from "../../strings.ts";
 
 /** Names the page in the tab and in the reader's history. */
 export function useTitle(title: string): void {
   useEffect(() => {
-    document.title = `${title} · ${strings.brand}`;
+    document.title = `${title} · Quorumbook`;
   }, [title]);
 }

@@ -1,70 +1,76 @@
-import { account, preferences, session } from "../../client.ts";
+import { account, session } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
-import { ODDS_FORMATS, type OddsFormat } from "../../format/odds.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
-import { ConnectionPill } from "./connection-pill.tsx";
-import { NavLink } from "./nav-link.tsx";
+import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
+import { search, searchFor } from "../day/listing.ts";
+import { ConnectionNotice } from "./connection-notice.tsx";
+import { Navigation } from "./navigation.tsx";
 
 export function Header() {
-  const user = session.user.value;
-  const role = user?.role;
+  const who = session.state.value.type;
+  const path = router.path.value;
   return (
     <header class="top">
       <div class="top-row">
-        <a class="brand" href="/" aria-label={strings.brand}>
+        <a class="brand" href="/">
           <img src="/favicon.svg" alt="" width="28" height="28" />
-          <span>{strings.brand}</span>
+          <span class="wide-only" translate={false}>
+            Quorumbook
+          </span>
         </a>
-        <nav class="top-nav" aria-label={strings.nav.label}>
-          <NavLink path="/" text={strings.nav.games} />
-          {user && <NavLink path="/bets" text={strings.nav.bets} />}
-          {user && <NavLink path="/account" text={strings.nav.account} />}
-          {role === "admin" && <NavLink path="/admin" text={strings.nav.admin} />}
-          <NavLink path="/cluster" text={strings.nav.cluster} />
-        </nav>
-        <div class="top-end">
-          <ConnectionPill />
-          <FormatSwitch />
-          {user && <BalanceLink />}
-          {!user && session.state.value.type === "guest" && router.route.value.page !== "login" && (
-            <a class="button primary small" href="/login">
+        <Navigation />
+        <div class="top-middle">
+          <ConnectionNotice />
+          {!path.startsWith("/admin") && <SearchField />}
+        </div>
+        <div class="top-user">
+          {who === "user" && <BalanceLink />}
+          {who === "guest" && path !== "/login" && (
+            <a class="tab" href="/login">
               {strings.nav.signIn}
             </a>
           )}
         </div>
+        <a class="tab" href="/settings" aria-current={path === "/settings" ? "page" : undefined}>
+          {strings.settings.title}
+        </a>
       </div>
     </header>
+  );
+}
+
+function SearchField() {
+  return (
+    <input
+      id={SEARCH_FIELD_ID}
+      type="search"
+      autocomplete="off"
+      value={search.value}
+      aria-label={strings.day.search}
+      placeholder={strings.day.search}
+      aria-keyshortcuts="/"
+      onInput={({ currentTarget: field }) => {
+        searchFor(field.value);
+        if (router.path.peek() === "/") scrollTo(0, 0);
+        else router.go("/");
+        field.focus();
+      }}
+      onKeyDown={(event) => {
+        if (event.key !== "Enter" || event.isComposing) return;
+        event.preventDefault();
+        document.querySelector<HTMLElement>(".match-line :is(button:enabled, a.no-prices)")?.focus();
+      }}
+    />
   );
 }
 
 function BalanceLink() {
   const money = account.money.value;
   return (
-    <a class="balance" href="/account">
-      <span class="balance-label">{strings.nav.balance}</span>
-      <output class="balance-amount" data-testid="balance">
-        {money ? formatMoney(money.balance) : "…"}
-      </output>
+    <a class="tab balance" href="/account">
+      <span class="wide-only">{strings.account.title}</span>
+      <output data-testid="balance">{money ? formatMoney(money.balance) : "…"}</output>
     </a>
-  );
-}
-
-function FormatSwitch() {
-  return (
-    <select
-      class="format-switch"
-      aria-label={strings.nav.oddsFormat}
-      value={preferences.oddsFormat.value}
-      onChange={(event) => {
-        preferences.oddsFormat.value = event.currentTarget.value as OddsFormat;
-      }}
-    >
-      {ODDS_FORMATS.map((format) => (
-        <option key={format} value={format}>
-          {strings.oddsFormats[format]}
-        </option>
-      ))}
-    </select>
   );
 }

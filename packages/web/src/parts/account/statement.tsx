@@ -113,7 +113,7 @@ export function Statement({ onRead }: { onRead: () => void }) {
           isBusy={ledger.isReadingOn.value}
           onClick={() => void showMore()}
         >
-          {strings.account.loadMore}
+          {strings.loadMore}
         </BusyButton>
       )}
     </section>

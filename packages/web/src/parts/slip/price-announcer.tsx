@@ -2,12 +2,13 @@ import { effect } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import { games, preferences, slip } from "../../client.ts";
 import { formatOdds } from "../../format/odds.ts";
+import { entryId } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
 
 /** No more often than this: a reader must be able to finish a sentence. */
 const ANNOUNCE_EVERY_MS = 4_000;
 
-/** Tells screen readers of new prices, of selections on the slip alone (WCAG 4.1.3). */
+/** Tells screen readers of new picks and of their new prices (WCAG 4.1.3). */
 export function PriceAnnouncer() {
   const [text, setText] = useState("");
   useEffect(() => {
@@ -19,7 +20,12 @@ export function PriceAnnouncer() {
     };
     const dispose = effect(() => {
       const changed = selections().filter(({ id, odds }) => told.has(id) && told.get(id) !== odds);
-      for (const { id, odds } of selections()) if (!told.has(id)) told.set(id, odds);
+      const now = selections();
+      for (const id of told.keys()) if (!now.some((one) => one.id === id)) told.delete(id);
+      for (const { id, label, odds } of now.filter((one) => !told.has(one.id))) {
+        told.set(id, odds);
+        setText(strings.slip.added(label, now.length));
+      }
       if (changed.length > 0) timer ??= setTimeout(announce, ANNOUNCE_EVERY_MS);
     });
     return () => {
@@ -41,13 +47,15 @@ interface Selection {
 }
 
 function selections(): Selection[] {
-  return slip.entries.value.flatMap((entry) => {
-    const outcome = games
-      .find(entry.gameId)
-      ?.value.outcomes.find((candidate) => candidate.key === entry.outcome);
-    if (!outcome) return [];
-    return [{ id: `${entry.gameId}:${entry.outcome}`, label: outcome.label, odds: outcome.odds }];
-  });
+  return slip.entries.value
+    .filter((entry) => slip.selected.value.has(entryId(entry)))
+    .flatMap((entry) => {
+      const outcome = games
+        .find(entry.gameId)
+        ?.value.outcomes.find((candidate) => candidate.key === entry.outcome);
+      if (!outcome) return [];
+      return [{ id: entryId(entry), label: outcome.label, odds: outcome.odds }];
+    });
 }
 
 function newPrices(told: Map<string, number | null>): string[] {

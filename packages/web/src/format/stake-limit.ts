@@ -1,0 +1,36 @@
+// The largest stake that the book would take now, and what sets it.
+import type { Limits } from "@quorumbook/client";
+
+export interface StakeLimit {
+  readonly most: number;
+  readonly setBy: "price" | "terms" | "balance" | `${"stake" | "loss"} ${"day" | "week" | "month"}`;
+}
+
+export interface Bettor {
+  /** Undefined for a guest. */
+  readonly balance: number | undefined;
+  readonly limits: Limits | null;
+  /** The book's default share of a cap, in basis points. */
+  readonly shareBp: number | undefined;
+}
+
+const WHOLE_BP = 10_000;
+
+/** @param reserved the stakes of earlier picks on the slip, which use the same balance and limits */
+export function stakeLimit(
+  cap: number,
+  { balance, limits, shareBp = WHOLE_BP }: Bettor,
+  reserved: number,
+): StakeLimit {
+  const { terms, remaining } = limits ?? {};
+  const share = terms?.shareBp ?? shareBp;
+  const all: StakeLimit[] = [
+    { most: Math.floor((cap * share) / WHOLE_BP), setBy: share < shareBp ? "terms" : "price" },
+  ];
+  if (terms?.stakeMax !== undefined) all.push({ most: terms.stakeMax, setBy: "terms" });
+  if (remaining)
+    all.push({ most: remaining.amount - reserved, setBy: `${remaining.limit} ${remaining.window}` });
+  if (balance !== undefined) all.push({ most: balance - reserved, setBy: "balance" });
+  const lowest = all.reduce((a, b) => (b.most < a.most ? b : a));
+  return { ...lowest, most: Math.max(0, lowest.most) };
+}

@@ -1,0 +1,96 @@
+import { useSignal } from "@preact/signals";
+import { breakUntil, commands, serverClock } from "../../client.ts";
+import { lastAskedFor } from "../../format/limits-wanted.ts";
+import { formatTime } from "../../format/time.ts";
+import { problemText, strings } from "../../strings.ts";
+import { readLimits } from "../../sync-own.ts";
+import { Dialog } from "../controls/dialog.tsx";
+import { DialogButtons } from "../controls/dialog-buttons.tsx";
+import { BreakBanner } from "../day/break-banner.tsx";
+
+const DAY_MS = 86_400_000;
+const PERIODS = [
+  { days: 1, count: 24, unit: "hour" },
+  { days: 7, count: 7, unit: "day" },
+  { days: 30, count: 30, unit: "day" },
+  { days: 184, count: 6, unit: "month" },
+  { days: 366, count: 1, unit: "year" },
+  { days: 1_827, count: 5, unit: "year" },
+];
+
+interface Break {
+  readonly name: string;
+  readonly until: string;
+}
+
+/** A break cannot be undone. So it has fixed periods, where a date could be mistyped, and a confirmation. */
+export function BreakForm() {
+  const asked = useSignal<Break | null>(null);
+  const ask = (wanted: Break | null): void => {
+    asked.value = wanted;
+  };
+  const breaks = PERIODS.map(({ days, count, unit }) => ({
+    name: count.toLocaleString(document.documentElement.lang, { style: "unit", unit, unitDisplay: "long" }),
+    until: new Date(serverClock.now.value + days * DAY_MS).toISOString(),
+  }));
+  return (
+    <section class="panel page">
+      <h2>{strings.pause.title}</h2>
+      {breakUntil.value === null ? <p class="quiet">{strings.pause.effect}</p> : <BreakBanner />}
+      <p class="button-row">
+        {breaks.map((one) => (
+          <button
+            key={one.name}
+            type="button"
+            class="button"
+            disabled={one.until < (breakUntil.value ?? "")}
+            onClick={() => ask(one)}
+          >
+            {one.name}
+          </button>
+        ))}
+      </p>
+      {asked.value && <Confirmation {...asked.value} onClose={() => ask(null)} />}
+    </section>
+  );
+}
+
+function Confirmation({ name, until, onClose }: Break & { onClose: () => void }) {
+  const words = strings.pause;
+  const trouble = useSignal("");
+  const isBusy = useSignal(false);
+  const confirm = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    isBusy.value = true;
+    const answer = await startBreak(until);
+    await readLimits();
+    isBusy.value = false;
+    if (answer.ok) onClose();
+    else trouble.value = problemText(answer.problem);
+  };
+  return (
+    <Dialog title={`${words.title}: ${name}`} onClose={onClose}>
+      <form class="form" onSubmit={(event) => void confirm(event)}>
+        <p>
+          <strong>{words.ends(formatTime(until))}</strong> {words.effect}
+        </p>
+        <label class="choice">
+          <input type="checkbox" required />
+          <span>{words.understood}</span>
+        </label>
+        <p class="trouble" role="alert">
+          {trouble.value}
+        </p>
+        <DialogButtons kind="danger" action={words.start} isBusy={isBusy.value} onClose={onClose} />
+      </form>
+    </Dialog>
+  );
+}
+
+/** A request replaces all limits, so the amounts go along as they were last asked for. */
+async function startBreak(excludedUntil: string) {
+  const latest = await commands.limits();
+  if (!latest.ok) return latest;
+  const { deposit, stake, loss } = lastAskedFor(latest.value);
+  return await commands.setLimits({ deposit, stake, loss, excludedUntil });
+}

@@ -1,0 +1,124 @@
+import { effect, untracked } from "@preact/signals";
+import type { OddsPoint } from "@quorumbook/client";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { readAnew } from "../../api/read-anew.ts";
+import { whenOk } from "../../api/when-ok.ts";
+import { commands, games, preferences, wait } from "../../client.ts";
+import { chancePath } from "../../format/chance-path.ts";
+import { favouritesOf } from "../../format/favourites.ts";
+import { outcomeName } from "../../format/market-names.ts";
+import { formatOdds } from "../../format/odds.ts";
+import { formatTime, formatTimeExact } from "../../format/time.ts";
+import { strings } from "../../strings.ts";
+
+/** Nobody tells more lines apart. The table has all outcomes. */
+const LINES_MAX = 4;
+const READ_EVERY_MS = 2_000;
+
+/** How the chances of a game have moved. Odds would not do: a price of 13.00 presses 1.30 and 1.50 into one line. */
+export function OddsHistory({ gameId }: { gameId: number }) {
+  const { box, points } = useHistory(gameId);
+  const game = games.peek(gameId);
+  const labels = game?.outcomes.map(({ label }) => outcomeName(game, label)) ?? [];
+  const drawn = favouritesOf(points, LINES_MAX);
+  const [first] = points;
+  return (
+    <div ref={box} class="chances" data-testid="odds-history">
+      <p class="quiet">
+        {first && points.length > 1
+          ? strings.game.history(formatTime(first.at))
+          : first && strings.game.noHistory}
+      </p>
+      <div class="chances-plot" aria-hidden="true">
+        <small>
+          <span>100%</span>
+          <span>50%</span>
+          <span>0%</span>
+        </small>
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+          <path class="grid" d="M0 0H100M0 50H100M0 100H100" />
+          {drawn.map((at, line) => (
+            <path key={at} class={`line-${line}`} d={chancePath(points, at)} />
+          ))}
+        </svg>
+      </div>
+      <ul>
+        {drawn.map((at, line) => (
+          <li key={at}>
+            <svg width="24" height="4" aria-hidden="true">
+              <path class={`line-${line}`} d="M0 2H24" />
+            </svg>
+            <span>{labels[at]}</span>
+            <b>{`${priceText(first?.odds[at])} → ${priceText(points.at(-1)?.odds[at])}`}</b>
+          </li>
+        ))}
+      </ul>
+      <PointsTable labels={labels} points={points} />
+    </div>
+  );
+}
+
+/** Reads the history while its box is in view, and again when prices move. */
+function useHistory(gameId: number) {
+  const box = useRef<HTMLDivElement>(null);
+  const [points, setPoints] = useState<readonly OddsPoint[]>([]);
+  const [isInView, setInView] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((changes) =>
+      setInView(changes.at(-1)?.isIntersecting === true),
+    );
+    if (box.current) observer.observe(box.current);
+    return () => observer.disconnect();
+  }, []);
+  useEffect(() => {
+    if (!isInView) return undefined;
+    const read = () => whenOk(commands.oddsHistory(gameId, 0), ({ items }) => setPoints(items));
+    const moved = readAnew(read, () => wait(READ_EVERY_MS));
+    return effect(() => {
+      void games.find(gameId)?.value;
+      untracked(moved);
+    });
+  }, [gameId, isInView]);
+  return { box, points };
+}
+
+function priceText(odds: number | null | undefined): string {
+  return odds ? formatOdds(odds, preferences.oddsFormat.value) : "–";
+}
+
+function PointsTable({ labels, points }: { labels: readonly string[]; points: readonly OddsPoint[] }) {
+  return (
+    <details>
+      <summary>{strings.game.historyTable}</summary>
+      <div class="scroll" tabIndex={0}>
+        <table class="plain">
+          <thead>
+            <tr>
+              <th scope="col">{strings.account.columns.at}</th>
+              {labels.map((label) => (
+                <th key={label} scope="col" class="number">
+                  {label}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {points
+              .slice(-20)
+              .reverse()
+              .map((point) => (
+                <tr key={point.index}>
+                  <th scope="row">{formatTimeExact(point.at)}</th>
+                  {point.odds.map((odds, position) => (
+                    <td key={labels[position]} class="number">
+                      {priceText(odds)}
+                    </td>
+                  ))}
+                </tr>
+              ))}
+          </tbody>
+        </table>
+      </div>
+    </details>
+  );
+}

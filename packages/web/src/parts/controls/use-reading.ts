@@ -1,0 +1,7 @@
+import { useEffect } from "preact/hooks";
+import { keepReading } from "../../client.ts";
+
+/** Keeps what a component shows current while it is mounted: see `keepReading`. */
+export function useReading(read: () => Promise<boolean>, inputs: readonly unknown[]): void {
+  useEffect(() => keepReading(read), inputs);
+}

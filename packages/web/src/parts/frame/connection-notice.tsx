@@ -1,0 +1,36 @@
+import { cluster, streamState } from "../../client.ts";
+import { formatTimeOfDay } from "../../format/time.ts";
+import { strings } from "../../strings.ts";
+import { polling } from "../../sync.ts";
+
+/** Says what is wrong with the connection, in the room of the search field. Normal needs no sign. */
+export function ConnectionNotice() {
+  const [state, title, detail] = describe();
+  return (
+    <p
+      class={title === undefined ? "visually-hidden" : "connection"}
+      role="status"
+      data-testid="connection"
+      data-state={state}
+    >
+      {title !== undefined && (
+        <>
+          <strong>{title}</strong> <span>{detail}</span>
+        </>
+      )}
+    </p>
+  );
+}
+
+function describe(): [state: string, title?: string, detail?: string] {
+  const words = strings.connection;
+  const stream = streamState.value;
+  const polled = polling.value;
+  if (polled !== "answered") {
+    const since = polled?.silentSince ?? (stream.type === "stale" ? stream.since : null);
+    if (since !== null) return ["offline", words.offline(formatTimeOfDay(since)), words.offlineDetail];
+  }
+  // Without a majority there is no leader.
+  if (cluster.cluster.value?.leader === null) return ["delayed", words.delayed, words.delayedDetail];
+  return polled === "answered" ? ["polling", words.polling, words.pollingDetail] : [stream.type];
+}

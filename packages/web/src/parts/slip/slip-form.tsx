@@ -1,0 +1,64 @@
+import { account, session, slip } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { router } from "../../routing.ts";
+import { entryId, isUnderWay } from "../../stores/slip.ts";
+import { strings } from "../../strings.ts";
+import { placeEntry, readLimits } from "../../sync-own.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { useReading } from "../controls/use-reading.ts";
+import { type CheckedPick, checkedPicks } from "./checked-picks.ts";
+import { SlipRow } from "./slip-row.tsx";
+
+/** The picks, and one button for all. Each pick becomes a bet with its own key. */
+export function SlipForm() {
+  const entries = slip.entries.value;
+  const picks = checkedPicks.value;
+  const isGuest = session.state.value.type === "guest";
+  // Each stake and each result changes what is left of a limit.
+  useReading(readLimits, [account.money.value?.balance]);
+  const { text, isReady } = buttonOf(picks);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (isGuest) router.go("/login");
+    else if (isReady) place(picks);
+  };
+  return (
+    <form class="slip-form" onSubmit={submit} noValidate>
+      <ul>
+        {entries.map((entry) => (
+          <SlipRow key={entryId(entry)} entry={entry} pick={picks.find((pick) => pick.entry === entry)} />
+        ))}
+      </ul>
+      <div class="slip-foot" data-testid="place">
+        {isGuest ? (
+          <a class="button primary wide" href="/login">
+            {strings.slip.signIn}
+          </a>
+        ) : (
+          <BusyButton type="submit" class="button primary wide" isBusy={!isReady}>
+            {text}
+          </BusyButton>
+        )}
+      </div>
+    </form>
+  );
+}
+
+function place(picks: readonly CheckedPick[]): void {
+  for (const { id, odds } of picks) {
+    // Pressing the button accepts the odds that the slip shows.
+    slip.acceptOdds(id, odds);
+    placeEntry(id);
+  }
+}
+
+function buttonOf(picks: readonly CheckedPick[]): { text: string; isReady: boolean } {
+  const words = strings.slip;
+  const rest = (text: string) => ({ text, isReady: false });
+  if (picks.length === 0) return rest(slip.entries.value.some(isUnderWay) ? words.wait : words.pickMore);
+  if (picks.some((pick) => pick.obstacle !== null)) return rest(words.seeNote);
+  if (picks.some((pick) => pick.movedTo !== null)) return rest(words.priceMoved);
+  if (picks.some((pick) => pick.stake === null)) return rest(words.enterStake);
+  const total = picks.reduce((sum, pick) => sum + (pick.stake ?? 0), 0);
+  return { text: words.place(picks.length, formatMoney(total)), isReady: session.user.value !== null };
+}

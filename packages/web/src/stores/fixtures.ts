@@ -1,0 +1,50 @@
+// The fixtures that the page has read or received. Their markets are in the store of games.
+import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
+import type { Fixture, Game } from "@quorumbook/client";
+import type { GamesStore } from "./games.ts";
+
+export class FixturesStore {
+  readonly #games: GamesStore;
+  readonly #known = new Map<number, { readonly fixture: Fixture; readonly asOf: number }>();
+  readonly #marketIds = new Set<number>();
+  readonly #changes = signal(0);
+
+  /** Earliest start first. */
+  readonly all: ReadonlySignal<readonly Fixture[]> = computed(() => {
+    void this.#changes.value;
+    return Array.from(this.#known.values(), ({ fixture }) => fixture).sort(
+      (a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt) || a.id - b.id,
+    );
+  });
+
+  constructor(games: GamesStore) {
+    this.#games = games;
+  }
+
+  find(id: number): Fixture | undefined {
+    void this.#changes.value;
+    return this.#known.get(id)?.fixture;
+  }
+
+  isMarket(gameId: number): boolean {
+    return this.#marketIds.has(gameId);
+  }
+
+  /** Takes a fixture with its markets, unless a newer state of it is known. @param asOf the log index that it is of */
+  put({ main, games, ...fixture }: Fixture & { readonly games?: readonly Game[] }, asOf: number): void {
+    batch(() => {
+      for (const game of games ?? (main ? [main] : [])) this.#games.put(game);
+      if (asOf < (this.#known.get(fixture.id)?.asOf ?? 0)) return;
+      for (const id of fixture.gameIds) this.#marketIds.add(id);
+      this.#known.set(fixture.id, { fixture, asOf });
+      this.#changes.value = this.#changes.peek() + 1;
+    });
+  }
+
+  /** Counts a market that was opened after its fixture. */
+  addMarket({ id, fixtureId = 0 }: Game): void {
+    const known = this.#known.get(fixtureId);
+    if (!known || this.isMarket(id)) return;
+    this.put({ ...known.fixture, gameIds: [...known.fixture.gameIds, id] }, known.asOf);
+  }
+}

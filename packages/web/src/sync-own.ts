@@ -1,0 +1,148 @@
+// Keeps the user's own bets, money and limits current, and sends the slip.
+import { computed, effect, untracked } from "@preact/signals";
+import type { BetPlaced, PersonalMessage } from "@quorumbook/client";
+import { notifyDevice } from "./api/notifications.ts";
+import {
+  account,
+  bets,
+  book,
+  cashOuts,
+  cluster,
+  commands,
+  demo,
+  games,
+  intentions,
+  keepReading,
+  limits,
+  notices,
+  orders,
+  preferences,
+  refreshes,
+  session,
+  slip,
+  ticker,
+} from "./client.ts";
+import { editableMoney } from "./format/money.ts";
+import type { Decision } from "./stores/orders.ts";
+import { settledNotice } from "./strings.ts";
+
+/** Starts over whenever another user signs in, or the user signs out. */
+export function followUser(onUser: (userId: string | null) => void): void {
+  // Amounts cannot be shown or read before the currency is known.
+  const userId = computed(() => (refreshes.value > 0 ? (session.user.value?.id ?? null) : null));
+  effect(() => {
+    const id = userId.value;
+    return untracked(() => {
+      onUser(id);
+      return id === null ? undefined : signedIn(id);
+    });
+  });
+  cashOuts.onSold = takePlaced;
+  bets.onSettled = (bet) => {
+    const [tone, text] = settledNotice(bet);
+    notices.show(tone, text);
+    if (preferences.notifications.peek() === "on" && !document.hasFocus()) {
+      void notifyDevice(text, games.peek(bet.gameId)?.question ?? bet.question ?? "", `bet-${bet.id}`);
+    }
+  };
+}
+
+/** @returns what to do when the user leaves */
+function signedIn(userId: string): () => void {
+  const stopReading = keepReading(readOwn);
+  for (const { order, decision } of orders.resume(userId)) {
+    slip.restore(order, editableMoney(order.bet.stake));
+    void decision.then((decided) => takeDecision(order.key, decided));
+  }
+  return () => {
+    stopReading();
+    for (const store of [account, bets, cashOuts, intentions, book, ticker, demo, slip]) store.clear();
+    cluster.clearFigures();
+    limits.value = null;
+  };
+}
+
+/** Reads the balance, the newest bets and the limits. A user's first such request opens the account. */
+export async function readOwn(): Promise<boolean> {
+  const user = session.user.peek();
+  const balance = await commands.balance();
+  const [newest, hasLimits] = await Promise.all([commands.bets({}), readLimits()]);
+  if (session.user.peek() !== user) return true;
+  if (balance.ok) account.apply(balance.value);
+  if (newest.ok) bets.putAll(newest.value.items, newest.index);
+  return balance.ok && newest.ok && hasLimits;
+}
+
+let limitsAsOf = 0;
+
+export async function readLimits(): Promise<boolean> {
+  const user = session.user.peek();
+  if (user === null) return true;
+  const answer = await commands.limits();
+  if (answer.ok && session.user.peek() === user && answer.index >= limitsAsOf) {
+    limitsAsOf = answer.index;
+    limits.value = answer.value;
+  }
+  return answer.ok;
+}
+
+/** Sends an entry of the slip; its state shows how it goes. */
+export function placeEntry(id: string): void {
+  const user = session.user.peek();
+  const order = slip.order(id, preferences.accept.peek());
+  if (!user || !order) return;
+  const { key, decision } = orders.place(user.id, order);
+  slip.sent(id, key);
+  void decision.then((decided) => takeDecision(key, decided));
+}
+
+function takeDecision(key: string, decision: Decision): void {
+  if (decision.type === "placed" && decision.placed) takePlaced(decision.placed);
+  slip.decided(key, decision);
+}
+
+function takePlaced(
+  placed: Omit<BetPlaced, "game"> & { game: BetPlaced["game"] | null },
+  asOf = placed.bet.index,
+): void {
+  account.apply(placed);
+  bets.put(placed.bet, asOf);
+  if (placed.game) games.applyBet(placed.game);
+}
+
+export function takePersonal(message: PersonalMessage): void {
+  switch (message.type) {
+    case "betConfirmed":
+      takePlaced(message);
+      if (message.requestId !== undefined) {
+        orders.confirmed(message.requestId, message.bet);
+        // The slip may still show an order that the page has given up on.
+        slip.decided(message.requestId, { type: "placed", bet: message.bet });
+      }
+      break;
+    case "betWaiting":
+      slip.waiting(message.requestId, Date.parse(message.decideAt));
+      break;
+    case "betRejected":
+      orders.refused(message.requestId, {
+        code: message.code,
+        detail: message.detail,
+        status: 0,
+        facts: { ...message },
+      });
+      break;
+    case "betSettled":
+      bets.settled(message.bet, message.index);
+      break;
+    case "balanceChanged":
+      account.apply(message);
+      break;
+    case "personalSnapshot":
+      account.apply(message);
+      bets.putAll(message.openBets, message.index);
+      void readOwn();
+      break;
+    default:
+      message satisfies never;
+  }
+}

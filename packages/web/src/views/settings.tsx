@@ -1,0 +1,82 @@
+import { type Signal, useSignal } from "@preact/signals";
+import { allowNotifications, canNotify } from "../api/notifications.ts";
+import { preferences } from "../client.ts";
+import { Choice } from "../parts/controls/choice.tsx";
+import { useTitle } from "../parts/controls/use-title.ts";
+import { strings } from "../strings.ts";
+
+const LANGUAGE_NAMES = { en: "English", de: "Deutsch", es: "Español", it: "Italiano" };
+
+export function SettingsPage() {
+  const words = strings.settings;
+  useTitle(words.title);
+  const isBlocked = useSignal(false);
+  const askDevice = async (): Promise<void> => {
+    isBlocked.value = !(await allowNotifications());
+    if (isBlocked.value) preferences.notifications.value = "off";
+  };
+  return (
+    <section class="page narrow">
+      <h1>{words.title}</h1>
+      <div class="panel form">
+        <label>
+          <span>{words.oddsFormat}</span>
+          <Choice label={words.oddsFormat} names={words.oddsFormats} chosen={preferences.oddsFormat} />
+        </label>
+        <label>
+          <span>{words.language}</span>
+          <Choice
+            label={words.language}
+            names={{ auto: words.automatic, ...LANGUAGE_NAMES }}
+            chosen={preferences.language}
+          />
+        </label>
+        <Switch label={words.shortcuts} state={preferences.shortcuts} />
+        <p class="hint">{words.shortcutsHint}</p>
+        {canNotify && (
+          <Switch label={words.notifications} state={preferences.notifications} onOn={askDevice} />
+        )}
+        <p class={canNotify ? "hint" : "quiet"}>
+          {canNotify ? words.notificationsHint : words.noNotifications}
+        </p>
+        <p class="trouble" role="alert">
+          {isBlocked.value && words.notificationsBlocked}
+        </p>
+      </div>
+      <p class="quiet">{words.install}</p>
+      <p class="form-links">
+        <a class="link" href="/account">
+          {words.account}
+        </a>
+        <a class="link" href="/cluster">
+          {words.status}
+        </a>
+      </p>
+    </section>
+  );
+}
+
+function Switch({
+  label,
+  state,
+  onOn,
+}: {
+  label: string;
+  state: Signal<"on" | "off">;
+  onOn?: () => Promise<void>;
+}) {
+  const change = (isOn: boolean): void => {
+    state.value = isOn ? "on" : "off";
+    if (isOn) void onOn?.();
+  };
+  return (
+    <label class="choice">
+      <input
+        type="checkbox"
+        checked={state.value === "on"}
+        onChange={(event) => change(event.currentTarget.checked)}
+      />
+      <span>{label}</span>
+    </label>
+  );
+}

@@ -38,7 +38,7 @@ export function DrawPage({ gameId }: { gameId: number | null }) {
     <article class="page draw">
       <p class="crumbs">
         {gameId === null ? (
-          <a href="/">{strings.game.back}</a>
+          <a href="/">{strings.nav.matches}</a>
         ) : (
           <a href={`/games/${gameId}`}>{words.toGame}</a>
         )}

@@ -3,6 +3,6 @@ import { strings as shared } from "../strings.ts";
 import { admins } from "./admins.ts";
 import { operators } from "./operators.ts";
 
-export { problemText } from "./problems.ts";
+export { problemText } from "../strings.ts";
 
 export const strings = { ...shared, ...admins, ...operators } as const;

@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { games, readGame, ticker } from "../client.ts";
 import { ExposureTable } from "../parts/house/exposure-table.tsx";
 import { GameActions } from "../parts/house/game-actions.tsx";
-import { OddsHistory } from "../parts/charts/odds-history.tsx";
+import { OddsHistory } from "../parts/betting/odds-history.tsx";
 import { StatusBadge } from "../parts/controls/status-badge.tsx";
 import { VoidBetDialog } from "../parts/house/void-bet-dialog.tsx";
 import { WithdrawOutcome } from "../parts/house/withdraw-outcome.tsx";

@@ -1,20 +1,31 @@
 // One command: found to be a repeat, or decided, carried out and recorded.
 
 import { deposit } from "./accounts/deposit.ts";
-import { openAccount } from "./accounts/open-account.ts";
+import { openAccount, openAccountFor } from "./accounts/open-account.ts";
 import { setLimits } from "./accounts/set-limits.ts";
+import { setTerms } from "./accounts/terms.ts";
 import { withdraw } from "./accounts/withdraw.ts";
+import { writeOff } from "./accounts/write-off.ts";
 import { cashOut } from "./bets/cash-out.ts";
+import { decideBet } from "./bets/decide-bet.ts";
 import { NumberedBet, numberedOf, wordsOf } from "./bets/numbered-bet.ts";
 import { AcceptedBet, placeBet } from "./bets/place-bet.ts";
 import { voidBet } from "./bets/void-bet.ts";
+import { voidBets } from "./bets/void-bets.ts";
+import { delayOf, holdBet } from "./bets/waiting-bets.ts";
 import type { Command, Entry, PlaceBet } from "./commands.ts";
+import { revealSeed } from "./draws/reveal-seed.ts";
 import { invariant } from "./errors.ts";
 import type { BookEvent } from "./events.ts";
 import { expire } from "./expire.ts";
+import { changeFixture } from "./fixtures/change-fixture.ts";
+import { putFixture } from "./fixtures/put-fixture.ts";
+import { recordFacts } from "./fixtures/record-facts.ts";
 import { changeStatus } from "./games/change-status.ts";
 import { createGame } from "./games/create-game.ts";
+import { rescheduleGame } from "./games/reschedule-game.ts";
 import { resettleGame } from "./games/resettle-game.ts";
+import { setPrices } from "./games/set-prices.ts";
 import { settleGame } from "./games/settle-game.ts";
 import { voidGame } from "./games/void-game.ts";
 import { withdrawOutcome } from "./games/withdraw-outcome.ts";
@@ -22,9 +33,12 @@ import { encodeCommandLeaf } from "./history/leaf.ts";
 import { leafHashOf } from "./history/tree.ts";
 import { addBankroll } from "./house/add-bankroll.ts";
 import { openBook } from "./house/open-book.ts";
-import { revealSeed } from "./draws/reveal-seed.ts";
-import { rejected } from "./rejected.ts";
-import type { AcceptedOutcome, Applied, Outcome, RejectedOutcome } from "./outcomes.ts";
+import { setRules } from "./house/rules.ts";
+import { saltHistory } from "./house/salt-history.ts";
+import { orderEvents } from "./order-events.ts";
+import type { AcceptedOutcome, Applied, RejectedOutcome } from "./outcomes.ts";
+import { invalid, rejected } from "./rejected.ts";
+import type { Rejection } from "./rejections.ts";
 import { hashRequest } from "./requests/hash-request.ts";
 import { replayOf } from "./requests/replay-outcome.ts";
 import { DAY, HOUR, KEPT, type Lifetime } from "./requests/requests-table.ts";
@@ -32,6 +46,7 @@ import { goOn } from "./settlements/write-rows.ts";
 import type { BookState } from "./state/book-state.ts";
 import { COMMAND, RESULT } from "./state/codes.ts";
 import { type GameId, type LogIndex, trusted, type UnixMillis } from "./units.ts";
+import { versionNeeded } from "./version-needed.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
 
@@ -111,50 +126,59 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
   // The account may have been opened since the bet was put in numbers.
   const isReady = command instanceof NumberedBet && command.account > 0;
   const bet = isReady ? command : numberedOf(state, wordsOf(state, command));
-  if (bet.account > state.accounts.count) {
-    const rejection = { code: "invalid_request", path: "account", message: "is not there" } as const;
-    return { outcome: rejected(rejection), replayed: false, commandIndex: index, events: NO_EVENTS };
-  }
+  if (bet.account > state.accounts.count) return refused(state, invalid("account", "is not there"));
   if (bet.hasKey) {
     const slot = requests.find(bet.low, bet.high, bet.fingerprint, at);
     if (slot !== 0) return replayOf(state, slot, wordsOf(state, bet));
   }
-  const placed = placeBet(state, bet);
-  if (typeof placed === "number") return new AcceptedBet(state, placed);
-  if (bet.hasKey) requests.record(HOUR, COMMAND.placeBet, 0, RESULT[placed.code], index, at);
-  return { outcome: rejected(placed), replayed: false, commandIndex: index, events: NO_EVENTS };
+  const taken = decideBet(state, bet, at);
+  if ("code" in taken) {
+    if (bet.hasKey) requests.record(HOUR, COMMAND.placeBet, 0, RESULT[taken.code], index, at);
+    return refused(state, taken);
+  }
+  const account = bet.account === 0 ? openAccountFor(state, wordsOf(state, bet).actor) : bet.account;
+  const delayMs = delayOf(state, taken.game);
+  if (delayMs > 0) return holdBet(state, account, bet, delayMs);
+  return new AcceptedBet(state, placeBet(state, account, bet, taken));
+}
+
+function refused({ index }: BookState, rejection: Rejection): Applied {
+  return { outcome: rejected(rejection), replayed: false, commandIndex: index, events: NO_EVENTS };
 }
 
 function applyOther(state: BookState, command: Exclude<Command, PlaceBet>): Applied {
-  const { requests, index, at } = state;
-  const { key } = command;
-  if (key !== undefined) {
-    const { low, high, fingerprint } = hashRequest(state.hasher, command, key);
-    const slot = requests.find(low, high, fingerprint, at);
-    if (slot !== 0) return replayOf(state, slot, command);
-  }
+  const { requests, index, at, version } = state;
+  const needs = versionNeeded(command);
+  if (version < needs) return refused(state, { code: "book_version", version, needs });
+  const request = command.key === undefined ? undefined : hashRequest(state.hasher, command, command.key);
+  const slot = request === undefined ? 0 : requests.find(request.low, request.high, request.fingerprint, at);
+  if (slot !== 0) return replayOf(state, slot, command);
   state.events = [];
   state.reference = 0;
   const outcome = decide(state, command);
   const accepted = outcome.status === "accepted";
   if (accepted) remember(state, command, outcome);
   // What is invalid is not remembered, as where it is refused before the log: it can be put right, and sent again.
-  if (key !== undefined && (accepted || outcome.rejection.code !== "invalid_request")) {
+  if (request !== undefined && (accepted || outcome.rejection.code !== "invalid_request")) {
     const result = accepted ? RESULT.accepted : RESULT[outcome.rejection.code];
     const lifetime = accepted ? lifetimeOf(command) : HOUR;
+    // A tick takes the requests of waiting bets in hand.
+    if (command.type === "expire") requests.find(request.low, request.high, request.fingerprint, at);
     requests.record(lifetime, COMMAND[command.type], state.reference, result, index, at);
   }
-  return { outcome, replayed: false, commandIndex: index, events: state.events };
+  return { outcome, replayed: false, commandIndex: index, events: orderEvents(state.events) };
 }
 
 /** Adds what changed the book to the history. Bets are there already: their leaves are made of their rows. */
 function remember(state: BookState, command: Command, outcome: AcceptedOutcome): void {
   if ("changed" in outcome && !outcome.changed) return;
+  // A feed must not fill the memory, and each bet has its odds in its own leaf.
+  if (outcome.type === "setPrices" || (outcome.type === "putFixture" && outcome.result === "same")) return;
   const leaf = encodeCommandLeaf(command, state.index, state.at, state.reference);
   state.history.append(state.bets.count, leafHashOf(leaf));
 }
 
-function decide(state: BookState, command: Exclude<Command, PlaceBet>): Outcome {
+function decide(state: BookState, command: Exclude<Command, PlaceBet>): AcceptedOutcome | RejectedOutcome {
   switch (command.type) {
     case "openBook":
       return openBook(state, command);
@@ -189,7 +213,27 @@ function decide(state: BookState, command: Exclude<Command, PlaceBet>): Outcome 
     case "revealSeed":
       return revealSeed(state, command);
     case "expire":
-      return expire(state, command);
+      return expire(state);
+    case "rescheduleGame":
+      return chosenFor(state, command.gameId) ?? rescheduleGame(state, command);
+    case "putFixture":
+      return putFixture(state, command);
+    case "changeFixture":
+      return changeFixture(state, command);
+    case "recordFacts":
+      return recordFacts(state, command);
+    case "setPrices":
+      return setPrices(state, command);
+    case "voidBets":
+      return voidBets(state, command);
+    case "setTerms":
+      return setTerms(state, command);
+    case "setRules":
+      return setRules(state, command);
+    case "writeOff":
+      return writeOff(state, command);
+    case "saltHistory":
+      return saltHistory(state, command);
     default:
       return command satisfies never;
   }
@@ -201,6 +245,8 @@ function chosenFor(state: BookState, gameId: GameId): RejectedOutcome | undefine
 }
 
 /** What made a ledger row of its own is remembered as long as that is. */
-function lifetimeOf({ type }: Command): Lifetime {
+function lifetimeOf(command: Command): Lifetime {
+  const { type } = command;
+  if (type === "setPrices" && command.validMs !== undefined) return HOUR;
   return type === "deposit" || type === "withdraw" || type === "cashOut" ? KEPT : DAY;
 }

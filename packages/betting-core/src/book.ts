@@ -1,9 +1,19 @@
 // The book as its users see it. `createBook` and `restoreBook` make one.
 
 import type { NumberedBet } from "./bets/numbered-bet.ts";
-import type { Category, Command, CommandOf, CommandType, Entry, Verdict } from "./commands.ts";
+import type {
+  Category,
+  Command,
+  CommandOf,
+  CommandType,
+  CustomerTerms,
+  Entry,
+  RulesChange,
+  Verdict,
+} from "./commands.ts";
 import type { BalanceChanged, BetSettled, BetsSettled } from "./events.ts";
-import type { Applied, Outcome } from "./outcomes.ts";
+import type { Facts } from "./markets/facts.ts";
+import type { AcceptedOutcome, Applied, Outcome, RejectedOutcome } from "./outcomes.ts";
 import type { Rejection } from "./rejections.ts";
 import type { BetId, GameId, LogIndex, MinorUnits, Sequence, UnixMillis, UserId } from "./units.ts";
 import type {
@@ -14,15 +24,21 @@ import type {
   BetView,
   DrawView,
   ExposureView,
+  FactsPreviewView,
+  FixtureExposureView,
+  FixtureState,
+  FixtureView,
   GameStatus,
   GameView,
   HouseMovementView,
   LimitsView,
   OddsPoint,
   Page,
+  RulesView,
   SettlePreviewView,
   TotalsView,
   TransactionView,
+  WaitingBetView,
 } from "./views.ts";
 
 /** Rules and money of a book that is opened without a log. A replicated book is opened by `openBook` instead. */
@@ -33,6 +49,8 @@ export interface BookConfig {
   readonly welcomeBalance?: MinorUnits;
   /** Refuse pricing with a known sure win for bettors. Default false: such a game carries a warning. */
   readonly refuseUnsafePricing?: boolean;
+  /** With rules, even `{}`, the book is at version 2. */
+  readonly rules?: RulesChange;
 }
 
 /** What a book needs of its process. Nothing that it says depends on it. */
@@ -56,7 +74,22 @@ export interface PageQuery {
 export interface GamesQuery extends PageQuery {
   readonly status?: GameStatus;
   readonly category?: Category;
-  /** Part of the question or of a label, without regard to case. */
+  /** Words that the question and the labels must all have, without regard to case and accents. */
+  readonly q?: string;
+  /** Only games without a fixture. */
+  readonly standalone?: boolean;
+  /** Only games that are neither settled nor voided. */
+  readonly undecided?: boolean;
+}
+
+/** Which fixtures. */
+export interface FixturesQuery extends PageQuery {
+  readonly competition?: string;
+  readonly state?: FixtureState;
+  /** `from` ≤ `startsAt` < `to`. */
+  readonly from?: UnixMillis;
+  readonly to?: UnixMillis;
+  /** Words that name, competition and participants must all have, without regard to case and accents. */
   readonly q?: string;
 }
 
@@ -83,7 +116,7 @@ export interface DigestParts {
 
 /** What a bet would do. Nothing has changed. */
 export interface BetPreview {
-  readonly outcome: Outcome<"placeBet">;
+  readonly outcome: AcceptedOutcome<"placeBet"> | RejectedOutcome;
   /** The game's exposure after the bet; as it is where the bet would be refused; null without the game. */
   readonly exposure: ExposureView | null;
   /** The game after the bet, likewise. */
@@ -250,11 +283,35 @@ export interface Book {
    * @returns whether the preview is at hand: all bets were looked at, or there is nothing to preview
    */
   prepareSettlePreview(id: GameId, verdict: Verdict, betsMax: number): boolean;
+  /** What settling a game without a result, or resettling one with a result, would pay; or why it is refused. */
+  previewResult(
+    type: "settleGame" | "resettleGame",
+    id: GameId,
+    verdict: Verdict,
+  ): SettlePreviewView | Rejection;
+  /** By its id or by its `ref`. Undefined where there is none. */
+  fixture(id: number | string): FixtureView | undefined;
+  /** Earliest start first. */
+  fixtures(query?: FixturesQuery): Page<FixtureView>;
+  /** Undefined where there is no such fixture. */
+  fixtureExposure(id: number): FixtureExposureView | undefined;
+  /** What these commands would answer, one after another, at that time. New ids are those that they would get now. */
+  previewFixtures(commands: readonly CommandOf<"putFixture">[], at?: UnixMillis): Outcome<"putFixture">[];
+  /** What `recordFacts` would do at that time, or why it is refused. A correction needs no reason here. */
+  previewFacts(id: number, facts: Facts, at?: UnixMillis): FactsPreviewView | Rejection;
+  /** The users of all accounts, oldest account first. */
+  userIds(): Iterable<UserId>;
+  /** The rules that hold. */
+  rules(): RulesView;
+  /** The customer's own terms; empty where there are none. */
+  terms(id: UserId): CustomerTerms;
+  /** The user's bets that wait, oldest first, each with the key of its request. */
+  waitingBets(id: UserId): (WaitingBetView & { readonly key?: string })[];
   /** Actions of admins and of the system, newest first. */
   audit(query?: PageQuery): Page<AuditView>;
   /** Undefined where there is no such game, or where its result is not drawn. */
   draw(id: GameId): DrawView | undefined;
-  /** Oldest first, at most 1000 points, first and last kept; from log index `since` on, inclusive. */
+  /** Oldest first, at most 1000 points, first and last kept; from log index `since` on, inclusive. A game with more than 4096 bets shows evenly spaced samples. */
   oddsHistory(id: GameId, since?: LogIndex): readonly OddsPoint[] | undefined;
   /**
    * What the user's bet can be sold for at that time (default: now, as the log knows it), or why it cannot. Its payout

@@ -1,6 +1,8 @@
 // What can be asked of the book: one tagged union. A command is data; time and log position come with the
 // log entry that carries it (see `Entry`), so that every replica decides alike.
 
+import type { Facts } from "./markets/facts.ts";
+import type { MarketKind, MarketType } from "./markets/market-kind.ts";
 import type { BetId, GameId, LogIndex, MinorUnits, Odds, UnixMillis, UserId } from "./units.ts";
 
 /** The log entry that carries a command. */
@@ -46,10 +48,41 @@ export interface Pricing {
   readonly tick: number;
   /** Opening chances in basis points, one an outcome, summing to 10_000. Without it all are alike. */
   readonly prior?: readonly number[];
+  /** The current odds of a `quoted` game, 0 where not offered. Such a game has 0 as virtual stake and commission. */
+  readonly odds?: readonly number[];
+  /** The chance that stakes go back, 0 … 9_999 basis points. It lowers the price of a cash-out. */
+  readonly pushBp?: number;
+  /** The least stake of a bet. */
+  readonly stakeMin?: MinorUnits;
+}
+
+/** The rules of a book. */
+export interface Rules {
+  /** An ISO 4217 code (`XXX` for none) and the number of decimals, 0 to 4. It never changes. */
+  readonly currency: { readonly code: string; readonly exponent: number };
+  /** The gift of a new account. With `stakeFirst` it must be staked before it can be withdrawn. */
+  readonly welcome: { readonly amount: MinorUnits; readonly stakeFirst: boolean };
+  /** The part of an outcome's cap that one bet may take, in basis points. */
+  readonly shareBp: number;
+  /** A new game gets from here what its own pricing leaves out. */
+  readonly pricing: Pricing;
+  /** The least stake in games whose pricing names none. */
+  readonly stakeMin?: MinorUnits;
+}
+
+/** Rules to replace, each as a whole. What `pricing` leaves out is as in a new book. */
+export type RulesChange = Partial<Omit<Rules, "pricing">> & { readonly pricing?: Partial<Pricing> };
+
+/** What the house allows one customer. */
+export interface CustomerTerms {
+  /** The largest stake of one bet; 0 stops all bets. */
+  readonly stakeMax?: MinorUnits;
+  /** Replaces `shareBp` of the rules. */
+  readonly shareBp?: number;
 }
 
 /** Strategies that a game can ask for. What the book cannot price it refuses with `invalid_request`. */
-export type PricingStrategyName = "ratio/pre" | "ratio/post" | "cpmm" | "lmsr" | "tote";
+export type PricingStrategyName = "ratio/pre" | "ratio/post" | "cpmm" | "lmsr" | "tote" | "quoted";
 
 /** Amounts a day (24 h), a week (7 days) and a month (30 days) of log time, each window rolling. */
 export interface LimitWindows {
@@ -79,6 +112,8 @@ export interface OpenBook extends Envelope {
   readonly welcomeBalance: MinorUnits;
   /** Refuse games whose pricing is known to allow a sure win, instead of warning. */
   readonly refuseUnsafePricing: boolean;
+  /** With rules, even `{}`, the book opens at version 2. Their `welcome` replaces `welcomeBalance`. */
+  readonly rules?: RulesChange;
 }
 
 /** Opens the actor's account. Any other command of a new user does so implicitly, if it is accepted. */
@@ -106,7 +141,12 @@ export interface CreateGame extends Envelope {
   readonly startsAt?: UnixMillis;
   /** From then on no bets; the leader's next tick closes the game. */
   readonly closesAt?: UnixMillis;
-  readonly pricing: Pricing;
+  /** At version 2 the rules fill in what it leaves out, and `odds` make the game `quoted`. */
+  readonly pricing: Partial<Pricing>;
+  /** Only `outright`: other types need a fixture. */
+  readonly marketType?: MarketType;
+  /** The places of an outright, in quarters like all lines: 12 for three. */
+  readonly line?: number;
   /** Virtual games only: the result is drawn, not chosen. Absent: an admin settles it. */
   readonly draw?: Draw;
 }
@@ -166,12 +206,23 @@ export interface CloseGame extends Envelope {
 /**
  * What came out of a game: one outcome won; several did (a dead heat, in which each bet on one of them gets its part of
  * what was agreed); or nothing was decided and all stakes go back (a push: unlike a void it is a result, and another
- * one may replace it).
+ * one may replace it). `grades` gives each outcome its own result.
  */
 export type Verdict =
-  | { readonly winner: string; readonly winners?: never; readonly push?: never }
-  | { readonly winners: readonly string[]; readonly winner?: never; readonly push?: never }
-  | { readonly push: true; readonly winner?: never; readonly winners?: never };
+  | { readonly winner: string; readonly winners?: never; readonly push?: never; readonly grades?: never }
+  | {
+      readonly winners: readonly string[];
+      readonly winner?: never;
+      readonly push?: never;
+      readonly grades?: never;
+    }
+  | { readonly push: true; readonly winner?: never; readonly winners?: never; readonly grades?: never }
+  | {
+      readonly grades: readonly string[];
+      readonly winner?: never;
+      readonly winners?: never;
+      readonly push?: never;
+    };
 
 /** Settles a closed game by a verdict. */
 export type SettleGame = Envelope &
@@ -188,6 +239,10 @@ export type ResettleGame = Envelope &
     readonly type: "resettleGame";
     readonly gameId: GameId;
     readonly reason: string;
+    /** Also settles a game that was voided. */
+    readonly voided?: boolean;
+    /** As given by `previewResult`; resettles only while it still holds. */
+    readonly previewHash?: string;
   };
 
 export interface VoidGame extends Envelope {
@@ -196,13 +251,15 @@ export interface VoidGame extends Envelope {
   readonly reason?: string;
 }
 
-/** Voids one bet of a game that has no result yet. */
+/** Voids one bet; at version 2 also after the result. */
 export interface VoidBet extends Envelope {
   readonly type: "voidBet";
   readonly betId: BetId;
   readonly reason: string;
   /** Also where the game may then cost the house more than its margin. */
   readonly force?: boolean;
+  /** Takes the stake again at these odds, as a new bet. */
+  readonly odds?: Odds;
 }
 
 /** Takes an outcome out of a game that has no result yet: bets on it are void, and at least two others must be left. */
@@ -213,6 +270,8 @@ export interface WithdrawOutcome extends Envelope {
   readonly reason: string;
   /** Also where the game may then cost the house more than its margin. */
   readonly force?: boolean;
+  /** Percent taken off the winnings of earlier bets: a multiple of 5 up to 90, or by the odds of the outcome. */
+  readonly deduction?: number | "rule4";
 }
 
 /** Sells one of the actor's bets back while its game is open, for what `cashOutPrice` says. */
@@ -237,9 +296,110 @@ export interface AddBankroll extends Envelope {
   readonly reason: string;
 }
 
-/** The leader's tick: closes games past `closesAt` and drops request records past their time. */
+/** The leader's tick: does what log time has made due, such as closing games and deciding waiting bets. */
 export interface Expire extends Envelope {
   readonly type: "expire";
+}
+
+/** A market to open. Its `pricing` must have `odds` or `prior`. */
+export interface MarketRequest extends MarketKind {
+  readonly pricing: Partial<Pricing>;
+}
+
+/** Creates a fixture, or moves it and opens its new markets. */
+export interface PutFixture extends Envelope {
+  readonly type: "putFixture";
+  /** The sender's own id: the same `ref` is the same fixture. */
+  readonly ref: string;
+  readonly competition: string;
+  /** In a match the home side is first. */
+  readonly participants: readonly string[];
+  readonly name?: string;
+  readonly startsAt: UnixMillis;
+  /** Whether markets stay open after the start. */
+  readonly inPlay?: boolean;
+  /** How long bets wait after the start, 0 … 30_000. */
+  readonly delayMs?: number;
+  readonly markets: readonly MarketRequest[];
+}
+
+/** Suspends or resumes all markets of a fixture that can change. */
+export interface ChangeFixture extends Envelope {
+  readonly type: "changeFixture";
+  readonly fixtureId: number;
+  readonly to: "suspended" | "open";
+  readonly reason?: string;
+}
+
+/** Grades all markets of a fixture by what happened. */
+export interface RecordFacts extends Envelope {
+  readonly type: "recordFacts";
+  readonly fixtureId: number;
+  readonly facts: Facts;
+  /** As given by `previewFacts`; settles only while it still holds. */
+  readonly previewHash?: string;
+  /** A correction needs one. */
+  readonly reason?: string;
+}
+
+/** Sets the odds of a quoted game. */
+export interface SetPrices extends Envelope {
+  readonly type: "setPrices";
+  readonly gameId: GameId;
+  /** One an outcome, 0 where it is not offered. */
+  readonly odds: readonly number[];
+  /** Without new prices in that time the game is suspended. */
+  readonly validMs?: number;
+  /** Refuses the change unless the game has this `priceVersion`. */
+  readonly ifPriceVersion?: number;
+}
+
+/** Gives a game without a result new times, and opens it if it is closed. */
+export interface RescheduleGame extends Envelope {
+  readonly type: "rescheduleGame";
+  readonly gameId: GameId;
+  readonly startsAt?: UnixMillis;
+  /** Default: the new `startsAt`, or none. */
+  readonly closesAt?: UnixMillis;
+  readonly reason: string;
+}
+
+/** Voids the bets on a game with `from` ≤ `placedAt` < `until`, at most 1000. */
+export interface VoidBets extends Envelope {
+  readonly type: "voidBets";
+  readonly gameId: GameId;
+  readonly from: UnixMillis;
+  readonly until?: UnixMillis;
+  readonly reason: string;
+  /** Also where the game may then cost the house more than its margin. */
+  readonly force?: boolean;
+}
+
+/** Replaces a customer's terms as a whole. */
+export interface SetTerms extends Envelope, CustomerTerms {
+  readonly type: "setTerms";
+  readonly userId: UserId;
+  readonly reason: string;
+}
+
+/** Replaces the rules that it names, for what comes later. */
+export interface SetRules extends Envelope, Omit<RulesChange, "currency"> {
+  readonly type: "setRules";
+  readonly reason: string;
+}
+
+/** The house pays a customer's whole debt. */
+export interface WriteOff extends Envelope {
+  readonly type: "writeOff";
+  readonly userId: UserId;
+  readonly reason: string;
+}
+
+/** Gives all later leaves of the history a secret part. Only the first one counts. */
+export interface SaltHistory extends Envelope {
+  readonly type: "saltHistory";
+  /** 32 random bytes in 64 lower-case hexadecimal digits. */
+  readonly secret: string;
 }
 
 /** All that can be asked of the book. */
@@ -262,7 +422,17 @@ export type Command =
   | RevealSeed
   | VoidBet
   | WithdrawOutcome
-  | CashOut;
+  | CashOut
+  | PutFixture
+  | ChangeFixture
+  | RecordFacts
+  | SetPrices
+  | RescheduleGame
+  | VoidBets
+  | SetTerms
+  | SetRules
+  | WriteOff
+  | SaltHistory;
 
 /** The names of the commands. */
 export type CommandType = Command["type"];

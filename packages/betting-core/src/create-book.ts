@@ -1,9 +1,11 @@
 // Makes a book: an empty one, or one from a snapshot.
 
+import { apply, applyAll } from "./apply.ts";
 import { cashOutOffer } from "./bets/cash-out.ts";
 import { type NumberedBet, numberedOf } from "./bets/numbered-bet.ts";
 import { AcceptedBet } from "./bets/place-bet.ts";
 import { previewBet } from "./bets/preview-bet.ts";
+import { waitingBetsOf } from "./bets/waiting-bets.ts";
 import type {
   BetPreview,
   BetsQuery,
@@ -13,37 +15,53 @@ import type {
   BookSnapshot,
   CashOutQuote,
   DigestParts,
+  FixturesQuery,
   GamesQuery,
   PageQuery,
 } from "./book.ts";
-import { apply, applyAll } from "./apply.ts";
 import { fitsInNumbers } from "./codec/bet-codec.ts";
 import { readSnapshot } from "./codec/decode-snapshot.ts";
 import { takeSnapshot } from "./codec/encode-snapshot.ts";
-import type { Command, CommandOf, CommandType, Entry, PlaceBet, Verdict } from "./commands.ts";
+import type {
+  Command,
+  CommandOf,
+  CommandType,
+  CustomerTerms,
+  Entry,
+  PlaceBet,
+  PutFixture,
+  Verdict,
+} from "./commands.ts";
 import { DEFAULT_WELCOME_BALANCE } from "./default-pricing.ts";
 import { partsHex, wholeHex } from "./digest/book-digest.ts";
+import { drawView } from "./draws/draw-view.ts";
 import type { BalanceChanged, BetSettled, BetsSettled } from "./events.ts";
 import { tickDue } from "./expire.ts";
-import { drawView } from "./draws/draw-view.ts";
+import { previewFacts } from "./fixtures/plan-facts.ts";
+import { previewFixtures } from "./fixtures/put-fixture.ts";
 import { BookHistory } from "./history/book-history.ts";
 import { openBook } from "./house/open-book.ts";
-import type { Applied } from "./outcomes.ts";
-import type { Rejection } from "./rejections.ts";
+import { rulesView } from "./house/rules.ts";
+import type { Facts } from "./markets/facts.ts";
+import { oddsHistory } from "./odds-history/odds-history.ts";
+import type { Applied, Outcome } from "./outcomes.ts";
+import { present } from "./present.ts";
 import { accountView, betsPage, transactionsPage } from "./queries/account-queries.ts";
 import { betDetailView, betViewAsPlaced } from "./queries/bet-view.ts";
+import { fixtureExposure } from "./queries/fixture-exposure.ts";
+import { fixturesPage, fixtureView } from "./queries/fixture-queries.ts";
 import {
   exposureView,
   gamesPage,
   gameView,
-  oddsHistory,
   prepareSettlePreview,
-  settlePreview,
+  previewResult,
 } from "./queries/game-queries.ts";
 import { houseStatement } from "./queries/house-statement.ts";
 import { limitsView } from "./queries/limits-view.ts";
 import { pageOf } from "./queries/paging.ts";
 import { totalsView } from "./queries/totals-view.ts";
+import type { Rejection } from "./rejections.ts";
 import { settledFor } from "./settlements/personal-events.ts";
 import { BookState } from "./state/book-state.ts";
 import { stateOf } from "./state/state-of.ts";
@@ -65,11 +83,15 @@ import type {
   BetView,
   DrawView,
   ExposureView,
+  FactsPreviewView,
+  FixtureExposureView,
+  FixtureView,
   GameView,
   HouseMovementView,
   LimitsView,
   OddsPoint,
   Page,
+  RulesView,
   SettlePreviewView,
   TotalsView,
   TransactionView,
@@ -79,19 +101,24 @@ import type {
  * An empty book. With a configuration it is open from the start, for use without a log; without one it is opened by
  * its first `openBook` command, so that all replicas agree.
  *
+ * @throws RangeError for rules that no book can have
  * @example
  * const book = createBook({ openingBankroll: minorUnits(100_000_000) });
  */
 export function createBook(config?: BookConfig, { secret }: BookOptions = {}): Book {
   const state = new BookState(secret);
   if (config !== undefined) {
-    openBook(state, {
+    const opened = openBook(state, {
       type: "openBook",
       actor: SYSTEM,
       openingBankroll: config.openingBankroll,
       welcomeBalance: config.welcomeBalance ?? DEFAULT_WELCOME_BALANCE,
       refuseUnsafePricing: config.refuseUnsafePricing ?? false,
+      ...present("rules", config.rules),
     });
+    if (opened.status === "rejected" && opened.rejection.code === "invalid_request") {
+      throw new RangeError(`${opened.rejection.path} ${opened.rejection.message}`);
+    }
   }
   return new ColumnBook(state);
 }
@@ -200,7 +227,7 @@ class ColumnBook implements Book {
 
   game(id: GameId): GameView | undefined {
     const game = this.#state.games.get(id);
-    return game === undefined ? undefined : gameView(game);
+    return game === undefined ? undefined : gameView(this.#state, game);
   }
 
   games(query: GamesQuery = {}): Page<GameView> {
@@ -242,8 +269,56 @@ class ColumnBook implements Book {
   }
 
   settlePreview(id: GameId, verdict: Verdict): SettlePreviewView | undefined {
-    const game = this.#state.games.get(id);
-    return game === undefined ? undefined : settlePreview(this.#state, game, verdict);
+    const preview = previewResult(this.#state, false, id, verdict);
+    return "code" in preview ? undefined : preview;
+  }
+
+  previewResult(
+    type: "settleGame" | "resettleGame",
+    id: GameId,
+    verdict: Verdict,
+  ): SettlePreviewView | Rejection {
+    return previewResult(this.#state, type === "resettleGame", id, verdict);
+  }
+
+  fixture(id: number | string): FixtureView | undefined {
+    const { fixtures } = this.#state;
+    const fixture = typeof id === "string" ? fixtures.find(id) : fixtures.get(id);
+    return fixture === undefined ? undefined : fixtureView(this.#state, fixture);
+  }
+
+  fixtures(query: FixturesQuery = {}): Page<FixtureView> {
+    return fixturesPage(this.#state, query);
+  }
+
+  fixtureExposure(id: number): FixtureExposureView | undefined {
+    const fixture = this.#state.fixtures.get(id);
+    return fixture === undefined ? undefined : fixtureExposure(this.#state, fixture);
+  }
+
+  previewFixtures(commands: readonly PutFixture[], at: UnixMillis = this.at): Outcome<"putFixture">[] {
+    return previewFixtures(this.#state, commands, Math.max(at, this.at));
+  }
+
+  previewFacts(id: number, facts: Facts, at: UnixMillis = this.at): FactsPreviewView | Rejection {
+    return previewFacts(this.#state, id, facts, Math.max(at, this.at));
+  }
+
+  *userIds(): Iterable<UserId> {
+    const { accounts } = this.#state;
+    for (let row = 1; row <= accounts.count; row++) yield accounts.nameOf(row);
+  }
+
+  rules(): RulesView {
+    return rulesView(this.#state);
+  }
+
+  terms(id: UserId): CustomerTerms {
+    return this.#state.terms.get(this.#state.accounts.find(id)) ?? {};
+  }
+
+  waitingBets(id: UserId): ReturnType<Book["waitingBets"]> {
+    return waitingBetsOf(this.#state, id);
   }
 
   prepareSettlePreview(id: GameId, verdict: Verdict, betsMax: number): boolean {

@@ -1,7 +1,7 @@
 // The pricing of a game that asks for nothing special.
 
-import type { Pricing } from "./commands.ts";
-import { type MinorUnits, trusted } from "./units.ts";
+import type { Pricing, Rules } from "./commands.ts";
+import { BASIS_POINTS, type MinorUnits, trusted } from "./units.ts";
 
 /** 100.00 of virtual stake an outcome, 50 % commission, at most 50.00 lost, odds of two decimals. */
 export const DEFAULT_PRICING: Pricing = {
@@ -14,3 +14,11 @@ export const DEFAULT_PRICING: Pricing = {
 
 /** What a new account is given unless the book says otherwise: 100.00. */
 export const DEFAULT_WELCOME_BALANCE: MinorUnits = trusted<MinorUnits>(10_000);
+
+/** The rules of a new book at version 2. With this pricing 1/odds sum to about 103 percent. */
+export const DEFAULT_RULES: Rules = {
+  currency: { code: "XXX", exponent: 2 },
+  welcome: { amount: DEFAULT_WELCOME_BALANCE, stakeFirst: true },
+  shareBp: BASIS_POINTS,
+  pricing: { ...DEFAULT_PRICING, virtualStake: trusted<MinorUnits>(200_000), commissionBp: 500 },
+};

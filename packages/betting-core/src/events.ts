@@ -2,9 +2,10 @@
 // that entry's log index and time: first what happened to the game, then to bets, then one `balanceChanged` a user,
 // and `bookChanged` last. A settlement tells of a game's bets as one: `book.settledFor` gives each user its own part.
 
+import type { Rejection } from "./rejections.ts";
 import type { Settlement } from "./settlements/settlement.ts";
 import type { BetId, GameId, MinorUnits, Odds, OutcomeKey, Sequence, UserId } from "./units.ts";
-import type { BetView, GameStatus, ResultKeys } from "./views.ts";
+import type { BetView, GameStatus, ResultKeys, WaitingBetView } from "./views.ts";
 
 /** A game is there, with its first odds. */
 export interface GameCreated {
@@ -23,6 +24,8 @@ export interface OddsChanged {
   readonly caps: readonly MinorUnits[];
   readonly staked: readonly MinorUnits[];
   readonly totalStaked: MinorUnits;
+  /** Of a quoted game. */
+  readonly priceVersion?: number;
 }
 
 /** A game was suspended, opened again, or closed. */
@@ -59,6 +62,31 @@ export interface BetPlaced {
   readonly bet: BetView;
   readonly balance: MinorUnits;
   readonly seq: Sequence;
+  /** Of a bet that waited: the key of its request. */
+  readonly key?: string;
+}
+
+/** A bet in play waits for its decision: `betPlaced` or `betRefused`. */
+export interface BetWaiting {
+  readonly type: "betWaiting";
+  readonly userId: UserId;
+  readonly key?: string;
+  readonly waiting: WaitingBetView;
+}
+
+/** A bet that waited was refused. */
+export interface BetRefused {
+  readonly type: "betRefused";
+  readonly userId: UserId;
+  readonly key?: string;
+  readonly gameId: GameId;
+  readonly rejection: Rejection;
+}
+
+/** A fixture is new, was moved, or has new markets or facts. */
+export interface FixtureChanged {
+  readonly type: "fixtureChanged";
+  readonly fixtureId: number;
 }
 
 /**
@@ -110,6 +138,8 @@ export interface BookChanged {
   readonly house: MinorUnits;
   readonly escrow: MinorUnits;
   readonly exposure: MinorUnits;
+  /** At version 2. */
+  readonly debts?: MinorUnits;
 }
 
 /** Everything that the book tells, in the order in which it happened. */
@@ -119,6 +149,9 @@ export type BookEvent =
   | GameStatusChanged
   | GameSettled
   | OutcomeWithdrawn
+  | FixtureChanged
+  | BetWaiting
+  | BetRefused
   | BetPlaced
   | BetsSettled
   | BetSettled

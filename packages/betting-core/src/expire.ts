@@ -1,67 +1,64 @@
-// The leader's tick: closes games whose time has come, voids those whose seeds were not revealed in time, and drops
-// request records past theirs. What settlements owe is written in larger slices by it than by other entries (see
-// apply.ts), so that an idle book is done with them soon.
+// The leader's tick does what log time has made due. It also writes what settlements owe in larger slices than other
+// entries do (see apply.ts), so that an idle book is done with them soon.
 
-import type { Expire } from "./commands.ts";
-import { moveStatus } from "./games/change-status.ts";
+import { decideWaitingBets } from "./bets/waiting-bets.ts";
+import { recordFacts } from "./fixtures/record-facts.ts";
+import { changeStatus } from "./games/change-status.ts";
+import { stopGame } from "./games/stops.ts";
 import { voidGame } from "./games/void-game.ts";
 import type { AcceptedOutcome } from "./outcomes.ts";
 import type { BookState } from "./state/book-state.ts";
+import { type GameRecord, STOP } from "./state/game-record.ts";
 import { type GameId, SYSTEM, trusted } from "./units.ts";
 
-export function expire(state: BookState, _command: Expire): AcceptedOutcome<"expire"> {
+export function expire(state: BookState): AcceptedOutcome<"expire"> {
+  const { games, waiting, requests, at } = state;
   let closedGames = 0;
-  for (
-    let due = nextClosing(state);
-    due !== undefined && due.closesAt <= state.at;
-    due = nextClosing(state)
-  ) {
-    state.closing.pop();
-    moveStatus(
+  for (let id = games.closing.due(at); id !== 0; id = games.closing.due(at)) {
+    const gameId = trusted<GameId>(id);
+    changeStatus(
       state,
-      { type: "closeGame", gameId: trusted<GameId>(due.game) },
-      SYSTEM,
-      "closesAt has passed",
+      { type: "closeGame", actor: SYSTEM, gameId, reason: "closesAt has passed" },
+      STOP.clock,
     );
     closedGames++;
   }
-  // One game an entry, so that an entry tells each user its balance once. Another one is due at the next tick.
-  const due = nextReveal(state);
-  if (due !== undefined && due.closesAt <= state.at) {
-    state.revealing.pop();
-    const gameId = trusted<GameId>(due.game);
-    voidGame(state, { type: "voidGame", actor: SYSTEM, gameId, reason: "a seed was not revealed in time" });
+  for (let id = games.expiring.due(at); id !== 0; id = games.expiring.due(at)) {
+    stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, "Prices are out of date");
   }
-  const droppedRequests = state.requests.drop(state.at);
+  decideWaitingBets(state);
+  voidOverdue(state);
+  // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
+  const droppedRequests = waiting.hasDue(at) ? 0 : requests.drop(at);
   return { status: "accepted", type: "expire", closedGames, droppedRequests };
 }
 
-/** Whether an `expire` at that time would close a game, write what is owed, or drop enough to be worth a log entry. */
+/** One game or fixture a tick, because an entry moves house money once at most. Another one is due at the next tick. */
+function voidOverdue(state: BookState): void {
+  const gameId = trusted<GameId>(state.revealing.due(state.at));
+  const fixtureId = state.fixtures.abandoning.due(state.at);
+  if (gameId !== 0) {
+    voidGame(state, { type: "voidGame", actor: SYSTEM, gameId, reason: "a seed was not revealed in time" });
+  } else if (fixtureId !== 0) {
+    const reason = "postponed for 48 hours without a new start";
+    recordFacts(state, {
+      type: "recordFacts",
+      actor: SYSTEM,
+      fixtureId,
+      facts: { state: "abandoned" },
+      reason,
+    });
+  }
+}
+
+/** Whether an `expire` at that time would do enough to be worth a log entry. */
 export function tickDue(state: BookState, at: number): boolean {
-  const next = nextClosing(state);
-  const reveal = nextReveal(state);
-  if (reveal !== undefined && reveal.closesAt <= at) return true;
+  const { games, revealing, fixtures, waiting, settlements, requests } = state;
+  const deadlines = [games.closing, games.expiring, revealing, fixtures.abandoning];
   return (
-    (next !== undefined && next.closesAt <= at) || !state.settlements.isEmpty || state.requests.dropDue(at)
+    deadlines.some((each) => each.due(at) !== 0) ||
+    waiting.hasDue(at) ||
+    !settlements.isEmpty ||
+    requests.dropDue(at)
   );
-}
-
-/** The first game in the queue that is still to be closed; others fall out of it here. */
-function nextClosing(state: BookState): { readonly closesAt: number; readonly game: number } | undefined {
-  for (let next = state.closing.peek(); next !== undefined; next = state.closing.peek()) {
-    const status = state.games.get(next.game)?.status;
-    if (status === "open" || status === "suspended") return next;
-    state.closing.pop();
-  }
-  return undefined;
-}
-
-/** The first game in the queue that is still to be drawn; others fall out of it here. */
-function nextReveal(state: BookState): { readonly closesAt: number; readonly game: number } | undefined {
-  for (let next = state.revealing.peek(); next !== undefined; next = state.revealing.peek()) {
-    const status = state.games.get(next.game)?.status;
-    if (status !== "settled" && status !== "voided") return next;
-    state.revealing.pop();
-  }
-  return undefined;
 }

@@ -5,7 +5,7 @@ export type { NumberedBet } from "./bets/numbered-bet.ts";
 export { decodeCommand, decodeLogged, encodeCommand } from "./codec/command-codec.ts";
 export type * from "./commands.ts";
 export { createBook, restoreBook } from "./create-book.ts";
-export { DEFAULT_PRICING, DEFAULT_WELCOME_BALANCE } from "./default-pricing.ts";
+export { DEFAULT_PRICING, DEFAULT_RULES, DEFAULT_WELCOME_BALANCE } from "./default-pricing.ts";
 export { CodecError, type CodecErrorCode, InvariantError } from "./errors.ts";
 export type * from "./events.ts";
 export { drawNumber } from "./draws/draw-result.ts";
@@ -23,6 +23,12 @@ export {
   type UnsafePricing,
 } from "./pricing/sure-win.ts";
 export { PaperMarket } from "./pricing/paper-market.ts";
+export { rulesFault } from "./house/rules.ts";
+export { FACTS_STATES, type Facts, type Score } from "./markets/facts.ts";
+export type { Grade } from "./markets/grade.ts";
+export { gradeMarket } from "./markets/grade-market.ts";
+export { MARKET_TYPES, type MarketKind, type MarketType, QUARTERS } from "./markets/market-kind.ts";
+export { versionNeeded } from "./version-needed.ts";
 export { capOf, payoutOf } from "./money.ts";
 export type * from "./outcomes.ts";
 export {

@@ -4,19 +4,22 @@
 import type { Book } from "./book.ts";
 import { partsHex, rehash } from "./digest/book-digest.ts";
 import { invariant } from "./errors.ts";
+import { marketsOf } from "./fixtures/markets-of.ts";
 import { pricesOf, strategyOf } from "./games/market-prices.ts";
-import { payoutUnder, promiseOf } from "./games/payout-rule.ts";
+import { liabilityOf, payoutUnder, promiseOf } from "./games/payout-rule.ts";
+import { paidUnder } from "./games/settlement.ts";
 import { heldStakes, isWithdrawn, keptOf } from "./games/standing.ts";
 import { recomputedRun } from "./history/tree.ts";
-import { houseAtFirst } from "./queries/house-statement.ts";
 import { fateOf } from "./queries/bet-view.ts";
-import { slackOf, worstCaseOf } from "./risk.ts";
-import type { BookState } from "./state/book-state.ts";
+import { houseAtFirst } from "./queries/house-statement.ts";
+import { slackOn, worstCaseOf } from "./risk.ts";
 import { type ComingRow, comingRows } from "./settlements/coming-rows.ts";
 import { accountNow } from "./settlements/unwritten-rows.ts";
+import type { BookState } from "./state/book-state.ts";
 import { CAUSE } from "./state/codes.ts";
 import type { CashOutRecord } from "./state/departures-table.ts";
-import { copyGame, type GameRecord } from "./state/game-record.ts";
+import { isOver } from "./state/fixtures-table.ts";
+import { copyGame, type GameRecord, STOP } from "./state/game-record.ts";
 import { stateOf } from "./state/state-of.ts";
 import type { GameId } from "./units.ts";
 
@@ -74,10 +77,11 @@ export function checkBook(book: Book): void {
       keptOf(game) + game.text.pricing.margin >= 0,
       () => `cash-outs of game ${id} would cost ${-keptOf(game)} if its stakes went back`,
     );
-    exposure += worstCaseOf(game.totalStaked, game.liabilities);
+    exposure += worstCaseOf(game);
     openGames++;
   }
   checkHistory(state);
+  checkFixtures(state);
   const { counters } = state;
   same(houseAtFirst(state), 0, "the house's money before its first movement");
   same(counters.escrow, escrow, "escrow");
@@ -104,10 +108,12 @@ function checkAccounts(state: BookState): void {
   const { accounts, bets } = state;
   let balances = 0;
   let owed = 0;
+  let debts = 0;
   for (let row = 1; row <= accounts.count; row++) {
     const now = accountNow(state, row);
     balances += now.balance;
     owed += now.balance - accounts.balance.get(row);
+    debts -= Math.min(0, accounts.balance.get(row));
     let openStake = 0;
     for (let bet = state.newestBetOf(row); bet !== 0; bet = state.betBefore(bet)) {
       same(state.ownerOf(bet), row, `account of bet ${bet}`);
@@ -117,10 +123,11 @@ function checkAccounts(state: BookState): void {
     same(accounts.find(accounts.nameOf(row)), row, `the account called ${accounts.nameOf(row)}`);
   }
   same(state.counters.balances, balances, "balances");
+  same(accounts.debts, debts, "debts");
   same(state.counters.owed, owed, "what is owed");
 }
 
-/** Ledger rows of one account, in order of their sequence, reproduce its balance; only a resettle takes it below 0. */
+/** Ledger rows of one account, in order of their sequence, reproduce its balance; only a correction takes it below 0. */
 function checkLedger(state: BookState): void {
   const { ledger, accounts } = state;
   const balances = new Map<number, number>();
@@ -132,7 +139,10 @@ function checkLedger(state: BookState): void {
     const balance = (balances.get(account) ?? 0) + amount;
     same(ledger.balance.get(row), balance, `balance after ledger row ${row}`);
     same(ledger.previous.get(row), newest.get(account) ?? 0, `row before ledger row ${row}`);
-    const taken = amount < 0 && ledger.cause.get(row) !== CAUSE.adjustment;
+    const corrects =
+      ledger.cause.get(row) === CAUSE.adjustment ||
+      state.departures.replaced(ledger.reference.get(row)) !== undefined;
+    const taken = amount < 0 && !corrects;
     invariant(!taken || balance >= 0, () => `ledger row ${row} takes account ${account} to ${balance}`);
     balances.set(account, balance);
     newest.set(account, row);
@@ -140,6 +150,24 @@ function checkLedger(state: BookState): void {
   for (let row = 1; row <= accounts.count; row++) {
     same(accounts.balance.get(row), balances.get(row) ?? 0, `balance of account ${row}`);
     same(accounts.lastPosting.get(row), newest.get(row) ?? 0, `newest ledger row of account ${row}`);
+  }
+}
+
+/** Markets and fixtures name each other, and the last facts leave no market without a result. */
+function checkFixtures(state: BookState): void {
+  for (let id = 1; id <= state.fixtures.count; id++) {
+    const fixture = state.fixtures.get(id);
+    invariant(fixture !== undefined, `fixture ${id} is missing`);
+    same(state.fixtures.find(fixture.ref)?.id, id, `the fixture with the ref ${fixture.ref}`);
+    for (const { desk, text, status, result } of marketsOf(state, fixture)) {
+      same(desk.fixture, id, `fixture of game ${text.id}`);
+      if (result !== null) continue;
+      invariant(!isOver(fixture), `fixture ${id} is over, but game ${text.id} has no result`);
+      invariant(
+        (status === "open") === (desk.stop === STOP.none),
+        `game ${text.id} is ${status} with stop ${desk.stop}`,
+      );
+    }
   }
 }
 
@@ -210,7 +238,7 @@ function checkPaid(state: BookState): void {
   for (let bet = 1; bet <= bets.count; bet++) {
     const game = games.get(bets.game.get(bet)) as GameRecord;
     const fate = fateOf(state, bet);
-    const payout = payoutUnder(game, fate, bets.outcome.get(bet), bets.stake.get(bet), bets.odds.get(bet));
+    const payout = payoutUnder(state, game, fate, bet);
     same(paid[bet], payout, `paid to bet ${bet}`);
     same(closed[bet], fate === null ? 0 : 1, `closing rows of bet ${bet}`);
   }
@@ -250,7 +278,7 @@ function sumsOfBets(state: BookState): Map<number, BetSums> {
     sums.set(game.text.id, sum);
     const position = bets.outcome.get(bet);
     const stake = bets.stake.get(bet);
-    const promise = promiseOf(game, stake, bets.odds.get(bet));
+    const promise = liabilityOf(state, game, bet);
     const place = (places.get(game.text.id) ?? 0) + 1;
     places.set(game.text.id, place);
     same(state.order.placeOf(game.text.id, bet), place, `place of bet ${bet} in its game`);
@@ -318,7 +346,11 @@ function checkDeadHeats(state: BookState, game: GameRecord, { heats }: BetSums):
     const sharers = winners.length;
     const paid = winners.reduce((sum, winner) => sum + (heats[winner]?.[sharers - 1] as number), 0);
     if (sharers > 1)
-      same(state.deadHeats.paid(game, winners), paid, `a dead heat of ${sharers} in game ${game.text.id}`);
+      same(
+        paidUnder(state, game, { type: "shared", winners }),
+        paid,
+        `a dead heat of ${sharers} in game ${game.text.id}`,
+      );
   }
 }
 
@@ -349,8 +381,8 @@ function checkBettorSums(state: BookState, game: GameRecord): void {
 function checkSlack(state: BookState, game: GameRecord): void {
   if (state.departures.wasForced(game.text.id) || game.withdrawn.some(({ forced }) => forced)) return;
   const { margin } = game.text.pricing;
-  for (const [position, liability] of game.liabilities.entries()) {
-    const slack = slackOf(game.totalStaked, margin, liability);
+  for (const position of game.liabilities.keys()) {
+    const slack = slackOn(game, position, margin);
     invariant(
       slack >= 0,
       () => `outcome ${position} of game ${game.text.id} would cost ${-slack} more than the margin`,

@@ -1,10 +1,10 @@
 // What `apply` answers: accepted with what the asker must know, or rejected with a reason.
 
-import type { CommandType } from "./commands.ts";
+import type { CommandType, CustomerTerms } from "./commands.ts";
 import type { BookEvent } from "./events.ts";
 import type { Rejection } from "./rejections.ts";
 import type { BetId, GameId, LogIndex, MinorUnits, Sequence } from "./units.ts";
-import type { BetView, LimitsView, SettlementView } from "./views.ts";
+import type { BetView, GradingView, LimitsView, RulesView, SettlementView, WaitingBetView } from "./views.ts";
 
 /** Balance and sequence right after the command: the same again when it is repeated. */
 interface Booked {
@@ -15,6 +15,11 @@ interface Booked {
 interface GameChanged {
   readonly gameId: GameId;
   /** False where the game already was as asked. */
+  readonly changed: boolean;
+}
+
+interface FixtureOutcome {
+  readonly fixtureId: number;
   readonly changed: boolean;
 }
 
@@ -40,11 +45,28 @@ export interface AcceptedFacts {
   readonly addBankroll: { readonly house: MinorUnits };
   readonly revealSeed: GameChanged;
   /** `changed` is false where it was voided before. */
-  readonly voidBet: { readonly betId: BetId; readonly changed: boolean };
+  readonly voidBet: { readonly betId: BetId; readonly changed: boolean; readonly replacedBy?: BetId };
   /** `changed` is false where it was withdrawn before. */
   readonly withdrawOutcome: GameChanged;
   readonly cashOut: Booked & { readonly betId: BetId; readonly price: MinorUnits };
   readonly expire: { readonly closedGames: number; readonly droppedRequests: number };
+  readonly putFixture: {
+    readonly result: "created" | "changed" | "same";
+    readonly fixtureId: number;
+    /** All markets of the fixture. The last `opened` of them are new. */
+    readonly gameIds: readonly GameId[];
+    readonly opened: number;
+  };
+  readonly changeFixture: FixtureOutcome;
+  readonly recordFacts: FixtureOutcome & GradingView;
+  /** `changed` is false where the odds were the same. */
+  readonly setPrices: GameChanged;
+  readonly rescheduleGame: GameChanged;
+  readonly voidBets: GameChanged & { readonly voided: number; readonly refunded: MinorUnits };
+  readonly setTerms: { readonly terms: CustomerTerms; readonly changed: boolean };
+  readonly setRules: { readonly rules: RulesView; readonly changed: boolean };
+  readonly writeOff: Booked & { readonly written: MinorUnits; readonly changed: boolean };
+  readonly saltHistory: { readonly changed: boolean };
 }
 
 /** The command took effect, and these are the facts. */
@@ -58,8 +80,18 @@ export interface RejectedOutcome {
   readonly rejection: Rejection;
 }
 
+/** A bet in play that a later tick decides. From then on a repeat gets that decision. */
+export interface WaitingOutcome {
+  readonly status: "waiting";
+  readonly type: "placeBet";
+  readonly waiting: WaitingBetView;
+}
+
 /** What became of a command: the same whenever it is repeated. */
-export type Outcome<Type extends CommandType = CommandType> = AcceptedOutcome<Type> | RejectedOutcome;
+export type Outcome<Type extends CommandType = CommandType> =
+  | AcceptedOutcome<Type>
+  | RejectedOutcome
+  | (Type extends "placeBet" ? WaitingOutcome : never);
 
 /** The answer of `book.apply`. */
 export interface Applied<Type extends CommandType = CommandType> {

@@ -1,8 +1,9 @@
 // Why the book refuses: facts, not exceptions. The command is in the log, so every replica refuses alike.
 // A bet that fails several tests is refused by the first one in the order of `BET_REJECTION_ORDER`.
 
+import type { Facts } from "./markets/facts.ts";
 import type { BetId, GameId, MinorUnits, Odds, UnixMillis } from "./units.ts";
-import type { BetStatus, GameStatus, ResultKeys } from "./views.ts";
+import type { BetStatus, FixtureState, GameStatus, ResultKeys } from "./views.ts";
 
 /** What a bettor may limit. */
 export type LimitKind = "deposit" | "stake" | "loss";
@@ -23,8 +24,8 @@ export type Rejection =
   /** Not a multiple of the game's tick (in ten-thousandths), or below 1 + tick. */
   | { readonly code: "invalid_odds"; readonly tick: number }
   | { readonly code: "odds_changed"; readonly currentOdds: Odds | null; readonly version: number }
-  /** The payout would not exceed the stake. */
-  | { readonly code: "stake_too_small"; readonly stake: MinorUnits }
+  /** The payout would not exceed the stake, or the stake is below `stakeMin`. */
+  | { readonly code: "stake_too_small"; readonly stake: MinorUnits; readonly stakeMin?: MinorUnits }
   /** `cap` is the largest stake that would be taken at the current odds. */
   | { readonly code: "stake_above_cap"; readonly cap: MinorUnits }
   /** `remaining` is what the limit still allows. */
@@ -34,10 +35,18 @@ export type Rejection =
       readonly window: LimitWindow;
       readonly remaining: MinorUnits;
     }
-  | { readonly code: "insufficient_balance"; readonly balance: MinorUnits }
+  /** `withdrawable` comes with a refused withdrawal at version 2. */
+  | {
+      readonly code: "insufficient_balance";
+      readonly balance: MinorUnits;
+      readonly withdrawable?: MinorUnits;
+    }
   /** The game's status does not allow the action. */
   | { readonly code: "wrong_status"; readonly gameStatus: GameStatus }
-  | ({ readonly code: "already_settled" } & ResultKeys)
+  /** The fixture's state does not allow the action. */
+  | { readonly code: "wrong_status"; readonly state: FixtureState; readonly gameStatus?: never }
+  /** With the result of the game, or the facts of the fixture. */
+  | ({ readonly code: "already_settled"; readonly facts?: Facts } & ResultKeys)
   /** `previewHash` is the one that holds now. */
   | { readonly code: "preview_stale"; readonly previewHash: string }
   /** The house's money does not cover the margin. */
@@ -58,6 +67,11 @@ export type Rejection =
   | { readonly code: "unknown_seed" }
   /** The time to reveal seeds has passed; the next tick voids the game. */
   | { readonly code: "reveal_too_late"; readonly revealBy: UnixMillis }
+  /** The book must be raised to version `needs` first. */
+  | { readonly code: "book_version"; readonly version: number; readonly needs: number }
+  | { readonly code: "fixture_not_found"; readonly fixtureId: number }
+  /** `priceVersion` is the one that holds now. */
+  | { readonly code: "prices_changed"; readonly priceVersion: number }
   /** A well-formed command that no state of the book could accept; `path` names the field. */
   | { readonly code: "invalid_request"; readonly path: string; readonly message: string };
 

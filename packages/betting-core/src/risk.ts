@@ -2,8 +2,11 @@
 // payouts promised if an outcome wins and M the margin, slack = T + M − L. A bet of stake s and payout p is taken
 // iff p − s ≤ slack. It starts at M ≥ 0; the bet lowers its own outcome's slack by p − s and raises the others' by
 // s; so it is never below 0 and the house never loses more than M, whatever is bet in whatever order.
+// Where k outcomes win, L is that of the outcome plus the k − 1 greatest of the others.
 
 import type { Pricing } from "./commands.ts";
+import { isWithdrawn } from "./games/standing.ts";
+import { type GameRecord, placesIn } from "./state/game-record.ts";
 
 /** What the house may still lose on the outcome before its margin is used up. */
 export function slackOf(totalStaked: number, margin: number, liability: number): number {
@@ -19,8 +22,37 @@ export function bearableLossOf({ strategy, margin, virtualStake }: Pricing): num
 }
 
 /** The most the house can lose on the game as it stands, not below 0. */
-export function worstCaseOf(totalStaked: number, liabilities: readonly number[]): number {
+export function worstCaseOf(game: GameRecord): number {
+  const { totalStaked, liabilities } = game;
+  const places = placesIn(game);
   let greatest = 0;
-  for (const liability of liabilities) if (liability > greatest) greatest = liability;
+  if (places > 1) greatest = sumOfGreatest(liabilities, places);
+  else for (const liability of liabilities) if (liability > greatest) greatest = liability;
   return greatest > totalStaked ? greatest - totalStaked : 0;
+}
+
+/** The slack of an outcome, if the game may lose so much. */
+export function slackOn(game: GameRecord, position: number, bearable: number): number {
+  const { totalStaked, liabilities } = game;
+  const slack = slackOf(totalStaked, bearable, liabilities[position] as number);
+  const places = placesIn(game);
+  return places === 1 ? slack : slack - sumOfGreatest(liabilities.with(position, 0), places - 1);
+}
+
+/** By how much a change takes the worst outcome beyond what the game may lose. What was forced before does not count again. */
+export function excessOf(before: GameRecord, after: GameRecord, bearable: number): number {
+  let excess = 0;
+  for (const position of after.staked.keys()) {
+    if (isWithdrawn(after, position)) continue;
+    const passed = Math.min(0, slackOn(before, position, bearable));
+    excess = Math.max(excess, passed - slackOn(after, position, bearable));
+  }
+  return excess;
+}
+
+function sumOfGreatest(values: readonly number[], count: number): number {
+  return values
+    .toSorted((one, other) => other - one)
+    .slice(0, count)
+    .reduce((sum, value) => sum + value, 0);
 }

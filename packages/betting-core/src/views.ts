@@ -1,7 +1,10 @@
 // What queries answer: plain readonly data, made when asked for, never aliasing the book's own state.
 
-import type { Category, LimitWindows, Limits, Pricing } from "./commands.ts";
+import type { Category, Limits, LimitWindows, Pricing, Rules } from "./commands.ts";
 import type { DrawClaim } from "./draws/verify-draw.ts";
+import type { Facts } from "./markets/facts.ts";
+import type { Grade } from "./markets/grade.ts";
+import type { MarketType } from "./markets/market-kind.ts";
 import type {
   BetId,
   GameId,
@@ -33,6 +36,8 @@ export interface AccountView {
   readonly userId: UserId;
   /** Below zero only after a resettle; then it takes no bet or withdrawal until it is not. */
   readonly balance: MinorUnits;
+  /** The balance without the part of the welcome gift that must still be staked; at least 0. */
+  readonly withdrawable: MinorUnits;
   /** Sum of the stakes of open bets. */
   readonly openStake: MinorUnits;
   /** Of the last change of balance or open stake. */
@@ -54,6 +59,8 @@ export interface OutcomeView {
   readonly staked: MinorUnits;
   /** It cannot win any more, and bets on it are void. */
   readonly withdrawn?: true;
+  /** Percent that its withdrawal took off the winnings of earlier bets; absent for 0. */
+  readonly deduction?: number;
 }
 
 /** What came out of a settled game: one of these, or none where there is no result. */
@@ -63,6 +70,8 @@ export interface ResultKeys {
   readonly winners?: readonly OutcomeKey[];
   /** Nothing was decided, and all stakes went back. */
   readonly push?: true;
+  /** At version 2, next to those above: one for each outcome. */
+  readonly grades?: readonly Grade[];
 }
 
 /** A game, as bettors see it. */
@@ -83,6 +92,89 @@ export interface GameView extends ResultKeys {
   readonly createdAt: UnixMillis;
   readonly closedAt?: UnixMillis;
   readonly settledAt?: UnixMillis;
+  readonly fixtureId?: number;
+  readonly type?: MarketType;
+  /** In quarters: -1 is -0.25. */
+  readonly line?: number;
+  readonly period?: "firstHalf";
+  /** How many outcomes win; absent for 1. */
+  readonly places?: number;
+  /** Of a quoted game: 1, and one more with each change of prices. */
+  readonly priceVersion?: number;
+  readonly pricesValidUntil?: UnixMillis;
+}
+
+/** `scheduled`, or the state of the fixture's facts. */
+export type FixtureState = "scheduled" | Facts["state"];
+
+/** A match, a race or a season, with its markets. */
+export interface FixtureView {
+  readonly id: number;
+  readonly ref: string;
+  readonly competition: string;
+  readonly name: string;
+  readonly participants: readonly string[];
+  readonly startsAt: UnixMillis;
+  readonly inPlay: boolean;
+  readonly delayMs: number;
+  readonly state: FixtureState;
+  readonly facts?: Facts;
+  readonly gameIds: readonly GameId[];
+  /** Its first market. */
+  readonly main?: GameView;
+}
+
+/** What facts do to one market. */
+export interface MarketGradingView {
+  readonly gameId: GameId;
+  readonly change: "settled" | "resettled" | "same" | "open";
+  /** Absent while the market has no result; the amounts are 0 then. */
+  readonly grades?: readonly Grade[];
+  /** The whole new amount, also in a correction. */
+  readonly paid: MinorUnits;
+  readonly bookResult: MinorUnits;
+}
+
+/** What facts do to a fixture. The totals count only markets that change. */
+export interface GradingView {
+  readonly markets: readonly MarketGradingView[];
+  readonly paid: MinorUnits;
+  readonly bookResult: MinorUnits;
+}
+
+/** What facts would do to a fixture. */
+export interface FactsPreviewView extends GradingView {
+  /** Holds until a bet joins or leaves one of the markets, or one gets another result. */
+  readonly previewHash: string;
+}
+
+/** What the house stands to win or lose on a fixture. */
+export interface FixtureExposureView {
+  readonly markets: readonly {
+    readonly gameId: GameId;
+    readonly outcomes: readonly {
+      readonly key: OutcomeKey;
+      readonly staked: MinorUnits;
+      readonly result: MinorUnits;
+    }[];
+  }[];
+  /** The least that the house wins, over all final scores from 0–0 to 9–9. */
+  readonly worst: { readonly score?: readonly [number, number]; readonly result: MinorUnits };
+}
+
+/** The rules that hold, and the version of the book. */
+export interface RulesView extends Rules {
+  readonly version: number;
+}
+
+/** A bet in play that is not decided yet. */
+export interface WaitingBetView {
+  readonly decideAt: UnixMillis;
+  readonly gameId: GameId;
+  readonly outcome: OutcomeKey;
+  readonly stake: MinorUnits;
+  /** As the bettor sent them. */
+  readonly odds: Odds;
 }
 
 /** A bet as accepted, or as it now is. */
@@ -101,6 +193,13 @@ export interface BetView {
   readonly placedAt: UnixMillis;
   /** Log index of the entry that placed it. */
   readonly index: LogIndex;
+  /** At version 2, once it is won, lost or void. */
+  readonly grade?: Grade;
+  /** Percent that later withdrawals take off its winnings; absent for 0. */
+  readonly deduction?: number;
+  /** The bet that took its stake again at other odds. */
+  readonly replacedBy?: BetId;
+  readonly replaces?: BetId;
 }
 
 /** A bet with what a list of bets shows of its game. */
@@ -141,6 +240,10 @@ export interface TotalsView {
   readonly escrow: MinorUnits;
   /** Sum over all accounts. */
   readonly balances: MinorUnits;
+  /** Sum of what balances are below 0, as far as ledger rows are written. */
+  readonly debts: MinorUnits;
+  /** balances + debts: what the house owes to its customers. */
+  readonly customerFunds: MinorUnits;
   readonly openingBankroll: MinorUnits;
   readonly deposits: MinorUnits;
   readonly withdrawals: MinorUnits;
@@ -185,6 +288,8 @@ export interface SettlementView {
 }
 
 export interface SettlePreviewView extends SettlementView {
+  /** At version 2. */
+  readonly grades?: readonly Grade[];
   /** Users paid. */
   readonly accounts: number;
   /** Holds until another bet joins the game. */
@@ -205,7 +310,16 @@ export type AuditAction =
   | "revealSeed"
   | "voidBet"
   | "withdrawOutcome"
-  | "addBankroll";
+  | "addBankroll"
+  | "putFixture"
+  | "changeFixture"
+  | "recordFacts"
+  | "setPrices"
+  | "rescheduleGame"
+  | "voidBets"
+  | "setTerms"
+  | "setRules"
+  | "writeOff";
 
 /** Plain facts before and after an action, such as `{ status: "open" }`. */
 export type AuditFacts = Readonly<Record<string, string | number | null | Limits>>;
@@ -216,6 +330,7 @@ export interface AuditView {
   readonly at: UnixMillis;
   readonly actor: UserId;
   readonly action: AuditAction;
+  readonly fixtureId?: number;
   readonly gameId?: GameId;
   readonly userId?: UserId;
   readonly reason?: string;
@@ -243,6 +358,7 @@ export interface HouseMovementView {
   readonly amount: MinorUnits;
   /** After this movement. */
   readonly house: MinorUnits;
+  readonly fixtureId?: number;
   readonly gameId?: GameId;
   readonly userId?: UserId;
 }

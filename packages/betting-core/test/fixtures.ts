@@ -57,14 +57,14 @@ export class Bench {
   /** Applies what must be accepted. */
   accept<Type extends CommandType>(command: CommandOf<Type>): AcceptedOutcome<Type> {
     const { outcome } = this.apply<Type>(command);
-    if (outcome.status !== "accepted") throw new Error(`refused: ${JSON.stringify(outcome.rejection)}`);
-    return outcome;
+    if (outcome.status !== "accepted") throw new Error(`refused: ${JSON.stringify(outcome)}`);
+    return outcome as AcceptedOutcome<Type>;
   }
 
   /** Applies what must be refused, and with which code. */
   refuse<Code extends RejectionCode>(command: Command, code: Code): RejectionOf<Code> {
     const { outcome } = this.apply(command);
-    if (outcome.status === "accepted") throw new Error(`accepted: ${JSON.stringify(outcome)}`);
+    if (outcome.status !== "rejected") throw new Error(`accepted: ${JSON.stringify(outcome)}`);
     if (outcome.rejection.code !== code) throw new Error(`${outcome.rejection.code} instead of ${code}`);
     return outcome.rejection as RejectionOf<Code>;
   }
@@ -137,7 +137,7 @@ export function inNumbers(book: Book): Book {
 
 /** What came of a command as plain data, as it is now. */
 export function whole({ outcome, replayed, commandIndex, events }: Applied): Applied {
-  if (outcome.status === "rejected" || outcome.type !== "placeBet") {
+  if (outcome.status !== "accepted" || outcome.type !== "placeBet") {
     return { outcome, replayed, commandIndex, events };
   }
   const { status, type, bet, balance, seq } = outcome;

@@ -2,10 +2,12 @@
 // ledger and not part of the digest. A user may post thousands of rows a minute; to add them all up for each bet
 // anew would let one user's limits slow the book down for everybody.
 
+import { betStatusOf } from "../queries/bet-view.ts";
 import type { LimitKind, LimitWindow } from "../rejections.ts";
 import type { PendingSettlements } from "../settlements/pending-settlements.ts";
 import type { AccountsTable } from "../state/accounts-table.ts";
-import { CAUSE } from "../state/codes.ts";
+import type { BookState } from "../state/book-state.ts";
+import { BET, CAUSE } from "../state/codes.ts";
 import type { LedgerTable } from "../state/ledger-table.ts";
 import { LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 
@@ -16,7 +18,12 @@ const STALE_MAX = 1_024;
  * Sums over the rows from `head` on. Big integers: over a month they may pass 2^53, and must not depend on the order
  * in which a replica came to add them up.
  */
-type Sums = { head: number } & Record<LimitKind, bigint>;
+interface Sums extends Record<LimitKind, bigint> {
+  head: number;
+  /** The stakes of void bets, as of the time when the audit log had `audited` rows. Every void adds a row there. */
+  returned: bigint;
+  audited: number;
+}
 
 /** What came back of stakes, at a log time. */
 export interface Gain {
@@ -35,12 +42,15 @@ interface Usage {
 }
 
 export class LimitUsage {
+  readonly #state: BookState;
   readonly #accounts: AccountsTable;
   readonly #ledger: LedgerTable;
   readonly #settlements: PendingSettlements;
   readonly #byAccount = new Map<number, Usage>();
 
-  constructor(accounts: AccountsTable, ledger: LedgerTable, settlements: PendingSettlements) {
+  constructor(state: BookState) {
+    const { accounts, ledger, settlements } = state;
+    this.#state = state;
     this.#accounts = accounts;
     this.#ledger = ledger;
     this.#settlements = settlements;
@@ -73,6 +83,23 @@ export class LimitUsage {
       for (const gain of owed) if (gain.at > at - WINDOW_MS[window]) sum -= BigInt(gain.amount);
     }
     return sum > 0n ? Number(sum) : 0;
+  }
+
+  /** How much of the stakes that `used` has just counted went back. Looks at the window once after each audited action. */
+  returned(account: number, window: LimitWindow): number {
+    const { rows, windows } = this.#byAccount.get(account) as Usage;
+    const sums = windows[window];
+    if (sums.audited !== this.#state.audit.count) {
+      sums.audited = this.#state.audit.count;
+      sums.returned = rows.slice(sums.head).reduce((sum, row) => sum + this.#voidStakeOf(row), 0n);
+    }
+    return Number(sums.returned);
+  }
+
+  #voidStakeOf(row: number): bigint {
+    if (this.#ledger.cause.get(row) !== CAUSE.stake) return 0n;
+    const bet = this.#ledger.reference.get(row);
+    return betStatusOf(this.#state, bet) === BET.void ? BigInt(this.#state.bets.stake.get(bet)) : 0n;
   }
 
   #takeNew(usage: Usage, account: number, at: number): void {
@@ -122,11 +149,12 @@ export class LimitUsage {
     }
     if (cause === CAUSE.stake) sums.stake -= gained;
     sums.loss -= gained;
+    if (sums.audited === this.#state.audit.count) sums.returned += sign * this.#voidStakeOf(row);
   }
 }
 
 function noSums(): Sums {
-  return { head: 0, deposit: 0n, stake: 0n, loss: 0n };
+  return { head: 0, deposit: 0n, stake: 0n, loss: 0n, returned: 0n, audited: -1 };
 }
 
 function counts(cause: number): boolean {

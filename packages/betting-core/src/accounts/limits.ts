@@ -88,13 +88,14 @@ function reached(
 ): RejectionOf<"limit_reached"> | undefined {
   const windows = limitsAt(record, at).current[limit];
   // A preview may ask about a later time, which must not move the book's own windows.
-  const usage =
-    at === state.at ? state.limitUsage : new LimitUsage(state.accounts, state.ledger, state.settlements);
+  const usage = at === state.at ? state.limitUsage : new LimitUsage(state);
   const owed = state.settlements.isEmpty ? [] : gainsOf(owedTo(state, account));
   for (const window of LIMIT_WINDOWS) {
     const allowed = windows[window];
     if (allowed === undefined) continue;
-    const remaining = Math.max(0, allowed - usage.used(account, limit, window, at, owed));
+    let left = allowed - usage.used(account, limit, window, at, owed);
+    if (amount > left && limit === "stake" && state.version > 1) left += usage.returned(account, window);
+    const remaining = Math.max(0, left);
     if (amount > remaining) {
       return { code: "limit_reached", limit, window, remaining: trusted<MinorUnits>(remaining) };
     }

@@ -7,6 +7,7 @@ import { credit } from "../settlements/write-rows.ts";
 import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../state/codes.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../units.ts";
+import { STAKE_FIRST } from "./locked-gifts.ts";
 
 export function openAccount(state: BookState, command: OpenAccount): AcceptedOutcome<"openAccount"> {
   const existing = state.accounts.find(command.actor);
@@ -48,7 +49,13 @@ function welcomeNow({ counters }: BookState): number {
 export function openAccountFor(state: BookState, user: UserId): number {
   const welcome = welcomeNow(state);
   const account = state.accounts.open(user);
-  const posting = state.post(account, CAUSE.welcome, 0, welcome, 0);
+  const posting = state.post(
+    account,
+    CAUSE.welcome,
+    state.rules?.welcome.stakeFirst === true ? STAKE_FIRST : 0,
+    welcome,
+    0,
+  );
   state.accounts.opening.set(account, posting);
   state.counters.house -= welcome;
   return account;

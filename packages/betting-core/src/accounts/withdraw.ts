@@ -3,6 +3,7 @@
 import type { Withdraw } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
 import { rejected } from "../rejected.ts";
+import type { Rejection } from "../rejections.ts";
 import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../state/codes.ts";
 import { type MinorUnits, type Sequence, trusted } from "../units.ts";
@@ -11,10 +12,7 @@ import { accountOf, balanceOrWelcome } from "./open-account.ts";
 export function withdraw(state: BookState, command: Withdraw): Outcome<"withdraw"> {
   const existing = state.accounts.find(command.actor);
   const amount: number = command.amount;
-  const balance = balanceOrWelcome(state, existing);
-  if (balance < amount) {
-    return rejected({ code: "insufficient_balance", balance: trusted<MinorUnits>(balance) });
-  }
+  if (withdrawableOf(state, existing) < amount) return rejected(tooLittleToWithdraw(state, existing));
   const account = accountOf(state, command.actor);
   const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
   state.counters.withdrawals += amount;
@@ -26,5 +24,20 @@ export function withdraw(state: BookState, command: Withdraw): Outcome<"withdraw
     type: "withdraw",
     balance: trusted<MinorUnits>(state.accounts.balance.get(account)),
     seq: trusted<Sequence>(seq),
+  };
+}
+
+/** @param account 0 for the one that the command in hand would open */
+export function withdrawableOf(state: BookState, account: number): MinorUnits {
+  if (account === 0 && state.rules?.welcome.stakeFirst === true) return trusted(0);
+  const locked = account === 0 ? 0 : state.gifts.lockedOf(state, account);
+  return trusted(Math.max(0, balanceOrWelcome(state, account) - locked));
+}
+
+export function tooLittleToWithdraw(state: BookState, account: number): Rejection {
+  return {
+    code: "insufficient_balance",
+    balance: trusted(balanceOrWelcome(state, account)),
+    ...(state.version === 1 ? {} : { withdrawable: withdrawableOf(state, account) }),
   };
 }

@@ -2,20 +2,19 @@
 // exposure are as if its owner had made them. O(outcomes²).
 
 import type { CashOut } from "../commands.ts";
+import { oddsChanged } from "../games/odds-changed.ts";
+import { liabilityOf, statusUnder } from "../games/payout-rule.ts";
+import { statusAt } from "../games/stops.ts";
 import type { Outcome } from "../outcomes.ts";
 import { betView, fateOf } from "../queries/bet-view.ts";
 import { rejected } from "../rejected.ts";
 import type { Rejection } from "../rejections.ts";
-import { worstCaseOf } from "../risk.ts";
 import type { BookState } from "../state/book-state.ts";
 import { BET_STATUSES, CAUSE } from "../state/codes.ts";
 import type { GameRecord } from "../state/game-record.ts";
-import { statusUnder } from "../games/payout-rule.ts";
-import { payoutOf } from "../money.ts";
-import { type MinorUnits, type Odds, type Sequence, trusted, type UserId } from "../units.ts";
+import { type MinorUnits, type Sequence, trusted, type UserId } from "../units.ts";
 import type { BetStatus } from "../views.ts";
 import { type Hedge, hedgeOf } from "./hedge.ts";
-import { oddsChanged } from "../games/odds-changed.ts";
 
 export function cashOut(state: BookState, command: CashOut): Outcome<"cashOut"> {
   const { betId, actor } = command;
@@ -30,16 +29,15 @@ export function cashOut(state: BookState, command: CashOut): Outcome<"cashOut"> 
   const id = bets.game.get(betId);
   const own = bets.outcome.get(betId);
   const stake = bets.stake.get(betId);
-  const payout = payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(bets.odds.get(betId)));
   const { index, at } = state;
   state.unindexBet(games.get(id) as GameRecord, betId);
   departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
   const game = games.change(id, (record) => {
-    addHedge(record, own, stake, payout, stakes);
+    addHedge(state, record, betId, stakes);
     record.betCounts[own] = (record.betCounts[own] as number) - 1;
   });
   counters.escrow -= price;
-  state.exposeGame(game, worstCaseOf(game.totalStaked, game.liabilities));
+  state.exposeGame(game);
   const account = state.ownerOf(betId);
   const seq = state.post(account, CAUSE.payout, betId, price, -stake);
   state.reference = seq;
@@ -74,20 +72,16 @@ export function cashOutOffer(state: BookState, bet: number, user: UserId, at: nu
     const status = statusUnder(game, fate, bets.outcome.get(bet));
     return { code: "bet_closed", betStatus: BET_STATUSES[status] as BetStatus };
   }
-  if (game.status !== "open") return { code: "betting_closed", gameStatus: game.status };
-  const { closesAt } = game.text;
-  if (closesAt >= 0 && at >= closesAt) return { code: "betting_closed", gameStatus: "closed" };
+  const gameStatus = statusAt(game, at);
+  if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
 }
 
 /** Puts the bets that a price stands for into a game's sums, and notes that all of them are sold. */
-export function addHedge(
-  game: GameRecord,
-  own: number,
-  stake: number,
-  payout: number,
-  hedge: readonly number[],
-): void {
+export function addHedge(state: BookState, game: GameRecord, bet: number, hedge: readonly number[]): void {
+  const own = state.bets.outcome.get(bet);
+  const stake = state.bets.stake.get(bet);
+  const payout = liabilityOf(state, game, bet);
   const before = game.cashedOut;
   for (const [position, added] of hedge.entries()) {
     game.staked[position] = (game.staked[position] as number) + added;

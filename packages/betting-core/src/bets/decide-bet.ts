@@ -2,10 +2,12 @@
 
 import { betLimitReached, exclusionOf } from "../accounts/limits.ts";
 import { balanceOrWelcome } from "../accounts/open-account.ts";
+import { capFor } from "../accounts/terms.ts";
 import { oddsFor, priceOf, strategyOf } from "../games/market-prices.ts";
+import { statusAt } from "../games/stops.ts";
 import { payoutOf } from "../money.ts";
 import type { Rejection } from "../rejections.ts";
-import { slackOf } from "../risk.ts";
+import { slackOn } from "../risk.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../units.ts";
@@ -26,14 +28,13 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   if (position < 0 || position >= game.staked.length) {
     return { code: "unknown_outcome", outcome: wordsOf(state, bet).outcome };
   }
-  if (game.status !== "open") return { code: "betting_closed", gameStatus: game.status };
-  const { closesAt, pricing } = game.text;
-  // The tick that closes the game may still be on its way; its time has passed all the same.
-  if (closesAt >= 0 && at >= closesAt) return { code: "betting_closed", gameStatus: "closed" };
+  const gameStatus = statusAt(game, at);
+  if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
+  const { pricing } = game.text;
   const excludedUntil = exclusionOf(state, account, at);
   if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
   const strategy = strategyOf(game);
-  const { odds: shown, cap } = priceOf(game, strategy, position);
+  const { odds: shown, cap: wholeCap } = priceOf(game, strategy, position);
   if (shown === 0) return { code: "outcome_not_offered", outcome: wordsOf(state, bet).outcome };
   const { tick } = pricing;
   if (bet.odds % tick !== 0 || bet.odds < ODDS_SCALE + tick) return { code: "invalid_odds", tick };
@@ -42,12 +43,13 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   if (!takes(bet, odds)) {
     return { code: "odds_changed", currentOdds: odds === 0 ? null : odds, version: game.version };
   }
+  const cap = capFor(state, account, wholeCap);
   if (odds === 0) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const payout = payoutOf(stake, odds);
-  if (payout <= stake) return { code: "stake_too_small", stake };
+  if (payout <= stake || stake < stakeMinOf(state, game)) return tooSmall(state, game, stake);
   if (stake > cap) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const promise = strategy.pool ? stake : payout;
-  const slack = slackOf(game.totalStaked, pricing.margin, game.liabilities[position] as number);
+  const slack = slackOn(game, position, pricing.margin);
   // The cap is this very test, solved for the stake by the strategy; that one errs must not cost the house a unit.
   if (promise - stake > slack) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const reached = betLimitReached(state, account, stake, at);
@@ -56,6 +58,15 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   if (balance < stake) return { code: "insufficient_balance", balance: trusted<MinorUnits>(balance) };
   if (state.isFull) return { code: "stake_above_cap", cap: trusted<MinorUnits>(0) };
   return { game, odds, promise };
+}
+
+export function tooSmall(state: BookState, game: GameRecord, stake: MinorUnits): Rejection {
+  const stakeMin = trusted<MinorUnits>(stakeMinOf(state, game));
+  return { code: "stake_too_small", stake, ...(stake < stakeMin ? { stakeMin } : {}) };
+}
+
+function stakeMinOf({ rules }: BookState, { text }: GameRecord): number {
+  return text.pricing.stakeMin ?? rules?.stakeMin ?? 0;
 }
 
 /** The odds lock: whether the bettor takes the current odds. */

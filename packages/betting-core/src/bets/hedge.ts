@@ -7,12 +7,14 @@
 // bet's own odds would be another matter: the bet has made them shorter itself, and so would be sold with a profit.
 
 import { oddsFor, positionsLeft, priceOf, strategyOf } from "../games/market-prices.ts";
+import { liabilityOf } from "../games/payout-rule.ts";
 import { keptOf } from "../games/standing.ts";
 import { payoutOf } from "../money.ts";
+import { mulDivCeil } from "../numbers/mul-div.ts";
 import type { PricingStrategy } from "../pricing/strategy.ts";
 import type { BookState } from "../state/book-state.ts";
-import { copyGame, type GameRecord } from "../state/game-record.ts";
-import { type MinorUnits, type Odds, trusted } from "../units.ts";
+import { copyGame, type GameRecord, placesIn } from "../state/game-record.ts";
+import { BASIS_POINTS, type MinorUnits, type Odds, trusted } from "../units.ts";
 
 /** Bets on all other outcomes that pay what the bet does. */
 export interface Hedge {
@@ -22,17 +24,17 @@ export interface Hedge {
   readonly stakes: readonly number[];
 }
 
-/** Undefined where there is no price: in a pool, where an outcome does not take its bet, or where nothing would be left. */
+/** Undefined where there is no price: in a pool, with several places, where an outcome does not take its bet, or where nothing would be left. */
 export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge | undefined {
   const { bets } = state;
   const strategy = strategyOf(game);
-  if (strategy.pool) return undefined;
+  if (strategy.pool || placesIn(game) > 1) return undefined;
   const own = bets.outcome.get(bet);
   const stake = bets.stake.get(bet);
-  const payout = payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(bets.odds.get(bet)));
+  const payout = liabilityOf(state, game, bet);
   const market = copyGame(game, game.generation);
   const stakes = game.staked.map(() => 0);
-  let price: number = payout;
+  let price = payout;
   for (const position of positionsLeft(game)) {
     if (position === own) continue;
     const needed = stakeFor(market, strategy, position, payout);
@@ -43,9 +45,14 @@ export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge 
     market.liabilities[position] = (market.liabilities[position] as number) + payout;
     market.totalStaked += needed;
   }
+  // If stakes go back, a bet that was kept gains nothing. So the gain of a sale is cut by the chance of that.
+  const { margin, pushBp = 0 } = game.text.pricing;
+  const cut = mulDivCeil(Math.max(0, price - stake), pushBp, BASIS_POINTS);
+  const last = stakes.findLastIndex((needed) => needed > 0);
+  stakes[last] = (stakes[last] as number) + cut;
+  price -= cut;
   // The risk test knows results only. That stakes go back is none of them: cash-outs that gained more than the margin in
   // all could then not be paid for.
-  const { margin } = game.text.pricing;
   return margin + keptOf(game) + stake - price < 0 ? undefined : { price, stakes };
 }
 

@@ -3,7 +3,7 @@
 import { ByteReader } from "../codec/byte-reader.ts";
 import { KEY_MAX, POLICIES } from "../codec/command-body.ts";
 import type { PlaceBet } from "../commands.ts";
-import { hashRequest } from "../requests/hash-request.ts";
+import { hashRequest, type RequestHash } from "../requests/hash-request.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameId, type MinorUnits, type Odds, outcomeKey, outcomePosition, trusted } from "../units.ts";
 
@@ -67,6 +67,9 @@ export class NumberedBet {
   }
 }
 
+/** What the row of a bet needs of its request. */
+export type BetToWrite = Pick<NumberedBet, "gameId" | "position" | "stake" | "hasKey" | keyof RequestHash>;
+
 export function numberedOf({ accounts, hasher }: BookState, command: PlaceBet): NumberedBet {
   const { actor, key, gameId, outcome, stake, odds, accept, minOdds = 0 } = command;
   const hasKey = key !== undefined;
@@ -90,12 +93,19 @@ export function numberedOf({ accounts, hasher }: BookState, command: PlaceBet): 
 }
 
 /** The bet in words again. */
-export function wordsOf({ accounts }: BookState, bet: PlaceBet | NumberedBet): PlaceBet {
+export function wordsOf(state: BookState, bet: PlaceBet | NumberedBet): PlaceBet {
   if (!(bet instanceof NumberedBet)) return bet;
-  if ("type" in bet.source) return bet.source;
-  const { type, account, gameId, position, stake, odds, accept, minOdds, key } = bet;
+  return "type" in bet.source ? bet.source : commandOf(state, bet);
+}
+
+/** The command that has these numbers. */
+export function commandOf(
+  { accounts }: BookState,
+  bet: Omit<NumberedBet, "type" | "source" | "hasKey">,
+): PlaceBet {
+  const { account, gameId, position, stake, odds, accept, minOdds, key } = bet;
   return {
-    type,
+    type: "placeBet",
     actor: accounts.nameOf(account),
     ...(key === undefined ? {} : { key }),
     gameId,

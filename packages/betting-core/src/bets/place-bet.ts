@@ -1,31 +1,29 @@
 // Places a bet: O(outcomes), whatever the book holds.
 
-import { openAccountFor } from "../accounts/open-account.ts";
 import type { BookEvent } from "../events.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import type { AcceptedOutcome, Applied } from "../outcomes.ts";
 import { betViewAsPlaced } from "../queries/bet-view.ts";
-import type { Rejection } from "../rejections.ts";
-import { worstCaseOf } from "../risk.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { type LogIndex, type MinorUnits, type Sequence, trusted } from "../units.ts";
 import type { BetView } from "../views.ts";
-import { decideBet } from "./decide-bet.ts";
-import { type NumberedBet, wordsOf } from "./numbered-bet.ts";
+import type { BetTaken } from "./decide-bet.ts";
+import type { BetToWrite } from "./numbered-bet.ts";
 
-/** @returns the bet's row, or why it is refused */
-export function placeBet(state: BookState, bet: NumberedBet): number | Rejection {
-  const taken = decideBet(state, bet, state.at);
-  if ("code" in taken) return taken;
-  const { game, odds, promise } = taken;
+/** Writes a bet that the book takes. @returns its row */
+export function placeBet(
+  state: BookState,
+  account: number,
+  bet: BetToWrite,
+  { game, odds, promise }: BetTaken,
+): number {
   const { position, stake } = bet;
-  const account = bet.account === 0 ? openAccountFor(state, wordsOf(state, bet).actor) : bet.account;
   const id = state.postBet(account, bet, odds, game.lastBet);
   const changed = state.games.addBet(game, id, position, stake, promise);
-  state.indexBet(changed, id, position, stake, promise);
+  state.oddsSamples.take(changed, id, state.indexBet(changed, id, position, stake, promise));
   state.counters.escrow += stake;
-  state.exposeGame(changed, worstCaseOf(changed.totalStaked, changed.liabilities));
+  state.exposeGame(changed);
   return id;
 }
 

@@ -1,13 +1,13 @@
 // What a bet would do, without doing it.
 
+import { balanceOrWelcome } from "../accounts/open-account.ts";
 import type { BetPreview } from "../book.ts";
 import type { PlaceBet } from "../commands.ts";
-import { balanceOrWelcome } from "../accounts/open-account.ts";
 import { payoutOf } from "../money.ts";
 import { exposureView, gameView } from "../queries/game-queries.ts";
 import { rejected } from "../rejected.ts";
 import type { BookState } from "../state/book-state.ts";
-import { copyGame } from "../state/game-record.ts";
+import { copyGame, countBet } from "../state/game-record.ts";
 import {
   type BetId,
   type LogIndex,
@@ -29,16 +29,14 @@ export function previewBet(state: BookState, command: PlaceBet, at: UnixMillis):
     return {
       outcome: rejected(taken),
       exposure: game === undefined ? null : exposureView(game),
-      game: game === undefined ? null : gameView(game),
+      game: game === undefined ? null : gameView(state, game),
     };
   }
   const { odds, promise } = taken;
   const { position, stake, account } = bet;
   const game = copyGame(taken.game, taken.game.generation);
   game.version++;
-  game.staked[position] = (game.staked[position] as number) + stake;
-  game.liabilities[position] = (game.liabilities[position] as number) + promise;
-  game.totalStaked += stake;
+  countBet(game, position, stake, promise, 1);
   const balance = balanceOrWelcome(state, account);
   return {
     outcome: {
@@ -62,6 +60,6 @@ export function previewBet(state: BookState, command: PlaceBet, at: UnixMillis):
       seq: trusted<Sequence>(state.ledger.count + (account === 0 ? 2 : 1)),
     },
     exposure: exposureView(game),
-    game: gameView(game),
+    game: gameView(state, game),
   };
 }

@@ -27,6 +27,11 @@ export class ByteReader {
     return this.#at === this.#bytes.length;
   }
 
+  /** The next byte, without moving on. */
+  peek(): number | undefined {
+    return this.#bytes[this.#at];
+  }
+
   byte(): number {
     const value = this.#bytes[this.#at];
     if (value === undefined) throw new CodecError("CODEC_TRUNCATED", `bytes end at ${this.#at}`);

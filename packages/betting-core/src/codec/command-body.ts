@@ -4,33 +4,47 @@ import type {
   AcceptPolicy,
   Category,
   Command,
+  CommandOf,
   CommandType,
   Draw,
   Envelope,
-  LimitWindows,
   Limits,
+  LimitWindows,
   PlaceBet,
   Pricing,
   PricingStrategyName,
   Verdict,
 } from "../commands.ts";
 import { CodecError } from "../errors.ts";
-import { AMOUNT_MAX, BASIS_POINTS, ODDS_MAX, ODDS_SCALE, OUTCOMES_MAX } from "../units.ts";
-import { type BetId, type GameId, type MinorUnits, type Odds, trusted, type UnixMillis } from "../units.ts";
+import { present } from "../present.ts";
+import { COMMAND } from "../state/codes.ts";
+import {
+  AMOUNT_MAX,
+  BASIS_POINTS,
+  type BetId,
+  type GameId,
+  type MinorUnits,
+  type Odds,
+  ODDS_MAX,
+  ODDS_SCALE,
+  OUTCOMES_MAX,
+  trusted,
+  type UnixMillis,
+} from "../units.ts";
+import { versionNeeded } from "../version-needed.ts";
 import type { ByteReader } from "./byte-reader.ts";
 import { ByteWriter } from "./byte-writer.ts";
+import { LABEL_MAX, REASON_MAX, WORD_MAX } from "./layout.ts";
+import { NEW_BODIES, NEW_FIELDS, NEW_FIELDS_MARK, type NewType, STRATEGIES } from "./version-2-layouts.ts";
 
-/** Longest texts in UTF-16 units: 200 characters may be 400 units. */
-const LABEL_MAX = 400;
-const REASON_MAX = 2000;
-const WORD_MAX = 200;
 export const KEY_MAX = 64;
 /** More than a draw may have: what is too many is for the book to say. */
 const PARTIES_MAX = 32;
 
 const CATEGORIES: readonly Category[] = ["real", "virtual"];
 export const POLICIES: readonly AcceptPolicy[] = ["exact", "better", "any"];
-const STRATEGIES: readonly PricingStrategyName[] = ["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"];
+
+type OldType = Exclude<CommandType, NewType>;
 
 const scratch = new ByteWriter();
 
@@ -40,6 +54,35 @@ export function encodeBody(command: Command): Uint8Array {
 }
 
 export function writeBody(to: ByteWriter, command: Command): void {
+  if (isNew(command.type)) {
+    NEW_BODIES[command.type].write(to, command);
+    return;
+  }
+  writeOldBody(to, command as CommandOf<OldType>);
+  const hasNewFields = command.type === "openBook" ? command.rules !== undefined : versionNeeded(command) > 1;
+  if (hasNewFields) NEW_FIELDS[command.type]?.write(to.byte(NEW_FIELDS_MARK), command);
+}
+
+export function readBody(from: ByteReader, type: CommandType, envelope: Envelope): Command {
+  if (isNew(type)) return { type, ...envelope, ...NEW_BODIES[type].read(from) } as Command;
+  const old = readOldBody(from, type, envelope);
+  if (from.peek() !== NEW_FIELDS_MARK || !(type in NEW_FIELDS)) return old;
+  from.byte();
+  const command: Record<string, unknown> = { ...old, ...NEW_FIELDS[type]?.read(from) };
+  // Grades take the place of the other verdicts.
+  const { winner: _, winners: __, push: ___, ...graded } = command;
+  return ("grades" in command ? graded : command) as unknown as Command;
+}
+
+function isNew(type: CommandType): type is NewType {
+  return COMMAND[type] >= COMMAND.putFixture;
+}
+
+function endsOldBody(from: ByteReader): boolean {
+  return from.done || from.peek() === NEW_FIELDS_MARK;
+}
+
+function writeOldBody(to: ByteWriter, command: CommandOf<OldType>): void {
   switch (command.type) {
     case "openBook":
       to.integer(command.openingBankroll).integer(command.welcomeBalance);
@@ -112,7 +155,7 @@ export function writeBody(to: ByteWriter, command: Command): void {
   }
 }
 
-export function readBody(from: ByteReader, type: CommandType, envelope: Envelope): Command {
+function readOldBody(from: ByteReader, type: OldType, envelope: Envelope): Command {
   switch (type) {
     case "openBook":
       return {
@@ -139,7 +182,7 @@ export function readBody(from: ByteReader, type: CommandType, envelope: Envelope
         ...present("closesAt", time(from.optional())),
         pricing: readPricing(from),
         // Came later: commands without a draw end here, as they always did.
-        ...(from.done ? {} : { draw: readDraw(from) }),
+        ...(endsOldBody(from) ? {} : { draw: readDraw(from) }),
       };
     case "voidBet":
       return {
@@ -212,10 +255,11 @@ function readBet(from: ByteReader, { actor, key }: Envelope): PlaceBet {
   return minOdds === undefined ? bet : { ...bet, minOdds: trusted<Odds>(minOdds) };
 }
 
-function writePricing(to: ByteWriter, pricing: Pricing): void {
-  to.byte(STRATEGIES.indexOf(pricing.strategy)).integer(pricing.virtualStake).integer(pricing.commissionBp);
-  to.integer(pricing.margin)
-    .integer(pricing.tick)
+function writePricing(to: ByteWriter, pricing: Partial<Pricing>): void {
+  const { strategy = "ratio/pre", virtualStake = 0, commissionBp = 0, margin = 0, tick = 0 } = pricing;
+  to.byte(STRATEGIES.indexOf(strategy)).integer(virtualStake).integer(commissionBp);
+  to.integer(margin)
+    .integer(tick)
     .byte(pricing.prior?.length ?? 0);
   for (const chance of pricing.prior ?? []) to.integer(chance);
 }
@@ -233,15 +277,15 @@ function readPricing(from: ByteReader): Pricing {
 }
 
 /** What is not one winner came later, and stands at the end: how many have won, 0 for a push, and which. */
-function writeVerdict(to: ByteWriter, { winner, winners, push }: Verdict): void {
-  if (winner !== undefined) return;
+function writeVerdict(to: ByteWriter, { winner, winners = [], push, grades }: Verdict): void {
+  if (winner !== undefined || grades !== undefined) return;
   if (push !== true && winners.length === 0) throw new RangeError("a dead heat has winners");
   to.byte(push === true ? 0 : winners.length);
-  for (const key of winners ?? []) to.text(key);
+  for (const key of winners) to.text(key);
 }
 
 function readVerdict(from: ByteReader, winner: string): Verdict {
-  if (from.done) return { winner };
+  if (endsOldBody(from)) return { winner };
   const winners = readList(from, () => from.text(WORD_MAX));
   if (winner !== "") throw new CodecError("CODEC_MALFORMED", "one winner, and others");
   return winners.length === 0 ? { push: true } : { winners };
@@ -295,12 +339,4 @@ function money(value: number): MinorUnits {
 
 function time(value: number | undefined): UnixMillis | undefined {
   return value === undefined ? undefined : trusted<UnixMillis>(value);
-}
-
-/** The field, or nothing at all: an absent field is not one that is undefined. */
-function present<Name extends string, Value>(
-  name: Name,
-  value: Value | undefined,
-): { readonly [Key in Name]?: Value } {
-  return value === undefined ? {} : ({ [name]: value } as { readonly [Key in Name]: Value });
 }

@@ -6,10 +6,11 @@ import type { Command, CommandType, Envelope } from "../commands.ts";
 import { CodecError } from "../errors.ts";
 import { COMMAND, COMMAND_TYPES } from "../state/codes.ts";
 import { SYSTEM, trusted, type UserId } from "../units.ts";
+import { decodeBet, encodeBet, NUMBERED_VERSION } from "./bet-codec.ts";
 import { ByteReader } from "./byte-reader.ts";
 import { ByteWriter } from "./byte-writer.ts";
-import { decodeBet, encodeBet, NUMBERED_VERSION } from "./bet-codec.ts";
 import { KEY_MAX, readBody, writeBody } from "./command-body.ts";
+import { NEW_FIELDS } from "./version-2-layouts.ts";
 
 /** First byte of every command. A change of layout takes the next number, and the old one stays readable. */
 export const COMMAND_VERSION = 1;
@@ -51,6 +52,9 @@ export function decodeCommand(bytes: Uint8Array): Command {
   const envelope: Envelope = key === undefined ? { actor } : { actor, key };
   const command = readBody(from, type, envelope);
   from.end();
+  if ((type in NEW_FIELDS || type === "putFixture") && !isEncodedAs(command, bytes)) {
+    throw new CodecError("CODEC_MALFORMED", `these are not the canonical bytes of this ${type}`);
+  }
   if (actor === SYSTEM && OF_USERS.has(type)) {
     throw new CodecError("CODEC_MALFORMED", `${type} is a user's command, not the system's`);
   }
@@ -60,6 +64,12 @@ export function decodeCommand(bytes: Uint8Array): Command {
 /** The same for all that a log may hold: also a bet in numbers. */
 export function decodeLogged(bytes: Uint8Array): Command | NumberedBet {
   return bytes[0] === NUMBERED_VERSION ? decodeBet(bytes) : decodeCommand(bytes);
+}
+
+/** New fields and signed lines could be written in more than one way. */
+function isEncodedAs(command: Command, bytes: Uint8Array): boolean {
+  const canonical = encodeCommand(command);
+  return canonical.length === bytes.length && canonical.every((byte, at) => byte === bytes[at]);
 }
 
 /** Commands that move the actor's own account. */

@@ -1,19 +1,23 @@
 // Chunks of a snapshot back into a book's state.
 
 import type { DigestParts } from "../book.ts";
+import type { CustomerTerms } from "../commands.ts";
 import { partsHex, rehash } from "../digest/book-digest.ts";
 import { CodecError } from "../errors.ts";
 import { promiseOf } from "../games/payout-rule.ts";
+import type { LimitsRecord } from "../state/accounts-table.ts";
 import { BookState } from "../state/book-state.ts";
 import type { DepartureRecord } from "../state/departures-table.ts";
+import type { FixtureRecord } from "../state/fixtures-table.ts";
 import { type Table, tablesOf } from "../state/tables.ts";
+import type { WaitingRecord } from "../state/waiting-table.ts";
 import { type LogIndex, trusted, type UnixMillis, type UserId } from "../units.ts";
 import type { AuditView } from "../views.ts";
 import { ByteReader } from "./byte-reader.ts";
 import { decodeChunks, SNAPSHOT_VERSION_FIRST } from "./snapshot-chunk.ts";
-import { version9Tables } from "./version-9-tables.ts";
 import { SECTION, type SnapshotHeader } from "./snapshot-header.ts";
-import { decodeDrawRow, decodeGameRow, decodeLimitsRow } from "./snapshot-rows.ts";
+import { decodeDrawRow, decodeGameRow } from "./snapshot-rows.ts";
+import { version9Tables } from "./version-9-tables.ts";
 
 const TEXT_MAX = 0x7fff_ffff;
 
@@ -77,23 +81,25 @@ function restoreRow(state: BookState, section: number, text: string, accounts: n
       state.accounts.index(row, trusted<UserId>(text));
       return row;
     }
-    case SECTION.games: {
-      const game = decodeGameRow(text);
-      state.games.restore(game);
-      const waits = game.status === "open" || game.status === "suspended";
-      if (waits && game.text.closesAt >= 0) state.closing.add(game.text.closesAt, game.text.id);
+    case SECTION.games:
+      state.games.restore(decodeGameRow(text));
       return accounts;
-    }
-    case SECTION.limits: {
-      const [row, record] = decodeLimitsRow(text);
-      state.accounts.limits.set(row, record);
+    case SECTION.limits:
+      state.accounts.limits.set(...(JSON.parse(text) as [number, LimitsRecord]));
       return accounts;
-    }
+    case SECTION.fixtures:
+      state.fixtures.put(...(JSON.parse(text) as [number, FixtureRecord]));
+      return accounts;
+    case SECTION.terms:
+      state.terms.put(...(JSON.parse(text) as [number, CustomerTerms]));
+      return accounts;
+    case SECTION.waiting:
+      state.waiting.add(JSON.parse(text) as WaitingRecord);
+      return accounts;
     case SECTION.draws: {
       const draw = decodeDrawRow(text);
       state.draws.restore(draw);
-      const status = state.games.get(draw.game)?.status;
-      if (status !== "settled" && status !== "voided") state.revealing.add(draw.revealBy, draw.game);
+      state.revealing.watch(draw.game);
       return accounts;
     }
     case SECTION.voids:
@@ -113,6 +119,8 @@ function begin(state: BookState, header: SnapshotHeader, version: number): void 
   state.index = trusted<LogIndex>(header.index);
   state.at = trusted<UnixMillis>(header.at);
   Object.assign(state.counters, header.counters);
+  state.rules = header.rules ?? null;
+  state.history.salt = header.salt;
   state.accounts.count = header.rows.accounts;
   state.bets.count = header.rows.bets;
   state.ledger.count = header.rows.ledger;
@@ -133,6 +141,7 @@ function finish(state: BookState, header: SnapshotHeader): void {
     const stake = bets.stake.get(bet);
     state.indexBet(game, bet, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)));
   }
+  state.oddsSamples.restore(state);
   state.requests.reindex();
 }
 

@@ -5,7 +5,7 @@ import { partsHex, wholeHex } from "../digest/book-digest.ts";
 import type { FrozenPage } from "../columns/page.ts";
 import { invariant } from "../errors.ts";
 import type { BookState } from "../state/book-state.ts";
-import { encodeDrawRow, encodeLimitsRow, encodeGameRow } from "./snapshot-rows.ts";
+import { encodeDrawRow, encodeNumberedRow, encodeGameRow } from "./snapshot-rows.ts";
 import { type StoredColumn, tablesOf } from "../state/tables.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import {
@@ -45,13 +45,27 @@ export function takeSnapshot(state: BookState): BookSnapshot {
   const audit = state.audit.records.freeze();
   const draws = state.draws.records.freeze();
   const departures = state.departures.records.freeze();
+  const fixtures = state.fixtures.records.freeze();
+  const terms = state.terms.records.freeze();
+  const waiting = [...state.waiting.all()];
   const lists: FrozenList[] = [
     { section: SECTION.names, count: header.rows.accounts, row: (row) => names(row) },
     { section: SECTION.games, count: header.rows.games, row: (row) => encodeGameRow(games(row)) },
-    { section: SECTION.limits, count: header.rows.accounts, row: (row) => encodeLimitsRow(row, limits(row)) },
+    {
+      section: SECTION.limits,
+      count: header.rows.accounts,
+      row: (row) => encodeNumberedRow(row, limits(row)),
+    },
     { section: SECTION.audit, count: header.rows.audit, row: (row) => JSON.stringify(audit(row)) },
     { section: SECTION.draws, count: header.rows.games, row: (row) => encodeDrawRow(draws(row)) },
     { section: SECTION.voids, count: header.rows.voids, row: (row) => JSON.stringify(departures(row)) },
+    {
+      section: SECTION.fixtures,
+      count: state.fixtures.count,
+      row: (row) => encodeNumberedRow(row, fixtures(row)),
+    },
+    { section: SECTION.terms, count: state.terms.count, row: (row) => encodeNumberedRow(row, terms(row)) },
+    { section: SECTION.waiting, count: waiting.length, row: (row) => JSON.stringify(waiting[row - 1]) },
   ];
   return {
     index: state.index,

@@ -1,7 +1,10 @@
 // The counters of a book as the first chunk of its snapshot has them.
 
+import type { Rules } from "../commands.ts";
+import { present } from "../present.ts";
 import type { StoredSettlement } from "../settlements/pending-settlements.ts";
 import type { BookState } from "../state/book-state.ts";
+import type { HistoryTable } from "../state/history-table.ts";
 
 /** Plain data, written as JSON with its fields in this order. */
 export interface SnapshotHeader {
@@ -23,6 +26,8 @@ export interface SnapshotHeader {
   readonly settledUpTo?: number;
   /** First row and the one after the last: kept, a day, an hour. */
   readonly requests: readonly (readonly [number, number])[];
+  readonly rules?: Rules;
+  readonly salt?: HistoryTable["salt"];
 }
 
 export function headerOf(state: BookState): SnapshotHeader {
@@ -49,6 +54,8 @@ export function headerOf(state: BookState): SnapshotHeader {
       [requests.day.first, requests.day.next],
       [requests.hour.first, requests.hour.next],
     ],
+    ...present("rules", state.rules ?? undefined),
+    ...present("salt", history.salt),
   };
 }
 
@@ -67,4 +74,7 @@ export const SECTION = {
   end: 7,
   draws: 8,
   voids: 9,
+  fixtures: 10,
+  terms: 11,
+  waiting: 12,
 } as const;

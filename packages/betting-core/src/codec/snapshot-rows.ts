@@ -1,13 +1,12 @@
 // Games and limits as the JSON texts of a snapshot. What follows from the rest (odds, caps, worst case) is left out.
 
 import { worstCaseOf } from "../risk.ts";
-import type { LimitsRecord } from "../state/accounts-table.ts";
 import { type DrawRecord, drawText } from "../state/draws-table.ts";
-import type { GameRecord } from "../state/game-record.ts";
+import { emptyGame, type GameRecord } from "../state/game-record.ts";
 
 type Derived = "generation" | "prices" | "worstCase";
 /** What most games do not have is left out; so are fields that versions before did not know. */
-type Rare = "reason" | "cashedOut" | "withdrawn";
+type Rare = "reason" | "cashedOut" | "withdrawn" | "desk" | "quotes";
 type StoredGame = Omit<GameRecord, Derived | Rare> & Partial<Pick<GameRecord, Rare>>;
 
 export function encodeGameRow(game: GameRecord | undefined): string | undefined {
@@ -15,11 +14,13 @@ export function encodeGameRow(game: GameRecord | undefined): string | undefined 
   const { text, status, version, result, closedAt, settledAt, staked, liabilities, betCounts } = game;
   const { totalStaked, lastBet } = game;
   const sums = { staked, liabilities, betCounts, totalStaked, lastBet };
-  const { reason, cashedOut, withdrawn } = game;
+  const { reason, cashedOut, withdrawn, desk, quotes } = game;
   const rare = {
     ...(reason === null ? {} : { reason }),
     ...(cashedOut === null ? {} : { cashedOut }),
     ...(withdrawn.length === 0 ? {} : { withdrawn }),
+    ...(desk === null ? {} : { desk }),
+    ...(quotes === null ? {} : { quotes }),
   };
   const stored: StoredGame = { text, status, version, result, closedAt, settledAt, ...sums, ...rare };
   return JSON.stringify(stored);
@@ -27,11 +28,8 @@ export function encodeGameRow(game: GameRecord | undefined): string | undefined 
 
 export function decodeGameRow(text: string): GameRecord {
   const stored = JSON.parse(text) as StoredGame;
-  const { reason = null, cashedOut = null, withdrawn = [] } = stored;
-  const rare = { reason, cashedOut, withdrawn };
-  const game: GameRecord = { ...stored, ...rare, generation: 0, prices: null, worstCase: 0 };
-  const done = game.status === "settled" || game.status === "voided";
-  game.worstCase = done ? 0 : worstCaseOf(game.totalStaked, game.liabilities);
+  const game = Object.assign(emptyGame(stored.text, 0), stored);
+  game.worstCase = game.result === null ? worstCaseOf(game) : 0;
   return game;
 }
 
@@ -43,10 +41,7 @@ export function decodeDrawRow(text: string): DrawRecord {
   return JSON.parse(text) as DrawRecord;
 }
 
-export function encodeLimitsRow(row: number, record: LimitsRecord | undefined): string | undefined {
+/** A record with the number of its row. */
+export function encodeNumberedRow(row: number, record: object | undefined): string | undefined {
   return record === undefined ? undefined : JSON.stringify([row, record]);
-}
-
-export function decodeLimitsRow(text: string): readonly [number, LimitsRecord] {
-  return JSON.parse(text) as [number, LimitsRecord];
 }

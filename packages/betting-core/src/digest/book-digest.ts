@@ -9,9 +9,9 @@ function partsOf(state: BookState): Readonly<Record<keyof DigestParts, DigestSum
   const { accounts, games, bets, ledger, requests, audit, history, draws, departures } = state;
   const { parts } = bets;
   return {
-    accounts: accounts.digest,
-    games: games.digest,
-    bets: parts?.bets ?? bets.digest,
+    accounts: accounts.digest.plus(state.terms.digest),
+    games: games.digest.plus(state.fixtures.digest),
+    bets: parts?.bets ?? bets.digest.plus(state.waiting.digest),
     ledger: parts === undefined ? ledger.digest : parts.ledger.plus(ledger.digest),
     counters: state.countersDigest(),
     requests: parts === undefined ? requests.digest : parts.requests.plus(requests.digest),
@@ -33,6 +33,9 @@ export function rehash(state: BookState): void {
   state.history.rehash();
   state.draws.rehash(state.games.count);
   state.departures.rehash();
+  state.fixtures.rehash();
+  state.terms.rehash();
+  state.waiting.rehash();
 }
 
 export function partsHex(state: BookState): DigestParts {

@@ -11,7 +11,7 @@ export function drawView(state: BookState, gameId: GameId): DrawView | undefined
   const game = state.games.get(gameId);
   if (draw === undefined || game === undefined) return undefined;
   const { commitments, seeds, closing, revealBy } = draw;
-  const { winner } = gameView(game);
+  const { winner } = gameView(state, game);
   return {
     gameId,
     commitments,

@@ -47,5 +47,5 @@ export function openDraw(
     seeds: commitments.map(() => null),
     closing: null,
   });
-  revealing.add(revealBy, game);
+  revealing.watch(game);
 }

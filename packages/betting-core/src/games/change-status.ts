@@ -1,68 +1,46 @@
 // Suspends, resumes and closes games: the three changes of status that move no money.
 
 import type { CloseGame, ResumeGame, SuspendGame } from "../commands.ts";
-import { noteClosing } from "../draws/note-closing.ts";
-import type { GameStatusChanged } from "../events.ts";
 import type { Outcome } from "../outcomes.ts";
+import { present } from "../present.ts";
 import { rejected } from "../rejected.ts";
 import type { BookState } from "../state/book-state.ts";
+import { STOP } from "../state/game-record.ts";
 import type { GameStatus } from "../views.ts";
-import type { UserId } from "../units.ts";
+import { type LiveStatus, reopenGame, stopGame } from "./stops.ts";
 
 type StatusCommand = SuspendGame | ResumeGame | CloseGame;
 
-interface Transition {
-  readonly from: readonly GameStatus[];
-  readonly to: GameStatus;
-  readonly event: GameStatusChanged["type"];
-}
-
-const TRANSITIONS: Readonly<Record<StatusCommand["type"], Transition>> = {
-  suspendGame: { from: ["open"], to: "suspended", event: "gameSuspended" },
-  resumeGame: { from: ["suspended"], to: "open", event: "gameResumed" },
-  closeGame: { from: ["open", "suspended"], to: "closed", event: "gameClosed" },
+const TRANSITIONS: Readonly<
+  Record<StatusCommand["type"], { readonly from: readonly GameStatus[]; readonly to: LiveStatus }>
+> = {
+  suspendGame: { from: ["open"], to: "suspended" },
+  resumeGame: { from: ["suspended"], to: "open" },
+  closeGame: { from: ["open", "suspended"], to: "closed" },
 };
 
-/** A game that already is as asked is left alone, and that is no error. */
+/** A game that already is as asked is left alone, and that is no error. @param by which `STOP` asks */
 export function changeStatus<Type extends StatusCommand["type"]>(
   state: BookState,
   command: StatusCommand & { readonly type: Type },
+  by: number = STOP.hand,
 ): Outcome<Type> {
-  const { type, gameId } = command;
+  const { type, gameId, actor, reason } = command;
   const game = state.games.get(gameId);
   if (game === undefined) return rejected({ code: "game_not_found", gameId });
   const { from, to } = TRANSITIONS[type];
-  const changed = game.status !== to;
+  const { status } = game;
+  if (status !== to && !from.includes(status)) return rejected({ code: "wrong_status", gameStatus: status });
+  const changed = to === "open" ? reopenGame(state, game, by) : stopGame(state, game, to, by, reason);
   if (changed) {
-    if (!from.includes(game.status)) return rejected({ code: "wrong_status", gameStatus: game.status });
-    moveStatus(state, command, command.actor, command.reason);
+    state.note(type, {
+      actor,
+      gameId,
+      ...present("reason", reason),
+      before: { status },
+      after: { status: to },
+    });
   }
-  state.reference = changed ? 1 : 0;
+  if (by === STOP.hand) state.reference = changed ? 1 : 0;
   return { status: "accepted", type, gameId, changed } as Outcome<Type>;
-}
-
-/** Makes the change, which the caller has found to be allowed. */
-export function moveStatus(
-  state: BookState,
-  { type, gameId }: Pick<StatusCommand, "type" | "gameId">,
-  actor: UserId,
-  reason: string | undefined,
-): void {
-  const { to, event } = TRANSITIONS[type];
-  if (to === "closed") noteClosing(state, gameId);
-  const before = state.games.get(gameId)?.status ?? to;
-  const game = state.games.change(gameId, (record) => {
-    record.status = to;
-    record.reason = (to === "suspended" ? reason : undefined) ?? null;
-    if (to === "closed") record.closedAt = state.at;
-  });
-  state.note(type, {
-    actor,
-    gameId,
-    ...(reason === undefined ? {} : { reason }),
-    before: { status: before },
-    after: { status: to },
-  });
-  const told = game.reason === null ? {} : { reason: game.reason };
-  state.events.push({ type: event, gameId, version: game.version, status: to, ...told });
 }

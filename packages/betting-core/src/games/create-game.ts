@@ -1,102 +1,116 @@
 // Opens a game: prices it, and escrows from the house the most that it may lose on it.
 
-import { faultOf, openDraw } from "../draws/open-draw.ts";
 import type { CreateGame } from "../commands.ts";
+import { faultOf, openDraw } from "../draws/open-draw.ts";
+import { type FieldFault, kindFault, type MarketKind, normalKind, placesOf } from "../markets/market-kind.ts";
+import { quote } from "../odds-history/quote.ts";
 import type { Outcome } from "../outcomes.ts";
+import { present } from "../present.ts";
 import { strategyNamed } from "../pricing/strategies.ts";
-import { explainUnsafePricing, type UnsafePricing } from "../pricing/sure-win.ts";
-import { rejected } from "../rejected.ts";
+import { invalid, rejected } from "../rejected.ts";
 import type { BookState } from "../state/book-state.ts";
-import { type GameRecord, type GameText, NONE } from "../state/game-record.ts";
+import { emptyGame, type GameRecord, type GameText, NONE, STOP } from "../state/game-record.ts";
 import { type GameId, type MinorUnits, OUTCOMES_MAX, OUTCOMES_MIN, ROWS_MAX, trusted } from "../units.ts";
+import { gamePricing } from "./game-pricing.ts";
+import { hasPassed } from "./stops.ts";
+
+/** A game that has passed all tests. */
+export interface NewGame
+  extends Pick<GameText, "question" | "category" | "labels" | "pricing" | "startsAt" | "closesAt"> {
+  readonly kind: MarketKind | null;
+  /** 0 for none. */
+  readonly fixture: number;
+}
 
 export function createGame(state: BookState, command: CreateGame): Outcome<"createGame"> {
-  const { pricing, outcomes, closesAt, startsAt } = command;
-  const { counters } = state;
-  if (outcomes.length < OUTCOMES_MIN || outcomes.length > OUTCOMES_MAX) {
-    return invalid("outcomes", `must be ${OUTCOMES_MIN} to ${OUTCOMES_MAX}`);
-  }
-  const strategy = strategyNamed(pricing.strategy);
-  const fault = strategy.fault(pricing, outcomes.length);
-  if (fault !== undefined) return invalid(fault.path, fault.message);
-  if (counters.refuseUnsafePricing) {
-    const unsafe = explainUnsafePricing(pricing, outcomes.length);
-    if (unsafe !== undefined) return invalid("pricing", unsafeText(unsafe));
-  }
-  if (closesAt !== undefined && closesAt <= state.at) return invalid("closesAt", "has passed");
-  const drawn = command.draw === undefined ? undefined : faultOf(state, command.draw, command);
-  if (drawn !== undefined) return invalid(drawn.path, drawn.message);
-  if (state.games.count >= ROWS_MAX) return invalid("gameId", "the book is full");
-  if (counters.house < pricing.margin) {
-    return rejected({
-      code: "house_underfunded",
-      house: trusted<MinorUnits>(counters.house),
-      margin: pricing.margin,
-    });
-  }
+  const planned = planGame(state, command);
+  if ("path" in planned) return rejected(invalid(planned.path, planned.message));
+  const { margin } = planned.pricing;
+  const house = freeMoneyOf(state);
+  if (house < margin) return rejected({ code: "house_underfunded", house, margin });
 
-  const virtual = strategy.open(pricing, outcomes.length);
-  const zeros = (): number[] => outcomes.map(() => 0);
-  const text: GameText = {
-    id: state.games.count + 1,
-    question: command.question,
-    category: command.category,
-    labels: [...outcomes],
-    pricing: { ...pricing, ...(pricing.prior === undefined ? {} : { prior: [...pricing.prior] }) },
-    virtual,
-    totalVirtual: virtual.reduce((sum, stake) => sum + stake, 0),
-    startsAt: startsAt ?? NONE,
-    closesAt: closesAt ?? NONE,
-    createdAt: state.at,
-    createdIndex: state.index,
-  };
-  const game: GameRecord = {
-    text,
-    generation: state.games.generation,
-    status: "open",
-    reason: null,
-    version: 1,
-    result: null,
-    closedAt: NONE,
-    settledAt: NONE,
-    staked: zeros(),
-    liabilities: zeros(),
-    betCounts: zeros(),
-    totalStaked: 0,
-    cashedOut: null,
-    withdrawn: [],
-    prices: null,
-    worstCase: 0,
-    lastBet: 0,
-  };
-  state.games.add(game);
-  if (closesAt !== undefined) state.closing.add(closesAt, text.id);
-  if (command.draw !== undefined) openDraw(state, text.id, command.draw);
-  counters.house -= pricing.margin;
-  counters.escrow += pricing.margin;
-  counters.openGames++;
-  state.reference = text.id;
-  const gameId = trusted<GameId>(text.id);
-  state.note("createGame", {
-    actor: command.actor,
-    gameId,
-    after: { status: "open", margin: pricing.margin },
-  });
-  state.events.push({ type: "gameCreated", gameId, version: 1 });
+  const gameId = trusted<GameId>(openGame(state, planned).text.id);
+  if (command.draw !== undefined) openDraw(state, gameId, command.draw);
+  state.reference = gameId;
+  state.note("createGame", { actor: command.actor, gameId, after: { status: "open", margin } });
   state.tellBook();
   return { status: "accepted", type: "createGame", gameId };
 }
 
-/** For example: allows bettors a sure win (margin above 1026): 5260 on opt1, then 4190 on opt2 win 806. */
-function unsafeText({ marginMax, example }: UnsafePricing): string {
-  const known = `allows bettors a sure win (margin above ${marginMax})`;
-  if (example === undefined) return known;
-  const legs = example.bets.map(({ outcome, staked, times }) => {
-    return `${staked} on ${outcome}${times === 1 ? "" : ` in ${times} bets`}`;
-  });
-  return `${known}: ${legs.join(", then ")} win ${example.profit}`;
+/** The house money that may back new games. From version 2 on, what customers owe does not count. */
+export function freeMoneyOf({ version, counters, accounts }: BookState): MinorUnits {
+  return trusted(counters.house - (version === 1 ? 0 : accounts.debts));
 }
 
-function invalid(path: string, message: string): Outcome<"createGame"> {
-  return rejected({ code: "invalid_request", path, message });
+/** Adds the game and escrows its margin. Audit log and `bookChanged` are the caller's. */
+export function openGame(state: BookState, planned: NewGame): GameRecord {
+  const { games, counters } = state;
+  const { question, category, labels, pricing, startsAt, closesAt, kind, fixture } = planned;
+  const virtual = strategyNamed(pricing.strategy).open(pricing, labels.length);
+  const isQuoted = pricing.strategy === "quoted";
+  const text: GameText = {
+    id: games.count + 1,
+    question,
+    category,
+    labels,
+    pricing,
+    virtual,
+    totalVirtual: isQuoted ? 0 : virtual.reduce((sum, stake) => sum + stake, 0),
+    startsAt,
+    closesAt,
+    createdAt: state.at,
+    createdIndex: state.index,
+  };
+  const game = emptyGame(text, games.generation);
+  if (isQuoted) quote(state, game, virtual);
+  if (isQuoted || kind !== null) {
+    game.desk = {
+      fixture,
+      kind,
+      places: kind === null ? 1 : placesOf(kind),
+      stop: STOP.none,
+      stoppedIndex: 0,
+      byFacts: false,
+      priceVersion: isQuoted ? 1 : 0,
+      validUntil: NONE,
+    };
+  }
+  games.add(game);
+  counters.house -= pricing.margin;
+  counters.escrow += pricing.margin;
+  counters.openGames++;
+  state.events.push({ type: "gameCreated", gameId: trusted(text.id), version: 1 });
+  return game;
+}
+
+/** The first text that a list has twice. */
+export function repeatedIn(texts: readonly string[]): string | undefined {
+  return texts.find((text, place) => texts.indexOf(text) < place);
+}
+
+function planGame(state: BookState, command: CreateGame): NewGame | FieldFault {
+  const { question, category, outcomes, draw, startsAt = NONE, closesAt = NONE } = command;
+  if (outcomes.length < OUTCOMES_MIN || outcomes.length > OUTCOMES_MAX) {
+    return invalid("outcomes", `must be ${OUTCOMES_MIN} to ${OUTCOMES_MAX}`);
+  }
+  const twice = state.version === 1 ? undefined : repeatedIn(outcomes);
+  if (twice !== undefined) return invalid("outcomes", `must all differ, but "${twice}" is there twice`);
+  const kind = kindOf(command);
+  if (kind !== null && "path" in kind) return kind;
+  const pricing = gamePricing(state, command.pricing, outcomes.length, kind);
+  if ("path" in pricing) return pricing;
+  if (hasPassed(closesAt, state.at)) return invalid("closesAt", "has passed");
+  const drawn = draw === undefined ? undefined : faultOf(state, draw, command);
+  if (drawn !== undefined) return drawn;
+  if (state.games.count >= ROWS_MAX) return invalid("gameId", "the book is full");
+  return { question, category, labels: [...outcomes], pricing, startsAt, closesAt, kind, fixture: 0 };
+}
+
+function kindOf({ marketType: type, line, outcomes, draw }: CreateGame): MarketKind | FieldFault | null {
+  if (type === undefined) return line === undefined ? null : invalid("line", 'needs the type "outright"');
+  if (type !== "outright")
+    return invalid("type", `must be outright: a market of the type ${type} needs a fixture`);
+  const kind = normalKind({ type, ...present("line", line) });
+  if (draw !== undefined && placesOf(kind) > 1) return invalid("draw", "is for games with one place");
+  return kindFault(kind, outcomes.length) ?? kind;
 }

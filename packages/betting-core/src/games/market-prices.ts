@@ -1,8 +1,8 @@
 // A game's odds and caps, which follow from its stakes.
 
-import type { Market, PricingStrategy } from "../pricing/strategy.ts";
 import { strategyNamed } from "../pricing/strategies.ts";
-import { slackOf } from "../risk.ts";
+import type { Market, PricingStrategy } from "../pricing/strategy.ts";
+import { slackOn } from "../risk.ts";
 import type { GameRecord, Prices } from "../state/game-record.ts";
 import { OUTCOMES_MAX } from "../units.ts";
 import { isWithdrawn } from "./standing.ts";
@@ -20,7 +20,8 @@ export function pricesOf(game: GameRecord): Prices {
 function priced(game: GameRecord, strategy: PricingStrategy): Prices {
   const odds = game.staked.slice();
   const caps = game.staked.slice();
-  for (let position = 0; position < caps.length; position++) caps[position] = slackOn(game, position);
+  for (let position = 0; position < caps.length; position++)
+    caps[position] = slackOn(game, position, game.text.pricing.margin);
   if (game.withdrawn.length === 0) strategy.price(game, odds, caps, 0, odds.length);
   else priceRest(game, strategy, odds, caps);
   return { odds, caps };
@@ -38,14 +39,10 @@ export function priceOf(
   if (isWithdrawn(game, position)) return { odds: 0, cap: 0 };
   const left = game.withdrawn.length === 0 ? undefined : positionsLeft(game);
   const place = left === undefined ? position : left.indexOf(position);
-  oneCap[place] = slackOn(game, position);
+  oneCap[place] = slackOn(game, position, game.text.pricing.margin);
   const market = left === undefined ? game : marketOf(game, left);
   strategy.price(market, oneOdds, oneCap, place, place + 1);
   return { odds: oneOdds[place] as number, cap: oneCap[place] };
-}
-
-function slackOn({ totalStaked, liabilities, text }: GameRecord, position: number): number {
-  return slackOf(totalStaked, text.pricing.margin, liabilities[position] as number);
 }
 
 /** Odds that a stake as a whole gets on an outcome that is offered; 0 where there are none for such a stake. */

@@ -8,7 +8,7 @@ import { type GameId, type MinorUnits, type Odds, trusted } from "../units.ts";
 export function oddsChanged(game: GameRecord): OddsChanged {
   const { staked, totalStaked, status, version, text } = game;
   const { odds, caps } = pricesOf(game);
-  return {
+  const event: OddsChanged = {
     type: "oddsChanged",
     gameId: trusted<GameId>(text.id),
     version,
@@ -17,4 +17,6 @@ export function oddsChanged(game: GameRecord): OddsChanged {
     staked: staked.slice() as MinorUnits[],
     totalStaked: trusted<MinorUnits>(totalStaked),
   };
+  const priceVersion = game.desk?.priceVersion ?? 0;
+  return priceVersion === 0 ? event : { ...event, priceVersion };
 }

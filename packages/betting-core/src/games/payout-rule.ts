@@ -1,17 +1,52 @@
 // What a result makes of a bet: the one place that knows. A bet at fixed odds is paid what was agreed; one in a pool, its
 // share of it at the close. Nothing of it is kept with the bet, so that a result marks a million bets at once.
 
+import { DEDUCTION_MAX } from "../markets/deduction.ts";
+import { afterDeduction, type Grade, paidFor, statusOfGrade } from "../markets/grade.ts";
 import { payoutOf } from "../money.ts";
 import { dividendOf } from "../pricing/tote.ts";
+import type { BookState } from "../state/book-state.ts";
 import { BET } from "../state/codes.ts";
 import type { GameRecord } from "../state/game-record.ts";
-import { type BetFate, type GameResult, winnersOf } from "../state/game-result.ts";
-import { type MinorUnits, ODDS_SCALE, type Odds, trusted } from "../units.ts";
+import { type BetFate, type GameResult, type Ruling, winnersOf } from "../state/game-result.ts";
+import { type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../units.ts";
 import { strategyOf } from "./market-prices.ts";
 
 /** What the house owes for a bet if its outcome wins, whatever comes: the sum of it is the outcome's liability. */
 export function promiseOf(game: GameRecord, stake: number, odds: number): number {
   return strategyOf(game).pool ? stake : agreedPayout(stake, odds);
+}
+
+/** What the bet counts for in its outcome's liability: its promise after deductions. */
+export function liabilityOf(state: BookState, game: GameRecord, bet: number): number {
+  const stake = state.bets.stake.get(bet);
+  const promise = promiseOf(game, stake, state.bets.odds.get(bet));
+  return game.withdrawn.length === 0
+    ? promise
+    : afterDeduction(stake, promise, deductionOf(state, game, bet));
+}
+
+/** The percent that withdrawals took off the bet's winnings while it stood. */
+export function deductionOf({ bets, departures }: BookState, { withdrawn }: GameRecord, bet: number): number {
+  let sum = 0;
+  for (const { outcome, index, deduction = 0 } of withdrawn) {
+    if (departures.has(bet) && departures.of(bet).index < index) break;
+    if (outcome === bets.outcome.get(bet)) return 0;
+    if (index > bets.index.get(bet)) sum += deduction;
+  }
+  return Math.min(DEDUCTION_MAX, sum);
+}
+
+export function hasDeductions({ withdrawn }: GameRecord): boolean {
+  return withdrawn.some(({ deduction }) => deduction !== undefined);
+}
+
+/** The grade that a ruling gives to an outcome. A withdrawal is asked about its own outcome only. */
+export function gradeUnder(ruling: Ruling, position: number): Grade {
+  if (ruling.type === "graded") return ruling.grades[position] as Grade;
+  if (ruling.type === "winner") return ruling.winner === position ? "won" : "lost";
+  if (ruling.type !== "shared") return "void";
+  return ruling.winners.includes(position) ? `1/${ruling.winners.length}` : "lost";
 }
 
 /** Code of the status that a result of the game, or what else became of it, gives to a bet on an outcome. */
@@ -32,60 +67,67 @@ export function statusUnder(game: GameRecord, fate: BetFate | null, position: nu
     case "shared":
       if (isRefunded(game, fate)) return BET.void;
       return fate.winners.includes(position) ? BET.won : BET.lost;
+    case "graded":
+      return BET[statusOfGrade(fate.grades[position] as Grade)];
     default:
       return fate satisfies never;
   }
 }
 
 /** What a result of the game, or what else became of it, makes of the bets on one outcome. */
-export interface Terms {
+export type Terms = {
   /** Code of their status. */
   readonly status: number;
-  readonly pays: "nothing" | "stake" | "agreed" | "share" | "price";
-  /** By how many winners what was agreed is divided; a pool's dividend in ten-thousandths; a price. */
-  readonly rate: number;
-}
+} & (
+  | { readonly pays: "nothing" | "stake" | "agreed" }
+  /** `rate` is a pool's dividend in ten-thousandths, or the price of a cash-out. */
+  | { readonly pays: "share" | "price"; readonly rate: number }
+  /** Halves, parts and deductions: each bet is rounded by itself. */
+  | { readonly pays: "graded"; readonly grade: Grade; readonly game: GameRecord }
+);
 
 /** Looked up once for many bets. */
 export function termsUnder(game: GameRecord, fate: BetFate | null, position: number): Terms {
   const status = statusUnder(game, fate, position);
-  if (fate?.type === "cashOut") return { status, pays: "price", rate: fate.price };
-  if (status === BET.void) return { status, pays: "stake", rate: 1 };
-  if (status !== BET.won) return { status, pays: "nothing", rate: 0 };
+  if (fate === null || status === BET.open) return { status, pays: "nothing" };
+  if (fate.type === "cashOut") return { status, pays: "price", rate: fate.price };
+  if (status === BET.void) return { status, pays: "stake" };
+  const grade = gradeUnder(fate, position);
+  if (grade === "lost") return { status, pays: "nothing" };
   if (strategyOf(game).pool) {
     return { status, pays: "share", rate: dividendOf(game, winnersOf(fate), position) };
   }
-  return { status, pays: "agreed", rate: fate?.type === "shared" ? fate.winners.length : 1 };
+  return grade === "won" && !hasDeductions(game)
+    ? { status, pays: "agreed" }
+    : { status, pays: "graded", grade, game };
 }
 
 /** What a bet gets under such terms, stake included; 0 where it is open or lost. */
-export function paidUnderTerms({ pays, rate }: Terms, stake: number, odds: number): number {
-  switch (pays) {
+export function paidUnderTerms(state: BookState, terms: Terms, bet: number): number {
+  const stake = state.bets.stake.get(bet);
+  const odds = state.bets.odds.get(bet);
+  switch (terms.pays) {
     case "nothing":
       return 0;
     case "stake":
       return stake;
     case "agreed":
-      return rate === 1 ? agreedPayout(stake, odds) : Math.floor(agreedPayout(stake, odds) / rate);
+      return agreedPayout(stake, odds);
+    case "graded":
+      return paidFor(terms.grade, stake, liabilityOf(state, terms.game, bet));
     case "share":
       // The stake is part of what was backed, so the product is at most pool · scale: below 2^53.
-      return Math.floor((stake * rate) / ODDS_SCALE);
+      return Math.floor((stake * terms.rate) / ODDS_SCALE);
     case "price":
-      return rate;
+      return terms.rate;
     default:
-      return pays satisfies never;
+      return terms satisfies never;
   }
 }
 
 /** What a result of the game, or what else became of it, pays to a bet, stake included; 0 where it is open or lost. */
-export function payoutUnder(
-  game: GameRecord,
-  fate: BetFate | null,
-  position: number,
-  stake: number,
-  odds: number,
-): number {
-  return paidUnderTerms(termsUnder(game, fate, position), stake, odds);
+export function payoutUnder(state: BookState, game: GameRecord, fate: BetFate | null, bet: number): number {
+  return paidUnderTerms(state, termsUnder(game, fate, state.bets.outcome.get(bet)), bet);
 }
 
 /** Whether a result gives all stakes back. A pool that nobody has won has no one to share it. */

@@ -5,9 +5,8 @@ import type { ResettleGame } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
 import { rejected } from "../rejected.ts";
 import type { BookState } from "../state/book-state.ts";
-import { settleBets } from "../settlements/settle-bets.ts";
-import { decisionOf, resultFacts, resultKeys, sameResult } from "./decision.ts";
-import { paidUnder, settlementOf } from "./settlement.ts";
+import { decisionOf, resultFacts, sameResult } from "./decision.ts";
+import { giveResult, paidUnder, previewHashOf, settlementOf, stalePreview } from "./settlement.ts";
 
 export function resettleGame(state: BookState, command: ResettleGame): Outcome<"resettleGame"> {
   const { gameId } = command;
@@ -15,31 +14,24 @@ export function resettleGame(state: BookState, command: ResettleGame): Outcome<"
   if (game === undefined) return rejected({ code: "game_not_found", gameId });
   const result = decisionOf(game, command);
   if ("code" in result) return rejected(result);
-  if (game.status !== "settled") return rejected({ code: "wrong_status", gameStatus: game.status });
+  const undoesVoid = game.status === "voided" && command.voided === true;
+  if (game.status !== "settled" && !undoesVoid)
+    return rejected({ code: "wrong_status", gameStatus: game.status });
   const type = "resettleGame";
   const settlement = settlementOf(state, game, result);
   const replaced = game.result;
   if (sameResult(replaced, result))
     return { status: "accepted", type, gameId, changed: false, ...settlement };
+  const stale = stalePreview(command.previewHash, previewHashOf(state, game, result));
+  if (stale !== undefined) return rejected(stale);
 
   const reversed = paidUnder(state, game, replaced);
-  const resettled = state.games.change(gameId, (record) => {
-    record.result = result;
-    record.settledAt = state.at;
-  });
-  state.events.push({
-    type: "gameSettled",
-    gameId,
-    version: resettled.version,
-    ...resultKeys(result),
-    resettled: true,
-  });
-  state.counters.house -= settleBets(state, resettled, replaced, result);
+  giveResult(state, game, result, settlement.paid - reversed);
   state.note(type, {
     actor: command.actor,
     gameId,
     reason: command.reason,
-    before: { ...resultFacts(replaced), paid: reversed },
+    before: { ...(undoesVoid ? { status: "voided" } : {}), ...resultFacts(replaced), paid: reversed },
     after: { ...resultFacts(result), paid: settlement.paid },
   });
   state.tellBook();

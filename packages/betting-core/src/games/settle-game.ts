@@ -4,10 +4,8 @@ import type { SettleGame } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
 import { rejected } from "../rejected.ts";
 import type { BookState } from "../state/book-state.ts";
-import { settleBets } from "../settlements/settle-bets.ts";
-import { decisionOf, resultFacts, resultKeys, sameResult } from "./decision.ts";
-import { heldStakes } from "./standing.ts";
-import { previewHashOf, retireGame, settlementOf } from "./settlement.ts";
+import { decisionOf, resultFacts, resultOf, sameResult } from "./decision.ts";
+import { giveResult, previewHashOf, settlementOf, stalePreview } from "./settlement.ts";
 
 export function settleGame(state: BookState, command: SettleGame): Outcome<"settleGame"> {
   const { gameId } = command;
@@ -18,34 +16,17 @@ export function settleGame(state: BookState, command: SettleGame): Outcome<"sett
   const type = "settleGame";
   if (game.status === "settled") {
     if (!sameResult(game.result, result)) {
-      return rejected({ code: "already_settled", ...resultKeys(game.result) });
+      return rejected({ code: "already_settled", ...resultOf(state, game) });
     }
     return { status: "accepted", type, gameId, changed: false, ...settlementOf(state, game, result) };
   }
   if (game.status !== "closed") return rejected({ code: "wrong_status", gameStatus: game.status });
-  if (command.previewHash !== undefined) {
-    const previewHash = previewHashOf(state, game, result);
-    if (command.previewHash !== previewHash) return rejected({ code: "preview_stale", previewHash });
-  }
+  const stale = stalePreview(command.previewHash, previewHashOf(state, game, result));
+  if (stale !== undefined) return rejected(stale);
 
-  const settled = state.games.change(gameId, (record) => {
-    record.status = "settled";
-    record.result = result;
-    record.settledAt = state.at;
-  });
-  state.events.push({
-    type: "gameSettled",
-    gameId,
-    version: settled.version,
-    ...resultKeys(result),
-    resettled: false,
-  });
-  const paid = settleBets(state, settled, null, result);
-  retireGame(state, settled);
-
-  const held = heldStakes(settled) + settled.text.pricing.margin;
-  state.counters.escrow -= held;
-  state.counters.house += held - paid;
+  const settlement = settlementOf(state, game, result);
+  const { paid } = settlement;
+  giveResult(state, game, result, paid);
   state.note(type, {
     actor: command.actor,
     gameId,
@@ -54,5 +35,5 @@ export function settleGame(state: BookState, command: SettleGame): Outcome<"sett
   });
   state.tellBook();
   state.reference = 1;
-  return { status: "accepted", type, gameId, changed: true, ...settlementOf(state, settled, result) };
+  return { status: "accepted", type, gameId, changed: true, ...settlement };
 }

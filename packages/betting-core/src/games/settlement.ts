@@ -1,18 +1,29 @@
 // What settling a game pays, and what is done once a game is over.
 
+import type { Hasher } from "../digest/hasher.ts";
+import type { Grade } from "../markets/grade.ts";
 import { dividendOf } from "../pricing/tote.ts";
+import type { Rejection } from "../rejections.ts";
+import { settleBets } from "../settlements/settle-bets.ts";
 import type { BookState } from "../state/book-state.ts";
-import type { GameRecord } from "../state/game-record.ts";
-import { type Decision, resultNumber, type Ruling, winnerOf, winnersOf } from "../state/game-result.ts";
+import { type GameRecord, NONE, setDesk } from "../state/game-record.ts";
+import {
+  type Decision,
+  type GameResult,
+  resultNumber,
+  type Ruling,
+  winnersOf,
+} from "../state/game-result.ts";
 import { TAG } from "../state/tags.ts";
 import { type MinorUnits, ODDS_SCALE, trusted } from "../units.ts";
 import type { SettlementView } from "../views.ts";
+import { resultOf } from "./decision.ts";
 import { strategyOf } from "./market-prices.ts";
-import { isRefunded } from "./payout-rule.ts";
-import { heldStakes, standingOn, standingStakes } from "./standing.ts";
+import { gradeUnder, hasDeductions, isRefunded, paidUnderTerms, termsUnder } from "./payout-rule.ts";
+import { eachStandingBet, heldStakes, promisedOn, standingOn, standingStakes } from "./standing.ts";
 
-/** What settling by that decision pays: without looking at the bets, unless it is a dead heat and they are few. */
-export function settlementOf(state: BookState, game: GameRecord, decision: Decision): SettlementView {
+/** What settling by that decision pays. */
+export function settlementOf(state: BookState, game: GameRecord, decision: GameResult): SettlementView {
   const paid = paidUnder(state, game, decision);
   return {
     winners: winnersOf(decision).reduce((sum, winner) => sum + (game.betCounts[winner] as number), 0),
@@ -27,8 +38,38 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
   if (result.type === "withdrawn") return standingOn(game, result.outcome);
   if (isRefunded(game, result)) return standingStakes(game);
   if (strategyOf(game).pool) return sharesOf(state, game, winnersOf(result));
-  if (result.type === "shared") return state.deadHeats.paid(game, result.winners);
-  return (game.liabilities[winnerOf(result)] as number) - (game.cashedOut?.promised ?? 0);
+  const known = game.staked.map((_, position) =>
+    paidBySums(state, game, position, gradeUnder(result, position)),
+  );
+  let paid = known.reduce((sum: number, each) => sum + (each ?? 0), 0);
+  if (!known.includes(undefined)) return paid;
+  const terms = known.map((each, position) =>
+    each === undefined ? termsUnder(game, result, position) : undefined,
+  );
+  eachStandingBet(state, game, (bet, position) => {
+    const own = terms[position];
+    if (own !== undefined) paid += paidUnderTerms(state, own, bet);
+  });
+  return paid;
+}
+
+/** What a grade pays on an outcome, in O(1). Undefined where only the bets tell: parts such as 2/3, ties after a deduction. */
+function paidBySums(
+  { deadHeats }: BookState,
+  game: GameRecord,
+  position: number,
+  grade: Grade,
+): number | undefined {
+  if (grade === "lost" || game.betCounts[position] === 0) return 0;
+  if (grade === "won") return promisedOn(game, position);
+  if (grade === "void") return standingOn(game, position);
+  if (hasDeductions(game)) return undefined;
+  if (grade === "halfWon" || grade === "halfLost")
+    return deadHeats.halved(game, position, grade === "halfWon");
+  const divisor = Number(grade.slice(2));
+  return grade.startsWith("1/") && divisor <= game.staked.length
+    ? deadHeats.divided(game, position, divisor)
+    : undefined;
 }
 
 /** What a pool pays to all stakes on those outcomes. */
@@ -49,14 +90,59 @@ export function previewHashOf(state: BookState, game: GameRecord, decision: Deci
   const hasher = state.hasher.start(TAG.preview).word(game.text.id);
   if (decision.type === "winner") hasher.word(decision.winner);
   else hasher.integer(resultNumber(decision));
-  hasher.word(game.lastBet);
-  for (const liability of game.liabilities) hasher.integer(liability);
-  hasher.integer(game.totalStaked).finish();
-  return hasher.hex();
+  return hashBets(hasher, game).finish().hex();
 }
 
-/** Takes a game that is done out of the house's exposure and count. */
+/** Feeds the hasher with what changes when a bet joins the game or leaves it. */
+export function hashBets(hasher: Hasher, game: GameRecord): Hasher {
+  hasher.word(game.lastBet);
+  for (const liability of game.liabilities) hasher.integer(liability);
+  return hasher.integer(game.totalStaked);
+}
+
+/** The refusal of a command whose preview no longer holds. */
+export function stalePreview(asked: string | undefined, previewHash: string): Rejection | undefined {
+  return asked === undefined || asked === previewHash ? undefined : { code: "preview_stale", previewHash };
+}
+
+/**
+ * Gives a game its result, or another one, and moves the money. Audit log and `bookChanged` are the caller's.
+ *
+ * @param gain what all bettors get more than they had
+ */
+export function giveResult(
+  state: BookState,
+  before: GameRecord,
+  result: Decision,
+  gain: number,
+  byFacts = false,
+): void {
+  const replaced = before.result;
+  const game = state.games.change(before.text.id, (record) => {
+    record.status = "settled";
+    record.reason = null;
+    record.result = result;
+    record.settledAt = state.at;
+    if (record.closedAt === NONE) record.closedAt = state.at;
+    setDesk(record, { byFacts });
+  });
+  state.events.push({
+    type: "gameSettled",
+    gameId: trusted(game.text.id),
+    version: game.version,
+    ...resultOf(state, game),
+    resettled: replaced !== null,
+  });
+  settleBets(state, game, replaced, result, gain);
+  state.counters.house -= gain;
+  if (replaced === null) retireGame(state, game);
+}
+
+/** Takes a game that is done out of the house's exposure and count, and gives its escrow to the house. */
 export function retireGame(state: BookState, game: GameRecord): void {
-  state.exposeGame(game, 0);
+  const held = heldStakes(game) + game.text.pricing.margin;
+  state.counters.escrow -= held;
+  state.counters.house += held;
+  state.exposeGame(game);
   state.counters.openGames--;
 }

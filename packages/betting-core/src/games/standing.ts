@@ -1,6 +1,7 @@
 // What of a game's sums is of bets that still stand, and what the house holds for it. A bet that was cashed out stays in
 // the sums with the bets that its price stands for; one that was voided, or whose outcome was withdrawn, does not.
 
+import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 
 export function isWithdrawn({ withdrawn }: GameRecord, position: number): boolean {
@@ -11,6 +12,11 @@ export function isWithdrawn({ withdrawn }: GameRecord, position: number): boolea
 /** Stakes of the bets that stand on an outcome. */
 export function standingOn({ staked, cashedOut }: GameRecord, position: number): number {
   return (staked[position] as number) - (cashedOut?.staked[position] ?? 0);
+}
+
+/** What the bets that stand on an outcome are paid if it wins. */
+export function promisedOn({ liabilities, cashedOut }: GameRecord, position: number): number {
+  return (liabilities[position] as number) - (cashedOut?.promised ?? 0);
 }
 
 /** Stakes of all bets that stand: what goes back where nothing is decided. */
@@ -30,4 +36,21 @@ export function keptOf({ cashedOut }: GameRecord): number {
 
 function stakesOf(cashedOut: GameRecord["cashedOut"]): number {
   return cashedOut === null ? 0 : cashedOut.staked.reduce((sum, stake) => sum + stake, 0);
+}
+
+/** Visits the bets that were neither voided, sold nor withdrawn. O(bets of the game). */
+export function eachStandingBet(
+  { bets, departures }: BookState,
+  game: GameRecord,
+  visit: (bet: number, position: number) => void,
+): void {
+  for (let bet = game.lastBet; bet !== 0; bet = bets.previousOfGame.get(bet)) {
+    const position = bets.outcome.get(bet);
+    if (game.betCounts[position] !== 0 && !departures.has(bet)) visit(bet, position);
+  }
+}
+
+/** Whether the bet was neither voided, sold nor withdrawn. */
+export function stands({ bets, departures }: BookState, game: GameRecord, bet: number): boolean {
+  return !departures.has(bet) && !isWithdrawn(game, bets.outcome.get(bet));
 }

@@ -4,11 +4,11 @@
 import type { VoidGame } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
 import { rejected } from "../rejected.ts";
+import { settleBets } from "../settlements/settle-bets.ts";
 import type { BookState } from "../state/book-state.ts";
 import { VOID } from "../state/game-result.ts";
-import { settleBets } from "../settlements/settle-bets.ts";
-import { heldStakes } from "./standing.ts";
 import { retireGame } from "./settlement.ts";
+import { standingStakes } from "./standing.ts";
 
 export function voidGame(state: BookState, command: VoidGame): Outcome<"voidGame"> {
   const { gameId } = command;
@@ -26,11 +26,10 @@ export function voidGame(state: BookState, command: VoidGame): Outcome<"voidGame
     if (record.closedAt < 0) record.closedAt = state.at;
   });
   state.events.push({ type: "gameVoided", gameId, version: voided.version, status: "voided" });
-  const refunded = settleBets(state, voided, null, VOID);
+  const refunded = standingStakes(voided);
+  settleBets(state, voided, null, VOID, refunded);
+  state.counters.house -= refunded;
   retireGame(state, voided);
-  const held = heldStakes(voided) + voided.text.pricing.margin;
-  state.counters.escrow -= held;
-  state.counters.house += held - refunded;
   state.note(type, {
     actor: command.actor,
     gameId,

@@ -1,21 +1,26 @@
 // Takes an outcome out of a game: a runner that does not start. Bets on it are void and what is left is priced as if it
 // had never been there. Its stakes stood against the other outcomes, so without them the game may cost the house more
-// than its margin; then it is refused, unless it is forced. O(outcomes).
+// than its margin; then it is refused, unless it is forced. O(outcomes); a deduction looks at each bet of the game.
 
 import type { WithdrawOutcome } from "../commands.ts";
+import { DEDUCTION_MAX, isDeduction, rule4Deduction } from "../markets/deduction.ts";
+import { quote } from "../odds-history/quote.ts";
 import type { Outcome } from "../outcomes.ts";
+import { present } from "../present.ts";
 import { safeMarginOf } from "../pricing/sure-win.ts";
-import { rejected } from "../rejected.ts";
-import { bearableLossOf, slackOf, worstCaseOf } from "../risk.ts";
+import { invalid, rejected } from "../rejected.ts";
+import type { Rejection } from "../rejections.ts";
+import { bearableLossOf, excessOf } from "../risk.ts";
 import { settleBets } from "../settlements/settle-bets.ts";
 import type { BookState } from "../state/book-state.ts";
-import type { GameRecord } from "../state/game-record.ts";
-import type { Ruling } from "../state/game-result.ts";
-import { type MinorUnits, outcomeKey, OUTCOMES_MIN, outcomePosition, trusted } from "../units.ts";
-import { positionsLeft } from "./market-prices.ts";
+import { copyGame, type GameRecord, placesIn, STOP, type Withdrawal } from "../state/game-record.ts";
+import { type MinorUnits, outcomeKey, outcomePosition, trusted } from "../units.ts";
+import { positionsLeft, pricesOf } from "./market-prices.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { overridden } from "./overridden.ts";
-import { isWithdrawn, standingOn } from "./standing.ts";
+import { liabilityOf } from "./payout-rule.ts";
+import { eachStandingBet, isWithdrawn, standingOn } from "./standing.ts";
+import { stopGame } from "./stops.ts";
 
 export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Outcome<"withdrawOutcome"> {
   const { gameId, reason, force = false } = command;
@@ -28,38 +33,30 @@ export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Out
   }
   if (isWithdrawn(game, outcome)) return { status: "accepted", type, gameId, changed: false };
   if (game.result !== null) return rejected({ code: "wrong_status", gameStatus: game.status });
-  if (positionsLeft(game).length <= OUTCOMES_MIN) {
-    return rejected({ code: "invalid_request", path: "outcome", message: "must leave two others" });
-  }
-  const excess = excessWithoutOutcome(state, game, outcome);
+  const wrong = faultOf(game, outcome, command);
+  if (wrong !== undefined) return rejected(wrong);
+  const { after, withdrawal, excess, beyondMargin } = planWithdrawal(state, game, command);
   if (excess > 0 && !force) {
     return rejected({ code: "margin_exceeded", excess: trusted<MinorUnits>(excess) });
   }
 
-  const beyondMargin = lossExcess(game, outcome, game.text.pricing.margin);
-  const ruling: Ruling = { type: "withdrawn", outcome };
   const bets = game.betCounts[outcome] as number;
   const refunded = standingOn(game, outcome);
-  const events = state.events.length;
-  if (bets > 0) settleBets(state, game, null, ruling);
-  const { index, at } = state;
   const changed = state.games.change(gameId, (record) => {
-    withdraw(record, { outcome, index, at, forced: beyondMargin > 0 });
+    takeOutcomeOut(record, { ...withdrawal, forced: beyondMargin > 0 });
+    record.liabilities = after.liabilities;
+    if (record.quotes !== null) quote(state, record, record.text.virtual.with(outcome, 0));
   });
   state.counters.escrow -= refunded;
-  state.exposeGame(changed, worstCaseOf(changed.totalStaked, changed.liabilities));
-  // The game comes before its bets.
-  state.events.splice(
-    events,
-    0,
-    {
-      type: "outcomeWithdrawn",
-      gameId,
-      version: changed.version,
-      outcome: outcomeKey(outcome),
-    },
+  state.exposeGame(changed);
+  const { version } = changed;
+  state.events.push(
+    { type: "outcomeWithdrawn", gameId, version, outcome: outcomeKey(outcome) },
     oddsChanged(changed),
   );
+  // The other prices of a quoted game are too long now.
+  if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, reason);
+  if (bets > 0) settleBets(state, changed, null, { type: "withdrawn", outcome }, refunded);
   state.note(type, {
     actor: command.actor,
     gameId,
@@ -69,6 +66,7 @@ export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Out
       outcome: command.outcome,
       status: "withdrawn",
       refunded,
+      ...present("deduction", withdrawal.deduction),
       ...overridden(excess, beyondMargin),
     },
   });
@@ -77,39 +75,77 @@ export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Out
   return { status: "accepted", type, gameId, changed: true };
 }
 
-/**
- * By how much the worst outcome that is left would pass what the game may lose, where it does not already. In a book that
- * refuses unsafe pricing, also by how much the margin would be too wide for the outcomes that are left.
- */
-export function excessWithoutOutcome({ counters }: BookState, game: GameRecord, outcome: number): number {
-  const excess = lossExcess(game, outcome, bearableLossOf(game.text.pricing));
-  if (!counters.refuseUnsafePricing) return excess;
-  const before = positionsLeft(game);
-  const left = before.filter((position) => position !== outcome);
-  return Math.max(excess, tooWideFor(game, left) - tooWideFor(game, before));
-}
-
-function lossExcess(game: GameRecord, outcome: number, bearable: number): number {
-  const { totalStaked, liabilities } = game;
-  const refunded = standingOn(game, outcome);
-  let excess = 0;
-  for (const position of positionsLeft(game)) {
-    if (position === outcome) continue;
-    const liability = liabilities[position] as number;
-    const passed = Math.min(0, slackOf(totalStaked, bearable, liability));
-    excess = Math.max(excess, passed - slackOf(totalStaked - refunded, bearable, liability));
+function faultOf(
+  game: GameRecord,
+  outcome: number,
+  { deduction = 0 }: WithdrawOutcome,
+): Rejection | undefined {
+  if ((game.desk?.kind?.type ?? "outright") !== "outright") {
+    return invalid("outcome", "cannot be withdrawn: of markets, only an outright can lose an outcome");
   }
-  return excess;
+  const least = placesIn(game) + 1;
+  if (positionsLeft(game).length <= least)
+    return invalid("outcome", `must leave ${least === 2 ? "two" : least} others`);
+  if (deduction === 0) return undefined;
+  if (!["quoted", "ratio/pre", "ratio/post"].includes(game.text.pricing.strategy)) {
+    return invalid("deduction", "is for games priced by quoted, ratio/pre or ratio/post");
+  }
+  if (deduction === "rule4") {
+    return pricesOf(game).odds[outcome] === 0
+      ? invalid("deduction", "rule4 needs odds, and the outcome has none; give a percent")
+      : undefined;
+  }
+  return isDeduction(deduction)
+    ? undefined
+    : invalid("deduction", `must be a multiple of 5 up to ${DEDUCTION_MAX}, or "rule4"`);
 }
 
-/** How much of the game's margin would let bettors win for sure if these were all of its outcomes. */
-function tooWideFor({ text }: GameRecord, positions: readonly number[]): number {
-  const opening = positions.map((position) => text.virtual[position] as number);
+interface WithdrawalPlan {
+  readonly withdrawal: Withdrawal;
+  /** A copy of the game as the withdrawal would leave it. */
+  readonly after: GameRecord;
+  /**
+   * By how much the game could then lose more than it may. In a book that refuses unsafe pricing, also by how much the
+   * margin would be too wide for the outcomes that are left.
+   */
+  readonly excess: number;
+  readonly beyondMargin: number;
+}
+
+export function planWithdrawal(state: BookState, game: GameRecord, command: WithdrawOutcome): WithdrawalPlan {
+  const { index, at, counters } = state;
+  const { pricing } = game.text;
+  const outcome = outcomePosition(command.outcome);
+  const deduction =
+    command.deduction === "rule4"
+      ? rule4Deduction(pricesOf(game).odds[outcome] as number)
+      : (command.deduction ?? 0);
+  const withdrawal = { outcome, index, at, forced: false, ...(deduction === 0 ? {} : { deduction }) };
+  const after = copyGame(game, game.generation);
+  takeOutcomeOut(after, withdrawal);
+  if (deduction > 0) sumLiabilities(state, after);
+  const tooWide = counters.refuseUnsafePricing ? tooWideFor(after) - tooWideFor(game) : 0;
+  const excess = Math.max(tooWide, excessOf(game, after, bearableLossOf(pricing)));
+  return { withdrawal, after, excess, beyondMargin: excessOf(game, after, pricing.margin) };
+}
+
+/** Each payout is rounded by itself, so the sums after a deduction come from the bets. */
+function sumLiabilities(state: BookState, game: GameRecord): void {
+  const liabilities = game.liabilities.fill(game.cashedOut?.promised ?? 0);
+  eachStandingBet(state, game, (bet, position) => {
+    liabilities[position] = (liabilities[position] as number) + liabilityOf(state, game, bet);
+  });
+}
+
+/** How much of the game's margin would let bettors win for sure on the outcomes that are left. */
+function tooWideFor(game: GameRecord): number {
+  const { text } = game;
+  const opening = positionsLeft(game).map((position) => text.virtual[position] as number);
   return Math.max(0, text.pricing.margin - safeMarginOf(text.pricing, opening));
 }
 
 /** Takes the bets on an outcome that stand out of a game's sums, and the outcome out of its market. */
-export function withdraw(game: GameRecord, withdrawal: GameRecord["withdrawn"][number]): void {
+export function takeOutcomeOut(game: GameRecord, withdrawal: Withdrawal): void {
   const { outcome } = withdrawal;
   const refunded = standingOn(game, outcome);
   game.staked[outcome] = (game.staked[outcome] as number) - refunded;

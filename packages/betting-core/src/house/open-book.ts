@@ -1,15 +1,27 @@
 // Opens the book with the house's money and the rules that all replicas share.
 
 import type { OpenBook } from "../commands.ts";
+import { DEFAULT_RULES } from "../default-pricing.ts";
 import { BANKROLL_MAX } from "../money.ts";
-import type { AcceptedOutcome } from "../outcomes.ts";
+import type { Outcome } from "../outcomes.ts";
+import { invalid, rejected } from "../rejected.ts";
 import type { BookState } from "../state/book-state.ts";
+import { adoptRules, changedRules, rulesFault } from "./rules.ts";
 
-export function openBook(state: BookState, command: OpenBook): AcceptedOutcome<"openBook"> {
+export function openBook(state: BookState, command: OpenBook): Outcome<"openBook"> {
   const { counters } = state;
   if (counters.opened) return { status: "accepted", type: "openBook", changed: false };
+  const wrong = command.rules === undefined ? undefined : rulesFault(command.rules);
+  if (wrong !== undefined) return rejected(invalid(`rules.${wrong.path}`, wrong.message));
   counters.opened = true;
   counters.welcomeBalance = command.welcomeBalance;
+  // Rules that were set before the book was opened give way to these.
+  state.rules = null;
+  if (command.rules !== undefined) {
+    const welcome = { amount: command.welcomeBalance, stakeFirst: true };
+    state.raise(2);
+    adoptRules(state, changedRules({ ...DEFAULT_RULES, welcome }, command.rules));
+  }
   counters.refuseUnsafePricing = command.refuseUnsafePricing;
   // House money may have been added before the book was opened: it counts on.
   const bankroll = Math.min(command.openingBankroll, BANKROLL_MAX - counters.openingBankroll);

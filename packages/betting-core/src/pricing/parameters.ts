@@ -14,15 +14,13 @@ export const POOL_MAX = 900_000_000_000;
 export const SMALLEST_STAKE = 1;
 
 export function faultOf(pricing: Pricing, outcomes: number, chanceMin = 0): PricingFault | undefined {
-  const { virtualStake, commissionBp, margin, tick, prior } = pricing;
+  const { virtualStake, commissionBp, prior } = pricing;
   if (!isIntegerIn(virtualStake, 1, AMOUNT_MAX) || virtualStake * outcomes > POOL_MAX) {
     return fault("virtualStake", `must be at least 1, and all outcomes together at most ${POOL_MAX}`);
   }
   if (!isIntegerIn(commissionBp, 0, BASIS_POINTS - 1)) return fault("commissionBp", "must be 0 to 9999");
-  if (!isIntegerIn(margin, 0, AMOUNT_MAX)) return fault("margin", `must be 0 to ${AMOUNT_MAX}`);
-  if (!isIntegerIn(tick, 1, ODDS_SCALE) || ODDS_SCALE % tick !== 0) {
-    return fault("tick", `must divide ${ODDS_SCALE}`);
-  }
+  const shared = sharedFaultOf(pricing);
+  if (shared !== undefined) return shared;
   if (prior !== undefined) {
     if (prior.length !== outcomes) return fault("prior", "must have one entry an outcome");
     if (!prior.every((chance) => isIntegerIn(chance, chanceMin, BASIS_POINTS))) {
@@ -33,6 +31,18 @@ export function faultOf(pricing: Pricing, outcomes: number, chanceMin = 0): Pric
     }
   }
   return undefined;
+}
+
+/** What is wrong with the fields that every strategy has. */
+export function sharedFaultOf({ margin, tick, pushBp = 0, stakeMin }: Pricing): PricingFault | undefined {
+  if (!isIntegerIn(margin, 0, AMOUNT_MAX)) return fault("margin", `must be 0 to ${AMOUNT_MAX}`);
+  if (!isIntegerIn(tick, 1, ODDS_SCALE) || ODDS_SCALE % tick !== 0) {
+    return fault("tick", `must divide ${ODDS_SCALE}`);
+  }
+  if (!isIntegerIn(pushBp, 0, BASIS_POINTS - 1)) return fault("pushBp", "must be 0 to 9999");
+  return isIntegerIn(stakeMin ?? 0, 0, AMOUNT_MAX)
+    ? undefined
+    : fault("stakeMin", `must be 0 to ${AMOUNT_MAX}`);
 }
 
 /** The virtual stakes of all outcomes together, split by the prior. */
@@ -53,10 +63,10 @@ export function oddsOnTick(profit: number, tick: number): number {
   return shown < ODDS_SCALE + tick ? 0 : shown;
 }
 
-function fault(field: keyof Pricing, message: string): PricingFault {
+export function fault(field: keyof Pricing, message: string): PricingFault {
   return { path: `pricing.${field}`, message };
 }
 
-function isIntegerIn(value: number, min: number, max: number): boolean {
+export function isIntegerIn(value: number, min: number, max: number): boolean {
   return Number.isSafeInteger(value) && value >= min && value <= max;
 }

@@ -3,6 +3,7 @@
 import type { PricingStrategyName } from "../commands.ts";
 import { cpmm } from "./cpmm.ts";
 import { lmsr } from "./lmsr.ts";
+import { quoted } from "./quoted.ts";
 import { ratioPost } from "./ratio-post.ts";
 import { ratioPre } from "./ratio-pre.ts";
 import type { PricingStrategy } from "./strategy.ts";
@@ -21,6 +22,8 @@ export function strategyNamed(name: PricingStrategyName): PricingStrategy {
       return lmsr;
     case "tote":
       return tote;
+    case "quoted":
+      return quoted;
     default:
       return name satisfies never;
   }

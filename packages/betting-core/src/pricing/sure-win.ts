@@ -3,6 +3,7 @@
 // stakes lets one walk round. Market makers with a cost function (cpmm, lmsr) and pools have no such walk.
 
 import type { Pricing } from "../commands.ts";
+import { isArbitrage } from "../markets/arbitrage.ts";
 import { exp, log1p } from "../numbers/elementary.ts";
 import { mulDiv } from "../numbers/mul-div.ts";
 import { BASIS_POINTS, type MinorUnits, ODDS_SCALE, type OutcomeKey, outcomeKey, trusted } from "../units.ts";
@@ -41,7 +42,8 @@ export interface UnsafePricing {
  *
  * @param opening stakes of the outcomes that may win, as the strategy made them
  */
-export function isUnsafe(pricing: Pricing, opening: readonly number[]): boolean {
+export function isUnsafe(pricing: Pricing, opening: readonly number[], places = 1): boolean {
+  if (pricing.strategy === "quoted") return isArbitrage(opening, places);
   const margin =
     pricing.strategy === "ratio/pre" ? pairMarginOf(pricing, opening) : safeMarginOf(pricing, opening);
   return pricing.margin > margin;
@@ -78,6 +80,7 @@ export function safeMarginOf(pricing: Pricing, opening: readonly number[]): numb
     case "cpmm":
     case "lmsr":
     case "tote":
+    case "quoted":
       return Number.POSITIVE_INFINITY;
     default:
       return pricing.strategy satisfies never;

@@ -1,10 +1,10 @@
 // Accounts, their bets and their ledger.
 
+import { withdrawableOf } from "../accounts/withdraw.ts";
 import type { BetsQuery, PageQuery } from "../book.ts";
-import { statusUnder } from "../games/payout-rule.ts";
-import type { BookState } from "../state/book-state.ts";
 import type { ComingRow } from "../settlements/coming-rows.ts";
 import { accountNow } from "../settlements/unwritten-rows.ts";
+import type { BookState } from "../state/book-state.ts";
 import { BET, BET_STATUSES, CAUSE, LEDGER_CAUSES } from "../state/codes.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import {
@@ -18,7 +18,7 @@ import {
   type UserId,
 } from "../units.ts";
 import type { AccountView, BetDetailView, Page, TransactionCause, TransactionView } from "../views.ts";
-import { betDetailView, fateOf } from "./bet-view.ts";
+import { betDetailView, betStatusOf } from "./bet-view.ts";
 import { pageOf } from "./paging.ts";
 import { Statement } from "./statement.ts";
 
@@ -33,6 +33,7 @@ export function accountView(state: BookState, userId: UserId): AccountView | und
   return {
     userId,
     balance: trusted<MinorUnits>(balance),
+    withdrawable: withdrawableOf(state, row),
     openStake: trusted<MinorUnits>(openStake),
     seq: trusted<Sequence>(seq),
     openedAt: trusted<UnixMillis>(ledger.at.get(opening)),
@@ -71,7 +72,7 @@ export function betsPage(state: BookState, query: BetsQuery): Page<BetDetailView
     (row) => {
       const bet = rows.betAt(row);
       if (bet === 0) return undefined;
-      if (status >= 0 && statusOf(state, bet) !== status) return undefined;
+      if (status >= 0 && betStatusOf(state, bet) !== status) return undefined;
       if (isOpen) openLeft -= bets.stake.get(bet);
       if (game !== undefined && bets.game.get(bet) !== game.text.id) return undefined;
       return betDetailView(state, bet);
@@ -98,12 +99,6 @@ function betRows({ bets }: BookState, game: GameRecord | undefined): BetRows {
     betAt: (bet) => bet,
     has: (bet) => bet <= bets.count && (game === undefined || bets.game.get(bet) === game.text.id),
   };
-}
-
-function statusOf(state: BookState, bet: number): number {
-  const { bets, games } = state;
-  const game = games.get(bets.game.get(bet)) as GameRecord;
-  return statusUnder(game, fateOf(state, bet), bets.outcome.get(bet));
 }
 
 /** The ledger's rows with those that are still to be written. Which are which may change from page to page. */
@@ -157,6 +152,8 @@ function viewOf(
     cause: LEDGER_CAUSES[cause] as TransactionCause,
     amount: trusted<MinorUnits>(amount),
     balance: trusted<MinorUnits>(balance),
-    ...(bet === 0 ? {} : { gameId: trusted<GameId>(bets.game.get(bet)), betId: trusted<BetId>(bet) }),
+    ...(bet === 0 || cause === CAUSE.welcome
+      ? {}
+      : { gameId: trusted<GameId>(bets.game.get(bet)), betId: trusted<BetId>(bet) }),
   };
 }

@@ -3,6 +3,7 @@
 
 import type { PageQuery } from "../book.ts";
 import { heldStakes, keptOf } from "../games/standing.ts";
+import { present } from "../present.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { type GameId, type LogIndex, type MinorUnits, trusted, type UnixMillis } from "../units.ts";
@@ -33,7 +34,7 @@ export function houseAtFirst(state: BookState): number {
   return walk.house;
 }
 
-type Movement = Pick<HouseMovementView, "cause" | "amount" | "gameId" | "userId">;
+type Movement = Pick<HouseMovementView, "cause" | "amount" | "fixtureId" | "gameId" | "userId">;
 
 class HouseWalk {
   movement: HouseMovementView | undefined;
@@ -112,7 +113,9 @@ function movementOf(state: BookState, record: AuditView): Movement | undefined {
       const game = gameOf(state, gameId);
       return {
         cause: "result",
-        amount: money(heldStakes(game) + game.text.pricing.margin - numberOf(after, "paid")),
+        amount: money(
+          heldStakes(game) + voidedLate(state, game) + game.text.pricing.margin - numberOf(after, "paid"),
+        ),
         ...of,
       };
     }
@@ -128,17 +131,51 @@ function movementOf(state: BookState, record: AuditView): Movement | undefined {
         amount: money(gameOf(state, gameId).text.pricing.margin + keptOf(gameOf(state, gameId))),
         ...of,
       };
+    case "putFixture":
+      return notedMovement("margin", record);
+    case "recordFacts":
+      return notedMovement(numberOf(after, "settled") > 0 ? "result" : "adjustment", record);
+    case "voidBet":
+    case "voidBets":
+    case "writeOff":
+      return notedMovement("adjustment", record);
+    case "changeFixture":
+    case "setPrices":
+    case "rescheduleGame":
+    case "setTerms":
+    case "setRules":
     case "suspendGame":
     case "resumeGame":
     case "closeGame":
     case "setLimits":
     case "revealSeed":
-    case "voidBet":
     case "withdrawOutcome":
       return undefined;
     default:
       return action satisfies never;
   }
+}
+
+/** Of a record that has the house's money before and after. */
+function notedMovement(cause: Movement["cause"], record: AuditView): Movement | undefined {
+  const { before, after, fixtureId, gameId, userId } = record;
+  const amount = money(numberOf(after, "house") - numberOf(before, "house"));
+  if (amount === 0 && cause !== "result") return undefined;
+  return {
+    cause,
+    amount,
+    ...present("fixtureId", fixtureId),
+    ...present("gameId", gameId),
+    ...present("userId", userId),
+  };
+}
+
+/** The stakes that left the game's sums after its result. */
+function voidedLate({ bets, departures }: BookState, game: GameRecord): number {
+  const gone = departures
+    .ofGame(game.text.id)
+    .filter(({ late, replacedBy }) => late === true && replacedBy === undefined);
+  return gone.reduce((sum, { bet }) => sum + bets.stake.get(bet), 0);
 }
 
 /** House money may have been added before the book was opened. */

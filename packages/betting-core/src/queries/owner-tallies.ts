@@ -1,12 +1,12 @@
 // How many users a result would pay: counted bet by bet, in slices where one wants, and kept, so that the next preview
 // looks at new bets only. Not state: each replica counts when it is asked.
 
-import { isRefunded, statusUnder } from "../games/payout-rule.ts";
+import { gradeUnder, isRefunded, statusUnder } from "../games/payout-rule.ts";
 import { isWithdrawn } from "../games/standing.ts";
 import type { BookState } from "../state/book-state.ts";
 import { BET } from "../state/codes.ts";
 import type { GameRecord } from "../state/game-record.ts";
-import { type Decision, resultNumber } from "../state/game-result.ts";
+import type { Decision } from "../state/game-result.ts";
 
 /** Previews of so many games and decisions are kept; each holds a bit for every account. */
 const TALLIES_MAX = 16;
@@ -48,7 +48,7 @@ export class OwnerTallies {
   }
 
   #tallyOf({ departures }: BookState, game: GameRecord, decision: Decision): Tally {
-    const name = `${game.text.id} ${resultNumber(decision)}`;
+    const name = `${game.text.id} ${JSON.stringify(decision)}`;
     // A pool of which nobody backed the winner pays everybody, until somebody does.
     const refunded = isRefunded(game, decision);
     const voided = departures.ofGame(game.text.id).length + game.withdrawn.length;
@@ -77,7 +77,7 @@ function take(
   tally.next = bets.previousOfGame.get(bet);
   const position = bets.outcome.get(bet);
   if (departures.has(bet) || isWithdrawn(game, position)) return;
-  if (statusUnder(game, decision, position) === BET.lost) return;
+  if (statusUnder(game, decision, position) === BET.lost && gradeUnder(decision, position) === "lost") return;
   const account = ledger.account.get(bets.posting.get(bet));
   const place = account >>> 3;
   if (place >= tally.seen.length) {

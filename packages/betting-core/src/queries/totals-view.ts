@@ -10,6 +10,8 @@ export function totalsView(state: BookState): TotalsView {
     house: trusted<MinorUnits>(counters.house),
     escrow: trusted<MinorUnits>(counters.escrow),
     balances: trusted<MinorUnits>(counters.balances),
+    debts: trusted<MinorUnits>(state.accounts.debts),
+    customerFunds: trusted<MinorUnits>(counters.balances + state.accounts.debts),
     openingBankroll: trusted<MinorUnits>(counters.openingBankroll),
     deposits: trusted<MinorUnits>(counters.deposits),
     withdrawals: trusted<MinorUnits>(counters.withdrawals),

@@ -2,20 +2,31 @@
 
 import { betLimitReached, depositLimitReached, exclusionOf } from "../accounts/limits.ts";
 import { balanceOrWelcome } from "../accounts/open-account.ts";
+import { capFor } from "../accounts/terms.ts";
+import { tooLittleToWithdraw } from "../accounts/withdraw.ts";
 import { cashOutOffer } from "../bets/cash-out.ts";
-import { excessWithout } from "../bets/void-bet.ts";
-import type { Command } from "../commands.ts";
+import { tooSmall } from "../bets/decide-bet.ts";
+import { betsToVoid } from "../bets/void-bets.ts";
+import { excessOfVoiding } from "../bets/voiding.ts";
+import type { ChangeFixture, Command, CreateGame, PutFixture, RecordFacts } from "../commands.ts";
+import { factsHash, withdrawnIn } from "../fixtures/plan-facts.ts";
+import { freeMoneyOf } from "../games/create-game.ts";
+import { decisionOf, resultOf } from "../games/decision.ts";
 import { oddsFor, pricesOf, strategyOf } from "../games/market-prices.ts";
-import { decisionOf, resultKeys } from "../games/decision.ts";
 import { statusUnder } from "../games/payout-rule.ts";
-import { isWithdrawn } from "../games/standing.ts";
-import { excessWithoutOutcome } from "../games/withdraw-outcome.ts";
-import { fateOf } from "../queries/bet-view.ts";
-import { BET_STATUSES } from "../state/codes.ts";
 import { previewHashOf } from "../games/settlement.ts";
+import { isWithdrawn } from "../games/standing.ts";
+import { statusAt } from "../games/stops.ts";
+import { planWithdrawal } from "../games/withdraw-outcome.ts";
+import { rulesOf } from "../house/rules.ts";
+import { present } from "../present.ts";
+import { fateOf } from "../queries/bet-view.ts";
+import { invalid } from "../rejected.ts";
 import type { Rejection, RejectionCode, RejectionOf } from "../rejections.ts";
 import type { BookState } from "../state/book-state.ts";
-import { type GameRecord, NONE } from "../state/game-record.ts";
+import { BET_STATUSES } from "../state/codes.ts";
+import { fixtureStateOf } from "../state/fixtures-table.ts";
+import type { GameRecord } from "../state/game-record.ts";
 import {
   type BetId,
   type GameId,
@@ -25,9 +36,11 @@ import {
   trusted,
   type UnixMillis,
 } from "../units.ts";
-import type { BetStatus, GameStatus } from "../views.ts";
+import type { BetStatus } from "../views.ts";
 
 export function refusalAgain(state: BookState, command: Command, code: RejectionCode): Rejection {
+  if (command.type === "putFixture" || "fixtureId" in command)
+    return fixtureRefusalAgain(state, command, code);
   const gameId = gameOf(state, command);
   const game = state.games.get(gameId);
   const outcome = outcomeOf(command, game);
@@ -43,7 +56,7 @@ export function refusalAgain(state: BookState, command: Command, code: Rejection
       return { code, outcome };
     case "betting_closed":
     case "wrong_status":
-      return { code, gameStatus: statusNow(state, game) };
+      return { code, gameStatus: game === undefined ? "closed" : statusAt(game, state.at) };
     case "excluded":
       return { code, excludedUntil: exclusionOf(state, account, state.at) ?? state.at };
     case "invalid_odds":
@@ -57,23 +70,22 @@ export function refusalAgain(state: BookState, command: Command, code: Rejection
       };
     }
     case "stake_too_small":
-      return { code, stake: "stake" in command ? command.stake : trusted<MinorUnits>(0) };
+      return tooSmall(state, game as GameRecord, "stake" in command ? command.stake : trusted(0));
     case "stake_above_cap":
-      return { code, cap: trusted<MinorUnits>(openCap(game, position)) };
+      return { code, cap: trusted<MinorUnits>(capFor(state, account, openCap(game, position))) };
     case "limit_reached":
       return limitAgain(state, command);
     case "insufficient_balance":
+      if (command.type === "withdraw") return tooLittleToWithdraw(state, account);
       return { code, balance: trusted<MinorUnits>(balanceOrWelcome(state, account)) };
     case "already_settled":
-      return { code, ...resultKeys(game?.result ?? null) };
+      return { code, ...(game === undefined ? {} : resultOf(state, game)) };
     case "preview_stale":
       return { code, previewHash: previewNow(state, game, command) };
     case "house_underfunded":
-      return {
-        code,
-        house: trusted<MinorUnits>(state.counters.house),
-        margin: "pricing" in command ? command.pricing.margin : trusted<MinorUnits>(0),
-      };
+      return underfunded(state, command.type === "createGame" ? [command] : []);
+    case "prices_changed":
+      return { code, priceVersion: game?.desk?.priceVersion ?? 0 };
     case "bet_not_found":
       return { code, betId: betOf(command) };
     case "margin_exceeded":
@@ -96,17 +108,52 @@ export function refusalAgain(state: BookState, command: Command, code: Rejection
       return { code };
     case "reveal_too_late":
       return { code, revealBy: trusted<UnixMillis>(state.draws.get(gameId)?.revealBy ?? 0) };
+    case "book_version":
+    case "fixture_not_found":
     case "invalid_request":
-      return { code, path: "", message: "refused before with the same key" };
+      return invalid("", "refused before with the same key");
     default:
       return code satisfies never;
   }
 }
 
+function fixtureRefusalAgain(
+  state: BookState,
+  command: PutFixture | ChangeFixture | RecordFacts,
+  code: RejectionCode,
+): Rejection {
+  const fixtureId =
+    command.type === "putFixture" ? (state.fixtures.find(command.ref)?.id ?? 0) : command.fixtureId;
+  const fixture = state.fixtures.get(fixtureId);
+  if (command.type === "putFixture" && code === "house_underfunded")
+    return underfunded(state, command.markets);
+  if (fixture === undefined || code === "fixture_not_found") return { code: "fixture_not_found", fixtureId };
+  if (command.type !== "recordFacts" || code === "wrong_status")
+    return { code: "wrong_status", state: fixtureStateOf(fixture) };
+  if (code === "preview_stale") return { code, previewHash: factsHash(state, fixture, command.facts) };
+  if (code === "outcome_withdrawn")
+    return { code, outcome: withdrawnIn(state, fixture, command.facts) ?? "" };
+  return { code: "already_settled", ...present("facts", fixture.facts ?? undefined) };
+}
+
+function underfunded(state: BookState, games: readonly Pick<CreateGame, "pricing">[]): Rejection {
+  const margin = games.reduce(
+    (sum, { pricing }) => sum + (pricing.margin ?? rulesOf(state).pricing.margin),
+    0,
+  );
+  return { code: "house_underfunded", house: freeMoneyOf(state), margin: trusted(margin) };
+}
+
 function excessNow(state: BookState, game: GameRecord, command: Command): number {
-  if (command.type !== "withdrawOutcome") return excessWithout(state, game, betOf(command));
-  const position = outcomePosition(command.outcome);
-  return isWithdrawn(game, position) ? 0 : excessWithoutOutcome(state, game, position);
+  if (command.type === "voidBets")
+    return excessOfVoiding(state, { game, bets: betsToVoid(state, game, command) });
+  if (command.type === "voidBet") {
+    // Version 1 tests the outcomes, also once there is a result.
+    const tested = state.version === 1 ? { ...game, result: null } : game;
+    return excessOfVoiding(state, { game: tested, bets: [command.betId], odds: command.odds });
+  }
+  if (command.type !== "withdrawOutcome" || isWithdrawn(game, outcomePosition(command.outcome))) return 0;
+  return planWithdrawal(state, game, command).excess;
 }
 
 function betOf(command: Command): BetId {
@@ -134,16 +181,9 @@ function outcomesOf(game: GameRecord | undefined): number {
 }
 
 function previewNow(state: BookState, game: GameRecord | undefined, command: Command): string {
-  if (game === undefined || command.type !== "settleGame") return "";
+  if (game === undefined || (command.type !== "settleGame" && command.type !== "resettleGame")) return "";
   const decision = decisionOf(game, command);
   return "code" in decision ? "" : previewHashOf(state, game, decision);
-}
-
-/** A game past its closing time counts as closed before the tick that closes it. */
-function statusNow(state: BookState, game: GameRecord | undefined): GameStatus {
-  if (game === undefined) return "closed";
-  const { closesAt } = game.text;
-  return game.status === "open" && closesAt !== NONE && closesAt <= state.at ? "closed" : game.status;
 }
 
 /** What the bet's stake would get. */

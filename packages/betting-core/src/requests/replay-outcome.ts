@@ -1,17 +1,26 @@
 // The first outcome of a key again: rebuilt from what it made, so that a record needs no stored answer.
 
 import { UNCHANGED } from "../accounts/set-limits.ts";
-import { limitsView } from "../queries/limits-view.ts";
-import { betViewAsPlaced } from "../queries/bet-view.ts";
+import { termsIn } from "../accounts/terms.ts";
+import { writtenOff } from "../accounts/write-off.ts";
+import { voidedBet } from "../bets/void-bet.ts";
+import { voidedBets } from "../bets/void-bets.ts";
+import { waitingOutcome } from "../bets/waiting-bets.ts";
 import type { Command } from "../commands.ts";
 import { invariant } from "../errors.ts";
+import { putOutcome } from "../fixtures/put-fixture.ts";
+import { factsUnchanged } from "../fixtures/record-facts.ts";
 import { decisionOf } from "../games/decision.ts";
 import { settlementOf } from "../games/settlement.ts";
+import { rulesView } from "../house/rules.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
+import { betViewAsPlaced } from "../queries/bet-view.ts";
+import { limitsView } from "../queries/limits-view.ts";
 import { rejected } from "../rejected.ts";
 import type { RejectionCode } from "../rejections.ts";
 import type { BookState } from "../state/book-state.ts";
 import { COMMAND, REQUEST_RESULTS, RESULT } from "../state/codes.ts";
+import type { FixtureRecord } from "../state/fixtures-table.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { type GameId, type LogIndex, type MinorUnits, type Sequence, trusted } from "../units.ts";
 import { refusalAgain } from "./refusal-again.ts";
@@ -34,6 +43,9 @@ export function replayOf(state: BookState, slot: Slot, command: Command): Applie
     };
   }
   const commandIndex = trusted<LogIndex>(expires ? record.index : state.ledger.index.get(posting));
+  if (result === RESULT.waiting) {
+    return { outcome: waitingOutcome(state, commandIndex), replayed: true, commandIndex, events: [] };
+  }
   return {
     outcome:
       result === RESULT.accepted
@@ -84,6 +96,8 @@ function acceptedAgain(
     case "voidGame":
     case "withdrawOutcome":
     case "revealSeed":
+    case "setPrices":
+    case "rescheduleGame":
       return { status, type: command.type, gameId: command.gameId, changed: reference === 1 };
     case "settleGame":
     case "resettleGame": {
@@ -94,7 +108,21 @@ function acceptedAgain(
       return { status, type: command.type, gameId: command.gameId, changed: reference === 1, ...settlement };
     }
     case "voidBet":
-      return { status, type: command.type, betId: command.betId, changed: reference === 1 };
+      return voidedBet(state, command.betId, reference === 1);
+    case "voidBets":
+      return voidedBets(state, command.gameId, index);
+    case "putFixture":
+      return putOutcome(state.fixtures.find(command.ref) as FixtureRecord, reference);
+    case "changeFixture":
+      return { status, type: command.type, fixtureId: command.fixtureId, changed: reference === 1 };
+    case "recordFacts":
+      return factsUnchanged(state, command.fixtureId);
+    case "setTerms":
+      return { status, type: command.type, terms: termsIn(command), changed: reference === 1 };
+    case "setRules":
+      return { status, type: command.type, rules: rulesView(state), changed: reference === 1 };
+    case "writeOff":
+      return writtenOff(state, reference, index);
     case "cashOut": {
       const price = trusted<MinorUnits>(state.ledger.amountOf(posting));
       return { status, type: command.type, betId: command.betId, price, ...bookedBy(state, posting) };
@@ -107,6 +135,7 @@ function acceptedAgain(
     case "addBankroll":
       return { status, type: command.type, house: trusted<MinorUnits>(state.counters.house) };
     case "openBook":
+    case "saltHistory":
       return { status, type: command.type, changed: reference === 1 };
     case "expire":
       return { status, type: command.type, closedGames: 0, droppedRequests: 0 };

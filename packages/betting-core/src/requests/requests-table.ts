@@ -6,7 +6,7 @@ import type { Scatter } from "../columns/scatter.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
 import type { BetsTable } from "../state/bets-table.ts";
-import { COMMAND } from "../state/codes.ts";
+import { COMMAND, RESULT } from "../state/codes.ts";
 import { DEAD, RequestRows } from "./request-rows.ts";
 
 /** A bet that was accepted: kept as long as that is. */
@@ -15,7 +15,7 @@ const BET = 0;
 export const KEPT = 1;
 /** Accepted otherwise: a day of log time. */
 export const DAY = 2;
-/** Refused: an hour of log time. */
+/** Refused, or a feed's prices: an hour of log time. */
 export const HOUR = 3;
 export type Lifetime = typeof KEPT | typeof DAY | typeof HOUR;
 
@@ -82,7 +82,8 @@ export class RequestsTable implements Match {
     this.#found = slot;
     const lifetime = slot & 3;
     if (slot === 0 || lifetime === BET || lifetime === KEPT) return slot;
-    const { at: times } = this.#byLifetime[lifetime] as RequestRows;
+    const { at: times, result } = this.#byLifetime[lifetime] as RequestRows;
+    if (result.get(rowOf(slot)) === RESULT.waiting) return slot;
     return at < times.get(rowOf(slot)) + (LIFETIME_MS[lifetime] as number) ? slot : 0;
   }
 

@@ -32,6 +32,7 @@ export function settledFor(
     return undefined;
   const history = new BalanceHistory(state, account);
   const events: (BetSettled | BalanceChanged)[][] = [];
+  let toldIndex = 0;
   // From the newest on: the history goes backwards.
   for (let at = settlements.length - 1; at >= 0; at--) {
     const settlement = settlements[at] as Settlement;
@@ -48,7 +49,9 @@ export function settledFor(
       const view = betViewUnder(state, bet, settlement.after);
       list.push({ type: "betSettled", userId, betId: trusted<BetId>(bet), bet: view });
     }
-    if (seq === 0) continue;
+    // An entry that settles many games gives the balance once, after the last of them.
+    if (seq === 0 || settlement.index === toldIndex) continue;
+    toldIndex = settlement.index;
     const { balance, openStake } = history.goBackTo(seq);
     list.push({
       type: "balanceChanged",

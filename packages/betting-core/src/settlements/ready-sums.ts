@@ -5,8 +5,8 @@ import { invariant } from "../errors.ts";
 import type { GameSums } from "../state/bettor-sums.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
-import type { Effect, Settlement } from "./settlement.ts";
 import { type Brought, NOTHING_BROUGHT, type SettlementSums } from "./settlement-sums.ts";
+import { covers, type Effect, type Settlement } from "./settlement.ts";
 
 export class ReadySums implements SettlementSums {
   readonly #sums: GameSums;
@@ -56,17 +56,17 @@ export class ReadySums implements SettlementSums {
 /** Whether the sums tell what it pays to all of an account's bets together. */
 function isSummed(effect: Effect | undefined): boolean {
   if (effect === undefined) return true;
-  const { pays, rate } = effect.after;
-  return pays === "nothing" || pays === "stake" || (pays === "agreed" && rate === 1);
+  const { pays } = effect.after;
+  return pays === "nothing" || pays === "stake" || pays === "agreed";
 }
 
 /** The newest bet of an account that the settlement closes, of which it has some: that bet, or an older one. */
 function newestClosed(state: BookState, settlement: PendingSettlement, newest: number): number {
-  const { bets, departures } = state;
+  const { bets } = state;
   const closes = (bet: number): boolean =>
     bets.game.get(bet) === settlement.game &&
     settlement.effects[bets.outcome.get(bet)] !== undefined &&
-    !departures.has(bet);
+    covers(state, settlement, bet);
   let bet = newest;
   while (bet !== 0 && !closes(bet)) bet = state.betBefore(bet);
   invariant(bet !== 0, () => `game ${settlement.game} has stakes in its sums, and none of their bets`);

@@ -1,7 +1,6 @@
 // Rules on all bets of a game at once, by its result or by the withdrawal of an outcome: readers see it whole from this
 // entry on, rows are written later.
 
-import { paidUnder } from "../games/settlement.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import type { Ruling } from "../state/game-result.ts";
@@ -14,12 +13,17 @@ import { balanceCauseOf, lastRowOf, type Settlement } from "./settlement.ts";
  *
  * @param game   its bets and sums, as they were until this entry
  * @param before the result that is replaced
- * @returns what all users together gain
+ * @param gain   what all users together gain
  */
-export function settleBets(state: BookState, game: GameRecord, before: Ruling | null, after: Ruling): number {
+export function settleBets(
+  state: BookState,
+  game: GameRecord,
+  before: Ruling | null,
+  after: Ruling,
+  gain: number,
+): void {
   const bets = state.order.countOf(game.text.id);
-  const gain = paidUnder(state, game, after) - paidUnder(state, game, before);
-  if (bets === 0) return gain;
+  if (bets === 0) return;
   const { index, at, ledger, counters, settlements } = state;
   const settlement: Settlement = { game: game.text.id, index, at, before, after, base: ledger.count, bets };
   ledger.reserve(lastRowOf(settlement) - settlement.base);
@@ -32,5 +36,4 @@ export function settleBets(state: BookState, game: GameRecord, before: Ruling | 
     cause: balanceCauseOf(settlement),
     settlement,
   });
-  return gain;
 }

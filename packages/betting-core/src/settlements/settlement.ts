@@ -37,7 +37,9 @@ export interface OwedRow {
 /** Why balances change. */
 export function balanceCauseOf({ before, after }: Settlement): BalanceCause {
   if (before !== null) return "adjustment";
-  return after.type === "winner" || after.type === "shared" ? "settlement" : "refund";
+  return after.type === "winner" || after.type === "shared" || after.type === "graded"
+    ? "settlement"
+    : "refund";
 }
 
 /** Rows for each bet: one that closes it, or what was paid taken back and what is now paid. */
@@ -82,16 +84,22 @@ export function effectsOf(state: BookState, { game: id, before, after }: Settlem
   });
 }
 
-function closingCause({ status }: Terms): number {
+export function closingCause({ status, pays }: Terms): number {
   if (status === BET.won) return CAUSE.payout;
-  return status === BET.void ? CAUSE.refund : CAUSE.settled;
+  return pays === "nothing" ? CAUSE.settled : CAUSE.refund;
+}
+
+/** Whether the bet stood when the settlement was made. A correction after the result writes its own rows. */
+export function covers({ bets, departures }: BookState, { index }: Settlement, bet: number): boolean {
+  if (departures.count === 0) return true;
+  return bets.index.get(bet) <= index && !(departures.has(bet) && departures.of(bet).index < index);
 }
 
 /** What all rows of a bet together bring; undefined where it gets none. */
-export function gainOf({ before, after }: Effect, stake: number, odds: number): number | undefined {
-  const given = paidUnderTerms(after, stake, odds);
+export function gainOf(state: BookState, { before, after }: Effect, bet: number): number | undefined {
+  const given = paidUnderTerms(state, after, bet);
   if (before.status === BET.open) return given;
-  const taken = paidUnderTerms(before, stake, odds);
+  const taken = paidUnderTerms(state, before, bet);
   if (given === 0 && taken === 0) return undefined;
   return given === taken && before.status === after.status ? undefined : given - taken;
 }
@@ -104,20 +112,20 @@ export function gainOf({ before, after }: Effect, stake: number, odds: number): 
  * @param row     first of those reserved for the bet
  */
 export function owedRows(
-  { bets, departures }: BookState,
+  state: BookState,
   settlement: Settlement,
   effects: readonly (Effect | undefined)[],
   bet: number,
   row: number,
 ): OwedRow[] {
+  const { bets } = state;
   const effect = effects[bets.outcome.get(bet)];
-  if (effect === undefined || departures.has(bet)) return [];
+  if (effect === undefined || !covers(state, settlement, bet)) return [];
   const stake = bets.stake.get(bet);
-  const odds = bets.odds.get(bet);
   const { before, after, cause } = effect;
-  const given = paidUnderTerms(after, stake, odds);
+  const given = paidUnderTerms(state, after, bet);
   if (settlement.before === null) return [{ row, bet, cause, gain: given, released: stake }];
-  const taken = paidUnderTerms(before, stake, odds);
+  const taken = paidUnderTerms(state, before, bet);
   if (given === taken && before.status === after.status) return [];
   const rows: OwedRow[] = [];
   if (taken !== 0) rows.push({ row, bet, cause: CAUSE.adjustment, gain: 0 - taken, released: 0 });

@@ -4,8 +4,8 @@
 
 import type { BookState } from "../state/book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
-import { gainOf } from "./settlement.ts";
 import { type Brought, NOTHING_BROUGHT, type SettlementSums } from "./settlement-sums.ts";
+import { covers, gainOf } from "./settlement.ts";
 
 export class SweptSums implements SettlementSums {
   /** By account. */
@@ -50,16 +50,18 @@ export class SweptSums implements SettlementSums {
 
   /** @returns whether the bet gets a row */
   #count(
-    { bets, departures }: BookState,
-    { before, effects }: PendingSettlement,
+    state: BookState,
+    settlement: PendingSettlement,
     bet: number,
     account: number,
     sign: 1 | -1,
   ): boolean {
+    const { bets } = state;
+    const { before, effects } = settlement;
     const effect = effects[bets.outcome.get(bet)];
-    if (effect === undefined || departures.has(bet)) return false;
+    if (effect === undefined || !covers(state, settlement, bet)) return false;
     const stake = bets.stake.get(bet);
-    const gain = gainOf(effect, stake, bets.odds.get(bet));
+    const gain = gainOf(state, effect, bet);
     if (gain === undefined) return false;
     this.#gain[account] = (this.#gain[account] as number) + sign * gain;
     if (before === null) this.#released[account] = (this.#released[account] as number) + sign * stake;

@@ -3,8 +3,8 @@
 import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../state/codes.ts";
 import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.ts";
-import { firstRowOf, gainOf, lastRowOf, type OwedRow, owedRows } from "./settlement.ts";
 import type { Brought } from "./settlement-sums.ts";
+import { covers, firstRowOf, gainOf, lastRowOf, type OwedRow, owedRows } from "./settlement.ts";
 
 /** Of an account that need not be looked at. */
 const NOTHING: readonly Owed[] = [];
@@ -79,7 +79,7 @@ interface Walk extends Brought {
 
 /** A user may have a hundred thousand bets: nothing is made for each. */
 function walkBack(state: BookState, account: number, walks: readonly Walk[]): void {
-  const { accounts, bets, departures, ledger } = state;
+  const { accounts, bets, ledger } = state;
   const oldest = Math.min(...walks.map(({ from }) => bets.posting.get(from)));
   const { cause, previous, reference } = ledger;
   for (let row = accounts.lastPosting.get(account); row >= oldest; row = previous.get(row)) {
@@ -89,9 +89,9 @@ function walkBack(state: BookState, account: number, walks: readonly Walk[]): vo
     for (const walk of walks) {
       if (walk.settlement.game !== game || bet < walk.from) continue;
       const effect = walk.settlement.effects[bets.outcome.get(bet)];
-      if (effect === undefined || departures.has(bet)) continue;
+      if (effect === undefined || !covers(state, walk.settlement, bet)) continue;
       const stake = bets.stake.get(bet);
-      const gain = gainOf(effect, stake, bets.odds.get(bet));
+      const gain = gainOf(state, effect, bet);
       if (gain === undefined) continue;
       walk.gain += gain;
       if (walk.settlement.before === null) walk.released += stake;

@@ -40,6 +40,8 @@ export class AccountsTable {
   hashed: DigestSum | undefined = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
+  /** Sum of what balances are below 0. Follows from the rows. */
+  debts = 0;
 
   readonly #hasher: Hasher;
   readonly #index: NameIndex;
@@ -83,7 +85,9 @@ export class AccountsTable {
     this.hashed?.remove(this.#hash(row));
     const page = this.records.writable(row * FIELDS);
     const at = (row * FIELDS) & PAGE_MASK;
-    this.#weigh(row, balance - (page[at] as number), openStake - (page[at + 1] as number));
+    const before = page[at] as number;
+    if (balance < 0 || before < 0) this.debts += Math.min(0, before) - Math.min(0, balance);
+    this.#weigh(row, balance - before, openStake - (page[at + 1] as number));
     page[at] = balance;
     page[at + 1] = openStake;
     page[at + 2] = posting;
@@ -107,11 +111,13 @@ export class AccountsTable {
 
   rehash(): void {
     this.texts.reset();
+    this.debts = 0;
     this.weighed.reset();
     this.hashed?.reset();
     for (let row = 1; row <= this.count; row++) {
       this.texts.add(this.#hashName(row));
       if (this.limits.get(row) !== undefined) this.texts.add(this.#hashLimits(row));
+      this.debts -= Math.min(0, this.balance.get(row));
       this.#weigh(row, this.balance.get(row), this.openStake.get(row));
       this.hashed?.add(this.#hash(row));
     }

@@ -34,7 +34,7 @@ export class AuditTable {
 
   #hash(row: number): Hasher {
     const record = this.records.get(row) as AuditView;
-    return this.#hasher
+    const hasher = this.#hasher
       .start(TAG.audit)
       .word(row)
       .integer(record.index)
@@ -45,8 +45,9 @@ export class AuditTable {
       .text(record.userId ?? "")
       .text(record.reason ?? "")
       .text(factsText(record.before))
-      .text(factsText(record.after))
-      .finish();
+      .text(factsText(record.after));
+    if (record.fixtureId !== undefined) hasher.word(record.fixtureId);
+    return hasher.finish();
   }
 }
 

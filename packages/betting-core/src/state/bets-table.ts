@@ -3,7 +3,7 @@
 //
 //   word 0 account   1 game   2 odds   3 stake   4 balance after   5 log time   6 ledger row   7 the account's row before
 //   8 the game's bet before   9 log index   10 to 12 hash of the request
-//   13 upper bytes of 6, 7, 8 and 9   14 upper 21 bits of 4; 11 are free
+//   13 upper bytes of 6, 7, 8 and 9   14 upper bits of 4, with its sign
 //   15 upper byte of 3, outcome, a bit for whether 10 to 12 are there, upper 15 bits of 5
 
 import { FixedColumn } from "../columns/fixed-column.ts";
@@ -36,8 +36,8 @@ export class BetsTable {
   readonly game = new BetField(this.rows, 1);
   readonly odds = new BetField(this.rows, 2);
   readonly stake = new BetField(this.rows, 3, 15, 0, 8);
-  /** The account's balance after the stake. */
-  readonly balance = new BetField(this.rows, 4, 14, 0, 21);
+  /** The account's balance after the stake. Below 0 only where the bet replaces another one. */
+  readonly balance = new BetField(this.rows, 4, 14, 0, 32);
   readonly at = new BetField(this.rows, 5, 15, 17, 15);
   /** Ledger row of the stake. */
   readonly posting = new BetField(this.rows, 6, 13, 0, 8);
@@ -102,7 +102,7 @@ export class BetsTable {
       ((previous / UPPER) << 8) |
       ((previousOfGame / UPPER) << 16) |
       ((index / UPPER) << 24);
-    words[row + 14] = balance / UPPER;
+    words[row + 14] = Math.floor(balance / UPPER);
     words[row + 15] = (stake / UPPER) | (outcome << 8) | ((at / UPPER) << 17);
     if (request !== undefined) this.setRequest(bet, request);
     this.digest.add(this.#hash(bet));
@@ -170,13 +170,13 @@ class BetField implements RestoredField {
     this.#word = word;
     this.#upper = upper;
     this.#shift = shift;
-    this.#mask = (1 << bits) - 1;
+    this.#mask = (2 ** bits - 1) | 0;
   }
 
   get(bet: number): number {
     const words = this.#rows.readable(bet * BET_WORDS);
     const row = (bet * BET_WORDS) & PAGE_MASK;
-    const upper = ((words[row + this.#upper] as number) >>> this.#shift) & this.#mask;
+    const upper = ((words[row + this.#upper] as number) >> this.#shift) & this.#mask;
     return upper * UPPER + ((words[row + this.#word] as number) >>> 0);
   }
 

@@ -1,19 +1,23 @@
 // The whole state of a book: tables, and the counters of the house. Commands change it, queries read it.
 
-import type { NumberedBet } from "../bets/numbered-bet.ts";
 import { LimitUsage } from "../accounts/limit-usage.ts";
+import { LockedGifts } from "../accounts/locked-gifts.ts";
+import type { BetToWrite } from "../bets/numbered-bet.ts";
 import { Scatter } from "../columns/scatter.ts";
-import type { BalanceCause, BalanceChanged, BookChanged, BookEvent } from "../events.ts";
+import type { CustomerTerms, Rules } from "../commands.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import { Hasher } from "../digest/hasher.ts";
+import type { BalanceCause, BalanceChanged, BookChanged, BookEvent } from "../events.ts";
 import { strategyOf } from "../games/market-prices.ts";
 import { promiseOf } from "../games/payout-rule.ts";
-import { PendingSettlements } from "../settlements/pending-settlements.ts";
-import { accountNow } from "../settlements/unwritten-rows.ts";
-import { credit } from "../settlements/write-rows.ts";
+import { OddsSamples } from "../odds-history/odds-samples.ts";
 import { OwnerTallies } from "../queries/owner-tallies.ts";
 import { REQUEST_ROWS } from "../requests/request-rows.ts";
 import { RequestsTable } from "../requests/requests-table.ts";
+import { worstCaseOf } from "../risk.ts";
+import { PendingSettlements } from "../settlements/pending-settlements.ts";
+import { accountNow } from "../settlements/unwritten-rows.ts";
+import { credit } from "../settlements/write-rows.ts";
 import {
   type LogIndex,
   type MinorUnits,
@@ -27,19 +31,22 @@ import type { AuditAction, AuditView } from "../views.ts";
 import { AccountsTable } from "./accounts-table.ts";
 import { AuditTable } from "./audit-table.ts";
 import { BetOrder } from "./bet-order.ts";
-import { BettorSums } from "./bettor-sums.ts";
 import { BetsTable } from "./bets-table.ts";
-import { ClosingQueue } from "./closing-queue.ts";
+import { BettorSums } from "./bettor-sums.ts";
 import { CAUSE } from "./codes.ts";
-import type { GameRecord } from "./game-record.ts";
-import { DrawsTable } from "./draws-table.ts";
 import { DeadHeats } from "./dead-heats.ts";
+import { Deadlines } from "./deadlines.ts";
 import { DeparturesTable } from "./departures-table.ts";
+import { DrawsTable } from "./draws-table.ts";
+import { FixturesTable } from "./fixtures-table.ts";
+import { type GameRecord, NONE } from "./game-record.ts";
 import { GamesTable } from "./games-table.ts";
 import { HistoryTable } from "./history-table.ts";
 import { LedgerTable } from "./ledger-table.ts";
+import { RecordTable } from "./record-table.ts";
 import { StakeResidues } from "./stake-residues.ts";
 import { TAG } from "./tags.ts";
+import { WaitingTable } from "./waiting-table.ts";
 
 /** Row numbers have 40 bits. */
 const LEDGER_ROWS_MAX = 0x100_0000_0000;
@@ -77,9 +84,18 @@ export class BookState {
   readonly history = new HistoryTable(this.hasher);
   readonly draws = new DrawsTable(this.hasher);
   readonly departures = new DeparturesTable(this.hasher);
-  readonly closing = new ClosingQueue();
+  readonly fixtures = new FixturesTable(this.hasher, TAG.fixture);
+  /** Rows are accounts; most have none. */
+  readonly terms = new RecordTable<CustomerTerms>(this.hasher, TAG.terms);
+  readonly waiting = new WaitingTable(this.hasher);
+  /** Null in a book that still has the rules of version 1. */
+  rules: Rules | null = null;
   /** Games whose seeds must be revealed by then. */
-  readonly revealing = new ClosingQueue();
+  readonly revealing: Deadlines = new Deadlines((id) =>
+    this.games.get(id)?.result === null ? (this.draws.get(id)?.revealBy ?? NONE) : NONE,
+  );
+  readonly oddsSamples = new OddsSamples();
+  readonly gifts = new LockedGifts();
   readonly order = new BetOrder(this.bets);
   /** Of games that are priced as a pool. */
   readonly residues = new StakeResidues();
@@ -121,7 +137,7 @@ export class BookState {
     const scatter = new Scatter(secret);
     this.accounts = new AccountsTable(this.hasher, scatter);
     this.requests = new RequestsTable(this.hasher, scatter, this.bets);
-    this.limitUsage = new LimitUsage(this.accounts, this.ledger, this.settlements);
+    this.limitUsage = new LimitUsage(this);
   }
 
   /** Makes the book another version from here on. O(1): what the digest of version 2 is made of was kept already. */
@@ -156,7 +172,7 @@ export class BookState {
    * @param lastBet the game's bet before
    * @returns the row
    */
-  postBet(account: number, bet: NumberedBet, odds: number, lastBet: number): number {
+  postBet(account: number, bet: BetToWrite, odds: number, lastBet: number): number {
     const { accounts, bets, ledger, requests, settlements } = this;
     if (!settlements.isEmpty) credit(this, account);
     const { stake, gameId, position, hasKey } = bet;
@@ -182,11 +198,12 @@ export class BookState {
     return id;
   }
 
-  /** Takes a bet that has its row into what is derived from the bets. */
-  indexBet(game: GameRecord, bet: number, position: number, stake: number, promise: number): void {
+  /** Takes a bet that has its row into what is derived from the bets. @returns its place among the bets of its game */
+  indexBet(game: GameRecord, bet: number, position: number, stake: number, promise: number): number {
     this.order.add(game.text.id, bet);
     if (!this.departures.has(bet)) this.#sum(game, position, stake, promise, 1);
     if (!strategyOf(game).pool) this.bettorSums.add(game);
+    return this.order.countOf(game.text.id);
   }
 
   /** Takes a bet that is about to leave its game out again; its place among the bets of its game it keeps. */
@@ -200,7 +217,7 @@ export class BookState {
   /** Keeps what tells how the payouts of all bets together are rounded. */
   #sum(game: GameRecord, position: number, stake: number, promise: number, sign: 1 | -1): void {
     const { id, pricing } = game.text;
-    if (!strategyOf(game).pool) this.deadHeats.take(game, position, promise, sign);
+    if (!strategyOf(game).pool) this.deadHeats.take(game, position, stake, promise, sign);
     else this.residues.take(id, position, stake, ODDS_SCALE / pricing.tick, sign);
   }
 
@@ -265,12 +282,11 @@ export class BookState {
 
   bookChanged(): BookChanged {
     const { house, escrow, exposure } = this.counters;
-    return {
-      type: "bookChanged",
-      house: trusted<MinorUnits>(house),
-      escrow: trusted<MinorUnits>(escrow),
-      exposure: trusted<MinorUnits>(exposure),
-    };
+    const type = "bookChanged";
+    const { debts } = this.accounts;
+    return (
+      this.version === 1 ? { type, house, escrow, exposure } : { type, house, escrow, exposure, debts }
+    ) as BookChanged;
   }
 
   /** Writes down what an admin or the system did. */
@@ -279,7 +295,8 @@ export class BookState {
   }
 
   /** Counts a game's new worst case into the book's exposure. */
-  exposeGame(game: GameRecord, worstCase: number): void {
+  exposeGame(game: GameRecord): void {
+    const worstCase = game.result === null ? worstCaseOf(game) : 0;
     this.counters.exposure += worstCase - game.worstCase;
     game.worstCase = worstCase;
   }
@@ -309,6 +326,10 @@ export class BookState {
         .finish(),
     );
     sum.add(this.settlements.hash(this.hasher));
+    const { hasher, rules, history } = this;
+    if (rules !== null) sum.add(hasher.start(TAG.rules).text(JSON.stringify(rules)).finish());
+    // Digests are shown, so the secret itself stays out. The leaves that it salts are in the digest of the history.
+    if (history.salt !== undefined) sum.add(hasher.start(TAG.salt).integer(history.salt.from).finish());
     return sum;
   }
 }

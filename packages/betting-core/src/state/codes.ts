@@ -50,6 +50,16 @@ export const COMMAND_TYPES = [
   "voidBet",
   "withdrawOutcome",
   "cashOut",
+  "putFixture",
+  "changeFixture",
+  "recordFacts",
+  "setPrices",
+  "rescheduleGame",
+  "voidBets",
+  "setTerms",
+  "setRules",
+  "writeOff",
+  "saltHistory",
 ] as const satisfies readonly CommandType[];
 
 /** Type byte of commands on the wire and in request records. */
@@ -84,9 +94,14 @@ export const REQUEST_RESULTS = [
   "bet_closed",
   "no_cash_out",
   "price_changed",
-] as const satisfies readonly ("accepted" | RejectionCode)[];
+  "book_version",
+  "fixture_not_found",
+  "prices_changed",
+  "waiting",
+] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
-export const RESULT: Readonly<Record<"accepted" | RejectionCode, number>> = numbered(REQUEST_RESULTS);
+export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =
+  numbered(REQUEST_RESULTS);
 
 /** Words to their positions. The types above make the compiler complain about a word that is missing. */
 function numbered<Word extends string>(words: readonly Word[]): Record<Word, number> {

@@ -2,10 +2,11 @@
 // a single bet, what a dead heat pays at fixed odds, where each payout is rounded down by itself. Derived from the bets:
 // not part of snapshots or digest.
 
+import { promisedOn, standingOn } from "../games/standing.ts";
 import type { GameRecord } from "./game-record.ts";
 
 export class DeadHeats {
-  /** By game: of each outcome, by each number of winners from two on, the sum of what is left over. */
+  /** By game: of each outcome, by each number of winners from two on, the sum of what is left over; then the same for halves. */
   readonly #games = new Map<number, Float64Array>();
 
   /**
@@ -13,11 +14,11 @@ export class DeadHeats {
    *
    * @param sign 1 or -1
    */
-  take({ text, staked }: GameRecord, position: number, payout: number, sign: 1 | -1): void {
+  take({ text, staked }: GameRecord, position: number, stake: number, payout: number, sign: 1 | -1): void {
     const outcomes = staked.length;
     let sums = this.#games.get(text.id);
     if (sums === undefined) {
-      sums = new Float64Array(outcomes * (outcomes - 1));
+      sums = new Float64Array(outcomes * (outcomes + 1));
       this.#games.set(text.id, sums);
     }
     let at = placeOf(outcomes, position, 2);
@@ -25,21 +26,26 @@ export class DeadHeats {
       // Not by %, which takes ten times as long where numbers pass 32 bits.
       sums[at] = (sums[at] as number) + sign * (payout - divisor * Math.floor(payout / divisor));
     }
+    sums[at] = (sums[at] as number) + sign * (stake & 1);
+    sums[at + 1] = (sums[at + 1] as number) + sign * ((stake + payout) & 1);
   }
 
-  /** What all bets on the winners together are paid. O(winners). */
-  paid({ text, staked, liabilities, cashedOut }: GameRecord, winners: readonly number[]): number {
-    const divisor = winners.length;
-    const sums = this.#games.get(text.id);
-    let paid = 0;
-    for (const winner of winners) {
-      const agreed = (liabilities[winner] as number) - (cashedOut?.promised ?? 0);
-      paid += (agreed - (sums?.[placeOf(staked.length, winner, divisor)] ?? 0)) / divisor;
-    }
-    return paid;
+  /** What the bets on an outcome are paid if each payout is divided by 2 … outcomes. */
+  divided(game: GameRecord, position: number, divisor: number): number {
+    return (promisedOn(game, position) - this.#rest(game, position, divisor)) / divisor;
+  }
+
+  /** What the bets on an outcome are paid if half of each is void. */
+  halved(game: GameRecord, position: number, won: boolean): number {
+    const whole = standingOn(game, position) + (won ? promisedOn(game, position) : 0);
+    return (whole - this.#rest(game, position, game.staked.length + (won ? 2 : 1))) / 2;
+  }
+
+  #rest({ text, staked }: GameRecord, position: number, column: number): number {
+    return this.#games.get(text.id)?.[placeOf(staked.length, position, column)] ?? 0;
   }
 }
 
 function placeOf(outcomes: number, position: number, divisor: number): number {
-  return position * (outcomes - 1) + divisor - 2;
+  return position * (outcomes + 1) + divisor - 2;
 }

@@ -1,4 +1,4 @@
-// Bets that left their game one by one, before it had a result: voided, or cashed out. Append only.
+// Bets that left their game one by one: voided, or cashed out. Append only.
 
 import { ObjectColumn } from "../columns/object-column.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
@@ -15,6 +15,10 @@ export interface DepartureRecord {
   readonly forced: boolean;
   /** Absent where it was voided: then it is in none of the game's sums. */
   readonly cashOut?: CashOutRecord;
+  /** It was voided after the result. */
+  readonly late?: true;
+  /** The bet that took its stake again at other odds. */
+  readonly replacedBy?: number;
 }
 
 /** What a bet was cashed out for; see bets/hedge.ts. */
@@ -33,6 +37,7 @@ export class DeparturesTable {
   /** By bet, and by game oldest first: follow from the records. */
   readonly #byBet = new Map<number, DepartureRecord>();
   readonly #byGame = new Map<number, DepartureRecord[]>();
+  readonly #byReplacement = new Map<number, number>();
   readonly #hasher: Hasher;
 
   constructor(hasher: Hasher) {
@@ -47,6 +52,7 @@ export class DeparturesTable {
   restore(record: DepartureRecord): void {
     this.records.set(++this.count, record);
     this.#byBet.set(record.bet, record);
+    if (record.replacedBy !== undefined) this.#byReplacement.set(record.replacedBy, record.bet);
     const others = this.#byGame.get(record.game);
     if (others === undefined) this.#byGame.set(record.game, [record]);
     else others.push(record);
@@ -61,14 +67,19 @@ export class DeparturesTable {
     return this.#byBet.get(bet) as DepartureRecord;
   }
 
+  /** The bet that this one replaces, if any. */
+  replaced(bet: number): number | undefined {
+    return this.#byReplacement.get(bet);
+  }
+
   /** Oldest first. */
   ofGame(game: number): readonly DepartureRecord[] {
     return this.#byGame.get(game) ?? [];
   }
 
-  /** Whether the game may cost more than its margin, because an admin would have it so. */
+  /** Whether some result may cost more than the margin: a void was forced, or tested against one result only. */
   wasForced(game: number): boolean {
-    return this.ofGame(game).some(({ forced }) => forced);
+    return this.ofGame(game).some(({ forced, late }) => forced || late === true);
   }
 
   rehash(): void {
@@ -77,13 +88,13 @@ export class DeparturesTable {
       this.digest.add(this.#hash(this.records.get(row) as DepartureRecord));
   }
 
-  #hash({ bet, game, index, at, forced, cashOut }: DepartureRecord): Hasher {
+  #hash({ bet, game, index, at, forced, cashOut, late, replacedBy }: DepartureRecord): Hasher {
     const { values } = this.#hasher;
     values[0] = bet;
     values[1] = game;
     values[2] = index;
     values[3] = at;
-    values[4] = forced ? 1 : 0;
+    values[4] = (forced ? 1 : 0) + (late === true ? 2 : 0) + (replacedBy ?? 0) * 4;
     if (cashOut === undefined) return this.#hasher.numbers(TAG.departure, 5);
     const hasher = this.#hasher.start(TAG.departure).word(bet).word(game).integer(index).integer(at);
     hasher.integer(cashOut.price);

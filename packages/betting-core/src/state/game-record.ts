@@ -2,6 +2,7 @@
 
 import type { Category, Pricing } from "../commands.ts";
 import type { Hasher } from "../digest/hasher.ts";
+import type { MarketKind } from "../markets/market-kind.ts";
 import type { GameStatus } from "../views.ts";
 import { type GameResult, resultNumber } from "./game-result.ts";
 import { TAG } from "./tags.ts";
@@ -9,7 +10,7 @@ import { TAG } from "./tags.ts";
 /** No time given: times are never negative. */
 export const NONE = -1;
 
-/** What never changes after creation. */
+/** What bets do not change. New times and new quoted odds replace it as a whole. */
 export interface GameText {
   readonly id: number;
   readonly question: string;
@@ -44,6 +45,42 @@ export interface Withdrawal {
   readonly at: number;
   /** Whether the game's margin was overridden by it. */
   readonly forced: boolean;
+  /** Percent taken off the winnings of earlier bets; absent for 0. */
+  readonly deduction?: number;
+}
+
+/** Who stopped a game, weakest first. The same or a stronger side opens it again. */
+export const STOP = { none: 0, clock: 1, fixture: 2, hand: 3 } as const;
+
+/** What markets, quoted games and games with a type have on top. Replaced as a whole. */
+export interface Desk {
+  /** 0 for none. */
+  readonly fixture: number;
+  readonly kind: MarketKind | null;
+  /** How many outcomes win. */
+  readonly places: number;
+  /** The strongest `STOP` since the game was last open. */
+  readonly stop: number;
+  /** Log index of the last stop: bets that have waited since before it are refused. */
+  readonly stoppedIndex: number;
+  /** Whether its result comes from the fixture's facts, so that other facts may change it. */
+  readonly byFacts: boolean;
+  /** 0 unless the game is quoted. */
+  readonly priceVersion: number;
+  /** When its prices run out, or `NONE`. */
+  readonly validUntil: number;
+}
+
+/** The history of a quoted game's odds. Replaced as a whole. */
+export interface QuoteHistory {
+  /** Log index, time and odds of one point after another. */
+  readonly points: readonly number[];
+  /** Every so many changes make a point. */
+  readonly stride: number;
+  readonly changes: number;
+  /** Log index and time of the last change. */
+  readonly index: number;
+  readonly at: number;
 }
 
 /** By position. */
@@ -59,7 +96,7 @@ export interface Prices {
  * copy it first (see games-table.ts).
  */
 export interface GameRecord {
-  readonly text: GameText;
+  text: GameText;
   /** Snapshot generation in which this copy was made: an older one may be read by a snapshot. */
   readonly generation: number;
   status: GameStatus;
@@ -85,6 +122,32 @@ export interface GameRecord {
   /** max(0, greatest liability − total staked): part of the book's exposure until settled or voided. */
   worstCase: number;
   lastBet: number;
+  desk: Desk | null;
+  quotes: QuoteHistory | null;
+}
+
+export function placesIn({ desk }: GameRecord): number {
+  return desk === null ? 1 : desk.places;
+}
+
+/** Changes some fields of the desk, if the game has one. */
+export function setDesk(game: GameRecord, fields: Partial<Desk>): void {
+  if (game.desk !== null) game.desk = { ...game.desk, ...fields };
+}
+
+/** Adds a bet to the sums of a game, or with a sign of -1 takes it out. */
+export function countBet(
+  game: GameRecord,
+  position: number,
+  stake: number,
+  promise: number,
+  sign: 1 | -1,
+): void {
+  game.staked[position] = (game.staked[position] as number) + sign * stake;
+  game.liabilities[position] = (game.liabilities[position] as number) + sign * promise;
+  game.betCounts[position] = (game.betCounts[position] as number) + sign;
+  game.totalStaked += sign * stake;
+  game.prices = null;
 }
 
 export const GAME_STATUSES = [
@@ -97,6 +160,32 @@ export const GAME_STATUSES = [
 
 export function statusCode(status: GameStatus): number {
   return GAME_STATUSES.indexOf(status);
+}
+
+/** An open game without bets. */
+export function emptyGame(text: GameText, generation: number): GameRecord {
+  const zeros = (): number[] => text.labels.map(() => 0);
+  return {
+    text,
+    generation,
+    status: "open",
+    reason: null,
+    version: 1,
+    result: null,
+    closedAt: NONE,
+    settledAt: NONE,
+    staked: zeros(),
+    liabilities: zeros(),
+    betCounts: zeros(),
+    totalStaked: 0,
+    cashedOut: null,
+    withdrawn: [],
+    prices: null,
+    worstCase: 0,
+    lastBet: 0,
+    desk: null,
+    quotes: null,
+  };
 }
 
 export function copyGame(game: GameRecord, generation: number): GameRecord {
@@ -144,13 +233,31 @@ export function hashCashedOut(hasher: Hasher, { text, cashedOut }: GameRecord): 
 /** Of a game that has some. */
 export function hashWithdrawn(hasher: Hasher, { text, withdrawn }: GameRecord): Hasher {
   hasher.start(TAG.gameWithdrawn).word(text.id);
-  for (const { outcome, index, at, forced } of withdrawn) {
+  for (const { outcome, index, at, forced, deduction } of withdrawn) {
     hasher
       .word(outcome)
       .integer(index)
       .integer(at)
       .word(forced ? 1 : 0);
+    if (deduction !== undefined) hasher.word(deduction);
   }
+  return hasher.finish();
+}
+
+/** Of a game that has one. Old points of its odds count by their number only, so that a price costs O(outcomes). */
+export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Desk): Hasher {
+  const { fixture, kind, places, stop, stoppedIndex, byFacts, priceVersion, validUntil } = desk;
+  hasher.start(TAG.gameDesk).word(text.id).word(fixture).word(places).word(stop).integer(stoppedIndex);
+  hasher
+    .word(byFacts ? 1 : 0)
+    .integer(priceVersion)
+    .integer(validUntil);
+  if (kind !== null)
+    hasher
+      .text(kind.type)
+      .word(kind.line ?? 0)
+      .text(kind.period ?? "");
+  if (quotes !== null) hasher.word(quotes.points.length).integer(quotes.changes).integer(quotes.index);
   return hasher.finish();
 }
 
@@ -175,6 +282,9 @@ export function hashGameText(hasher: Hasher, text: GameText): Hasher {
     .integer(pricing.margin)
     .word(pricing.tick);
   for (const chance of pricing.prior ?? []) hasher.word(chance);
+  for (const odds of pricing.odds ?? []) hasher.word(odds);
+  if (pricing.pushBp !== undefined) hasher.word(pricing.pushBp);
+  if (pricing.stakeMin !== undefined) hasher.integer(pricing.stakeMin);
   return hasher
     .integer(text.startsAt)
     .integer(text.closesAt)

@@ -1,6 +1,9 @@
 // The result of a game. What it makes of a bet is said by games/payout-rule.ts.
 
+import { Hasher } from "../digest/hasher.ts";
+import { type Grade, statusOfGrade } from "../markets/grade.ts";
 import { OUTCOMES_MAX } from "../units.ts";
+import { TAG } from "./tags.ts";
 
 /** What settles a game. Replaced as a whole, never changed in place. */
 export type Decision =
@@ -9,7 +12,9 @@ export type Decision =
   /** Several have: a dead heat. Ascending positions, two at least. */
   | { readonly type: "shared"; readonly winners: readonly number[] }
   /** None has, and all stakes go back. */
-  | { readonly type: "push" };
+  | { readonly type: "push" }
+  /** Grades that none of the above can say: halves, several places. Withdrawn outcomes are `void`. */
+  | { readonly type: "graded"; readonly grades: readonly Grade[] };
 
 export type GameResult =
   | Decision
@@ -36,9 +41,11 @@ const CODE: Readonly<Record<Ruling["type"], number>> = {
   push: 3,
   shared: 4,
   withdrawn: 5,
+  graded: 6,
 };
 /** Codes and positions stay below; a dead heat's outcomes are bits above. */
 const BITS_ABOVE = 512;
+const hasher = new Hasher();
 
 /** Position of the one winner, or -1 where there is none. */
 export function winnerOf(result: GameResult | null): number {
@@ -48,14 +55,20 @@ export function winnerOf(result: GameResult | null): number {
 /** Positions of all that have won. */
 export function winnersOf(result: BetFate | null): readonly number[] {
   if (result?.type === "winner") return [result.winner];
+  if (result?.type === "graded") {
+    return result.grades.flatMap((grade, position) => (statusOfGrade(grade) === "won" ? [position] : []));
+  }
   return result?.type === "shared" ? result.winners : [];
 }
 
-/** A ruling as one number, for hashes: no two have the same. At most 2^41. */
+/** A ruling as one number, for hashes: only two lists of grades can have the same. At most 2^41. */
 export function resultNumber(result: Ruling | null): number {
   if (result === null) return 0;
   if (result.type === "withdrawn") return CODE.withdrawn * 64 + result.outcome + 1;
   const number = CODE[result.type] * 64 + winnerOf(result) + 1;
+  if (result.type === "graded") {
+    return number + (hasher.start(TAG.grades).text(result.grades.join()).finish().low >>> 0) * BITS_ABOVE;
+  }
   if (result.type !== "shared") return number;
   let outcomes = 0;
   for (let position = OUTCOMES_MAX; position >= 0; position--) {

@@ -3,15 +3,19 @@
 import { ObjectColumn } from "../columns/object-column.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
+import { Deadlines } from "./deadlines.ts";
 import {
   copyGame,
+  countBet,
   type GameRecord,
   hashCashedOut,
+  hashDesk,
   hashGame,
   hashGameText,
   hashOutcome,
   hashReason,
   hashWithdrawn,
+  NONE,
 } from "./game-record.ts";
 
 export class GamesTable {
@@ -19,6 +23,16 @@ export class GamesTable {
   count = 0;
   /** Grows with each snapshot: a record of an older generation is copied before it is changed. */
   generation = 0;
+  /** When games are to be closed. */
+  readonly closing: Deadlines = new Deadlines((id) => {
+    const { status, text } = this.get(id) as GameRecord;
+    return status === "open" || status === "suspended" ? text.closesAt : NONE;
+  });
+  /** When the prices of open games run out. */
+  readonly expiring: Deadlines = new Deadlines((id) => {
+    const { status, desk } = this.get(id) as GameRecord;
+    return status === "open" && desk !== null ? desk.validUntil : NONE;
+  });
 
   readonly #records = new ObjectColumn<GameRecord>();
   readonly #hasher: Hasher;
@@ -34,15 +48,7 @@ export class GamesTable {
   }
 
   get digest(): DigestSum {
-    const hasher = this.#hasher;
-    for (const [id, positions] of this.#unhashed) {
-      const game = this.#records.get(id) as GameRecord;
-      this.#sum.add(hashGame(hasher, game));
-      for (let position = 0; position < game.staked.length; position++) {
-        if ((positions & (1 << position)) !== 0) this.#sum.add(hashOutcome(hasher, game, position));
-      }
-    }
-    this.#unhashed.clear();
+    for (const id of this.#unhashed.keys()) this.#hashAgain(id);
     return this.#sum;
   }
 
@@ -61,44 +67,42 @@ export class GamesTable {
   restore(game: GameRecord): void {
     this.count = game.text.id;
     this.#records.set(game.text.id, game);
+    this.#watch(game.text.id);
   }
 
-  /** The game for changing all but its text, and one version on. O(outcomes). */
+  /** Changes a game and raises its version. O(outcomes). */
   change(id: number, change: (game: GameRecord) => void): GameRecord {
+    return this.amend(id, (game) => {
+      change(game);
+      game.version++;
+    });
+  }
+
+  /** Changes what needs no event, and keeps the version. */
+  amend(id: number, change: (game: GameRecord) => void): GameRecord {
     const game = this.#writable(this.#records.get(id) as GameRecord);
-    const { digest } = this;
-    this.#hashes(game, (hash) => digest.remove(hash));
+    const { text } = game;
+    const sum = this.#sum;
+    this.#hashAgain(id);
+    this.#hashes(game, (hash) => sum.remove(hash));
     change(game);
     game.prices = null;
-    game.version++;
-    this.#hashes(game, (hash) => digest.add(hash));
+    this.#hashes(game, (hash) => sum.add(hash));
+    if (game.text !== text) {
+      sum.remove(hashGameText(this.#hasher, text));
+      sum.add(hashGameText(this.#hasher, game.text));
+    }
+    this.#watch(id);
     return game;
   }
 
-  /** Adds a bet to the game's sums, and one version on. */
+  /** Adds a bet to the game's sums and raises its version. */
   addBet(before: GameRecord, bet: number, position: number, stake: number, promise: number): GameRecord {
     const game = this.#writable(before);
     this.#unhash(game, position);
-    game.prices = null;
     game.version++;
     game.lastBet = bet;
-    game.staked[position] = (game.staked[position] as number) + stake;
-    game.liabilities[position] = (game.liabilities[position] as number) + promise;
-    game.betCounts[position] = (game.betCounts[position] as number) + 1;
-    game.totalStaked += stake;
-    return game;
-  }
-
-  /** Takes a bet out of the game's sums again, and one version on. */
-  removeBet(before: GameRecord, position: number, stake: number, promise: number): GameRecord {
-    const game = this.#writable(before);
-    this.#unhash(game, position);
-    game.prices = null;
-    game.version++;
-    game.staked[position] = (game.staked[position] as number) - stake;
-    game.liabilities[position] = (game.liabilities[position] as number) - promise;
-    game.betCounts[position] = (game.betCounts[position] as number) - 1;
-    game.totalStaked -= stake;
+    countBet(game, position, stake, promise, 1);
     return game;
   }
 
@@ -128,6 +132,23 @@ export class GamesTable {
     this.#unhashed.set(id, positions | bit);
   }
 
+  /** Puts back into the sum what `#unhash` took out. */
+  #hashAgain(id: number): void {
+    const positions = this.#unhashed.get(id);
+    if (positions === undefined) return;
+    const game = this.#records.get(id) as GameRecord;
+    this.#sum.add(hashGame(this.#hasher, game));
+    for (let position = 0; position < game.staked.length; position++) {
+      if ((positions & (1 << position)) !== 0) this.#sum.add(hashOutcome(this.#hasher, game, position));
+    }
+    this.#unhashed.delete(id);
+  }
+
+  #watch(id: number): void {
+    this.closing.watch(id);
+    this.expiring.watch(id);
+  }
+
   /** Hashes of all that may change of a game. */
   #hashes(game: GameRecord, visit: (hash: Hasher) => void): void {
     const hasher = this.#hasher;
@@ -139,6 +160,7 @@ export class GamesTable {
     if (game.reason !== null) visit(hashReason(hasher, game));
     if (game.cashedOut !== null) visit(hashCashedOut(hasher, game));
     if (game.withdrawn.length > 0) visit(hashWithdrawn(hasher, game));
+    if (game.desk !== null) visit(hashDesk(hasher, game, game.desk));
   }
 
   #writable(game: GameRecord): GameRecord {

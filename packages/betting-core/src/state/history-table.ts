@@ -26,6 +26,8 @@ export class HistoryTable {
   readonly digest = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
+  /** Leaves from the place `from` on have a secret part that is made from this. Never shown. */
+  salt: { readonly secret: string; readonly from: number } | undefined;
 
   /** Level 0 is `runs`; each next one has the roots of twice as many leaves. Follows from the runs. */
   readonly #levels: HashColumn[] = [this.runs];

@@ -25,4 +25,11 @@ export const TAG = {
   gameCashedOut: 23,
   gameWithdrawn: 24,
   betRow: 25,
+  gameDesk: 26,
+  fixture: 27,
+  terms: 28,
+  waitingBet: 29,
+  rules: 30,
+  salt: 31,
+  grades: 32,
 } as const;

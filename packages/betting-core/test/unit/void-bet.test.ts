@@ -65,6 +65,7 @@ test("a bet that is voided leaves money, odds, caps and exposure as if it had ne
       accounts: 1,
       house: totals.house - 10_000,
       balances: 10_000,
+      customerFunds: 10_000,
     });
     expect(bench.book.bet(betId(id))).toMatchObject({ status: "void", payout: 1_000 });
     expect(bench.book.account(ALICE)).toMatchObject({ balance: 10_000, openStake: 0 });

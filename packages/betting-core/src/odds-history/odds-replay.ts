@@ -1,0 +1,55 @@
+// Plays the bets, voids, cash-outs and withdrawals of a game again, to get the odds that it had after each.
+
+import { addHedge } from "../bets/cash-out.ts";
+import { promiseOf } from "../games/payout-rule.ts";
+import { takeOutcomeOut } from "../games/withdraw-outcome.ts";
+import type { BookState } from "../state/book-state.ts";
+import type { DepartureRecord } from "../state/departures-table.ts";
+import { countBet, emptyGame, type GameRecord, type Withdrawal } from "../state/game-record.ts";
+
+/** What moved a game's odds other than a bet. */
+type Move = DepartureRecord | Withdrawal;
+
+export class OddsReplay {
+  /** The game as far as it was played. Deductions are left out: no odds depend on them. */
+  readonly game: GameRecord;
+  /** How many bets were played. */
+  bets = 0;
+  readonly #state: BookState;
+  /** Those still to be played, newest first. */
+  readonly #moves: Move[];
+
+  constructor(state: BookState, { text, withdrawn }: GameRecord) {
+    this.#state = state;
+    this.game = emptyGame(text, 0);
+    this.#moves = [...state.departures.ofGame(text.id), ...withdrawn].sort(
+      (one, other) => other.index - one.index,
+    );
+  }
+
+  /** Plays the game's next bet, and the moves before it. */
+  playBet(bet: number): void {
+    if (this.#moves.length > 0) this.playMoves(this.#state.bets.index.get(bet));
+    this.#count(bet, 1);
+    this.bets++;
+  }
+
+  /** Plays the moves up to a log index. @param played called after the last move of each entry */
+  playMoves(upTo: number, played?: (move: Move) => void): void {
+    const moves = this.#moves;
+    for (let move = moves.at(-1); move !== undefined && move.index <= upTo; move = moves.at(-1)) {
+      moves.pop();
+      if ("outcome" in move) takeOutcomeOut(this.game, move);
+      else if (move.cashOut === undefined) this.#count(move.bet, -1);
+      else addHedge(this.#state, this.game, move.bet, move.cashOut.hedge);
+      this.game.prices = null;
+      if (moves.at(-1)?.index !== move.index) played?.(move);
+    }
+  }
+
+  #count(bet: number, sign: 1 | -1): void {
+    const { bets } = this.#state;
+    const stake = bets.stake.get(bet);
+    countBet(this.game, bets.outcome.get(bet), stake, promiseOf(this.game, stake, bets.odds.get(bet)), sign);
+  }
+}

@@ -1,0 +1,22 @@
+// Fills in what a pricing leaves out.
+
+import type { Pricing } from "../commands.ts";
+import { present } from "../present.ts";
+import { trusted } from "../units.ts";
+
+/** Fields come in a fixed order, because snapshots and digests hold them as JSON. */
+export function filledPricing(asked: Partial<Pricing>, defaults: Pricing): Pricing {
+  const strategy = asked.strategy ?? (asked.odds === undefined ? defaults.strategy : "quoted");
+  const isQuoted = strategy === "quoted";
+  return {
+    strategy,
+    virtualStake: asked.virtualStake ?? (isQuoted ? trusted(0) : defaults.virtualStake),
+    commissionBp: asked.commissionBp ?? (isQuoted ? 0 : defaults.commissionBp),
+    margin: asked.margin ?? defaults.margin,
+    tick: asked.tick ?? defaults.tick,
+    ...present("prior", asked.prior?.slice()),
+    ...present("odds", asked.odds?.slice()),
+    ...present("pushBp", asked.pushBp),
+    ...present("stakeMin", asked.stakeMin ?? defaults.stakeMin),
+  };
+}

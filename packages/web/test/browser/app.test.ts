@@ -1,7 +1,7 @@
 // The page against the real system, three nodes and all, as people use it.
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { bet, createGame, oddsOf, register } from "./support/browser.ts";
+import { bet, oddsOf, placeButton, register, untilConnection } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -12,7 +12,7 @@ describe("two bettors and an admin", () => {
   test("see a game appear, odds move, the bet settle and the balances change, without a reload", async () => {
     const [anna, bert] = await Promise.all([open(), open()]);
     await Promise.all([register(anna), register(bert)]);
-    await eventually(() => anna.getByTestId("connection").textContent()).toBe("Live");
+    await untilConnection(anna, "live");
     const gameId = await newGame();
     await Promise.all([
       anna.getByTestId(`game-${gameId}`).waitFor(),
@@ -47,7 +47,7 @@ describe("two bettors and an admin", () => {
     await eventually(() => balance(anna).textContent()).toBe("80.00");
     await anna.getByText(/Bet \d+ lost/).waitFor();
     await bert.getByText(/Bet \d+ won/).waitFor();
-    await bert.getByRole("link", { name: "My bets" }).first().click();
+    await bert.getByRole("button", { name: "My bets" }).click();
     await eventually(() => bert.getByTestId("bets").textContent()).toContain("Won");
   });
 
@@ -62,17 +62,17 @@ describe("two bettors and an admin", () => {
     await bet(bert, gameId, "opt1", "60");
     await bert.getByText(/Bet \d+ placed/).waitFor();
     await entry.getByTestId("price-moved").waitFor();
-    expect(await entry.getByRole("button", { name: /^Place bet/ }).isDisabled()).toBe(true);
+    expect(await placeButton(anna).isDisabled()).toBe(true);
     expect(await entry.getByRole("textbox").evaluate((field) => field === document.activeElement)).toBe(true);
 
     await entry.getByRole("button", { name: "Accept" }).click();
     const agreed = await oddsOf(anna, gameId, "opt1");
-    await entry.getByRole("button", { name: /^Place bet/ }).click();
+    await placeButton(anna).click();
     await entry.getByText(/placed/).waitFor();
     expect(await entry.textContent()).toContain(`5.00 at ${agreed.toFixed(2)}`);
   });
 
-  test("a suspended game is veiled for everyone at once, and comes back", async () => {
+  test("a suspended game loses its prices for everyone at once, and comes back", async () => {
     const guest = await open();
     const gameId = await newGame();
     const card = guest.getByTestId(`game-${gameId}`);
@@ -81,8 +81,8 @@ describe("two bettors and an admin", () => {
     await suite.admin.getByRole("button", { name: "Suspend" }).click();
     await suite.admin.getByLabel("Reason").fill("goal");
     await suite.admin.getByRole("dialog").getByRole("button", { name: "Suspend" }).click();
-    await card.getByText("Betting is suspended").waitFor();
-    expect(await guest.getByTestId(`outcome-${gameId}-opt1`).isDisabled()).toBe(true);
+    await card.getByText("Suspended: goal").waitFor();
+    expect(await card.getByRole("button").count()).toBe(0);
     await suite.admin.getByRole("button", { name: "Resume" }).click();
     await suite.admin.getByRole("dialog").getByRole("button", { name: "Resume" }).click();
     await eventually(() => guest.getByTestId(`outcome-${gameId}-opt1`).isEnabled()).toBe(true);
@@ -139,7 +139,7 @@ test("a wrong result is settled anew, and a void game gives the stakes back", as
 
 test("a virtual game's draw is shown in motion to who watches, at rest to who comes later, and says who won", async () => {
   const watcher = await open();
-  const gameId = await createGame(suite.admin, "Derby", ["Alpha", "Bravo", "Charlie"], "virtual");
+  const gameId = await newGame(["Alpha", "Bravo", "Charlie"], "Derby", { category: "virtual" });
   await watcher.goto(`/games/${gameId}`);
   const show = watcher.getByTestId("virtual-show");
   await show.getByText("The result is drawn after betting has closed.").waitFor();
@@ -211,15 +211,12 @@ test("a guest sees games and odds live, and is asked to sign in to bet", async (
   await bet(anna, gameId, "opt2", "30");
   await eventually(() => oddsOf(guest, gameId, "opt2")).toBeLessThan(before);
   await guest.getByTestId(`outcome-${gameId}-opt2`).click();
-  await guest.getByTestId("slip").getByRole("link", { name: "Sign in to bet" }).waitFor();
+  await guest.getByTestId("slip").getByRole("link", { name: "Sign in or join to bet" }).waitFor();
 });
 
 test("labels are text, whatever they look like", async () => {
   const guest = await open();
-  const gameId = await createGame(suite.admin, "<img src=x onerror=alert(1)>", [
-    "<script>alert(2)</script>",
-    "<b>bold</b>",
-  ]);
+  const gameId = await newGame(["<script>alert(2)</script>", "<b>bold</b>"], "<img src=x onerror=alert(1)>");
   const card = guest.getByTestId(`game-${gameId}`);
   await eventually(() => card.textContent()).toContain("<img src=x onerror=alert(1)>");
   expect(await card.locator("img, script, b").count()).toBe(0);
@@ -237,13 +234,10 @@ test("a bet that is in flight while the leader is killed gets through without a 
   const entry = anna.getByTestId(`slip-${gameId}:opt1`);
   await entry.getByRole("textbox").fill("7");
   await watcher.getByTestId("node-node1").waitFor();
-  await Promise.all([
-    suite.system.cluster("kill", "leader"),
-    entry.getByRole("button", { name: /^Place bet/ }).click(),
-  ]);
+  await Promise.all([suite.system.cluster("kill", "leader"), placeButton(anna).click()]);
   await entry.getByText(/placed/).waitFor({ timeout: 30_000 });
   await eventually(() => balance(anna).textContent()).toBe("93.00");
-  await eventually(() => anna.getByTestId("connection").textContent()).toBe("Live");
+  await untilConnection(anna, "live");
   await anna.goto("/bets");
   await eventually(() => anna.getByTestId("bets").locator("li").count()).toBe(1);
 

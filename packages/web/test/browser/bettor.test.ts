@@ -1,7 +1,9 @@
 // What one bettor does with the page, against the real system.
-import type { Page } from "playwright-core";
+import type { Page, WebSocketRoute } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { bet, oddsOf, register } from "./support/browser.ts";
+import { inAllLooks } from "./support/axe.ts";
+import { bet, oddsOf, placeButton, register, untilConnection } from "./support/browser.ts";
+import { blockStorageAndSockets, removeNewFeatures, translatePage } from "./support/other-browsers.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -16,28 +18,32 @@ describe("a bettor", () => {
     await anna.getByLabel("Amount").fill("25.50");
     await anna.getByRole("button", { name: "Deposit" }).click();
     await eventually(() => balance(anna).textContent()).toBe("125.50");
-    await anna.getByLabel("Amount").fill("100");
+    await eventually(() => anna.getByTestId("account-withdrawable").textContent()).toBe("25.50");
+    await anna.getByLabel("Amount").fill("20");
     await anna.getByRole("button", { name: "Withdraw" }).click();
-    await eventually(() => balance(anna).textContent()).toBe("25.50");
+    await eventually(() => balance(anna).textContent()).toBe("105.50");
     await expect
       .poll(() => anna.getByTestId("statement").textContent())
-      .toMatch(/Withdrawal-100\.00.*Deposit\+25\.50/);
+      .toMatch(/Withdrawal-20\.00.*Deposit\+25\.50/);
     await anna.getByLabel("Amount").fill("26");
     await anna.getByRole("button", { name: "Withdraw" }).click();
-    await anna.getByText("Not enough money: your balance is 25.50.").waitFor();
+    await anna
+      .getByText("Not enough money: your balance is 105.50, of which you can withdraw 5.50.")
+      .waitFor();
   });
 
   test("is told of a stake above the cap or the balance before sending it", async () => {
     const anna = await open();
-    await register(anna);
+    const name = await register(anna);
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
     await entry.getByRole("textbox").fill("100.01");
-    await entry.getByText("Your balance is 100.00.").waitFor();
+    await entry.getByText("At most 100.00, your balance.").waitFor();
+    await suite.callAs(name)("POST", "/api/deposits", { amount: 500_000 });
     await entry.getByRole("textbox").fill("1000000");
-    await entry.getByText(/The most that can be staked now is/).waitFor();
-    expect(await entry.getByRole("button", { name: /^Place bet/ }).isDisabled()).toBe(true);
+    await entry.getByText(/At most .*, the most at this price/).waitFor();
+    expect(await placeButton(anna).isDisabled()).toBe(true);
   });
 
   test("stays signed in over a reload, with the token in no storage", async () => {
@@ -78,15 +84,25 @@ describe("a bettor", () => {
     await balance(other).waitFor();
   });
 
-  test("is told of a year that has too many digits", async () => {
+  test("takes a break for a fixed period, after a confirmation, and then sees prices without buttons", async () => {
     const anna = await open();
-    await register(anna);
+    const asAnna = suite.callAs(await register(anna));
+    await asAnna("PUT", "/api/limits", { deposit: { day: 500 }, stake: {}, loss: {} });
+    const gameId = await newGame();
     await anna.goto("/account");
-    const until = anna.getByLabel("Until");
-    await until.fill("12026-01-01T10:00");
-    await anna.getByRole("button", { name: "Save limits" }).click();
-    await eventually(() => until.evaluate((field) => field === document.activeElement)).toBe(true);
-    expect(await until.evaluate((field: HTMLInputElement) => field.validationMessage)).not.toBe("");
+    await anna.getByRole("button", { name: "7 days" }).click();
+    await anna.getByRole("button", { name: "Start the break" }).click();
+    expect(await inAllLooks(anna)).toEqual([]);
+    expect(await asAnna("GET", "/api/limits")).not.toHaveProperty("excludedUntil");
+    await anna.getByLabel("I understand").check();
+    await anna.getByRole("button", { name: "Start the break" }).click();
+    await anna.getByRole("link", { name: "Matches" }).click();
+    await anna.getByTestId("games").getByText("You are on a break until").waitFor();
+    expect(await anna.getByTestId(`outcome-${gameId}-opt1`).isDisabled()).toBe(true);
+    const limits = await asAnna<{ excludedUntil: string; deposit: object }>("GET", "/api/limits");
+    expect((Date.parse(limits.excludedUntil) - Date.now()) / 86_400_000).toBeCloseTo(7, 1);
+    expect(limits.deposit).toEqual({ day: 500 });
+    expect(await inAllLooks(anna)).toEqual([]);
   });
 
   test("changes one limit, and the others stay as they were last asked for, on whatever page", async () => {
@@ -120,7 +136,7 @@ describe("a bettor", () => {
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await anna.goto("/bets");
     await anna.getByRole("button", { name: "Verify" }).click();
-    await anna.getByText(/Proven: it is in the history/).waitFor();
+    await anna.getByText(/Verified: this bet is in the history/).waitFor();
     const [download] = await Promise.all([
       anna.waitForEvent("download"),
       anna.getByRole("button", { name: "Receipt" }).click(),
@@ -170,10 +186,10 @@ describe("a bettor", () => {
     const card = anna.getByTestId(`bet-${id}`);
     await eventually(() => card.getAttribute("data-status")).toBe("cashedOut");
     expect(await cashOut.count()).toBe(0);
-    const filters = anna.getByRole("group", { name: "Show" });
-    await filters.getByRole("button", { name: "Open" }).click();
+    const filters = anna.getByLabel("Show");
+    await filters.selectOption("Open");
     await eventually(() => card.count()).toBe(0);
-    await filters.getByRole("button", { name: "Cashed out" }).click();
+    await filters.selectOption("Cashed out");
     await card.getByText(now).waitFor();
     await anna.goto("/account");
     await expect
@@ -226,7 +242,7 @@ describe("a bettor", () => {
     const now = await oddsOf(anna, gameId, "opt1");
     await eventually(() => entry.locator(".odds").textContent()).toBe(now.toFixed(2));
     expect(await entry.getByTestId("returns").textContent()).toBe((now * 10).toFixed(2));
-    await entry.getByRole("button", { name: /^Place bet/ }).click();
+    await placeButton(anna).click();
     await entry.getByText(`10.00 at ${now.toFixed(2)} returns ${(now * 10).toFixed(2)}`).waitFor();
     expect(await entry.locator(".odds").textContent()).toBe(now.toFixed(2));
   });
@@ -275,7 +291,7 @@ describe("a bettor", () => {
       route.request().method() === "POST" ? route.abort("connectionreset") : route.fallback(),
     );
     await bet(anna, gameId, "opt2", "6");
-    await anna.getByText(/Finding out what became of your bet/).waitFor();
+    await anna.getByText(/Checking what happened to your bet/).waitFor();
     await anna.unroute("**/api/bets");
     await anna.reload();
     await anna.getByText(/Bet \d+ placed/).waitFor();
@@ -286,7 +302,9 @@ describe("a bettor", () => {
     const anna = await open();
     const gameId = await newGame(["Yes", "No"]);
     const outcome = anna.getByTestId(`outcome-${gameId}-opt1`).locator(".odds");
+    await anna.getByRole("link", { name: "Settings" }).click();
     await anna.getByLabel("Odds format").selectOption("fractional");
+    await anna.goBack();
     await eventually(() => outcome.textContent()).toMatch(/^\d+\/\d+$/);
     await anna.reload();
     await eventually(() => outcome.textContent()).toMatch(/^\d+\/\d+$/);
@@ -312,9 +330,9 @@ describe("a bettor", () => {
     const gameId = await newGame();
     const focused = () => anna.evaluate(() => document.activeElement?.localName);
     await anna.getByTestId(`game-${gameId}`).getByRole("link").first().click();
-    await anna.getByRole("heading", { level: 1, name: "Match" }).waitFor();
+    await anna.getByRole("heading", { level: 1, name: /^Match \d/ }).waitFor();
     expect(await focused()).toBe("main");
-    await anna.getByRole("link", { name: "Cluster" }).first().focus();
+    await anna.getByRole("link", { name: "Settings" }).focus();
     await anna.goBack();
     await anna.getByTestId(`game-${gameId}`).waitFor();
     expect(await focused()).toBe("main");
@@ -329,24 +347,15 @@ describe("a bettor", () => {
     await anna.keyboard.press("/");
     await anna.keyboard.type(name);
     await eventually(() => anna.getByTestId("games").locator("li").count()).toBe(1);
-    for (let steps = 0; steps < 15; steps += 1) {
-      await anna.keyboard.press("Tab");
-      const focused = await anna.evaluate(() => document.activeElement?.getAttribute("data-testid"));
-      if (focused === `outcome-${gameId}-opt1`) break;
-    }
-    await anna.keyboard.press("ArrowRight");
-    await anna.keyboard.press("Enter");
-    const stake = anna.getByTestId(`slip-${gameId}:opt2`).getByRole("textbox");
-    for (let steps = 0; steps < 10; steps += 1) {
-      await anna.keyboard.press("Tab");
-      if (await stake.evaluate((field) => field === document.activeElement)) break;
-    }
+    for (const key of ["Enter", "ArrowRight", "Enter", "Escape"]) await anna.keyboard.press(key);
+    expect(await anna.locator(":focus").getAttribute("data-testid")).toBe(`outcome-${gameId}-opt2`);
+    await anna.keyboard.press("s");
     await anna.keyboard.type("4");
     await anna.keyboard.press("Enter");
     await anna.getByText(/Bet \d+ placed/).waitFor();
     // The button that was pressed is gone; the keyboard goes on from the bet, and from the slip once that is gone too.
     const entry = anna.getByTestId(`slip-${gameId}:opt2`);
-    expect(await entry.evaluate((box) => box === document.activeElement)).toBe(true);
+    await eventually(() => entry.evaluate((box) => box === document.activeElement)).toBe(true);
     await anna.keyboard.press("Tab");
     await anna.keyboard.press("Enter");
     await entry.waitFor({ state: "detached" });
@@ -355,7 +364,7 @@ describe("a bettor", () => {
     );
   });
 
-  test("reads amounts, odds and shares as their own language writes them", async () => {
+  test("reads texts, amounts, odds and shares in their own language", async () => {
     const anna = await open("/", { locale: "de-DE" });
     const gameId = await newGame(["Ja", "Nein"]);
     await eventually(() => anna.getByTestId(`outcome-${gameId}-opt1`).locator(".odds").textContent()).toMatch(
@@ -364,7 +373,15 @@ describe("a bettor", () => {
     await anna.goto(`/games/${gameId}`);
     await eventually(() => anna.getByTestId("total-staked").textContent()).toBe("0,00");
     await anna.getByText("0,0 %").first().waitFor();
-    await anna.getByText("The odds have not moved yet.").waitFor();
+    await anna.getByText("Die Quoten haben sich noch nicht bewegt.").waitFor();
+    expect(await anna.locator("html").getAttribute("lang")).toBe("de");
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    await anna.getByLabel("Einsatz auf Ja").fill("zehn");
+    await anna.getByText("Geben Sie einen Betrag wie 12,50 ein.").waitFor();
+    await anna.getByRole("link", { name: "Optionen" }).click();
+    await anna.getByLabel("Sprache").selectOption("Español");
+    await anna.getByLabel("Idioma").selectOption("Italiano");
+    await anna.locator("html[lang=it]").getByLabel("Lingua").waitFor();
   });
 
   test("is not told that there is nothing while the list is on its way, and what to do where there is nothing", async () => {
@@ -386,7 +403,7 @@ describe("a bettor", () => {
     await anna.getByText("Loading your bets …").waitFor();
     expect(await anna.getByText("You have not bet yet").count()).toBe(0);
     letGo();
-    await anna.getByText("You have not bet yet. Pick odds of any open game.").waitFor();
+    await anna.getByText("You have not bet yet. Press a price to begin.").waitFor();
   });
 
   test("can read the password that is being typed", async () => {
@@ -406,31 +423,142 @@ describe("a bettor", () => {
     await register(anna);
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).tap();
-    expect(await anna.getByTestId("slip").isVisible()).toBe(false);
-    await anna.getByTestId("slip-bar").tap();
-    const stake = anna.getByTestId(`slip-${gameId}:opt1`).getByRole("textbox");
-    await eventually(() => stake.evaluate((field) => field === document.activeElement)).toBe(true);
-    // Closed, the sheet gives the focus back to what opened it, and prices are told all the same.
-    await anna.keyboard.press("Escape");
-    await eventually(() =>
-      anna.getByTestId("slip-bar").evaluate((bar) => bar === document.activeElement),
-    ).toBe(true);
+    // The sheet opens without the keyboard. While it is closed, screen readers still hear of prices.
+    await anna.getByTestId("slip").waitFor();
+    expect(await anna.locator("input:focus").count()).toBe(0);
+    await anna.getByRole("button", { name: "Hide" }).tap();
+    await anna.getByTestId("slip").waitFor({ state: "hidden" });
     const announcer = anna.getByTestId("price-announcer");
     expect(await announcer.evaluate((text) => text.checkVisibility({ visibilityProperty: true }))).toBe(true);
     await anna.getByTestId("slip-bar").tap();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
     await entry.getByRole("textbox").fill("2");
-    await entry.getByRole("button", { name: /^Place bet/ }).tap();
+    await placeButton(anna).tap();
     await entry.getByText(/placed/).waitFor();
     // Whatever a finger is to hit is 44 pixels high, on the page and in the sheet.
     const small = await anna.evaluate(() =>
-      [...document.querySelectorAll<HTMLElement>("button:not(.link), select, input, .tab-bar a")]
+      [...document.querySelectorAll<HTMLElement>("button:not(.link), select, input, .top-nav a")]
         .filter((control) => control.checkVisibility() && control.getBoundingClientRect().height < 44)
         .map((control) => control.outerHTML),
     );
     expect(small).toEqual([]);
     const sideways = await anna.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(sideways).toBeLessThanOrEqual(0);
+  });
+});
+
+describe("in a browser", () => {
+  const quoted = () => newGame(["Leeds", "Hull"], undefined, { pricing: { odds: [1.95, 1.9] } });
+  const reprice = (gameId: number, odds: number) =>
+    suite.call("PUT", `/api/games/${gameId}/prices`, { odds: [odds, 1.9] });
+
+  test("that translates the page, the bet gets the price that the bettor read", async () => {
+    const anna = await open();
+    await register(anna);
+    const gameId = await quoted();
+    await anna.goto(`/games/${gameId}`);
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    await anna.evaluate(translatePage);
+    await anna.getByLabel("Stake on Leeds").fill("5");
+    for (const odds of [1.91, 1.87]) {
+      await reprice(gameId, odds);
+      await eventually(() => anna.getByTestId("price-moved").textContent()).toBe(`ACCEPT 1.95 → ${odds} ▼`);
+    }
+    await anna.getByTestId("price-moved").getByRole("button").click();
+    await anna.getByRole("button", { name: "PLACE 5.00", exact: true }).click();
+    await anna.getByText(/5.00 AT 1.87 RETURNS 9.35/).waitFor();
+    await suite.call("POST", `/api/games/${gameId}/suspend`, {});
+    await eventually(() => anna.getByTestId("match-state").textContent()).toBe("SUSPENDED");
+  });
+
+  test("that is old, keeps no data and has no WebSockets, bets are placed and prices move", async () => {
+    const gameId = await quoted();
+    const anna = await open("about:blank");
+    await anna.addInitScript(removeNewFeatures);
+    await anna.addInitScript(blockStorageAndSockets);
+    await register(anna);
+    await bet(anna, gameId, "opt1", "6");
+    await eventually(() => balance(anna).textContent()).toBe("94.00");
+    await reprice(gameId, 1.8);
+    await eventually(() => oddsOf(anna, gameId, "opt1")).toBe(1.8);
+    await untilConnection(anna, "polling");
+    await anna.getByTestId(`game-${gameId}`).getByRole("link").click();
+    await anna.getByTestId("own-bets").getByText("at 1.95").waitFor();
+  });
+
+  test("that goes offline, the header says since when, and the bet waits in the slip", async () => {
+    const gameId = await quoted();
+    const anna = await open("about:blank");
+    let isOffline = false;
+    let socket: WebSocketRoute | undefined;
+    await anna.routeWebSocket("**/ws", async (opened) => {
+      socket = opened;
+      if (isOffline) await opened.close();
+      else opened.connectToServer();
+    });
+    await register(anna);
+    await untilConnection(anna, "live");
+    await anna.getByTestId(`game-${gameId}`).waitFor();
+    isOffline = true;
+    await anna.context().setOffline(true);
+    await socket?.close();
+    await bet(anna, gameId, "opt1", "6");
+    await anna.getByText(/No connection since \d/).waitFor();
+    await anna.getByText("No answer yet.").waitFor();
+    await anna.getByLabel("Search matches").fill("nothing but the slip");
+    await anna.getByLabel("Search matches").blur();
+    expect(await inAllLooks(anna)).toEqual([]);
+    isOffline = false;
+    await anna.context().setOffline(false);
+    await eventually(() => balance(anna).textContent()).toBe("94.00");
+  });
+
+  test("whose picks are from a book that was replaced since, the slip starts empty", async () => {
+    const gameId = await quoted();
+    const anna = await open();
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    await anna.evaluate(() => {
+      const id = sessionStorage.getItem("quorumbook.book") ?? "";
+      sessionStorage.setItem("quorumbook.book", (id.startsWith("a") ? "b" : "a") + id.slice(1));
+    });
+    await anna.reload({ waitUntil: "commit" });
+    await anna.locator(`[data-testid=outcome-${gameId}-opt1][aria-pressed=false]`).waitFor();
+    await anna.getByText("Press a price to begin.").waitFor();
+  });
+
+  test("with high contrast, picks, filters and the current page have a frame", async () => {
+    const gameId = await quoted();
+    const anna = await open("/", { forcedColors: "active" });
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    const frames = (selector: string) =>
+      anna.locator(selector).evaluateAll((all) => all.map((one) => getComputedStyle(one).borderTopWidth));
+    expect(new Set(await frames("[aria-pressed=true], [aria-current]"))).toEqual(new Set(["3px"]));
+    expect(await frames("[aria-pressed=false]")).not.toContain("3px");
+  });
+
+  test("that allows it, the page can be installed and notifies of a settled bet", async () => {
+    const gameId = await quoted();
+    const anna = await open("about:blank", { permissions: ["notifications"] });
+    await register(anna);
+    const devTools = await anna.context().newCDPSession(anna);
+    expect(await devTools.send("Page.getAppManifest")).toMatchObject({
+      errors: [],
+      data: expect.stringContaining("standalone"),
+    });
+    await bet(anna, gameId, "opt1", "10");
+    await anna.getByText(/Bet \d+ placed/).waitFor();
+    await anna.getByRole("link", { name: "Settings" }).click();
+    await anna.getByLabel("Notify me").check();
+    // A headless browser is always in front, and has no screen for notifications.
+    await anna.evaluate(() => {
+      document.hasFocus = () => false;
+      ServiceWorkerRegistration.prototype.showNotification = async (title) => {
+        document.body.dataset["notified"] = title;
+      };
+    });
+    await suite.call("POST", `/api/games/${gameId}/close`, {});
+    await suite.call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
+    await eventually(() => anna.locator("body").getAttribute("data-notified")).toMatch(/won: 19.50 paid out/);
   });
 });
 

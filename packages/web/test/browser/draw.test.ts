@@ -77,7 +77,7 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   await anna.getByTestId("reveal").getByText("Reveal a seed").first().click();
   await anna.getByLabel(/^Seed, 64/).fill("00".repeat(32));
   await anna.getByTestId("reveal").getByRole("button", { name: "Reveal a seed" }).click();
-  await anna.getByText("This seed opens no commitment of this draw.").waitFor();
+  await anna.getByText("This seed matches no commitment of this draw.").waitFor();
   await reveal(anna, gameId, other);
 
   // The guest's page follows by itself: the settlement is pushed.

@@ -4,12 +4,14 @@
 // game, twenty times a second (as often as a node ever does), for fifty games. The figures are Chromium's: trace events
 // of the page's main thread, frames drawn, processor time of its process.
 import { parseArgs } from "node:util";
+import { build } from "vite";
 import { launchChromium } from "../browser/support/browser.ts";
 import { measurePage } from "./measure-page.ts";
 import { startOddsServer } from "./odds-server.ts";
 
 const { values } = parseArgs({ options: { seconds: { type: "string" }, json: { type: "boolean" } } });
 const seconds = Number(values.seconds ?? 10);
+await build({ root: `${import.meta.dirname}/../..`, logLevel: "warn" });
 const browser = await launchChromium();
 const server = await startOddsServer({ games: 50, changesPerSecond: 1_000 });
 try {

@@ -1,4 +1,4 @@
-// As much of a system as the page needs to show odds that change all the time: its files, and a socket that tells.
+// As much of a system as the page needs to show odds that change all the time: its files, a list and a socket.
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -11,6 +11,10 @@ const TYPES: Record<string, string> = {
   ".js": "text/javascript",
   ".css": "text/css",
   ".svg": "image/svg+xml",
+};
+const ANSWERS: Record<string, object> = {
+  "/api/rules": { currency: { code: "GBP", exponent: 2 } },
+  "/api/cluster": { leader: "node1", term: 1, nodes: [] },
 };
 const TICK_MS = 50;
 
@@ -28,11 +32,13 @@ export async function startOddsServer(options: {
   readonly changesPerSecond: number;
 }): Promise<OddsServer> {
   const http = createServer((request, response) => {
-    const path = new URL(request.url ?? "/", "http://x").pathname;
+    const { pathname: path, searchParams } = new URL(request.url ?? "/", "http://x");
     if (path.startsWith("/api/")) {
+      const length = searchParams.get("state") === "scheduled" ? options.games : 0;
+      const list = { items: Array.from({ length }, (_, at) => fixtureOf(at + 1)), nextCursor: null };
       response
-        .writeHead(401, { "content-type": "application/problem+json" })
-        .end('{"code":"unauthenticated"}');
+        .writeHead(200, { "content-type": "application/json" })
+        .end(JSON.stringify(ANSWERS[path] ?? list));
       return;
     }
     const file = join(DIST, path);
@@ -59,8 +65,6 @@ export async function startOddsServer(options: {
       if (type !== "subscribe") return;
       following = socket;
       say({ type: "subscribed", games: "all", index });
-      const games = Array.from({ length: options.games }, (_, at) => gameOf(at + 1, index, 0));
-      say({ type: "snapshot", index, games });
     });
   });
 
@@ -98,6 +102,20 @@ export async function startOddsServer(options: {
       http.closeAllConnections();
       await closed;
     },
+  };
+}
+
+function fixtureOf(id: number) {
+  return {
+    id,
+    name: `Rovers ${id} – United`,
+    participants: [`Rovers ${id}`, "United"],
+    competition: "League",
+    startsAt: "2026-01-01T00:00:00Z",
+    inPlay: true,
+    state: "scheduled",
+    gameIds: [id],
+    main: { ...gameOf(id, 1, 0), fixtureId: id, type: "1x2" },
   };
 }
 

@@ -32,3 +32,15 @@ export async function onPhone(page: Page): Promise<string[]> {
   if (before) await page.setViewportSize(before);
   return found;
 }
+
+/** The page as it is now: dark on a desktop, and light on a phone. */
+export async function inAllLooks(page: Page): Promise<string[]> {
+  const before = page.viewportSize();
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
+  const found = await violations(page);
+  await page.emulateMedia({ colorScheme: "light" });
+  found.push(...(await onPhone(page)));
+  if (before) await page.setViewportSize(before);
+  return found;
+}

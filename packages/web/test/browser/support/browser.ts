@@ -1,10 +1,12 @@
 // Chromium, and what a test does with a page again and again.
 import { existsSync } from "node:fs";
-import { type Browser, type BrowserContextOptions, type Page, chromium } from "playwright-core";
+import { type Browser, type BrowserContextOptions, type Locator, type Page, chromium } from "playwright-core";
 import type { System } from "./system.ts";
 
 const PROGRAMS = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 export const PASSWORD = "a fine long password";
+export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+export const DESKTOP = { viewport: { width: 1440, height: 900 } };
 
 let users = 0;
 
@@ -63,8 +65,13 @@ export async function openPage(
 
 /** Makes an account through the page and waits for its welcome money. @returns the user's name */
 export async function register(page: Page): Promise<string> {
-  const username = `bettor-${process.pid}-${++users}`;
   await page.goto("/login");
+  return await submitNewAccount(page);
+}
+
+/** The same from the sign-in form. */
+export async function submitNewAccount(page: Page): Promise<string> {
+  const username = `bettor-${process.pid}-${++users}`;
   await page.getByRole("button", { name: "New here? Create an account" }).click();
   await page.getByLabel("User name").fill(username);
   await page.getByLabel("Password", { exact: true }).fill(PASSWORD);
@@ -121,7 +128,15 @@ export async function bet(page: Page, gameId: number, outcome: string, stake: st
   await page.getByTestId(`outcome-${gameId}-${outcome}`).click();
   const entry = page.getByTestId(`slip-${gameId}:${outcome}`);
   await entry.getByRole("textbox").fill(stake);
-  await entry.getByRole("button", { name: /^Place bet/ }).click();
+  await placeButton(page).click();
+}
+
+export function placeButton(page: Page): Locator {
+  return page.getByTestId("place").getByRole("button");
+}
+
+export async function untilConnection(page: Page, state: "live" | "polling" | "offline"): Promise<void> {
+  await page.locator(`[data-testid=connection][data-state=${state}]`).waitFor({ state: "attached" });
 }
 
 /** The decimal odds that the page shows. */

@@ -2,7 +2,7 @@
 // are closed after each test.
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
-import { type Watched, launchChromium, openPage, signIn } from "./browser.ts";
+import { type Watched, launchChromium, openPage, PASSWORD, signIn } from "./browser.ts";
 import { type Call, callAs } from "./rest.ts";
 import { type System, startSystem } from "./system.ts";
 
@@ -14,6 +14,8 @@ export interface Suite {
   readonly open: (path?: string, options?: Parameters<typeof openPage>[3]) => Promise<Page>;
   /** A request as the admin. */
   readonly call: Call;
+  /** Requests as a bettor who was registered on the page. */
+  readonly callAs: (username: string) => Call;
   /** A game that no other test touches. @returns its id */
   readonly newGame: (outcomes?: readonly string[], name?: string, more?: object) => Promise<number>;
   /** What pages did that none may do, so far. */
@@ -76,6 +78,7 @@ export function startSuite(...options: readonly string[]): Suite {
     },
     open,
     call: (method, path, body) => now().call(method, path, body),
+    callAs: (username) => callAs(now().system.origin, { username, password: PASSWORD }),
     newGame: async (outcomes = ["Home", "Draw", "Away"], question = `Match ${++games}`, more = {}) => {
       const pricing = { virtualStake: 50_000, margin: 50_000, commissionBp: 600 };
       const game = { question, category: "real", outcomes, pricing, ...more };

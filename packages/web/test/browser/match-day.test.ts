@@ -1,0 +1,272 @@
+// A match day as bettors see it, from an empty book to 300 matches. Each state is checked for accessibility too.
+import type { NewFixture } from "@quorumbook/client";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { inAllLooks } from "./support/axe.ts";
+import {
+  bet,
+  DESKTOP,
+  oddsOf,
+  PHONE,
+  placeButton,
+  register,
+  submitNewAccount,
+  untilConnection,
+} from "./support/browser.ts";
+import { importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
+import { eventually, startSuite } from "./support/suite.ts";
+
+const suite = startSuite();
+const { call } = suite;
+const open: typeof suite.open = (path, look) => suite.open(path, { timezoneId: noonZone(), ...look });
+const balance = (page: Page) => page.getByTestId("balance").textContent();
+const lines = (page: Page) => page.locator(".match-line");
+const expectAccessible = async (page: Page) => expect(await inAllLooks(page)).toEqual([]);
+
+async function newMatch(home: string, away: string, more: Partial<NewFixture> = {}) {
+  const [{ fixtureId, gameIds }] = await importMatches(call, [matchOf(home, away, more)]);
+  return {
+    path: `/matches/${fixtureId}`,
+    api: `/api/fixtures/${fixtureId}`,
+    result: gameIds[0],
+    total: gameIds[2],
+  };
+}
+
+/** How many lines are in sight, neither cut off nor covered. */
+function linesInSight(page: Page): Promise<number> {
+  return lines(page).evaluateAll(
+    (all) =>
+      all.filter((line) => {
+        const { left, top, bottom } = line.getBoundingClientRect();
+        return [top + 2, bottom - 2].every((y) => line.contains(document.elementFromPoint(left + 20, y)));
+      }).length,
+  );
+}
+
+test("a page that was opened before the first match shows matches as they come, by day and competition", async () => {
+  const guest = await open("/settings", DESKTOP);
+  const held = Promise.withResolvers<void>();
+  await guest.route("**/api/fixtures?*", (route) => held.promise.then(() => route.fallback()));
+  await guest.goto("/");
+  await guest.getByText("Loading matches …").waitFor();
+  await expectAccessible(guest);
+  held.resolve();
+  await guest.getByText("No matches yet.").waitFor();
+
+  await newMatch("Burnley", "Aston Villa", { startsAt: inHours(24.5) });
+  await guest.getByText("No matches today. The next one starts in 1 d 0 h.").waitFor();
+  await expectAccessible(guest);
+
+  await importMatches(call, [
+    matchOf("1. FC Köln", "Mainz", { competition: "Bundesliga", startsAt: inHours(1) }),
+    matchOf("Manchester City", "Tottenham Hotspur", { startsAt: inHours(5) }),
+    matchOf("Arsenal", "Fulham"),
+    matchOf("Everton", "Luton", { startsAt: inHours(-0.2), inPlay: true }),
+  ]);
+  await suite.newGame(["Yes", "No"], "Snow at Christmas?");
+  await eventually(() => guest.locator(".match-group h2, .match-sides").allTextContents()).toEqual([
+    "In play Premier League",
+    "Everton – Luton",
+    "Today Premier League",
+    "Arsenal – Fulham",
+    "Manchester City – Tottenham Hotspur",
+    "Today Bundesliga",
+    "1. FC Köln – Mainz",
+    "Tomorrow Premier League",
+    "Burnley – Aston Villa",
+    "Any time Specials",
+    "Snow at Christmas?",
+  ]);
+  expect(await lines(guest).first().textContent()).toContain("+10 markets");
+  await guest.getByRole("button", { name: "Today 3" }).click();
+  await guest.getByRole("button", { name: "Premier League 4" }).click();
+  await eventually(() => lines(guest).count()).toBe(2);
+  await guest.getByLabel("Search matches").fill("koln");
+  await eventually(() => guest.locator(".match-sides").allTextContents()).toEqual(["1. FC Köln – Mainz"]);
+  await guest.getByLabel("Search matches").fill("curling");
+  await guest.getByText("No match fits.").waitFor();
+  await expectAccessible(guest);
+  await guest.getByRole("button", { name: "Show all matches" }).click();
+  await eventually(() => lines(guest).count()).toBe(6);
+});
+
+test("on a phone the slip survives a reload and joining, and a bet then takes three taps", async () => {
+  const { path, result, total } = await newMatch("Leeds", "Hull");
+  const anna = await open(path, PHONE);
+  const slip = anna.getByTestId("slip");
+  await anna.getByTestId(`outcome-${total}-opt1`).tap();
+  await slip.getByRole("button", { name: "10" }).tap();
+  await expectAccessible(anna);
+  await anna.reload();
+  await slip.getByRole("link", { name: "Sign in or join to bet" }).tap();
+  await submitNewAccount(anna);
+  await slip.getByRole("button", { name: "Place 10.00" }).tap();
+  await slip.getByText("10.00 at 1.80 returns 18.00").waitFor();
+  expect(new URL(anna.url()).pathname).toBe(path);
+
+  await anna.getByRole("link", { name: "Matches", exact: true }).tap();
+  await anna.getByTestId(`outcome-${result}-opt2`).tap();
+  await slip.getByRole("button", { name: "25" }).tap();
+  await placeButton(anna).tap();
+  await eventually(() => balance(anna)).toBe("65.00");
+});
+
+test("one button places several picks, within the limits that the slip names", async () => {
+  const { path, result, total } = await newMatch("Derby", "Stoke");
+  const anna = await open("/", DESKTOP);
+  const name = await register(anna);
+  const { items } = await call<{ items: [{ id: string }] }>("GET", `/api/auth/users?username=${name}`);
+  await call("PUT", `/api/admin/users/${items[0].id}/terms`, { stakeMax: 2_000, reason: "new customer" });
+  await suite.callAs(name)("PUT", "/api/limits", {
+    deposit: {},
+    stake: { day: 5_000, week: 3_000 },
+    loss: {},
+  });
+  await anna.goto(path);
+  const pick = async (gameId: number, note: string) => {
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    const row = anna.getByTestId(`slip-${gameId}:opt1`);
+    await row.getByText(note).waitFor();
+    expect(await row.getByRole("button", { name: "25", exact: true }).isDisabled()).toBe(true);
+    return row.getByRole("textbox");
+  };
+  await (await pick(result, "Up to 20.00, the most for your account")).fill("£18");
+  await (await pick(total, "Up to 12.00, your weekly stake limit")).fill("7,50");
+  await call("PUT", `/api/games/${result}/prices`, { odds: [1.9, 3.6, 4.3] });
+  const accept = anna.getByRole("button", { name: "Accept 1.95 → 1.90" });
+  await accept.waitFor();
+  await expectAccessible(anna);
+  await accept.click();
+  await anna.getByRole("button", { name: "Place 2 bets for 25.50" }).click();
+  await eventually(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
+  expect(await balance(anna)).toBe("74.50");
+  await pick(result, "Up to 4.50, your weekly stake limit");
+});
+
+test("a bet in play counts down, is refused after a goal, and is graded by the score", async () => {
+  const live = { ref: "live", startsAt: inHours(-0.5), inPlay: true };
+  const { path, api, total } = await newMatch("Wigan", "Bolton", { ...live, delayMs: 3_000 });
+  const anna = await open("/", DESKTOP);
+  await register(anna);
+  await anna.goto(path);
+  await anna.getByText("In play. Bets wait 3 s.").waitFor();
+  expect(await anna.getByText(/^Over/).allTextContents()).toEqual(["Over 1.5", "Over 2.25", "Over 3.5"]);
+  // The token is fresh, and the goal falls as soon as the bet is in.
+  await call("GET", "/api/admin/book");
+  const goal = anna
+    .waitForResponse((answer) => answer.status() === 202)
+    .then(() => call("POST", `${api}/suspend`, { reason: "Goal" }));
+  const countdown = anna.getByTestId("countdown").textContent();
+  await Promise.all([goal, bet(anna, total, "opt1", "10")]);
+  expect(Number(await countdown)).toBeGreaterThan(0);
+  await anna.getByText("Betting was suspended or closed. No money was taken.").waitFor();
+  await anna.getByTestId("match-state").getByText("Suspended: Goal").waitFor();
+  expect(await balance(anna)).toBe("100.00");
+  await expectAccessible(anna);
+
+  await call("POST", `${api}/resume`, {});
+  await placeButton(anna).click();
+  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await call("POST", `${api}/facts`, { facts: { state: "final", score: [1, 1], halfTime: [1, 0] } });
+  await anna.getByText(/Bet \d+ half lost: 5.00 returned/).waitFor();
+  await anna.getByTestId("own-bets").getByText("Half of your stake lost, and half went back.").waitFor();
+  await anna.getByText("Result: 1–1.").waitFor();
+});
+
+test("a withdrawn runner is struck out, and earlier bets show what they lose", async () => {
+  const { path, result } = await newMatch("", "", {
+    name: "The Mile",
+    competition: "Horse racing",
+    participants: ["Alpha", "Bravo", "Charlie", "Delta"],
+    markets: [{ type: "outright", pricing: { odds: [4, 9, 2, 5], margin: 50_000 } }],
+  });
+  const anna = await open();
+  await register(anna);
+  await anna.getByRole("link", { name: "4 prices from 2.00" }).click();
+  await anna.waitForURL(path);
+  await bet(anna, result, "opt2", "10");
+  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await call("POST", `/api/games/${result}/withdraw`, {
+    outcome: "opt1",
+    reason: "lame",
+    deduction: "rule4",
+  });
+  await anna
+    .getByText("Alpha was withdrawn. Earlier bets on the others lose 25% of their winnings.")
+    .waitFor();
+  await eventually(() => anna.getByTestId("own-bets").textContent()).toMatch(/70\.00.*takes 25% off/);
+  await expectAccessible(anna);
+});
+
+test("300 matches load in 80 KB, fill the screen, and stay in place while prices move", async () => {
+  await call("POST", "/api/admin/bankroll", { amount: 100_000_000, reason: "a long day" });
+  const club = (n: number) => `${(n * 2_654_435_761).toString(36)} ${["United", "Town", "Rovers"][n % 3]}`;
+  const day = Array.from({ length: 300 }, (_, n) =>
+    matchOf(
+      club(n + 1),
+      club(n + 1_000),
+      { competition: `League ${n % 20}`, startsAt: inHours(1 + (n % 8)) },
+      [(150 + (n % 47)) / 100, (300 + (n % 61)) / 100, (330 + (n % 71)) / 100],
+    ),
+  );
+  const parts = [];
+  for (let from = 0; from < day.length; from += 50)
+    parts.push(...(await importMatches(call, day.slice(from, from + 50))));
+  const guest = await open("about:blank", { ...PHONE, locale: "en-US" });
+  const network = await guest.context().newCDPSession(guest);
+  let bytes = 0;
+  network.on("Network.loadingFinished", ({ encodedDataLength }) => (bytes += encodedDataLength));
+  network.on("Network.webSocketFrameReceived", ({ response }) => (bytes += response.payloadData.length));
+  await network.send("Network.enable");
+  await guest.goto("/");
+  await lines(guest).nth(299).waitFor({ state: "attached" });
+  await untilConnection(guest, "live");
+  console.log("BYTES", bytes, await linesInSight(guest));
+  expect(bytes).toBeGreaterThan(40_000);
+  expect(bytes).toBeLessThanOrEqual(80_000);
+  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(11);
+  expect(await lines(guest).nth(2).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
+
+  const shown = await lines(guest).nth(2).getAttribute("data-testid");
+  const match = parts.find(({ gameIds }) => shown === `game-${gameIds[0]}`);
+  const gameId = match?.gameIds[0] ?? 0;
+  const places = () =>
+    lines(guest).evaluateAll((all) =>
+      all.slice(0, 11).map((line) => JSON.stringify(line.lastElementChild?.getBoundingClientRect())),
+    );
+  const before = await places();
+  await call("PUT", `/api/games/${gameId}/prices`, { odds: [101, 13, 1.05] });
+  await eventually(() => oddsOf(guest, gameId, "opt1")).toBe(101);
+  expect(await places()).toEqual(before);
+  await call("POST", `/api/fixtures/${match?.fixtureId}/suspend`, { reason: "Team news" });
+  await guest.getByText("Suspended: Team news").waitFor();
+  expect(await places()).toEqual(before);
+
+  await lines(guest).first().getByRole("button").first().tap();
+  await guest.getByTestId("slip").waitFor();
+  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(7);
+  // "Back" closes the sheet, and leaves the list where it is.
+  await guest.evaluate(() => scrollTo(0, 900));
+  await guest.goBack();
+  await guest.getByTestId("slip").waitFor({ state: "hidden" });
+  await eventually(() => guest.evaluate(() => scrollY)).toBeGreaterThan(800);
+  await guest.setViewportSize(DESKTOP.viewport);
+  await eventually(() => linesInSight(guest)).toBeGreaterThanOrEqual(13);
+  await guest.getByRole("button", { name: "League 0 15" }).click();
+  await expectAccessible(guest);
+});
+
+test("without a majority the header says that bets are delayed, until a node is back", async () => {
+  const anna = await open("/settings");
+  await untilConnection(anna, "live");
+  await Promise.all([suite.system.cluster("kill", "node2"), suite.system.cluster("kill", "node3")]);
+  await anna.getByText("Bets are delayed.").waitFor();
+  await expectAccessible(anna);
+  await suite.system.cluster("restart", "node2");
+  await untilConnection(anna, "live");
+});
+
+test("no page threw, broke its content policy or asked another origin", () => {
+  expect(suite.faults()).toEqual([]);
+});

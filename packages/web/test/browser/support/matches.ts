@@ -1,0 +1,61 @@
+// Matches with eleven markets each, as an import would bring them.
+import { randomUUID } from "node:crypto";
+import type { NewFixture } from "@quorumbook/client";
+import type { Call } from "./rest.ts";
+
+export const HOUR_MS = 3_600_000;
+
+export interface Match {
+  readonly fixtureId: number;
+  /** Result, total 3.5, total 2.25, and so on: the order of `matchOf`. */
+  readonly gameIds: readonly [number, number, number, ...number[]];
+}
+
+export function inHours(hours: number): string {
+  return new Date(Date.now() + hours * HOUR_MS).toISOString();
+}
+
+/** A time zone in which it is about noon now, so that "today" means the same whenever a test runs. */
+export function noonZone(): string {
+  const behind = new Date().getUTCHours() - 12;
+  return `Etc/GMT${behind < 0 ? "" : "+"}${behind}`;
+}
+
+export function matchOf(
+  home: string,
+  away: string,
+  more: Partial<NewFixture> = {},
+  result = [1.95, 3.6, 4.1],
+): NewFixture {
+  const priced = (...odds: number[]) => ({ pricing: { odds, margin: 20_000 } });
+  return {
+    ref: randomUUID().slice(0, 8),
+    competition: "Premier League",
+    participants: [home, away],
+    startsAt: inHours(3),
+    markets: [
+      { type: "1x2", ...priced(...result) },
+      { type: "total", line: 3.5, ...priced(3, 1.36) },
+      { type: "total", line: 2.25, ...priced(1.8, 2) },
+      { type: "total", line: 1.5, ...priced(1.25, 3.75) },
+      { type: "doubleChance", ...priced(1.25, 1.3, 1.85) },
+      { type: "drawNoBet", ...priced(1.4, 2.9) },
+      { type: "bothScore", ...priced(1.73, 2.05) },
+      { type: "handicap", line: -0.5, ...priced(1.95, 1.87) },
+      { type: "handicap", line: -1, ...priced(2.6, 1.5) },
+      { type: "correctScore", line: 1, ...priced(12, 13, 8, 7, 1.5) },
+      { type: "1x2", period: "firstHalf", ...priced(2.5, 2.2, 4.5) },
+    ],
+    ...more,
+  };
+}
+
+export async function importMatches(
+  call: Call,
+  fixtures: readonly NewFixture[],
+): Promise<[Match, ...Match[]]> {
+  const { items } = await call<{ items: [Match, ...Match[]] }>("POST", "/api/fixtures", { fixtures });
+  const refused = items.find((item) => item.gameIds === undefined);
+  if (refused) throw new Error(`a fixture was refused: ${JSON.stringify(refused)}`);
+  return items;
+}

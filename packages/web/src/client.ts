@@ -11,6 +11,7 @@ import {
   type StreamState,
   type Watched,
 } from "@quorumbook/client";
+import { withLock } from "./api/lock.ts";
 import { readAnew } from "./api/read-anew.ts";
 import { Session } from "./api/session.ts";
 import { SafeStorage } from "./api/storage.ts";
@@ -83,9 +84,7 @@ export const refreshes = signal(0);
 
 export const session = new Session({
   fetch: fetchSameOrigin,
-  exclusively: (work) =>
-    // Locks exist in secure contexts only; elsewhere tabs that start at the same instant may sign each other out.
-    "locks" in navigator ? navigator.locks.request("quorumbook.refresh", work) : work(),
+  exclusively: (work) => withLock("quorumbook.refresh", work),
   hint: {
     get: () => browserStorage.getItem(SIGNED_IN_HINT),
     set: (userId) => browserStorage.setItem(SIGNED_IN_HINT, userId),

@@ -14,6 +14,7 @@ import "./styles/match.css";
 import "./styles/touch.css";
 import "./styles/high-contrast.css";
 import { render } from "preact";
+import { loadLanguage } from "./language.ts";
 import { surviveTranslation } from "./parts/frame/translated-page.ts";
 import { start } from "./sync.ts";
 import { App } from "./views/app.tsx";
@@ -21,5 +22,10 @@ import { App } from "./views/app.tsx";
 const root = document.getElementById("app");
 if (!root) throw new Error("the page has no #app element");
 void start();
-render(<App />, root);
-surviveTranslation(root, () => render(<App key="translated" />, root));
+void draw(root);
+
+async function draw(root: Element): Promise<void> {
+  await loadLanguage();
+  render(<App />, root);
+  surviveTranslation(root, () => render(<App key="translated" />, root));
+}

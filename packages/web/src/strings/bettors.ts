@@ -1,10 +1,8 @@
 // Games, bets, money and the account.
-import type { AcceptPolicy, BetStatus, MarketType, Role, TransactionCause } from "@quorumbook/client";
+import type { AcceptPolicy, BetStatus, MarketType, TransactionCause } from "@quorumbook/client";
 import type { Strength } from "../format/password-strength.ts";
 import type { StakeLimit } from "../format/stake-limit.ts";
 import type { BetVerdict } from "../stores/receipts.ts";
-
-const ROLES: Record<Role, string> = { bettor: "bettor", operator: "operator", admin: "admin" };
 
 export const bettors = {
   day: {
@@ -229,7 +227,6 @@ export const bettors = {
     betReference: (id: number) => `bet ${id}`,
     profile: "Profile",
     signedInAs: (name: string) => `Signed in as ${name}`,
-    role: (role: Role) => `Role: ${ROLES[role]}`,
     password: "Change password",
     currentPassword: "Current password",
     newPassword: "New password",

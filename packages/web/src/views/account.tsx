@@ -133,7 +133,8 @@ function Profile() {
         <h2>{strings.account.profile}</h2>
       </div>
       <p>
-        {strings.account.signedInAs(user.username)} · {strings.account.role(user.role)}
+        {strings.account.signedInAs(user.username)}
+        {user.role !== "bettor" && ` (${user.role})`}
       </p>
       <PasswordForm />
       <p class="button-row">

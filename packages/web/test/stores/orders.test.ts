@@ -158,3 +158,15 @@ describe("an order", () => {
     expect(kept()).toEqual([]);
   });
 });
+
+test("a bet in play counts down, and is asked for with its key until it is decided", async () => {
+  const decideAt = "2027-08-14T14:31:12.250Z";
+  const problem = { code: "bet_waiting", status: 202, detail: "", facts: { decideAt } };
+  const { desk, sent, checks } = deskOf([{ ok: false, problem }, accepted]);
+  const waits: number[] = [];
+  desk.onWaiting = (_key, at) => waits.push(at);
+  expect(await desk.place("7", bet).decision).toMatchObject({ type: "placed" });
+  expect(waits).toEqual([Date.parse(decideAt)]);
+  expect(sent.map(({ key }) => key)).toEqual(["key-1", "key-1"]);
+  expect(checks).toEqual([]);
+});

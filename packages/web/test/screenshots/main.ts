@@ -1,4 +1,4 @@
-// npm run screenshots [-- --out DIR --only NAME]: every page of the running product, into docs/screenshots.
+// npm run screenshots [-- --out DIR --only NAME]: pictures of the running product, into docs/screenshots.
 import { parseArgs } from "node:util";
 import { takeScreenshots } from "./take-screenshots.ts";
 

@@ -44,7 +44,7 @@ export interface AuthConfig {
   readonly registrations: number;
   /** Built web app, or undefined to serve none. */
   readonly webRoot: string | undefined;
-  /** Peers whose X-Forwarded-For is believed, beside loopback. */
+  /** Peers whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies: readonly string[];
   readonly logLevel: string;
 }
@@ -64,13 +64,13 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_ISSUER", "quorumbook", "`iss` of the tokens"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "`aud` of the tokens"],
   ["QUORUMBOOK_ACCESS_TTL", "900", `life of an access token in seconds, 1 to ${ACCESS_LIFETIME_MAX}`],
-  ["QUORUMBOOK_SESSION_IDLE", "2592000", "seconds after which a session ends that nobody uses, 60 or more"],
-  ["QUORUMBOOK_SESSION_TTL", "2592000", "seconds after which one logs in anew in any case, 60 or more"],
+  ["QUORUMBOOK_SESSION_IDLE", "2592000", "seconds until an unused session ends, 60 or more"],
+  ["QUORUMBOOK_SESSION_TTL", "2592000", "seconds until every session ends, 60 or more"],
   ["QUORUMBOOK_RATE_LIMIT", "1", "factor on all rate limits; 0 switches them off"],
   [
     "QUORUMBOOK_ADMIN_SECOND_FACTOR",
     "0",
-    "1: an admin may do no more than a bettor until a passkey or a recovery code has proved the login",
+    "1: admins have only a bettor's rights until they log in with a passkey or recovery code",
   ],
   ["QUORUMBOOK_ORIGIN", "", "where the page is, https://bets.example; unset: what the entry point says"],
   ["QUORUMBOOK_REGISTRATIONS", "20", "new accounts of one address a minute, 1 or more"],
@@ -78,7 +78,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_TRUSTED_PROXIES",
     "",
-    "addresses and networks whose X-Forwarded-For is believed, beside loopback: 10.0.0.10,10.1.0.0/16",
+    "addresses and networks whose X-Forwarded-For is trusted, in addition to loopback: 10.0.0.10,10.1.0.0/16",
   ],
   ["QUORUMBOOK_LOG_LEVEL", "info", LOG_LEVELS.join(", ")],
 ];
@@ -148,7 +148,7 @@ function readSessionSeconds(env: Environment, variable: string): number {
 function readInteger(variable: string, value: string, least: number, most: number): number {
   const number = /^\d{1,9}$/.test(value) ? Number(value) : Number.NaN;
   if (!(number >= least && number <= most)) {
-    throw new ConfigError(variable, `"${value}" is no whole number from ${least} to ${most}`);
+    throw new ConfigError(variable, `"${value}" must be a whole number from ${least} to ${most}`);
   }
   return number;
 }

@@ -32,12 +32,12 @@ program
 
 program
   .command("rotate-keys")
-  .description("start a new signing key; a running server takes it over by itself")
+  .description("start a new signing key; a running server loads it automatically")
   .option("--lead <seconds>", "how long it is published before it signs", readSeconds, ROTATION_LEAD)
   .addOption(
     new Option(
       "--now",
-      "a key has leaked: the new one signs at once, all others end with what they signed",
+      "after a leak: use the new key at once, and revoke all other keys and their tokens",
     ).conflicts("lead"),
   )
   .option("--json", "print {kid, signsFrom, withdrawn} as JSON")
@@ -104,7 +104,7 @@ function lastWord(error: unknown): void {
 }
 
 function readSeconds(text: string): number {
-  if (!/^\d{1,6}$/.test(text)) throw new InvalidArgumentError("is no whole number of seconds");
+  if (!/^\d{1,6}$/.test(text)) throw new InvalidArgumentError("Must be a whole number of seconds.");
   return Number(text);
 }
 

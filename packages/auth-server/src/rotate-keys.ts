@@ -19,7 +19,7 @@ export interface Rotated {
 
 /** What a command says of it. */
 export function wordsOf({ kid, signsFrom, withdrawn }: Rotated): string {
-  const gone = withdrawn.length === 0 ? "" : `; given up, with all that they signed: ${withdrawn.join(", ")}`;
+  const gone = withdrawn.length === 0 ? "" : `; revoked, with their tokens: ${withdrawn.join(", ")}`;
   return `key ${kid} signs from ${signsFrom}${gone}`;
 }
 

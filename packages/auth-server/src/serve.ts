@@ -57,7 +57,9 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
       await deleteKeys(keyFolder, dead);
     };
     const timer = setInterval(() => {
-      rereadKeys().catch((error: unknown) => app.log.error({ err: error }, "the keys cannot be read anew"));
+      rereadKeys().catch((error: unknown) =>
+        app.log.error({ err: error }, "could not reload the signing keys"),
+      );
     }, KEYS_REREAD_MS).unref();
     return {
       app,
@@ -91,7 +93,7 @@ async function makeFirstAdmin(accounts: Accounts, admin: AuthConfig["admin"]): P
   if (outcome === "username_taken") {
     throw new ConfigError(
       "QUORUMBOOK_ADMIN",
-      `the name ${admin.username} belongs to an account that is no admin, and is not promoted; choose another`,
+      `the name ${admin.username} belongs to an account that is not an admin; choose another name`,
     );
   }
   return outcome.username;

@@ -14,7 +14,8 @@ export function parseUserId(text: string): UserId | undefined {
 
 /** @throws RangeError if `value` is not a whole, non-negative number of milliseconds */
 export function unixMillis(value: number): UnixMillis {
-  if (!Number.isSafeInteger(value) || value < 0) throw new RangeError(`${value} is no time in milliseconds`);
+  if (!Number.isSafeInteger(value) || value < 0)
+    throw new RangeError(`${value} is not a time in milliseconds`);
   return value as UnixMillis;
 }
 

@@ -49,7 +49,7 @@ export function authenticateCallers(app: App, services: Services): void {
 
 /** Who calls a route that needs a token. */
 export function callerOf({ caller }: FastifyRequest): Caller {
-  if (caller === null) throw new Error("a route asks who calls it, and does not say that it needs a token");
+  if (caller === null) throw new Error("callerOf() needs a route with `config.needs`");
   return caller;
 }
 

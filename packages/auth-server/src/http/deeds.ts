@@ -48,6 +48,6 @@ function note(
   audit
     .record({ ...event, at: accounts.clock(), origin: originOf(request) }, quietMs)
     .catch((error: unknown) => {
-      request.log.error({ err: error }, "an entry of the audit log could not be kept");
+      request.log.error({ err: error }, "could not store an audit entry");
     });
 }

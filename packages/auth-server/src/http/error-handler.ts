@@ -7,7 +7,7 @@ const NOT_FOUND: Refusal = { code: "not_found", detail: "No route has this metho
 
 /** What fastify's own errors mean to a client. https://fastify.dev/docs/latest/Reference/Errors/ */
 const FRAMEWORK_REFUSALS: Readonly<Record<string, Refusal>> = {
-  FST_ERR_CTP_BODY_TOO_LARGE: { code: "payload_too_large", detail: "Send less at once." },
+  FST_ERR_CTP_BODY_TOO_LARGE: { code: "payload_too_large", detail: "The body must be at most 16 KiB." },
   FST_ERR_CTP_INVALID_MEDIA_TYPE: {
     code: "unsupported_media_type",
     detail: "Send JSON as application/json.",
@@ -58,7 +58,7 @@ export function notFound(reply: FastifyReply): FastifyReply {
 function refusalOf(error: FastifyError | Error): Refusal {
   if (error instanceof ProblemError) return error.refusal;
   if (error instanceof StoreError) {
-    return { code: "overloaded", detail: "The accounts cannot be reached. Ask again.", retryAfter: 2 };
+    return { code: "overloaded", detail: "The account database is unavailable. Try again.", retryAfter: 2 };
   }
   const known = "code" in error ? FRAMEWORK_REFUSALS[error.code] : undefined;
   if (known !== undefined) return known;

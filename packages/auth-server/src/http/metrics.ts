@@ -43,7 +43,7 @@ export function createMetrics(hashing: WorkQueue): Metrics {
     }),
     refreshReuses: new Counter({
       name: "quorumbook_auth_refresh_reuses_total",
-      help: "Refresh tokens used a second time: each ended its family.",
+      help: "Reused refresh tokens. Each one ended its session.",
       registers,
     }),
   };

@@ -40,7 +40,7 @@ export const INVALID_CREDENTIALS: Refusal = {
 /** Seconds after which a queue that was full has moved on. */
 export const OVERLOADED: Refusal = {
   code: "overloaded",
-  detail: "Too many requests are waiting. Nothing was changed; ask again.",
+  detail: "Too many requests are waiting. Nothing was changed. Try again.",
   retryAfter: 1,
 };
 

@@ -133,12 +133,12 @@ export const SessionListAnswer = Type.Object({
   items: Type.Array(
     Type.Object({
       id: Type.String(),
-      device: Type.String({ description: "as the browser calls itself: Firefox on Windows" }),
+      device: Type.String({ description: "from the User-Agent, such as Firefox on Windows" }),
       address: Type.String({ description: "an IPv4 address, or the network of an IPv6 one" }),
       startedAt: DateTime,
       usedAt: DateTime,
       expiresAt: DateTime,
-      isThisOne: Type.Boolean({ description: "the session that asks" }),
+      isThisOne: Type.Boolean({ description: "true for the session of this request" }),
     }),
   ),
 });
@@ -175,12 +175,12 @@ export const PasskeyOptionsAnswer = Type.Object(
 );
 
 export const RecoveryCodesAnswer = Type.Object({
-  recoveryCodes: Type.Array(Type.String(), { description: "each good once; never shown again" }),
+  recoveryCodes: Type.Array(Type.String(), { description: "each works once; shown only now" }),
 });
 
 export const SecondFactorsAnswer = Type.Object({
-  isRequired: Type.Boolean({ description: "for all that an admin may do" }),
-  isProved: Type.Boolean({ description: "this session was" }),
+  isRequired: Type.Boolean({ description: "admin rights need a second factor" }),
+  isProved: Type.Boolean({ description: "this session used a second factor" }),
   passkeys: Type.Array(Type.Object({ id: Type.String(), name: Type.String(), createdAt: DateTime })),
   recoveryCodesLeft: Type.Integer(),
 });

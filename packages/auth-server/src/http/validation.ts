@@ -20,6 +20,6 @@ export const compileValidator: FastifySchemaCompiler<TSchema> = ({ schema, httpP
 
 function detailOf(httpPart: string | undefined): string {
   return httpPart === "body"
-    ? "The body is not as this route wants it."
-    : "The query is not as this route wants it.";
+    ? "The body is invalid. See `errors` for the fields."
+    : "The query is invalid. See `errors` for the parameters.";
 }

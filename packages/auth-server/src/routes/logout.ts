@@ -13,7 +13,7 @@ export function logoutRoutes(app: App, services: Services): void {
     {
       schema: {
         summary: "End this login",
-        description: "Needs no valid token: whoever wants to be logged out, is.",
+        description: "Works without a valid token.",
         querystring: NoQuery,
         body: NoBody,
         response: { 204: NoContent, ...problemAnswers("invalid_request") },

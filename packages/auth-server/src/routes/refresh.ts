@@ -13,7 +13,7 @@ export function refreshRoute(
     "/refresh",
     {
       schema: {
-        summary: "The next access token, for the refresh cookie",
+        summary: "Exchange the refresh cookie for a new access token",
         security: [{ refreshCookie: [] }],
         querystring: NoQuery,
         body: NoBody,
@@ -26,7 +26,7 @@ export function refreshRoute(
     async (request, reply) => {
       const rotated = await refreshTokens.rotate(readRefreshCookie(request) ?? "");
       if (rotated === "too_often") {
-        const detail = "This session was renewed too often. The cookie stays good.";
+        const detail = "This session was renewed too often. Try again in a minute with the same cookie.";
         throw new ProblemError({ code: "rate_limited", detail, retryAfter: 60 });
       }
       if (rotated === undefined || rotated.user.disabled) {

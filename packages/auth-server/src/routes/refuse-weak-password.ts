@@ -8,7 +8,7 @@ export function refuseWeakPassword(path: string, password: string): void {
   if (message === undefined) return;
   throw new ProblemError({
     code: "invalid_request",
-    detail: "The password is not strong enough.",
+    detail: "This password is not allowed. See `errors` for the reason.",
     facts: { errors: [{ path, message }] },
   });
 }

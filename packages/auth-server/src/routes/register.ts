@@ -37,7 +37,7 @@ export function registerRoute(app: App, services: Services, perMinute: number): 
       });
       if (entrant === "full") throw new ProblemError(OVERLOADED);
       if (entrant === "username_taken") {
-        throw new ProblemError({ code: "username_taken", detail: "Somebody has this name. Choose another." });
+        throw new ProblemError({ code: "username_taken", detail: "This name is taken. Choose another." });
       }
       services.metrics.registrations.inc();
       logDeed(request, { action: "user_created", userId: entrant.user.id });

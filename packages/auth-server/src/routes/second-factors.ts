@@ -35,7 +35,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
     if (!caller.isProved && (await repository.passkeys(caller.user.id)).length > 0) {
       throw new ProblemError({
         code: "forbidden",
-        detail: "This session was begun without the second factor. Log in with it to change it.",
+        detail: "Log in with your second factor before you change it.",
       });
     }
     return caller;
@@ -78,7 +78,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
     {
       config: { needs: "token" },
       schema: {
-        summary: "What a device is asked to make a passkey by",
+        summary: "Options for creating a passkey on a device",
         security,
         querystring: NoQuery,
         body: ConfirmBody,
@@ -92,7 +92,10 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       const { user } = await confirm(request, request.body.currentPassword);
       const options = await secondFactors.offer(user, pageOf(services, request));
       if (options !== undefined) return { ...options };
-      throw new ProblemError({ code: "forbidden", detail: "You have as many passkeys as one may have." });
+      throw new ProblemError({
+        code: "forbidden",
+        detail: "You have the maximum number of passkeys. Remove one first.",
+      });
     },
   );
 
@@ -102,7 +105,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       config: { needs: "token" },
       schema: {
         summary: "Add the passkey that a device has made",
-        description: "From then on a login needs it. With the first come recovery codes.",
+        description: "Logins then need a second factor. The first passkey comes with recovery codes.",
         security,
         querystring: NoQuery,
         body: PasskeyBody,
@@ -118,10 +121,10 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       const page = pageOf(services, request);
       const added = await secondFactors.add(user.id, page, { name, passkey, sessionId }, originOf(request));
       if (added === undefined) {
-        const message = `is no answer to a question that was asked in the last five minutes, for ${page}`;
+        const message = `does not answer a challenge from the last five minutes for ${page}`;
         throw new ProblemError({
           code: "invalid_request",
-          detail: "The passkey cannot be taken.",
+          detail: "The passkey could not be verified. Create it again.",
           facts: { errors: [{ path: "/passkey", message }] },
         });
       }
@@ -137,7 +140,8 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       config: { needs: "token" },
       schema: {
         summary: "Remove one of my passkeys",
-        description: "With the last one the recovery codes go, and logins need the password alone.",
+        description:
+          "Removing the last one also removes the recovery codes. Logins then need only the password.",
         security,
         querystring: NoQuery,
         params: UserParams,
@@ -152,7 +156,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       const by = { at: accounts.clock(), origin: originOf(request) };
       const id = /^[1-9][0-9]{0,14}$/.test(request.params.id) ? Number(request.params.id) : 0;
       if (!(await repository.removePasskey(user.id, id, by))) {
-        throw new ProblemError({ code: "not_found", detail: "You have no passkey of this id." });
+        throw new ProblemError({ code: "not_found", detail: "You have no passkey with this id." });
       }
       logDeed(request, { action: "passkey_removed", userId: user.id });
       return await reply.code(204).send(null);
@@ -164,7 +168,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
     {
       config: { needs: "token" },
       schema: {
-        summary: "New recovery codes, in the place of all earlier ones",
+        summary: "Replace all recovery codes",
         security,
         querystring: NoQuery,
         body: ConfirmBody,
@@ -177,7 +181,10 @@ export function secondFactorsRoutes(app: App, services: Services): void {
     async (request, reply) => {
       const { user } = await confirm(request, request.body.currentPassword);
       if ((await repository.passkeys(user.id)).length === 0) {
-        throw new ProblemError({ code: "forbidden", detail: "Add a passkey first: codes are for its loss." });
+        throw new ProblemError({
+          code: "forbidden",
+          detail: "Add a passkey before you create recovery codes.",
+        });
       }
       const recoveryCodes = await secondFactors.renewCodes(user.id, originOf(request));
       logDeed(request, { action: "recovery_codes_made", userId: user.id });
@@ -191,7 +198,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
     {
       config: { needs: "admin" },
       schema: {
-        summary: "Take passkeys and recovery codes from a user who has lost them all",
+        summary: "Remove a user's lost passkeys and recovery codes",
         description: "Ends the user's sessions. The next login needs the password alone.",
         security,
         querystring: NoQuery,

@@ -19,8 +19,8 @@ export function sessionsRoutes(app: App, services: Services): void {
     {
       config: { needs: "token" },
       schema: {
-        summary: "Where I am logged in, the last used first",
-        description: `The ${SESSIONS_MAX} last used at most.`,
+        summary: "My sessions, most recently used first",
+        description: `At most ${SESSIONS_MAX}.`,
         security: [{ accessToken: [] }],
         querystring: NoQuery,
         response: { 200: SessionListAnswer, ...problemAnswers("invalid_request", "unauthenticated") },
@@ -61,7 +61,7 @@ export function sessionsRoutes(app: App, services: Services): void {
       const { user } = callerOf(request);
       const by = { at: accounts.clock(), origin: originOf(request) };
       if (!(await sessions.end(user.id, request.params.id, by))) {
-        throw new ProblemError({ code: "not_found", detail: "You have no session of this id." });
+        throw new ProblemError({ code: "not_found", detail: "You have no session with this id." });
       }
       logDeed(request, { action: "session_ended", userId: user.id });
       return await reply.code(204).send(null);

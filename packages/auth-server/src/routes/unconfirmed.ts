@@ -5,7 +5,7 @@ import { OVERLOADED, ProblemError } from "../http/problem.ts";
 export function unconfirmed(why: NotConfirmed): ProblemError {
   if (why === "full") return new ProblemError(OVERLOADED);
   if (why === "wrong_password") {
-    return new ProblemError({ code: "wrong_password", detail: "The current password is not this one." });
+    return new ProblemError({ code: "wrong_password", detail: "The current password is wrong." });
   }
   return new ProblemError({
     code: "rate_limited",

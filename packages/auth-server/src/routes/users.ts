@@ -71,7 +71,7 @@ export function usersRoutes(app: App, services: Services): void {
         throw new ProblemError({ code: "not_found", detail: "There is no such user." });
       }
       if (changed === "last_admin") {
-        const detail = "This is the last admin: without one nobody could undo the change.";
+        const detail = "This is the last admin. Create another admin first.";
         throw new ProblemError({ code: "forbidden", detail });
       }
       const { role, disabled } = request.body;

@@ -33,7 +33,7 @@ export interface SecondFactors {
   readonly adminsNeedOne: boolean;
   /** What the user may do in a session that was, or was not, proved by a second factor. */
   roleIn(user: User, isProved: boolean): Role;
-  /** What a device is asked to make a passkey by; undefined where the user has enough of them. */
+  /** Options for creating a passkey on a device; undefined where the user has enough of them. */
   offer(user: User, page: string): Promise<PublicKeyCredentialCreationOptionsJSON | undefined>;
   /** Keeps a passkey. With the first come recovery codes, which are shown this once. */
   add(

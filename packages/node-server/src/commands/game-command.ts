@@ -1,61 +1,57 @@
-// A new game as asked for, as the book's command: defaults filled in, and what no book could accept refused.
-import {
-  BASIS_POINTS,
-  type CommandOf,
-  DEFAULT_PRICING,
-  minorUnits,
-  ODDS_SCALE,
-  type Pricing,
-} from "@quorumbook/betting-core";
+// The request for a new game as the book's command.
+import { BASIS_POINTS, type CommandOf, DEFAULT_PRICING, ODDS_SCALE } from "@quorumbook/betting-core";
 import { invalidField } from "../contract/invalid-field.ts";
 import { type GameRequest, VIRTUAL_STAKES_MAX } from "../contract/requests.ts";
 import { wireTime } from "../contract/wire-time.ts";
 import type { Asker } from "../services.ts";
+import { wireLine, wirePricing } from "./pricing-terms.ts";
 
-/** @throws ProblemError `invalid_request` */
-export function gameCommand(request: GameRequest, asker: Asker): CommandOf<"createGame"> {
-  const { question, category, outcomes, startsAt, closesAt, draw } = request;
-  const twice = outcomes.findIndex((label, at) => outcomes.indexOf(label) < at);
-  if (twice >= 0)
-    throw invalidField(`/outcomes/${twice}`, `repeats "${outcomes[twice]}"; each outcome needs its own name`);
+/**
+ * From version 2 on the book fills in the default pricing. So a repeat is the same command after the rules have changed.
+ *
+ * @param version of the book
+ * @throws ProblemError `invalid_request` for what no book would accept
+ */
+export function gameCommand(request: GameRequest, asker: Asker, version: number): CommandOf<"createGame"> {
+  const { question, category, outcomes, startsAt, type, line, draw } = request;
+  const { closesAt = version === 1 ? undefined : startsAt } = request;
+  checkOutcomes(outcomes);
+  checkPricing(request);
+  const pricing = wirePricing(request.pricing ?? {}, "/pricing");
   return {
     type: "createGame",
     ...asker,
     question,
     category,
     outcomes,
-    ...(startsAt === undefined ? {} : { startsAt: wireTime(startsAt, "/startsAt") }),
-    ...(closesAt === undefined || closesAt === null ? {} : { closesAt: wireTime(closesAt, "/closesAt") }),
-    pricing: pricingOf(request),
-    ...(draw === undefined ? {} : { draw: { ...draw, revealBy: wireTime(draw.revealBy, "/draw/revealBy") } }),
+    ...(startsAt !== undefined && { startsAt: wireTime(startsAt, "/startsAt") }),
+    ...(typeof closesAt === "string" && { closesAt: wireTime(closesAt, "/closesAt") }),
+    pricing: version === 1 ? { ...DEFAULT_PRICING, ...pricing } : pricing,
+    ...(type !== undefined && { marketType: type }),
+    ...(line !== undefined && { line: wireLine(line, "/line") }),
+    ...(draw !== undefined && { draw: { ...draw, revealBy: wireTime(draw.revealBy, "/draw/revealBy") } }),
   };
 }
 
-function pricingOf({ pricing = {}, outcomes }: GameRequest): Pricing {
-  const { prior, strategy = DEFAULT_PRICING.strategy } = pricing;
-  if (strategy === "quoted") throw invalidField("/pricing/odds", "is required");
-  const virtualStake = pricing.virtualStake ?? DEFAULT_PRICING.virtualStake;
-  const tick = pricing.tick ?? DEFAULT_PRICING.tick;
+function checkOutcomes(labels: readonly string[]): void {
+  const twice = labels.findIndex((label, at) => labels.indexOf(label) < at);
+  if (twice < 0) return;
+  throw invalidField(`/outcomes/${twice}`, `repeats "${labels[twice]}"; each outcome needs its own name`);
+}
+
+function checkPricing({ pricing = {}, outcomes }: GameRequest): void {
+  const { prior, strategy, virtualStake = 0, tick = 1 } = pricing;
   if (virtualStake * outcomes.length > VIRTUAL_STAKES_MAX) {
     throw invalidField("/pricing/virtualStake", `times the outcomes must not be above ${VIRTUAL_STAKES_MAX}`);
   }
   if (ODDS_SCALE % tick !== 0) throw invalidField("/pricing/tick", `must divide ${ODDS_SCALE}`);
-  if (prior !== undefined) {
-    if (prior.length !== outcomes.length)
-      throw invalidField("/pricing/prior", "must have one entry an outcome");
-    if (prior.reduce((sum, bp) => sum + bp, 0) !== BASIS_POINTS) {
-      throw invalidField("/pricing/prior", `must sum to ${BASIS_POINTS}`);
-    }
-    if ((strategy === "cpmm" || strategy === "lmsr") && prior.includes(0)) {
-      throw invalidField("/pricing/prior", `must leave each outcome a chance, by ${strategy}`);
-    }
+  if (prior === undefined) return;
+  if (prior.length !== outcomes.length)
+    throw invalidField("/pricing/prior", "must have one entry per outcome");
+  if (prior.reduce((sum, bp) => sum + bp, 0) !== BASIS_POINTS) {
+    throw invalidField("/pricing/prior", `must sum to ${BASIS_POINTS}`);
   }
-  return {
-    strategy,
-    virtualStake: minorUnits(virtualStake),
-    commissionBp: pricing.commissionBp ?? DEFAULT_PRICING.commissionBp,
-    margin: minorUnits(pricing.margin ?? DEFAULT_PRICING.margin),
-    tick,
-    ...(prior === undefined ? {} : { prior }),
-  };
+  if ((strategy === "cpmm" || strategy === "lmsr") && prior.includes(0)) {
+    throw invalidField("/pricing/prior", `must give each outcome a chance under ${strategy}`);
+  }
 }

@@ -89,6 +89,7 @@ export const RulesAnswer = closed({
   currency: Currency,
   welcome: closed({ amount: Count, stakeFirst: Type.Boolean() }),
   shareBp: BasisPoints,
+  stakeMin: Type.Optional(Amount),
   pricing: closed({
     strategy: Strategy,
     virtualStake: Amount,

@@ -2,6 +2,7 @@
 import { Type } from "typebox";
 import { Consistency, defaultPricingFields, paging, Prices, Pricing } from "./requests.ts";
 import {
+  Amount,
   AmountOrZero,
   BasisPoints,
   BetStatus,
@@ -18,7 +19,7 @@ import {
 } from "./scalars.ts";
 
 /** Fixtures in one request. */
-export const FIXTURES_MAX = 500;
+const FIXTURES_MAX = 500;
 
 const Market = closed({
   type: MarketType,
@@ -26,7 +27,6 @@ const Market = closed({
   period: Type.Optional(Period),
   pricing: Pricing,
 });
-export type MarketRequest = Type.Static<typeof Market>;
 export const FixtureRequest = closed({
   ref: Type.String({ pattern: "^[A-Za-z0-9._~:/-]{1,64}$", description: "The sender's own id" }),
   competition: Text,
@@ -103,6 +103,7 @@ export const Currency = closed({
 const ruleFields = {
   welcome: Type.Optional(closed({ amount: AmountOrZero, stakeFirst: Type.Optional(Type.Boolean()) })),
   shareBp: Type.Optional(BasisPoints),
+  stakeMin: Type.Optional(Amount),
   pricing: Type.Optional(closed(defaultPricingFields)),
 };
 export const RulesBody = closed({ ...ruleFields, reason: Text });

@@ -1,5 +1,7 @@
 // Odds between the wire and the book: decimals of at most four places outside, integers of 1/10 000 inside.
 
+/** The book holds lines in quarters: -0.25 is -1. */
+export const QUARTERS = 4;
 /** Units of the book per 1.00 of decimal odds. */
 const ODDS_SCALE = 10_000;
 /** The highest odds the exact formulas allow: 1000.0 (1e7 units), so that every product stays below 2^53. */
@@ -23,4 +25,9 @@ export function oddsFromWire(value: unknown): number | undefined {
 /** Integer units of 1/10 000 → decimal odds; `JSON.stringify` prints at most four decimals of it. */
 export function oddsToWire(units: number): number {
   return units / ODDS_SCALE;
+}
+
+/** The book has 0 or null for an outcome that is not offered; the wire has null. */
+export function priceToWire(units: number | null): number | null {
+  return units === null || units === 0 ? null : oddsToWire(units);
 }

@@ -14,6 +14,8 @@ const known = new WeakMap<Pricing, { readonly gone: number; readonly answer: Arb
 
 /** @returns undefined where bettors are not known to have a sure win */
 export function arbitrageAnswer({ pricing, outcomes }: GameView): ArbitrageAnswer | undefined {
+  // Quoted odds do not follow stakes: no margin makes them safe, and the warning says it all.
+  if (pricing.strategy === "quoted") return undefined;
   const withdrawn = [...outcomes.keys()].filter((position) => outcomes[position]?.withdrawn === true);
   const gone = withdrawn.length;
   const answered = known.get(pricing);

@@ -4,12 +4,13 @@ import { timeToWire } from "../contract/times.ts";
 import { limitsToWire } from "./limits-answer.ts";
 
 export function auditAnswer(row: AuditView) {
-  const { index, at, actor, action, gameId, userId, reason, before, after } = row;
+  const { index, at, actor, action, fixtureId, gameId, userId, reason, before, after } = row;
   return {
     index,
     at: timeToWire(at),
     actor,
     action,
+    ...(fixtureId === undefined ? {} : { fixtureId }),
     ...(gameId === undefined ? {} : { gameId }),
     ...(userId === undefined ? {} : { userId }),
     ...(reason === undefined ? {} : { reason }),

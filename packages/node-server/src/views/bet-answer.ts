@@ -1,11 +1,11 @@
 // A bet as its owner sees it.
-import type { BetDetailView, BetView } from "@quorumbook/betting-core";
-import type { BetAnswer, BetDetailAnswer } from "../contract/answers.ts";
+import type { BetDetailView, BetView, WaitingBetView } from "@quorumbook/betting-core";
+import type { BetAnswer, BetDetailAnswer, WaitingAnswer } from "../contract/answers.ts";
 import { oddsToWire } from "../contract/odds.ts";
 import { timeToWire } from "../contract/times.ts";
 
 export function betAnswer(bet: BetView): BetAnswer {
-  return {
+  const answer: BetAnswer = {
     id: bet.id,
     gameId: bet.gameId,
     outcome: bet.outcome,
@@ -17,8 +17,28 @@ export function betAnswer(bet: BetView): BetAnswer {
     placedAt: timeToWire(bet.placedAt),
     index: bet.index,
   };
+  if (bet.grade !== undefined) answer.grade = bet.grade;
+  if (bet.deduction !== undefined) answer.deduction = bet.deduction;
+  if (bet.replaces !== undefined) answer.replaces = bet.replaces;
+  if (bet.replacedBy !== undefined) answer.replacedBy = bet.replacedBy;
+  return answer;
 }
 
 export function betDetailAnswer(bet: BetDetailView): BetDetailAnswer {
   return { ...betAnswer(bet), question: bet.question, label: bet.label, gameStatus: bet.gameStatus };
+}
+
+export function waitingAnswer({
+  decideAt,
+  gameId,
+  outcome,
+  stake,
+  odds,
+}: WaitingBetView): WaitingAnswer["waiting"] {
+  return { decideAt: timeToWire(decideAt), gameId, outcome, stake, odds: oddsToWire(odds) };
+}
+
+/** `Retry-After` of a bet that waits: seconds until a repeat gets the decision. */
+export function secondsToDecision({ decideAt }: WaitingBetView, now: number): string {
+  return String(Math.max(1, Math.ceil((decideAt - now) / 1000)));
 }

@@ -1,7 +1,7 @@
 // A game as clients see it.
 import { DEFAULT_PRICING, type GameView, type OutcomeView, type ResultKeys } from "@quorumbook/betting-core";
 import type { BetGameAnswer, GameAnswer, OutcomeAnswer } from "../contract/answers.ts";
-import { oddsToWire } from "../contract/odds.ts";
+import { priceToWire, QUARTERS } from "../contract/odds.ts";
 import { timeToWire } from "../contract/times.ts";
 import type { OddsAfterBet } from "../replication/feed/event-feed.ts";
 
@@ -23,21 +23,47 @@ export function gameAnswer(game: GameView): GameAnswer {
     ...(game.settledAt === undefined ? {} : { settledAt: timeToWire(game.settledAt) }),
     // Told where it means something to a bettor: his stake moves its own price, or the odds are but an estimate.
     ...(game.pricing.strategy === DEFAULT_PRICING.strategy ? {} : { strategy: game.pricing.strategy }),
+    ...marketFields(game),
+  };
+}
+
+function marketFields({
+  pricing,
+  fixtureId,
+  type,
+  line,
+  period,
+  places,
+  priceVersion,
+  pricesValidUntil,
+}: GameView) {
+  return {
+    ...(pricing.stakeMin !== undefined && { stakeMin: pricing.stakeMin }),
+    ...(fixtureId !== undefined && { fixtureId }),
+    ...(type !== undefined && { type }),
+    ...(line !== undefined && { line: line / QUARTERS }),
+    ...(period !== undefined && { period }),
+    ...(places !== undefined && { places }),
+    ...(priceVersion !== undefined && { priceVersion }),
+    ...(pricesValidUntil !== undefined && { pricesValidUntil: timeToWire(pricesValidUntil) }),
   };
 }
 
 /** What came out, in games and in the message of a settlement. */
-export function resultAnswer({ winner, winners, push }: ResultKeys) {
+export function resultAnswer({ winner, winners, push, grades }: ResultKeys) {
   return {
     ...(winner === undefined ? {} : { winner }),
     ...(winners === undefined ? {} : { winners: [...winners] }),
     ...(push === undefined ? {} : { push }),
+    ...(grades === undefined ? {} : { grades: [...grades] }),
   };
 }
 
-function outcomeAnswer({ key, label, odds, cap, staked, withdrawn }: OutcomeView): OutcomeAnswer {
-  const answer = { key, label, odds: odds === null ? null : oddsToWire(odds), cap, staked };
-  return withdrawn === undefined ? answer : { ...answer, withdrawn };
+function outcomeAnswer({ key, label, odds, cap, staked, withdrawn, deduction }: OutcomeView): OutcomeAnswer {
+  const answer = { key, label, odds: priceToWire(odds), cap, staked };
+  return withdrawn === undefined
+    ? answer
+    : { ...answer, withdrawn, ...(deduction !== undefined && { deduction }) };
 }
 
 /** The game around a bet, as it is now. */
@@ -52,7 +78,7 @@ export function betGameAt({ version, odds, caps, staked }: OddsAfterBet, game: G
     return {
       key,
       label,
-      odds: current === 0 ? null : oddsToWire(current),
+      odds: priceToWire(current),
       cap: caps[position] ?? 0,
       staked: staked[position] ?? 0,
     };

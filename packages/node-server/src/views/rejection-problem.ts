@@ -1,9 +1,17 @@
 // The book's refusals as clients see them: the code, a sentence, and the facts to act on.
-import type { Rejection } from "@quorumbook/betting-core";
+import type { FixtureState, Rejection } from "@quorumbook/betting-core";
 import { oddsToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
 import { resultAnswer } from "./game-answer.ts";
+
+const STATE_DETAILS: Readonly<Record<FixtureState, string>> = {
+  scheduled: "The fixture has not started yet.",
+  halfTime: "The first half of the fixture is over.",
+  final: "The fixture has its final result.",
+  abandoned: "The fixture was abandoned.",
+  postponed: "The fixture is postponed.",
+};
 
 export function rejectionProblem(rejection: Rejection): Refusal {
   const { code } = rejection;
@@ -46,12 +54,12 @@ export function rejectionProblem(rejection: Rejection): Refusal {
         facts: { currentOdds, version: rejection.version },
       };
     }
-    case "stake_too_small":
-      return {
-        code,
-        detail: "At these odds the payout would not exceed the stake.",
-        facts: { stake: rejection.stake },
-      };
+    case "stake_too_small": {
+      const { stake, stakeMin } = rejection;
+      return stakeMin === undefined
+        ? { code, detail: "At these odds the payout would not exceed the stake.", facts: { stake } }
+        : { code, detail: `The least stake is ${stakeMin}.`, facts: { stake, stakeMin } };
+    }
     case "stake_above_cap":
       return {
         code,
@@ -64,22 +72,46 @@ export function rejectionProblem(rejection: Rejection): Refusal {
         detail: `The ${rejection.limit} limit of a ${rejection.window} leaves ${rejection.remaining}.`,
         facts: { limit: rejection.limit, window: rejection.window, remaining: rejection.remaining },
       };
-    case "insufficient_balance":
-      return {
-        code,
-        detail: `The balance is ${rejection.balance}.`,
-        facts: { balance: rejection.balance },
-      };
+    case "insufficient_balance": {
+      const { balance, withdrawable } = rejection;
+      const isLocked = withdrawable !== undefined && withdrawable < balance;
+      const why = isLocked ? ` You can withdraw ${withdrawable}: the welcome gift must be staked first.` : "";
+      return { code, detail: `The balance is ${balance}.${why}`, facts: { balance, withdrawable } };
+    }
     case "wrong_status":
+      return "state" in rejection
+        ? { code, detail: STATE_DETAILS[rejection.state], facts: { state: rejection.state } }
+        : {
+            code,
+            detail: `The game is ${rejection.gameStatus}.`,
+            facts: { gameStatus: rejection.gameStatus },
+          };
+    case "already_settled":
+      return rejection.facts === undefined
+        ? {
+            code,
+            detail: "The game has another result. Resettle it to correct that.",
+            facts: resultAnswer(rejection),
+          }
+        : {
+            code,
+            detail: "The fixture has other facts. Give a reason to correct them.",
+            facts: { facts: rejection.facts },
+          };
+    case "fixture_not_found":
       return {
         code,
-        detail: `The game is ${rejection.gameStatus}.`,
-        facts: { gameStatus: rejection.gameStatus },
+        detail: `There is no fixture ${rejection.fixtureId}.`,
+        facts: { fixtureId: rejection.fixtureId },
       };
-    case "already_settled": {
-      const { winner, winners } = rejection;
-      const won = winner ?? winners?.join(" and ") ?? "nobody";
-      return { code, detail: `The game was settled; ${won} won.`, facts: resultAnswer(rejection) };
+    case "prices_changed": {
+      const { priceVersion } = rejection;
+      return { code, detail: `The prices are now at version ${priceVersion}.`, facts: { priceVersion } };
+    }
+    case "book_version": {
+      const { version, needs } = rejection;
+      const detail = `The book is at version ${version}. Upgrade all nodes, then run: quorumbook raise-version ${needs}`;
+      return { code, detail, facts: { version, needs } };
     }
     case "preview_stale":
       return {

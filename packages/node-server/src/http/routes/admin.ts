@@ -1,5 +1,6 @@
 // The house's money and what was done with it, for admins.
 import { amount, betId, gameId } from "@quorumbook/betting-core";
+import { wireOdds } from "../../commands/pricing-terms.ts";
 import {
   AuditPage,
   BetDetailAnswer,
@@ -8,6 +9,7 @@ import {
   StatementPage,
   TermsAnswer,
 } from "../../contract/answers.ts";
+import { priceToWire } from "../../contract/odds.ts";
 import {
   BankrollBody,
   IdParams,
@@ -21,10 +23,11 @@ import type { Services } from "../../services.ts";
 import { arbitrageAnswer } from "../../views/arbitrage-answer.ts";
 import { auditAnswer } from "../../views/audit-answer.ts";
 import { betDetailAnswer } from "../../views/bet-answer.ts";
+import { unchanged } from "../../views/unchanged.ts";
 import type { App } from "../app.ts";
 import { pageAnswer, pageQuery } from "../paging.ts";
 import { accepted, askerOf, readAt } from "../request-hooks.ts";
-import { betNotFound } from "./bets.ts";
+import { refused, write } from "../route-steps.ts";
 import { gameNotFound } from "./games.ts";
 
 export function adminRoutes(app: App, services: Services): void {
@@ -92,7 +95,7 @@ export function adminRoutes(app: App, services: Services): void {
     "/api/admin/bets/:id/void",
     {
       schema: {
-        summary: "Voids one bet of a game without a result: its stake goes back",
+        summary: "Voids one bet; with odds, takes its stake again at these",
         params: IdParams,
         body: VoidBetBody,
         querystring: NoQuery,
@@ -101,24 +104,21 @@ export function adminRoutes(app: App, services: Services): void {
       config: { access: "admin", key: "optional" },
     },
     async (request, reply) => {
-      const { reason, force, gameId: meant } = request.body;
+      const { reason, force, gameId: meant, odds } = request.body;
       const id = betId(request.params.id);
-      // A number that was mistyped is mostly another bet's.
-      if (meant !== undefined && machine.book.bet(id)?.gameId !== meant) throw betNotFound(request.params.id);
-      const applied = await gateway.submit(
-        {
-          type: "voidBet",
-          ...askerOf(request),
-          betId: id,
-          reason,
-          ...(force === true ? { force } : {}),
-        },
-        request.deadline,
-      );
-      accepted(reply, applied);
-      readAt(reply, services);
+      const notFound = { code: "bet_not_found", betId: id } as const;
+      // A mistyped number usually names another bet.
+      if (meant !== undefined && machine.book.bet(id)?.gameId !== meant) throw refused(notFound);
+      await write(services, reply, {
+        type: "voidBet",
+        ...askerOf(request),
+        betId: id,
+        reason,
+        ...(force === true && { force }),
+        ...(odds !== undefined && { odds: wireOdds(odds, "/odds") }),
+      });
       const bet = machine.book.bet(id);
-      if (bet === undefined) throw betNotFound(request.params.id);
+      if (bet === undefined) throw refused(notFound);
       return reply.send(betDetailAnswer(bet));
     },
   );
@@ -167,15 +167,8 @@ export function adminRoutes(app: App, services: Services): void {
       readAt(reply, services);
       const game = machine.book.game(gameId(request.params.id));
       if (game === undefined) throw gameNotFound(request.params.id);
-      const { strategy, virtualStake, commissionBp, margin, tick, prior } = game.pricing;
-      reply.send({
-        strategy,
-        virtualStake,
-        commissionBp,
-        margin,
-        tick,
-        ...(prior === undefined ? {} : { prior: [...prior] }),
-      });
+      const { odds, ...terms } = unchanged(game.pricing);
+      reply.send({ ...terms, ...(odds !== undefined && { odds: odds.map(priceToWire) }) });
     },
   );
 
@@ -197,8 +190,6 @@ export function adminRoutes(app: App, services: Services): void {
 }
 
 function bookNow({ machine, gateway }: Services) {
-  const { house, escrow, balances, openingBankroll, deposits, withdrawals, exposure, openGames } =
-    machine.book.totals();
-  const index = gateway.index;
-  return { index, house, escrow, balances, openingBankroll, deposits, withdrawals, exposure, openGames };
+  const { accounts: _accounts, games: _games, bets: _bets, ...money } = machine.book.totals();
+  return { index: gateway.index, ...money };
 }

@@ -2,8 +2,8 @@
 import { amount } from "@quorumbook/betting-core";
 import { BalanceAnswer, BookedAnswer, TransactionsPage } from "../../contract/answers.ts";
 import { AmountBody, NoQuery, PageQuery, ReadQuery } from "../../contract/requests.ts";
-import { timeToWire } from "../../contract/times.ts";
 import type { Services } from "../../services.ts";
+import { balanceAnswer, transactionAnswer } from "../../views/account-answer.ts";
 import type { App } from "../app.ts";
 import { pageAnswer, pageQuery } from "../paging.ts";
 import { accepted, askerOf, readAt } from "../request-hooks.ts";
@@ -18,15 +18,8 @@ export function balanceRoutes(app: App, services: Services): void {
       config: { access: "user" },
     },
     (request, reply) => {
-      const { actor } = askerOf(request);
       readAt(reply, services);
-      const account = machine.book.account(actor);
-      reply.send({
-        userId: actor,
-        balance: account?.balance ?? 0,
-        openStake: account?.openStake ?? 0,
-        seq: account?.seq ?? 0,
-      });
+      reply.send(balanceAnswer(machine.book, askerOf(request).actor));
     },
   );
 
@@ -79,7 +72,7 @@ export function balanceRoutes(app: App, services: Services): void {
     (request, reply) => {
       readAt(reply, services);
       const page = machine.book.transactions(askerOf(request).actor, pageQuery(request.query));
-      reply.send(pageAnswer(page, (row) => ({ ...row, at: timeToWire(row.at) })));
+      reply.send(pageAnswer(page, transactionAnswer));
     },
   );
 }

@@ -1,11 +1,12 @@
 // A user's bets.
 import { betId, gameId } from "@quorumbook/betting-core";
+import type { Static } from "typebox";
 import { betCommand } from "../../commands/bet-command.ts";
-import { BetDetailAnswer, BetsPage, PlacedAnswer } from "../../contract/answers.ts";
+import { BetDetailAnswer, BetsPage, PlacedAnswer, WaitingAnswer } from "../../contract/answers.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { BetBody, BetsQuery, IdParams, NoQuery, ReadQuery } from "../../contract/requests.ts";
 import type { Services } from "../../services.ts";
-import { betDetailAnswer } from "../../views/bet-answer.ts";
+import { betDetailAnswer, secondsToDecision, waitingAnswer } from "../../views/bet-answer.ts";
 import { placedAnswer } from "../../views/placed-answer.ts";
 import type { App } from "../app.ts";
 import { pageAnswer, pageQuery } from "../paging.ts";
@@ -18,10 +19,10 @@ export function betRoutes(app: App, services: Services): void {
     "/api/bets",
     {
       schema: {
-        summary: "Places a bet",
+        summary: "Places a bet; in play it may wait (202)",
         body: BetBody,
         querystring: NoQuery,
-        response: { 201: PlacedAnswer },
+        response: { 201: PlacedAnswer, 202: WaitingAnswer },
       },
       config: { access: "user", key: "required" },
     },
@@ -29,6 +30,10 @@ export function betRoutes(app: App, services: Services): void {
       const applied = await gateway.submit(betCommand(request.body, askerOf(request)), request.deadline);
       const outcome = accepted(reply, applied);
       readAt(reply, services);
+      if (outcome.status === "waiting") {
+        reply.header("retry-after", secondsToDecision(outcome.waiting, services.log.now()));
+        return reply.code(202).send({ waiting: waitingAnswer(outcome.waiting) });
+      }
       return reply.code(201).send(placedAnswer(outcome, machine.book));
     },
   );
@@ -40,14 +45,8 @@ export function betRoutes(app: App, services: Services): void {
       config: { access: "user" },
     },
     (request, reply) => {
-      const { gameId: ofGame, status, ...page } = request.query;
       readAt(reply, services);
-      const bets = machine.book.bets({
-        userId: askerOf(request).actor,
-        ...(ofGame === undefined ? {} : { gameId: gameId(ofGame) }),
-        ...(status === undefined ? {} : { status }),
-        ...pageQuery(page),
-      });
+      const bets = machine.book.bets({ userId: askerOf(request).actor, ...betsQuery(request.query) });
       reply.send(pageAnswer(bets, betDetailAnswer));
     },
   );
@@ -74,6 +73,14 @@ export function betRoutes(app: App, services: Services): void {
       reply.send(betDetailAnswer(bet));
     },
   );
+}
+
+export function betsQuery({ gameId: ofGame, status, ...page }: Static<typeof BetsQuery>) {
+  return {
+    ...(ofGame !== undefined && { gameId: gameId(ofGame) }),
+    ...(status !== undefined && { status }),
+    ...pageQuery(page),
+  };
 }
 
 export function betNotFound(id: number): ProblemError {

@@ -1,25 +1,27 @@
 // What an admin does with a game after it was opened.
 import { setImmediate } from "node:timers/promises";
-import { type CommandOf, gameId } from "@quorumbook/betting-core";
+import { type AcceptedOutcome, type CommandOf, gameId } from "@quorumbook/betting-core";
+import type { FastifyReply } from "fastify";
 import { verdict } from "../../commands/verdict.ts";
 import { GameAnswer, SettledAnswer, SettlePreviewAnswer } from "../../contract/answers.ts";
-import { invalidField } from "../../contract/invalid-field.ts";
-import { ProblemError } from "../../contract/problem-codes.ts";
 import {
   IdParams,
   NoQuery,
   ReadQuery,
   ReasonBody,
   ResettleBody,
+  ResettlePreviewBody,
   SettleBody,
   VerdictBody,
+  type VerdictRequest,
   WithdrawBody,
 } from "../../contract/requests.ts";
 import type { Services } from "../../services.ts";
-import { rejectionProblem } from "../../views/rejection-problem.ts";
+import { unchanged } from "../../views/unchanged.ts";
 import type { App } from "../app.ts";
-import { accepted, askerOf, readAt } from "../request-hooks.ts";
-import { gameNotFound, gameNow } from "./games.ts";
+import { askerOf, readAt } from "../request-hooks.ts";
+import { ADMIN_READ, ADMIN_WRITE, refused, write } from "../route-steps.ts";
+import { gameNow } from "./games.ts";
 
 /** Bets that a preview looks at in one turn of the loop: less than a millisecond. */
 const PREVIEW_BETS = 20_000;
@@ -27,7 +29,7 @@ const PREVIEW_BETS = 20_000;
 const CHANGES = [
   ["suspend", "suspendGame", "Stops betting for a while"],
   ["resume", "resumeGame", "Takes bets again"],
-  ["close", "closeGame", "Stops betting for good"],
+  ["close", "closeGame", "Ends betting"],
   ["void", "voidGame", "Returns all stakes"],
 ] as const satisfies readonly (readonly [
   string,
@@ -36,9 +38,6 @@ const CHANGES = [
 ])[];
 
 export function gameLifecycleRoutes(app: App, services: Services): void {
-  const { machine, gateway } = services;
-  const config = { access: "admin", key: "optional" } as const;
-
   for (const [path, type, summary] of CHANGES) {
     app.post(
       `/api/games/:id/${path}`,
@@ -50,16 +49,11 @@ export function gameLifecycleRoutes(app: App, services: Services): void {
           querystring: NoQuery,
           response: { 200: GameAnswer },
         },
-        config,
+        config: ADMIN_WRITE,
       },
       async (request, reply) => {
         const id = gameId(request.params.id);
-        const applied = await gateway.submit(
-          { type, ...askerOf(request), gameId: id, ...request.body },
-          request.deadline,
-        );
-        accepted(reply, applied);
-        readAt(reply, services);
+        await write(services, reply, { type, ...askerOf(request), gameId: id, ...request.body });
         return reply.send(gameNow(services, id));
       },
     );
@@ -75,18 +69,20 @@ export function gameLifecycleRoutes(app: App, services: Services): void {
         querystring: NoQuery,
         response: { 200: GameAnswer },
       },
-      config,
+      config: ADMIN_WRITE,
     },
     async (request, reply) => {
       const id = gameId(request.params.id);
-      const { outcome, reason, force } = request.body;
-      const forced = force === true ? { force } : {};
-      const applied = await gateway.submit(
-        { type: "withdrawOutcome", ...askerOf(request), gameId: id, outcome, reason, ...forced },
-        request.deadline,
-      );
-      accepted(reply, applied);
-      readAt(reply, services);
+      const { outcome, reason, force, deduction = 0 } = request.body;
+      await write(services, reply, {
+        type: "withdrawOutcome",
+        ...askerOf(request),
+        gameId: id,
+        outcome,
+        reason,
+        ...(force === true && { force }),
+        ...(deduction !== 0 && { deduction }),
+      });
       return reply.send(gameNow(services, id));
     },
   );
@@ -101,81 +97,103 @@ export function gameLifecycleRoutes(app: App, services: Services): void {
         querystring: ReadQuery,
         response: { 200: SettlePreviewAnswer },
       },
-      config: { access: "admin" },
+      config: ADMIN_READ,
     },
     async (request, reply) => {
-      const id = gameId(request.params.id);
-      const asked = verdict(request.body);
-      // The users to be paid are counted in slices; what is answered is the book at one index all the same.
-      while (!machine.book.prepareSettlePreview(id, asked, PREVIEW_BETS)) await setImmediate();
-      readAt(reply, services);
-      const game = machine.book.game(id);
-      if (game === undefined) throw gameNotFound(id);
-      const keys = asked.winners ?? (asked.winner === undefined ? [] : [asked.winner]);
-      for (const outcome of keys) {
-        if (game.outcomes.some(({ key }) => key === outcome)) continue;
-        throw new ProblemError(rejectionProblem({ code: "unknown_outcome", outcome }));
-      }
-      const gone = game.outcomes.find(({ key, withdrawn }) => withdrawn === true && keys.includes(key));
-      if (gone !== undefined) {
-        throw new ProblemError(rejectionProblem({ code: "outcome_withdrawn", outcome: gone.key }));
-      }
-      if (new Set(keys).size < keys.length) throw invalidField("/winners", "must be outcomes, each once");
-      const preview = machine.book.settlePreview(id, asked);
-      if (preview === undefined) {
-        throw new ProblemError({
-          code: "wrong_status",
-          detail: `The game is ${game.status}.`,
-          facts: { gameStatus: game.status },
-        });
-      }
-      const { winners, paid, bookResult, accounts, previewHash } = preview;
-      return reply.send({ winners, paid, bookResult, accounts, previewHash });
+      return reply.send(await preview(services, reply, "settleGame", request));
     },
   );
 
-  const settling = { params: IdParams, querystring: NoQuery, response: { 200: SettledAnswer } };
+  app.post(
+    "/api/games/:id/resettle/preview",
+    {
+      schema: {
+        summary: "What a corrected result would pay; changes nothing",
+        params: IdParams,
+        body: ResettlePreviewBody,
+        querystring: ReadQuery,
+        response: { 200: SettlePreviewAnswer },
+      },
+      config: ADMIN_READ,
+    },
+    async (request, reply) => {
+      return reply.send(await preview(services, reply, "resettleGame", request));
+    },
+  );
 
   app.post(
     "/api/games/:id/settle",
-    { schema: { summary: "Settles a closed game", body: SettleBody, ...settling }, config },
+    {
+      schema: {
+        summary: "Settles a closed game",
+        params: IdParams,
+        body: SettleBody,
+        querystring: NoQuery,
+        response: { 200: SettledAnswer },
+      },
+      config: ADMIN_WRITE,
+    },
     async (request, reply) => {
-      const id = gameId(request.params.id);
       const { previewHash } = request.body;
-      const applied = await gateway.submit(
-        {
-          type: "settleGame",
-          ...askerOf(request),
-          gameId: id,
-          ...verdict(request.body),
-          ...(previewHash === undefined ? {} : { previewHash }),
-        },
-        request.deadline,
-      );
-      const { winners, paid, bookResult } = accepted(reply, applied);
-      readAt(reply, services);
-      return reply.send({ game: gameNow(services, id), winners, paid, bookResult });
+      const settled = await write(services, reply, {
+        type: "settleGame",
+        ...askerOf(request),
+        gameId: gameId(request.params.id),
+        ...verdict(request.body),
+        ...(previewHash !== undefined && { previewHash }),
+      });
+      return reply.send(settledAnswer(services, settled));
     },
   );
 
   app.post(
     "/api/games/:id/resettle",
-    { schema: { summary: "Settles a settled game anew", body: ResettleBody, ...settling }, config },
+    {
+      schema: {
+        summary: "Corrects the result of a game",
+        params: IdParams,
+        body: ResettleBody,
+        querystring: NoQuery,
+        response: { 200: SettledAnswer },
+      },
+      config: ADMIN_WRITE,
+    },
     async (request, reply) => {
-      const id = gameId(request.params.id);
-      const applied = await gateway.submit(
-        {
-          type: "resettleGame",
-          ...askerOf(request),
-          gameId: id,
-          ...verdict(request.body),
-          reason: request.body.reason,
-        },
-        request.deadline,
-      );
-      const { winners, paid, bookResult } = accepted(reply, applied);
-      readAt(reply, services);
-      return reply.send({ game: gameNow(services, id), winners, paid, bookResult });
+      const { reason, voided, previewHash } = request.body;
+      const settled = await write(services, reply, {
+        type: "resettleGame",
+        ...askerOf(request),
+        gameId: gameId(request.params.id),
+        ...verdict(request.body),
+        reason,
+        ...(voided === true && { voided }),
+        ...(previewHash !== undefined && { previewHash }),
+      });
+      return reply.send(settledAnswer(services, settled));
     },
   );
+}
+
+function settledAnswer(
+  services: Services,
+  { gameId, winners, paid, bookResult }: AcceptedOutcome<"settleGame" | "resettleGame">,
+) {
+  return { game: gameNow(services, gameId), winners, paid, bookResult };
+}
+
+async function preview(
+  services: Services,
+  reply: FastifyReply,
+  type: "settleGame" | "resettleGame",
+  { params, body }: { readonly params: { readonly id: number }; readonly body: VerdictRequest },
+) {
+  const { machine, gateway } = services;
+  const [id, result] = [gameId(params.id), verdict(body)];
+  if (result.grades !== undefined) gateway.requireVersion(2);
+  // Winners are counted in slices. The answer still shows the book at one index.
+  while (!machine.book.prepareSettlePreview(id, result, PREVIEW_BETS)) await setImmediate();
+  readAt(reply, services);
+  const view = machine.book.previewResult(type, id, result);
+  if ("code" in view) throw refused(view);
+  return unchanged(view);
 }

@@ -2,7 +2,7 @@
 import { gameId, logIndex } from "@quorumbook/betting-core";
 import { gameCommand } from "../../commands/game-command.ts";
 import { GameAnswer, GamesPage, OddsHistoryAnswer } from "../../contract/answers.ts";
-import { oddsToWire } from "../../contract/odds.ts";
+import { priceToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import {
   GameBody,
@@ -16,6 +16,7 @@ import { timeToWire } from "../../contract/times.ts";
 import type { Services } from "../../services.ts";
 import { gameAnswer } from "../../views/game-answer.ts";
 import type { App } from "../app.ts";
+import { compress } from "../compress.ts";
 import { pageAnswer, pageQuery } from "../paging.ts";
 import { accepted, askerOf, readAt } from "../request-hooks.ts";
 
@@ -24,14 +25,18 @@ export function gameRoutes(app: App, services: Services): void {
 
   app.get(
     "/api/games",
-    { schema: { summary: "Games, newest first", querystring: GamesQuery, response: { 200: GamesPage } } },
+    {
+      schema: { summary: "Games, newest first", querystring: GamesQuery, response: { 200: GamesPage } },
+      onSend: compress,
+    },
     (request, reply) => {
-      const { status, category, q, ...page } = request.query;
+      const { status, category, q, standalone, ...page } = request.query;
       readAt(reply, services);
       const games = machine.book.games({
         ...(status === undefined ? {} : { status }),
         ...(category === undefined ? {} : { category }),
         ...(q === undefined ? {} : { q }),
+        standalone: standalone === "true",
         ...pageQuery(page),
       });
       reply.send(pageAnswer(games, gameAnswer));
@@ -74,7 +79,7 @@ export function gameRoutes(app: App, services: Services): void {
         items: points.map(({ index, at, odds }) => ({
           index,
           at: timeToWire(at),
-          odds: odds.map((each) => (each === null ? null : oddsToWire(each))),
+          odds: odds.map(priceToWire),
         })),
       });
     },
@@ -92,7 +97,14 @@ export function gameRoutes(app: App, services: Services): void {
       config: { access: "admin", key: "optional" },
     },
     async (request, reply) => {
-      const applied = await gateway.submit(gameCommand(request.body, askerOf(request)), request.deadline);
+      const submit = (version: number) =>
+        gateway.submit(gameCommand(request.body, askerOf(request), version), request.deadline);
+      const { version } = machine;
+      let applied = await submit(version);
+      const isConflict =
+        applied.outcome.status === "rejected" && applied.outcome.rejection.code === "idempotency_conflict";
+      // The same request was another command before the book was raised.
+      if (isConflict && version > 1) applied = await submit(1);
       const { gameId } = accepted(reply, applied);
       readAt(reply, services);
       return reply.code(201).send(gameNow(services, gameId));

@@ -1,4 +1,5 @@
 // A user's own limits.
+import type { Book, UserId } from "@quorumbook/betting-core";
 import { LimitsAnswer } from "../../contract/answers.ts";
 import { LimitsBody, NoQuery, ReadQuery } from "../../contract/requests.ts";
 import type { Services } from "../../services.ts";
@@ -17,7 +18,8 @@ export function limitRoutes(app: App, services: Services): void {
     },
     (request, reply) => {
       readAt(reply, services);
-      reply.send(limitsAnswer(machine.book.limits(askerOf(request).actor)));
+      const { actor } = askerOf(request);
+      reply.send({ ...limitsAnswer(machine.book.limits(actor)), ...termsOf(machine.book, actor) });
     },
   );
 
@@ -38,7 +40,16 @@ export function limitRoutes(app: App, services: Services): void {
         { type: "setLimits", ...askerOf(request), limits },
         request.deadline,
       );
-      return reply.send(limitsAnswer(accepted(reply, applied).limits));
+      return reply.send({
+        ...limitsAnswer(accepted(reply, applied).limits),
+        ...termsOf(machine.book, askerOf(request).actor),
+      });
     },
   );
+}
+
+/** Absent for a customer without terms. */
+function termsOf(book: Book, userId: UserId) {
+  const terms = book.terms(userId);
+  return Object.keys(terms).length === 0 ? {} : { terms };
 }

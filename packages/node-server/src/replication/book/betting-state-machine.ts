@@ -64,6 +64,7 @@ export class BettingStateMachine {
   #digest: DigestPoint;
   /** The newest multiple of {@link DIGEST_EVERY} that the commands have passed. */
   #passed = 0;
+  #logVersion = 1;
   readonly #listeners: MachineListener[] = [];
 
   constructor() {
@@ -83,6 +84,21 @@ export class BettingStateMachine {
   /** At the newest multiple of 1000 that the log has passed; at 0 where this node has not seen one passed. */
   get lastDigest(): DigestPoint {
     return this.#digest;
+  }
+
+  /** The version that the log asks for. Programs that do not know it cannot be members. */
+  get logVersion(): number {
+    return this.#logVersion;
+  }
+
+  /** The version at which the next command is applied. */
+  get version(): number {
+    return Math.max(this.#logVersion, this.#book.version);
+  }
+
+  /** Called by the log when it is raised. The book follows with the next command. */
+  onVersion(version: number): void {
+    this.#logVersion = version;
   }
 
   listen(listener: MachineListener): void {

@@ -1,8 +1,7 @@
 /**
- * Which versions of the book this program can be. A change of what `apply` does to a command makes another version: the
- * program that brings it knows both (raft-store tells the machine by `onVersion`), and goes on with the old one until an
- * operator has the log switch every replica at one place, which is refused while a member's program does not know it.
+ * The versions of the book that this program can run. A change of what `apply` does makes a new version. The program keeps
+ * to the old one until an operator raises the log, which is refused while a member's program does not know the new one.
  *
- * 2: a bet is one row in the digest and in snapshots, and numbers in the log. A new book is raised to it before it is opened.
+ * Version 2 has everything in docs/markets.md, and bets as numbers in the log. A new book opens at it.
  */
 export const BOOK_VERSIONS = { min: 1, max: 2 } as const;

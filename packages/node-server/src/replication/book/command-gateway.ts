@@ -8,8 +8,10 @@ import {
   decodeCommand,
   encodeCommand,
   type UserId,
+  versionNeeded,
 } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
+import { rejectionProblem } from "../../views/rejection-problem.ts";
 import { Admission } from "../log/admission.ts";
 import type { BettingStateMachine } from "./betting-state-machine.ts";
 import { Deadline, REQUEST_WAIT_MS } from "../log/deadline.ts";
@@ -63,7 +65,10 @@ export class CommandGateway {
     const waitMs = deadline.within(REQUEST_WAIT_MS);
     // Without time to wait in, the outcome would be unknown for no reason: so it is not asked for.
     if (!this.#machine.opened || waitMs === 0) throw new ProblemError(LOG_REFUSALS.no_leader);
-    if (command.type !== "placeBet") assertReadable(command);
+    if (command.type !== "placeBet") {
+      this.requireVersion(versionNeeded(command));
+      assertReadable(command);
+    }
     if (!this.#admission.enter()) throw new ProblemError(LOG_REFUSALS.overloaded);
     const began = performance.now();
     let end: "applied" | LogErrorCode | undefined = "applied";
@@ -79,6 +84,17 @@ export class CommandGateway {
       if (end !== undefined) this.onSettled(tookMs / 1000, end);
       if (end === "applied") this.onCommitted(tookMs);
     }
+  }
+
+  /**
+   * Keeps new commands out of a log that older programs may still read.
+   *
+   * @throws ProblemError `book_version`, or `no_leader` before the book is open
+   */
+  requireVersion(needs: number): void {
+    const { version, opened } = this.#machine;
+    if (!opened) throw new ProblemError(LOG_REFUSALS.no_leader);
+    if (version < needs) throw new ProblemError(rejectionProblem({ code: "book_version", version, needs }));
   }
 
   /**

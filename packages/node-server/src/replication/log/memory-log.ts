@@ -110,6 +110,7 @@ export class MemoryLog implements ReplicatedLog {
     if (version > BOOK_VERSIONS.max)
       throw new LogError("membership_invalid", `nobody knows version ${version}`);
     this.#version = Math.max(this.#version, version);
+    this.#machine.onVersion(this.#version);
     return this.#index;
   }
 

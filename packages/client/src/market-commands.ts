@@ -34,6 +34,8 @@ import type {
 
 /** The largest page: most match days need one request. */
 const FIXTURES_PAGE_SIZE = 200;
+/** An import waits for one commit per fixture. */
+const IMPORT_TIMEOUT_MS = 300_000;
 
 /** Each write takes an idempotency key as its last argument, and creates one if there is none. */
 export class MarketCommands {
@@ -59,21 +61,27 @@ export class MarketCommands {
   fixture(id: number): Promise<Answer<FixtureDetail>> {
     return this.#http.get(`/api/fixtures/${id}`);
   }
-  exposedFixtures(filter: FixtureFilter = {}): Promise<Answer<Page<ExposedFixture>>> {
+  /** @param filter `games` adds all markets of each fixture */
+  exposedFixtures(
+    filter: FixtureFilter & { readonly games?: boolean } = {},
+  ): Promise<Answer<Page<ExposedFixture>>> {
     return this.#http.get(`/api/admin/fixtures${query({ limit: FIXTURES_PAGE_SIZE, ...filter })}`);
   }
   /**
    * Creates or updates up to 500 fixtures. A repeat is safe: the same `ref` is the same fixture.
    *
    * @param fixtures a list, or CSV as text or as a file
+   * @param options  `dryRun` changes nothing; `echo` adds the fixtures as they were read
    */
   importFixtures(
     fixtures: readonly NewFixture[] | string | Blob,
-    { dryRun = false }: { readonly dryRun?: boolean } = {},
-  ): Promise<Answer<{ readonly items: readonly ImportItem[] }>> {
+    options: { readonly dryRun?: boolean; readonly echo?: boolean } = {},
+  ): Promise<Answer<{ readonly items: readonly ImportItem[]; readonly fixtures?: readonly NewFixture[] }>> {
     const isCsv = typeof fixtures === "string" || fixtures instanceof Blob;
-    const path = dryRun ? "/api/fixtures?dryRun=true" : "/api/fixtures";
-    return this.#http.post(path, isCsv ? { csv: fixtures } : { body: { fixtures } });
+    return this.#http.post(`/api/fixtures${query(options)}`, {
+      ...(isCsv ? { csv: fixtures } : { body: { fixtures } }),
+      signal: AbortSignal.timeout(IMPORT_TIMEOUT_MS),
+    });
   }
   changeFixture(
     id: number,

@@ -2,6 +2,7 @@
 // touches `process.env`, so what a node depends on is on this page.
 import type { KeyObject } from "node:crypto";
 import { readFileSync } from "node:fs";
+import type { RulesChange } from "@quorumbook/betting-core";
 import {
   ConfigError,
   type Environment,
@@ -15,6 +16,7 @@ import {
   required,
   type Variables,
 } from "@quorumbook/server-kit";
+import { readRules } from "./commands/rules-change.ts";
 import { receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
 import { GUARDED_ROUTES, type GuardedAction } from "./security/second-person.ts";
@@ -53,6 +55,8 @@ export interface NodeConfig {
   readonly audience: string;
   /** House money of a new book, in minor units. */
   readonly bankroll: number;
+  /** What a new book has instead of the default rules. */
+  readonly rules: RulesChange;
   /** Factor on all rate limits; 0 switches them off. */
   readonly rateLimit: number;
   /** Addresses of proxies whose word on the client's address is taken, beside loopback. */
@@ -134,6 +138,7 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_ISSUER", "quorumbook", "required `iss` of a token"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],
   ["QUORUMBOOK_BANKROLL", "100000000", "house money of a new book, in minor units"],
+  ["QUORUMBOOK_RULES", "", "JSON of the rules that a new book has instead of the defaults"],
   ["QUORUMBOOK_RATE_LIMIT", "1", "factor on all rate limits; 0 switches them off"],
   [
     "QUORUMBOOK_TRUSTED_PROXIES",
@@ -183,6 +188,7 @@ export function readConfig(env: Environment): NodeConfig {
     issuer: optional(env, "QUORUMBOOK_ISSUER"),
     audience: optional(env, "QUORUMBOOK_AUDIENCE"),
     bankroll: readBankroll(optional(env, "QUORUMBOOK_BANKROLL")),
+    rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),
     rateLimit: readFactor("QUORUMBOOK_RATE_LIMIT", optional(env, "QUORUMBOOK_RATE_LIMIT")),
     trustedProxies: readProxies("QUORUMBOOK_TRUSTED_PROXIES", optional(env, "QUORUMBOOK_TRUSTED_PROXIES")),
     sockets: readSockets(optional(env, "QUORUMBOOK_SOCKETS")),

@@ -1,6 +1,7 @@
 // A game node put together: machine, log, gateway, routes, sockets. `main.ts` gives it a replicated log and the
 // real clock; tests a log in memory.
 import { hash, type KeyObject } from "node:crypto";
+import type { RulesChange } from "@quorumbook/betting-core";
 import { clientAddressBy } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
 import type { Front } from "./front/front.ts";
@@ -53,6 +54,8 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   /** How the keys are fetched; by default over HTTP. */
   readonly fetchKeys?: TokenVerifierOptions["fetchKeys"];
   readonly bankroll: number;
+  /** What a new book has instead of the default rules. */
+  readonly rules?: RulesChange | undefined;
   readonly clusterId: string;
   /** Private key of Ed25519 that checkpoints of the history are signed with. */
   readonly receiptKey: KeyObject;
@@ -188,7 +191,9 @@ export async function createGameNode<Log extends ReplicatedLog>(
     {
       log,
       book: () => machine.book,
+      logVersion: () => machine.logVersion,
       bankroll: options.bankroll,
+      rules: options.rules ?? {},
       onDelay: (error) => logger.debug({ err: error }, "the leader's tick will be tried again"),
     },
     onFatal,

@@ -173,7 +173,7 @@ function watchCommands(registry: Registry, { machine, gateway }: Measured): void
     onApplied: ({ command, applied: { outcome }, tookMs }: AppliedEntry) => {
       apply.observe(tookMs / 1000);
       const ofType = keptBy(counts, command.type, () => new Map());
-      const said = outcome.status === "accepted" ? "accepted" : outcome.rejection.code;
+      const said = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
       keptBy(ofType, said, () => ({ count: 0 })).count += 1;
     },
     onRestored: () => undefined,

@@ -1,7 +1,7 @@
 // Answers about fixtures, rules and customers: see docs/markets.md.
 import { Type } from "typebox";
 import { CustomerTermsAnswer, GameAnswer, LimitsAnswer } from "./answers.ts";
-import { Currency, Facts, Score } from "./market-requests.ts";
+import { Currency, Facts, FixtureRequest, Score } from "./market-requests.ts";
 import {
   Amount,
   Balance,
@@ -44,7 +44,14 @@ const FixtureExposure = closed({
   ),
   worst: closed({ score: Type.Optional(Score), result: Balance }),
 });
-export const ExposedFixturesPage = pageOf(closed({ ...fixtureFields, exposure: FixtureExposure }));
+export const ExposedFixturesPage = pageOf(
+  closed({
+    ...fixtureFields,
+    exposure: FixtureExposure,
+    games: Type.Optional(Type.Array(GameAnswer)),
+    margin: Type.Optional(Count),
+  }),
+);
 
 /** In a dry run, a new fixture has no `fixtureId`, and `gameIds` lacks the new markets. */
 const Imported = closed({
@@ -63,7 +70,10 @@ const NotImported = closed({
   house: Type.Optional(Balance),
   margin: Type.Optional(Count),
 });
-export const ImportAnswer = closed({ items: Type.Array(Type.Union([Imported, NotImported])) });
+export const ImportAnswer = closed({
+  items: Type.Array(Type.Union([Imported, NotImported])),
+  fixtures: Type.Optional(Type.Array(FixtureRequest)),
+});
 export type ImportItem = Type.Static<typeof ImportAnswer>["items"][number];
 
 const gradingFields = {

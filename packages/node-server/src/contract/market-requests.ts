@@ -9,6 +9,7 @@ import {
   closed,
   Count,
   FixtureState,
+  flag,
   Line,
   MarketType,
   Period,
@@ -42,11 +43,10 @@ export const FixturesBody = closed({
   fixtures: Type.Array(FixtureRequest, { minItems: 1, maxItems: FIXTURES_MAX }),
 });
 export const ImportQuery = closed({
-  dryRun: Type.Optional(
-    Type.Enum(["true", "false"], { description: "true: a preview that changes nothing" }),
-  ),
+  dryRun: flag("a preview that changes nothing"),
+  echo: flag("the answer also has the fixtures as they were read"),
 });
-export const FixturesQuery = closed({
+const fixtureFilter = {
   competition: Type.Optional(Text),
   state: Type.Optional(FixtureState),
   from: Type.Optional(Time),
@@ -54,7 +54,12 @@ export const FixturesQuery = closed({
   q: Type.Optional(Text),
   ...paging,
   consistency: Consistency,
+};
+export const ExposedFixturesQuery = closed({
+  ...fixtureFilter,
+  games: flag("with all markets, and the sum of their margins"),
 });
+export const FixturesQuery = closed(fixtureFilter);
 export type FixturesQuery = Type.Static<typeof FixturesQuery>;
 
 export const Score = Type.Array(Type.Integer({ minimum: 0, maximum: 999 }), {

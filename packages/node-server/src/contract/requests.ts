@@ -7,6 +7,7 @@ import {
   BetStatus,
   Category,
   closed,
+  flag,
   GameStatus,
   Grade,
   Id,
@@ -37,9 +38,7 @@ export const GamesQuery = closed({
   status: Type.Optional(GameStatus),
   category: Type.Optional(Category),
   q: Type.Optional(Text),
-  standalone: Type.Optional(
-    Type.Enum(["true", "false"], { description: "true: only games without a fixture" }),
-  ),
+  standalone: flag("only games without a fixture"),
   ...paging,
   consistency: Consistency,
 });

@@ -67,6 +67,11 @@ export const Grade = Type.String({
   description: "won, lost, void, halfWon, halfLost, or a part such as 1/3",
 });
 
+/** A query parameter that switches something on. */
+export function flag(meaning: string) {
+  return Type.Optional(Type.Enum(["true", "false"], { description: `true: ${meaning}` }));
+}
+
 /** An object that has these fields and no others. */
 export function closed<Fields extends Type.TProperties>(fields: Fields, options: Type.TObjectOptions = {}) {
   return Type.Object(fields, { ...options, additionalProperties: false });

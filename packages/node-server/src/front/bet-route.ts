@@ -14,6 +14,7 @@ import { SECURITY_HEADERS } from "../http/security-headers.ts";
 import { Deadline } from "../replication/log/deadline.ts";
 import type { Identity } from "../security/identity.ts";
 import type { Services } from "../services.ts";
+import { secondsToDecision, waitingAnswer } from "../views/bet-answer.ts";
 import { placedAnswer } from "../views/placed-answer.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";
 import type { Exchange, RequestHead } from "./exchange.ts";
@@ -96,6 +97,22 @@ export class BetRoute {
       decidedBy = commandIndex;
       if (outcome.status === "rejected") {
         this.#refuse(exchange, head, rejectionProblem(outcome.rejection), decidedBy);
+        return;
+      }
+      if (outcome.status === "waiting") {
+        const headers = [
+          ...OF_JSON,
+          "retry-after",
+          secondsToDecision(outcome.waiting, this.#services.log.now()),
+        ];
+        this.#answer(
+          exchange,
+          head,
+          202,
+          headers,
+          JSON.stringify({ waiting: waitingAnswer(outcome.waiting) }),
+          decidedBy,
+        );
         return;
       }
       const text = JSON.stringify(placedAnswer(outcome, machine.book));

@@ -27,14 +27,19 @@ import { balanceRoutes } from "./routes/balance.ts";
 import { betRoutes } from "./routes/bets.ts";
 import { clusterRoutes } from "./routes/cluster.ts";
 import { clusterAdminRoutes } from "./routes/cluster-admin.ts";
+import { customerRoutes } from "./routes/customers.ts";
 import { docsRoutes } from "./routes/docs.ts";
 import { drawRoutes } from "./routes/draws.ts";
+import { fixtureRoutes } from "./routes/fixtures.ts";
 import { gameRoutes } from "./routes/games.ts";
 import { gameLifecycleRoutes } from "./routes/game-lifecycle.ts";
+import { importRoutes } from "./routes/import-fixtures.ts";
 import { limitRoutes } from "./routes/limits.ts";
 import { operationRoutes } from "./routes/operations.ts";
 import { cashOutRoutes } from "./routes/cash-out.ts";
 import { receiptRoutes } from "./routes/receipts.ts";
+import { ruleRoutes } from "./routes/rules.ts";
+import { tradingRoutes } from "./routes/trading.ts";
 
 export type App = ReturnType<typeof bareApp>;
 
@@ -120,6 +125,8 @@ export async function createApp(
   });
   await app.register(swagger, { openapi: openApi, transform: withHeaders });
   const routes = [
+    fixtureRoutes,
+    importRoutes,
     gameRoutes,
     drawRoutes,
     balanceRoutes,
@@ -128,6 +135,9 @@ export async function createApp(
     receiptRoutes,
     limitRoutes,
     gameLifecycleRoutes,
+    tradingRoutes,
+    ruleRoutes,
+    customerRoutes,
     adminRoutes,
     clusterRoutes,
     clusterAdminRoutes,

@@ -1,13 +1,14 @@
 // What the routes' schemas cannot say: refusals by status with their codes, and the headers of every answer. Added to the
 // document that is made of the schemas, so that it is complete without each route repeating it.
 import { PROBLEMS } from "../contract/problem-codes.ts";
+import { IMPORT_PATH } from "./request-limits.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 
 interface Operation {
   readonly tags?: readonly string[];
   readonly parameters?: readonly { readonly in: string; readonly name: string }[];
-  readonly requestBody?: unknown;
+  readonly requestBody?: { readonly content: Json };
   readonly responses?: Readonly<Record<string, Json>>;
 }
 
@@ -34,7 +35,7 @@ export function completeOpenApi(document: object): object {
   const { paths = {}, components = {}, ...rest } = document as Document;
   return {
     ...rest,
-    paths: mapValues(paths, (methods) => mapValues(methods, completeOperation)),
+    paths: mapValues(withCsvImport(paths), (methods) => mapValues(methods, completeOperation)),
     components: {
       ...components,
       headers: HEADERS,
@@ -43,6 +44,13 @@ export function completeOpenApi(document: object): object {
       ),
     },
   };
+}
+
+function withCsvImport(paths: NonNullable<Document["paths"]>): typeof paths {
+  const { post, ...others } = paths[IMPORT_PATH] ?? {};
+  const csv = { schema: { type: "string", description: "One market a row: see docs/markets.md" } };
+  const requestBody = { ...post?.requestBody, content: { ...post?.requestBody?.content, "text/csv": csv } };
+  return { ...paths, [IMPORT_PATH]: { ...others, post: { ...post, requestBody } } };
 }
 
 function completeOperation(operation: Operation): Operation {

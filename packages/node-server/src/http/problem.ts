@@ -38,9 +38,12 @@ export function refusalOf(error: FastifyError | Error): Refusal | undefined {
   const code = "code" in error ? error.code : undefined;
   switch (code) {
     case "FST_ERR_CTP_BODY_TOO_LARGE":
-      return { code: "payload_too_large", detail: "The body is larger than any request of this interface." };
+      return { code: "payload_too_large", detail: "The body may have 64 KiB, and an import 1 MiB." };
     case "FST_ERR_CTP_INVALID_MEDIA_TYPE":
-      return { code: "unsupported_media_type", detail: "Send the body as application/json." };
+      return {
+        code: "unsupported_media_type",
+        detail: "Send the body as application/json; an import may be text/csv.",
+      };
     case "FST_ERR_BAD_URL":
     case "FST_ERR_ASYNC_CONSTRAINT":
     case "FST_ERR_MAX_PARAM_LENGTH":

@@ -6,7 +6,7 @@ import type { PlaceBetMessage } from "../contract/socket-messages.ts";
 import { unauthenticated } from "../security/identity.ts";
 import { PLACE_BET, requireScope } from "../security/scopes.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";
-import { asReplay, betConfirmedText, betGame, betRejectedText } from "./messages.ts";
+import { asReplay, betConfirmedText, betGame, betRejectedText, betWaitingText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";
 import type { SessionContext } from "./session.ts";
@@ -67,9 +67,16 @@ export class BetDesk {
     }
     // A new bet has come with the personal stream by now, unless that has stopped meanwhile.
     if (!replayed && this.#personal.identity?.userId === actor) return;
-    const { bet, balance, seq } = outcome;
-    const game = betGame(bet.gameId, this.#context.services.machine.book);
-    const text = betConfirmedText({ index: commandIndex, requestId, bet, balance, seq, game });
+    const { book } = this.#context.services.machine;
+    const text =
+      outcome.status === "waiting"
+        ? betWaitingText(commandIndex, requestId, outcome.waiting)
+        : betConfirmedText({
+            ...outcome,
+            index: commandIndex,
+            requestId,
+            game: betGame(outcome.bet.gameId, book),
+          });
     this.#outbox.send(replayed ? asReplay(text) : text);
   }
 

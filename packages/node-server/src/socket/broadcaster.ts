@@ -1,5 +1,11 @@
 // From the book to the sockets: every node tells what it applied, so all clients everywhere see one order.
-import { type BetPlaced, type BetSettled, type OddsChanged, userId } from "@quorumbook/betting-core";
+import {
+  type BetPlaced,
+  type BetSettled,
+  type BookEvent,
+  type OddsChanged,
+  userId,
+} from "@quorumbook/betting-core";
 import type { AppliedEntry, MachineListener } from "../replication/book/betting-state-machine.ts";
 import {
   EventFeed,
@@ -63,10 +69,8 @@ export class Broadcaster implements MachineListener {
     this.#news = new SettlementNews(
       {
         isHere: (id) => this.subscriptions.ofUser(id).size > 0,
-        settledFor: (id, { event }) => {
-          const settled = services.machine.book.settledFor(userId(id), [event], SETTLED_BETS_MAX);
-          return settled === undefined ? undefined : (settled[0] ?? []);
-        },
+        settledFor: (id, { events }) =>
+          services.machine.book.settledFor(userId(id), events, SETTLED_BETS_MAX)?.flat(),
         tell: (item) => this.#sendPersonal(item),
         startOver: (id) => {
           for (const session of this.subscriptions.ofUser(id)) session.startPersonalOver();
@@ -125,13 +129,26 @@ export class Broadcaster implements MachineListener {
         case "outcomeWithdrawn":
           this.#addPublic({ index, event });
           break;
+        case "fixtureChanged": {
+          const fixture = this.#services.machine.book.fixture(event.fixtureId);
+          if (fixture !== undefined) this.#addPublic({ index, event, fixture });
+          break;
+        }
         case "betPlaced":
-          // The odds after a bet come before the bet itself in an entry's events.
-          this.#addPersonal({ index, event, requestId: command.key, odds });
+          this.#addPersonal({
+            index,
+            event,
+            // A tick or an admin's correction places bets too. Their keys are not the bettor's.
+            requestId: command.type === "placeBet" ? command.key : event.key,
+            // The odds after a bet come before the bet itself in an entry's events.
+            odds: odds?.gameId === event.bet.gameId ? odds : undefined,
+          });
           break;
         case "betsSettled":
-          this.#addSettlement({ index, event });
+          this.#addSettlement({ index, event }, applied.events);
           break;
+        case "betWaiting":
+        case "betRefused":
         case "betSettled":
         case "balanceChanged":
           this.#addPersonal({ index, event });
@@ -150,9 +167,11 @@ export class Broadcaster implements MachineListener {
     if (this.#isFollowed(item)) this.#conflation.add(item);
   }
 
-  #addSettlement(item: SettlementItem): void {
+  /** Users get the settlements of an entry together, with its last one. */
+  #addSettlement(item: SettlementItem, ofEntry: readonly BookEvent[]): void {
     this.feed.addSettlement(item);
-    this.#news.add(item, this.subscriptions.users);
+    const events = ofEntry.filter((event) => event.type === "betsSettled");
+    if (item.event === events.at(-1)) this.#news.add({ index: item.index, events }, this.subscriptions.users);
   }
 
   #addPersonal(item: PersonalItem): void {
@@ -178,18 +197,23 @@ export class Broadcaster implements MachineListener {
   #tellPublic(items: readonly PublicItem[]): void {
     for (const item of items) {
       if (!this.#isFollowed(item)) continue;
-      const { type, gameId } = item.event;
+      const { index, event } = item;
+      const { subscriptions } = this;
       const bytes = Buffer.from(publicText(item));
-      for (const session of this.subscriptions.ofAll) session.tellPublic(item.index, bytes);
-      if (type === "gameCreated") continue;
-      for (const session of this.subscriptions.ofGame(gameId)) session.tellPublic(item.index, bytes);
+      for (const session of subscriptions.ofAll) session.tellPublic(index, bytes);
+      if (event.type === "gameCreated") continue;
+      const others =
+        event.type === "fixtureChanged" ? subscriptions.ofSome : subscriptions.ofGame(event.gameId);
+      for (const session of others) session.tellPublic(index, bytes);
     }
   }
 
-  /** Who follows certain games hears nothing of new ones. */
-  #isFollowed({ event: { type, gameId } }: PublicItem): boolean {
-    const { ofAll } = this.subscriptions;
-    return ofAll.size > 0 || (type !== "gameCreated" && this.subscriptions.ofGame(gameId).size > 0);
+  /** Followers of some games get all fixtures, but no new games. */
+  #isFollowed({ event }: PublicItem): boolean {
+    const { subscriptions } = this;
+    if (subscriptions.ofAll.size > 0) return true;
+    if (event.type === "fixtureChanged") return subscriptions.followers > 0;
+    return event.type !== "gameCreated" && subscriptions.ofGame(event.gameId).size > 0;
   }
 
   /**
@@ -201,7 +225,7 @@ export class Broadcaster implements MachineListener {
 
   #tellPersonal(item: PersonalItem): void {
     const { event } = item;
-    if (event.type !== "balanceChanged" && this.subscriptions.betWatchers.size > 0) this.#tellWatchers(event);
+    if (this.subscriptions.betWatchers.size > 0 && "bet" in event) this.#tellWatchers(event);
     this.#news.catchUp(item.event.userId);
     this.#sendPersonal(item);
   }

@@ -30,8 +30,8 @@ export class Conflation {
   }
 
   add(item: PublicItem): void {
-    const { type, gameId } = item.event;
-    if (type === "oddsChanged") {
+    if (item.event.type === "oddsChanged") {
+      const { gameId } = item.event;
       this.#held.delete(gameId);
       this.#held.set(gameId, item);
       this.#sendWhenDue();

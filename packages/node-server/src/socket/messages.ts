@@ -1,15 +1,26 @@
 // What a node says over the WebSocket, as text. A message for many is made once, not once a client.
-import { type BetView, type Book, type GameId, outcomeKey } from "@quorumbook/betting-core";
+import {
+  type BetView,
+  type Book,
+  type GameId,
+  outcomeKey,
+  type WaitingBetView,
+} from "@quorumbook/betting-core";
 import type { BetGameAnswer, ClusterAnswer, ClusterFiguresAnswer } from "../contract/answers.ts";
-import { oddsToWire } from "../contract/odds.ts";
+import { priceToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
 import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts";
 import { betAnswer } from "../views/bet-answer.ts";
+import { fixtureAnswer } from "../views/fixture-answer.ts";
 import { betGameAnswer, betGameAt, gameAnswer, resultAnswer } from "../views/game-answer.ts";
+import { rejectionProblem } from "../views/rejection-problem.ts";
 
 /** A message of the public stream. */
-export function publicText({ index, event, game }: PublicItem): string {
+export function publicText({ index, event, game, fixture }: PublicItem): string {
+  if (event.type === "fixtureChanged") {
+    return JSON.stringify({ type: event.type, index, fixture: fixture && fixtureAnswer(fixture) });
+  }
   const { type, gameId, version } = event;
   switch (type) {
     case "gameCreated":
@@ -22,11 +33,12 @@ export function publicText({ index, event, game }: PublicItem): string {
         version,
         outcomes: event.odds.map((odds, position) => ({
           key: outcomeKey(position),
-          odds: odds === 0 ? null : oddsToWire(odds),
+          odds: priceToWire(odds),
           cap: event.caps[position],
           staked: event.staked[position],
         })),
         totalStaked: event.totalStaked,
+        priceVersion: event.priceVersion,
       });
     case "gameSettled":
       return JSON.stringify({ type, index, gameId, version, ...resultAnswer(event) });
@@ -53,6 +65,10 @@ export function personalText({ index, event, requestId, odds }: PersonalItem, bo
       const game = betGame(bet.gameId, book, odds);
       return betConfirmedText({ index, requestId, bet, balance, seq, game });
     }
+    case "betWaiting":
+      return betWaitingText(index, event.key, event.waiting);
+    case "betRefused":
+      return betRejectedText(event.key, rejectionProblem(event.rejection), index);
     case "betSettled":
       return JSON.stringify({ type: "betSettled", index, bet: betAnswer(event.bet) });
     case "balanceChanged": {
@@ -62,6 +78,14 @@ export function personalText({ index, event, requestId, odds }: PersonalItem, bo
     default:
       return event satisfies never;
   }
+}
+
+export function betWaitingText(
+  index: number,
+  requestId: string | undefined,
+  { decideAt }: WaitingBetView,
+): string {
+  return JSON.stringify({ type: "betWaiting", index, requestId, decideAt: timeToWire(decideAt) });
 }
 
 interface Confirmed {
@@ -99,7 +123,7 @@ export function errorText(code: string, detail: string, requestId?: string): str
 }
 
 /** @param index the entry that decided, where the book was asked */
-export function betRejectedText(requestId: string, refusal: Refusal, index?: number): string {
+export function betRejectedText(requestId: string | undefined, refusal: Refusal, index?: number): string {
   const { code, detail, facts, retryAfter } = refusal;
   return JSON.stringify({
     type: "betRejected",
@@ -113,8 +137,8 @@ export function betRejectedText(requestId: string, refusal: Refusal, index?: num
 }
 
 export function bookChangedText(index: number, book: Book): string {
-  const { house, escrow, exposure } = book.totals();
-  return JSON.stringify({ type: "bookChanged", index, house, escrow, exposure });
+  const { house, escrow, exposure, debts } = book.totals();
+  return JSON.stringify({ type: "bookChanged", index, house, escrow, exposure, debts });
 }
 
 export function clusterChangedText({ leader, term, nodes }: ClusterAnswer): string {

@@ -1,7 +1,7 @@
 // One user's bets and money on one connection: from its token on, until the token ends.
 import type { UserId } from "@quorumbook/betting-core";
 import type { Identity } from "../security/identity.ts";
-import { betDetailAnswer } from "../views/bet-answer.ts";
+import { betDetailAnswer, waitingAnswer } from "../views/bet-answer.ts";
 import { jsonPieces, type LongAnswer, manyMessages, oneMessage } from "./long-answer.ts";
 import { asReplay, personalText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
@@ -81,8 +81,9 @@ export class PersonalStream {
       cursor = page.nextCursor;
     } while (cursor !== null && ++pages < OPEN_BETS_PAGES_MAX);
     const { balance = 0, openStake = 0, seq = 0 } = book.account(userId) ?? {};
+    const waiting = book.waitingBets(userId).map((bet) => ({ requestId: bet.key, ...waitingAnswer(bet) }));
     return oneMessage(
-      jsonPieces({ type: "personalSnapshot", index, balance, openStake, seq }, "openBets", openBets),
+      jsonPieces({ type: "personalSnapshot", index, balance, openStake, seq, waiting }, "openBets", openBets),
     );
   }
 

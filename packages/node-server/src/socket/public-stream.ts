@@ -63,7 +63,10 @@ export class PublicStream {
 function replay(games: Games, missed: readonly PublicItem[]): LongAnswer {
   const wanted = typeof games === "string" ? undefined : new Set(games);
   const items = missed.filter(
-    ({ event }) => wanted === undefined || (event.type !== "gameCreated" && wanted.has(event.gameId)),
+    ({ event }) =>
+      wanted === undefined ||
+      event.type === "fixtureChanged" ||
+      (event.type !== "gameCreated" && wanted.has(event.gameId)),
   );
   return manyMessages(items, (item) => asReplay(publicText(item)));
 }

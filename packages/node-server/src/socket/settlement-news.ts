@@ -1,7 +1,7 @@
 // Tells the users who are connected here what a settlement was to them. A game may have a million bets and a node
 // thousands of users: they are told in slices, but each before anything that happened to them later.
-import type { BalanceChanged, BetSettled } from "@quorumbook/betting-core";
-import { personalItemsOf, type PersonalItem, type SettlementItem } from "../replication/feed/event-feed.ts";
+import type { BalanceChanged, BetSettled, BetsSettled } from "@quorumbook/betting-core";
+import { personalItemsOf, type PersonalItem } from "../replication/feed/event-feed.ts";
 import type { ConflationClock } from "./conflation.ts";
 
 /** The loop is held up no longer than this at a time, in milliseconds, but for one user with a thousand bets or more. */
@@ -9,14 +9,17 @@ const SLICE_MS = 4;
 /** As much is left to everything else. */
 const PAUSE_MS = 4;
 
+/** All that one entry settled. Facts settle many games, and each user gets the balance once. */
+export interface SettledEntry {
+  readonly index: number;
+  readonly events: readonly BetsSettled[];
+}
+
 export interface NewsSource {
   /** Whether the user is connected here. */
   isHere(userId: string): boolean;
   /** Undefined where the user has too many bets in it to be told of each. */
-  settledFor(
-    userId: string,
-    settlement: SettlementItem,
-  ): readonly (BetSettled | BalanceChanged)[] | undefined;
+  settledFor(userId: string, settlement: SettledEntry): readonly (BetSettled | BalanceChanged)[] | undefined;
   tell(item: PersonalItem): void;
   /** Gives the user a new state, in place of what happened. */
   startOver(userId: string): void;
@@ -24,7 +27,7 @@ export interface NewsSource {
 }
 
 interface Waiting {
-  readonly settlement: SettlementItem;
+  readonly settlement: SettledEntry;
   /** Who was connected when it happened. */
   readonly users: readonly string[];
   /** The first of them who has not had a turn. */
@@ -46,7 +49,7 @@ export class SettlementNews {
   }
 
   /** Begins to tell those users; where they are few, they are told on return. */
-  add(settlement: SettlementItem, users: Iterable<string>): void {
+  add(settlement: SettledEntry, users: Iterable<string>): void {
     this.#waiting.push({ settlement, users: [...users], next: 0, served: new Set() });
     if (this.#cancel === undefined) this.#work();
   }

@@ -66,6 +66,11 @@ export class Subscriptions<Session> {
     return this.#all;
   }
 
+  /** Sessions that follow a list of games. */
+  get ofSome(): Iterable<Session> {
+    return this.#gamesOf.keys();
+  }
+
   ofGame(gameId: number): ReadonlySet<Session> {
     return this.#byGame.get(gameId) ?? NOBODY;
   }

@@ -29,6 +29,8 @@ const perform = (): Promise<boolean> =>
   performDuties({
     log,
     book: () => machine.book,
+    logVersion: () => machine.logVersion,
+    rules: {},
     bankroll: 100_000_000,
     onDelay: (error) => {
       throw error;

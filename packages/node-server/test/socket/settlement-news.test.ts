@@ -1,14 +1,13 @@
 import type { BalanceChanged, BetsSettled } from "@quorumbook/betting-core";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { SettlementItem } from "../../src/replication/feed/event-feed.ts";
-import { SettlementNews } from "../../src/socket/settlement-news.ts";
+import { type SettledEntry, SettlementNews } from "../../src/socket/settlement-news.ts";
 import { Clock } from "../support/clock.ts";
 
 const USERS = ["ann", "bob", "cyd", "dee", "eve"];
 
-function settlement(index: number): SettlementItem {
-  return { index, event: { type: "betsSettled", gameId: index } as unknown as BetsSettled };
+function settlement(index: number): SettledEntry {
+  return { index, events: [{ type: "betsSettled", gameId: index } as unknown as BetsSettled] };
 }
 
 function balance(userId: string, seq: number): BalanceChanged {

@@ -1,5 +1,6 @@
 // What an operator does with the cluster: members in and out, who leads, the book's version, snapshots. Any node takes it; the log sees to
 // it that the leader does it.
+import { SYSTEM } from "@quorumbook/betting-core";
 import { Readable } from "node:stream";
 import { ClusterAnswer, ClusterFiguresAnswer, SnapshotAnswer } from "../../contract/answers.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
@@ -101,6 +102,10 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     },
     async (request, reply) => {
       await tried(log.raiseVersion(request.body.version, request.deadline.within(REQUEST_WAIT_MS)));
+      // The book changes its version with the next command. Reads after this answer must show that.
+      if (services.machine.book.version < request.body.version) {
+        await services.gateway.submit({ type: "expire", actor: SYSTEM }, request.deadline);
+      }
       readAt(reply, services);
       return reply.send(clusterNow(services));
     },

@@ -7,11 +7,17 @@ import {
   FixtureDetailAnswer,
   FixturesPage,
 } from "../../contract/market-answers.ts";
-import { FactsBody, FactsPreviewBody, FixturesQuery } from "../../contract/market-requests.ts";
+import {
+  ExposedFixturesQuery,
+  FactsBody,
+  FactsPreviewBody,
+  FixturesQuery,
+} from "../../contract/market-requests.ts";
 import { IdParams, NoQuery, ReadQuery, ReasonBody } from "../../contract/requests.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { Services } from "../../services.ts";
 import { fixtureAnswer } from "../../views/fixture-answer.ts";
+import { gameAnswer } from "../../views/game-answer.ts";
 import { unchanged } from "../../views/unchanged.ts";
 import type { App } from "../app.ts";
 import { compress } from "../compress.ts";
@@ -66,7 +72,7 @@ export function fixtureRoutes(app: App, services: Services): void {
     {
       schema: {
         summary: "Fixtures with what the house can win or lose on each",
-        querystring: FixturesQuery,
+        querystring: ExposedFixturesQuery,
         response: { 200: ExposedFixturesPage },
       },
       config: ADMIN_READ,
@@ -75,9 +81,10 @@ export function fixtureRoutes(app: App, services: Services): void {
     (request, reply) => {
       readAt(reply, services);
       reply.send(
-        pageAnswer(findFixtures(machine.book, request.query), (fixture) =>
-          withExposure(machine.book, fixture),
-        ),
+        pageAnswer(findFixtures(machine.book, request.query), (fixture) => ({
+          ...withExposure(machine.book, fixture),
+          ...(request.query.games === "true" && marketsOf(machine.book, fixture)),
+        })),
       );
     },
   );
@@ -190,4 +197,12 @@ function withExposure(book: Book, fixture: FixtureView) {
   const exposure = book.fixtureExposure(fixture.id);
   if (exposure === undefined) throw new Error(`fixture ${fixture.id} is listed, but is not in the book`);
   return { ...fixtureAnswer(fixture), exposure: unchanged(exposure) };
+}
+
+function marketsOf(book: Book, { gameIds }: FixtureView) {
+  const games = gameIds.flatMap((id) => book.game(id) ?? []);
+  return {
+    games: games.map(gameAnswer),
+    margin: games.reduce((sum, { pricing }) => sum + pricing.margin, 0),
+  };
 }

@@ -51,7 +51,10 @@ function addImportRoute(app: App, services: Services): void {
       const steps = request.body.fixtures.map((fixture) => stepOf(fixture, askerOf(request).actor));
       const items =
         request.query.dryRun === "true" ? preview(services, steps) : await submit(services, steps, reply);
-      return reply.send({ items: items.map((item, at) => withRow(item, files.get(request)?.[at])) });
+      return reply.send({
+        items: items.map((item, at) => withRow(item, files.get(request)?.[at])),
+        ...(request.query.echo === "true" && request.body),
+      });
     },
   );
 }

@@ -1,9 +1,16 @@
 // What only the leader does, unasked: it opens the book once, and lets time pass in it where that matters.
-import { type Book, DEFAULT_WELCOME_BALANCE, minorUnits, SYSTEM, unixMillis } from "@quorumbook/betting-core";
+import {
+  type Book,
+  DEFAULT_WELCOME_BALANCE,
+  minorUnits,
+  type RulesChange,
+  SYSTEM,
+  unixMillis,
+} from "@quorumbook/betting-core";
 import { BOOK_VERSIONS } from "./book-versions.ts";
 import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
 
-/** How soon after its `closesAt` a game is closed, in milliseconds. Bets are refused from that time in any case. */
+/** How late a game is closed or a waiting bet decided, at most. Bets are refused from `closesAt` in any case. */
 const TICK_MS = 200;
 /** Between ticks while each leaves something for the next: as much again as such a tick takes is left to others. */
 const NEXT_TICK_MS = 20;
@@ -14,6 +21,9 @@ export interface Duties {
   readonly log: ReplicatedLog;
   /** The book at this moment. */
   readonly book: () => Book;
+  readonly logVersion: () => number;
+  /** Of a new book. */
+  readonly rules: RulesChange;
   /** House money of a new book, in minor units. */
   readonly bankroll: number;
   /** Told of what went wrong; the next tick tries again. */
@@ -25,10 +35,18 @@ export interface Duties {
  *
  * @returns whether a command was logged
  */
-export async function performDuties({ log, book, bankroll, onDelay }: Duties): Promise<boolean> {
+export async function performDuties({
+  log,
+  book,
+  logVersion,
+  bankroll,
+  rules,
+  onDelay,
+}: Duties): Promise<boolean> {
   if (log.status().role !== "leader") return false;
   const isNew = book().index === 0;
-  const isRaised = await raiseUnused(log, book());
+  if (logVersion() < (isNew ? BOOK_VERSIONS.max : book().version)) await tryToRaise(log);
+  const isRaised = book().version < logVersion();
   // Log time never goes back. A leader whose clock is behind it must not keep open what is past its time.
   const isDue = isNew || isRaised || book().tickDue(unixMillis(Math.max(log.now(), book().at)));
   if (!isDue) return false;
@@ -41,6 +59,7 @@ export async function performDuties({ log, book, bankroll, onDelay }: Duties): P
             openingBankroll: minorUnits(bankroll),
             welcomeBalance: DEFAULT_WELCOME_BALANCE,
             refuseUnsafePricing: false,
+            rules,
           }
         : { type: "expire", actor: SYSTEM },
       COMMIT_WAIT_MS,
@@ -54,19 +73,14 @@ export async function performDuties({ log, book, bankroll, onDelay }: Duties): P
 }
 
 /**
- * A book without bets is made the newest version, once all members are there and know it. In one that is in use that is for
- * an operator to say: there is no way back.
- *
- * @returns whether it was
+ * A new book has the newest version. Its log follows once all members are there, and then keeps older programs out. An old
+ * book is raised only by an operator, because there is no way back.
  */
-async function raiseUnused(log: ReplicatedLog, book: Book): Promise<boolean> {
-  if (book.version === BOOK_VERSIONS.max || book.totals().bets > 0) return false;
+async function tryToRaise(log: ReplicatedLog): Promise<void> {
   try {
     await log.raiseVersion(BOOK_VERSIONS.max, COMMIT_WAIT_MS);
-    return true;
   } catch (error) {
-    if (error instanceof LogError) return false;
-    throw error;
+    if (!(error instanceof LogError)) throw error;
   }
 }
 

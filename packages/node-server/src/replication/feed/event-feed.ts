@@ -3,9 +3,13 @@
 import type {
   BalanceChanged,
   BetPlaced,
+  BetRefused,
   BetSettled,
   BetsSettled,
+  BetWaiting,
   Book,
+  FixtureChanged,
+  FixtureView,
   GameCreated,
   GameSettled,
   GameStatusChanged,
@@ -17,14 +21,22 @@ import type {
 import { KeptPersonal } from "./kept-personal.ts";
 import { KeptPublic } from "./kept-public.ts";
 
-export type PublicEvent = OddsChanged | GameStatusChanged | GameSettled | GameCreated | OutcomeWithdrawn;
-export type PersonalEvent = BetPlaced | BetSettled | BalanceChanged;
+export type PublicEvent =
+  | OddsChanged
+  | GameStatusChanged
+  | GameSettled
+  | GameCreated
+  | OutcomeWithdrawn
+  | FixtureChanged;
+export type PersonalEvent = BetPlaced | BetWaiting | BetRefused | BetSettled | BalanceChanged;
 
 export interface PublicItem {
   readonly index: number;
   readonly event: PublicEvent;
   /** With `gameCreated`: the game as it was created. */
   readonly game?: GameView;
+  /** With `fixtureChanged`: the fixture right after the entry. */
+  readonly fixture?: FixtureView;
 }
 
 export type OddsAfterBet = Pick<OddsChanged, "version" | "odds" | "caps" | "staked">;
@@ -79,7 +91,7 @@ export interface FeedLimits {
 
 /** What a settlement was to one user, as items of the personal stream. */
 export function personalItemsOf(
-  { index }: SettlementItem,
+  { index }: { readonly index: number },
   events: readonly PersonalEvent[],
 ): readonly PersonalItem[] {
   return events.map((event) => ({ index, event }));

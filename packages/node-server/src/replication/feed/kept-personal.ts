@@ -24,11 +24,7 @@ export class KeptPersonal {
 
   push(item: PersonalItem): void {
     const { event } = item;
-    if (event.type === "balanceChanged" && event.cause === "stake") {
-      // The book tells it right behind the bet.
-      this.#newer.completeBet(event.openStake);
-      return;
-    }
+    if (event.type === "balanceChanged" && this.#newer.completeBet(event)) return;
     if (this.#newer.isFull) this.#dropOlder();
     this.#newer.push(item);
   }

@@ -25,8 +25,8 @@ export class KeptPublic {
 
   push(item: PublicItem): void {
     if (this.#items.length === this.#max) this.#makeRoom();
-    const { type, gameId } = item.event;
-    if (type === "oddsChanged") {
+    if (item.event.type === "oddsChanged") {
+      const { gameId } = item.event;
       const before = this.#oddsAt.get(gameId);
       if (before !== undefined) this.#items[before] = undefined;
       this.#oddsAt.set(gameId, this.#items.length);

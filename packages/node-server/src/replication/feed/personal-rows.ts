@@ -2,6 +2,7 @@
 // kept, as numbers: by the hundred thousand, objects would have the collector copy each twice and mark it for as long as
 // it lives. There is no list a user either: whoever bets next is anybody, and few come back to ask.
 import {
+  type BalanceChanged,
   type BetId,
   type Book,
   type MinorUnits,
@@ -19,6 +20,8 @@ const OPEN_STAKE = 2;
 const SEQ = 3;
 const VERSION = 4;
 const ODDS = 5;
+/** In place of the open stake: the entry had several bets, and the balance has a row of its own. */
+const NO_BALANCE = -1;
 const NUMBERS_MAX = ODDS + 3 * OUTCOMES_MAX;
 /** Of a game of three outcomes. */
 const NUMBERS_USUAL = ODDS + 3 * 3;
@@ -65,7 +68,6 @@ export class PersonalRows {
     this.#indexes[row] = index;
     this.#owners[row] = hashOf(event.userId);
     const start = this.#starts[row] as number;
-    // The odds after a bet are told before it, so they are always there.
     if (event.type !== "betPlaced" || odds === undefined) {
       this.#others.push(item);
       this.#starts[row + 1] = start;
@@ -75,6 +77,7 @@ export class PersonalRows {
     const numbers = this.#roomFor(start + NUMBERS_MAX);
     numbers[start + BET] = event.bet.id;
     numbers[start + BALANCE] = event.balance;
+    numbers[start + OPEN_STAKE] = NO_BALANCE;
     numbers[start + SEQ] = event.seq;
     numbers[start + VERSION] = odds.version;
     let next = start + ODDS;
@@ -84,9 +87,14 @@ export class PersonalRows {
     this.#starts[row + 1] = next;
   }
 
-  /** The change of balance that the newest bet made. */
-  completeBet(openStake: number): void {
-    this.#numbers[(this.#starts[this.#length - 1] as number) + OPEN_STAKE] = openStake;
+  /** Stores the change in the newest row, if that is the bet that caused it. @returns whether it is */
+  completeBet({ cause, seq, openStake }: BalanceChanged): boolean {
+    const row = this.#length - 1;
+    if (cause !== "stake" || row < 0 || typeof this.#others[row] === "object") return false;
+    const start = this.#starts[row] as number;
+    if (this.#numbers[start + SEQ] !== seq) return false;
+    this.#numbers[start + OPEN_STAKE] = openStake;
+    return true;
   }
 
   #roomFor(end: number): Float64Array {
@@ -120,8 +128,15 @@ export class PersonalRows {
     const openStake = numbers[OPEN_STAKE] as MinorUnits;
     const seq = numbers[SEQ] as Sequence;
     const odds = oddsIn(numbers);
+    const placed: PersonalItem = {
+      index,
+      event: { type: "betPlaced", userId, bet, balance, seq },
+      requestId: other,
+      odds,
+    };
+    if (openStake === NO_BALANCE) return [placed];
     return [
-      { index, event: { type: "betPlaced", userId, bet, balance, seq }, requestId: other, odds },
+      placed,
       { index, event: { type: "balanceChanged", userId, balance, openStake, seq, cause: "stake" } },
     ];
   }

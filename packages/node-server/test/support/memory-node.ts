@@ -1,6 +1,7 @@
 // A game node on a log in memory, with its own clock and token issuer. Requests are injected without a socket; on
 // uWebSockets.js they go through one.
 import { Agent, request } from "node:http";
+import { DEFAULT_PRICING, DEFAULT_WELCOME_BALANCE, type RulesChange } from "@quorumbook/betting-core";
 import pino from "pino";
 import type { Static, TSchema } from "typebox";
 import { expect } from "vitest";
@@ -55,10 +56,18 @@ interface MemoryNodeOptions {
   readonly rateLimit?: number;
   readonly secondPerson?: readonly GuardedAction[];
   readonly bankroll?: number;
+  /** Default: {@link ROUND_RULES}. `{}` gives those of a new book. */
+  readonly rules?: RulesChange;
   readonly open?: boolean;
   /** Requests go through a socket, as they always do on uWebSockets.js. */
   readonly throughSocket?: boolean;
 }
+
+/** Rules that give round numbers: odds of 1.50 or 2.00, and a gift that can be withdrawn at once. */
+const ROUND_RULES: RulesChange = {
+  pricing: DEFAULT_PRICING,
+  welcome: { amount: DEFAULT_WELCOME_BALANCE, stakeFirst: false },
+};
 
 let keys = 0;
 
@@ -90,6 +99,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     issuer: "quorumbook",
     audience: "quorumbook",
     bankroll: options.bankroll ?? 100_000_000,
+    rules: options.rules ?? ROUND_RULES,
     rateLimit: options.rateLimit ?? 0,
     uws: carrier() === "uws" ? loadUws() : undefined,
     clusterId: "memory",

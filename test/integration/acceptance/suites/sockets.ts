@@ -52,6 +52,7 @@ export const messages: Readonly<Record<string, Form>> = {
     openStake: form.count,
     seq: form.count,
     openBets: list(form.betDetail),
+    waiting: list(form.anyObject),
   }),
   oddsChanged: object(
     {
@@ -62,8 +63,10 @@ export const messages: Readonly<Record<string, Form>> = {
       outcomes: list(object({ key: form.key, odds: orNull(form.odds), cap: form.count, staked: form.count })),
       totalStaked: form.count,
     },
-    replay,
+    { priceVersion: form.id, ...replay },
   ),
+  fixtureChanged: object({ type: text(), index: form.index, fixture: form.fixture }, replay),
+  betWaiting: object({ type: text(), index: form.index, requestId: text(), decideAt: form.time }, replay),
   gameCreated: object({ type: text(), index: form.index, game: form.game }, replay),
   gameSuspended: object(
     { type: text(), index: form.index, gameId: form.id, version: form.count },
@@ -77,7 +80,14 @@ export const messages: Readonly<Record<string, Form>> = {
   gameClosed: lifecycle("gameClosed"),
   gameVoided: lifecycle("gameVoided"),
   gameSettled: object(
-    { type: text(), index: form.index, gameId: form.id, version: form.count, winner: form.key },
+    {
+      type: text(),
+      index: form.index,
+      gameId: form.id,
+      version: form.count,
+      winner: form.key,
+      grades: list(form.grade),
+    },
     replay,
   ),
   betConfirmed: object(
@@ -109,6 +119,7 @@ export const messages: Readonly<Record<string, Form>> = {
     house: form.money,
     escrow: form.count,
     exposure: form.count,
+    debts: form.count,
   }),
   clusterChanged: object(
     { type: text(), leader: orNull(text()), term: integer(0), nodes: list(form.clusterNode) },

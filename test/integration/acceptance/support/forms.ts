@@ -17,9 +17,10 @@ export const odds: Form = (value, path) =>
 
 export const page = (item: Form) => object({ items: list(item), nextCursor: orNull(text()) });
 
+export const grade = text(/^(won|lost|void|halfWon|halfLost|\d+\/\d+)$/);
 export const outcome = object(
   { key, label: text(), odds: orNull(odds), cap: count, staked: count },
-  { withdrawn: oneOf(true) },
+  { withdrawn: oneOf(true), deduction: count },
 );
 export const gameStatus = oneOf("open", "suspended", "closed", "settled", "voided");
 export const game = object(
@@ -42,6 +43,15 @@ export const game = object(
     push: oneOf(true),
     closedAt: time,
     settledAt: time,
+    grades: list(grade),
+    strategy: text(),
+    fixtureId: id,
+    type: text(),
+    line: number(-100),
+    period: oneOf("firstHalf"),
+    places: integer(2),
+    priceVersion: id,
+    pricesValidUntil: time,
   },
 );
 
@@ -57,13 +67,20 @@ const betFields = {
   placedAt: time,
   index,
 };
-export const bet = object(betFields);
-export const betDetail = object({ ...betFields, question: text(), label: text(), gameStatus });
+const betExtras = { grade, deduction: count, replaces: id, replacedBy: id };
+export const bet = object(betFields, betExtras);
+export const betDetail = object({ ...betFields, question: text(), label: text(), gameStatus }, betExtras);
 export const betGame = object({ id, version: count, outcomes: list(outcome) });
 export const cashOutQuote = object({ price: count, version: count });
 export const placed = object({ bet, balance: money, seq: count, game: betGame });
 
-export const balance = object({ userId: text(), balance: money, openStake: count, seq: count });
+export const balance = object({
+  userId: text(),
+  balance: money,
+  withdrawable: count,
+  openStake: count,
+  seq: count,
+});
 export const booked = object({ balance: money, seq: count, index });
 export const transaction = object(
   {
@@ -85,7 +102,7 @@ export const limits = object(limitFields, {
 });
 
 const settlement = { winners: count, paid: count, bookResult: money };
-export const preview = object({ ...settlement, accounts: count, previewHash: text() });
+export const preview = object({ ...settlement, accounts: count, grades: list(grade), previewHash: text() });
 export const settled = object({ game, ...settlement });
 
 export const book = object({
@@ -98,6 +115,8 @@ export const book = object({
   withdrawals: count,
   exposure: count,
   openGames: count,
+  debts: count,
+  customerFunds: count,
 });
 export const exposure = object({
   margin: count,
@@ -109,7 +128,22 @@ export const anyObject: Form = (value, path) =>
   typeof value === "object" && value !== null && !Array.isArray(value) ? [] : [`${path} should be an object`];
 export const auditItem = object(
   { index, at: time, actor: text(), action: text() },
-  { gameId: id, userId: text(), reason: text(), before: anyObject, after: anyObject },
+  { fixtureId: id, gameId: id, userId: text(), reason: text(), before: anyObject, after: anyObject },
+);
+export const fixture = object(
+  {
+    id,
+    ref: text(),
+    competition: text(),
+    name: text(),
+    participants: list(text()),
+    startsAt: time,
+    inPlay: boolean,
+    delayMs: count,
+    state: oneOf("scheduled", "halfTime", "final", "abandoned", "postponed"),
+    gameIds: list(id),
+  },
+  { facts: anyObject, main: game, games: list(game), exposure: anyObject },
 );
 const base64 = text(/^[A-Za-z0-9+/]+={0,2}$/);
 const hex32 = text(/^[0-9a-f]{64}$/);
@@ -136,7 +170,7 @@ export const movement = object(
     amount: money,
     house: money,
   },
-  { gameId: id, userId: text() },
+  { fixtureId: id, gameId: id, userId: text() },
 );
 export const oddsHistory = object({ items: list(object({ index, at: time, odds: list(orNull(odds)) })) });
 

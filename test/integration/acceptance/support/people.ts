@@ -1,6 +1,7 @@
 // Who acts in these tests, and the few things that all of them do.
 import { randomUUID } from "node:crypto";
 import { type Answer, expectStatus, Http } from "./http.ts";
+import { defaults } from "./odds-oracle.ts";
 import { ADMIN, type System } from "./system.ts";
 
 export interface Outcome {
@@ -106,12 +107,14 @@ export class World {
     return person;
   }
 
+  /** A game whose terms give round odds, unless `fields` has others. */
   async game(fields: Readonly<Record<string, unknown>> = {}): Promise<Game> {
     const created = await this.admin.http.post<Game>("/api/games", {
       question: "Will it hold?",
       category: "real",
       outcomes: ["Yes", "No"],
       ...fields,
+      pricing: { ...defaults, ...(fields["pricing"] as object | undefined) },
     });
     expectStatus(created, 201);
     return created.body;

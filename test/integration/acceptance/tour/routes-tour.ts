@@ -17,13 +17,13 @@ export async function tourRoutes(stop: Stop): Promise<void> {
   await operator(stop);
 }
 
-function holds(answer: Answer<unknown>, status: number, of: Form): void {
+export function holds(answer: Answer<unknown>, status: number, of: Form): void {
   expectStatus(answer, status);
   expectForm(answer.body, of);
 }
 
 /** A write: answered at no less than the index of the entry that decided it. */
-function wrote(answer: Answer<unknown>, status: number, of: Form): void {
+export function wrote(answer: Answer<unknown>, status: number, of: Form): void {
   holds(answer, status, of);
   expect(bookIndex(answer)).toBeGreaterThanOrEqual(commandIndex(answer));
 }

@@ -10,6 +10,7 @@ import { waitFor } from "../support/wait-for.ts";
 import { messages } from "../suites/sockets.ts";
 import { tourAuth } from "./auth-tour.ts";
 import { LogBook } from "./log-book.ts";
+import { tourMarkets } from "./markets-tour.ts";
 import { refuseTheFuture, tourRefusals } from "./refusals-tour.ts";
 import { tourRoutes } from "./routes-tour.ts";
 import {
@@ -65,6 +66,7 @@ export function tourSuite(world: () => World): void {
           };
           waits.push(refuseTheFuture(stop));
           await tourRoutes(stop);
+          await tourMarkets(stop);
           await tourRefusals(stop);
           await tourSocket(stop);
         }
@@ -98,7 +100,7 @@ export function tourSuite(world: () => World): void {
     });
 
     it("has no row that the documentation leaves out", () => {
-      const page = docs("api.md");
+      const page = docs("api.md") + docs("markets.md");
       for (const row of [...NODE_ROUTES, ...AUTH_ROUTES]) {
         const path = row.split(" ")[1] ?? "";
         const last = `/${path.split("/").at(-1) ?? ""}`;

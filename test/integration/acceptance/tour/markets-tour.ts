@@ -1,0 +1,75 @@
+// The routes and messages of docs/markets.md: one match from its import to its corrected result.
+import { expect } from "vitest";
+import * as form from "../support/forms.ts";
+import { expectRefusal, expectStatus } from "../support/http.ts";
+import { type Bet, betOn, newKey } from "../support/people.ts";
+import { expectForm, object } from "../support/shape.ts";
+import { Socket } from "../support/socket.ts";
+import { messages } from "../suites/sockets.ts";
+import { holds, wrote } from "./routes-tour.ts";
+import type { Stop } from "./stop.ts";
+
+const reason = "tour";
+
+export async function tourMarkets(stop: Stop): Promise<void> {
+  const { admin, anyone, bettor, name, logBook } = stop;
+  await using socket = await Socket.open(stop.node.wsPort);
+  await socket.ask({ type: "authenticate", token: stop.bettorToken }, "authenticated");
+  await socket.ask({ type: "subscribe", games: [] }, "snapshot");
+  const match = {
+    ref: name,
+    competition: "Tour",
+    participants: ["Home", "Away"],
+    startsAt: new Date(Date.now() - 60_000).toISOString(),
+    inPlay: true,
+    delayMs: 1,
+    markets: [{ type: "1x2", pricing: { odds: [2, 3, 4] } }],
+  };
+  const imported = await admin.post<{ items: [{ fixtureId: number; gameIds: [number] }] }>("/api/fixtures", {
+    fixtures: [match],
+  });
+  const [{ fixtureId, gameIds }] = imported.body.items;
+  const [fixture, game] = [`/api/fixtures/${fixtureId}`, `/api/games/${gameIds[0]}`];
+  holds(await anyone.get("/api/fixtures?competition=Tour"), 200, form.page(form.fixture));
+  holds(await admin.get("/api/admin/fixtures?state=scheduled"), 200, form.page(form.fixture));
+  holds(await anyone.get(fixture), 200, form.fixture);
+  expectRefusal(await anyone.get("/api/fixtures/9000000000"), 404, "fixture_not_found");
+  wrote(await admin.post(`${fixture}/suspend`, { reason }), 200, form.fixture);
+  wrote(await admin.post(`${fixture}/resume`), 200, form.fixture);
+  const prices = { odds: [2.1, 3, 4], ifPriceVersion: 1 };
+  wrote(await admin.put(`${game}/prices`, prices), 200, form.game);
+  expectRefusal(await admin.put(`${game}/prices`, prices), 409, "prices_changed");
+  wrote(await admin.post(`${game}/reschedule`, { closesAt: "2999-01-01T00:00:00Z", reason }), 200, form.game);
+  wrote(
+    await admin.post(`${game}/void-bets`, { from: match.startsAt, reason }),
+    200,
+    object({ voided: form.count, refunded: form.count }),
+  );
+
+  expectStatus(
+    await bettor.post("/api/bets", betOn({ id: gameIds[0] }, "opt1", 100), { key: newKey() }),
+    202,
+  );
+  await customer(stop, (await socket.next("betConfirmed"))["bet"] as Bet);
+  const facts = { state: "final", score: [1, 0] };
+  expect((await admin.post(`${fixture}/facts/preview`, { facts })).body).toMatchObject({ paid: 210 });
+  expect((await admin.post(`${fixture}/facts`, { facts })).body).toMatchObject({ paid: 210 });
+  holds(await admin.post(`${game}/resettle/preview`, { push: true }), 200, form.preview);
+  for (const message of socket.inbox) {
+    logBook.heard.add(message.type);
+    expectForm(message, messages[message.type]!);
+  }
+}
+
+async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {
+  const { body } = await admin.get<{ userId: string }>(`/api/admin/bets/${bet.id}`);
+  expect((await admin.get(`/api/admin/games/${bet.gameId}/bets`)).body).toMatchObject({ items: [body] });
+  const user = `/api/admin/users/${body.userId}`;
+  wrote(await admin.put(`${user}/terms`, { reason }), 200, object({}));
+  expect((await admin.get(user)).body).toMatchObject({ userId: body.userId, terms: {} });
+  holds(await admin.get(`${user}/bets`), 200, form.page(form.betDetail));
+  holds(await admin.get(`${user}/transactions`), 200, form.page(form.transaction));
+  expect((await admin.post(`${user}/write-off`, { reason })).body).toMatchObject({ written: 0 });
+  const rules = await admin.put("/api/admin/rules", { shareBp: 10_000, reason });
+  expect((await anyone.get("/api/rules")).body).toEqual(rules.body);
+}

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { HttpClient } from "../src/http-client.ts";
+import { untilDecided } from "../src/until-decided.ts";
 
 const json = (body: unknown, status = 200, headers: Record<string, string> = {}): Response =>
   new Response(JSON.stringify(body), { status, headers: { "content-type": "application/json", ...headers } });
@@ -186,4 +187,12 @@ describe("another history", () => {
     expect((await client.get("/api/games")).ok).toBe(true);
     expect([client.history.changes, client.seenIndex]).toEqual([changes, newest]);
   });
+});
+
+test("a bet that waits is repeated under its key until it is decided", async () => {
+  const waiting = json({ waiting: { decideAt: "2027-08-14T14:31:12.250Z" } }, 202, { "retry-after": "5" });
+  const { client, waits } = clientOf([waiting, json({ balance: 9_000 }, 201)]);
+  const ports = { wait: async (ms: number) => void waits.push(ms), random: () => 0.5 };
+  const decision = await untilDecided(() => client.post("/api/bets", { key: "key-00000001" }), ports);
+  expect([decision, waits]).toMatchObject([{ type: "accepted", value: { balance: 9_000 } }, [5_000]]);
 });

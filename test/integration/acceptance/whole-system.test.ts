@@ -8,6 +8,7 @@ import { entryPointSuite } from "./suites/entry-point.ts";
 import { examplesSuite } from "./suites/examples.ts";
 import { faultsSuite } from "./suites/faults.ts";
 import { gamesSuite } from "./suites/games.ts";
+import { gradesSuite } from "./suites/grades.ts";
 import { idempotencySuite } from "./suites/idempotency.ts";
 import { balancedBookSuite, moneySuite } from "./suites/money.ts";
 import { socketsSuite } from "./suites/sockets.ts";
@@ -23,6 +24,8 @@ beforeAll(async () => {
   system = await System.startFresh({
     QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`,
     QUORUMBOOK_RATE_LIMIT: "0",
+    // Many tests empty an account. The suite on money switches `stakeFirst` on for its own test.
+    QUORUMBOOK_RULES: '{"welcome":{"amount":10000,"stakeFirst":false}}',
   });
   theWorld = await World.of(system);
 });
@@ -39,6 +42,7 @@ moneySuite(world);
 socketsSuite(world);
 tourSuite(world);
 examplesSuite(world);
+gradesSuite(world);
 faultsSuite(world);
 balancedBookSuite(world);
 

@@ -70,6 +70,25 @@ export function moneySuite(world: () => World): void {
       expect(new Set(answers.map(({ body }) => body.seq)).size).toBe(1);
     });
 
+    it("must stake its welcome gift first, if the rules said so when it opened", async () => {
+      const setRule = (stakeFirst: boolean) =>
+        world().admin.http.put("/api/admin/rules", {
+          welcome: { amount: 10_000, stakeFirst },
+          reason: "Test",
+        });
+      await setRule(true);
+      const bettor = await world()
+        .richBettor(10_500)
+        .finally(() => setRule(false));
+      const withdraw = (amount: number) =>
+        bettor.http.post("/api/withdrawals", { amount }, { key: newKey() });
+      expect(expectRefusal(await withdraw(501), 422, "insufficient_balance")["withdrawable"]).toBe(500);
+      const game = await world().game();
+      await place(bettor, betOn(game, "opt1", 1_000));
+      await world().act(game.id, "void");
+      expectStatus(await withdraw(1_500), 201);
+    });
+
     it("takes deposits and gives withdrawals", async () => {
       const bettor = await world().bettor();
       const before = await balanceOf(bettor);

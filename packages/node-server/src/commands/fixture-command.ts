@@ -1,6 +1,6 @@
-// One fixture of an import as the book's command.
-import type { CommandOf, UserId } from "@quorumbook/betting-core";
-import type { FixtureRequest } from "../contract/market-requests.ts";
+// Fixtures and facts of a request, as the book takes them.
+import type { CommandOf, Facts, UserId } from "@quorumbook/betting-core";
+import type { Facts as FactsRequest, FixtureRequest } from "../contract/market-requests.ts";
 import { wireTime } from "../contract/wire-time.ts";
 import { wireLine, wirePricing } from "./pricing-terms.ts";
 
@@ -22,4 +22,9 @@ export function fixtureCommand(request: FixtureRequest, actor: UserId): CommandO
       pricing: wirePricing(pricing, `/markets/${at}/pricing`),
     })),
   };
+}
+
+export function wireFacts({ score, halfTime, ...facts }: FactsRequest): Facts {
+  const pair = ([home = 0, away = 0]: readonly number[]) => [home, away] as const;
+  return { ...facts, ...(score && { score: pair(score) }), ...(halfTime && { halfTime: pair(halfTime) }) };
 }

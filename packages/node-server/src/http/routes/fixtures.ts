@@ -1,5 +1,6 @@
 // Fixtures: lists for anyone; stops, facts and exposure for admins.
-import type { Book, Facts, FixtureView, Page } from "@quorumbook/betting-core";
+import type { Book, FixtureView, Page } from "@quorumbook/betting-core";
+import { wireFacts } from "../../commands/fixture-command.ts";
 import {
   ExposedFixturesPage,
   FactsAnswer,
@@ -133,7 +134,7 @@ export function fixtureRoutes(app: App, services: Services): void {
       readAt(reply, services);
       const preview = machine.book.previewFacts(
         request.params.id,
-        request.body.facts as Facts,
+        wireFacts(request.body.facts),
         logTime(services),
       );
       if ("code" in preview) throw refused(preview);
@@ -160,7 +161,7 @@ export function fixtureRoutes(app: App, services: Services): void {
         ...askerOf(request),
         fixtureId,
         ...request.body,
-        facts: request.body.facts as Facts,
+        facts: wireFacts(request.body.facts),
       });
       const fixture = fixtureNow(machine.book, fixtureId);
       return reply.send({ markets: unchanged(markets), paid, bookResult, fixture });

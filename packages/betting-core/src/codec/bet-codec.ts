@@ -8,14 +8,17 @@ import { CodecError } from "../errors.ts";
 import { COMMAND } from "../state/codes.ts";
 import { AMOUNT_MAX, ODDS_MAX, OUTCOMES_MAX } from "../units.ts";
 import { ByteReader } from "./byte-reader.ts";
-import { ByteWriter } from "./byte-writer.ts";
+import { ByteWriter, copyAscii } from "./byte-writer.ts";
 import { KEY_MAX, POLICIES } from "./command-body.ts";
 
 export const NUMBERED_VERSION = 2;
 const KEYED = 4;
 const UPPER = 0x1_0000_0000;
 
-const scratch = new ByteWriter();
+/** Bets share buffers of this size: allocating one for each bet takes longer than applying the bet. */
+const POOL_BYTES = 16_384;
+let pool = new ArrayBuffer(POOL_BYTES);
+let poolUsed = 0;
 
 /** Whether the bytes can carry this bet. A bet that no game takes may be outside of them: it goes into the log in words. */
 export function fitsInNumbers(bet: Omit<NumberedBet, "type" | "source" | "key">): boolean {
@@ -38,8 +41,7 @@ function isFrom(least: number, value: number, most: number): boolean {
 /** @param bet one that {@link fitsInNumbers} */
 export function encodeBet(bet: NumberedBet): Uint8Array {
   const { key } = bet;
-  const text = key === undefined ? new Uint8Array(0) : scratch.text(key).take();
-  const bytes = new Uint8Array(KEY_AT + text.length);
+  const bytes = key === undefined ? fromPool(KEY_AT) : endingWith(key);
   bytes[0] = NUMBERED_VERSION;
   bytes[1] = COMMAND.placeBet;
   bytes[2] = bet.accept + (key === undefined ? 0 : KEYED);
@@ -53,8 +55,29 @@ export function encodeBet(bet: NumberedBet): Uint8Array {
   write(bytes, 25, bet.low);
   write(bytes, 29, bet.high);
   write(bytes, 33, bet.fingerprint);
+  return bytes;
+}
+
+/** Room for a bet, followed by its key. */
+function endingWith(key: string): Uint8Array {
+  if (key.length <= 0x7f) {
+    const bytes = fromPool(KEY_AT + 1 + key.length);
+    bytes[KEY_AT] = key.length;
+    if (copyAscii(key, bytes, KEY_AT + 1) === key.length) return bytes;
+  }
+  const text = new ByteWriter().text(key).take();
+  const bytes = new Uint8Array(KEY_AT + text.length);
   bytes.set(text, KEY_AT);
   return bytes;
+}
+
+function fromPool(length: number): Uint8Array {
+  if (poolUsed + length > pool.byteLength) {
+    pool = new ArrayBuffer(POOL_BYTES);
+    poolUsed = 0;
+  }
+  poolUsed += length;
+  return new Uint8Array(pool, poolUsed - length, length);
 }
 
 /** @throws CodecError for bytes that {@link encodeBet} cannot have made */

@@ -38,7 +38,11 @@ export class ByteWriter {
   /** Length and UTF-16 units: any string comes back as it was, lone surrogates too; ASCII takes a byte a letter. */
   text(value: string): this {
     this.integer(value.length);
-    for (let at = 0; at < value.length; at++) this.integer(value.charCodeAt(at));
+    const { length } = value;
+    if (this.#length + length > this.#bytes.length) this.#grow(length);
+    const ascii = copyAscii(value, this.#bytes, this.#length);
+    this.#length += ascii;
+    for (let at = ascii; at < length; at++) this.integer(value.charCodeAt(at));
     return this;
   }
 
@@ -58,4 +62,15 @@ export class ByteWriter {
     larger.set(this.#bytes.subarray(0, this.#length));
     this.#bytes = larger;
   }
+}
+
+/** Copies the text up to its first character outside ASCII. @returns how many characters were copied */
+export function copyAscii(text: string, bytes: Uint8Array, start: number): number {
+  const { length } = text;
+  for (let at = 0; at < length; at++) {
+    const unit = text.charCodeAt(at);
+    if (unit > 0x7f) return at;
+    bytes[start + at] = unit;
+  }
+  return length;
 }

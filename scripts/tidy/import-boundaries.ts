@@ -89,7 +89,6 @@ const boundaries: readonly Boundary[] = [
         "@quorumbook/auth-server",
         "@quorumbook/client",
         "@quorumbook/server-kit",
-        "@quorumbook/node-server/contract",
         "@quorumbook/node-server/fixtures-csv",
       )(one) ||
       builtIn(one) ||

@@ -1,9 +1,16 @@
 import { Command } from "commander";
 import { accountCommands } from "./accounts/account-commands.ts";
+import { customerCommands } from "./desk/customer-commands.ts";
+import { onDeskOf } from "./desk/desk-command.ts";
+import { fixtureCommands } from "./desk/fixture-commands.ts";
+import { gameCommands } from "./desk/game-commands.ts";
+import { keyCommands } from "./desk/key-commands.ts";
+import { rulesCommands } from "./desk/rules-commands.ts";
 import { dataCommands } from "./offline/data-commands.ts";
 import { clusterCommands } from "./online/cluster-commands.ts";
 import { membersCommands } from "./online/members-commands.ts";
 import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
+import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
 
 /**
@@ -23,6 +30,15 @@ export function createProgram(
   program.commandsGroup("Run the whole system on this machine:");
   listed(program, systemCommands);
   const shell = createShell(env, out, err);
+  const onDesk = onDeskOf(shell);
+  program.commandsGroup("Run a match day:");
+  fixtureCommands(program, shell);
+  gameCommands(program, onDesk);
+  program.commandsGroup("Answer customers and keep the books:");
+  customerCommands(program, onDesk);
+  reportCommand(program, shell);
+  rulesCommands(program, onDesk);
+  keyCommands(program, onDesk);
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
   membersCommands(program, shell);

@@ -10,7 +10,7 @@ import { ENTRY_POINT, entryPointFrom } from "./online/entry-point.ts";
 export interface Shell {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** A command that asks a running cluster. */
-  online(command: Command): Command;
+  online(command: Command, role?: "an operator" | "an admin"): Command;
   /** A command on what lies on this machine. */
   local(command: Command): Command;
   /** Reads a path as it is meant: from where whoever types it stands. */
@@ -29,7 +29,7 @@ export function createShell(
   return {
     env,
     local,
-    online: (command) =>
+    online: (command, role = "an operator") =>
       local(command)
         .option(
           "--url <address>",
@@ -38,7 +38,7 @@ export function createShell(
         )
         .addHelpText(
           "after",
-          "\nWhat changes anything needs an operator: QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.",
+          `\nTo sign in as ${role}, set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.`,
         ),
     readPath: (text) => resolve(callersFolder(env), text),
     of: (command) => {

@@ -1,0 +1,166 @@
+// `quorumbook customer …` and `bet …`: what support looks up and corrects.
+import type { Command } from "commander";
+import type { BetCorrection, CustomerTerms, LimitWindows } from "@quorumbook/client";
+import { CommandError } from "../../lib/command-error.ts";
+import { table } from "../../lib/table.ts";
+import { readCount } from "../lib/readers.ts";
+import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
+import type { Desk } from "./desk.ts";
+import { readAmount, readOdds } from "./typed-values.ts";
+import { betsWords } from "./words.ts";
+
+export function customerCommands(program: Command, onDesk: OnDesk): void {
+  const customer = program.command("customer").description("look up a customer, set terms, write off a debt");
+  const command = (name: string, description: string): Command =>
+    customer.command(name).description(description).argument("<name>", "the user name, or an id as id:17");
+  onDesk(customer.command("find").description("search by name").argument("<text>", "part of the name"), find);
+  onDesk(command("show", "show balance, limits and terms"), show);
+  onDesk(
+    command("bets", "list bets, newest first")
+      .option("--status <status>", "open, won, lost, void or cashedOut")
+      .option("--limit <count>", "how many", readCount, 50),
+    listBets,
+  );
+  onDesk(
+    command("statement", "list transactions, newest first").option(
+      "--limit <count>",
+      "how many",
+      readCount,
+      50,
+    ),
+    listTransactions,
+  );
+  onDesk(
+    command("terms", "replace the terms; an option that you leave out is lifted")
+      .option("--stake-max <amount>", "the largest stake, such as 50.00; 0 stops bets")
+      .option("--share-bp <basis points>", "the part of an outcome's cap that one bet may take", readCount)
+      .requiredOption("--reason <text>", "kept in the audit log"),
+    setTerms,
+  );
+  onDesk(
+    withApproval(command("write-off", "let the house pay a negative balance")).requiredOption(
+      "--reason <text>",
+      "kept in the audit log",
+    ),
+    writeOff,
+  );
+
+  const bet = program.command("bet").description("look up or correct one bet");
+  onDesk(bet.command("show").description("show a bet").argument("<bet>", "its number", readCount), showBet);
+  onDesk(
+    withApproval(bet.command("void"))
+      .description("void a bet, or replace it with one at other odds")
+      .argument("<bet>", "its number", readCount)
+      .option("--odds <odds>", "take the stake again at these odds", readOdds)
+      .requiredOption("--reason <text>", "kept in the audit log")
+      .option("--force", "even if the house can then lose more than the margin"),
+    voidBet,
+  );
+}
+
+export async function userIdOf(desk: Desk, name: string): Promise<string> {
+  if (name.startsWith("id:")) return name.slice("id:".length);
+  const user = await desk.ask((commands) => commands.userNamed(name.trim()));
+  if (user === null) throw new CommandError(`no user is named "${name}". Try "quorumbook customer find"`);
+  return user.id;
+}
+
+async function find({ desk, output }: Context, text: string): Promise<void> {
+  const items = await desk.list((commands, cursor) => commands.findUsers(text, { cursor }));
+  const rows = items.map(({ id, username, role, disabled }) => [id, username, disabled ? "disabled" : role]);
+  output.answer({ items }, rows.length === 0 ? "No users found." : table([["id", "name", "role"], ...rows]));
+}
+
+async function show({ desk, output }: Context, name: string): Promise<void> {
+  const id = await userIdOf(desk, name);
+  const customer = await desk.ask((commands) => commands.customer(id));
+  const { limits } = customer;
+  const windows = (limit: LimitWindows): string =>
+    Object.entries(limit)
+      .map(([window, most]) => `${desk.money(most)} a ${window}`)
+      .join(", ") || "none";
+  const rows = [
+    ["id", id],
+    ["opened", customer.openedAt],
+    ["balance", desk.money(customer.balance)],
+    ["withdrawable", desk.money(customer.withdrawable)],
+    ["open stakes", desk.money(customer.openStake)],
+    ...(["deposit", "stake", "loss"] as const).map((kind) => [`${kind} limit`, windows(limits[kind])]),
+    ["break until", limits.excludedUntil ?? "none"],
+    ...termsRows(desk, customer.terms),
+  ];
+  output.answer(customer, table(rows));
+}
+
+function termsRows(desk: Desk, { stakeMax, shareBp }: CustomerTerms): string[][] {
+  return [
+    ["largest stake", stakeMax === undefined ? "no limit" : desk.money(stakeMax)],
+    ["share of a cap", shareBp === undefined ? "as in the rules" : `${shareBp / 100}%`],
+  ];
+}
+
+async function listBets(
+  { desk, output }: Context,
+  name: string,
+  { status, limit }: { status?: string; limit: number },
+): Promise<void> {
+  const id = await userIdOf(desk, name);
+  const items = await desk.list((commands, cursor) => commands.customerBets(id, { status, cursor }), limit);
+  output.answer({ items }, betsWords(desk, items));
+}
+
+async function listTransactions(
+  { desk, output }: Context,
+  name: string,
+  { limit }: { limit: number },
+): Promise<void> {
+  const id = await userIdOf(desk, name);
+  const items = await desk.list((commands, cursor) => commands.customerTransactions(id, { cursor }), limit);
+  const rows = items.map(({ at, cause, amount, balance, betId }) => [
+    at,
+    cause,
+    desk.money(amount),
+    desk.money(balance),
+    String(betId ?? ""),
+  ]);
+  output.answer({ items }, table([["time", "cause", "amount", "balance", "bet"], ...rows]));
+}
+
+async function setTerms(
+  { desk, output }: Context,
+  name: string,
+  { stakeMax, shareBp, reason }: { stakeMax?: string; shareBp?: number; reason: string },
+): Promise<void> {
+  const wanted = {
+    ...(stakeMax !== undefined && { stakeMax: readAmount(stakeMax, desk.decimals) }),
+    ...(shareBp !== undefined && { shareBp }),
+  };
+  const id = await userIdOf(desk, name);
+  const terms = await desk.ask((commands, key) => commands.setCustomerTerms(id, wanted, reason, key));
+  output.answer(terms, table(termsRows(desk, terms)));
+}
+
+async function writeOff(
+  { desk, output }: Context,
+  name: string,
+  { reason }: { reason: string },
+): Promise<void> {
+  const id = await userIdOf(desk, name);
+  const done = await desk.ask((commands, key) => commands.writeOff(id, reason, key));
+  output.answer(done, `Written off: ${desk.money(done.written)}. Balance: ${desk.money(done.balance)}.`);
+}
+
+async function showBet({ desk, output }: Context, id: number): Promise<void> {
+  const bet = await desk.ask((commands) => commands.customerBet(id));
+  output.answer(bet, betsWords(desk, [bet]));
+}
+
+async function voidBet(
+  { desk, output }: Context,
+  id: number,
+  { odds, reason, force }: BetCorrection,
+): Promise<void> {
+  const correction = { reason, ...(odds !== undefined && { odds }), ...(force && { force }) };
+  const bet = await desk.ask((commands, key) => commands.correctBet(id, correction, key));
+  output.answer(bet, betsWords(desk, [bet]));
+}

@@ -1,0 +1,70 @@
+// Wiring for the commands of traders and support: common options, the connection, and the question before a change.
+import { createInterface } from "node:readline/promises";
+import type { Command } from "commander";
+import { CommandError } from "../../lib/command-error.ts";
+import type { Output } from "../lib/output.ts";
+import { credentialsFrom } from "../online/credentials.ts";
+import { entryPointFrom } from "../online/entry-point.ts";
+import type { Shell } from "../shell.ts";
+import { Desk } from "./desk.ts";
+
+export interface Context {
+  readonly desk: Desk;
+  readonly output: Output;
+}
+
+export interface PreviewOptions {
+  readonly dryRun?: true;
+  readonly yes?: true;
+}
+
+/** Gives a command its action, which gets the command's arguments and then its options. */
+export type OnDesk = <Words extends readonly unknown[]>(
+  command: Command,
+  action: (context: Context, ...words: Words) => Promise<void>,
+) => void;
+
+export function onDeskOf(shell: Shell): OnDesk {
+  return (command, action) => {
+    shell.online(command, "an admin").action(async (...words: unknown[]) => {
+      const { api, output } = shell.of(command);
+      const { url = entryPointFrom(shell.env), approval } = command.opts<{ url?: URL; approval?: string }>();
+      const isGuest = Object.keys(credentialsFrom(shell.env)).length === 0;
+      const desk = await Desk.open({ url, approval, token: async () => (isGuest ? null : api.signIn()) });
+      await action({ desk, output }, ...(words as never));
+    });
+  };
+}
+
+export function withPreview(command: Command): Command {
+  return command
+    .option("--dry-run", "show the preview and change nothing")
+    .option("-y, --yes", "do not ask after the preview (only a terminal is asked)");
+}
+
+export function withApproval(command: Command): Command {
+  return command.option("--approval <text>", "confirm another admin's request, if two people are required");
+}
+
+/**
+ * Shows a preview. In a dry run it is the answer. Otherwise a person at a terminal has to confirm it.
+ *
+ * @returns whether to go on
+ */
+export async function confirm(
+  output: Output,
+  { dryRun, yes }: PreviewOptions,
+  preview: { readonly json: unknown; readonly words: string },
+): Promise<boolean> {
+  if (dryRun) {
+    output.answer(preview.json, `${preview.words}\nDry run: nothing was changed.`);
+    return false;
+  }
+  output.progress(preview.words);
+  if (yes || !process.stdin.isTTY) return true;
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const typed = await terminal.question("Go ahead? [y/N] ").catch(() => "no");
+  terminal.close();
+  if (/^y(es)?$/i.test(typed.trim())) return true;
+  throw new CommandError("cancelled; nothing was changed");
+}

@@ -1,0 +1,106 @@
+// The connection that the commands of traders and support share. It turns refusals into errors for the terminal.
+import { setTimeout as wait } from "node:timers/promises";
+import {
+  type Answer,
+  Commands,
+  HttpClient,
+  newKey,
+  type Page,
+  type Problem,
+  untilDecided,
+} from "@quorumbook/client";
+import { decimalText } from "@quorumbook/server-kit";
+import { CommandError } from "../../lib/command-error.ts";
+import { Refused } from "../online/api.ts";
+
+const ANSWER_MS = 15_000;
+/** How long a request is repeated while its outcome is unknown. An election takes about a second. */
+const REPEAT_MS = 30_000;
+
+export type Request<Value> = (commands: Commands, key: string) => Promise<Answer<Value>>;
+
+export interface DeskOptions {
+  readonly url: URL;
+  /** Null for a guest, who can read fixtures and rules. */
+  readonly token: () => Promise<string | null>;
+  /** From the first admin's request, where the action needs two people. */
+  readonly approval: string | undefined;
+}
+
+export class Desk {
+  readonly #commands: Commands;
+  /** Decimals of the book's currency. */
+  readonly decimals: number;
+
+  private constructor(commands: Commands, decimals: number) {
+    this.#commands = commands;
+    this.decimals = decimals;
+  }
+
+  static async open({ url, token, approval }: DeskOptions): Promise<Desk> {
+    const send = (path: string, init: RequestInit): Promise<Response> => {
+      const headers = new Headers(init.headers);
+      if (approval !== undefined) headers.set("book-approval", approval);
+      return fetch(new URL(path, url), { ...init, headers, signal: AbortSignal.timeout(ANSWER_MS) });
+    };
+    const renew = () => Promise.resolve(false);
+    const http = new HttpClient({ fetch: send, token, renew, wait, random: Math.random });
+    // Later reads then include what the previous command wrote, whichever node answers them.
+    await http.get("/api/games?limit=1&consistency=linearizable");
+    const commands = new Commands(http, newKey);
+    const rules = await commands.rules();
+    if (rules.ok) return new Desk(commands, rules.value.currency.exponent);
+    if (rules.problem.status !== 0) throw refusalOf(rules.problem);
+    throw new CommandError(`${url.origin} does not answer. Start the system, or name it with --url`);
+  }
+
+  /** Minor units as people write them. */
+  money(units: number): string {
+    return decimalText(units, this.decimals);
+  }
+
+  /** Repeats the request under one key until it is decided. @throws Refused */
+  async ask<Value>(request: Request<Value>): Promise<Value> {
+    const key = newKey();
+    const deadline = performance.now() + REPEAT_MS;
+    const decision = await untilDecided(
+      () => request(this.#commands, key),
+      { wait, random: Math.random },
+      { goOn: () => performance.now() < deadline },
+    );
+    if (decision.type === "accepted") return decision.value;
+    if (decision.type === "refused") throw refusalOf(decision.problem);
+    const { code, detail } = decision.problem;
+    throw new CommandError(`${code}: ${detail}. The outcome is unknown: check it before you try again`);
+  }
+
+  /** The items of a list, over as many pages as it takes. */
+  async list<Item>(
+    page: (commands: Commands, cursor: string | null) => Promise<Answer<Page<Item>>>,
+    limit = Infinity,
+  ): Promise<Item[]> {
+    const items: Item[] = [];
+    let cursor: string | null = null;
+    do {
+      const from: string | null = cursor;
+      const next: Page<Item> = await this.ask((commands) => page(commands, from));
+      items.push(...next.items);
+      cursor = next.nextCursor;
+    } while (cursor !== null && items.length < limit);
+    return items.slice(0, limit);
+  }
+}
+
+function refusalOf({ status, code, detail, facts }: Problem): Refused {
+  const errors = (facts["errors"] ?? []) as readonly { readonly path: string; readonly message: string }[];
+  const fields = errors.filter(({ message }) => !detail.includes(message));
+  const words = [detail, ...fields.map(({ path, message }) => `${path} ${message}`), adviceFor(code, facts)];
+  return new Refused(status, code, words.join(" ").trim());
+}
+
+function adviceFor(code: string, { approval }: Problem["facts"]): string {
+  if (typeof approval === "string") return `Another admin must repeat this with --approval ${approval}`;
+  if (code === "unauthenticated") return "Set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
+  if (code === "already_settled") return "To correct the result, add --reason.";
+  return "";
+}

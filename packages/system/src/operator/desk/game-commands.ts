@@ -1,0 +1,138 @@
+// `quorumbook game …`: what a trader does to one game or market.
+import type { Command } from "commander";
+import type { BetsToVoid, Game, NewTimes } from "@quorumbook/client";
+import { readCount } from "../lib/readers.ts";
+import { type Context, type OnDesk, withApproval, withPreview } from "./desk-command.ts";
+import type { Request } from "./desk.ts";
+import { settleGame } from "./settle-game.ts";
+import { readOdds, readTime } from "./typed-values.ts";
+import { betsWords, gamesWords } from "./words.ts";
+
+const STATUS_CHANGES = [
+  ["suspend", "pause betting"],
+  ["resume", "take bets again"],
+  ["close", "end betting"],
+  ["void", "cancel the game and return all stakes"],
+] as const;
+const REASON = ["--reason <text>", "kept in the audit log"] as const;
+const FORCE = ["--force", "even if the house can then lose more than the margin"] as const;
+
+export function gameCommands(program: Command, onDesk: OnDesk): void {
+  const game = program.command("game").description("price, stop, settle and correct one game or market");
+  const command = (name: string, description: string): Command =>
+    game.command(name).description(description).argument("<game>", "its number", readCount);
+
+  onDesk(command("show", "show outcomes, odds and stakes"), (context, id: number) =>
+    showGame(context, (commands) => commands.game(id)),
+  );
+  onDesk(
+    command("bets", "list its bets, newest first").option("--limit <count>", "how many", readCount, 50),
+    listBets,
+  );
+  onDesk(
+    command("prices", "set the odds of a quoted game")
+      .argument("<odds...>", "one for each outcome; - if it is not offered", addPrice)
+      .option("--valid <seconds>", "suspend the game unless new prices come within this time", readCount)
+      .option("--if-version <number>", "refuse if the price version is another one", readCount),
+    setPrices,
+  );
+  for (const [action, description] of STATUS_CHANGES) {
+    const change = command(action, description).option(...REASON);
+    onDesk(
+      action === "void" ? withApproval(change) : change,
+      (context, id: number, options: { reason?: string }) =>
+        showGame(context, (commands) => commands.changeStatus(id, action, options.reason ?? "")),
+    );
+  }
+  onDesk(
+    command("reschedule", "move the game, or open a closed one")
+      .option("--starts-at <time>", "the new start", readTime)
+      .option("--closes-at <time>", "when betting ends (default: the start)", readTime)
+      .requiredOption(...REASON),
+    reschedule,
+  );
+  onDesk(
+    withApproval(withPreview(command("settle", "settle a closed game, correct its result, or undo a void")))
+      .argument("[winners...]", "outcomes such as opt1")
+      .option("--push", "return all stakes")
+      .option("--grades <grades...>", "one for each outcome: won, lost, void, halfWon, halfLost or 1/2")
+      .option("--reason <text>", "required for a correction"),
+    settleGame,
+  );
+  onDesk(
+    withApproval(command("withdraw", "take an outcome out and return its stakes"))
+      .argument("<outcome>", "such as opt3")
+      .option("--deduction <percent>", "off earlier winnings: 5 to 90, or rule4", readDeduction)
+      .requiredOption(...REASON)
+      .option(...FORCE),
+    withdraw,
+  );
+  onDesk(
+    withApproval(command("void-bets", "void the bets placed since a moment, such as a goal"))
+      .requiredOption("--from <time>", "the moment", readTime)
+      .option("--until <time>", "bets from this time on stand", readTime)
+      .requiredOption(...REASON)
+      .option(...FORCE),
+    voidBets,
+  );
+}
+
+function addPrice(text: string, earlier: readonly (number | null)[] = []): (number | null)[] {
+  return [...earlier, text === "-" ? null : readOdds(text)];
+}
+
+function readDeduction(text: string): number | "rule4" {
+  return text === "rule4" ? text : readCount(text.replace(/ ?%$/, ""));
+}
+
+async function showGame({ desk, output }: Context, request: Request<Game>): Promise<void> {
+  const game = await desk.ask(request);
+  output.answer(game, gamesWords(desk, [game]));
+  if (game.warnings?.includes("arbitrage"))
+    output.progress("Warning: at these odds a bettor can win for sure.");
+}
+
+async function listBets({ desk, output }: Context, id: number, { limit }: { limit: number }): Promise<void> {
+  const items = await desk.list((commands, cursor) => commands.gameBets(id, { cursor }), limit);
+  output.answer({ items }, betsWords(desk, items));
+}
+
+function setPrices(
+  context: Context,
+  id: number,
+  odds: readonly (number | null)[],
+  { valid, ifVersion }: { valid?: number; ifVersion?: number },
+): Promise<void> {
+  const prices = {
+    odds,
+    ...(valid !== undefined && { validMs: valid * 1000 }),
+    ...(ifVersion !== undefined && { ifPriceVersion: ifVersion }),
+  };
+  return showGame(context, (commands, key) => commands.setPrices(id, prices, key));
+}
+
+function reschedule(context: Context, id: number, { startsAt, closesAt, reason }: NewTimes): Promise<void> {
+  const times = { ...(startsAt && { startsAt }), ...(closesAt && { closesAt }), reason };
+  return showGame(context, (commands, key) => commands.reschedule(id, times, key));
+}
+
+function withdraw(
+  context: Context,
+  id: number,
+  outcome: string,
+  { reason, force = false, deduction }: { reason: string; force?: boolean; deduction?: number | "rule4" },
+): Promise<void> {
+  return showGame(context, (commands, key) =>
+    commands.withdrawOutcome(id, outcome, reason, force, key, deduction),
+  );
+}
+
+async function voidBets(
+  { desk, output }: Context,
+  id: number,
+  { from, until, reason, force }: BetsToVoid,
+): Promise<void> {
+  const bets = { from, reason, ...(until && { until }), ...(force && { force }) };
+  const done = await desk.ask((commands, key) => commands.voidBets(id, bets, key));
+  output.answer(done, `Bets voided: ${done.voided}. Refunded: ${desk.money(done.refunded)}.`);
+}

@@ -1,0 +1,41 @@
+// `quorumbook rules`: the book's currency, welcome gift and default pricing.
+import { type Command, InvalidArgumentError } from "commander";
+import type { Context, OnDesk } from "./desk-command.ts";
+
+export function rulesCommands(program: Command, onDesk: OnDesk): void {
+  const rules = program
+    .command("rules")
+    .description("show or change the welcome gift and the default pricing");
+  onDesk(
+    rules.command("show", { isDefault: true }).description("show the rules"),
+    async ({ desk, output }) => {
+      const shown = await desk.ask((commands) => commands.rules());
+      output.answer(shown, JSON.stringify(shown, undefined, 2));
+    },
+  );
+  onDesk(
+    rules
+      .command("set")
+      .description("replace welcome, shareBp or pricing, each as a whole")
+      .argument("<json>", `amounts in minor units, such as '{"welcome": {"amount": 500}}'`, readObject)
+      .requiredOption("--reason <text>", "kept in the audit log"),
+    setRules,
+  );
+}
+
+function readObject(text: string): object {
+  try {
+    return { ...(JSON.parse(text) as object) };
+  } catch {
+    throw new InvalidArgumentError('Must be JSON such as {"shareBp": 2500}.');
+  }
+}
+
+async function setRules(
+  { desk, output }: Context,
+  change: object,
+  { reason }: { reason: string },
+): Promise<void> {
+  const rules = await desk.ask((commands, key) => commands.setRules({ ...change, reason }, key));
+  output.answer(rules, JSON.stringify(rules, undefined, 2));
+}

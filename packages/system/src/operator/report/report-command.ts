@@ -1,0 +1,106 @@
+// `quorumbook report`. It reads a copy of the book in this process, so that no node spends time on the sums.
+import { createReadStream } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { type Book, restoreBook } from "@quorumbook/betting-core";
+import { readBackup } from "@quorumbook/raft-store";
+import { type Cell, writeTable } from "@quorumbook/server-kit";
+import { CommandError } from "../../lib/command-error.ts";
+import { readCount } from "../lib/readers.ts";
+import { BOOK_OPTIONS } from "../offline/book-options.ts";
+import { loadBook } from "../offline/load-book.ts";
+import { backupOf } from "../online/backup-of.ts";
+import { takeSnapshot } from "../online/take-snapshot.ts";
+import type { Shell } from "../shell.ts";
+import { ACCOUNT_FIGURES, BETTING_FIGURES, GROUPINGS, type ReportQuery, sumLedger } from "./sum-ledger.ts";
+
+const SNAPSHOT_MS = 600_000;
+
+interface Options extends Omit<ReportQuery, "index"> {
+  readonly index?: number;
+  readonly locale?: string;
+  readonly backup?: string;
+  readonly data?: string;
+  readonly out?: string;
+}
+
+export function reportCommand(program: Command, shell: Shell): void {
+  shell
+    .online(program.command("report"), "an admin")
+    .description("turnover, result and customer funds as CSV")
+    .addOption(new Option("--by <group>", "one row for each").choices(GROUPINGS).default("day"))
+    .option("--from <day>", "the first day, as YYYY-MM-DD", readDay)
+    .option("--to <day>", "the last day", readDay)
+    .option("--time-zone <name>", "where days begin, such as Europe/Rome", readTimeZone, "UTC")
+    .option("--index <log index>", "make an earlier report again (default: the newest entry)", readCount)
+    .option("--locale <language>", "of your spreadsheet, such as de (default: this machine's)", readLocale)
+    .addOption(new Option("--out <file>", "write the CSV to a file").argParser(shell.readPath))
+    .option("--backup <file>", "read a backup instead of the running cluster", shell.readPath)
+    .addOption(
+      new Option("--data <folder>", "read a stopped node's data")
+        .argParser(shell.readPath)
+        .conflicts("backup"),
+    )
+    .action(async (options: Options, command: Command) => {
+      const { from = "", to = from, out } = options;
+      if (from > to) throw new CommandError(`--from ${from} is after --to ${to}`);
+      const context = shell.of(command);
+      const { json, csv } = reportOf(await openBook(options, context), options);
+      if (out !== undefined) await writeFile(out, csv, { mode: 0o600 });
+      context.output.answer(json, out === undefined ? csv : `Wrote ${out}, up to log index ${json.index}.`);
+    });
+}
+
+async function openBook({ data, backup }: Options, context: ReturnType<Shell["of"]>): Promise<Book> {
+  if (data !== undefined) return loadBook(data);
+  const source = backup === undefined ? await download(context) : createReadStream(backup);
+  return restoreBook((await readBackup(source)).data, BOOK_OPTIONS);
+}
+
+async function download({ api, output }: ReturnType<Shell["of"]>): Promise<AsyncIterable<Uint8Array>> {
+  output.progress("Fetching a snapshot of the book …");
+  return (await backupOf(api, await takeSnapshot(api, SNAPSHOT_MS, output.progress))).data;
+}
+
+function reportOf(book: Book, { by, from, to, timeZone, index = book.index, locale }: Options) {
+  if (index > book.index)
+    throw new CommandError(`--index ${index} is past the book's last entry, ${book.index}`);
+  const query = { by, from, to, timeZone, index };
+  const { currency } = book.rules();
+  const labels = by === "match" ? (["key", "name", "bets"] as const) : (["key", "bets"] as const);
+  const amounts = by === "match" ? BETTING_FIGURES : [...BETTING_FIGURES, ...ACCOUNT_FIGURES];
+  const rows = sumLedger(book, query);
+  const cells = rows.map((row): Cell[] => [
+    ...labels.map((label) => row[label] ?? ""),
+    ...amounts.map((name) => ({ units: row[name], decimals: currency.exponent })),
+    currency.code,
+    index,
+  ]);
+  const fields = [...labels, ...amounts];
+  const titleOf = (field: string): string => (field === "key" ? by : field);
+  const items = rows.map((row) => Object.fromEntries(fields.map((field) => [titleOf(field), row[field]])));
+  const header = [...fields.map(titleOf), "currency", "logIndex"];
+  const language = locale ?? new Intl.NumberFormat().resolvedOptions().locale;
+  return { json: { ...query, currency, items }, csv: writeTable([header, ...cells], language) };
+}
+
+function readDay(text: string): string {
+  const time = Date.parse(text);
+  if (!Number.isNaN(time) && new Date(time).toISOString().slice(0, 10) === text) return text;
+  throw new InvalidArgumentError("Must be a day such as 2027-08-14.");
+}
+
+function readTimeZone(timeZone: string): string {
+  try {
+    return new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  } catch {
+    throw new InvalidArgumentError("Must be a time zone such as UTC or Europe/Rome.");
+  }
+}
+
+function readLocale(text: string): string {
+  const tag = /^[a-z]{2,3}([-_][a-z]{2})?(?=$|\.)/i.exec(text)?.[0].replace("_", "-");
+  const [locale] = Intl.NumberFormat.supportedLocalesOf(tag ?? []);
+  if (locale === undefined) throw new InvalidArgumentError("Must be a language such as en, de or it-CH.");
+  return locale;
+}

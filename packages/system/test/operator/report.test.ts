@@ -1,0 +1,61 @@
+import { describe, expect, it } from "vitest";
+import { createBook } from "@quorumbook/betting-core";
+import { sumLedger } from "../../src/operator/report/sum-ledger.ts";
+
+/** Two customers bet on the 1st. One wins and withdraws all on the 2nd. The result is corrected on the 3rd. */
+function bookWithDebt() {
+  const book = createBook({ openingBankroll: 1e6, rules: { welcome: { amount: 1000, stakeFirst: false } } });
+  const on = (time, type, fields) => {
+    const entry = { index: book.index + 1, at: Date.parse(`2030-03-${time}Z`), version: 2 };
+    expect(book.apply({ type, actor: "admin", ...fields }, entry).outcome.status).toBe("accepted");
+  };
+  const pricing = { odds: [19_000, 19_000] };
+  const bet = { gameId: 1, odds: 19_000, accept: "exact" };
+  on("01T10:00", "createGame", { question: "Rain?", category: "real", outcomes: ["Yes", "No"], pricing });
+  on("01T10:00", "placeBet", { ...bet, actor: "2", outcome: "opt1", stake: 1000 });
+  on("01T23:30", "placeBet", { ...bet, actor: "10", outcome: "opt2", stake: 500 });
+  on("02T10:00", "closeGame", { gameId: 1 });
+  on("02T10:00", "settleGame", { gameId: 1, winner: "opt1" });
+  on("02T11:00", "withdraw", { actor: "2", amount: 1900 });
+  on("03T10:00", "resettleGame", { gameId: 1, winner: "opt2", reason: "Wrong result" });
+  const report = (query) => sumLedger(book, { by: "day", index: book.index, timeZone: "UTC", ...query });
+  return { book, on, report };
+}
+
+describe("a report", () => {
+  it("has each day's movements, and the funds and debts at its end", () => {
+    const { on, report } = bookWithDebt();
+    on("05T10:00", "writeOff", { userId: "2", reason: "Not collectable" });
+    expect(report({})).toMatchObject([
+      { key: "2030-03-01", bets: 2, turnover: 1500, result: 1500, gifts: 2000, customerFunds: 500, debts: 0 },
+      { key: "2030-03-02", payouts: 1900, result: -1900, withdrawals: 1900, customerFunds: 500 },
+      { key: "2030-03-03", corrections: -950, result: 950, customerFunds: 1450, debts: 1900 },
+      { key: "2030-03-05", writeOffs: 1900, result: 0, customerFunds: 1450, debts: 0 },
+    ]);
+  });
+
+  it("groups by match and by customer", () => {
+    const { report } = bookWithDebt();
+    expect(report({ by: "match" })).toMatchObject([
+      { key: "game 1", name: "Rain?", turnover: 1500, result: 550 },
+    ]);
+    expect(report({ by: "customer" })).toMatchObject([
+      { key: "2", result: 1000, customerFunds: 0, debts: 1900 },
+      { key: "10", result: -450, customerFunds: 1450, debts: 0 },
+    ]);
+  });
+
+  it("counts days in the given time zone, and carries earlier funds into the period", () => {
+    const period = { from: "2030-03-02", to: "2030-03-02", timeZone: "Europe/Rome" };
+    expect(bookWithDebt().report(period)).toMatchObject([{ bets: 1, turnover: 500, customerFunds: 500 }]);
+  });
+
+  it.each(["day", "match", "customer"])("by %s is the same later, at the same log index", (by) => {
+    const { book, on, report } = bookWithDebt();
+    const { index } = book;
+    const first = report({ by });
+    on("03T11:00", "resettleGame", { gameId: 1, push: true, reason: "Not measured" });
+    expect(report({ by })).not.toEqual(first);
+    expect(report({ by, index })).toEqual(first);
+  });
+});

@@ -1,0 +1,148 @@
+// A match day from an empty book, by the command line. Each test goes on from the one before.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { QuorumbookClient } from "@quorumbook/client";
+import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
+import { startSystem } from "../trials/system/trial-system.ts";
+
+const MATCHES = Array.from({ length: 40 }, (_, at) => at + 1);
+const folder = mkdtempSync(join(tmpdir(), "quorumbook-match-day-"));
+const kickOff = new Date(Date.now() - 3_600_000).toISOString();
+let system;
+let env;
+let bettor;
+
+const attempt = (line, as = env) => runProgram(line.split(" "), as);
+async function run(line, as = env) {
+  const { error, out, json } = await attempt(line, as);
+  expect(error).toBeUndefined();
+  return line.endsWith("--json") ? json[0] : out;
+}
+function saved(name, lines) {
+  writeFileSync(join(folder, name), lines.join("\r\n"));
+  return join(folder, name);
+}
+const bet = (gameId, odds) => bettor.placeBet({ gameId, outcome: "opt1", stake: 100, odds });
+const balance = async () => (await run("customer show bettor-1 --json")).balance;
+
+beforeAll(async () => {
+  system = await startSystem(process.env, [], () => undefined);
+  const { username, password } = await system.createAdmin("trader");
+  const admin = new QuorumbookClient({ url: system.entry });
+  await admin.login(username, password);
+  env = { QUORUMBOOK_URL: system.entry, QUORUMBOOK_TOKEN: await admin.session.token() };
+  bettor = new QuorumbookClient({ url: system.entry });
+  await bettor.register("bettor-1", "a long phrase for match days");
+});
+
+afterAll(async () => {
+  await system?.close(false);
+  rmSync(folder, { recursive: true });
+});
+
+it("imports 40 matches from a spreadsheet's file, once", async () => {
+  const file = saved("day.csv", [
+    "\uFEFFSaturday",
+    "Ref;Competition;Home;Away;Starts at;In play;Type;Line;Odds",
+    ...MATCHES.flatMap((n) => [
+      `m-${n};Cup;Köln ${n};South ${n};${kickOff};TRUE;1X2;;2,00 3,4 3,8`,
+      `m-${n};Cup;Köln ${n};South ${n};${kickOff};TRUE;total;2,75;1,9 1,9`,
+    ]),
+  ]);
+  expect(await run(`import ${file} --dry-run`)).toContain("40 created");
+  expect(await run("fixtures")).toContain("No fixtures");
+  expect(await run(`import ${file}`)).toContain("40 created");
+  expect(await run(`import ${file}`)).toContain("40 same");
+  expect(await run("fixtures koln 37", { QUORUMBOOK_URL: system.entry })).toContain("Köln 37 – South 37");
+  expect(await run("markets m-1")).toMatch(/Over 2.75 +1.9/);
+});
+
+it("names the row and column of a fixture that the book refuses", async () => {
+  const header = "ref,competition,home,away,startsAt,type,odds";
+  const { out, error } = await attempt(
+    `import ${saved("bad.csv", [header, `x,Cup,A,B,${kickOff},1x2,2 3 4`])}`,
+  );
+  expect(out).toContain("row 2, column startsAt (x): invalid_request");
+  expect(error.message).toContain("1 of 1 fixtures refused");
+});
+
+it("takes bets unless everything is suspended", async () => {
+  await run("suspend --all --reason Floodlights");
+  expect(await bet(79, 2)).toMatchObject({ problem: { code: "betting_closed" } });
+  await run("resume --all");
+  for (let game = 1; game <= 80; game++) expect((await bet(game, game % 2 ? 2 : 1.9)).type).toBe("accepted");
+  expect(await run("game bets 2")).toMatch(/Over 2.75 +1.00 +1.9 +open/);
+});
+
+it("moves prices with a key, which may do nothing else", async () => {
+  const { id, key } = await run("keys create feed --scope prices --json");
+  const feed = { ...env, QUORUMBOOK_TOKEN: key };
+  expect(await run("game prices 1 1,8 - 4.5 --if-version 1", feed)).toContain("price version 2");
+  expect((await attempt("score m-1 1-0", feed)).error.message).toContain("forbidden");
+  expect(await run("keys")).toMatch(/feed +prices +trader/);
+  await run(`keys end ${id}`);
+});
+
+it("settles 40 scores, and skips a match until it has one", async () => {
+  const file = saved("scores.csv", [
+    "ref,home_goals,away_goals",
+    ...MATCHES.map((n) => `m-${n},${n < 40 ? "2,1" : ","}`),
+  ]);
+  await run(`scores ${file} --dry-run`);
+  expect(await balance()).toBe(2000);
+  expect(await run(`scores ${file}`)).toContain("78 settled");
+  expect(await run(`scores ${file}`)).toContain("78 same");
+  expect(await run("score m-40 2-1")).toContain("Paid: 3.45");
+  expect(await balance()).toBe(2000 + 40 * (200 + 145));
+});
+
+it("corrects a score only with a reason, and makes the report from before again", async () => {
+  const { index, items } = await run("report --by customer --json");
+  expect(items.filter(({ bets }) => bets > 0)).toMatchObject([
+    { turnover: 8000, result: -5800, customerFunds: 15_800 },
+  ]);
+  expect((await attempt("score m-1 1-2")).error.message).toContain("add --reason");
+  expect(await run("score m-1 1-2 --reason Swapped")).toContain("1 resettled, 1 same");
+  expect(await run("customer statement bettor-1 --limit 1")).toMatch(/adjustment +-2.00 +156.00/);
+  const out = join(folder, "report.csv");
+  await run(`report --by match --index ${index} --locale de --out ${out}`);
+  expect(readFileSync(out, "utf8")).toContain(
+    `m-1;Köln 1 – South 1;2;2,00;0,00;3,45;0,00;-1,45;XXX;${index}\r\n`,
+  );
+});
+
+it("runs a race with a withdrawal, late bets, a mistaken void and a wrong price", async () => {
+  const markets = [{ type: "outright", pricing: { odds: [3, 2.5, 4, 9] } }];
+  const race = {
+    ref: "r",
+    competition: "Races",
+    name: "Sprint",
+    participants: ["A", "B", "C", "D"],
+    startsAt: kickOff,
+    inPlay: true,
+    markets,
+  };
+  await run(`import ${saved("race.json", [JSON.stringify({ fixtures: [race] })])}`);
+  await bet(81, 3);
+  expect(await run(`game void-bets 81 --from ${kickOff} --reason Late`)).toContain("Refunded: 1.00");
+  await run("game close 81");
+  await run("game reschedule 81 --reason Delayed");
+  await bet(81, 3);
+  await run("game withdraw 81 opt3 --deduction rule4 --reason Lame");
+  await run("game void 81 --reason Fog");
+  await run("game settle 81 opt1 --reason Mistake");
+  expect(await run("bet show 82")).toMatch(/3 less 25% +won +2.50/);
+  expect(await run("bet void 82 --odds 2 --reason Typo")).toContain("replaced by 83");
+  expect(await run("customer bets bettor-1 --limit 1")).toMatch(/83 .* won +2.00/);
+});
+
+it("finds a customer, and sets terms and rules", async () => {
+  expect(await run("customer find ttor")).toContain("bettor-1");
+  await run("customer terms bettor-1 --stake-max 50,5 --reason Sharp");
+  expect(await run("customer show bettor-1")).toMatch(/largest stake +50.50/);
+  expect(await run("customer write-off bettor-1 --reason None")).toContain("Written off: 0.00");
+  await run('rules set {"shareBp":2500} --reason Shared');
+  expect(await run("rules --json")).toMatchObject({ shareBp: 2500 });
+});

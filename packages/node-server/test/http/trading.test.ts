@@ -1,4 +1,3 @@
-import { DEFAULT_WELCOME_BALANCE, minorUnits, SYSTEM } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { CustomerBetsPage, GameAnswer, TermsAnswer } from "../../src/contract/answers.ts";
 import { CustomerAnswer } from "../../src/contract/market-answers.ts";
@@ -68,16 +67,8 @@ describe("a new book", () => {
 
 describe("a book at version 1", () => {
   it("keeps all that is new out of its log until it is raised", async () => {
-    const old = new MatchDay(await startMemoryNode({ open: false }));
+    const old = new MatchDay(await startMemoryNode({ atVersion1: true }));
     onTestFinished(() => old.node.close());
-    await old.node.log.submit({
-      type: "openBook",
-      actor: SYSTEM,
-      openingBankroll: minorUnits(1_000_000),
-      welcomeBalance: DEFAULT_WELCOME_BALANCE,
-      refuseUnsafePricing: false,
-    });
-    old.node.log.lead(true);
     const [game, key] = [{ ...GAME, startsAt: old.time(HOUR) }, freshKey()];
     const first = await old.admin("POST", "/api/games", game, key);
     expect([first.status, first.body["closesAt"]]).toEqual([201, undefined]);

@@ -1,7 +1,13 @@
 // A game node on a log in memory, with its own clock and token issuer. Requests are injected without a socket; on
 // uWebSockets.js they go through one.
 import { Agent, request } from "node:http";
-import { DEFAULT_PRICING, DEFAULT_WELCOME_BALANCE, type RulesChange } from "@quorumbook/betting-core";
+import {
+  DEFAULT_PRICING,
+  DEFAULT_WELCOME_BALANCE,
+  minorUnits,
+  type RulesChange,
+  SYSTEM,
+} from "@quorumbook/betting-core";
 import pino from "pino";
 import type { Static, TSchema } from "typebox";
 import { expect } from "vitest";
@@ -58,6 +64,8 @@ interface MemoryNodeOptions {
   readonly bankroll?: number;
   /** Default: {@link ROUND_RULES}. `{}` gives those of a new book. */
   readonly rules?: RulesChange;
+  /** The book was opened by the first release. */
+  readonly atVersion1?: boolean;
   readonly open?: boolean;
   /** Requests go through a socket, as they always do on uWebSockets.js. */
   readonly throughSocket?: boolean;
@@ -68,6 +76,14 @@ const ROUND_RULES: RulesChange = {
   pricing: DEFAULT_PRICING,
   welcome: { amount: DEFAULT_WELCOME_BALANCE, stakeFirst: false },
 };
+
+const OPEN_AT_VERSION_1 = {
+  type: "openBook",
+  actor: SYSTEM,
+  openingBankroll: minorUnits(1_000_000),
+  welcomeBalance: DEFAULT_WELCOME_BALANCE,
+  refuseUnsafePricing: false,
+} as const;
 
 let keys = 0;
 
@@ -86,6 +102,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
   const node = await createGameNode({
     openLog: async (machine) => {
       const log = new MemoryLog(machine, now);
+      if (options.atVersion1 === true) await log.submit(OPEN_AT_VERSION_1);
       if (options.open === false) log.lead(false);
       return log;
     },

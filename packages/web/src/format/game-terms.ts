@@ -1,9 +1,10 @@
 // The terms of a new game, as an admin types them.
 import { DEFAULT_PRICING, explainUnsafePricing, minorUnits, type Pricing } from "@quorumbook/betting-core";
-import type { GameTerms, NewGame, Strategy } from "@quorumbook/client";
+import type { GameTerms, NewGame, Rules, Strategy } from "@quorumbook/client";
 import { formText } from "./form-text.ts";
-import { parseMoney } from "./money.ts";
+import { oddsToUnits } from "./odds.ts";
 import { sureWinText } from "./sure-win.ts";
+import { parseMoneyOrZero, parsePercent } from "./typed-figures.ts";
 
 export type Terms = NonNullable<NewGame["pricing"]>;
 
@@ -11,26 +12,30 @@ export type Terms = NonNullable<NewGame["pricing"]>;
 export type TermsFault = "figure" | "prior";
 
 /** The terms as filled in; empty fields leave the servers' defaults. */
-export function readTerms(form: FormData, outcomes: number): Terms | TermsFault {
+export function readTerms(
+  form: FormData,
+  outcomes: number,
+  defaults: Rules["pricing"] = DEFAULT_PRICING,
+): Terms | TermsFault {
   const text = (name: string): string => formText(form, name).trim();
   const terms: { -readonly [Field in keyof Terms]: Terms[Field] } = {};
-  if (text("strategy") !== DEFAULT_PRICING.strategy) terms.strategy = text("strategy") as Strategy;
-  for (const name of ["virtualStake", "margin"] as const) {
+  if (text("strategy") !== defaults.strategy) terms.strategy = text("strategy") as Strategy;
+  for (const name of ["virtualStake", "margin", "stakeMin"] as const) {
     if (text(name) === "") continue;
-    const amount = parseMoney(text(name));
+    const amount = parseMoneyOrZero(text(name));
     if (amount === null) return "figure";
     terms[name] = amount;
   }
   if (text("commission") !== "") {
-    const basisPoints = percent(text("commission"));
+    const basisPoints = parsePercent(text("commission"));
     if (basisPoints === null) return "figure";
     terms.commissionBp = basisPoints;
   }
   if (text("prior") !== "") {
-    // A point is a decimal one here, because commas may part the chances.
-    const chances = text("prior")
-      .split(/[\s,;/]+/)
-      .map(percent);
+    // A comma is a decimal one in "33,5 66,5", and separates the chances in "50,50".
+    const list = text("prior").replaceAll("%", "").trim();
+    const spaced = list.split(/,?[\s;/]+/);
+    const chances = (spaced.length === outcomes ? spaced : list.split(/[\s,;/]+/)).map(parsePercent);
     const prior = chances.filter((chance) => chance !== null);
     const whole = prior.reduce((sum, chance) => sum + chance, 0);
     if (prior.length !== chances.length || prior.length !== outcomes || whole !== 10_000) return "prior";
@@ -40,24 +45,22 @@ export function readTerms(form: FormData, outcomes: number): Terms | TermsFault 
 }
 
 /** The terms of a game as the book's own formulas take them. */
-export function asPricing({ virtualStake, margin, ...others }: GameTerms): Pricing {
-  return { ...others, virtualStake: minorUnits(virtualStake), margin: minorUnits(margin) };
+export function asPricing({ virtualStake, margin, odds, stakeMin, ...others }: GameTerms): Pricing {
+  return {
+    ...others,
+    virtualStake: minorUnits(virtualStake),
+    margin: minorUnits(margin),
+    ...(odds && { odds: odds.map((price) => oddsToUnits(price ?? 0)) }),
+    ...(stakeMin !== undefined && { stakeMin: minorUnits(stakeMin) }),
+  };
 }
 
 /** How bettors would win for sure under these terms, in words; empty where no such way is known. */
-export function sureWinUnder(terms: Terms, labels: readonly string[]): string {
-  const { virtualStake, margin, ...others } = terms;
-  const pricing: Pricing = {
-    ...DEFAULT_PRICING,
-    ...others,
-    ...(virtualStake === undefined ? {} : { virtualStake: minorUnits(virtualStake) }),
-    ...(margin === undefined ? {} : { margin: minorUnits(margin) }),
-  };
-  const unsafe = explainUnsafePricing(pricing, labels.length);
+export function sureWinUnder(
+  terms: Terms,
+  labels: readonly string[],
+  defaults: Rules["pricing"] = DEFAULT_PRICING,
+): string {
+  const unsafe = explainUnsafePricing(asPricing({ ...defaults, ...terms }), labels.length);
   return unsafe === undefined ? "" : sureWinText(unsafe, labels);
-}
-
-/** Percent with two decimals is basis points, read by the same rule as money. */
-function percent(text: string): number | null {
-  return /^0*([.,]0*)?$/.test(text) && text !== "" ? 0 : parseMoney(text);
 }

@@ -26,10 +26,13 @@ const ELECTIONS_MAX = 50;
 
 export class ClusterStore {
   readonly #cluster = signal<Cluster | null>(null);
+  readonly #asOf = signal(0);
   readonly #elections = signal<readonly Election[]>([]);
   readonly #figures = signal<ClusterFigures | null>(null);
   readonly #commits = signal<readonly CommitPoint[]>([]);
   readonly cluster: ReadonlySignal<Cluster | null> = this.#cluster;
+  /** When the cluster was last received, in local milliseconds. */
+  readonly asOf: ReadonlySignal<number> = this.#asOf;
   /** Null for everybody but operators who watch. */
   readonly figures: ReadonlySignal<ClusterFigures | null> = this.#figures;
   /** Oldest first, one a second while the page watches. */
@@ -55,6 +58,7 @@ export class ClusterStore {
     // Nodes tell what they know; one that is behind may still name an older term.
     if (before && cluster.term < before.term) return;
     this.#cluster.value = cluster;
+    this.#asOf.value = at;
     if (before?.term === cluster.term && before.leader === cluster.leader) return;
     const election = { at, term: cluster.term, leader: cluster.leader };
     this.#elections.value = [election, ...this.#elections.value].slice(0, ELECTIONS_MAX);

@@ -5,10 +5,11 @@ export const operators = {
   cluster: {
     title: "Cluster",
     answeredBy: (node: string) => `This page is served by ${node}.`,
+    asOf: (time: string) => `All figures as of ${time}.`,
+    live: "They update every second.",
     term: "Term",
     leader: "Leader",
     noLeader: "No leader: electing",
-    you: "you",
     roles: {
       leader: "leader",
       follower: "follower",
@@ -24,7 +25,7 @@ export const operators = {
     sockets: "WebSockets",
     snapshotIndex: "Snapshot",
     noSnapshot: "none",
-    heard: "Heard of",
+    heard: "Last contact",
     ago: (ms: number) => (ms < 1_500 ? "just now" : `${Math.round(ms / 1_000)} s ago`),
     commit: "Commit p50 · p99",
     commitMs: (p50: string, p99: string) => `${p50} · ${p99} ms`,
@@ -47,10 +48,11 @@ export const operators = {
     promoted: (node: string) => `${node} votes now.`,
     remove: "Take out",
     removeTitle: (node: string) => `Take ${node} out of the cluster?`,
-    removeHint: "It cannot come back under this name. Its process is to be ended afterwards.",
+    removeHint: "It cannot come back under this name. Stop its process afterwards.",
     removed: (node: string) => `${node} is no longer a member.`,
     addLearner: "Add a node",
-    addHint: "It gets the log and has no vote until it is given one. Start it with QUORUMBOOK_JOIN=1.",
+    addHint:
+      "A new node copies the log, but does not vote until you give it a vote. Start it with QUORUMBOOK_JOIN=1.",
     nodeId: "Node id",
     address: "Address of its Raft transport",
     addressHint: "host:port",
@@ -65,7 +67,7 @@ export const operators = {
   demo: {
     title: "Demonstration",
     intro:
-      "Bettors bet through the entry point all the time and compare the book with every answer. Break nodes meanwhile.",
+      "Simulated bettors place bets and check each answer against the book. Kill or pause nodes while they do.",
     start: "Start the bettors",
     stop: "Stop the bettors",
     failed: "That did not work.",

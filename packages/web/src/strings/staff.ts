@@ -1,8 +1,20 @@
 // The texts of the admins' and operators' pages. Bettors never load them.
-import { strings as shared } from "../strings.ts";
 import { admins } from "./admins.ts";
+import { customers } from "./customers.ts";
+import { desk, importing, result } from "./desk.ts";
+import { frame } from "./frame.ts";
+import { house } from "./house.ts";
 import { operators } from "./operators.ts";
 
-export { problemText } from "../strings.ts";
+export { problemText } from "./staff-problems.ts";
 
-export const strings = { ...shared, ...admins, ...operators } as const;
+export const strings = {
+  ...frame,
+  ...admins,
+  ...house,
+  ...operators,
+  customers,
+  desk,
+  import: importing,
+  result,
+} as const;

@@ -1,113 +1,99 @@
-import { useSignal } from "@preact/signals";
-import { useEffect, useState } from "preact/hooks";
-import { games, readGame, ticker } from "../client.ts";
-import { ExposureTable } from "../parts/house/exposure-table.tsx";
-import { GameActions } from "../parts/house/game-actions.tsx";
+import { commands, games, offer } from "../client.ts";
+import { gradesText, isPriceable } from "../format/desk-markets.ts";
+import { formatMoney } from "../format/money.ts";
+import { formatOdds } from "../format/odds.ts";
+import { formatTimeExact } from "../format/time.ts";
 import { OddsHistory } from "../parts/betting/odds-history.tsx";
 import { StatusBadge } from "../parts/controls/status-badge.tsx";
-import { VoidBetDialog } from "../parts/house/void-bet-dialog.tsx";
-import { WithdrawOutcome } from "../parts/house/withdraw-outcome.tsx";
-import { useTitle } from "../parts/controls/use-title.ts";
+import { useAnswer } from "../parts/controls/use-answer.ts";
+import { PriceLine } from "../parts/desk/price-input.tsx";
+import { ExposureTable } from "../parts/house/exposure-table.tsx";
+import { GameActions } from "../parts/house/game-actions.tsx";
+import { useExposure } from "../parts/house/use-exposure.ts";
+import { VoidBetsButton } from "../parts/house/void-bets.tsx";
+import { WithdrawButton } from "../parts/house/withdraw-outcome.tsx";
+import { CustomerLink, customerPath, MatchLink } from "../parts/staff/links.tsx";
+import { PagedTable } from "../parts/staff/paged.tsx";
+import { Panel, Screen } from "../parts/staff/panel.tsx";
+import { Pending, Trouble } from "../parts/staff/trouble.tsx";
+import { useThrottled } from "../parts/staff/use-throttled.ts";
+import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings/staff.ts";
 import { DrawLink } from "../virtual/draw-link.tsx";
-import { NotFoundPage } from "./not-found.tsx";
 
+const RISK_EVERY_MS = 500;
+const BETS_EVERY_MS = 2_000;
+const { columns } = strings;
+
+/** One game or market: its risk, its bets, and all that can be done with it. */
 export function AdminGamePage({ gameId }: { gameId: number }) {
+  const { problem } = useAnswer(() => offer.readGame(gameId), []);
   const game = games.find(gameId)?.value;
-  const [missing, setMissing] = useState(false);
-  const [isRead, setIsRead] = useState(false);
-  useTitle(game?.question ?? strings.admin.title);
-  useEffect(() => {
-    if (!games.peek(gameId)) void readGame(gameId).then((found) => setMissing(!found));
-  }, [gameId]);
-  if (!game) return missing ? <NotFoundPage /> : <p class="quiet">{strings.game.loading}</p>;
+  return game ? <GameScreen game={game} /> : <Pending problem={problem} />;
+}
+
+function GameScreen({ game }: { game: LiveGame }) {
+  const { exposure, problem } = useExposure(game, RISK_EVERY_MS);
   return (
-    <article class="page">
-      <p class="crumbs">
-        <a href="/admin">{strings.admin.title}</a>
-        <a href={`/games/${game.id}`}>{strings.admin.publicPage}</a>
+    <Screen
+      title={game.question}
+      tools={
+        <p class="crumbs">
+          {game.fixtureId !== undefined && <MatchLink id={game.fixtureId} />}
+          <a href={`/games/${game.id}`}>{strings.admin.publicPage}</a>
+        </p>
+      }
+    >
+      <p>
+        <StatusBadge status={game.status} /> {game.grades ? gradesText(game, game.grades) : game.reason}
       </p>
-      <div class="page-head">
-        <h1>{game.question}</h1>
-        <StatusBadge status={game.status} />
+      <div class="button-row">
+        <GameActions game={game} />
+        <WithdrawButton markets={[game]} />
+        <VoidBetsButton markets={[game]} />
       </div>
-      <GameActions game={game} />
       {game.category === "virtual" && <DrawLink gameId={game.id} />}
-      <ExposureTable game={game} onRead={() => setIsRead(true)} />
-      {/* What stands below a table that is still on its way would be pushed away by it. */}
-      <div class="page" hidden={!isRead}>
-        <OddsHistory gameId={game.id} />
-        {game.status !== "settled" && game.status !== "voided" && (
-          <>
-            <WithdrawOutcome game={game} />
-            <VoidOneBet gameId={game.id} />
-          </>
-        )}
-      </div>
-    </article>
-  );
-}
-
-/** For a bet whose number is known, from the bettor or from the audit log. */
-function VoidOneBet({ gameId }: { gameId: number }) {
-  const number = useSignal("");
-  const asking = useSignal<number | null>(null);
-  const trouble = useSignal("");
-  const words = strings.admin;
-  return (
-    <details class="panel" data-testid="void-bet">
-      <summary>
-        <h2>{words.voidOneBet}</h2>
-      </summary>
-      <form
-        class="inline-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          const id = Number(number.value);
-          const other = otherGameOf(id, gameId);
-          trouble.value = other === null ? "" : words.betOfOther(id, other);
-          if (other === null) asking.value = id;
-        }}
-      >
-        <label>
-          <span>{words.voidBetNumber}</span>
-          <input
-            required
-            inputMode="numeric"
-            autocomplete="off"
-            pattern="[1-9][0-9]{0,14}"
-            value={number.value}
-            onInput={(event) => {
-              number.value = event.currentTarget.value;
-            }}
-          />
-        </label>
-        <button type="submit" class="button danger">
-          {words.void}
-        </button>
-      </form>
-      <p class="trouble" role="alert">
-        {trouble.value}
-      </p>
-      {asking.value !== null && (
-        <VoidBetDialog
-          betId={asking.value}
-          gameId={gameId}
-          onEnded={() => {
-            number.value = "";
-          }}
-          onClose={() => {
-            asking.value = null;
-          }}
-        />
+      {isPriceable(game) && <PriceLine />}
+      {exposure ? (
+        <>
+          <Trouble of={problem} />
+          <ExposureTable game={game} exposure={exposure} />
+          <div class="panel markets">
+            <OddsHistory gameId={game.id} />
+          </div>
+          <GameBets game={game} />
+        </>
+      ) : (
+        <Pending problem={problem} />
       )}
-    </details>
+    </Screen>
   );
 }
 
-/** The game that the bet is on, where that is known to be another one. */
-function otherGameOf(betId: number, gameId: number): string | null {
-  const bet = ticker.find(betId);
-  if (!bet || bet.gameId === gameId) return null;
-  return games.peek(bet.gameId)?.question ?? strings.bets.game(bet.gameId);
+function GameBets({ game }: { game: LiveGame }) {
+  const version = useThrottled(game.version, BETS_EVERY_MS);
+  return (
+    <Panel title={strings.customers.bets}>
+      <PagedTable
+        testId="game-bets"
+        read={(cursor) => commands.gameBets(game.id, { cursor, limit: 20 })}
+        inputs={[version]}
+        empty={strings.customers.noBets}
+        keyOf={({ id }) => id}
+        columns={[
+          {
+            name: columns.bet,
+            kind: "title",
+            cell: ({ id, userId }) => <a href={customerPath(userId, id)}>{strings.names.bet(id)}</a>,
+          },
+          { name: columns.time, cell: ({ placedAt }) => formatTimeExact(placedAt) },
+          { name: columns.customer, cell: ({ userId }) => <CustomerLink userId={userId} /> },
+          { name: columns.outcome, cell: ({ label }) => label },
+          { name: columns.stake, kind: "number", cell: ({ stake }) => formatMoney(stake) },
+          { name: columns.odds, kind: "number", cell: ({ odds }) => formatOdds(odds, "decimal") },
+          { name: columns.status, cell: ({ status }) => strings.betStatus[status] },
+        ]}
+      />
+    </Panel>
+  );
 }

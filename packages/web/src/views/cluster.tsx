@@ -10,19 +10,16 @@ import { DemoActions, DemoPanel, useDemo } from "../parts/cluster/demo-panel.tsx
 import { Fact } from "../parts/controls/facts.tsx";
 import { Leadership } from "../parts/cluster/leadership.tsx";
 import { AddLearnerForm, MemberActions } from "../parts/cluster/member-actions.tsx";
+import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { problemText, strings } from "../strings/staff.ts";
 
 export function ClusterPage() {
   useTitle(strings.cluster.title);
-  const [trouble, setTrouble] = useState("");
-  const read = async (): Promise<void> => {
+  const { problem, reload } = useAnswer(async () => {
     const answer = await commands.cluster();
-    setTrouble(answer.ok ? "" : problemText(answer.problem));
     if (answer.ok) cluster.put(answer.value, Date.now());
-  };
-  useEffect(() => {
-    void read();
+    return answer;
   }, []);
   const known = cluster.cluster.value;
   const role = session.user.value?.role;
@@ -31,6 +28,7 @@ export function ClusterPage() {
   useDemo(isOperator);
   useFigures(isOperator);
   const connection = streamState.value;
+  const isLive = isOperator && connection.type === "live";
   return (
     <section class="page">
       <div class="page-head">
@@ -41,17 +39,20 @@ export function ClusterPage() {
               {strings.cluster.snapshot}
             </button>
           )}
-          <button type="button" class="button small" onClick={() => void read()}>
+          <button type="button" class="button small" onClick={reload}>
             {strings.refresh}
           </button>
         </span>
       </div>
-      {trouble !== "" && (
+      {problem && (
         <p class="trouble" role="alert">
-          {trouble}
+          {problemText(problem)}
         </p>
       )}
-      {connection.type === "live" && <p class="quiet">{strings.cluster.answeredBy(connection.nodeId)}</p>}
+      <p class="quiet" data-testid="as-of">
+        {known && strings.cluster.asOf(formatClock(cluster.asOf.value))} {isLive && strings.cluster.live}{" "}
+        {connection.type === "live" && strings.cluster.answeredBy(connection.nodeId)}
+      </p>
       {known ? (
         <Nodes known={known} isOperator={isOperator} mayChange={offered.has("/api/cluster/leader")} />
       ) : (
@@ -88,7 +89,8 @@ function useOffered(isOperator: boolean): ReadonlySet<string> {
 function Nodes(props: { known: Cluster; isOperator: boolean; mayChange: boolean }) {
   const { known, isOperator, mayChange } = props;
   const agreement = agreementOf(known.nodes);
-  const figures = isOperator ? cluster.figures.value?.nodes : undefined;
+  // Without the stream these figures would be older than the time that the page states.
+  const figures = isOperator && streamState.value.type === "live" ? cluster.figures.value?.nodes : undefined;
   return (
     <>
       <dl class="panel figures">
@@ -175,7 +177,7 @@ function NodeCard({ node, figures, agreement, known, isOperator, mayChange }: No
   );
 }
 
-/** What operators see besides: how the node is doing. */
+/** The figures that only operators see. */
 function figuresOf(figures: NodeFigures): [string, string][] {
   const words = strings.cluster;
   const { commitMs, heardAgoMs } = figures;
@@ -192,7 +194,7 @@ function figuresOf(figures: NodeFigures): [string, string][] {
   ];
 }
 
-/** Green where it is the one that the others have at that entry, red where it is another. */
+/** Green if the other nodes have the same hash at that entry, red if not. */
 function digestTone({ reachable, digest }: ClusterNode, agreement: Agreement | null): string {
   if (!reachable || digest === null || digest.index !== agreement?.index) return "";
   return agreement.same ? "gain" : "loss";

@@ -1,14 +1,65 @@
 import "../styles/console.css";
+import "../styles/desk.css";
+import "../styles/customers.css";
 import { router } from "../routing.ts";
+import { strings } from "../strings/staff.ts";
+import { AccessLogPage } from "./access-log.tsx";
 import { AdminGamePage } from "./admin-game.tsx";
-import { AdminPage } from "./admin.tsx";
+import { AdminGamesPage } from "./admin-games.tsx";
+import { ApprovePage } from "./approve.tsx";
 import { AuditPage } from "./audit.tsx";
+import { CustomersPage } from "./customers.tsx";
+import { DeskPage } from "./desk.tsx";
+import { DeskMatchPage } from "./desk-match.tsx";
+import { HousePage } from "./house.tsx";
+import { KeysPage } from "./keys.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 
 /** The admins' screens: everything below /admin. */
 export function Console() {
-  const [screen = "", id] = router.path.value.split("/").slice(2);
-  if (screen === "games" && id) return <AdminGamePage key={id} gameId={Number(id)} />;
-  if (screen === "audit") return <AuditPage />;
-  return screen === "" || screen === "games" ? <AdminPage /> : <NotFoundPage />;
+  const [screen = "matches", id, betId] = router.path.value.split("/").filter(Boolean).slice(1);
+  if (screen === "customers") return <CustomersPage userId={id} betId={numberOf(betId)} />;
+  return (
+    <>
+      <nav class="console-nav" aria-label={strings.nav.desk}>
+        {Object.entries(strings.screens).map(([name, text]) => (
+          <a
+            key={name}
+            href={name === "matches" ? "/admin" : `/admin/${name}`}
+            aria-current={name === screen ? "page" : undefined}
+          >
+            {text}
+          </a>
+        ))}
+      </nav>
+      <Content key={id} screen={screen} id={id} />
+    </>
+  );
+}
+
+function Content({ screen, id }: { screen: string; id: string | undefined }) {
+  const number = numberOf(id);
+  if (id !== undefined && number === undefined) return <NotFoundPage />;
+  switch (screen) {
+    case "matches":
+      return number ? <DeskMatchPage fixtureId={number} /> : <DeskPage />;
+    case "games":
+      return number ? <AdminGamePage gameId={number} /> : <AdminGamesPage />;
+    case "house":
+      return <HousePage />;
+    case "keys":
+      return <KeysPage />;
+    case "audit":
+      return <AuditPage />;
+    case "access":
+      return <AccessLogPage userId={id} />;
+    case "approve":
+      return <ApprovePage />;
+    default:
+      return <NotFoundPage />;
+  }
+}
+
+function numberOf(text = ""): number | undefined {
+  return /^[1-9]\d{0,14}$/.test(text) ? Number(text) : undefined;
 }

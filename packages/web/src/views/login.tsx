@@ -1,29 +1,26 @@
 import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
 import { session } from "../client.ts";
 import { formText } from "../format/form-text.ts";
 import { PasswordField } from "../parts/account/password-field.tsx";
+import { type PendingLogin, SecondStep } from "../parts/account/second-step.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { router } from "../routing.ts";
-import { problemText, strings } from "../strings.ts";
+import { security } from "../strings/security.ts";
+import { problemText } from "../strings.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 
 /** Sign-in and registration. Shown at its own address, and in place of any page that takes an account. */
 export function LoginPage() {
   const registering = useSignal(false);
   const busy = useSignal(false);
+  const pending = useSignal<PendingLogin | null>(null);
   const trouble = useSignal("");
-  const words = strings.login;
+  const words = security.login;
   useTitle(registering.value ? words.registerTitle : words.title);
-  const signedIn = session.user.value !== null;
-  useEffect(() => {
-    if (signedIn && router.route.peek().page === "login") router.go("/", { replace: true });
-  }, [signedIn]);
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
-    const username = formText(form, "username");
+    const username = formText(form, "username").trim();
     const password = formText(form, "password");
     busy.value = true;
     trouble.value = "";
@@ -31,7 +28,9 @@ export function LoginPage() {
       ? session.register(username, password)
       : session.login(username, password));
     busy.value = false;
-    if (problem) trouble.value = problemText(problem);
+    if (problem?.code === "second_factor_required")
+      pending.value = { username, password, challenge: problem.facts["passkey"] };
+    else if (problem) trouble.value = problemText(problem);
   };
 
   return (
@@ -77,6 +76,14 @@ export function LoginPage() {
           {registering.value ? words.register : words.submit}
         </BusyButton>
       </form>
+      {pending.value && (
+        <SecondStep
+          login={pending.value}
+          onClose={() => {
+            pending.value = null;
+          }}
+        />
+      )}
       <p class="form-links">
         <button
           type="button"

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { type Strength, strengthOf } from "../../format/password-strength.ts";
-import { strings } from "../../strings.ts";
+import { security } from "../../strings/security.ts";
 
 const STEPS: Record<Strength, number> = { tooShort: 0, weak: 1, fair: 2, good: 3 };
 
@@ -13,7 +13,7 @@ export function PasswordField(props: {
 }) {
   const shown = useSignal(false);
   const typed = useSignal("");
-  const words = strings.password;
+  const words = security.password;
   // Preact's types want a field that is of one kind for good.
   const kind = (shown.value ? "text" : "password") as "password";
   const strength = strengthOf(typed.value);

@@ -52,7 +52,7 @@ export function MemberActions({ node, leads }: { node: ClusterNode; leads: boole
               {words.remove}
             </button>
             <button type="button" class="button" onClick={close}>
-              {strings.admin.cancel}
+              {strings.cancel}
             </button>
           </p>
         </Dialog>

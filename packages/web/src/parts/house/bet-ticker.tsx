@@ -1,12 +1,13 @@
 import { useSignal } from "@preact/signals";
 import type { TakenBet } from "@quorumbook/client";
 import { useEffect, useRef } from "preact/hooks";
-import { commands, games, preferences, ticker, watching } from "../../client.ts";
+import { commands, games, ticker, watching } from "../../client.ts";
 import { formatMoney, parseMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { formatClock } from "../../format/time.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { problemText, strings } from "../../strings/staff.ts";
+import { CustomerLink, GameLink } from "../staff/links.tsx";
 import { VoidBetDialog } from "./void-bet-dialog.tsx";
 
 const LINES_SHOWN = 12;
@@ -16,7 +17,7 @@ interface Account {
   readonly name: string;
 }
 
-/** Bets as they are taken, the newest on top; of one account, or from a size on, where that is asked for. */
+/** The latest bets, newest first. They can be filtered by customer and by stake. */
 export function BetTicker() {
   const least = useSignal("");
   const name = useSignal("");
@@ -29,7 +30,7 @@ export function BetTicker() {
   const list = useRef<HTMLOListElement>(null);
 
   useEffect(() => {
-    // The server sends what is asked for alone: in a rush, the bets of one account would be lost among the others.
+    // The server filters: under load it drops bets, and one customer's would be lost among the others.
     ticker.clear();
     watching.bets({
       ...(minStake !== null && { minStake }),
@@ -37,10 +38,10 @@ export function BetTicker() {
     });
   }, [minStake, userId]);
   useEffect(() => () => watching.bets(null), []);
-  /** A line would move away from under the pointer, and "Void" of another bet come there. */
+  /** Holds the list, so that another bet's "Void" does not move under the pointer. */
   const look = (): void =>
     ticker.hold(voiding.peek() !== null || list.current?.matches(":hover, :focus-within") === true);
-  // Also when lines go away under the pointer, or with the focus, of which no event tells.
+  // No event fires when the line under the pointer or with the focus disappears.
   useEffect(look);
 
   const find = async (): Promise<void> => {
@@ -55,10 +56,6 @@ export function BetTicker() {
     if (!answer.ok) trouble.value = problemText(answer.problem);
     else if (answer.value === null) trouble.value = words.noAccount(wanted);
     else account.value = { id: answer.value.id, name: wanted };
-  };
-  const pick = (id: string): void => {
-    account.value = { id, name: words.account(id) };
-    name.value = words.account(id);
   };
 
   const bets = ticker.bets.value.slice(0, LINES_SHOWN);
@@ -126,7 +123,6 @@ export function BetTicker() {
             <Line
               key={bet.id}
               bet={bet}
-              onPick={pick}
               onVoid={() => {
                 voiding.value = bet;
               }}
@@ -138,7 +134,7 @@ export function BetTicker() {
       {waiting === 0 && left > 0 && <p class="quiet">{words.left(left)}</p>}
       {voiding.value && (
         <VoidBetDialog
-          betId={voiding.value.id}
+          bet={voiding.value}
           onEnded={(bet) => ticker.replace(bet)}
           onClose={() => {
             voiding.value = null;
@@ -149,9 +145,8 @@ export function BetTicker() {
   );
 }
 
-function Line(props: { bet: TakenBet; onPick: (userId: string) => void; onVoid: () => void }) {
-  const { bet, onPick, onVoid } = props;
-  const words = strings.ticker;
+function Line(props: { bet: TakenBet; onVoid: () => void }) {
+  const { bet, onVoid } = props;
   const game = games.find(bet.gameId)?.value;
   const outcome = game?.outcomes.find((candidate) => candidate.key === bet.outcome);
   const label = outcome?.label ?? bet.outcome;
@@ -161,20 +156,17 @@ function Line(props: { bet: TakenBet; onPick: (userId: string) => void; onVoid: 
       <time dateTime={bet.placedAt}>{formatClock(Date.parse(bet.placedAt))}</time>
       <span class="number">{formatMoney(bet.stake)}</span>
       <span class="ticker-what">
-        <strong>{label}</strong>{" "}
-        <a href={`/admin/games/${bet.gameId}`}>{game?.question ?? strings.bets.game(bet.gameId)}</a>
+        <strong>{label}</strong> <GameLink id={bet.gameId} />
       </span>
-      <span class="number">{formatOdds(bet.odds, preferences.oddsFormat.value)}</span>
-      <button type="button" class="link" title={words.only} onClick={() => onPick(bet.userId)}>
-        {words.account(bet.userId)}
-      </button>
+      <span class="number">{formatOdds(bet.odds, "decimal")}</span>
+      <CustomerLink userId={bet.userId} betId={bet.id} />
       {end ? (
         <span class="badge">{end.text}</span>
       ) : (
         <button
           type="button"
           class="link"
-          aria-label={`${strings.admin.void}: ${strings.bets.reference(bet.id)}`}
+          aria-label={`${strings.admin.void}: ${strings.names.bet(bet.id)}`}
           onClick={onVoid}
         >
           {strings.admin.void}
@@ -190,8 +182,8 @@ function endOf(
   game: LiveGame | undefined,
   outcome: LiveOutcome | undefined,
 ): { readonly text: string; readonly isVoid: boolean } | null {
-  const { status } = strings.bets;
-  // What happens to a bet alone is told with the bets; what happens to all of a game or an outcome, with the game.
+  const status = strings.betStatus;
+  // The ticker reports the end of a single bet. The end of a game or an outcome comes with the game.
   if (bet.status !== "open") return { text: status[bet.status], isVoid: bet.status === "void" };
   if (outcome?.withdrawn || game?.status === "voided") return { text: status.void, isVoid: true };
   return game?.status === "settled" ? { text: strings.status.settled, isVoid: false } : null;

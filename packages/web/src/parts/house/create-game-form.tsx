@@ -1,23 +1,22 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import type { Category, NewGame, Strategy } from "@quorumbook/client";
-import { commands, games, intentions, notices } from "../../client.ts";
+import { DEFAULT_PRICING } from "@quorumbook/betting-core";
+import type { Category, NewGame } from "@quorumbook/client";
+import { commands, games, intentions, notices, rules } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { readTerms, sureWinUnder, type TermsFault } from "../../format/game-terms.ts";
 import { formatMoney } from "../../format/money.ts";
+import { editablePercent } from "../../format/typed-figures.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
-import { TimeInput } from "../controls/time-input.tsx";
+import { Choice, Field } from "../controls/field.tsx";
+import { formTime, TimeInput } from "../controls/time-input.tsx";
 
-/** What the servers take where nothing is given; minor units. */
-const VIRTUAL_STAKE_DEFAULT = 10_000;
-const MARGIN_DEFAULT = 5_000;
 const OUTCOMES_MIN = 2;
 const OUTCOMES_MAX = 32;
 /** A draw needs two parties at least: one alone could foresee its result. */
 const PARTIES_MIN = 2;
 const PARTIES_MAX = 4;
-const STRATEGIES = ["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"] as const satisfies readonly Strategy[];
 
 export function CreateGameForm() {
   const outcomes = useSignal<readonly string[]>(["", ""]);
@@ -27,8 +26,11 @@ export function CreateGameForm() {
   const form = useRef<HTMLFormElement>(null);
 
   const warn = (): void => {
-    const terms = form.current ? readTerms(new FormData(form.current), outcomes.value.length) : "figure";
-    warning.value = typeof terms === "string" ? "" : sureWinUnder(terms, outcomes.value);
+    const terms = form.current
+      ? readTerms(new FormData(form.current), outcomes.value.length, rules.value?.pricing)
+      : "figure";
+    warning.value =
+      typeof terms === "string" ? "" : sureWinUnder(terms, outcomes.value, rules.value?.pricing);
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -49,7 +51,11 @@ export function CreateGameForm() {
     if (decision.type !== "accepted") return;
     games.put(decision.value);
     notices.show("good", strings.admin.created(decision.value.id));
-    form.current?.reset();
+    // The next game usually has the same times and pricing.
+    for (const field of form.current?.querySelectorAll<HTMLInputElement>(
+      "[name=question], [name=prior], [name=commitments], [name=revealBy]",
+    ) ?? [])
+      field.value = "";
     outcomes.value = ["", ""];
     warning.value = "";
   };
@@ -113,54 +119,13 @@ export function CreateGameForm() {
           </button>
         </fieldset>
         <div class="form-pair">
-          <label>
-            <span>{strings.admin.startsAt}</span>
-            <TimeInput name="startsAt" />
-          </label>
-          <label>
-            <span>{strings.admin.closesAt}</span>
-            <TimeInput name="closesAt" />
-          </label>
+          <TimeInput name="startsAt" label={strings.admin.startsAt} />
+          <TimeInput name="closesAt" label={strings.admin.closesAt} />
         </div>
         <details>
           <summary>{strings.admin.pricing}</summary>
           <div class="form-pair" onInput={warn}>
-            <label>
-              <span>{strings.admin.strategy}</span>
-              <select name="strategy">
-                {STRATEGIES.map((strategy) => (
-                  <option key={strategy} value={strategy}>
-                    {strings.admin.strategies[strategy]}
-                  </option>
-                ))}
-              </select>
-            </label>
-            <label>
-              <span>{strings.admin.virtualStake}</span>
-              <input
-                name="virtualStake"
-                inputMode="decimal"
-                placeholder={formatMoney(VIRTUAL_STAKE_DEFAULT)}
-                autocomplete="off"
-              />
-            </label>
-            <label>
-              <span>{strings.admin.margin}</span>
-              <input
-                name="margin"
-                inputMode="decimal"
-                placeholder={formatMoney(MARGIN_DEFAULT)}
-                autocomplete="off"
-              />
-            </label>
-            <label>
-              <span>{strings.admin.commission}</span>
-              <input name="commission" inputMode="decimal" placeholder="50" autocomplete="off" />
-            </label>
-            <label>
-              <span>{strings.admin.prior}</span>
-              <input name="prior" placeholder={strings.admin.priorExample} autocomplete="off" />
-            </label>
+            <PricingFields />
           </div>
           {warning.value !== "" && (
             <p class="trouble" role="status" data-testid="sure-win">
@@ -175,10 +140,7 @@ export function CreateGameForm() {
             <span>{strings.admin.commitments}</span>
             <textarea name="commitments" rows={3} spellcheck={false} />
           </label>
-          <label>
-            <span>{strings.admin.revealBy}</span>
-            <TimeInput name="revealBy" />
-          </label>
+          <TimeInput name="revealBy" label={strings.admin.revealBy} />
         </details>
         <p class="trouble" role="alert">
           {trouble.value}
@@ -191,18 +153,43 @@ export function CreateGameForm() {
   );
 }
 
+/** An empty field shows the value of the book's rules. */
+function PricingFields() {
+  const { strategy, virtualStake, margin, commissionBp } = rules.value?.pricing ?? DEFAULT_PRICING;
+  const words = strings.admin;
+  return (
+    <>
+      <Choice name="strategy" label={words.strategy} choices={words.strategies} initial={strategy} />
+      <Field
+        name="virtualStake"
+        label={words.virtualStake}
+        inputMode="decimal"
+        placeholder={formatMoney(virtualStake)}
+      />
+      <Field name="margin" label={words.margin} inputMode="decimal" placeholder={formatMoney(margin)} />
+      <Field
+        name="commission"
+        label={words.commission}
+        inputMode="decimal"
+        placeholder={editablePercent(commissionBp)}
+      />
+      <Field name="prior" label={words.prior} placeholder={words.priorExample} />
+    </>
+  );
+}
+
 type Fault = TermsFault | "draw";
 
 const FAULTS: Record<Fault, (outcomes: number) => string> = {
   prior: strings.admin.badPrior,
-  figure: () => strings.admin.badFigure,
+  figure: strings.admin.badFigure,
   draw: () => strings.admin.badDraw,
 };
 
 /** The game as filled in, or what is wrong with it. Empty fields leave the servers' defaults. */
 function readForm(form: FormData, outcomes: readonly string[]): NewGame | Fault {
   const text = (name: string): string => formText(form, name).trim();
-  const pricing = readTerms(form, outcomes.length);
+  const pricing = readTerms(form, outcomes.length, rules.value?.pricing);
   if (typeof pricing === "string") return pricing;
   const draw = readDraw(text("commitments"), text("revealBy"));
   if (draw === null) return "draw";
@@ -210,8 +197,8 @@ function readForm(form: FormData, outcomes: readonly string[]): NewGame | Fault 
     question: text("question"),
     category: text("category") as Category,
     outcomes: outcomes.map((label) => label.trim()),
-    ...timeOf("startsAt", text("startsAt")),
-    ...timeOf("closesAt", text("closesAt")),
+    ...formTime(form, "startsAt"),
+    ...formTime(form, "closesAt"),
     ...(Object.keys(pricing).length > 0 ? { pricing } : {}),
     ...draw,
   };
@@ -224,8 +211,4 @@ function readDraw(commitments: string, revealBy: string): Pick<NewGame, "draw"> 
   const isWhole = hashes.every((hash) => /^[0-9a-f]{64}$/.test(hash));
   if (!isWhole || hashes.length < PARTIES_MIN || hashes.length > PARTIES_MAX || revealBy === "") return null;
   return { draw: { commitments: hashes, revealBy: new Date(revealBy).toISOString() } };
-}
-
-function timeOf(name: "startsAt" | "closesAt", local: string): { startsAt?: string; closesAt?: string } {
-  return local === "" ? {} : { [name]: new Date(local).toISOString() };
 }

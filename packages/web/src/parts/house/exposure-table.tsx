@@ -1,130 +1,93 @@
-import { useEffect } from "preact/hooks";
-import { preferences } from "../../client.ts";
+import type { Exposure } from "@quorumbook/client";
+import { overround } from "../../format/desk-markets.ts";
 import { formatMoney } from "../../format/money.ts";
-import { formatImplied, formatOdds, formatPercent } from "../../format/odds.ts";
+import { formatImplied, formatPercent } from "../../format/odds.ts";
 import { isPool } from "../../format/strategy.ts";
-import { hasWon } from "../../format/winners.ts";
 import { sureWinText } from "../../format/sure-win.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { NumberColumns } from "../controls/number-columns.tsx";
 import { strings } from "../../strings/staff.ts";
 import { Bars } from "../charts/bars.tsx";
+import { Table } from "../controls/table.tsx";
+import { PriceInput } from "../desk/price-input.tsx";
+import { Figures, Signed } from "../staff/panel.tsx";
 import { WhatIf } from "./what-if.tsx";
-import { useExposure } from "./use-exposure.ts";
 
-/** A busy game moves all the time: its exposure is read at most so often. */
-const READ_EVERY_MS = 500;
+const { columns, admin: words } = strings;
 
-/** What each outcome would cost or bring the house, against the margin that it may lose at most. */
-export function ExposureTable({ game, onRead }: { game: LiveGame; onRead: () => void }) {
-  const { exposure, trouble } = useExposure(game, READ_EVERY_MS);
-  const columns = strings.admin.columns;
-  const isKnown = exposure !== null || trouble !== "";
-  useEffect(() => {
-    if (isKnown) onRead();
-  }, [isKnown]);
-  const troubleLine = trouble !== "" && <p class="trouble">{trouble}</p>;
-  if (!exposure) return troubleLine || <p class="quiet">{strings.game.loading}</p>;
-  const left = game.outcomes.filter((outcome) => !outcome.withdrawn);
-  const priced = left.every((outcome) => outcome.odds !== null);
-  // The paper market of what-if knows no outcome that is gone.
-  const isWhole = left.length === game.outcomes.length;
-  const overround = left.reduce((sum, outcome) => sum + (outcome.odds === null ? 0 : 1 / outcome.odds), 0);
+/** What each outcome would cost or bring the house, against the margin. */
+export function ExposureTable({ game, exposure }: { game: LiveGame; exposure: Exposure }) {
+  const rows = game.outcomes.map((outcome, position) => ({
+    ...outcome,
+    liability: 0,
+    result: 0,
+    ...exposure.outcomes[position],
+  }));
+  const labels = rows.map(({ label }) => label);
+  const prices = rows.filter(({ withdrawn }) => !withdrawn).map(({ odds }) => odds);
+  // The paper market of "What if" has one winner and no withdrawals.
+  const isPlain = prices.length === rows.length && (game.places ?? 1) === 1 && !isPool(game);
   return (
     <>
-      {troubleLine}
       <section class="panel">
-        <dl class="figures">
-          <Figure name={strings.admin.totalStaked} value={formatMoney(game.totalStaked)} />
-          <Figure name={strings.admin.worstCase} value={formatMoney(exposure.worstCase)} />
-          <Figure name={strings.admin.margins} value={formatMoney(exposure.margin)} />
-          <Figure name={strings.admin.overround} value={priced ? formatPercent(overround) : "–"} />
-        </dl>
+        <Figures
+          figures={[
+            [words.totalStaked, formatMoney(game.totalStaked)],
+            [columns.worst, formatMoney(exposure.worstCase)],
+            [words.margins, formatMoney(exposure.margin)],
+            [words.overround, prices.includes(null) ? "–" : formatPercent(overround(prices, game.places))],
+          ]}
+        />
         {exposure.arbitrage && (
           <p class="trouble" data-testid="arbitrage">
-            {sureWinText(
-              exposure.arbitrage,
-              game.outcomes.map((outcome) => outcome.label),
-            )}
+            {sureWinText(exposure.arbitrage, labels)}
           </p>
         )}
         {exposure.warnings.map((warning) => (
           <p key={warning} class="trouble">
-            {strings.admin.warnings[warning] ?? warning}
+            {words.warnings[warning] ?? warning}
           </p>
         ))}
-        <div class="scroll">
-          <table class="plain stacked" data-testid="exposure">
-            <NumberColumns
-              first={columns.outcome}
-              numbers={[
-                columns.odds,
-                columns.implied,
-                columns.cap,
-                columns.staked,
-                columns.liability,
-                columns.result,
-                columns.slack,
-              ]}
-            />
-            <tbody>
-              {game.outcomes.map((outcome) => {
-                const row = exposure.outcomes.find((candidate) => candidate.key === outcome.key);
-                const result = row?.result ?? 0;
-                return (
-                  <tr key={outcome.key} class={hasWon(game, outcome.key) ? "won" : ""}>
-                    <th scope="row">
-                      {outcome.label}{" "}
-                      {outcome.withdrawn && <span class="badge">{strings.outcome.withdrawn}</span>}
-                    </th>
-                    <td class="number" data-name={columns.odds}>
-                      {outcome.odds === null ? "–" : formatOdds(outcome.odds, preferences.oddsFormat.value)}
-                    </td>
-                    <td class="number" data-name={columns.implied}>
-                      {outcome.odds === null ? "–" : formatImplied(outcome.odds)}
-                    </td>
-                    <td class="number" data-name={columns.cap}>
-                      {formatMoney(outcome.cap)}
-                    </td>
-                    <td class="number" data-name={columns.staked}>
-                      {formatMoney(row?.staked ?? outcome.staked)}
-                    </td>
-                    <td class="number" data-name={columns.liability}>
-                      {formatMoney(row?.liability ?? 0)}
-                    </td>
-                    <td class={result < 0 ? "number loss" : "number gain"} data-name={columns.result}>
-                      {formatMoney(result, { sign: true })}
-                    </td>
-                    <td class="number" data-name={columns.slack}>
-                      {formatMoney(exposure.margin + result)}
-                    </td>
-                  </tr>
-                );
-              })}
-            </tbody>
-          </table>
-        </div>
-        <p class="chart-title">{strings.admin.resultChart}</p>
-        <Bars
-          names={game.outcomes.map((outcome) => outcome.label)}
-          values={game.outcomes.map(
-            ({ key }) => exposure.outcomes.find((row) => row.key === key)?.result ?? 0,
-          )}
-          limit={-exposure.margin}
+        <Table
+          testId="exposure"
+          rows={rows}
+          keyOf={({ key }) => key}
+          columns={[
+            {
+              name: columns.outcome,
+              kind: "title",
+              cell: (row) => (
+                <>
+                  {row.label} {row.withdrawn && <span class="badge">{words.withdrawn(row.deduction)}</span>}
+                </>
+              ),
+            },
+            {
+              name: columns.odds,
+              kind: "number",
+              cell: (row) => <PriceInput game={game} outcome={row} column="price" />,
+            },
+            {
+              name: columns.implied,
+              kind: "number",
+              cell: ({ odds }) => (odds === null ? "–" : formatImplied(odds)),
+            },
+            { name: columns.cap, kind: "number", cell: ({ cap }) => formatMoney(cap) },
+            { name: columns.staked, kind: "number", cell: ({ staked }) => formatMoney(staked) },
+            { name: columns.liability, kind: "number", cell: ({ liability }) => formatMoney(liability) },
+            { name: columns.result, kind: "number", cell: ({ result }) => <Signed amount={result} /> },
+            {
+              name: columns.slack,
+              kind: "number",
+              cell: ({ result }) => formatMoney(exposure.margin + result),
+            },
+          ]}
         />
+        <p class="chart-title">{words.resultChart}</p>
+        <Bars names={labels} values={rows.map(({ result }) => result)} limit={-exposure.margin} />
       </section>
-      {(game.status === "open" || game.status === "suspended") && !isPool(game) && isWhole && (
+      {(game.status === "open" || game.status === "suspended") && isPlain && (
         <WhatIf game={game} positions={exposure.outcomes} />
       )}
     </>
-  );
-}
-
-function Figure({ name, value }: { name: string; value: string }) {
-  return (
-    <div>
-      <dt>{name}</dt>
-      <dd class="figure">{value}</dd>
-    </div>
   );
 }

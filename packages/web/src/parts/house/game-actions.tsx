@@ -1,67 +1,104 @@
-import { useSignal } from "@preact/signals";
 import type { GameStatus } from "@quorumbook/client";
+import { useState } from "preact/hooks";
 import { commands, games, notices } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { problemText, strings } from "../../strings/staff.ts";
-import { ActionDialog } from "../controls/action-dialog.tsx";
+import { formTime, TimeInput } from "../controls/time-input.tsx";
+import { ActionDialog } from "../staff/action-dialog.tsx";
 import { SettleDialog } from "./settle-dialog.tsx";
 
-type Action = "suspend" | "resume" | "close" | "void" | "settle" | "resettle";
+type Action =
+  | "suspend"
+  | "resume"
+  | "close"
+  | "void"
+  | "settle"
+  | "resettle"
+  | "unvoid"
+  | "reschedule"
+  | "reopen";
 
-/** What each status allows, in the order in which it is usually wanted. */
+/** What each status allows, the most common action first. */
 const ALLOWED: Record<GameStatus, readonly Action[]> = {
-  open: ["suspend", "close", "void"],
-  suspended: ["resume", "close", "void"],
-  closed: ["settle", "void"],
+  open: ["suspend", "close", "reschedule", "void"],
+  suspended: ["resume", "close", "reschedule", "void"],
+  closed: ["settle", "reopen", "void"],
   settled: ["resettle"],
-  voided: [],
+  voided: ["unvoid"],
 };
 
-/** Buttons for what may be done with a game now; each asks before it acts. */
-export function GameActions({ game, small = false }: { game: LiveGame; small?: boolean }) {
-  const asking = useSignal<Action | null>(null);
-  const close = (): void => {
-    asking.value = null;
-  };
-  const action = asking.value;
+const words = strings.admin;
+
+/** Buttons for what may be done with a game now. Each asks before it acts. */
+export function GameActions({ game }: { game: LiveGame }) {
+  const [asking, setAsking] = useState<Action | null>(null);
   return (
-    <span class="button-row">
-      {ALLOWED[game.status].map((allowed) => (
+    <div class="button-row">
+      {ALLOWED[game.status].map((action) => (
         <button
-          key={allowed}
+          key={action}
           type="button"
-          class={`button${small ? " small" : ""}${allowed === "settle" ? " primary" : ""}`}
-          onClick={() => {
-            asking.value = allowed;
-          }}
+          class={action === "settle" ? "button small primary" : "button small"}
+          onClick={() => setAsking(action)}
         >
-          {strings.admin[allowed]}
+          {words[action]}
         </button>
       ))}
-      {(action === "settle" || action === "resettle") && (
-        <SettleDialog game={game} again={action === "resettle"} onClose={close} />
-      )}
-      {action !== null && action !== "settle" && action !== "resettle" && (
-        <ActionDialog
-          title={strings.admin.confirmTitle(strings.admin[action], game.question)}
-          action={strings.admin[action]}
-          reasonRequired={action === "void"}
-          onConfirm={(reason) => act(game.id, action, reason)}
-          onClose={close}
-        />
-      )}
-    </span>
+      {asking && <Question game={game} action={asking} onClose={() => setAsking(null)} />}
+    </div>
   );
 }
 
-async function act(
-  gameId: number,
-  action: Exclude<Action, "settle" | "resettle">,
-  reason: string,
-): Promise<string | null> {
-  const answer = await commands.changeStatus(gameId, action, reason);
-  if (!answer.ok) return problemText(answer.problem);
-  games.put(answer.value);
-  notices.show("good", strings.admin.done(strings.admin[action]));
-  return null;
+function Question({ game, action, onClose }: { game: LiveGame; action: Action; onClose: () => void }) {
+  if (action === "settle" || action === "resettle" || action === "unvoid")
+    return <SettleDialog game={game} action={action} onClose={onClose} />;
+  const hasTimes = action === "reschedule" || action === "reopen";
+  const times = action === "reschedule" ? game : undefined;
+  return (
+    <ActionDialog
+      title={words.confirmTitle(words[action], game.question)}
+      action={words[action]}
+      hint={hasTimes ? words.timesHint : undefined}
+      reason={hasTimes || action === "void" ? "required" : "optional"}
+      send={({ form, reason, key }) =>
+        hasTimes
+          ? commands.reschedule(
+              game.id,
+              { ...formTime(form, "startsAt"), ...formTime(form, "closesAt"), reason },
+              key,
+            )
+          : commands.changeStatus(game.id, action, reason)
+      }
+      onDone={(changed) => {
+        games.put(changed);
+        notices.show("good", words.done(words[action]));
+      }}
+      onClose={onClose}
+    >
+      {hasTimes && <TimeInput name="startsAt" label={words.startsAt} initial={times?.startsAt} />}
+      {hasTimes && (
+        <TimeInput
+          name="closesAt"
+          label={words.closesAt}
+          initial={times?.closesAt === times?.startsAt ? undefined : times?.closesAt}
+        />
+      )}
+    </ActionDialog>
+  );
+}
+
+/** Suspends or resumes one market without a question. */
+export function StatusButton({ game }: { game: LiveGame }) {
+  if (game.status !== "open" && game.status !== "suspended") return null;
+  const action = game.status === "open" ? "suspend" : "resume";
+  const change = async (): Promise<void> => {
+    const answer = await commands.changeStatus(game.id, action, "");
+    if (answer.ok) games.put(answer.value);
+    else notices.show("bad", problemText(answer.problem));
+  };
+  return (
+    <button type="button" class="button small" onClick={(event) => event.detail <= 1 && void change()}>
+      {words[action]}
+    </button>
+  );
 }

@@ -1,117 +1,93 @@
+import type { Game } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { commands, games } from "../../client.ts";
+import { isUndecided } from "../../format/desk-markets.ts";
 import { formatMoney } from "../../format/money.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings/staff.ts";
-import { GameActions } from "./game-actions.tsx";
+import { Segmented } from "../controls/segmented.tsx";
 import { StatusBadge } from "../controls/status-badge.tsx";
-import { isAtRisk } from "./use-worst-cases.ts";
+import { Table } from "../controls/table.tsx";
+import { Paged } from "../staff/paged.tsx";
+import { useThrottled } from "../staff/use-throttled.ts";
+import { GameActions } from "./game-actions.tsx";
 import { useExposure } from "./use-exposure.ts";
 
+const FILTERS = ["all", "open", "suspended", "closed", "settled"] as const;
 const ROWS_STEP = 25;
-/** A table of busy games reads each one's exposure at most so often. */
-const READ_EVERY_MS = 2_000;
-/** Exposures asked for at a time, so that ranking a season does not crowd out the bets. */
-const READ_AT_ONCE = 6;
+const LIST_EVERY_MS = 300;
+const RISK_EVERY_MS = 2_000;
+const { columns } = strings;
 
-/** All games for admins, the ones that need something first: suspended, open, closed, then what is done. */
-const URGENCY = { suspended: 0, closed: 1, open: 2, settled: 3, voided: 3 } as const;
-
+/** The games without a match, newest first. */
 export function GameTable() {
-  const [most, setMost] = useState(ROWS_STEP);
-  // The order by worst case is the one of the moment it was asked for: rows must not change places under the hand.
-  const [ranks, setRanks] = useState<ReadonlyMap<number, number> | null>(null);
-  const entries = [...games.catalog.value].sort(
-    (a, b) =>
-      (ranks?.get(b.id) ?? 0) - (ranks?.get(a.id) ?? 0) ||
-      URGENCY[a.status] - URGENCY[b.status] ||
-      b.id - a.id,
-  );
-  if (entries.length === 0) return <p class="quiet">{strings.admin.none}</p>;
+  const [filter, setFilter] = useState<(typeof FILTERS)[number]>("all");
+  const [query, setQuery] = useState("");
+  const newest = games.catalog.value.find(({ fixtureId }) => fixtureId === undefined)?.id;
+  const changes = useThrottled(`${newest} ${query}`, LIST_EVERY_MS);
+  const read = async (cursor: string | null) => {
+    const answer = await commands.games({
+      standalone: true,
+      limit: ROWS_STEP,
+      cursor,
+      ...(filter !== "all" && { status: filter }),
+      ...(query !== "" && { q: query }),
+    });
+    if (answer.ok) for (const game of answer.value.items) games.put(game);
+    return answer;
+  };
+  const choices = FILTERS.map((value) => ({
+    value,
+    text: value === "all" ? strings.customers.all : strings.status[value],
+  }));
   return (
-    <>
-      <div class="scroll">
-        <table class="plain stacked games-table" data-testid="admin-games">
-          <thead>
-            <tr>
-              <th scope="col">{strings.admin.columns.game}</th>
-              <th scope="col">{strings.admin.columns.status}</th>
-              <th scope="col" class="number">
-                {strings.admin.columns.staked}
-              </th>
-              <th scope="col" class="number">
-                <button
-                  type="button"
-                  class="link"
-                  aria-pressed={ranks !== null}
-                  onClick={() => void (ranks ? setRanks(null) : worstCases().then(setRanks))}
-                >
-                  {strings.admin.columns.worst}
-                </button>
-              </th>
-              <th scope="col">
-                <span class="visually-hidden">{strings.game.manage}</span>
-              </th>
-            </tr>
-          </thead>
-          <tbody>
-            {entries.slice(0, most).map((entry) => (
-              <GameRow key={entry.id} gameId={entry.id} />
-            ))}
-          </tbody>
-        </table>
+    <div class="panel stack">
+      <div class="desk-tools">
+        <Segmented label={columns.status} choices={choices} value={filter} onChange={setFilter} />
+        <input
+          type="search"
+          aria-label={strings.admin.search}
+          placeholder={strings.admin.search}
+          maxLength={200}
+          onInput={(event) => setQuery(event.currentTarget.value.trim())}
+        />
       </div>
-      {entries.length > most && (
-        <button type="button" class="button wide" onClick={() => setMost(most + ROWS_STEP)}>
-          {strings.games.showMore(entries.length - most)}
-        </button>
-      )}
-    </>
+      <Paged
+        read={read}
+        inputs={[filter, changes]}
+        empty={strings.admin.none}
+        show={(listed) => <Rows listed={listed} />}
+      />
+    </div>
   );
 }
 
-function GameRow({ gameId }: { gameId: number }) {
-  const game = games.find(gameId)?.value;
-  if (!game) return null;
+function Rows({ listed }: { listed: readonly Game[] }) {
   return (
-    <tr data-testid={`admin-game-${game.id}`}>
-      <th scope="row">
-        <a href={`/admin/games/${game.id}`}>{game.question}</a>
-      </th>
-      <td>
-        <StatusBadge status={game.status} />
-      </td>
-      <td class="number" data-name={strings.admin.columns.staked}>
-        {formatMoney(game.totalStaked)}
-      </td>
-      <td class="number" data-name={strings.admin.columns.worst}>
-        {isAtRisk(game) ? <WorstCase game={game} /> : "–"}
-      </td>
-      <td>
-        <GameActions game={game} small />
-      </td>
-    </tr>
+    <Table
+      testId="admin-games"
+      rows={listed.flatMap(({ id }) => games.find(id)?.value ?? [])}
+      keyOf={({ id }) => id}
+      columns={[
+        {
+          name: columns.game,
+          kind: "title",
+          cell: ({ id, question }) => <a href={`/admin/games/${id}`}>{question}</a>,
+        },
+        { name: columns.status, cell: ({ status }) => <StatusBadge status={status} /> },
+        { name: columns.staked, kind: "number", cell: ({ totalStaked }) => formatMoney(totalStaked) },
+        {
+          name: columns.worst,
+          kind: "number",
+          cell: (game) => (game.totalStaked > 0 && isUndecided(game) ? <WorstCase game={game} /> : "–"),
+        },
+        { name: columns.actions, kind: "actions", cell: (game) => <GameActions game={game} /> },
+      ]}
+    />
   );
 }
 
 function WorstCase({ game }: { game: LiveGame }) {
-  const { exposure } = useExposure(game, READ_EVERY_MS);
+  const { exposure } = useExposure(game, RISK_EVERY_MS);
   return <>{exposure ? formatMoney(exposure.worstCase) : "…"}</>;
-}
-
-/** The worst case of each game at risk, as of now. */
-async function worstCases(): Promise<ReadonlyMap<number, number>> {
-  const ranks = new Map<number, number>();
-  const waiting = games.catalog.peek().flatMap(({ id }) => {
-    const game = games.peek(id);
-    return game && isAtRisk(game) ? [id] : [];
-  });
-  const readOn = async (): Promise<void> => {
-    for (let id = waiting.pop(); id !== undefined; id = waiting.pop()) {
-      const answer = await commands.exposure(id);
-      if (answer.ok) ranks.set(id, answer.value.worstCase);
-    }
-  };
-  await Promise.all(Array.from({ length: READ_AT_ONCE }, readOn));
-  return ranks;
 }

@@ -1,61 +1,95 @@
-import { book, games } from "../../client.ts";
+import type { Answer, Book } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { readPages } from "../../api/read-pages.ts";
+import { commands } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatPercent } from "../../format/odds.ts";
 import { strings } from "../../strings/staff.ts";
 import { Bars } from "../charts/bars.tsx";
-import { useWorstCases } from "./use-worst-cases.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { Panel } from "../staff/panel.tsx";
+import { Trouble } from "../staff/trouble.tsx";
+import { useThrottled } from "../staff/use-throttled.ts";
 
-/** So many steps fit beside each other; what is below them is told as one sum. */
-const STEPS_MAX = 14;
+interface Risk {
+  readonly name: string;
+  readonly path: string;
+  readonly loss: number;
+}
 
-/** All games that the house can lose on, the dearest first, against the money that it has. */
-export function LiabilityLadder() {
-  const worst = useWorstCases();
-  const money = book.book.value;
-  const words = strings.ladder;
-  const ladder = [...(worst ?? [])].filter(([, amount]) => amount > 0).sort(([, a], [, b]) => b - a);
-  const shown = ladder.slice(0, STEPS_MAX);
-  const rest = ladder.slice(STEPS_MAX);
-  const nameOf = (id: number): string => games.peek(id)?.question ?? strings.bets.game(id);
-  const bankroll = money ? money.house + money.exposure : 0;
+/** The worst case of each game by its id, with the version that it is of. */
+type Known = Map<number, { readonly version: number; readonly loss: number }>;
+
+const BARS_MAX = 14;
+/** One reading covers every open match of the book. */
+const READ_EVERY_MS = 10_000;
+const words = strings.ladder;
+
+/** The matches and games on which the house can lose, the largest loss first. */
+export function LiabilityLadder({ book }: { book: Book }) {
+  const [known] = useState<Known>(new Map());
+  const { value: risks, problem } = useAnswer(
+    () => readRisks(known),
+    [useThrottled(book.index, READ_EVERY_MS)],
+  );
+  const shown = risks?.slice(0, BARS_MAX) ?? [];
+  const rest = risks?.slice(BARS_MAX) ?? [];
+  const bankroll = book.house + book.exposure;
   return (
-    <section class="panel" data-testid="ladder">
-      <div class="panel-head">
-        <h2>{words.title}</h2>
-      </div>
-      <p class="quiet" data-testid="ladder-total">
-        {money
-          ? words.total(
-              formatMoney(money.exposure),
-              bankroll > 0 ? formatPercent(money.exposure / bankroll) : "–",
-              formatMoney(money.escrow),
-              bankroll > 0 ? formatPercent(money.escrow / bankroll) : "–",
-            )
-          : strings.loading}
+    <Panel title={words.title} testId="ladder">
+      <p class="quiet">
+        {words.total(
+          formatMoney(book.exposure),
+          bankroll > 0 ? formatPercent(book.exposure / bankroll) : "–",
+        )}
       </p>
-      {worst !== null && shown.length === 0 && <p class="quiet">{words.none}</p>}
-      {worst === null && <div class="chart bars" />}
+      <Trouble of={problem} />
+      {!risks && <div class="chart bars" />}
+      {risks?.length === 0 && <p class="quiet">{words.none}</p>}
       {shown.length > 0 && (
-        <Bars names={shown.map(([id]) => nameOf(id))} values={shown.map(([, amount]) => -amount)} />
-      )}
-      {shown.length > 0 && (
-        <details>
-          <summary>{strings.game.historyTable}</summary>
-          <ol class="ladder">
-            {ladder.map(([id, amount]) => (
-              <li key={id}>
-                <a href={`/admin/games/${id}`}>{nameOf(id)}</a>
-                <span class="number">{formatMoney(amount)}</span>
-              </li>
-            ))}
-          </ol>
-        </details>
+        <>
+          <Bars names={shown.map(({ name }) => name)} values={shown.map(({ loss }) => -loss)} />
+          <details>
+            <summary>{words.asTable}</summary>
+            <ol class="ladder">
+              {risks?.map(({ name, path, loss }) => (
+                <li key={path}>
+                  <a href={path}>{name}</a>
+                  <span class="number">{formatMoney(loss)}</span>
+                </li>
+              ))}
+            </ol>
+          </details>
+        </>
       )}
       {rest.length > 0 && (
         <p class="quiet">
-          {words.rest(rest.length, formatMoney(rest.reduce((sum, [, amount]) => sum + amount, 0)))}
+          {words.rest(rest.length, formatMoney(rest.reduce((sum, { loss }) => sum + loss, 0)))}
         </p>
       )}
-    </section>
+    </Panel>
   );
+}
+
+async function readRisks(known: Known): Promise<Answer<Risk[]>> {
+  const risks: Risk[] = [];
+  for (const state of ["scheduled", "halfTime", "postponed"] as const) {
+    const list = await readPages((cursor) => commands.exposedFixtures({ state, cursor, limit: 50 }));
+    if (!list.ok) return list;
+    for (const { id, name, exposure } of list.value.items)
+      risks.push({ name, path: `/admin/matches/${id}`, loss: -exposure.worst.result });
+  }
+  for (const status of ["open", "suspended", "closed"]) {
+    const list = await readPages((cursor) => commands.games({ status, standalone: true, cursor }));
+    if (!list.ok) return list;
+    for (const { id, question, version } of list.value.items.filter((game) => game.totalStaked > 0)) {
+      if (known.get(id)?.version !== version) {
+        const answer = await commands.exposure(id);
+        if (!answer.ok) return answer;
+        known.set(id, { version, loss: answer.value.worstCase });
+      }
+      risks.push({ name: question, path: `/admin/games/${id}`, loss: known.get(id)?.loss ?? 0 });
+    }
+  }
+  return { ok: true, index: 0, value: risks.filter(({ loss }) => loss > 0).sort((a, b) => b.loss - a.loss) };
 }

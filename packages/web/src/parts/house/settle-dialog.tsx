@@ -1,175 +1,119 @@
-import { useSignal } from "@preact/signals";
-import { useRef } from "preact/hooks";
-import {
-  leavesOutcomeOpen,
-  newKey,
-  type Problem,
-  type SettlePreview,
-  type Verdict,
-} from "@quorumbook/client";
-import { commands, games, notices } from "../../client.ts";
+import type { SettlePreview, Verdict } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, games, notices, rules } from "../../client.ts";
+import { gradesText } from "../../format/desk-markets.ts";
+import { formText } from "../../format/form-text.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatCount } from "../../format/number.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { problemText, strings } from "../../strings/staff.ts";
-import { Dialog } from "../controls/dialog.tsx";
+import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
+import { Choice } from "../controls/field.tsx";
 import { Segmented } from "../controls/segmented.tsx";
-import { BusyButton } from "../controls/busy-button.tsx";
+import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { Pending } from "../staff/trouble.tsx";
+import { usePreview } from "../staff/use-preview.ts";
 
-type Kind = "winner" | "winners" | "push";
+type Kind = "winner" | "winners" | "push" | "grades";
 
-const KINDS: readonly Kind[] = ["winner", "winners", "push"];
-/** Fewer than two do not share a win. */
-const DEAD_HEAT_MIN = 2;
+const words = strings.admin;
+/** The parts that ties of up to four runners give. */
+const PARTS = ["1/2", "1/3", "2/3", "1/4", "3/4"];
+const GRADES = { ...strings.desk.grades, ...Object.fromEntries(PARTS.map((part) => [part, part])) };
 
-/**
- * Settling in two steps: pick the winner and see what it means, then confirm exactly that. The confirmation carries
- * the preview's hash, so a book that changed meanwhile is shown anew instead of settled.
- */
+/** Settles one game by hand, corrects its result, or settles a void one after all. It confirms exactly the preview. */
 export function SettleDialog({
   game,
-  again,
+  action,
   onClose,
 }: {
   game: LiveGame;
-  again: boolean;
+  action: "settle" | "resettle" | "unvoid";
   onClose: () => void;
 }) {
-  const kind = useSignal<Kind>("winner");
-  const picked = useSignal<readonly string[]>([]);
-  const reason = useSignal("");
-  const preview = useSignal<SettlePreview | null>(null);
-  const trouble = useSignal("");
-  const busy = useSignal(false);
-  const key = useRef("");
-  const words = strings.admin;
+  const hasPlaces = (game.places ?? 1) > 1;
+  const kinds: Kind[] = [...(hasPlaces ? [] : ["winner" as const]), "winners", "push", "grades"];
+  const [kind, setKind] = useState<Kind>(hasPlaces ? "winners" : "winner");
+  const [form, setForm] = useState(new FormData());
+  const verdict = verdictOf(kind, form, game);
+  const isFirst = action === "settle";
+  const {
+    value: preview,
+    problem,
+    reload,
+  } = usePreview(
+    JSON.stringify(verdict),
+    verdict && (() => commands[isFirst ? "previewSettlement" : "previewResettlement"](game.id, verdict)),
+  );
 
-  const fail = (problem: Problem): void => {
-    trouble.value = problemText(problem);
-    // An attempt that may have happened keeps its key: the next press finds out.
-    if (!leavesOutcomeOpen(problem)) preview.value = null;
+  const send = async ({ reason, key }: Entered) => {
+    if (!verdict || !preview) return words.pickWinner;
+    const { previewHash } = preview;
+    // A book at version 1 takes no hash with a correction.
+    const options = {
+      ...(rules.peek()?.version !== 1 && { previewHash }),
+      ...(action === "unvoid" && { voided: true }),
+    };
+    const answer = await (isFirst
+      ? commands.settle(game.id, verdict, previewHash, key)
+      : commands.resettle(game.id, verdict, reason, key, options));
+    if (!answer.ok && answer.problem.code === "preview_stale") reload();
+    return answer;
   };
-  const verdict = verdictOf(kind.value, picked.value);
-  const look = async (result: Verdict): Promise<void> => {
-    busy.value = true;
-    const answer = await commands.previewSettlement(game.id, result);
-    busy.value = false;
-    if (!answer.ok) return fail(answer.problem);
-    key.current = newKey();
-    trouble.value = "";
-    preview.value = answer.value;
-  };
-  const confirm = async (result: Verdict, hash: string): Promise<void> => {
-    busy.value = true;
-    const answer = await (again
-      ? commands.resettle(game.id, result, reason.value.trim(), key.current)
-      : commands.settle(game.id, result, hash, key.current));
-    busy.value = false;
-    if (!answer.ok) return fail(answer.problem);
-    games.put(answer.value.game);
-    notices.show("good", words.settledNotice(formatMoney(answer.value.paid)));
-    onClose();
-  };
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault();
-    if (!verdict) return;
-    if (again) {
-      key.current ||= newKey();
-      void confirm(verdict, "");
-    } else if (preview.value) void confirm(verdict, preview.value.previewHash);
-    else void look(verdict);
-  };
-  /** Another result is another intention, and what was previewed is not it. None is picked while one is asked about. */
-  const choose = (chosen: Kind, keys: readonly string[]): void => {
-    if (busy.value) return;
-    kind.value = chosen;
-    picked.value = keys;
-    preview.value = null;
-    trouble.value = "";
-    key.current = "";
-  };
-
   return (
-    <Dialog
-      title={words.confirmTitle(again ? words.resettle : words.settle, game.question)}
+    <ActionDialog
+      title={words.confirmTitle(words[action], game.question)}
+      action={words.confirmSettle}
+      hint={{ settle: undefined, resettle: strings.result.correctionHint, unvoid: words.unvoidHint }[action]}
+      reason={isFirst ? "none" : "required"}
+      disabled={!preview}
+      send={send}
+      onInput={setForm}
+      onDone={(settled) => {
+        games.put(settled.game);
+        notices.show("good", words.settledNotice(formatMoney(settled.paid)));
+      }}
       onClose={onClose}
     >
-      <form class="form" onSubmit={submit} data-testid="settle-form">
-        <Segmented
-          label={words.result}
-          choices={KINDS.map((value) => ({ value, text: words.results[value] }))}
-          value={kind.value}
-          onChange={(chosen) => choose(chosen, [])}
-        />
-        {kind.value === "push" ? (
-          <p class="hint">{words.pushHint}</p>
-        ) : (
-          <Outcomes
-            game={game}
-            kind={kind.value}
-            picked={picked.value}
-            isBusy={busy.value}
-            onPick={(keys) => choose(kind.value, keys)}
-          />
-        )}
-        {again && (
-          <label>
-            <span>{words.reason}</span>
-            <input
-              required
-              maxLength={200}
-              value={reason.value}
-              onInput={(event) => {
-                reason.value = event.currentTarget.value;
-                key.current = "";
-              }}
-            />
-          </label>
-        )}
-        {preview.value && <PreviewFacts preview={preview.value} />}
-        <p class="trouble" role="alert">
-          {trouble.value}
-        </p>
-        <p class="button-row">
-          <BusyButton type="submit" class="button primary" isBusy={busy.value} disabled={!verdict}>
-            {again || preview.value ? words.confirmSettle : words.preview}
-          </BusyButton>
-          <button type="button" class="button" onClick={onClose}>
-            {words.cancel}
-          </button>
-        </p>
-      </form>
-    </Dialog>
+      <Segmented
+        label={words.result}
+        value={kind}
+        choices={kinds.map((value) => ({
+          value,
+          text: hasPlaces && value === "winners" ? words.placed : words.results[value],
+        }))}
+        onChange={(chosen) => {
+          if (chosen !== kind) setForm(new FormData());
+          setKind(chosen);
+        }}
+      />
+      <Outcomes key={kind} game={game} kind={kind} />
+      {verdict && (preview ? <PreviewFacts game={game} preview={preview} /> : <Pending problem={problem} />)}
+    </ActionDialog>
   );
 }
 
-function Outcomes(props: {
-  game: LiveGame;
-  kind: "winner" | "winners";
-  picked: readonly string[];
-  isBusy: boolean;
-  onPick: (keys: readonly string[]) => void;
-}) {
-  const { game, kind, picked, isBusy, onPick } = props;
-  const words = strings.admin;
-  const offered = game.outcomes.filter((outcome) => !outcome.withdrawn);
+function Outcomes({ game, kind }: { game: LiveGame; kind: Kind }) {
+  const running = game.outcomes.filter((outcome) => !outcome.withdrawn);
+  if (kind === "push") return <p class="quiet">{words.pushHint}</p>;
+  if (kind === "grades")
+    return (
+      <div class="form-pair">
+        {running.map(({ key, label }) => (
+          <Choice key={key} name={key} label={label} choices={GRADES} />
+        ))}
+      </div>
+    );
   return (
-    // Not disabled, which would lose the focus: what is picked just stays so.
-    <fieldset class="choices" onClick={(event) => isBusy && event.preventDefault()}>
+    <fieldset class="choices">
       <legend>{kind === "winner" ? words.pickWinner : words.pickWinners}</legend>
-      {offered.map(({ key, label }) => (
+      {running.map(({ key, label }) => (
         <label key={key} class="choice">
-          <input
-            type={kind === "winner" ? "radio" : "checkbox"}
-            name="winner"
-            value={key}
-            checked={picked.includes(key)}
-            onChange={(event) => {
-              const others = kind === "winner" ? [] : picked.filter((one) => one !== key);
-              onPick(event.currentTarget.checked ? [...others, key] : others);
-            }}
-          />
+          {kind === "winner" ? (
+            <input type="radio" name="winner" value={key} />
+          ) : (
+            <input type="checkbox" name={key} />
+          )}
           <span>{label}</span>
         </label>
       ))}
@@ -177,20 +121,26 @@ function Outcomes(props: {
   );
 }
 
-/** The result as picked; null as long as it is not. */
-function verdictOf(kind: Kind, picked: readonly string[]): Verdict | null {
+/** Null until the result is complete. */
+function verdictOf(kind: Kind, form: FormData, { outcomes, places = 1 }: LiveGame): Verdict | null {
   if (kind === "push") return { push: true };
-  if (kind === "winners") return picked.length < DEAD_HEAT_MIN ? null : { winners: picked };
-  const [winner] = picked;
-  return winner === undefined ? null : { winner };
+  if (kind === "winner") return form.has("winner") ? { winner: formText(form, "winner") } : null;
+  const named = outcomes.map(({ key }) => key).filter((key) => form.has(key));
+  if (kind === "winners") return named.length < Math.max(2, places) ? null : { winners: named };
+  return named.length === 0 ? null : { grades: outcomes.map(({ key }) => formText(form, key) || "void") };
 }
 
-function PreviewFacts({ preview }: { preview: SettlePreview }) {
-  const facts: [string, string][] = [
-    [strings.admin.winners, formatCount(preview.winners)],
-    [strings.admin.accounts, formatCount(preview.accounts)],
-    [strings.admin.paid, formatMoney(preview.paid)],
-    [strings.admin.bookResult, formatMoney(preview.bookResult, { sign: true })],
-  ];
-  return <Facts facts={facts} testId="settle-preview" />;
+function PreviewFacts({ game, preview }: { game: LiveGame; preview: SettlePreview }) {
+  return (
+    <Facts
+      testId="settle-preview"
+      facts={[
+        ...(preview.grades ? [[strings.result.wins, gradesText(game, preview.grades)] as const] : []),
+        [words.winners, formatCount(preview.winners)],
+        [words.accounts, formatCount(preview.accounts)],
+        [words.paid, formatMoney(preview.paid)],
+        [words.bookResult, formatMoney(preview.bookResult, { sign: true })],
+      ]}
+    />
+  );
 }

@@ -1,63 +1,81 @@
-import type { BetListing, BetStatus, TakenBet } from "@quorumbook/client";
+import type { BetListing, TakenBet } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, games, notices, preferences, ticker } from "../../client.ts";
+import { commands, games, notices } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
+import { parseOdds } from "../../format/typed-figures.ts";
 import { strings } from "../../strings/staff.ts";
+import { DialogButton } from "../controls/dialog-button.tsx";
 import { Facts } from "../controls/facts.tsx";
-import { ForcibleDialog } from "../controls/forcible-dialog.tsx";
+import { Field } from "../controls/field.tsx";
+import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { userName } from "../staff/links.tsx";
 
-/** Voids one bet. It says which one that is, where the ticker has told it: nobody else's bets can be asked for. */
-export function VoidBetDialog(props: {
-  betId: number;
-  /** The game that it has to be on. */
-  gameId?: number;
-  /** It is void now, or was at an end already. */
-  onEnded: (bet: Pick<BetListing, "id" | "status">) => void;
-  onClose: () => void;
-}) {
-  const words = strings.admin;
-  // Looked up once: newer bets push it out of the ticker while the admin reads.
-  const [bet] = useState(() => ticker.find(props.betId));
+interface VoidBetProps {
+  readonly bet: TakenBet & Partial<Pick<BetListing, "label" | "question">>;
+  readonly onEnded: (bet: BetListing) => void;
+}
+
+const { columns, admin: words } = strings;
+
+export function VoidBetButton(props: VoidBetProps) {
+  if (props.bet.status === "void" || props.bet.status === "cashedOut") return null;
   return (
-    <ForcibleDialog
-      title={words.voidBetTitle(props.betId)}
-      hint={words.voidBetHint}
-      action={words.voidBet}
-      forceText={words.voidBetForce}
-      onConfirm={async ({ reason, force, key }) => {
-        const answer = await commands.voidBet(props.betId, reason, force, key, props.gameId);
-        if (!answer.ok) {
-          // Somebody was faster, and the page had not heard of it.
-          const status = answer.problem.facts["betStatus"];
-          if (isEnd(status)) props.onEnded({ id: props.betId, status });
-          return answer.problem;
-        }
-        const { id, stake, label, question } = answer.value;
-        notices.show("good", words.betVoided(id, formatMoney(stake), label, question));
-        props.onEnded(answer.value);
-        return null;
-      }}
-      onClose={props.onClose}
-    >
-      {bet ? <BetFacts bet={bet} /> : <p class="trouble">{words.voidBetUnseen}</p>}
-    </ForcibleDialog>
+    <DialogButton
+      text={words.voidOrCorrect}
+      kind="danger"
+      dialog={(close) => <VoidBetDialog {...props} onClose={close} />}
+    />
   );
 }
 
-function BetFacts({ bet }: { bet: TakenBet }) {
-  const game = games.find(bet.gameId)?.value;
-  const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label;
-  const facts: [string, string][] = [
-    [strings.bets.stake, formatMoney(bet.stake)],
-    [strings.bets.odds, formatOdds(bet.odds, preferences.oddsFormat.value)],
-    [strings.admin.columns.outcome, label ?? bet.outcome],
-    [strings.admin.columns.game, game?.question ?? strings.bets.game(bet.gameId)],
-    [strings.account.title, bet.userId],
-  ];
-  return <Facts facts={facts} testId="void-bet-facts" />;
-}
-
-function isEnd(status: unknown): status is BetStatus {
-  return typeof status === "string" && status !== "open" && Object.hasOwn(strings.bets.status, status);
+/** Voids one bet, or takes its stake again at other odds. */
+export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClose: () => void }) {
+  const [typed, setTyped] = useState("");
+  const odds = parseOdds(typed);
+  const game = games.find(bet.gameId)?.peek();
+  const send = ({ reason, force, key }: Entered) => {
+    if (typed !== "" && odds === null) return strings.notOdds;
+    return commands.correctBet(
+      bet.id,
+      { reason, ...(force && { force }), ...(odds !== null && { odds }) },
+      key,
+    );
+  };
+  return (
+    <ActionDialog
+      title={words.voidBetTitle(bet.id)}
+      action={odds === null ? words.voidBet : words.correctBet(formatOdds(odds, "decimal"))}
+      hint={words.voidBetHint}
+      isDangerous
+      send={send}
+      onInput={(form) => setTyped(formText(form, "odds").trim())}
+      onDone={(ended) => {
+        notices.show(
+          "good",
+          ended.replacedBy === undefined
+            ? words.betVoided(bet.id, formatMoney(bet.stake))
+            : words.betReplaced(bet.id, ended.replacedBy),
+        );
+        onEnded(ended);
+      }}
+      onClose={onClose}
+    >
+      <Facts
+        testId="void-bet-facts"
+        facts={[
+          [columns.customer, userName(bet.userId)],
+          [columns.stake, formatMoney(bet.stake)],
+          [columns.odds, formatOdds(bet.odds, "decimal")],
+          [
+            columns.outcome,
+            bet.label ?? game?.outcomes.find(({ key }) => key === bet.outcome)?.label ?? bet.outcome,
+          ],
+          [columns.game, bet.question ?? game?.question ?? strings.names.game(bet.gameId)],
+        ]}
+      />
+      <Field name="odds" label={words.rightOdds} hint={words.rightOddsHint} inputMode="decimal" />
+    </ActionDialog>
+  );
 }

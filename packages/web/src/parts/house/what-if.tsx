@@ -1,14 +1,14 @@
 import { useSignal } from "@preact/signals";
-import type { Pricing } from "@quorumbook/betting-core";
-import { useEffect, useState } from "preact/hooks";
-import { whenOk } from "../../api/when-ok.ts";
-import { commands, preferences } from "../../client.ts";
+import { commands } from "../../client.ts";
 import { asPricing } from "../../format/game-terms.ts";
 import { formatMoney, parseMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { type Change, type Outlook, outlookOf, type Position } from "../../format/what-if.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { NumberColumns } from "../controls/number-columns.tsx";
+import { parseMoneyOrZero, parseOdds, parsePercent } from "../../format/typed-figures.ts";
+import { Table } from "../controls/table.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { Signed } from "../staff/panel.tsx";
 import { strings } from "../../strings/staff.ts";
 
 type Kind = Change["type"];
@@ -18,15 +18,15 @@ const PERCENT_MAX_BP = 9_999;
 
 /** What a bet, a void or other terms would mean for the house: figures before anything is done. */
 export function WhatIf({ game, positions }: { game: LiveGame; positions: readonly Position[] }) {
-  const [pricing, setPricing] = useState<Pricing | null>(null);
+  const { value: terms } = useAnswer(() => commands.gameTerms(game.id), [game.id]);
+  const isQuoted = game.strategy === "quoted";
+  const pricing =
+    terms && asPricing(isQuoted ? { ...terms, odds: game.outcomes.map((outcome) => outcome.odds) } : terms);
   const kind = useSignal<Kind>("bet");
   const key = useSignal(game.outcomes[0]?.key ?? "");
   const amount = useSignal("");
   const odds = useSignal("");
   const words = strings.whatIf;
-  useEffect(() => {
-    void whenOk(commands.gameTerms(game.id), (terms) => setPricing(asPricing(terms)));
-  }, [game.id]);
   const change = changeOf(kind.value, key.value, amount.value, odds.value);
   const then = change && pricing && outlookOf(pricing, positions, change);
   const needsBet = kind.value === "bet" || kind.value === "voidBet";
@@ -46,7 +46,7 @@ export function WhatIf({ game, positions }: { game: LiveGame; positions: readonl
               odds.value = "";
             }}
           >
-            {KINDS.map((one) => (
+            {KINDS.filter((one) => !isQuoted || one !== "commission").map((one) => (
               <option key={one} value={one}>
                 {words.kinds[one]}
               </option>
@@ -115,10 +115,9 @@ function Result({
   then: Outlook;
 }) {
   const words = strings.whatIf;
-  const columns = strings.admin.columns;
+  const columns = strings.columns;
   const isOver = then.worstCase > then.margin;
-  const oddsText = (odds: number | null): string =>
-    odds === null ? "–" : formatOdds(odds, preferences.oddsFormat.value);
+  const oddsText = (odds: number | null): string => (odds === null ? "–" : formatOdds(odds, "decimal"));
   return (
     <>
       <p role="status" class={isOver ? "trouble" : ""}>
@@ -126,46 +125,24 @@ function Result({
         {words.worst(formatMoney(then.worstCase), formatMoney(then.margin))}
         {isOver && ` ${words.over}`}
       </p>
-      <div class="scroll">
-        <table class="plain stacked">
-          <NumberColumns
-            first={columns.outcome}
-            numbers={[
-              words.resultNow,
-              words.resultThen,
-              columns.slack,
-              columns.odds,
-              words.oddsThen,
-              columns.cap,
-            ]}
-          />
-          <tbody>
-            {then.outcomes.map((position, at) => (
-              <tr key={position.key}>
-                <th scope="row">{game.outcomes[at]?.label}</th>
-                <td class="number" data-name={words.resultNow}>
-                  {formatMoney(positions[at]?.result ?? 0, { sign: true })}
-                </td>
-                <td class={position.result < 0 ? "number loss" : "number gain"} data-name={words.resultThen}>
-                  {formatMoney(position.result, { sign: true })}
-                </td>
-                <td class="number" data-name={columns.slack}>
-                  {formatMoney(then.margin + position.result)}
-                </td>
-                <td class="number" data-name={columns.odds}>
-                  {oddsText(game.outcomes[at]?.odds ?? null)}
-                </td>
-                <td class="number" data-name={words.oddsThen}>
-                  {oddsText(position.odds)}
-                </td>
-                <td class="number" data-name={columns.cap}>
-                  {formatMoney(position.cap)}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
+      <Table
+        testId="outlook"
+        rows={then.outcomes.map((row, at) => ({ ...row, at }))}
+        keyOf={({ key }) => key}
+        columns={[
+          { name: columns.outcome, kind: "title", cell: ({ at }) => game.outcomes[at]?.label },
+          {
+            name: words.resultNow,
+            kind: "number",
+            cell: ({ at }) => <Signed amount={positions[at]?.result ?? 0} />,
+          },
+          { name: words.resultThen, kind: "number", cell: ({ result }) => <Signed amount={result} /> },
+          { name: columns.slack, kind: "number", cell: ({ result }) => formatMoney(then.margin + result) },
+          { name: columns.odds, kind: "number", cell: ({ at }) => oddsText(game.outcomes[at]?.odds ?? null) },
+          { name: words.oddsThen, kind: "number", cell: ({ odds }) => oddsText(odds) },
+          { name: columns.cap, kind: "number", cell: ({ cap }) => formatMoney(cap) },
+        ]}
+      />
     </>
   );
 }
@@ -174,21 +151,21 @@ function Result({
 function changeOf(type: Kind, key: string, amountText: string, oddsText: string): Change | null {
   if (type === "voidGame") return { type };
   const amount = parseMoney(amountText);
-  const zero = /^0*([.,]0*)?$/.test(amountText) && amountText !== "";
   switch (type) {
     case "bet":
       return amount === null ? null : { type, key, stake: amount };
     case "voidBet": {
-      // Odds have four decimals at most, and a point or a comma.
-      const odds = Number(oddsText.replace(",", "."));
-      return amount === null || !(odds > 1) ? null : { type, key, stake: amount, odds };
+      const odds = parseOdds(oddsText);
+      return amount === null || odds === null ? null : { type, key, stake: amount, odds };
     }
-    case "margin":
-      return amount === null && !zero ? null : { type, margin: amount ?? 0 };
-    case "commission":
-      // Percent with two decimals is basis points, read by the same rule as money.
-      if (amount === null && !zero) return null;
-      return (amount ?? 0) > PERCENT_MAX_BP ? null : { type, commissionBp: amount ?? 0 };
+    case "margin": {
+      const margin = parseMoneyOrZero(amountText);
+      return margin === null ? null : { type, margin };
+    }
+    case "commission": {
+      const commissionBp = parsePercent(amountText);
+      return commissionBp === null || commissionBp > PERCENT_MAX_BP ? null : { type, commissionBp };
+    }
     default:
       return type satisfies never;
   }

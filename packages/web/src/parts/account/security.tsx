@@ -1,0 +1,75 @@
+import type { UserSession } from "@quorumbook/client";
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { commands, notices } from "../../client.ts";
+import { formatTime } from "../../format/time.ts";
+import { security } from "../../strings/security.ts";
+import { problemText, strings } from "../../strings.ts";
+import { Table } from "../controls/table.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { Passkeys } from "./passkeys.tsx";
+import { PasswordForm } from "./password-form.tsx";
+
+const words = security.sessions;
+
+/** The user's password, passkeys and sessions. */
+export function Security() {
+  return (
+    <div>
+      <PasswordForm />
+      <Folded title={security.passkeys.title}>
+        <Passkeys />
+      </Folded>
+      <Folded title={words.title}>
+        <Sessions />
+      </Folded>
+    </div>
+  );
+}
+
+/** Its content makes no request until it is opened. */
+function Folded({ title, children }: { title: string; children: ComponentChildren }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+function Sessions() {
+  const { value, problem, reload } = useAnswer(() => commands.sessions(), []);
+  const end = async ({ id, device }: UserSession): Promise<void> => {
+    const answer = await commands.endSession(id);
+    if (answer.ok) notices.show("good", words.ended(device));
+    else notices.show("bad", problemText(answer.problem));
+    reload();
+  };
+  if (!value) return <p class="quiet">{problem ? problemText(problem) : strings.loading}</p>;
+  return (
+    <Table
+      testId="sessions"
+      rows={value.items}
+      keyOf={(row) => row.id}
+      columns={[
+        { name: words.device, kind: "title", cell: (row) => row.device },
+        { name: words.address, cell: (row) => row.address },
+        { name: words.started, cell: (row) => formatTime(row.startedAt) },
+        { name: words.used, cell: (row) => formatTime(row.usedAt) },
+        {
+          name: words.end,
+          kind: "actions",
+          cell: (row) =>
+            row.isThisOne ? (
+              <span class="badge">{words.thisOne}</span>
+            ) : (
+              <button type="button" class="button small" onClick={() => void end(row)}>
+                {words.end}
+              </button>
+            ),
+        },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,49 @@
+import "../../styles/records.css";
+import type { ComponentChildren } from "preact";
+
+export interface Column<Row> {
+  readonly name: string;
+  readonly cell: (row: Row) => ComponentChildren;
+  /** A `title` names its row. On a phone it takes a whole line, as `wide` and `actions` do. */
+  readonly kind?: "title" | "number" | "wide" | "actions";
+}
+
+export interface TableProps<Row> {
+  readonly columns: readonly Column<Row>[];
+  readonly keyOf: (row: Row) => string | number;
+  readonly testId: string;
+}
+
+/** A table whose rows become cards on a phone. */
+export function Table<Row>({ columns, rows, keyOf, testId }: TableProps<Row> & { rows: readonly Row[] }) {
+  return (
+    <table class="plain stacked records" data-testid={testId}>
+      <thead>
+        <tr>
+          {columns.map(({ name, kind }) => (
+            <th key={name} scope="col" class={kind}>
+              {kind === "actions" ? <span class="visually-hidden">{name}</span> : name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row) => (
+          <tr key={keyOf(row)}>
+            {columns.map(({ name, kind, cell }) =>
+              kind === "title" ? (
+                <th key={name} scope="row">
+                  {cell(row)}
+                </th>
+              ) : (
+                <td key={name} class={kind} data-name={kind === "actions" ? undefined : name}>
+                  {cell(row)}
+                </td>
+              ),
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

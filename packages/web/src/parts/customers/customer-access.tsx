@@ -1,0 +1,56 @@
+import type { Role } from "@quorumbook/client";
+import { commands, notices } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { strings } from "../../strings/staff.ts";
+import { Facts } from "../controls/facts.tsx";
+import { Checkbox, Choice } from "../controls/field.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { ActionButton } from "../staff/action-dialog.tsx";
+import { Panel } from "../staff/panel.tsx";
+
+const words = strings.customers;
+
+/** A user's role, and whether the user can sign in. */
+export function CustomerAccess({ userId }: { userId: string }) {
+  const { value, reload } = useAnswer(() => commands.usersById([userId]), []);
+  const user = value?.items[0];
+  if (!user) return null;
+  return (
+    <Panel title={words.access} tools={<a href={`/admin/access/${userId}`}>{strings.accessLog.title}</a>}>
+      <Facts
+        testId="customer-access"
+        facts={[
+          [words.role, words.roles[user.role]],
+          [words.signIn, user.disabled ? words.blocked : words.allowed],
+        ]}
+      />
+      <div class="button-row">
+        <ActionButton
+          title={words.changeAccess}
+          action={strings.save}
+          hint={words.accessHint}
+          reason="none"
+          onDone={reload}
+          send={({ form }) =>
+            commands.changeUser(userId, {
+              role: formText(form, "role") as Role,
+              disabled: form.has("disabled"),
+            })
+          }
+        >
+          <Choice name="role" label={words.role} choices={words.roles} initial={user.role} />
+          <Checkbox name="disabled" label={words.block} initial={user.disabled} />
+        </ActionButton>
+        <ActionButton
+          title={words.resetPasskeys}
+          action={words.resetPasskeys}
+          hint={words.resetHint}
+          reason="none"
+          isDangerous
+          send={() => commands.resetSecondFactors(userId)}
+          onDone={() => notices.show("good", words.passkeysReset)}
+        />
+      </div>
+    </Panel>
+  );
+}

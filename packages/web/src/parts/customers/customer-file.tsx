@@ -1,0 +1,131 @@
+import type { Customer } from "@quorumbook/client";
+import { book, commands, notices } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { formatTime } from "../../format/time.ts";
+import { strings } from "../../strings/staff.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { ActionButton } from "../staff/action-dialog.tsx";
+import { ExportButton } from "../staff/export-button.tsx";
+import { userName } from "../staff/links.tsx";
+import { PagedTable } from "../staff/paged.tsx";
+import { Figures, Panel, Signed } from "../staff/panel.tsx";
+import { Pending, Trouble } from "../staff/trouble.tsx";
+import { useThrottled } from "../staff/use-throttled.ts";
+import { CustomerAccess } from "./customer-access.tsx";
+import { CustomerBets } from "./customer-bets.tsx";
+import { HouseTerms, OwnLimits } from "./customer-terms.tsx";
+
+const READ_EVERY_MS = 3_000;
+const { columns, customers: words } = strings;
+
+/** Everything about one customer. */
+export function CustomerFile({ userId, betId }: { userId: string; betId: number | undefined }) {
+  const bookIndex = useThrottled(book.book.value?.index, READ_EVERY_MS);
+  const { value: customer, problem, reload } = useAnswer(() => commands.customer(userId), [bookIndex]);
+  if (!customer && problem?.status !== 404) return <Pending problem={problem} />;
+  return (
+    <>
+      <div class="stack">
+        <h2 class="customer-name">{userName(userId)}</h2>
+        {customer ? (
+          <>
+            <Trouble of={problem} />
+            <Money customer={customer} onChange={reload} />
+            <CustomerBets
+              key={betId}
+              userId={userId}
+              betId={betId}
+              revision={`${customer.seq} ${customer.openStake}`}
+              onChange={reload}
+            />
+          </>
+        ) : (
+          <p class="quiet">{words.noAccount}</p>
+        )}
+      </div>
+      <div class="stack customer-side">
+        {customer && (
+          <>
+            <OwnLimits limits={customer.limits} />
+            <HouseTerms customer={customer} onChange={reload} />
+            <Statement customer={customer} />
+          </>
+        )}
+        <CustomerAccess userId={userId} />
+      </div>
+    </>
+  );
+}
+
+function Money({ customer, onChange }: { customer: Customer; onChange: () => void }) {
+  const { userId, balance } = customer;
+  return (
+    <>
+      <p class="quiet">{`${strings.names.account(userId)} · ${words.since(formatTime(customer.openedAt))}`}</p>
+      <div class="page-head">
+        <Figures
+          testId="customer-money"
+          figures={[
+            [columns.balance, formatMoney(balance)],
+            [words.withdrawable, formatMoney(customer.withdrawable)],
+            [words.openStake, formatMoney(customer.openStake)],
+          ]}
+        />
+        {balance < 0 && (
+          <ActionButton
+            title={words.writeOff}
+            action={words.writeOffAmount(formatMoney(-balance))}
+            hint={words.writeOffHint}
+            isDangerous
+            send={({ reason, key }) => commands.writeOff(userId, reason, key)}
+            onDone={({ written }) => {
+              notices.show("good", words.writtenOff(formatMoney(written)));
+              onChange();
+            }}
+          />
+        )}
+      </div>
+    </>
+  );
+}
+
+function Statement({ customer: { userId, seq } }: { customer: Customer }) {
+  const pagesOf = (limit: number) => (cursor: string | null) =>
+    commands.customerTransactions(userId, { cursor, limit });
+  return (
+    <Panel
+      title={words.statement}
+      tools={
+        <ExportButton
+          file={`statement-${userId}.csv`}
+          read={pagesOf(200)}
+          columns={{
+            at: (row) => row.at,
+            cause: (row) => row.cause,
+            betId: (row) => row.betId,
+            gameId: (row) => row.gameId,
+            amount: (row) => ({ money: row.amount }),
+            balance: (row) => ({ money: row.balance }),
+          }}
+        />
+      }
+    >
+      <PagedTable
+        testId="customer-statement"
+        read={pagesOf(10)}
+        inputs={[seq]}
+        keyOf={(row) => row.seq}
+        columns={[
+          {
+            name: columns.what,
+            kind: "title",
+            cell: ({ cause, betId }) => words.movement(words.causes[cause], betId),
+          },
+          { name: columns.time, cell: ({ at }) => formatTime(at) },
+          { name: columns.amount, kind: "number", cell: ({ amount }) => <Signed amount={amount} /> },
+          { name: columns.balance, kind: "number", cell: ({ balance }) => formatMoney(balance) },
+        ]}
+      />
+    </Panel>
+  );
+}

@@ -1,0 +1,89 @@
+import type { Customer, Limits } from "@quorumbook/client";
+import { commands } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { editableMoney, formatMoney } from "../../format/money.ts";
+import { formatTime } from "../../format/time.ts";
+import { editablePercent, parseMoneyOrZero, parsePercent } from "../../format/typed-figures.ts";
+import { strings } from "../../strings/staff.ts";
+import { Facts } from "../controls/facts.tsx";
+import { Field } from "../controls/field.tsx";
+import { ActionButton, type Entered } from "../staff/action-dialog.tsx";
+import { Panel } from "../staff/panel.tsx";
+
+const words = strings.customers;
+
+/** The limits that the customer has set. Admins cannot change them. */
+export function OwnLimits({ limits }: { limits: Limits }) {
+  const amounts = (["deposit", "stake", "loss"] as const).flatMap((kind) =>
+    Object.entries(limits[kind]).map(
+      ([period, amount]) => [words.limit(words.limitKinds[kind], period), formatMoney(amount)] as const,
+    ),
+  );
+  const { excludedUntil } = limits;
+  return (
+    <Panel title={words.limits}>
+      <Facts
+        testId="customer-limits"
+        facts={[...amounts, [words.breakUntil, excludedUntil ? formatTime(excludedUntil) : words.noBreak]]}
+      />
+    </Panel>
+  );
+}
+
+export function HouseTerms({
+  customer: { userId, terms },
+  onChange,
+}: {
+  customer: Customer;
+  onChange: () => void;
+}) {
+  const { stakeMax, shareBp } = terms;
+  const share = shareBp === undefined ? undefined : editablePercent(shareBp);
+  return (
+    <Panel
+      title={words.terms}
+      tools={
+        <ActionButton
+          title={words.changeTerms}
+          action={strings.save}
+          send={(entered) => sendTerms(userId, entered)}
+          onDone={onChange}
+        >
+          <Field
+            name="stakeMax"
+            label={words.stakeMax}
+            hint={words.stakeMaxHint}
+            inputMode="decimal"
+            placeholder={words.asForAll}
+            initial={stakeMax === undefined ? "" : editableMoney(stakeMax)}
+          />
+          <Field
+            name="share"
+            label={words.share}
+            hint={words.shareHint}
+            inputMode="decimal"
+            placeholder={words.asForAll}
+            initial={share}
+          />
+        </ActionButton>
+      }
+    >
+      <Facts
+        testId="customer-terms"
+        facts={[
+          [words.stakeMax, stakeMax === undefined ? words.asForAll : formatMoney(stakeMax)],
+          [words.share, share ?? words.asForAll],
+        ]}
+      />
+    </Panel>
+  );
+}
+
+function sendTerms(userId: string, { form, reason, key }: Entered) {
+  const [stakeText, shareText] = [formText(form, "stakeMax").trim(), formText(form, "share").trim()];
+  const [stakeMax, shareBp] = [parseMoneyOrZero(stakeText), parsePercent(shareText)];
+  if (stakeText !== "" && stakeMax === null) return strings.notMoney(words.stakeMax);
+  if (shareText !== "" && shareBp === null) return strings.notPercent(words.share);
+  const terms = { ...(stakeMax !== null && { stakeMax }), ...(shareBp !== null && { shareBp }) };
+  return commands.setCustomerTerms(userId, terms, reason, key);
+}

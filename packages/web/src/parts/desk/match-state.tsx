@@ -1,0 +1,45 @@
+import type { Fixture } from "@quorumbook/client";
+import { games, serverClock } from "../../client.ts";
+import { formatDay, formatTimeOfDay } from "../../format/time.ts";
+import type { LiveGame } from "../../stores/games.ts";
+import { strings } from "../../strings/staff.ts";
+
+const words = strings.desk;
+
+export function marketsOf({ gameIds }: Fixture): LiveGame[] {
+  return gameIds.flatMap((id) => games.find(id)?.value ?? []);
+}
+
+export function hasResult({ state }: Fixture): boolean {
+  return state === "final" || state === "abandoned";
+}
+
+export function hasStarted({ startsAt }: Fixture): boolean {
+  return Date.parse(startsAt) <= serverClock.now.value;
+}
+
+export function startText(startsAt: string): string {
+  return `${formatDay(Date.parse(startsAt))} ${formatTimeOfDay(Date.parse(startsAt))}`;
+}
+
+/** When a match starts, and where it stands. */
+export function MatchState({ fixture }: { fixture: Fixture }) {
+  const { facts } = fixture;
+  const markets = marketsOf(fixture);
+  const suspended = markets.filter(({ status }) => status === "suspended");
+  const isOpen = markets.some(({ status }) => status === "open");
+  const isRunning = !facts && hasStarted(fixture);
+  return (
+    <small class="match-note">
+      <span>{startText(fixture.startsAt)}</span>
+      {facts && <b>{`${words.states[facts.state]} ${(facts.score ?? facts.halfTime)?.join("–") ?? ""}`}</b>}
+      {isRunning && isOpen && <b class="gain">{words.inPlay}</b>}
+      {isRunning && !isOpen && suspended.length === 0 && <b>{words.awaitsResult}</b>}
+      {suspended.length > 0 && (
+        <b class={isOpen ? "caution" : "caution all-stopped"}>
+          {isOpen ? words.someSuspended(suspended.length) : words.suspended(suspended[0]?.reason)}
+        </b>
+      )}
+    </small>
+  );
+}

@@ -1,0 +1,200 @@
+import type { Facts, FactsPreview, Fixture } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, fixtures, games, notices, offer } from "../../client.ts";
+import { gradesText, marketTitle } from "../../format/desk-markets.ts";
+import { formText } from "../../format/form-text.ts";
+import { formatMoney } from "../../format/money.ts";
+import { isCorrection, placeOf, readFacts } from "../../format/typed-facts.ts";
+import { strings } from "../../strings/staff.ts";
+import { Choice, Field } from "../controls/field.tsx";
+import { Table } from "../controls/table.tsx";
+import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { Signed } from "../staff/panel.tsx";
+import { Pending } from "../staff/trouble.tsx";
+import { usePreview } from "../staff/use-preview.ts";
+import { hasResult, marketsOf } from "./match-state.tsx";
+
+type Graded = FactsPreview["markets"][number];
+
+const { columns, result: words } = strings;
+
+/** One score, or one order of finish, settles all markets of a match. The button confirms exactly the preview. */
+export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; onClose: () => void }) {
+  const fixture = fixtures.find(opened.id) ?? opened;
+  const [form, setForm] = useState<FormData | null>(null);
+  const [outdated, setOutdated] = useState<FactsPreview | null>(null);
+  const prompt = fixture.participants.length > 2 ? words.needsPlaces : words.needsScore;
+  const typed = form ? readFacts(form) : prompt;
+  const facts = typeof typed === "string" ? null : typed;
+  const {
+    value: preview,
+    problem,
+    reload,
+  } = usePreview(JSON.stringify(facts), facts && (() => commands.previewFacts(fixture.id, facts)));
+  const corrects = facts ? isCorrection(fixture.facts, facts) : hasResult(fixture);
+
+  const send = async ({ reason, key }: Entered) => {
+    if (!facts || !preview) return prompt;
+    const answer = await commands.recordFacts(
+      fixture.id,
+      facts,
+      { previewHash: preview.previewHash, ...(reason !== "" && { reason }) },
+      key,
+    );
+    if (!answer.ok && answer.problem.status === 409) {
+      setOutdated(preview);
+      reload();
+      void offer.readFixture(fixture.id);
+    }
+    return answer;
+  };
+  return (
+    <ActionDialog
+      title={words.title(fixture.name)}
+      action={facts && preview ? confirmText(facts, preview, corrects) : strings.admin.settle}
+      hint={hasResult(fixture) ? words.correctionHint : undefined}
+      reason={corrects ? "required" : "none"}
+      isWide
+      disabled={!preview}
+      send={send}
+      onInput={(entered) => {
+        setForm(entered);
+        setOutdated(null);
+      }}
+      onDone={(recorded, index) => {
+        fixtures.put(recorded.fixture, index);
+        notices.show("good", words.recorded(fixture.name, formatMoney(recorded.paid)));
+      }}
+      onClose={onClose}
+    >
+      <FactFields fixture={opened} state={form ? formText(form, "state") : firstState(opened)} />
+      {typeof typed === "string" && <p class="quiet">{typed}</p>}
+      {facts && (preview ? <Preview preview={preview} outdated={outdated} /> : <Pending problem={problem} />)}
+    </ActionDialog>
+  );
+}
+
+function firstState({ state }: Fixture): Facts["state"] {
+  return state === "abandoned" ? state : "final";
+}
+
+function confirmText({ state }: Facts, { markets, paid }: FactsPreview, corrects: boolean): string {
+  if (state === "postponed") return words.postpone;
+  const count = markets.filter(({ change }) => change === "settled" || change === "resettled").length;
+  if (count === 0) return words.recordOnly;
+  return words.confirm(corrects ? words.correct : strings.admin.settle, count, formatMoney(paid));
+}
+
+/** Fields that do not apply are hidden, not removed, so that they keep their text. */
+function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
+  const { facts, participants } = fixture;
+  const markets = marketsOf(fixture);
+  const outrights = markets.filter(({ type }) => type === "outright");
+  const hasScore = participants.length === 2 && (outrights.length === 0 || outrights.length < markets.length);
+  const { halfTime, ...raceEndings } = words.endings;
+  return (
+    <>
+      {outrights.length > 0 && (
+        <fieldset class="places" hidden={state !== "final"}>
+          <legend>{words.places}</legend>
+          {participants.map((name, position) =>
+            outrights.some(({ outcomes }) => outcomes[position]?.withdrawn) ? (
+              <input key={name} type="hidden" name="place" />
+            ) : (
+              <Field
+                key={name}
+                name="place"
+                label={name}
+                inputMode="numeric"
+                initial={placeOf(facts?.order ?? [], position + 1)?.toString()}
+              />
+            ),
+          )}
+        </fieldset>
+      )}
+      <div class="form-pair">
+        {hasScore && (
+          <>
+            <div hidden={state === "halfTime" || state === "postponed"}>
+              <Field
+                name="score"
+                label={state === "abandoned" ? words.scoreThen : words.score}
+                inputMode="decimal"
+                initial={facts?.score?.join("-")}
+              />
+            </div>
+            <div hidden={state === "postponed"}>
+              <Field
+                name="halfTime"
+                label={words.halfTime}
+                inputMode="decimal"
+                initial={facts?.halfTime?.join("-")}
+              />
+            </div>
+          </>
+        )}
+        <Choice
+          name="state"
+          label={words.ending}
+          choices={hasScore ? { ...raceEndings, halfTime } : raceEndings}
+          initial={firstState(fixture)}
+        />
+      </div>
+    </>
+  );
+}
+
+/** @param outdated the preview that the book refused; sums that differ from it are marked */
+function Preview({ preview, outdated }: { preview: FactsPreview; outdated: FactsPreview | null }) {
+  const hasMoved = ({ gameId, paid, bookResult }: Graded): boolean =>
+    outdated?.markets.some(
+      (old) => old.gameId === gameId && (old.paid !== paid || old.bookResult !== bookResult),
+    ) ?? false;
+  return (
+    <>
+      <Table
+        testId="result-preview"
+        rows={preview.markets}
+        keyOf={(row) => row.gameId}
+        columns={[
+          {
+            name: columns.market,
+            kind: "title",
+            cell: (row) => (
+              <>
+                {titleOf(row)} {hasMoved(row) && <mark>{words.moved}</mark>}
+              </>
+            ),
+          },
+          { name: words.wins, cell: (row) => <Winners row={row} /> },
+          { name: words.pays, kind: "number", cell: (row) => row.change !== "open" && formatMoney(row.paid) },
+          {
+            name: columns.house,
+            kind: "number",
+            cell: (row) => row.change !== "open" && <Signed amount={row.bookResult} />,
+          },
+        ]}
+      />
+      <p class="sum" role="status">
+        {words.total(formatMoney(preview.paid))} <Signed amount={preview.bookResult} />
+      </p>
+    </>
+  );
+}
+
+function titleOf({ gameId }: Graded): string {
+  const game = games.peek(gameId);
+  return game ? marketTitle(game) : strings.names.game(gameId);
+}
+
+function Winners({ row: { gameId, change, grades = [] } }: { row: Graded }) {
+  const game = games.peek(gameId);
+  if (change === "open" || change === "same") return <span class="level">{words.unchanged[change]}</span>;
+  if (!game) return null;
+  return (
+    <>
+      {change === "resettled" && game.grades && <del class="level">{gradesText(game, game.grades)}</del>}{" "}
+      {gradesText(game, grades)}
+    </>
+  );
+}

@@ -1,0 +1,147 @@
+import type { ExposedFixture, Fixture } from "@quorumbook/client";
+import { fixtures, games } from "../../client.ts";
+import { lineText } from "../../format/desk-markets.ts";
+import { strings } from "../../strings/staff.ts";
+import { Signed } from "../staff/panel.tsx";
+import { hasResult, hasStarted, MatchState } from "./match-state.tsx";
+import { PriceInput, PriceLine } from "./price-input.tsx";
+import { StopButton } from "./stops.tsx";
+
+/** The sheet shows the first full-time market of each of these types. A match's own page has all markets. */
+const TYPES = ["1x2", "total", "handicap", "bothScore"] as const;
+const words = strings.desk;
+
+interface SheetProps {
+  readonly ticked: readonly number[];
+  readonly reason: string;
+  readonly onTick: (ids: readonly number[]) => void;
+  readonly onResult: (fixture: Fixture) => void;
+}
+
+/** One row a match: its prices, what the house wins on each outcome, and its worst score. */
+export function Sheet({ matches, ...props }: SheetProps & { matches: readonly ExposedFixture[] }) {
+  const isAll = props.ticked.length === matches.length;
+  return (
+    <div class="desk-sheet">
+      <PriceLine />
+      <table data-testid="sheet">
+        <thead>
+          <tr>
+            <td class="tick">
+              <input
+                type="checkbox"
+                aria-label={words.tickAll}
+                checked={isAll}
+                onChange={() => props.onTick(isAll ? [] : matches.map(({ id }) => id))}
+              />
+            </td>
+            <th scope="col">{strings.columns.match}</th>
+            {TYPES.map((type) => (
+              <th key={type} scope="col" data-type={type}>
+                {words.types[type]}
+              </th>
+            ))}
+            <th scope="col" class="worst">
+              {words.worst}
+            </th>
+            <th scope="col" class="row-actions">
+              {words.betting}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {matches.map((match) => (
+            <Row key={match.id} match={match} {...props} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Row({ match, ticked, reason, onTick, onResult }: SheetProps & { match: ExposedFixture }) {
+  const { id } = match;
+  const fixture = fixtures.find(id) ?? match;
+  const isTicked = ticked.includes(id);
+  const shown = TYPES.map((type) => match.games?.find((game) => game.type === type && !game.period)?.id);
+  return (
+    <tr data-testid={`desk-match-${id}`}>
+      <td class="tick">
+        <input
+          type="checkbox"
+          aria-label={words.tick(fixture.name)}
+          checked={isTicked}
+          onChange={() => onTick(isTicked ? ticked.filter((other) => other !== id) : [...ticked, id])}
+        />
+      </td>
+      <th scope="row">
+        <a href={`/admin/matches/${id}`}>{fixture.name}</a> <MatchState fixture={fixture} />
+      </th>
+      {TYPES.map((type, position) => (
+        <td key={type} data-type={type}>
+          {shown[position] !== undefined && <Market gameId={shown[position]} match={match} />}
+          {position === 0 && shown[0] === undefined && (
+            <a href={`/admin/matches/${id}`}>{words.allMarkets(fixture.gameIds.length)}</a>
+          )}
+        </td>
+      ))}
+      <td class="worst">{!hasResult(fixture) && <Worst match={match} />}</td>
+      <td class="row-actions">
+        <div class="button-row">
+          <StopButton fixture={fixture} reason={reason} />
+          <ResultButton fixture={fixture} onClick={() => onResult(fixture)} />
+        </div>
+      </td>
+    </tr>
+  );
+}
+
+function Market({ gameId, match }: { gameId: number; match: ExposedFixture }) {
+  const game = games.find(gameId)?.value;
+  if (!game) return null;
+  const results = match.exposure.markets.find((market) => market.gameId === gameId)?.outcomes;
+  return (
+    <div class="price-cells" translate={false}>
+      {game.line !== undefined && <small class="level">{lineText(game)}</small>}
+      {game.outcomes.map((outcome, position) => (
+        <div key={outcome.key}>
+          <PriceInput game={game} outcome={outcome} column={`${game.type} ${outcome.key}`} />
+          <small>
+            {game.totalStaked > 0 && results?.[position] && !hasResult(match) && (
+              <Signed amount={results[position].result} />
+            )}
+          </small>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function Worst({
+  match: {
+    exposure: { worst },
+    margin = 0,
+  },
+}: {
+  match: ExposedFixture;
+}) {
+  const percent = margin > 0 ? Math.round((Math.max(0, -worst.result) * 100) / margin) : 0;
+  return (
+    <>
+      <strong>{worst.result !== 0 && worst.score?.join("–")}</strong> <Signed amount={worst.result} />
+      <svg aria-hidden="true">
+        <rect width={`${percent}%`} height="100%" />
+      </svg>
+      <small class="level">{words.ofMargin(percent)}</small>
+    </>
+  );
+}
+
+function ResultButton({ fixture, onClick }: { fixture: Fixture; onClick: () => void }) {
+  if (!hasStarted(fixture)) return null;
+  return (
+    <button type="button" class="button small" onClick={onClick}>
+      {hasResult(fixture) ? strings.result.correct : strings.result.open}
+    </button>
+  );
+}

@@ -1,0 +1,145 @@
+// Suspending and resuming: one match, the ticked ones, or everything.
+import type { Answer, Fixture } from "@quorumbook/client";
+import { useEffect, useState } from "preact/hooks";
+import { inParallel } from "../../api/in-parallel.ts";
+import { SafeStorage } from "../../api/storage.ts";
+import { commands, fixtures, notices, preferences, session } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { StopAll, type Stopped, type Tally, takesBets } from "../../stores/stop-all.ts";
+import { problemText, strings } from "../../strings/staff.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { Field } from "../controls/field.tsx";
+import { isTyping } from "../controls/use-shortcuts.ts";
+import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { marketsOf } from "./match-state.tsx";
+
+const storage = new SafeStorage(() => localStorage);
+const words = strings.desk;
+
+export async function changeMatches(
+  ids: readonly number[],
+  action: "suspend" | "resume",
+  reason: string,
+): Promise<void> {
+  const tally: Tally = { done: 0, problems: [] };
+  await inParallel(ids, async (id) => {
+    const answer = await commands.changeFixture(id, action, action === "suspend" ? reason : "");
+    if (!answer.ok) return void tally.problems.push(answer.problem);
+    fixtures.put(answer.value, answer.index);
+    const left = answer.value.games.filter(({ status }) => status === "suspended").length;
+    if (action === "resume" && left > 0) notices.show("plain", words.stillSuspended(answer.value.name, left));
+  });
+  const failure = failureOf(tally);
+  if (failure) notices.show("bad", failure);
+}
+
+function failureOf({ problems }: Tally): string | undefined {
+  return problems[0] && words.someFailed(problems.length, problemText(problems[0]));
+}
+
+/** One press, without a question: after a goal every second counts. */
+export function StopButton({ fixture, reason }: { fixture: Fixture; reason: string }) {
+  const markets = marketsOf(fixture);
+  const action = markets.some(takesBets) ? "suspend" : "resume";
+  if (action === "resume" && !markets.some(({ status }) => status === "suspended")) return null;
+  return (
+    <button
+      type="button"
+      class="button small"
+      onClick={(event) => {
+        // The second half of a double click would resume what the first has suspended.
+        if (event.detail <= 1) void changeMatches([fixture.id], action, reason);
+      }}
+    >
+      {strings.admin[action]}
+    </button>
+  );
+}
+
+/** The reason that bettors see for the next suspensions. */
+export function StopReason({ value, onChange }: { value: string; onChange: (reason: string) => void }) {
+  return (
+    <label class="inline-field">
+      <span>{words.stopReason}</span>
+      <select value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+        {words.reasons.map((reason) => (
+          <option key={reason} value={reason}>
+            {reason}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+export function SuspendAll() {
+  const [stops] = useState(
+    () => new StopAll(commands, storage.list<Stopped>(`quorumbook.stopped.${session.user.peek()?.id}`)),
+  );
+  const [isAsking, setAsking] = useState(false);
+  const [isResuming, setResuming] = useState(false);
+  useEmergencyKey(() => setAsking(true));
+  const suspend = async ({ form }: Entered): Promise<Answer<number> | string> => {
+    const tally = await stops.suspend(formText(form, "reason").trim());
+    return failureOf(tally) ?? { ok: true, value: tally.done, index: 0 };
+  };
+  const resume = async (): Promise<void> => {
+    setResuming(true);
+    const tally = await stops.resume();
+    setResuming(false);
+    const failure = failureOf(tally);
+    notices.show(failure ? "bad" : "good", failure ?? words.resumedAll(tally.done));
+  };
+  const count = stops.stopped.value.length;
+  return (
+    <>
+      {count > 0 && (
+        <BusyButton
+          type="button"
+          class="button small primary"
+          isBusy={isResuming}
+          onClick={() => void resume()}
+        >
+          {words.resumeAll(count)}
+        </BusyButton>
+      )}
+      <button type="button" class="button small danger" aria-keyshortcuts="!" onClick={() => setAsking(true)}>
+        {words.suspendAll} <kbd aria-hidden="true">!</kbd>
+      </button>
+      {isAsking && (
+        <ActionDialog
+          title={words.suspendAll}
+          action={strings.admin.suspend}
+          hint={words.suspendAllHint}
+          reason="none"
+          isDangerous
+          send={suspend}
+          onDone={(done) => notices.show("plain", words.suspendedAll(done))}
+          onClose={() => setAsking(false)}
+        >
+          <Field name="reason" label={strings.reason} initial={words.suspendAllReason} required />
+        </ActionDialog>
+      )}
+    </>
+  );
+}
+
+/** `!` works in a price cell too, because that is where a trader's keyboard is. */
+function useEmergencyKey(onPress: () => void): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (
+        event.key !== "!" ||
+        preferences.shortcuts.peek() === "off" ||
+        document.querySelector("dialog[open]")
+      )
+        return;
+      if (isTyping(event.target) && !(event.target as Element).matches(".price-input, [type=checkbox]"))
+        return;
+      event.preventDefault();
+      onPress();
+    };
+    addEventListener("keydown", onKey);
+    return () => removeEventListener("keydown", onKey);
+  }, []);
+}

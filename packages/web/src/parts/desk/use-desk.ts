@@ -1,0 +1,89 @@
+// Reads the matches that the desk shows. The stream keeps their prices current; their risk is read again after bets.
+import { batch, computed } from "@preact/signals";
+import type { Answer, ExposedFixture, FixtureFilter } from "@quorumbook/client";
+import { readPages } from "../../api/read-pages.ts";
+import { book, commands, fixtures, serverClock } from "../../client.ts";
+import { startOfDay } from "../../format/time.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { useThrottled } from "../staff/use-throttled.ts";
+import { hasResult, hasStarted } from "./match-state.tsx";
+
+export const VIEWS = ["today", "ahead", "toSettle"] as const;
+export type View = (typeof VIEWS)[number];
+export const ROWS_STEP = 50;
+
+const LIST_EVERY_MS = 500;
+const RISK_EVERY_MS = 2_000;
+
+const today = computed(() => startOfDay(serverClock.now.value));
+export const toSettleCount = computed(
+  () => fixtures.all.value.filter((one) => !hasResult(one) && hasStarted(one)).length,
+);
+/** Changes when a match is new, has moved, or has a result or another market. */
+const schedule = computed(() =>
+  fixtures.all.value.map(({ id, startsAt, state, gameIds }) => [id, startsAt, state, gameIds.length]).join(),
+);
+
+/** @param query searches all days, whatever the view */
+export function useDesk(view: View, query: string, most: number) {
+  const changes = useThrottled(
+    `${query} ${today.value} ${toSettleCount.value} ${schedule.value}`,
+    LIST_EVERY_MS,
+  );
+  const bookIndex = useThrottled(book.book.value?.index, RISK_EVERY_MS);
+  const list = useAnswer(() => readMatches(filtersOf(view, query), most, true), [view, most, changes]);
+  const risk = useAnswer(() => readMatches(filtersOf(view, query), most, false), [bookIndex]);
+  const newer = risk.value && list.value && risk.value.index > list.value.index ? risk.value.matches : [];
+  const exposures = new Map(newer.map(({ id, exposure }) => [id, exposure]));
+  return {
+    matches: list.value?.matches.map((match) => ({
+      ...match,
+      exposure: exposures.get(match.id) ?? match.exposure,
+    })),
+    hasMore: list.value?.hasMore ?? false,
+    problem: list.problem ?? risk.problem,
+    reload: list.reload,
+  };
+}
+
+/** Every view includes the earlier matches that still need a result. */
+function filtersOf(view: View, query: string): FixtureFilter[] {
+  if (query !== "") return [{ q: query }];
+  const now = serverClock.now.peek();
+  const time = (at: number): string => new Date(at).toISOString();
+  const unsettled = (to: string) =>
+    (["scheduled", "halfTime", "postponed"] as const).map((state) => ({ state, to }));
+  if (view === "toSettle") return unsettled(time(now + 1));
+  const from = time(startOfDay(now));
+  return [...unsettled(from), { from, to: view === "today" ? time(startOfDay(now, 1) - 1) : undefined }];
+}
+
+async function readMatches(
+  filters: readonly FixtureFilter[],
+  most: number,
+  withMarkets: boolean,
+): Promise<Answer<{ matches: ExposedFixture[]; hasMore: boolean; index: number }>> {
+  const lists = await Promise.all(
+    filters.map((filter) =>
+      readPages(
+        (cursor) => commands.exposedFixtures({ ...filter, cursor, limit: ROWS_STEP, games: withMarkets }),
+        most,
+      ),
+    ),
+  );
+  const found = new Map<number, ExposedFixture>();
+  let hasMore = false;
+  let index = Number.POSITIVE_INFINITY;
+  for (const list of lists) {
+    if (!list.ok) return list;
+    for (const match of list.value.items) found.set(match.id, match);
+    hasMore ||= list.value.nextCursor !== null;
+    index = Math.min(index, list.index);
+  }
+  const matches = [...found.values()].sort((a, b) => a.startsAt.localeCompare(b.startsAt) || a.id - b.id);
+  if (withMarkets)
+    batch(() => {
+      for (const match of matches) fixtures.put(match, index);
+    });
+  return { ok: true, index, value: { matches, hasMore, index } };
+}

@@ -1,0 +1,95 @@
+import type { Rules } from "@quorumbook/client";
+import { commands, rules as knownRules } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { readTerms } from "../../format/game-terms.ts";
+import { editableMoney, formatMoney } from "../../format/money.ts";
+import { editablePercent, parseMoneyOrZero, parsePercent } from "../../format/typed-figures.ts";
+import { strings } from "../../strings/staff.ts";
+import { Facts } from "../controls/facts.tsx";
+import { Checkbox, Choice, Field } from "../controls/field.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { ActionButton, type Entered } from "../staff/action-dialog.tsx";
+import { Panel } from "../staff/panel.tsx";
+import { Pending } from "../staff/trouble.tsx";
+
+const { admin, customers, rules: words } = strings;
+
+export function HouseRules() {
+  const { value: rules, problem, reload } = useAnswer(() => commands.rules(), []);
+  if (!rules) return <Pending problem={problem} />;
+  const { currency, welcome, shareBp, pricing } = rules;
+  const gift = formatMoney(welcome.amount);
+  const onDone = (changed: Rules): void => {
+    knownRules.value = changed;
+    reload();
+  };
+  return (
+    <Panel
+      title={words.title}
+      tools={
+        <ActionButton
+          title={words.change}
+          action={strings.save}
+          hint={words.hint}
+          send={(entered) => sendRules(rules, entered)}
+          onDone={onDone}
+        >
+          <RuleFields rules={rules} />
+        </ActionButton>
+      }
+    >
+      <Facts
+        testId="rules"
+        facts={[
+          [words.currency, currency.code === "XXX" ? words.noCurrency : currency.code],
+          [words.welcome, welcome.stakeFirst ? words.giftToStake(gift) : gift],
+          [customers.share, editablePercent(shareBp)],
+          [words.margin, formatMoney(pricing.margin)],
+          [words.stakeMin, formatMoney(pricing.stakeMin ?? 1)],
+          [admin.strategy, admin.strategies[pricing.strategy] ?? pricing.strategy],
+          [admin.commission, editablePercent(pricing.commissionBp)],
+        ]}
+      />
+    </Panel>
+  );
+}
+
+function RuleFields({ rules: { welcome, shareBp, pricing } }: { rules: Rules }) {
+  const fields = [
+    ["welcome", words.welcome, editableMoney(welcome.amount)],
+    ["share", customers.share, editablePercent(shareBp)],
+    ["margin", words.margin, editableMoney(pricing.margin)],
+    ["stakeMin", words.stakeMin, editableMoney(pricing.stakeMin ?? 1)],
+    ["virtualStake", admin.virtualStake, editableMoney(pricing.virtualStake)],
+    ["commission", admin.commission, editablePercent(pricing.commissionBp)],
+  ] as const;
+  return (
+    <>
+      <div class="form-pair">
+        {fields.map(([name, label, initial]) => (
+          <Field key={name} name={name} label={label} initial={initial} inputMode="decimal" required />
+        ))}
+      </div>
+      <Choice name="strategy" label={admin.strategy} choices={admin.strategies} initial={pricing.strategy} />
+      <Checkbox name="stakeFirst" label={words.stakeFirst} initial={welcome.stakeFirst} />
+    </>
+  );
+}
+
+function sendRules({ pricing }: Rules, { form, reason, key }: Entered) {
+  const amount = parseMoneyOrZero(formText(form, "welcome"));
+  if (amount === null) return strings.notMoney(words.welcome);
+  const shareBp = parsePercent(formText(form, "share"));
+  if (shareBp === null) return strings.notPercent(customers.share);
+  const terms = readTerms(form, 0, pricing);
+  if (typeof terms === "string") return admin.badFigure();
+  return commands.setRules(
+    {
+      welcome: { amount, stakeFirst: form.has("stakeFirst") },
+      shareBp,
+      pricing: { ...pricing, ...terms },
+      reason,
+    },
+    key,
+  );
+}

@@ -1,0 +1,89 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { formText } from "../../format/form-text.ts";
+import { strings } from "../../strings/staff.ts";
+import { Dialog } from "../controls/dialog.tsx";
+import { DialogButton } from "../controls/dialog-button.tsx";
+import { DialogButtons } from "../controls/dialog-buttons.tsx";
+import { Field } from "../controls/field.tsx";
+import { type Sent, useSubmit } from "../controls/use-submit.ts";
+import { Trouble } from "./trouble.tsx";
+
+/** What the admin has entered. */
+export interface Entered {
+  readonly form: FormData;
+  readonly reason: string;
+  /** The admin accepts that the house may lose more than the margin. */
+  readonly force: boolean;
+  readonly key: string;
+}
+
+interface ActionProps<Value> {
+  readonly title: string;
+  /** The text of the button that does it. */
+  readonly action: string;
+  readonly hint?: string | undefined;
+  /** Required unless stated. */
+  readonly reason?: "required" | "optional" | "none";
+  readonly isDangerous?: boolean;
+  readonly isWide?: boolean;
+  readonly disabled?: boolean;
+  readonly send: (entered: Entered) => Sent<Value>;
+  readonly onDone: (value: Value, index: number) => void;
+  readonly onInput?: (form: FormData) => void;
+  readonly children?: ComponentChildren;
+}
+
+/** Asks before an admin's action, and sends it. If it would exceed a game's margin, the dialog asks a second time. */
+export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () => void }) {
+  const { reason = "required", onClose } = props;
+  const [force, setForce] = useState(false);
+  const { isBusy, trouble, onSubmit, clearTrouble } = useSubmit(
+    (form, key) => props.send({ form, key, force, reason: formText(form, "reason").trim() }),
+    (value, index) => {
+      onClose();
+      props.onDone(value, index);
+    },
+  );
+  const mustForce = force || (typeof trouble === "object" && trouble?.code === "margin_exceeded");
+  const onInput = (event: Event): void => {
+    const { name, checked } = event.target as HTMLInputElement;
+    // A refusal and its override hold only for the input that they were about.
+    setForce(name === "force" && checked);
+    if (name !== "force") clearTrouble();
+    props.onInput?.(new FormData(event.currentTarget as HTMLFormElement));
+  };
+  return (
+    <Dialog title={props.title} onClose={onClose}>
+      <form class={props.isWide ? "form action roomy" : "form action"} onSubmit={onSubmit} onInput={onInput}>
+        {props.hint && <p class="quiet">{props.hint}</p>}
+        {props.children}
+        {reason !== "none" && <Field name="reason" label={strings.reason} required={reason === "required"} />}
+        <Trouble of={trouble} />
+        {mustForce && (
+          <label class="choice">
+            <input type="checkbox" name="force" />
+            <span>{strings.admin.force}</span>
+          </label>
+        )}
+        <DialogButtons
+          kind={props.isDangerous ? "danger" : "primary"}
+          action={props.action}
+          isBusy={isBusy}
+          disabled={props.disabled === true || (mustForce && !force)}
+          onClose={onClose}
+        />
+      </form>
+    </Dialog>
+  );
+}
+
+/** A button that opens an `ActionDialog`. @param text of the button; the dialog's title unless stated */
+export function ActionButton<Value>({ text, ...props }: ActionProps<Value> & { text?: string }) {
+  return (
+    <DialogButton
+      text={text ?? props.title}
+      dialog={(close) => <ActionDialog {...props} onClose={close} />}
+    />
+  );
+}

@@ -1,0 +1,37 @@
+// The book knows users by id. This store asks auth-server for their names, many in one request.
+import { type Signal, signal } from "@preact/signals";
+import type { Commands } from "@quorumbook/client";
+
+const IDS_PER_REQUEST = 50;
+
+export class UserNames {
+  readonly #source: Pick<Commands, "usersById">;
+  readonly #names = new Map<string, Signal<string | undefined>>();
+  readonly #wanted = new Set<string>();
+
+  constructor(source: Pick<Commands, "usersById">) {
+    this.#source = source;
+  }
+
+  /** Undefined until the name has arrived; a component that asked is then drawn again. */
+  of(userId: string): string | undefined {
+    if (!this.#names.has(userId) && /^\d{1,15}$/.test(userId)) {
+      this.#names.set(userId, signal(undefined));
+      this.#wanted.add(userId);
+      queueMicrotask(() => void this.#readWanted());
+    }
+    return this.#names.get(userId)?.value;
+  }
+
+  async #readWanted(): Promise<void> {
+    const ids = [...this.#wanted].slice(0, IDS_PER_REQUEST);
+    if (ids.length === 0) return;
+    for (const id of ids) this.#wanted.delete(id);
+    const answer = await this.#source.usersById(ids);
+    for (const id of ids) {
+      const name = this.#names.get(id);
+      if (answer.ok && name) name.value = answer.value.items.find((user) => user.id === id)?.username;
+      else this.#names.delete(id);
+    }
+  }
+}

@@ -1,0 +1,26 @@
+// Sentences that support reads out to a customer.
+export const caller = {
+  open: "Your bet is on the book.",
+  awaitsResult: "Your bet is on the book. We are waiting for the result.",
+  pays: (label: string, amount: string) => `If ${label} wins, you get ${amount}.`,
+  poolPays: (label: string) => `If ${label} wins, you get your share of the pool.`,
+  won: (label: string, paid: string) => `Your bet on ${label} won. We paid ${paid} into your account.`,
+  halfWon: (label: string, paid: string) =>
+    `Half of your bet on ${label} won, and the other half was returned. We paid you ${paid}.`,
+  deadHeat: (label: string, part: string, paid: string) =>
+    `${label} finished in a dead heat, so your bet pays ${part} of the full amount. We paid you ${paid}.`,
+  lost: (label: string, winner: string | undefined) =>
+    `Your bet on ${label} lost.${winner === undefined ? "" : ` The result was: ${winner}.`}`,
+  halfLost: (label: string, paid: string) =>
+    `Half of your bet on ${label} lost. We returned the other half, ${paid}.`,
+  cashedOut: (paid: string) => `You cashed this bet out for ${paid}. The result does not change that.`,
+  withdrawn: (label: string) => `${label} was withdrawn.`,
+  marketVoid: "We cancelled all bets on this market.",
+  push: "The result gave no winner in this market.",
+  betVoid: "We cancelled this bet.",
+  refunded: (stake: string) => `Your stake of ${stake} is back in your account.`,
+  replaced: (id: number) => `We corrected the odds of this bet. Your stake is now on bet ${id}.`,
+  replaces: (id: number) => `This bet replaces bet ${id}, with corrected odds.`,
+  deduction: (percent: number) =>
+    `That is after a deduction of ${percent}% from the winnings, because another runner was withdrawn.`,
+} as const;

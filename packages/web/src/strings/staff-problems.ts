@@ -1,0 +1,32 @@
+// Sentences for refusals, as admins and operators read them.
+import { factNumber, type Problem } from "@quorumbook/client";
+import { formatMoney } from "../format/money.ts";
+import { problems } from "./problems.ts";
+
+const SENTENCES = new Map(
+  Object.entries({
+    ...problems.problems,
+    preview_stale:
+      "The bets have changed since the preview. Check the new figures, or suspend betting first.",
+    drawn_game: "This result is drawn by lot. Only the parties' seeds decide it.",
+    bet_not_found: "There is no bet of this number.",
+    already_settled: "Another result is recorded already. A correction needs a reason.",
+    second_person_required: "Not done yet: a second admin must approve this within 15 minutes.",
+    house_underfunded: "The house cannot cover this margin. Lower it, or add money on the page “House”.",
+  }),
+);
+
+export function problemText(problem: Problem): string {
+  const { code, detail, facts } = problem;
+  if (code === "margin_exceeded") {
+    return `After this, the house could lose more on the game than its margin: ${formatMoney(factNumber(problem, "excess") ?? 0)} more.`;
+  }
+  // The server's sentence says which right is missing.
+  if (code === "forbidden") return detail;
+  const errors = (facts["errors"] ?? []) as readonly { path: string; message: string }[];
+  const unsaid = errors.filter(({ message }) => !detail.includes(message));
+  if (unsaid.length === 0) return SENTENCES.get(code) ?? detail;
+  return unsaid
+    .map(({ path, message }) => `${path.match(/[a-z]+/gi)?.at(-1) ?? "The input"} ${message}.`)
+    .join(" ");
+}

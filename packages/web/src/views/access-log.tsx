@@ -1,0 +1,56 @@
+import type { AccountDeed } from "@quorumbook/client";
+import { commands } from "../client.ts";
+import type { Cell } from "../format/csv.ts";
+import { formatTimeExact } from "../format/time.ts";
+import type { Column } from "../parts/controls/table.tsx";
+import { ExportButton } from "../parts/staff/export-button.tsx";
+import { customerPath, userName } from "../parts/staff/links.tsx";
+import { PagedTable } from "../parts/staff/paged.tsx";
+import { Screen } from "../parts/staff/panel.tsx";
+import { strings } from "../strings/staff.ts";
+
+const { columns, accessLog: words } = strings;
+
+const COLUMNS: readonly Column<AccountDeed>[] = [
+  { name: columns.what, kind: "title", cell: ({ action }) => words.actions[action] ?? action },
+  { name: columns.time, cell: ({ at }) => formatTimeExact(at) },
+  { name: columns.account, cell: ({ user }) => <a href={customerPath(user.id)}>{user.username}</a> },
+  { name: columns.who, cell: ({ actor }) => actor?.username },
+  {
+    name: words.from,
+    kind: "wide",
+    cell: ({ device, address }) => [device, address].filter(Boolean).join(", "),
+  },
+  {
+    name: words.details,
+    kind: "wide",
+    cell: ({ before, after }) => [before, after].filter(Boolean).join(" → "),
+  },
+];
+
+const EXPORTED: Record<string, (entry: AccountDeed) => Cell> = {
+  at: (entry) => entry.at,
+  action: (entry) => entry.action,
+  userId: (entry) => entry.user.id,
+  user: (entry) => entry.user.username,
+  actor: (entry) => entry.actor?.username,
+  device: (entry) => entry.device,
+  address: (entry) => entry.address,
+  before: (entry) => entry.before,
+  after: (entry) => entry.after,
+};
+
+/** Sign-ins, refusals and changes of accounts: of everybody, or of one user. */
+export function AccessLogPage({ userId }: { userId: string | undefined }) {
+  const read = (cursor: string | null) => commands.accountAudit(cursor, userId);
+  return (
+    <Screen
+      title={userId === undefined ? words.title : words.titleOf(userName(userId))}
+      tools={<ExportButton file="access-log.csv" read={read} columns={EXPORTED} />}
+    >
+      <div class="panel">
+        <PagedTable testId="access-log" read={read} columns={COLUMNS} keyOf={(entry) => entry.id} />
+      </div>
+    </Screen>
+  );
+}

@@ -1,0 +1,82 @@
+import { type Approval, readApproval } from "@quorumbook/client";
+import { useEffect, useState } from "preact/hooks";
+import { commands, games, session } from "../client.ts";
+import { fieldText } from "../format/field-text.ts";
+import { formatMoney } from "../format/money.ts";
+import { formatOdds } from "../format/odds.ts";
+import { formatTime } from "../format/time.ts";
+import { BusyButton } from "../parts/controls/busy-button.tsx";
+import { Facts } from "../parts/controls/facts.tsx";
+import { useAnswer } from "../parts/controls/use-answer.ts";
+import { useSubmit } from "../parts/controls/use-submit.ts";
+import { CustomerLink, GameLink, MatchLink, Subject, userName } from "../parts/staff/links.tsx";
+import { Screen } from "../parts/staff/panel.tsx";
+import { Trouble } from "../parts/staff/trouble.tsx";
+import { strings } from "../strings/staff.ts";
+
+const words = strings.approval;
+
+/** Shows the request that another admin has sent as a link, and carries it out. */
+export function ApprovePage() {
+  const [text, setText] = useState(location.hash.slice(1));
+  useEffect(() => {
+    const follow = (): void => setText(location.hash.slice(1));
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
+  }, []);
+  const approval = readApproval(text);
+  return (
+    <Screen title={words.title}>
+      {approval ? <Request key={text} text={text} approval={approval} /> : <Trouble of={words.broken} />}
+    </Screen>
+  );
+}
+
+function Request({ text, approval: { by, path, body, expiresAt } }: { text: string; approval: Approval }) {
+  const [isDone, setDone] = useState(false);
+  const { isBusy, trouble, onSubmit } = useSubmit(
+    () => commands.approve(text),
+    () => setDone(true),
+  );
+  const [kind, id = "", action = ""] = path.split("/").slice(-3);
+  const game = kind === "games" ? games.find(Number(id))?.peek() : undefined;
+  const fields = Object.entries(body)
+    .filter(([name]) => name !== "previewHash")
+    .flatMap(([name, value]) => (name === "facts" ? Object.entries(value ?? {}) : [[name, value] as const]));
+  const isOwn = by === session.user.value?.id;
+  return (
+    <form class="panel form" onSubmit={onSubmit}>
+      <h2>{words.actions[action] ?? path}</h2>
+      {kind === "games" && <GameLink id={Number(id)} />}
+      {kind === "fixtures" && <MatchLink id={Number(id)} />}
+      {kind === "users" && <CustomerLink userId={id} />}
+      {kind === "bets" && <BetSummary betId={Number(id)} />}
+      <Facts
+        testId="approval"
+        facts={[
+          ...fields.map(([name, value]) => [name, fieldText(name, value, game)] as const),
+          [words.askedBy, userName(by)],
+          [words.until, formatTime(expiresAt)],
+        ]}
+      />
+      <Trouble of={isOwn ? words.own : trouble} />
+      <p class="gain" role="status">
+        {isDone && words.done}
+      </p>
+      <BusyButton type="submit" class="button primary" isBusy={isBusy || isDone} disabled={isOwn}>
+        {words.approve}
+      </BusyButton>
+    </form>
+  );
+}
+
+function BetSummary({ betId }: { betId: number }) {
+  const { value: bet } = useAnswer(() => commands.customerBet(betId), []);
+  return (
+    <p>
+      <Subject {...bet} betId={betId} />
+      {bet &&
+        ` · ${bet.label}, ${strings.customers.stakeAt(formatMoney(bet.stake), formatOdds(bet.odds, "decimal"))}`}
+    </p>
+  );
+}

@@ -1,0 +1,158 @@
+import type { Answer, Fixture } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, fixtures, offer } from "../client.ts";
+import { gradesText, isUndecided, marketTitle, overround } from "../format/desk-markets.ts";
+import { formText } from "../format/form-text.ts";
+import { formatMoney } from "../format/money.ts";
+import { formatPercent } from "../format/odds.ts";
+import { DialogButton } from "../parts/controls/dialog-button.tsx";
+import { Checkbox, Field } from "../parts/controls/field.tsx";
+import { StatusBadge } from "../parts/controls/status-badge.tsx";
+import { Table } from "../parts/controls/table.tsx";
+import { formTime, TimeInput } from "../parts/controls/time-input.tsx";
+import { useAnswer } from "../parts/controls/use-answer.ts";
+import { hasResult, MatchState, marketsOf } from "../parts/desk/match-state.tsx";
+import { PriceInput, PriceLine } from "../parts/desk/price-input.tsx";
+import { ResultDialog } from "../parts/desk/result-dialog.tsx";
+import { StopButton, StopReason } from "../parts/desk/stops.tsx";
+import { StatusButton } from "../parts/house/game-actions.tsx";
+import { useExposure } from "../parts/house/use-exposure.ts";
+import { VoidBetsButton } from "../parts/house/void-bets.tsx";
+import { WithdrawButton } from "../parts/house/withdraw-outcome.tsx";
+import { ActionButton } from "../parts/staff/action-dialog.tsx";
+import { Screen, Signed } from "../parts/staff/panel.tsx";
+import { Pending } from "../parts/staff/trouble.tsx";
+import type { LiveGame } from "../stores/games.ts";
+import { problemText, strings } from "../strings/staff.ts";
+
+const RISK_EVERY_MS = 2_000;
+const { columns, desk: words } = strings;
+
+/** One match or race with all its markets, a row for each outcome. */
+export function DeskMatchPage({ fixtureId }: { fixtureId: number }) {
+  const fixture = fixtures.find(fixtureId);
+  const { value: isRead, problem } = useAnswer(() => offer.readFixture(fixtureId), [fixture?.gameIds.length]);
+  const [reason, setReason] = useState<string>(words.reasons[0]);
+  if (!fixture || !isRead) return <Pending problem={problem} />;
+  const markets = marketsOf(fixture);
+  return (
+    <Screen title={fixture.name} tools={<a href={`/matches/${fixtureId}`}>{strings.admin.publicPage}</a>}>
+      <MatchState fixture={fixture} />
+      <div class="desk-tools" data-testid="match-actions">
+        <StopButton fixture={fixture} reason={reason} />
+        {!hasResult(fixture) && <StopReason value={reason} onChange={setReason} />}
+        <DialogButton
+          text={hasResult(fixture) ? strings.result.correct : strings.result.open}
+          kind="primary"
+          dialog={(close) => <ResultDialog fixture={fixture} onClose={close} />}
+        />
+        {!hasResult(fixture) && <ChangeStart fixture={fixture} />}
+        <WithdrawButton markets={markets} />
+        <VoidBetsButton markets={markets} />
+      </div>
+      <PriceLine />
+      <div class="desk-markets">
+        {markets.map((game) => (
+          <Market key={game.id} game={game} />
+        ))}
+      </div>
+    </Screen>
+  );
+}
+
+function Market({ game }: { game: LiveGame }) {
+  const { exposure } = useExposure(game, RISK_EVERY_MS);
+  const book = overround(
+    game.outcomes.map(({ odds }) => odds),
+    game.places,
+  );
+  const resultOf = (key: string) => exposure?.outcomes.find((outcome) => outcome.key === key)?.result;
+  return (
+    <section class="panel" data-testid={`desk-market-${game.id}`}>
+      <div class="desk-tools">
+        <h2>
+          <a href={`/admin/games/${game.id}`}>{marketTitle(game)}</a>
+        </h2>
+        <span class="quiet">{game.grades ? gradesText(game, game.grades) : formatPercent(book)}</span>
+        <StatusBadge status={game.status} />
+        <StatusButton game={game} />
+      </div>
+      <Table
+        testId="market-outcomes"
+        rows={game.outcomes}
+        keyOf={({ key }) => key}
+        columns={[
+          {
+            name: columns.outcome,
+            kind: "title",
+            cell: ({ label, withdrawn, deduction }) =>
+              withdrawn ? (
+                <>
+                  <del>{label}</del> <span class="badge">{strings.admin.withdrawn(deduction)}</span>
+                </>
+              ) : (
+                label
+              ),
+          },
+          {
+            name: columns.odds,
+            kind: "number",
+            cell: (outcome) => <PriceInput game={game} outcome={outcome} column="price" />,
+          },
+          { name: columns.staked, kind: "number", cell: ({ staked }) => formatMoney(staked) },
+          {
+            name: columns.result,
+            kind: "number",
+            cell: ({ key, withdrawn }) =>
+              exposure && isUndecided(game) && !withdrawn ? <Signed amount={resultOf(key) ?? 0} /> : "–",
+          },
+        ]}
+      />
+    </section>
+  );
+}
+
+function ChangeStart({ fixture }: { fixture: Fixture }) {
+  return (
+    <ActionButton
+      title={words.changeStart}
+      action={strings.save}
+      hint={words.changeStartHint}
+      reason="none"
+      send={({ form }) => sendStart(fixture, form)}
+      onDone={() => void offer.readFixture(fixture.id)}
+    >
+      <TimeInput name="startsAt" label={columns.start} initial={fixture.startsAt} required />
+      <Checkbox name="inPlay" label={words.takesBetsInPlay} initial={fixture.inPlay} />
+      <Field
+        name="delay"
+        label={words.delay}
+        inputMode="decimal"
+        initial={String(fixture.delayMs / 1000)}
+        required
+      />
+    </ActionButton>
+  );
+}
+
+async function sendStart(
+  { ref, competition, participants, name, startsAt }: Fixture,
+  form: FormData,
+): Promise<Answer<unknown> | string> {
+  const delayMs = Math.round(Number(formText(form, "delay").replace(",", ".")) * 1000);
+  if (!(delayMs >= 0 && delayMs <= 30_000)) return words.badDelay;
+  const answer = await commands.importFixtures([
+    {
+      ref,
+      competition,
+      participants,
+      name,
+      startsAt,
+      ...formTime(form, "startsAt"),
+      inPlay: form.has("inPlay"),
+      delayMs,
+    },
+  ]);
+  const item = answer.ok ? answer.value.items[0] : undefined;
+  return item?.result === "refused" ? problemText({ ...item, status: 400, facts: item }) : answer;
+}

@@ -1,0 +1,92 @@
+import type { KeyScope, ProgramKey } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands } from "../client.ts";
+import { formText } from "../format/form-text.ts";
+import { formatCount } from "../format/number.ts";
+import { formatTime } from "../format/time.ts";
+import { Choice, Field } from "../parts/controls/field.tsx";
+import type { Column } from "../parts/controls/table.tsx";
+import { formTime, TimeInput } from "../parts/controls/time-input.tsx";
+import { ActionButton, type Entered } from "../parts/staff/action-dialog.tsx";
+import { CopyField } from "../parts/staff/copy-field.tsx";
+import { PagedTable } from "../parts/staff/paged.tsx";
+import { Screen } from "../parts/staff/panel.tsx";
+import { strings } from "../strings/staff.ts";
+
+const words = strings.keys;
+
+const COLUMNS: readonly Column<ProgramKey>[] = [
+  { name: words.name, kind: "title", cell: ({ name }) => name },
+  { name: words.scope, cell: ({ scope }) => words.scopes[scope] },
+  { name: strings.columns.account, cell: ({ username }) => username },
+  { name: words.ends, cell: ({ expiresAt }) => formatTime(expiresAt) },
+  { name: words.lastUsed, cell: ({ lastUsedAt }) => (lastUsedAt ? formatTime(lastUsedAt) : words.never) },
+  { name: words.uses, kind: "number", cell: ({ uses }) => formatCount(uses) },
+];
+
+/** Long-lived keys of feeds and bots. */
+export function KeysPage() {
+  const [created, setCreated] = useState<(ProgramKey & { key: string }) | null>(null);
+  const [ended, setEnded] = useState<readonly string[]>([]);
+  const endButton = ({ id, name }: ProgramKey) => (
+    <ActionButton
+      text={words.end}
+      title={words.endTitle(name)}
+      action={words.end}
+      hint={words.endHint}
+      reason="none"
+      isDangerous
+      send={() => commands.endKey(id)}
+      onDone={() => setEnded([...ended, id])}
+    />
+  );
+  return (
+    <Screen
+      title={words.title}
+      tools={
+        <ActionButton
+          title={words.create}
+          action={words.create}
+          reason="none"
+          send={create}
+          onDone={(key) => setCreated(key)}
+        >
+          <Field name="name" label={words.name} required />
+          <Choice name="scope" label={words.scope} choices={words.scopes} />
+          <Field name="user" label={words.user} hint={words.userHint} />
+          <TimeInput name="expiresAt" label={words.endsAt} />
+        </ActionButton>
+      }
+    >
+      <p class="quiet">{words.intro}</p>
+      {created && !ended.includes(created.id) && (
+        <div class="panel" role="alert">
+          <CopyField label={words.copyNow(created.name)} text={created.key} />
+        </div>
+      )}
+      <div class="panel">
+        <PagedTable
+          testId="keys"
+          read={(cursor) => commands.keys(cursor)}
+          inputs={[created, ended]}
+          empty={words.none}
+          keyOf={({ id }) => id}
+          columns={[...COLUMNS, { name: words.end, kind: "actions", cell: endButton }]}
+        />
+      </div>
+    </Screen>
+  );
+}
+
+async function create({ form }: Entered) {
+  const username = formText(form, "user").trim();
+  const user = username === "" ? null : await commands.userNamed(username);
+  if (user?.ok === false) return user;
+  if (user?.value === null) return strings.ticker.noAccount(username);
+  return await commands.createKey({
+    name: formText(form, "name").trim(),
+    scope: formText(form, "scope") as KeyScope,
+    ...formTime(form, "expiresAt"),
+    ...(user && { userId: user.value.id }),
+  });
+}

@@ -5,7 +5,7 @@ import { account, commands, moveMoney, notices, session } from "../client.ts";
 import { formatMoney, parseMoney } from "../format/money.ts";
 import { BreakForm } from "../parts/account/break-form.tsx";
 import { LimitsForm } from "../parts/account/limits-form.tsx";
-import { PasswordForm } from "../parts/account/password-form.tsx";
+import { Security } from "../parts/account/security.tsx";
 import { Statement } from "../parts/account/statement.tsx";
 import { useReading } from "../parts/controls/use-reading.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
@@ -136,7 +136,7 @@ function Profile() {
         {strings.account.signedInAs(user.username)}
         {user.role !== "bettor" && ` (${user.role})`}
       </p>
-      <PasswordForm />
+      <Security />
       <p class="button-row">
         <button type="button" class="button" onClick={() => void session.logout()}>
           {strings.account.logout}

@@ -4,8 +4,7 @@ import { formText } from "../format/form-text.ts";
 import { PasswordField } from "../parts/account/password-field.tsx";
 import { type PendingLogin, SecondStep } from "../parts/account/second-step.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { security } from "../strings/security.ts";
-import { problemText } from "../strings.ts";
+import { problemText, strings } from "../strings.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 
 /** Sign-in and registration. Shown at its own address, and in place of any page that takes an account. */
@@ -14,7 +13,7 @@ export function LoginPage() {
   const busy = useSignal(false);
   const pending = useSignal<PendingLogin | null>(null);
   const trouble = useSignal("");
-  const words = security.login;
+  const words = strings.login;
   useTitle(registering.value ? words.registerTitle : words.title);
 
   const submit = async (event: SubmitEvent): Promise<void> => {

@@ -37,8 +37,7 @@ describe("two bettors and an admin", () => {
     await suite.admin.getByRole("button", { name: "Close betting" }).click();
     await suite.admin.getByRole("dialog").getByRole("button", { name: "Close betting" }).click();
     await suite.admin.getByRole("button", { name: "Settle" }).click();
-    await suite.admin.getByTestId("settle-form").getByLabel("Draw").check();
-    await suite.admin.getByRole("button", { name: "Preview" }).click();
+    await suite.admin.getByRole("dialog").getByLabel("Draw").check();
     await eventually(() => suite.admin.getByTestId("settle-preview").textContent()).toContain(promised);
     await suite.admin.getByRole("button", { name: "Settle now" }).click();
 
@@ -108,11 +107,10 @@ test("a wrong result is settled anew, and a void game gives the stakes back", as
   await act("Close betting", () => dialog.getByRole("button", { name: "Close betting" }).click());
   await act("Settle", async () => {
     await dialog.getByLabel("No").check();
-    await dialog.getByRole("button", { name: "Preview" }).click();
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
   await anna.getByText(/Bet \d+ lost/).waitFor();
-  await act("Settle anew", async () => {
+  await act("Correct the result", async () => {
     await dialog.getByLabel("Yes").check();
     await dialog.getByLabel("Reason").fill("typing error");
     await dialog.getByRole("button", { name: "Settle now" }).click();
@@ -148,7 +146,6 @@ test("a virtual game's draw is shown in motion to who watches, at rest to who co
   await suite.admin.getByRole("dialog").getByRole("button", { name: "Close betting" }).click();
   await suite.admin.getByRole("button", { name: "Settle" }).click();
   await suite.admin.getByRole("dialog").getByLabel("Bravo").check();
-  await suite.admin.getByRole("button", { name: "Preview" }).click();
   await suite.admin.getByRole("button", { name: "Settle now" }).click();
   await eventually(() => show.getAttribute("data-reveal")).toBe("running");
   expect(await show.textContent()).not.toContain("Bravo wins.");
@@ -159,7 +156,7 @@ test("a virtual game's draw is shown in motion to who watches, at rest to who co
 
   // Nobody wins a dead heat or a push alone, and there is no race to show.
   const settleAnew = async (pick: () => Promise<void>): Promise<void> => {
-    await suite.admin.getByRole("button", { name: "Settle anew" }).click();
+    await suite.admin.getByRole("button", { name: "Correct the result" }).click();
     await pick();
     await suite.admin.getByRole("dialog").getByLabel("Reason").fill("photo finish");
     await suite.admin.getByRole("button", { name: "Settle now" }).click();
@@ -184,7 +181,7 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
   await register(anna);
   const gameId = await newGame(["Yes", "No"]);
   await suite.admin.goto("/admin");
-  await suite.admin.getByTestId(`admin-game-${gameId}`).waitFor();
+  await suite.admin.getByTestId("ticker").waitFor();
   await bet(anna, gameId, "opt1", "20");
   await anna.getByText(/Bet \d+ placed/).waitFor();
   const ticker = suite.admin.getByTestId("ticker");

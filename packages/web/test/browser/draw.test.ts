@@ -13,7 +13,7 @@ const tone = (page: Page) => verdict(page).getAttribute("data-tone");
 
 /** Opens a game with commitments of these seeds through the admin page. @returns its id */
 async function openDrawnGame(admin: Page, question: string, seeds: readonly Buffer[]): Promise<number> {
-  await admin.goto("/admin");
+  await admin.goto("/admin/games");
   await admin.getByText("New game").click();
   await admin.getByLabel("Question").fill(question);
   await admin.locator("select[name=category]").selectOption("virtual");
@@ -59,7 +59,6 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   // Nobody settles it by hand, an admin neither.
   await suite.admin.getByRole("button", { name: "Settle" }).click();
   await suite.admin.getByRole("radio", { name: "Red" }).check();
-  await suite.admin.getByRole("button", { name: "Preview" }).click();
   await suite.admin.getByRole("button", { name: "Settle now" }).click();
   await suite.admin.getByText(/the parties' seeds decide it/).waitFor();
   await suite.admin.keyboard.press("Escape");

@@ -139,7 +139,9 @@ function StepDialog<Value>({
       <form class="form" onSubmit={onSubmit}>
         {children}
         <p class="trouble" role="alert">
-          {typeof trouble === "string" ? trouble : trouble?.detail}
+          {typeof trouble === "string"
+            ? trouble
+            : trouble && (trouble.code === "forbidden" ? trouble.detail : problemText(trouble))}
         </p>
         <DialogButtons kind="primary" action={action} isBusy={isBusy} onClose={onClose} />
       </form>

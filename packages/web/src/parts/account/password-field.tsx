@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { type Strength, strengthOf } from "../../format/password-strength.ts";
-import { security } from "../../strings/security.ts";
+import { strings } from "../../strings.ts";
 
 const STEPS: Record<Strength, number> = { tooShort: 0, weak: 1, fair: 2, good: 3 };
 
@@ -13,7 +13,7 @@ export function PasswordField(props: {
 }) {
   const shown = useSignal(false);
   const typed = useSignal("");
-  const words = security.password;
+  const words = strings.password;
   // Preact's types want a field that is of one kind for good.
   const kind = (shown.value ? "text" : "password") as "password";
   const strength = strengthOf(typed.value);

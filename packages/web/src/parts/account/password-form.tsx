@@ -1,8 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { commands, notices, session } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
-import { security } from "../../strings/security.ts";
-import { problemText } from "../../strings.ts";
+import { problemText, strings } from "../../strings.ts";
 import { PasswordField } from "./password-field.tsx";
 
 /** A new password ends all sessions, this one too. */
@@ -16,20 +15,20 @@ export function PasswordForm() {
       trouble.value = problemText(answer.problem);
       return;
     }
-    notices.show("good", security.password.changed);
+    notices.show("good", strings.account.passwordChanged);
     session.forget();
   };
   return (
     <details>
-      <summary>{security.password.title}</summary>
+      <summary>{strings.account.password}</summary>
       <form class="form" onSubmit={(event) => void submit(event)}>
-        <PasswordField name="current" label={security.password.current} />
-        <PasswordField name="new" label={security.password.new} isNew />
+        <PasswordField name="current" label={strings.account.currentPassword} />
+        <PasswordField name="new" label={strings.account.newPassword} isNew />
         <p class="trouble" role="alert">
           {trouble.value}
         </p>
         <button type="submit" class="button">
-          {security.password.change}
+          {strings.account.change}
         </button>
       </form>
     </details>

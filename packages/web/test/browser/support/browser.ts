@@ -106,7 +106,7 @@ export async function createGame(
   outcomes: readonly string[],
   category: "real" | "virtual" = "real",
 ): Promise<number> {
-  await admin.goto("/admin");
+  await admin.goto("/admin/games");
   await admin.getByText("New game").click();
   await admin.getByLabel("Question").fill(question);
   await admin.locator("select[name=category]").selectOption(category);

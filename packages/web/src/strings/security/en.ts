@@ -1,0 +1,43 @@
+export const en = {
+  secondStep: {
+    title: "Confirm that it is you",
+    usePasskey: "Use my passkey",
+    code: "Recovery code",
+    codeHint: "If you do not have your passkey with you. Each code works once.",
+    useCode: "Use this code",
+    wrongCode: "This recovery code is wrong, or was used before.",
+    wrongPasskey: "The passkey was not accepted. Try again.",
+  },
+  sessions: {
+    title: "Where you are signed in",
+    device: "Device",
+    address: "Address",
+    started: "Signed in",
+    used: "Last used",
+    thisOne: "This device",
+    end: "End session",
+    ended: (device: string) => `The session on ${device} has ended.`,
+  },
+  passkeys: {
+    title: "Passkeys",
+    intro: "With a passkey, signing in needs your phone, laptop or security key as well as your password.",
+    required: "Admins need a passkey here. Without one they have only the rights of a bettor.",
+    name: "Name of the passkey",
+    nameExample: "My phone",
+    added: "Added",
+    password: "Your password",
+    add: "Add a passkey",
+    remove: "Remove",
+    removeTitle: (name: string) => `Remove the passkey “${name}”?`,
+    removeHint: "If it is your last one, your recovery codes end too, and the password alone signs you in.",
+    renew: "New recovery codes",
+    codesLeft: (count: number) => `Recovery codes left: ${count}.`,
+    codesHint:
+      "Keep these recovery codes in a safe place. Each replaces your passkey once. They are not shown again.",
+    save: "Save as a file",
+    unsupported:
+      "Passkeys need a current browser, and an https address or localhost. An IP address does not work.",
+    duplicate: "This device already has a passkey for your account.",
+    cancelled: "The device gave no passkey. Try again.",
+  },
+};

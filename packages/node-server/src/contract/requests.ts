@@ -155,7 +155,7 @@ export const WithdrawBody = closed({
   reason: Text,
   force: Type.Optional(Type.Boolean()),
   deduction: Type.Optional(
-    Type.Union([Type.Integer(), Type.Literal("rule4")], {
+    Type.Union([Type.Integer({ minimum: 0, maximum: 90 }), Type.Literal("rule4")], {
       description: "Percent taken off the winnings of earlier bets: a multiple of 5 up to 90",
     }),
   ),

@@ -88,7 +88,16 @@ describe("a command that a request became", () => {
   it.each<
     [string, fc.Arbitrary<unknown>, (body: unknown) => Parameters<typeof encodeCommand>[0] | undefined]
   >([
-    ["a game", game, (body) => (games.accepts(body) ? orRefused(() => gameCommand(body, asker)) : undefined)],
+    [
+      "a game",
+      game,
+      (body) => (games.accepts(body) ? orRefused(() => gameCommand(body, asker, 2)) : undefined),
+    ],
+    [
+      "a game at version 1",
+      game,
+      (body) => (games.accepts(body) ? orRefused(() => gameCommand(body, asker, 1)) : undefined),
+    ],
     ["a bet", bet, (body) => (bets.accepts(body) ? orRefused(() => betCommand(body, asker)) : undefined)],
     [
       "limits",

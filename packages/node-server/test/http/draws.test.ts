@@ -83,6 +83,8 @@ describe("a drawn game", () => {
     const duties = {
       log: node.log,
       book: () => node.node.services.machine.book,
+      logVersion: () => 2,
+      rules: {},
       bankroll: 1,
       now: () => time,
       onDelay: () => undefined,

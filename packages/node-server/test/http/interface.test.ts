@@ -11,7 +11,7 @@ let gameId: number;
 beforeAll(async () => {
   node = await startMemoryNode();
   gameId = await node.openGame();
-  for (const user of ["ann", "admin", "op"]) await node.get("/api/balance", { as: user });
+  for (const user of ["ann", "admin", "op", "1"]) await node.get("/api/balance", { as: user });
 });
 afterAll(() => node.close());
 
@@ -65,6 +65,29 @@ const ROUTES: readonly RouteCase[] = [
   route("GET", "/api/admin/games/1/terms", "admin"),
   route("GET", "/api/admin/audit", "admin"),
   route("GET", "/api/admin/statement", "admin"),
+  route("GET", "/api/fixtures", "anyone"),
+  route("GET", "/api/fixtures/1", "anyone"),
+  route("GET", "/api/rules", "anyone"),
+  route("GET", "/api/admin/fixtures", "admin"),
+  route("GET", "/api/admin/users/1", "admin"),
+  route("GET", "/api/admin/users/1/bets", "admin"),
+  route("GET", "/api/admin/users/1/transactions", "admin"),
+  route("GET", "/api/admin/games/1/bets", "admin"),
+  route("GET", "/api/admin/bets/1", "admin"),
+  route("POST", "/api/fixtures", "admin", {
+    fixtures: [{ ref: "r", competition: "c", participants: ["a", "b"], startsAt: "2999-01-01T00:00:00Z" }],
+  }),
+  route("POST", "/api/fixtures/1/suspend", "admin", {}),
+  route("POST", "/api/fixtures/1/resume", "admin", {}),
+  route("POST", "/api/fixtures/1/facts/preview", "admin", { facts: { state: "postponed" } }),
+  route("POST", "/api/fixtures/1/facts", "admin", { facts: { state: "postponed" } }),
+  route("PUT", "/api/games/1/prices", "admin", { odds: [2, 3, 4] }),
+  route("POST", "/api/games/1/reschedule", "admin", { reason: "r" }),
+  route("POST", "/api/games/1/void-bets", "admin", { from: "2999-01-01T00:00:00Z", reason: "r" }),
+  route("POST", "/api/games/1/resettle/preview", "admin", { push: true }),
+  route("PUT", "/api/admin/rules", "admin", { reason: "r" }),
+  route("PUT", "/api/admin/users/1/terms", "admin", { reason: "r" }),
+  route("POST", "/api/admin/users/1/write-off", "admin", { reason: "r" }),
   route("POST", "/api/cluster/learners", "operator", { nodeId: "node9", address: "127.0.0.1:8109" }),
   route("POST", "/api/cluster/members/node1/promote", "operator", {}),
   route("DELETE", "/api/cluster/members/node1", "operator"),
@@ -116,7 +139,7 @@ describe("every route", () => {
       expectProblem(await call({ body: "{" }), 400, "invalid_request");
       expectProblem(await call({ body: "[]" }), 400, "invalid_request");
       expectProblem(await call({ body: '"text"' }), 400, "invalid_request");
-      const large = { ...body, colour: "b".repeat(70_000) };
+      const large = { ...body, colour: "b".repeat(url === "/api/fixtures" ? 2 ** 20 : 70_000) };
       expectProblem(await call({ body: large }), 413, "payload_too_large");
       const typed = (type: string) => call({ body: JSON.stringify(body), headers: { "content-type": type } });
       expectProblem(await typed("text/plain"), 415, "unsupported_media_type");

@@ -16,7 +16,14 @@ beforeEach(async () => {
   log = new MemoryLog(machine, Date.now);
   gateway = new CommandGateway(log, machine);
   const book = () => machine.book;
-  await performDuties({ log, book, bankroll: 1_000, onDelay: () => undefined });
+  await performDuties({
+    log,
+    book,
+    logVersion: () => 1,
+    rules: {},
+    bankroll: 1_000,
+    onDelay: () => undefined,
+  });
 });
 
 async function codeOf(asked: Promise<unknown> | undefined): Promise<string> {

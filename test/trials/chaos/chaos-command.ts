@@ -113,7 +113,8 @@ async function perform(
     say,
   };
   say(`starting ${NODES} machines, with all that is theirs in ${folder}`);
-  const system = await ChaosSystem.open(site, { nginx });
+  const withDatabase = possible.some(({ needs }) => needs.includes("database"));
+  const system = await ChaosSystem.open(site, { nginx, withDatabase });
   let leaving = false;
   const leave = (): void => {
     if (leaving) return;

@@ -9,6 +9,7 @@ export interface KindReport {
   readonly count: number;
   readonly heldMs: Spread;
   readonly outageMs: Spread;
+  readonly waitedMs: Spread;
   readonly recoveryMs: Spread;
   readonly refused: number;
   readonly open: number;
@@ -63,6 +64,7 @@ function kindOf(fault: string, felt: readonly Felt[]): KindReport {
     count: felt.length,
     heldMs: spread(({ heldMs }) => heldMs),
     outageMs: spread(({ outageMs }) => outageMs),
+    waitedMs: spread(({ waitedMs }) => waitedMs),
     recoveryMs: spread(({ recoveryMs }) => recoveryMs),
     refused: felt.reduce((sum, { refused }) => sum + refused, 0),
     open: felt.reduce((sum, { open }) => sum + open, 0),
@@ -80,11 +82,12 @@ export function reportTable(report: ChaosReport): string {
       String(kind.count),
       spread(kind.heldMs),
       spread(kind.outageMs),
+      spread(kind.waitedMs),
       spread(kind.recoveryMs),
       String(kind.refused),
       String(kind.open),
     ]);
-  const head = ["fault", "times", "held", "no write", "until whole", "refused", "unknown"];
+  const head = ["fault", "times", "held", "no write", "longest wait", "until whole", "refused", "unknown"];
   const facts = [
     ["seed", `${report.seed}, ${report.rounds} rounds in ${report.seconds} s`],
     ["operations", `${report.operations}, of them ${report.acknowledged} writes acknowledged`],

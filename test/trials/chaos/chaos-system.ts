@@ -15,6 +15,7 @@ import { CommandError, sourceFlags, until } from "@quorumbook/system/command";
 import { Session } from "../crowd/session.ts";
 import { runProgram } from "../system/run-program.ts";
 import type { BettingSystem } from "../system/trial-system.ts";
+import { type AccountsDatabase, openAccountsDatabase } from "./accounts-database.ts";
 import { HUB, Machine, RAFT_PORT, type Site } from "./machine.ts";
 
 /** Where the entry point and auth-server are: in the middle, which no fault touches. */
@@ -31,6 +32,8 @@ const LEADER_MS = 30_000;
 export class ChaosSystem implements BettingSystem {
   readonly entry: string;
   readonly machines: readonly Machine[];
+  /** Undefined if no fault needs it; the accounts are then in a file. */
+  readonly database: AccountsDatabase | undefined;
   readonly #auth: ManagedProcess;
   readonly #entryPoint: ManagedProcess;
   readonly #authEnv: Readonly<Record<string, string>>;
@@ -41,7 +44,9 @@ export class ChaosSystem implements BettingSystem {
     machines: readonly Machine[],
     settings: Readonly<Record<string, string>>,
     nginx: boolean,
+    database: AccountsDatabase | undefined,
   ) {
+    this.database = database;
     const middle = `${site.network}.${MIDDLE}`;
     this.entry = `http://${middle}:${ENTRY_PORT}`;
     this.machines = machines;
@@ -54,6 +59,7 @@ export class ChaosSystem implements BettingSystem {
       QUORUMBOOK_HOST: middle,
       QUORUMBOOK_AUTH_PORT: String(AUTH_PORT),
       QUORUMBOOK_AUTH_DATA: folder("auth"),
+      ...(database && { DATABASE_URL: database.url }),
     };
     const run = (name: string, program: string, env: Readonly<Record<string, string>>, readyUrl: string) =>
       new ManagedProcess(
@@ -77,7 +83,10 @@ export class ChaosSystem implements BettingSystem {
   }
 
   /** Builds and starts everything; resolves once all of it is ready. */
-  static async open(site: Site, { nginx }: { readonly nginx: boolean }): Promise<ChaosSystem> {
+  static async open(
+    site: Site,
+    { nginx, withDatabase }: { readonly nginx: boolean; readonly withDatabase: boolean },
+  ): Promise<ChaosSystem> {
     if (!site.missing.has("network")) await layHub(site.network);
     const numbers = Array.from({ length: NODES }, (_, at) => at + 1);
     const settings = {
@@ -93,7 +102,8 @@ export class ChaosSystem implements BettingSystem {
       QUORUMBOOK_JWKS_URL: `http://${site.network}.${MIDDLE}:${AUTH_PORT}/api/auth/.well-known/jwks.json`,
     };
     const machines = await Promise.all(numbers.map((number) => Machine.build(site, number, env)));
-    const system = new ChaosSystem(site, machines, settings, nginx);
+    const database = withDatabase ? await openAccountsDatabase(site.folder) : undefined;
+    const system = new ChaosSystem(site, machines, settings, nginx, database);
     try {
       await system.#start(site);
       return system;
@@ -135,15 +145,19 @@ export class ChaosSystem implements BettingSystem {
     return this.#operator;
   }
 
-  /** Whether every node serves. */
+  /** Whether auth-server and every node serve. */
   async isWhole(): Promise<boolean> {
-    const ready = await Promise.all(this.machines.map(({ node }) => node.isReady()));
+    const ready = await Promise.all([
+      this.#auth.isReady(),
+      ...this.machines.map(({ node }) => node.isReady()),
+    ]);
     return ready.every(Boolean) && leaderOf(await this.nodes()) !== undefined;
   }
 
   async close(): Promise<void> {
     await this.#entryPoint.stop();
     await Promise.all([this.#auth.stop(), ...this.machines.map((machine) => machine.close())]);
+    await this.database?.close();
   }
 
   async #start({ folder }: Site): Promise<void> {

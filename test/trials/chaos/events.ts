@@ -1,4 +1,4 @@
-import type { Operation, Write } from "../consistency/history.ts";
+import type { Operation, Span, Write } from "../consistency/history.ts";
 import { longestWait, type Wait } from "../crowd/outages.ts";
 
 /** A fault that was made, with times in ms on the monotonic clock. */
@@ -9,6 +9,8 @@ export interface Event {
   readonly healedAt: number;
   /** When every node served again; never where one did not. */
   readonly wholeAt: number;
+  /** The longest wait among the requests that the fault sent itself. */
+  readonly ownWaitMs?: number;
 }
 
 /** What clients noticed of a fault. */
@@ -20,6 +22,8 @@ export interface Felt {
   readonly recoveryMs: number;
   /** The longest time without an accepted write, at the entry point. */
   readonly outageMs: number;
+  /** The longest time that anybody waited at the entry point. */
+  readonly waitedMs: number;
   /** Attempts at writes that were told to have done nothing for want of a leader, room or time. */
   readonly refused: number;
   /** Attempts at writes whose outcome was not told. */
@@ -34,20 +38,39 @@ export function feel(
 ): readonly Felt[] {
   const writes = operations.filter((operation): operation is Write => operation.type === "write");
   const waits = waitsOf(writes.filter(({ node }) => node === place));
+  const requests = requestsOf(operations.filter(({ node }) => node === place));
   return events.map((event) => {
     const { fault, what, begunAt, healedAt, wholeAt } = event;
-    const meanwhile = writes.filter(
-      ({ returnedAt, invokedAt }) => returnedAt > begunAt && invokedAt < wholeAt,
-    );
+    const overlaps = ({ returnedAt, invokedAt }: Span) => returnedAt > begunAt && invokedAt < wholeAt;
+    const meanwhile = writes.filter(overlaps);
     return {
       fault,
       what,
       heldMs: healedAt - begunAt,
       recoveryMs: wholeAt - healedAt,
       outageMs: longestWait(waits, begunAt, wholeAt),
+      waitedMs: requests
+        .filter(overlaps)
+        .reduce(
+          (most, { invokedAt, returnedAt }) => Math.max(most, returnedAt - invokedAt),
+          event.ownWaitMs ?? 0,
+        ),
       refused: meanwhile.filter(({ outcome }) => outcome.type === "nothing").length,
       open: meanwhile.filter(({ outcome }) => outcome.type === "open").length,
     };
+  });
+}
+
+/** A write's wait begins with its first attempt, and includes all repeats until it is decided. */
+function requestsOf(operations: readonly Operation[]): readonly Span[] {
+  const undecidedSince = new Map<string, number>();
+  return operations.map((operation) => {
+    if (operation.type === "read") return operation;
+    const key = `${operation.client} ${operation.key}`;
+    const invokedAt = undecidedSince.get(key) ?? operation.invokedAt;
+    if ("commandIndex" in operation.outcome) undecidedSince.delete(key);
+    else undecidedSince.set(key, invokedAt);
+    return { invokedAt, returnedAt: operation.returnedAt };
   });
 }
 

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Random } from "../crowd/random.ts";
+import { accountFaults } from "./account-faults.ts";
 import type { ChaosSystem } from "./chaos-system.ts";
 import type { Machine } from "./machine.ts";
 import type { Means } from "./means.ts";
@@ -19,6 +20,8 @@ export interface Begun {
   /** Whom it hit, and how. */
   readonly what: string;
   readonly heal: () => Promise<void>;
+  /** Of requests that the fault sends itself; asked after `heal`. */
+  readonly longestWaitMs?: () => Promise<number>;
 }
 
 /** What stands in for whoever is hit: the leader, or a follower drawn by the seed. */
@@ -59,7 +62,7 @@ export const faults: readonly Fault[] = [
       return { what: victim.nodeId, heal: async () => victim.node.start() };
     },
   },
-  ...forBoth("stop", "SIGSTOP of", [], [1_000, 4_000], async (victim) => {
+  ...forBoth("stop", "a hung process: SIGSTOP of", [], [1_000, 4_000], async (victim) => {
     victim.node.pause();
     return {
       what: "",
@@ -220,6 +223,7 @@ export const faults: readonly Fault[] = [
       return { what: `${seconds > 0 ? "+" : ""}${seconds} s`, heal: async () => victim.setClock(0) };
     },
   ),
+  ...accountFaults,
 ];
 
 /** The same for the leader and for a follower. */

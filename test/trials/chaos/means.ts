@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { runProgram } from "../system/run-program.ts";
 
 /** What a fault may need beside a process to send signals to. */
-export const meansNames = ["network", "loss", "delay", "disk", "slow disk", "clock"] as const;
+export const meansNames = ["network", "loss", "delay", "disk", "slow disk", "clock", "database"] as const;
 export type Means = (typeof meansNames)[number];
 
 const BLKIO = "/sys/fs/cgroup/blkio";
@@ -70,6 +70,7 @@ export async function findMissing(
   await attempt("delay", () =>
     rule("PREROUTING", "-t", "nat", "-p", "tcp", "--dport", "7000", "-j", "REDIRECT", "--to-ports", "7100"),
   );
+  await attempt("database", async () => void (await runProgram("mariadbd", "--version")));
   const place = mkdtempSync(join(folder, "mount-"));
   await attempt("disk", async () => {
     await makeDisk(join(folder, "trial.img"), place, 16);

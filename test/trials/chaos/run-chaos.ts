@@ -131,7 +131,7 @@ async function make(
   // Who leads is looked up before the time counts.
   await system.leader();
   const begunAt = performance.now();
-  const { what, heal } = await fault.begin(system, random);
+  const { what, heal, longestWaitMs } = await fault.begin(system, random);
   await sleep(holdMs);
   await heal();
   const healedAt = performance.now();
@@ -142,7 +142,7 @@ async function make(
     `${fault.name}: ${what}; held ${seconds(healedAt - begunAt)}, whole ${seconds(wholeAt - healedAt)} later`,
   );
   await sleep(calmMs);
-  return { fault: fault.name, what, begunAt, healedAt, wholeAt };
+  return { fault: fault.name, what, begunAt, healedAt, wholeAt, ownWaitMs: (await longestWaitMs?.()) ?? 0 };
 }
 
 function count(

@@ -54,6 +54,12 @@ describe("what clients felt of a fault", () => {
     expect(felt).toMatchObject({ outageMs: 300, refused: 1, open: 0 });
   });
 
+  it("includes the longest wait of one person, with all repeats of the request", () => {
+    const first = { ...write(200, { type: "open", code: "cut" }), key: "k", invokedAt: 120 };
+    const operations = [write(90), first, write(250), { ...write(390), key: "k" }];
+    expect(feel([event], operations, "entry")[0]?.waitedMs).toBe(270);
+  });
+
   it("is without end where nothing was accepted any more", () => {
     expect(feel([event], [write(90)], "entry")[0]?.outageMs).toBe(Number.POSITIVE_INFINITY);
   });

@@ -1,5 +1,5 @@
-// Which passwords are taken (NIST SP 800-63B §3.1.1.2): long enough, and not one that everybody tries first. No
-// rules about kinds of characters.
+// Which passwords are accepted: long enough, and not common. There are no rules about kinds of characters.
+// NIST SP 800-63B-4 §3.1.1.2 asks for more: 15 characters, unless there is a second factor.
 import { dictionary } from "@zxcvbn-ts/language-common";
 
 /** In characters (code points), as the request schema counts them. */

@@ -19,11 +19,14 @@ import type { Schema, SqlDatabase } from "./schema.ts";
 const CONNECTIONS_MAX = 10;
 /** Requests that wait for a connection; more than that is refused at once rather than later. */
 const WAITING_MAX = 200;
-const CONNECT_TIMEOUT_MS = 3_000;
-/** The longest wait for a free connection. The refusal must come before the entry point gives up at 7 s. */
-const WAIT_TIMEOUT_MS = 4_000;
+const CONNECT_TIMEOUT_MS = 2_400;
+/** The longest wait for a connection. With one query it stays below the 7 s that the entry point waits. */
+const WAIT_TIMEOUT_MS = 2_500;
 /** A query that takes this long hangs on a database that is stuck; its connection is given up. */
-const QUERY_TIMEOUT_MS = 5_000;
+const QUERY_TIMEOUT_MS = 4_000;
+/** A migration of a large table takes minutes, and a second server waits for its lock. */
+const MIGRATION = /^(?:(?:create|alter|drop) |select get_lock)/;
+const MIGRATION_TIMEOUT_MS = 3_600_000;
 
 /**
  * Opens a pool for `mysql://user:password@host:port/database`. Connects at the first query.
@@ -163,7 +166,7 @@ function adapt(connection: PoolConnection): MysqlPoolConnection {
         if (error !== null && codeOf(error) === "PROTOCOL_SEQUENCE_TIMEOUT") connection.destroy();
         callback?.(error, result as never);
       };
-      const options = { sql, values, timeout: QUERY_TIMEOUT_MS };
+      const options = { sql, values, timeout: MIGRATION.test(sql) ? MIGRATION_TIMEOUT_MS : QUERY_TIMEOUT_MS };
       // Without values there is nothing to gain from preparing, and some statements cannot be.
       if (values.length === 0) connection.query(options, settle);
       else connection.execute(options, settle);

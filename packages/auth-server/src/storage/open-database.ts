@@ -5,7 +5,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { AuthConfig } from "../config.ts";
 import { messageOf, StoreError } from "../errors.ts";
 import { migrate } from "./migrate.ts";
-import { openMysqlDatabase } from "./mysql-database.ts";
+import { checkMysqlSettings, openMysqlDatabase } from "./mysql-database.ts";
 import type { SqlDatabase } from "./schema.ts";
 import { openSqliteDatabase } from "./sqlite-database.ts";
 
@@ -41,6 +41,7 @@ export function sqliteFileOf(dataDir: string): string {
 async function migrateWhenUp(database: SqlDatabase, onWait: (error: StoreError) => void): Promise<void> {
   for (let attempt = 1; ; attempt += 1) {
     try {
+      if (database.kind === "mysql") await checkMysqlSettings(database);
       await migrate(database);
       return;
     } catch (error) {

@@ -5,9 +5,9 @@ import { existsSync } from "node:fs";
 import { chmod, chown, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { createConnection } from "mysql2/promise";
-import { vi } from "vitest";
+import { type Connection, createConnection } from "mysql2/promise";
 import { freePort } from "@quorumbook/test-support";
 
 const run = promisify(execFile);
@@ -29,6 +29,7 @@ export interface Mariadb {
   newDatabase(): Promise<string>;
   start(...options: string[]): Promise<void>;
   stop(signal: "SIGTERM" | "SIGKILL"): Promise<void>;
+  connect(url: string): Promise<Connection>;
   pause(): void;
   resume(): void;
   /** Serves TLS with these from now on; without them it does not. */
@@ -93,7 +94,11 @@ export async function installMariadb(): Promise<Mariadb> {
       ...options,
     ];
     child = spawn(program, args, { stdio: "ignore" });
-    await vi.waitUntil(isUp, { timeout: 60_000, interval: 100 });
+    const deadline = performance.now() + 60_000;
+    while (!(await isUp())) {
+      if (performance.now() > deadline) throw new Error("MariaDB did not start within a minute");
+      await sleep(100);
+    }
   }
 
   return {
@@ -106,6 +111,7 @@ export async function installMariadb(): Promise<Mariadb> {
       await connection.end();
       return `${root}/${name}`;
     },
+    connect: (url) => createConnection(url),
     pause: () => void child?.kill("SIGSTOP"),
     resume: () => void child?.kill("SIGCONT"),
     authorityFile: tls.ca,

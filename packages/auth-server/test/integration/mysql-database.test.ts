@@ -7,6 +7,7 @@ import { StoreError } from "../../src/errors.ts";
 import { guarded } from "../../src/storage/guard.ts";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
 import { openMysqlDatabase } from "../../src/storage/mysql-database.ts";
+import { openDatabase } from "../../src/storage/open-database.ts";
 import { sqlAuditLog } from "../../src/storage/sql-audit.ts";
 import { sqlRefreshTokenRepository } from "../../src/storage/sql-refresh-token-repository.ts";
 import { sqlSecondFactorRepository } from "../../src/storage/sql-second-factor-repository.ts";
@@ -202,6 +203,33 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     });
   });
 
+  it("refuses a query while all connections are taken, and has all of them back afterwards", async () => {
+    const database = await openWithoutTables();
+    const takeAll = () =>
+      Promise.all(Array.from({ length: 10 }, () => database.queries.startTransaction().execute()));
+    const taken = await takeAll();
+    await expect(sql`select 1`.execute(database.queries)).rejects.toMatchObject({
+      code: "STORE_UNAVAILABLE",
+    });
+    for (const transaction of taken) await transaction.commit().execute();
+    for (const transaction of await takeAll()) await transaction.commit().execute();
+  });
+
+  it("says what to do about a certificate that it does not trust", async () => {
+    const url = new URL(`${await mariadb.newDatabase()}?tls=required`);
+    url.hostname = "localhost";
+    const database = openMysqlDatabase(url);
+    onTestFinished(() => database.close());
+    await expect(migrate(database)).rejects.toThrow(/tls-ca=FILE.*tls=off/);
+  });
+
+  it("refuses to start on a database that would refuse every write", async () => {
+    const config = { dataDir: await dataFolder(), databaseUrl: new URL(await mariadb.newDatabase()) };
+    await mariadb.stop("SIGTERM");
+    await mariadb.start("--log-bin", "--binlog-format=STATEMENT");
+    await expect(openDatabase(config)).rejects.toThrow(/binlog_format=STATEMENT. Set it to ROW/);
+  });
+
   it("waits at start for a database that is still starting", async () => {
     const url = await mariadb.newDatabase();
     await mariadb.stop("SIGTERM");
@@ -215,7 +243,7 @@ describe("DATABASE_URL", () => {
   it.each([
     ["mysql://u:p@db.example/x?tls=maybe", /tls is either/],
     ["mysql://u:p@db.example/x?ssl=1", /knows no parameter "ssl"/],
-    ["mysql://u:p@db.example/x?tls-ca=/nowhere", /tls-ca cannot be read/],
+    ["mysql://u:p@db.example/x?tls-ca=/nowhere", /nowhere cannot be read/],
     ["mysql://u:p@192.0.2.1/x", /by its name, or its authority/],
     ["mysql://u:p@[2001:db8::1]/x?tls=required", /by its name, or its authority/],
   ])("%s is refused", (url, reason) => {

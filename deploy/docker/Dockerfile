@@ -46,5 +46,11 @@ HEALTHCHECK --interval=5s --timeout=3s --start-period=30s \
   CMD ["node", "-e", "fetch('http://127.0.0.1:8081/readyz').then(({ok})=>process.exit(ok?0:1),()=>process.exit(1))"]
 CMD ["node", "bin/quorumbook.mjs", "auth-server"]
 
+# Makes the nodes' keys for compose.yaml. 1000 is the user `node`.
+FROM debian:trixie-slim AS certificates
+RUN apt-get update && apt-get install -y --no-install-recommends openssl
+COPY deploy/tls/issue-certificates.sh /opt/quorumbook/deploy/tls/
+ENV OWNER=1000
+
 FROM runtime AS cli
 ENTRYPOINT ["node", "bin/quorumbook.mjs"]

@@ -14,7 +14,7 @@ x-node: &node
   restart: unless-stopped
   # A leader hands over on SIGTERM; this is how long it may take.
   stop_grace_period: 15s
-  networks: [inside]
+  depends_on: { certificates: { condition: service_completed_successfully } }
   ulimits: { nofile: 65536 }
   read_only: true
   tmpfs: [/tmp]
@@ -29,27 +29,53 @@ x-node-environment: &node-environment
   QUORUMBOOK_JWKS_URL: http://auth:8081/api/auth/.well-known/jwks.json
   QUORUMBOOK_REVOCATIONS_URL: http://auth:8081/internal/revocations
   QUORUMBOOK_TRUSTED_PROXIES: 172.30.0.10
+  QUORUMBOOK_RAFT_TLS_CA: /etc/quorumbook/tls/ca.crt
+  QUORUMBOOK_RECEIPT_KEY: /etc/quorumbook/tls/receipts.key
 
+# Nginx looks names up only when it starts. So the servers behind it have fixed addresses, which a new container keeps.
 services:
+  certificates:
+    build: { context: ../.., dockerfile: deploy/docker/Dockerfile, target: certificates }
+    command: [sh, /opt/quorumbook/deploy/tls/issue-certificates.sh, /tls, node1, node2, node3]
+    network_mode: none
+    volumes: ["tls:/tls"]
+
   node1:
     <<: *node
-    environment: { <<: *node-environment, QUORUMBOOK_NODE_ID: node1 }
-    volumes: ["node1:/var/lib/quorumbook"]
+    networks: { inside: { ipv4_address: 172.30.0.11 } }
+    environment:
+      <<: *node-environment
+      QUORUMBOOK_NODE_ID: node1
+      QUORUMBOOK_RAFT_TLS_KEY: /etc/quorumbook/tls/node1.key
+      QUORUMBOOK_RAFT_TLS_CERT: /etc/quorumbook/tls/node1.crt
+    volumes: ["node1:/var/lib/quorumbook", "tls:/etc/quorumbook/tls:ro"]
   node2:
     <<: *node
-    environment: { <<: *node-environment, QUORUMBOOK_NODE_ID: node2 }
-    volumes: ["node2:/var/lib/quorumbook"]
+    networks: { inside: { ipv4_address: 172.30.0.12 } }
+    environment:
+      <<: *node-environment
+      QUORUMBOOK_NODE_ID: node2
+      QUORUMBOOK_RAFT_TLS_KEY: /etc/quorumbook/tls/node2.key
+      QUORUMBOOK_RAFT_TLS_CERT: /etc/quorumbook/tls/node2.crt
+    volumes: ["node2:/var/lib/quorumbook", "tls:/etc/quorumbook/tls:ro"]
   node3:
     <<: *node
-    environment: { <<: *node-environment, QUORUMBOOK_NODE_ID: node3 }
-    volumes: ["node3:/var/lib/quorumbook"]
+    networks: { inside: { ipv4_address: 172.30.0.13 } }
+    environment:
+      <<: *node-environment
+      QUORUMBOOK_NODE_ID: node3
+      QUORUMBOOK_RAFT_TLS_KEY: /etc/quorumbook/tls/node3.key
+      QUORUMBOOK_RAFT_TLS_CERT: /etc/quorumbook/tls/node3.crt
+    volumes: ["node3:/var/lib/quorumbook", "tls:/etc/quorumbook/tls:ro"]
 
   auth:
     <<: *node
     build: { context: ../.., dockerfile: deploy/docker/Dockerfile, target: auth-server }
     image: quorumbook/auth-server
+    networks: { inside: { ipv4_address: 172.30.0.9 } }
     environment:
-      DATABASE_URL: mysql://quorumbook:${MARIADB_PASSWORD:?see secrets.env.example}@mariadb:3306/quorumbook
+      # MariaDB makes a new self-signed certificate at each start. This network does not leave the machine.
+      DATABASE_URL: mysql://quorumbook:${MARIADB_PASSWORD:?see secrets.env.example}@mariadb:3306/quorumbook?tls=off
       QUORUMBOOK_ADMIN: ${QUORUMBOOK_ADMIN:?see secrets.env.example}
       QUORUMBOOK_TRUSTED_PROXIES: 172.30.0.10
     volumes: ["auth:/var/lib/quorumbook"]
@@ -76,13 +102,15 @@ services:
     networks: { inside: { ipv4_address: 172.30.0.10 }, outside: {} }
     ports: ["8080:8080"]
     environment:
-      QUORUMBOOK_LISTEN: "8080"
+      QUORUMBOOK_LISTEN: 8080 default_server
       QUORUMBOOK_AUTH_SERVER: auth:8081
       QUORUMBOOK_NODE_SERVERS: >-
         server node1:8090 max_fails=1 fail_timeout=2s;
         server node2:8090 max_fails=1 fail_timeout=2s;
         server node3:8090 max_fails=1 fail_timeout=2s;
-    volumes: ["../nginx/quorumbook.conf.template:/etc/nginx/templates/quorumbook.conf.template:ro"]
+    volumes:
+      - "../nginx/quorumbook.conf.template:/etc/nginx/templates/quorumbook.conf.template:ro"
+      - "../nginx/quorumbook-balancers.conf:/etc/nginx/conf.d/quorumbook-balancers.conf:ro"
     # Nginx does not start while a name behind it is unknown.
     depends_on: [node1, node2, node3, auth]
 
@@ -110,7 +138,7 @@ networks:
   # Without a way out: nodes, database and figures are for each other alone.
   inside:
     internal: true
-    ipam: { config: [{ subnet: 172.30.0.0/24 }] }
+    ipam: { config: [{ subnet: 172.30.0.0/24, ip_range: 172.30.0.128/25 }] }
   outside: {}
 
-volumes: { node1: {}, node2: {}, node3: {}, auth: {}, mariadb: {}, prometheus: {} }
+volumes: { tls: {}, node1: {}, node2: {}, node3: {}, auth: {}, mariadb: {}, prometheus: {} }

@@ -1,12 +1,18 @@
-# Quorumbook on Kubernetes: three game nodes with a disk each, auth-server, nginx. Make the secret first:
+# Quorumbook on Kubernetes: three game nodes with a disk each, auth-server, nginx. Make the secrets first:
 #
 #   kubectl create namespace quorumbook
 #   kubectl -n quorumbook create secret generic quorumbook \
 #     --from-literal=cluster-secret="$(head -c 32 /dev/urandom | base64)" \
-#     --from-literal=database-url='mysql://quorumbook:PASSWORD@mariadb.databases:3306/quorumbook' \
+#     --from-literal=database-url='mysql://quorumbook:PASSWORD@mariadb.databases:3306/quorumbook?tls-ca=/etc/quorumbook/database/ca.crt' \
 #     --from-literal=admin='NAME:PASSWORD'
+#   kubectl -n quorumbook create configmap database --from-file=ca.crt=CERTIFICATE_OF_YOUR_DATABASE
+#   sh deploy/tls/issue-certificates.sh ~/tls quorumbook-node-0 quorumbook-node-1 quorumbook-node-2
+#   kubectl -n quorumbook create secret generic tls $(printf -- '--from-file=%s ' ~/tls/*.crt ~/tls/receipts.key ~/tls/quorumbook-*.key)
 #   kubectl -n quorumbook create configmap nginx --from-file=deploy/nginx/quorumbook.conf.template
 #   kubectl apply -f deploy/kubernetes/quorumbook.yaml
+#
+# For a database without a certificate for its name, end its URL with ?tls=off and leave its configmap out.
+# Then let an Ingress send your host to the Service `nginx`.
 #
 # More nodes are not more replicas alone: a fourth joins as docs/operating.md has it (QUORUMBOOK_JOIN=1, members add,
 # members promote), and a node whose disk is lost comes back under another id.
@@ -70,8 +76,12 @@ spec:
                 quorumbook-node-0=http://quorumbook-node-0.quorumbook-node:8090,quorumbook-node-1=http://quorumbook-node-1.quorumbook-node:8090,quorumbook-node-2=http://quorumbook-node-2.quorumbook-node:8090
             - { name: QUORUMBOOK_JWKS_URL, value: "http://auth-server:8081/api/auth/.well-known/jwks.json" }
             - { name: QUORUMBOOK_REVOCATIONS_URL, value: "http://auth-server:8081/internal/revocations" }
-            # Any address that a pod may have: of those the policies below let in nginx and other members alone.
-            - { name: QUORUMBOOK_TRUSTED_PROXIES, value: "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16" }
+            - { name: QUORUMBOOK_RAFT_TLS_CA, value: /etc/quorumbook/tls/ca.crt }
+            - { name: QUORUMBOOK_RAFT_TLS_CERT, value: /etc/quorumbook/tls/$(QUORUMBOOK_NODE_ID).crt }
+            - { name: QUORUMBOOK_RAFT_TLS_KEY, value: /etc/quorumbook/tls/$(QUORUMBOOK_NODE_ID).key }
+            - { name: QUORUMBOOK_RECEIPT_KEY, value: /etc/quorumbook/tls/receipts.key }
+            # A pod can have any address. The network policies below decide who gets in.
+            - { name: QUORUMBOOK_TRUSTED_PROXIES, value: "0.0.0.0/0,::/0" }
             - { name: QUORUMBOOK_HOST, value: 0.0.0.0 }
             - { name: QUORUMBOOK_HTTP_PORT, value: "8090" }
             - { name: QUORUMBOOK_RAFT_PORT, value: "7000" }
@@ -91,7 +101,11 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/quorumbook }
             - { name: tmp, mountPath: /tmp }
-      volumes: [{ name: tmp, emptyDir: {} }]
+            - { name: tls, mountPath: /etc/quorumbook/tls, readOnly: true }
+      volumes:
+        - { name: tmp, emptyDir: {} }
+        # 288 is mode 0440.
+        - { name: tls, secret: { secretName: tls, defaultMode: 288 } }
   volumeClaimTemplates:
     - metadata: { name: data }
       spec: { accessModes: [ReadWriteOncePod], resources: { requests: { storage: 10Gi } } }
@@ -114,7 +128,7 @@ spec:
   ingress:
     - { from: [{ podSelector: { matchLabels: { app: quorumbook-node } } }], ports: [{ port: 7000 }, { port: 8090 }] }
     - { from: [{ podSelector: { matchLabels: { app: nginx } } }], ports: [{ port: 8090 }] }
-    - { from: [{ namespaceSelector: { matchLabels: { name: monitoring } } }], ports: [{ port: 8090 }] }
+    - { from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }], ports: [{ port: 8090 }] }
 ---
 apiVersion: v1
 kind: Service
@@ -146,7 +160,7 @@ spec:
             - { name: QUORUMBOOK_HOST, value: 0.0.0.0 }
             - { name: QUORUMBOOK_AUTH_PORT, value: "8081" }
             - { name: QUORUMBOOK_AUTH_DATA, value: /var/lib/quorumbook }
-            - { name: QUORUMBOOK_TRUSTED_PROXIES, value: "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16" }
+            - { name: QUORUMBOOK_TRUSTED_PROXIES, value: "0.0.0.0/0,::/0" }
           ports: [{ name: http, containerPort: 8081 }]
           startupProbe: { httpGet: { path: /healthz, port: http }, periodSeconds: 2, failureThreshold: 60 }
           livenessProbe: { httpGet: { path: /healthz, port: http }, periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 6 }
@@ -159,7 +173,10 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /var/lib/quorumbook }
             - { name: tmp, mountPath: /tmp }
-      volumes: [{ name: tmp, emptyDir: {} }]
+            - { name: database, mountPath: /etc/quorumbook/database, readOnly: true }
+      volumes:
+        - { name: tmp, emptyDir: {} }
+        - { name: database, configMap: { name: database, optional: true } }
   volumeClaimTemplates:
     - metadata: { name: data }
       spec: { accessModes: [ReadWriteOncePod], resources: { requests: { storage: 1Gi } } }
@@ -174,7 +191,7 @@ spec:
   ingress:
     - { from: [{ podSelector: { matchLabels: { app: nginx } } }], ports: [{ port: 8081 }] }
     - { from: [{ podSelector: { matchLabels: { app: quorumbook-node } } }], ports: [{ port: 8081 }] }
-    - { from: [{ namespaceSelector: { matchLabels: { name: monitoring } } }], ports: [{ port: 8081 }] }
+    - { from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }], ports: [{ port: 8081 }] }
 ---
 apiVersion: v1
 kind: Service
@@ -198,7 +215,8 @@ spec:
         - name: nginx
           image: nginxinc/nginx-unprivileged:stable
           env:
-            - { name: QUORUMBOOK_LISTEN, value: "8080" }
+            # The image has its own server on this port, with a welcome page.
+            - { name: QUORUMBOOK_LISTEN, value: 8080 default_server }
             - { name: QUORUMBOOK_AUTH_SERVER, value: "auth-server:8081" }
             # The service hands each connection to a ready node; three times, so that a refused one is tried again.
             - name: QUORUMBOOK_NODE_SERVERS
@@ -209,5 +227,21 @@ spec:
             requests: { cpu: 100m, memory: 64Mi }
             limits: { memory: 256Mi }
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
-          volumeMounts: [{ name: template, mountPath: /etc/nginx/templates, readOnly: true }]
-      volumes: [{ name: template, configMap: { name: nginx } }]
+          volumeMounts:
+            - { name: template, mountPath: /etc/nginx/templates, readOnly: true }
+            - { name: balancers, mountPath: /etc/nginx/conf.d/balancers.conf, subPath: balancers.conf, readOnly: true }
+      volumes:
+        - { name: template, configMap: { name: nginx } }
+        - { name: balancers, configMap: { name: balancers } }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: balancers, namespace: quorumbook }
+# Whose X-Forwarded-For names the client. Narrow this to the network of your Ingress, and add any balancer before it.
+data:
+  balancers.conf: |
+    set_real_ip_from 10.0.0.0/8;
+    set_real_ip_from 100.64.0.0/10;
+    set_real_ip_from 172.16.0.0/12;
+    set_real_ip_from 192.168.0.0/16;
+    set_real_ip_from fc00::/7;

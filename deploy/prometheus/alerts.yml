@@ -4,7 +4,7 @@ groups:
   - name: quorumbook
     rules:
       - alert: QuorumbookHasNoLeader
-        expr: sum(quorumbook_raft_leader) < 1
+        expr: (sum(quorumbook_raft_leader) or vector(0)) < 1
         for: 15s
         labels: { severity: page }
         annotations:
@@ -66,7 +66,8 @@ groups:
           summary: "The clock of {{ $labels.instance }} is {{ $value }} s off; the others' time is stamped."
 
       - alert: QuorumbookServerErrors
-        expr: sum by (route) (rate(quorumbook_http_request_seconds_count{status="500"}[5m])) > 0
+        # A series starts with its first failure, and increase() does not see that one.
+        expr: sum by (route) ((quorumbook_http_request_seconds_count{status="500"} unless quorumbook_http_request_seconds_count{status="500"} offset 5m) or increase(quorumbook_http_request_seconds_count{status="500"}[5m])) > 0
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.route }} fails; the nodes' logs say why, by request id."

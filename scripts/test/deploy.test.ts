@@ -18,9 +18,9 @@ const SECRETS: Environment = {
   GRAFANA_PASSWORD: "secret",
 };
 
-/** The paths of images are not those of this machine. */
+/** The paths of images are not those of this machine. `npm run deployments` tests them. */
 function here(env: Environment): Environment {
-  return { ...env, ...("QUORUMBOOK_WEB_ROOT" in env && { QUORUMBOOK_WEB_ROOT: "" }) };
+  return Object.fromEntries(Object.entries(env).filter(([, value]) => !/^\/(?:opt|etc)\//.test(value)));
 }
 
 /** `ENV` lines of a target of the Dockerfile. */
@@ -85,7 +85,7 @@ describe("deploy/docker", () => {
 
   it("has nodes and auth-server believe nginx, and nodes ask who has lost its token", () => {
     for (const [name, { build, environment }] of Object.entries(services)) {
-      if (build === undefined) continue;
+      if (build === undefined || name === "certificates") continue;
       expect(environment?.["QUORUMBOOK_TRUSTED_PROXIES"], name).toBe("172.30.0.10");
       if (build.target === "game-node")
         expect(environment?.["QUORUMBOOK_REVOCATIONS_URL"]).toMatch(/^http:\/\/auth:8081\//);
@@ -179,7 +179,7 @@ describe("deploy/kubernetes", () => {
     const pods = Array.from({ length: set?.spec.replicas ?? 0 }, (_, at) => `quorumbook-node-${at}`);
     expect(pods).toHaveLength(3);
     for (const pod of pods) {
-      const config = readNodeConfig(envOf("StatefulSet", "quorumbook-node", pod));
+      const config = readNodeConfig(here(envOf("StatefulSet", "quorumbook-node", pod)));
       expect(config.peers.get(pod)).toBe(`${pod}.${set?.spec.serviceName}:${config.raftPort}`);
       expect([...config.peers.keys()]).toEqual(pods);
     }

@@ -1,7 +1,6 @@
 // The one reader of the environment: variables in, a validated configuration out. Nothing else in the package
 // touches `process.env`, so what a node depends on is on this page.
 import type { KeyObject } from "node:crypto";
-import { readFileSync } from "node:fs";
 import type { RulesChange } from "@quorumbook/betting-core";
 import {
   ConfigError,
@@ -13,6 +12,7 @@ import {
   readLogLevel,
   readProxies,
   readSwitch,
+  readTextFile,
   required,
   type Variables,
 } from "@quorumbook/server-kit";
@@ -243,10 +243,14 @@ function readReceiptKey(env: Environment): KeyObject {
     const secret = optional(env, "QUORUMBOOK_CLUSTER_SECRET") || undefined;
     return receiptKeyFor(required(env, "QUORUMBOOK_CLUSTER_ID"), secret);
   }
+  const pem = readTextFile(variable, path);
   try {
-    return receiptKeyOf(readFileSync(path, "utf8"));
+    return receiptKeyOf(pem);
   } catch (error) {
-    throw new ConfigError(variable, `${path} cannot be used: ${(error as Error).message}`);
+    throw new ConfigError(
+      variable,
+      `${path} must be an Ed25519 private key in PEM, without a passphrase (${(error as Error).message})`,
+    );
   }
 }
 
@@ -258,20 +262,12 @@ export function readRaftTls(env: Environment): NodeConfig["raftTls"] {
     "QUORUMBOOK_RAFT_TLS_CA",
   ] as const;
   if (variables.every((variable) => optional(env, variable) === "")) return undefined;
-  const [key, cert, ca] = variables.map((variable) => readText(variable, required(env, variable))) as [
+  const [key, cert, ca] = variables.map((variable) => readTextFile(variable, required(env, variable))) as [
     string,
     string,
     string,
   ];
   return { key, cert, ca };
-}
-
-function readText(variable: string, path: string): string {
-  try {
-    return readFileSync(path, "utf8");
-  } catch (error) {
-    throw new ConfigError(variable, `${path} cannot be read: ${(error as Error).message}`);
-  }
 }
 
 function readNats(env: Environment): NatsSettings | undefined {
@@ -281,7 +277,7 @@ function readNats(env: Environment): NatsSettings | undefined {
   const given = (name: string): string | undefined => optional(env, name) || undefined;
   const file = (name: string): string | undefined => {
     const path = given(name);
-    return path === undefined ? undefined : readText(name, path);
+    return path === undefined ? undefined : readTextFile(name, path);
   };
   const ca = file("QUORUMBOOK_NATS_TLS_CA");
   const cert = file("QUORUMBOOK_NATS_TLS_CERT");

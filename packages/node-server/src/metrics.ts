@@ -185,7 +185,10 @@ function watchCommands(registry: Registry, { machine, gateway }: Measured): void
     buckets: SECONDS,
     registers,
   });
-  const tallies = new Map<string, TimeTally>();
+  // An alert watches this series. It must start at 0, or Prometheus misses its first rise.
+  const tallies = new Map<string, TimeTally>([
+    ["outcome_unknown", commit.tally({ outcome: "outcome_unknown" })],
+  ]);
   gateway.onSettled = (seconds, outcome) =>
     keptBy(tallies, outcome, () => commit.tally({ outcome })).observe(seconds);
 }

@@ -24,6 +24,8 @@ beforeAll(async () => {
   system = await System.startFresh({
     QUORUMBOOK_ADMIN: `${ADMIN.username}:${ADMIN.password}`,
     QUORUMBOOK_RATE_LIMIT: "0",
+    // These tests count log entries, so a busy machine must not make the entry point repeat a write.
+    QUORUMBOOK_GATEWAY_SILENT_MS: "1000",
     // Many tests empty an account. The suite on money switches `stakeFirst` on for its own test.
     QUORUMBOOK_RULES: '{"welcome":{"amount":10000,"stakeFirst":false}}',
   });

@@ -1,14 +1,6 @@
 // The machines of docs/install.md as processes on loopback addresses, and a `systemctl` that commands them.
 import { once } from "node:events";
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -24,6 +16,7 @@ import {
 } from "@quorumbook/system";
 import { CommandError, projectRoot, sourceFlags, until } from "@quorumbook/system/command";
 import type { AuditedNodes } from "../crowd/audit.ts";
+import { SystemdUnit } from "../system/systemd-unit.ts";
 import { makeNextRelease } from "./next-release.ts";
 
 /** The page's ports and addresses: auth-server on 10.0.0.9, the entry point on 10.0.0.10, node N on 10.0.0.N. */
@@ -39,7 +32,6 @@ const NODE_PROGRAM = relative(projectRoot, programs.node);
 /** How long a program may take to find out that it is too old, in ms. */
 const VAIN_MS = 30_000;
 
-const NODE_UNIT = /^quorumbook-node@(\w+)$/;
 const AUTH_UNIT = "quorumbook-auth";
 
 export class Machines {
@@ -104,7 +96,9 @@ export class Machines {
 
   /** Whom the page has auth-server make. */
   get admin(): AdminCredentials {
-    const [username = "", password = ""] = (this.#envFile("auth")["QUORUMBOOK_ADMIN"] ?? "").split(":");
+    const [username = "", password = ""] = (this.#environment(AUTH_UNIT)["QUORUMBOOK_ADMIN"] ?? "").split(
+      ":",
+    );
     return { username, password };
   }
 
@@ -188,7 +182,7 @@ export class Machines {
     const made = this.#process(
       name.replace("quorumbook-", "").replace("@", "-"),
       name === AUTH_UNIT ? programs.auth : join(this.folder, "opt/quorumbook", NODE_PROGRAM),
-      name === AUTH_UNIT ? this.#authEnv() : this.#nodeEnv(NODE_UNIT.exec(name)?.[1] ?? ""),
+      this.#environment(name),
     );
     this.#processes.set(name, made);
     return made;
@@ -217,34 +211,9 @@ export class Machines {
     this.#gateway.start();
   }
 
-  #authEnv(): Record<string, string> {
-    return {
-      ...this.#envFile("auth"),
-      QUORUMBOOK_RATE_LIMIT: "0",
-    };
-  }
-
-  #nodeEnv(node: string): Record<string, string> {
-    return {
-      ...this.#envFile("node"),
-      ...this.#envFile(node),
-      QUORUMBOOK_NODE_ID: node,
-      QUORUMBOOK_NODE_DATA: join(this.folder, "lib", node),
-      QUORUMBOOK_RATE_LIMIT: "0",
-    };
-  }
-
-  /** As systemd reads an EnvironmentFile: one assignment a line. */
-  #envFile(name: string): Record<string, string> {
-    const file = join(this.folder, "etc", `${name}.env`);
-    if (!existsSync(file)) throw new CommandError(`there is no ${file}`);
-    const lines = readFileSync(file, "utf8").trim().split("\n");
-    return Object.fromEntries(
-      lines.map((line) => {
-        const at = line.indexOf("=");
-        return [line.slice(0, at), line.slice(at + 1)];
-      }),
-    );
+  #environment(unit: string): Record<string, string> {
+    const environment = new SystemdUnit(unit, (text) => this.translate(text)).environment();
+    return { ...environment, QUORUMBOOK_RATE_LIMIT: "0" };
   }
 
   #writeShims(): void {
@@ -253,6 +222,7 @@ export class Machines {
       quorumbook: `${node} ${commandFile} "$@"`,
       systemctl: `${node} ${join(projectRoot, "test/trials/lifecycle/systemctl.ts")} "$@"`,
       // There is one user here.
+      chown: "true",
       runuser: 'while [ "$1" != -- ]; do shift; done; shift; exec "$@"',
     };
     for (const [name, line] of Object.entries(shims)) {

@@ -20,6 +20,7 @@ export function makeNextRelease(folder: string): void {
     }
   }
   cpSync(join(projectRoot, "package.json"), join(folder, "package.json"));
+  symlinkSync(join(projectRoot, "deploy"), join(folder, "deploy"));
   const ours = join(folder, "node_modules");
   const own = join(ours, "@quorumbook");
   mkdirSync(own, { recursive: true });

@@ -54,7 +54,7 @@ async function configuration(): Promise<string> {
   replace(/0\.0\.0\.0:4222/, `127.0.0.1:${client}`);
   replace(/127\.0\.0\.1:8222/, `127.0.0.1:${http}`);
   replace(/\/var\/lib\/nats/, join(folder, "data"));
-  replace(/^cluster \{[^}]*\}$/m, "");
+  replace(/^cluster \{.*?^\}$/ms, "");
   replace(/users: \[/, 'users: [ { user: "root", password: "root" }');
   if (!canSyncAlways) replace(/^ *sync_interval: always$/m, "");
   return text;

@@ -1,0 +1,75 @@
+// What the images of the deployments do when they start, done with this checkout and this machine's programs.
+import { chownSync, readFileSync } from "node:fs";
+import { isIP } from "node:net";
+import { join } from "node:path";
+import { projectRoot, sourceFlags } from "@quorumbook/system/command";
+import { assignments } from "../system/systemd-unit.ts";
+import type { Container, Environment, Mount, Site } from "./site.ts";
+
+/** The user `node` of Node's images. */
+export const NODE_UID = 1000;
+
+export const deployPath = (path: string): string => join(projectRoot, "deploy", path);
+export const deployText = (path: string): string => readFileSync(deployPath(path), "utf8");
+
+/** A target of the Dockerfile, with its `ENV` and `CMD`. It runs the sources in the place of the built package. */
+export function ownImage(target: string, env: Environment, mounts: readonly Mount[]): Container {
+  const stages = deployText("docker/Dockerfile")
+    .replaceAll("\\\n", " ")
+    .replace("dist/web", "packages/web/dist")
+    .split(/^FROM /m);
+  const stage = stages.find((text) => text.includes(`AS ${target}\n`)) ?? "";
+  const words = JSON.parse(/^CMD (.+)$/m.exec(stage)?.[1] ?? "[]") as string[];
+  return {
+    command: words.flatMap((word) =>
+      word === "bin/quorumbook.mjs" ? [...sourceFlags, "packages/system/src/main.ts"] : word,
+    ),
+    uid: stage.startsWith("runtime ") ? NODE_UID : 0,
+    env: { ...assignments(/^ENV (.+)$/m.exec(stage)?.[1]?.split(/ +/) ?? []), ...env },
+    mounts,
+  };
+}
+
+/** Nginx's images and packages fill in the templates, and bring a `default.conf` with a welcome page. */
+export function nginxImage(site: Site, image: string, env: Environment, mounts: readonly Mount[]): Container {
+  const [uid, port] = image.includes("unprivileged") ? [101, 8080] : [0, 80];
+  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
+    (name) => `${name}_temp_path /tmp/${name};`,
+  );
+  const http = `access_log off; ${temporary.join(" ")} include conf.d/*.conf;`;
+  site.write("nginx/nginx.conf", `daemon off; pid /tmp/nginx.pid; events {} http { ${http} }`);
+  site.write(
+    "nginx/conf.d/default.conf",
+    `server { listen ${port}; server_name localhost; return 404 "Welcome to nginx!"; }`,
+  );
+  chownSync(site.folder("nginx/conf.d"), uid, uid);
+  const names = Object.keys(env).map((name) => `$${name}`);
+  const script = `cd /etc/nginx; envsubst '${names.join(" ")}' <templates/quorumbook.conf.template >conf.d/quorumbook.conf
+    exec nginx -e stderr -c /etc/nginx/nginx.conf`;
+  return {
+    command: ["sh", "-ec", script],
+    uid,
+    env,
+    mounts: [{ from: site.folder("nginx"), to: "/etc/nginx" }, ...mounts],
+  };
+}
+
+/** Makes `quorumbook.crt` and `quorumbook.key` for a host, and returns their folder. */
+export async function selfSigned(site: Site, host: string): Promise<string> {
+  const from = site.folder(`certificate-${host}`);
+  const script = `openssl req -x509 -config /dev/null -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=${host} \
+    -addext subjectAltName=${isIP(host) === 0 ? "DNS" : "IP"}:${host} -keyout /tls/quorumbook.key -out /tls/quorumbook.crt`;
+  await site.run({ command: ["sh", "-c", script], uid: 0, env: {}, mounts: [{ from, to: "/tls" }] });
+  return from;
+}
+
+/** MariaDB with the user and database of its variables, and the certificate of {@link selfSigned}. */
+export function mariadbImage(env: Environment, certificate: string): Container {
+  const options = "--no-defaults --datadir=/tmp/data --innodb-log-file-size=8M --skip-name-resolve";
+  const script = `mariadb-install-db ${options} --force --skip-test-db --auth-root-authentication-method=normal
+    echo "create database $MARIADB_DATABASE;
+      grant all on $MARIADB_DATABASE.* to $MARIADB_USER identified by '$MARIADB_PASSWORD';" >/tmp/init.sql
+    exec mariadbd ${options} --user=root --socket=/tmp/socket --init-file=/tmp/init.sql \
+      --ssl-cert=/tls/quorumbook.crt --ssl-key=/tls/quorumbook.key`;
+  return { command: ["sh", "-ec", script], uid: 0, env, mounts: [{ from: certificate, to: "/tls" }] };
+}

@@ -1,0 +1,91 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { CommandError, exitCodes, readOptions, runCommand } from "@quorumbook/system/command";
+import { isInside, onLeave, runInside, whyNoNamespaces } from "../chaos/enclosure.ts";
+import { runProgram } from "../system/run-program.ts";
+import { tryCompose } from "./compose.ts";
+import { deployPath } from "./images.ts";
+import { tryKubernetes } from "./kubernetes.ts";
+import { tryNats } from "./nats.ts";
+import { Site } from "./site.ts";
+import { trySystemd } from "./systemd.ts";
+
+const DEPLOYMENTS = [
+  { name: "compose", network: "172.30.0", run: tryCompose },
+  { name: "kubernetes", network: "100.64.0", run: tryKubernetes },
+  { name: "systemd", network: "10.0.0", run: trySystemd },
+  { name: "nats", network: "10.0.1", run: tryNats },
+  { name: "prometheus", network: "10.0.2", run: tryPrometheus },
+];
+
+const HELP = `Starts what the files in deploy/ describe, in Linux namespaces, and uses it.
+
+  npm run deployments
+  npm run deployments -- --only NAME    ${DEPLOYMENTS.map(({ name }) => name).join(", ")}
+
+Needs root, and Debian's bubblewrap, gettext-base, iproute2, mariadb-server, nats-server, nginx, openssl, prometheus
+and systemd.
+`;
+
+const FOLDER = "QUORUMBOOK_DEPLOYMENTS_FOLDER";
+const say = (line: string) => process.stderr.write(`deployments: ${line}\n`);
+
+await runCommand("deployments", async () => {
+  const argv = process.argv.slice(2);
+  const options = readOptions(argv, ["only"], []);
+  if (options.has("help")) {
+    process.stdout.write(HELP);
+    return exitCodes.ok;
+  }
+  const chosen = DEPLOYMENTS.filter(({ name }) => name === (options.get("only") ?? name));
+  if (chosen.length === 0)
+    throw new CommandError(`there is no deployment "${options.get("only")}"; see --help`);
+  const folder = process.env[FOLDER];
+  return isInside(process.env) && folder !== undefined ? tryAll(chosen, folder) : enclose(argv);
+});
+
+async function enclose(argv: readonly string[]): Promise<number> {
+  const obstacle = whyNoNamespaces();
+  if (obstacle !== undefined) throw new CommandError(obstacle);
+  const folder = mkdtempSync(join(tmpdir(), "quorumbook-deployments-"));
+  const code = await runInside(import.meta.filename, argv, { ...process.env, [FOLDER]: folder });
+  if (code === exitCodes.ok) rmSync(folder, { recursive: true });
+  else say(`the logs are in ${folder}`);
+  return code;
+}
+
+async function tryAll(chosen: typeof DEPLOYMENTS, folder: string): Promise<number> {
+  process.umask(0o022);
+  // `ip netns` keeps its names in /run, which must not be the machine's.
+  await runProgram("mount", "--no-mtab", "-t", "tmpfs", "tmpfs", "/run");
+  await runProgram("ip", "link", "set", "lo", "up");
+  const stay = onLeave(() => process.exit(exitCodes.failed));
+  try {
+    for (const { name, network, run } of chosen) {
+      const began = performance.now();
+      const site = await Site.open(folder, name, network);
+      await run(site).finally(() => site.close());
+      say(`${name} works (${((performance.now() - began) / 1000).toFixed(1)} s)`);
+    }
+    return exitCodes.ok;
+  } finally {
+    stay();
+  }
+}
+
+async function tryPrometheus(site: Site): Promise<void> {
+  for (const config of ["docker/prometheus.yml", "prometheus/prometheus.yml"]) {
+    const mounts = [
+      { from: deployPath(config), to: "/etc/prometheus/prometheus.yml", readOnly: true },
+      { from: deployPath("prometheus/alerts.yml"), to: "/etc/prometheus/alerts.yml", readOnly: true },
+    ];
+    await site.run({
+      command: ["promtool", "check", "config", "/etc/prometheus/prometheus.yml"],
+      uid: 0,
+      env: {},
+      mounts,
+    });
+  }
+  await runProgram("promtool", "test", "rules", join(import.meta.dirname, "alerts.test.yml"));
+}

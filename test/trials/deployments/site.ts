@@ -1,0 +1,151 @@
+// Containers without a container engine: each has a network namespace on one bridge, and a read-only root file system
+// that bubblewrap builds. It must run inside the enclosure, so that nothing of it stays on the machine.
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { chmodSync, closeSync, mkdirSync, openSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { projectRoot } from "@quorumbook/system/command";
+import { runProgram } from "../system/run-program.ts";
+
+export type Environment = Readonly<Record<string, string>>;
+
+export interface Mount {
+  readonly from: string;
+  readonly to: string;
+  readonly readOnly?: boolean;
+}
+
+export interface Container {
+  readonly command: readonly string[];
+  /** Also its group. */
+  readonly uid: number;
+  readonly env: Environment;
+  readonly mounts: readonly Mount[];
+}
+
+const SYSTEM_FOLDERS = ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives"];
+const RELEASE_PARTS = ["package.json", "packages", "node_modules", "deploy"];
+const ip = (words: string) => runProgram("ip", ...words.split(" "));
+
+export class Site {
+  /** The address of this process on the site's network. */
+  readonly hub: string;
+  readonly #name: string;
+  readonly #folder: string;
+  readonly #hosts = new Map<string, string>();
+  readonly #running = new Map<string, ChildProcess>();
+  readonly #plugged = new Set<string>();
+
+  private constructor(name: string, folder: string, hub: string) {
+    this.#name = name;
+    this.#folder = folder;
+    this.hub = hub;
+  }
+
+  /** @param network the first three numbers of all addresses */
+  static async open(parent: string, name: string, network: string): Promise<Site> {
+    const site = new Site(name, join(parent, name), `${network}.254`);
+    await ip(`link add ${name} address 02:00:00:00:00:01 up type bridge`);
+    await ip(`addr add ${site.hub}/24 dev ${name}`);
+    site.write("etc/passwd", "root:x:0:0::/:/bin/sh\nnobody:x:65534:65534::/:/bin/sh\n");
+    site.write("etc/group", "root:x:0:\nnogroup:x:65534:\n");
+    site.name("localhost", "127.0.0.1");
+    chmodSync(site.folder("../compiled"), 0o1777);
+    return site;
+  }
+
+  /** Makes a folder of this site, and returns its path. */
+  folder(name: string): string {
+    const path = join(this.#folder, name);
+    mkdirSync(path, { recursive: true });
+    return path;
+  }
+
+  write(name: string, content: string): string {
+    this.folder(dirname(name));
+    writeFileSync(join(this.#folder, name), content);
+    return join(this.#folder, name);
+  }
+
+  /** Gives a host name its address, also for running containers. */
+  name(host: string, address: string): void {
+    this.#hosts.set(host, address);
+    this.write("etc/hosts", [...this.#hosts].map(([name, at]) => `${at} ${name}\n`).join(""));
+  }
+
+  /** Runs a container to its end, without a network. */
+  run(container: Container): Promise<string> {
+    return runProgram("bwrap", "--unshare-net", ...this.#sandbox(container));
+  }
+
+  async start(host: string, address: string, container: Container): Promise<void> {
+    this.name(host, address);
+    if (!this.#plugged.has(address)) await this.#plug(address);
+    const log = openSync(join(this.#folder, `${host}.log`), "a");
+    const command = [`--net=/run/netns/${address}`, "bwrap", ...this.#sandbox(container)];
+    const child = spawn("nsenter", command, { stdio: ["ignore", log, log, "pipe"] });
+    closeSync(log);
+    this.#running.set(host, child);
+    child.once("close", () => this.#running.delete(host));
+  }
+
+  /** Kills a container. Its extra pipe closes when the last process in it has ended. */
+  async kill(host: string): Promise<void> {
+    const child = this.#running.get(host);
+    child?.kill("SIGKILL");
+    if (child !== undefined) await once(child, "close");
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#running.keys()].map((host) => this.kill(host)));
+  }
+
+  async #plug(address: string): Promise<void> {
+    this.#plugged.add(address);
+    await ip(`netns add ${address}`);
+    await ip(`link add v${address} master ${this.#name} up type veth peer name eth0 netns ${address}`);
+    for (const words of [`addr add ${address}/24 dev eth0`, "link set eth0 up", "link set lo up"]) {
+      await ip(`-n ${address} ${words}`);
+    }
+  }
+
+  #sandbox({ command, uid, env, mounts }: Container): string[] {
+    const all: Mount[] = [
+      ...RELEASE_PARTS.map((part) => ({
+        from: join(projectRoot, part),
+        to: `/opt/quorumbook/${part}`,
+        readOnly: true,
+      })),
+      ...["hosts", "passwd", "group"].map((file) => ({
+        from: join(this.#folder, "etc", file),
+        to: `/etc/${file}`,
+        readOnly: true,
+      })),
+      { from: this.folder("../compiled"), to: "/compiled" },
+      ...mounts,
+    ];
+    const variables = {
+      PATH: "/opt/quorumbook/node_modules/.bin:/usr/bin:/usr/sbin",
+      NODE_COMPILE_CACHE: "/compiled",
+      ...env,
+    };
+    return [
+      "--unshare-pid --die-with-parent --clearenv --proc /proc --dev /dev --perms 1777 --tmpfs /tmp --tmpfs /run --dir /etc".split(
+        " ",
+      ),
+      SYSTEM_FOLDERS.flatMap((folder) => ["--ro-bind-try", folder, folder]),
+      all.flatMap(({ from, to, readOnly }) => [
+        "--dir",
+        dirname(to),
+        readOnly ? "--ro-bind" : "--bind",
+        from,
+        to,
+      ]),
+      Object.entries(variables).flatMap((pair) => ["--setenv", ...pair]),
+      `--remount-ro / --chdir /opt/quorumbook setpriv --reuid ${uid} --regid ${uid} --clear-groups`.split(
+        " ",
+      ),
+      command,
+    ].flat();
+  }
+}

@@ -135,7 +135,7 @@ services:
       - "../grafana/quorumbook.json:/var/lib/grafana/dashboards/quorumbook.json:ro"
 
 networks:
-  # Without a way out: nodes, database and figures are for each other alone.
+  # This network has no route to the outside.
   inside:
     internal: true
     ipam: { config: [{ subnet: 172.30.0.0/24, ip_range: 172.30.0.128/25 }] }

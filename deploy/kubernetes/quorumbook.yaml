@@ -14,8 +14,7 @@
 # For a database without a certificate for its name, end its URL with ?tls=off and leave its configmap out.
 # Then let an Ingress send your host to the Service `nginx`.
 #
-# More nodes are not more replicas alone: a fourth joins as docs/operating.md has it (QUORUMBOOK_JOIN=1, members add,
-# members promote), and a node whose disk is lost comes back under another id.
+# Raising `replicas` does not add a member: join it as in docs/operating.md. A node that lost its disk needs a new id.
 apiVersion: v1
 kind: Service
 metadata: { name: quorumbook-node, namespace: quorumbook }
@@ -121,7 +120,7 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: quorumbook-node, namespace: quorumbook }
-# Nodes believe what nginx says of its clients, and each other: nobody else gets in.
+# Nodes trust X-Forwarded-For, so only nginx, other nodes and Prometheus may connect.
 spec:
   podSelector: { matchLabels: { app: quorumbook-node } }
   policyTypes: [Ingress]
@@ -140,7 +139,7 @@ spec:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: auth-server, namespace: quorumbook }
-# One: its signing keys are on its disk, the accounts in the database. While it is away, whoever is signed in goes on.
+# One replica, because its signing keys are on its disk. Signed-in users continue while it is down.
 spec:
   serviceName: auth-server
   replicas: 1
@@ -184,7 +183,7 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: auth-server, namespace: quorumbook }
-# It believes what nginx says of its clients as well.
+# auth-server trusts X-Forwarded-For too.
 spec:
   podSelector: { matchLabels: { app: auth-server } }
   policyTypes: [Ingress]

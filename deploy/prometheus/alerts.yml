@@ -1,5 +1,4 @@
-# What somebody should be woken for, or look at in the morning. Every figure named here is checked against the real
-# /metrics by a test.
+# Alerts that page somebody or open a ticket. A test checks each metric's name against /metrics.
 groups:
   - name: quorumbook
     rules:
@@ -30,20 +29,20 @@ groups:
         for: 1m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.member }} lacks what is in the leader's log since {{ $value }} s."
+          summary: "{{ $labels.member }} has been behind the leader's log for {{ $value }} s."
 
       - alert: QuorumbookElectsAgainAndAgain
         expr: increase(quorumbook_raft_leader_changes_total[10m]) > 10
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.instance }} has seen leaders come and go; the network or a disk stalls."
+          summary: "{{ $labels.instance }} sees frequent elections; the network or a disk stalls."
 
       - alert: QuorumbookOutcomesUnknown
         expr: sum(rate(quorumbook_commit_seconds_count{outcome="outcome_unknown"}[5m])) > 0.1
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: Clients have to ask again what became of their bets.
+          summary: Many writes end with outcome_unknown and must be repeated.
 
       - alert: QuorumbookDiskSlow
         expr: histogram_quantile(0.99, sum by (le, instance) (rate(quorumbook_raft_persist_seconds_bucket[5m]))) > 0.25
@@ -63,7 +62,7 @@ groups:
         for: 1m
         labels: { severity: ticket }
         annotations:
-          summary: "The clock of {{ $labels.instance }} is {{ $value }} s off; the others' time is stamped."
+          summary: "The clock of {{ $labels.instance }} is {{ $value }} s off; the other nodes' time is used."
 
       - alert: QuorumbookServerErrors
         # A series starts with its first failure, and increase() does not see that one.

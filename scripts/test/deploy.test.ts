@@ -83,7 +83,7 @@ describe("deploy/docker", () => {
     expect(asked).toEqual([...nodes, auth]);
   });
 
-  it("has nodes and auth-server believe nginx, and nodes ask who has lost its token", () => {
+  it("makes the servers trust nginx, and the nodes fetch revoked tokens", () => {
     for (const [name, { build, environment }] of Object.entries(services)) {
       if (build === undefined || name === "certificates") continue;
       expect(environment?.["QUORUMBOOK_TRUSTED_PROXIES"], name).toBe("172.30.0.10");
@@ -99,7 +99,7 @@ describe("deploy/docker", () => {
     expect(published).toEqual(["nginx 8080:8080", "grafana 127.0.0.1:3000:3000"]);
   });
 
-  it("mounts files that there are, and asks for the secrets of the example alone", () => {
+  it("mounts only existing files, and needs only the secrets of the example", () => {
     const mounted = Object.values(services)
       .flatMap(({ volumes = [] }) => volumes)
       .filter((volume) => volume.startsWith("."))
@@ -203,7 +203,7 @@ describe("deploy/systemd", () => {
   it.each([
     ["quorumbook-node@.service", "packages/node-server/src/main.ts"],
     ["quorumbook-auth.service", "packages/auth-server/src/main.ts"],
-  ])("%s starts a program that there is, and does not restart what cannot be mended so", (unit, program) => {
+  ])("%s starts an existing program, and does not restart after an invalid setting", (unit, program) => {
     const text = deploy(`systemd/${unit}`);
     expect(text).toContain(`${program}\n`);
     expect(existsSync(join(projectRoot, program))).toBe(true);

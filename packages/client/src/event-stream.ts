@@ -1,6 +1,5 @@
-// The WebSocket as one endless stream: it reconnects by itself to whatever node answers, resumes both streams after
-// the last index it got, and says how current what came is. Duplicates at the seam are possible (it resumes one
-// index early, as a connection may be cut between two messages of one entry); the stores drop them by version and seq.
+// The WebSocket as one endless stream. It reconnects to any node and resumes after the last index. It resumes one index
+// early, because a cut can fall between two messages of one entry. Drop duplicates by version and seq.
 import type { BookHistory } from "./book-history.ts";
 import type { Answer } from "./http-client.ts";
 import type {
@@ -40,7 +39,7 @@ export interface EventStreamHandlers {
   onPublic(message: PublicMessage): void;
   onPersonal(message: PersonalMessage): void;
   onState(message: StateMessage): void;
-  /** The personal stream flows from `index` on; what lies before must be read, unless it was resumed. */
+  /** The personal stream starts at `index`. Unless it was resumed, read the earlier state by REST. */
   onAuthenticated(index: number, resumed: boolean): void;
   onIndex(index: number): void;
   onServerTime(at: number): void;
@@ -54,15 +53,15 @@ export type StreamState =
   /** Connected; `behind` log entries are yet to come. */
   | { readonly type: "catching-up"; readonly behind: number }
   | { readonly type: "live"; readonly nodeId: string }
-  /** Not connected: what is shown held at `since`, in local milliseconds. */
+  /** Not connected. The data were current at `since`, in local milliseconds. */
   | { readonly type: "stale"; readonly since: number };
 
 /** Back-off: first pause, and the longest. Full jitter between, so that a node's clients do not return as a wave. */
 const BACKOFF_MS = 250;
 const BACKOFF_MS_MAX = 8_000;
-/** A silence of this length is broken by a ping … */
+/** A ping is sent after this much silence. */
 const PING_AFTER_MS = 5_000;
-/** … and one that stays unanswered so long means that the connection is dead: a paused node keeps sockets open. */
+/** Without a pong in this time the connection is dead. A paused node keeps its sockets open. */
 const PONG_WITHIN_MS = 3_000;
 /** A connection attempt is given up after this. */
 const OPEN_WITHIN_MS = 6_000;
@@ -88,7 +87,7 @@ export class EventStream {
   #attempt = 0;
   #nodeId = "";
   #lastHeard = 0;
-  /** Set while a subscription's answer is outstanding: the pong behind it says that all of it has arrived. */
+  /** True until the pong that follows a subscription's answer. */
   #catchingUp = true;
   /** Resume points: everything of a lower or the same index has arrived. 0 is "nothing yet". */
   #publicIndex = 0;
@@ -137,7 +136,7 @@ export class EventStream {
     this.#connect();
   }
 
-  /** Tells the server of the session as it is now. Leaving one takes a new connection: there is no way to sign out. */
+  /** Sends the current token. Signing out needs a new connection. */
   async authenticate(): Promise<void> {
     const socket = this.#socket;
     const token = await this.#ports.token();
@@ -153,7 +152,7 @@ export class EventStream {
     this.#send({ type: "authenticate", token, ...from });
   }
 
-  /** Another user, or none: the old resume point would be somebody else's. */
+  /** Call this when the user changes. It drops the previous user's resume point. */
   switchUser(userId: string | null): void {
     if (userId !== this.#personalUser) {
       this.#personalUser = userId;
@@ -232,7 +231,7 @@ export class EventStream {
   #lost(): void {
     this.#dropSocket();
     if (this.#stopped) return;
-    // What is shown held when the server was last heard, not when the silence was noticed.
+    // The data were current at the last message, not when the silence was noticed.
     if (this.#state.type !== "stale")
       this.#become({ type: "stale", since: this.#lastHeard || this.#ports.now() });
     const ceiling = Math.min(BACKOFF_MS * 2 ** this.#attempt++, BACKOFF_MS_MAX);
@@ -369,7 +368,7 @@ export class EventStream {
     }
     const { requestId = "", index, bet } = message;
     const asked = this.#bets.get(requestId);
-    // The stream tells of all the user's bets, also of one under the key of another, which is to be refused for that.
+    // A confirmation of another bet with the same key is not the answer. This bet will be refused.
     if (asked?.bet.stake !== bet.stake || asked.bet.gameId !== bet.gameId) return;
     asked.settle({ ok: true, value: message, index, commandIndex: index });
   }
@@ -420,7 +419,7 @@ export class EventStream {
     this.#become({ type: "live", nodeId: this.#nodeId });
   }
 
-  /** Starts the wait for the next word anew. */
+  /** Restarts the silence timer. */
   #watchSilence(): void {
     this.#cancelTimer();
     this.#cancelTimer = this.#ports.after(PING_AFTER_MS, () => {

@@ -1,5 +1,4 @@
-// Somebody who is logged in by name and password, and stays so: for programs, which keep the refresh cookie themselves.
-// A page in a browser cannot see it, and has a session of its own.
+// A session by name and password that renews itself. It is for programs, which store the refresh cookie themselves.
 import { type Problem, networkProblem, NOT_UNDERSTOOD, readProblem } from "./problem.ts";
 import type { SecondFactor, User } from "./types.ts";
 
@@ -73,7 +72,7 @@ export class PasswordSession {
     return this.#renewing;
   }
 
-  /** The cookie goes on with the session that there is; the password begins another. */
+  /** Tries the refresh cookie first, then the password. */
   async #renewOrLogIn(): Promise<boolean> {
     if (this.#credentials === undefined) return false;
     if (this.#cookies.size > 0 && (await this.#renewByCookie())) return true;

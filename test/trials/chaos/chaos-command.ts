@@ -22,7 +22,7 @@ import { runChaos } from "./run-chaos.ts";
 
 const HELP = `Three game nodes, each in a network namespace with a disk and a clock of its own, an entry point, and people who bet,
 read and listen all the while; one fault after another is made, held, healed and recovered from. After each round,
-in which every fault had its turn, all that anybody was told is checked.
+in which every fault had its turn, all answers and messages are checked.
 
   npm run chaos                          for two minutes
   npm run chaos -- --minutes N           for N, 0.5 say
@@ -32,8 +32,8 @@ in which every fault had its turn, all that anybody was told is checked.
   npm run chaos -- --nginx               nginx as the entry point
   npm run -s chaos -- --json             the report as one JSON document on standard output
 
-Most faults need Linux, root, iproute2, iptables, libfaketime and cgroup v1; what cannot be made is left out, and
-said. Checked are: every acknowledged write there once, none that was refused, ledgers to the minor unit, real time
+Most faults need Linux, root, iproute2, iptables, libfaketime and cgroup v1; faults that cannot be made are
+listed. It checks: every acknowledged write there once, none that was refused, ledgers to the minor unit, real time
 against log index, reads of one's own writes, linearizable reads, each key once, streams that are the same on every
 node, the sum of all money, and digests. Exits 1 if anything is off, or a node does not come back.
 
@@ -43,7 +43,7 @@ ${faults.map(({ name, says }) => `  ${name.padEnd(20)} ${says}`).join("\n")}
 
 /** The folder of a run that was made outside for what runs inside. */
 const FOLDER = "QUORUMBOOK_CHAOS_FOLDER";
-/** As shells have it for whoever ends at SIGINT. */
+/** The usual exit code after SIGINT. */
 const BROKEN_OFF = 130;
 
 /** `npm run chaos`. The document goes to `out`, everything for people to `tell`. */
@@ -77,7 +77,7 @@ export async function chaosCommand(
     enclosed === undefined
       ? await runInside(join(projectRoot, "test/trials/chaos/main.ts"), argv, { ...env, [FOLDER]: folder })
       : await perform(options, chosen, folder, enclosed, nginx, tell, json);
-  // Again, in case that what ran inside was killed.
+  // Repeat the cleanup, in case the inner process was killed.
   removeThrottlesOf(folder);
   if (code === exitCodes.ok || code === BROKEN_OFF) rmSync(folder, { recursive: true, force: true });
   else say(`logs and disks are kept in ${folder}`);
@@ -112,14 +112,14 @@ async function perform(
     wired: possible.some(({ needs }) => needs.includes("delay")),
     say,
   };
-  say(`starting ${NODES} machines, with all that is theirs in ${folder}`);
+  say(`starting ${NODES} machines in ${folder}`);
   const withDatabase = possible.some(({ needs }) => needs.includes("database"));
   const system = await ChaosSystem.open(site, { nginx, withDatabase });
   let leaving = false;
   const leave = (): void => {
     if (leaving) return;
     leaving = true;
-    say("broken off");
+    say("interrupted");
     void system.close().then(() => {
       removeThrottlesOf(folder);
       process.exit(BROKEN_OFF);

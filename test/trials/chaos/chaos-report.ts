@@ -93,7 +93,7 @@ export function reportTable(report: ChaosReport): string {
     ["operations", `${report.operations}, of them ${report.acknowledged} writes acknowledged`],
     [
       "outcomes",
-      `${open.keys} unknown at first, ${open.found} found out by asking again, the others left so`,
+      `${open.keys} unknown at first, ${open.found} resolved by a repeat; the others were not repeated`,
     ],
     ["streams", `${streams.connections} connections, ${streams.messages} messages`],
     ["digests", report.digestsEqual ? "equal on every node, after every round" : "DIFFER"],

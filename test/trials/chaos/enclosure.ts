@@ -14,14 +14,14 @@ export function isInside(env: NodeJS.ProcessEnv): boolean {
 
 /** Why namespaces cannot be had here; undefined if they can. */
 export function whyNoNamespaces(): string | undefined {
-  if (process.platform !== "linux") return `namespaces are Linux's, and this is ${process.platform}`;
+  if (process.platform !== "linux") return `namespaces need Linux, and this is ${process.platform}`;
   if (process.getuid?.() !== 0) return "namespaces need root";
   try {
     execFileSync("unshare", [...FLAGS, "true"], { stdio: ["ignore", "ignore", "pipe"] });
     return undefined;
   } catch (error) {
     const said = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : "";
-    return `unshare (util-linux) makes none here: ${said || String(error)}`;
+    return `unshare (util-linux) cannot create namespaces here: ${said || String(error)}`;
   }
 }
 
@@ -56,7 +56,7 @@ export async function runInside(
   return code ?? exitCodes.failed;
 }
 
-/** Calls back when the one outside wants this to end, or is gone. @returns ends the listening */
+/** Calls `leave` when the outer process asks for a stop or exits. Returns a function that stops listening. */
 export function onLeave(leave: () => void): () => void {
   process.stdin.once("close", leave);
   process.stdin.resume();

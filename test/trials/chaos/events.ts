@@ -24,9 +24,9 @@ export interface Felt {
   readonly outageMs: number;
   /** The longest time that anybody waited at the entry point. */
   readonly waitedMs: number;
-  /** Attempts at writes that were told to have done nothing for want of a leader, room or time. */
+  /** Write attempts that were refused before the log. */
   readonly refused: number;
-  /** Attempts at writes whose outcome was not told. */
+  /** Write attempts with an unknown outcome. */
   readonly open: number;
 }
 

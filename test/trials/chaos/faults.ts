@@ -24,7 +24,7 @@ export interface Begun {
   readonly longestWaitMs?: () => Promise<number>;
 }
 
-/** What stands in for whoever is hit: the leader, or a follower drawn by the seed. */
+/** The target of a fault: the leader, or a random follower. */
 type Victim = "leader" | "follower";
 
 /** A leader with less free than this hands over: half of what a node asks for. In MiB. */
@@ -73,7 +73,7 @@ export const faults: readonly Fault[] = [
   }),
   {
     name: "halves",
-    says: "one node, whichever, cut off from the others",
+    says: "a random node cut off from the others",
     needs: ["network"],
     holdMs: [1_500, 5_000],
     async begin({ machines }, random) {
@@ -104,13 +104,13 @@ export const faults: readonly Fault[] = [
   ),
   ...forBoth(
     "one-way",
-    "heard and not hearing, or hearing and not heard:",
+    "packets dropped in one direction for",
     ["network"],
     [1_500, 5_000],
     async (victim, { machines }, random) => {
       const direction = random.pick(["in", "out"] as const);
       await victim.cutFrom(othersThan(victim, machines), direction);
-      return { what: direction === "in" ? "does not hear" : "is not heard", heal: () => victim.mend() };
+      return { what: direction === "in" ? "receives nothing" : "sends nothing", heal: () => victim.mend() };
     },
   ),
   ...forBoth("unplug", "without any network:", ["network"], [1_500, 5_000], async (victim) => {
@@ -119,7 +119,7 @@ export const faults: readonly Fault[] = [
   }),
   ...forBoth(
     "flap",
-    "whose cable has a loose contact:",
+    "a link that goes down and up:",
     ["network"],
     [2_000, 5_000],
     async (victim, _system, random) => {
@@ -132,7 +132,7 @@ export const faults: readonly Fault[] = [
           await sleep(random.int(50, 600));
         }
       })();
-      // Its failure is met where it is healed.
+      // `heal` reports a failure.
       flapping.catch(() => undefined);
       return {
         what: "",
@@ -169,19 +169,19 @@ export const faults: readonly Fault[] = [
   ),
   ...forBoth(
     "full-disk",
-    "not a byte left on the disk, and a snapshot asked for, of",
+    "a full disk during a snapshot on",
     ["disk"],
     [1_000, 3_000],
     async (victim, system) => {
       await victim.fillDisk(0);
-      // The log has its blocks for a while yet; a snapshot needs new ones. What becomes of it is what is to be seen.
+      // The log has reserved its blocks, but a snapshot needs new ones.
       const operator = await system.operator();
       void operator.at(victim.origin).post("/api/cluster/snapshot", { retries: 0 });
       return {
         what: "",
         heal: async () => {
           victim.emptyDisk();
-          // It has ended, and waits for its turn to be started again; or it has not written anything meanwhile.
+          // Start the node at once if the full disk has stopped it.
           victim.node.start();
         },
       };

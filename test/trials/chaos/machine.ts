@@ -137,7 +137,7 @@ export class Machine {
     await this.#inside("iptables", "-w", "-F");
   }
 
-  /** Pulls the cable out, or puts it back: nobody is heard any more, clients and auth-server included. */
+  /** Takes the link down or up. This also cuts off clients and auth-server. */
   async plug(state: "up" | "down"): Promise<void> {
     await runProgram("ip", "link", "set", `qb-${this.nodeId}`, state);
   }
@@ -151,7 +151,7 @@ export class Machine {
   async fillDisk(leaveMib: number): Promise<void> {
     const { bavail, bsize } = statfsSync(this.#disk);
     const filler = join(this.#disk, "filler");
-    // The file system needs some of it to note what is whose.
+    // The file system needs some space for its metadata.
     const bytes = bavail * bsize - Math.max(leaveMib, BOOKKEEPING_MIB) * MIB;
     if (bytes > 0) await runProgram("fallocate", "-l", String(bytes), filler);
     if (leaveMib === 0) fillUp(filler);

@@ -1,4 +1,4 @@
-// What faults are made with, and what of it there is here.
+// The tools that faults need, and which of them this machine has.
 import { existsSync, mkdirSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runProgram } from "../system/run-program.ts";

@@ -59,7 +59,7 @@ export async function runChaos(
   const felt: Felt[] = [];
   const violations: string[] = [];
   let digestsEqual = true;
-  /** A node did not come back: there is nobody to ask for its books. */
+  /** A node did not come back, so its book cannot be checked. */
   let gone = false;
   do {
     total.rounds += 1;
@@ -174,11 +174,11 @@ function keep(sessions: readonly Session[], { ledgers }: History): Kept[] {
   });
 }
 
-/** What was there at the end of a round is there still, and first: later rounds may only have settled games of it. */
+/** Each ledger must still begin with the rows that it had at the end of its round. */
 async function compareKept(kept: readonly Kept[], system: ChaosSystem): Promise<string[]> {
   const [one] = await system.origins();
   if (one === undefined) return [];
-  // The digests of all nodes are one, so the books of one are those of all.
+  // All digests are equal, so one node is enough.
   const ledgers = await readLedgers(
     kept.map(({ session }) => session),
     new Map([one]),

@@ -133,7 +133,7 @@ class Lifecycle {
         this.#say("node3 and its disk are destroyed");
         return this.#machines.destroy("node3");
       case "Recover from a lost majority":
-        // What only the lost ones have is lost: here it must be nothing, so that the check at the end can be exact.
+        // Stop the bets first, so that the survivor has all of them and the final check is exact.
         await this.#stopAndAudit(2, 4, 5, 6);
         this.#say("three of four nodes and their disks are destroyed");
         await Promise.all(["node2", "node5", "node6"].map((node) => this.#machines.destroy(node)));
@@ -210,7 +210,7 @@ class Lifecycle {
   async #expectOldProgramToStop(): Promise<void> {
     await this.#shell("systemctl stop quorumbook-node@node6");
     this.#machines.install("quorumbook-1");
-    const { code, lastWords } = await this.#machines.startInVain("node6");
+    const { code, lastWords } = await this.#machines.startAndAwaitExit("node6");
     if (code !== exitCodes.broken || !lastWords.includes("start this node with a newer program")) {
       throw new CommandError(`the old program ended with ${code}: ${lastWords}`);
     }

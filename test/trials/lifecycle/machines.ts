@@ -30,7 +30,7 @@ const NODES = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 /** From the folder of a release. */
 const NODE_PROGRAM = relative(projectRoot, programs.node);
 /** How long a program may take to find out that it is too old, in ms. */
-const VAIN_MS = 30_000;
+const EXIT_MS = 30_000;
 
 const AUTH_UNIT = "quorumbook-auth";
 
@@ -94,7 +94,7 @@ export class Machines {
     };
   }
 
-  /** Whom the page has auth-server make. */
+  /** The first admin of docs/install.md. */
   get admin(): AdminCredentials {
     const [username = "", password = ""] = (this.#environment(AUTH_UNIT)["QUORUMBOOK_ADMIN"] ?? "").split(
       ":",
@@ -102,7 +102,7 @@ export class Machines {
     return { username, password };
   }
 
-  /** The page's commands as they are meant here: its addresses and folders in the places of the machines' own. */
+  /** Replaces the manual's addresses and folders with those of this run. */
   translate(script: string): string {
     return script
       .replaceAll("10.0.0.", `${this.#network}.`)
@@ -133,11 +133,13 @@ export class Machines {
   }
 
   /** Starts a node and waits for it to end by itself. @returns its exit code, and what it said last */
-  async startInVain(node: string): Promise<{ readonly code: number | null; readonly lastWords: string }> {
+  async startAndAwaitExit(
+    node: string,
+  ): Promise<{ readonly code: number | null; readonly lastWords: string }> {
     const unit = this.#unit(`quorumbook-node@${node}`);
     const before = unit.lastExit;
     unit.start();
-    await until(() => unit.lastExit !== before, VAIN_MS);
+    await until(() => unit.lastExit !== before, EXIT_MS);
     await unit.stop();
     const { code, lastWords } = unit.lastExit ?? { code: null, lastWords: "" };
     return { code, lastWords };

@@ -40,7 +40,7 @@ const event: Event = {
 };
 
 describe("what clients felt of a fault", () => {
-  it("is the longest time without an accepted write from its begin until all is whole", () => {
+  it("is the longest time without an accepted write from its start until all nodes serve", () => {
     const operations = [50, 90, 250, 330, 390, 405, 900].map((at) => write(at));
     expect(feel([event], operations, "entry")).toMatchObject([
       { heldMs: 200, recoveryMs: 100, outageMs: 160 },
@@ -60,7 +60,7 @@ describe("what clients felt of a fault", () => {
     expect(feel([event], operations, "entry")[0]?.waitedMs).toBe(270);
   });
 
-  it("is without end where nothing was accepted any more", () => {
+  it("is infinite if no later write was accepted", () => {
     expect(feel([event], [write(90)], "entry")[0]?.outageMs).toBe(Number.POSITIVE_INFINITY);
   });
 
@@ -137,7 +137,7 @@ describe("the command", () => {
     for (const { name } of faults) expect(text).toContain(`  ${name} `);
   });
 
-  it("refuses a fault that there is none of, and a time that is none", async () => {
+  it("refuses an unknown fault and an invalid duration", async () => {
     await expect(run("--faults", "earthquake")).rejects.toThrow(
       /no fault "earthquake"; there are kill-leader/,
     );

@@ -31,8 +31,8 @@ const MIGRATION_TIMEOUT_MS = 3_600_000;
 /**
  * Opens a pool for `mysql://user:password@host:port/database`. Connects at the first query.
  *
- * `?tls=required` or `?tls=off` says whether the connection must be encrypted, and the server's name proved;
- * `?tls-ca=FILE` with which authority, needed where the server is named by its address. Without a word it must be, unless the server is on this machine.
+ * `?tls=required` or `?tls=off` sets encryption. It is required by default, unless the server is on this machine.
+ * `?tls-ca=FILE` names the authority; a server given by IP address needs it.
  *
  * @throws ConfigError where the URL's parameters make no sense
  */
@@ -92,17 +92,17 @@ function poolOptions(url: URL): PoolOptions {
 function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
   for (const name of url.searchParams.keys()) {
     if (name !== "tls" && name !== "tls-ca")
-      throw new ConfigError("DATABASE_URL", `knows no parameter "${name}"`);
+      throw new ConfigError("DATABASE_URL", `has the unknown parameter "${name}". Use tls or tls-ca`);
   }
   const wish = url.searchParams.get("tls") ?? (isThisMachine(url.hostname) ? "off" : "required");
   if (wish === "off") return undefined;
   if (wish !== "required") throw new ConfigError("DATABASE_URL", "tls is either required or off");
   const file = url.searchParams.get("tls-ca");
   if (file === null && isAddress(url.hostname)) {
-    // Anybody can have a certificate for some name of theirs from the authorities that everybody trusts.
+    // Without a name to check, any certificate of a public authority would pass.
     throw new ConfigError(
       "DATABASE_URL",
-      "with tls names the server by its name, or its authority by tls-ca",
+      "TLS cannot verify an IP address. Use a host name, or add ?tls-ca=FILE",
     );
   }
   const trust = file === null ? {} : { ca: readTextFile("DATABASE_URL", file) };
@@ -110,7 +110,7 @@ function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
     ...trust,
     minVersion: "TLSv1.2",
     rejectUnauthorized: true,
-    // An address has no name to prove: there the authority given vouches for the database alone.
+    // An IP address has no name to check, so the given authority must sign only for the database.
     verifyIdentity: !isAddress(url.hostname),
   };
 }
@@ -162,7 +162,7 @@ function adapt(connection: PoolConnection): MysqlPoolConnection {
     query(sql, parameters, callback) {
       const values = parameters as (string | number | null)[];
       const settle = (error: unknown, result: unknown) => {
-        // Nobody knows what a connection with an unanswered query will say next.
+        // A late answer would be taken for that of the next query.
         if (error !== null && codeOf(error) === "PROTOCOL_SEQUENCE_TIMEOUT") connection.destroy();
         callback?.(error, result as never);
       };

@@ -114,7 +114,7 @@ async function asKeyStoreError<Result>(what: string, work: () => Promise<Result>
     return await work();
   } catch (error) {
     if (error instanceof KeyStoreError) throw error;
-    // The parser quotes what it read in its message; of a private key not a byte may reach a log.
+    // The parser's message quotes its input, and a private key must not reach a log.
     const reason = error instanceof SyntaxError ? "not JSON" : messageOf(error);
     throw new KeyStoreError(`${what}: ${reason}`);
   }

@@ -78,7 +78,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     await Promise.all(databases.map((database) => database.close()));
   });
 
-  it("keeps one admin when two are unmade at once", async () => {
+  it("keeps one admin when two are demoted at once", async () => {
     const { users } = await openRepositories();
     const by = { actor: undefined, at: (await import("../fixtures.ts")).START };
     for (let round = 0; round < 5; round += 1) {
@@ -96,7 +96,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     }
   });
 
-  it("is spoken to over TLS where that is asked for, and only by the name that its certificate proves", async () => {
+  it("uses TLS on request, and checks the name in the certificate", async () => {
     const [authority, stranger] = [new Authority(), new Authority()];
     await mariadb.useCertificate(authority.issue("localhost"));
     const plain = new URL(await mariadb.newDatabase());
@@ -242,10 +242,10 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
 describe("DATABASE_URL", () => {
   it.each([
     ["mysql://u:p@db.example/x?tls=maybe", /tls is either/],
-    ["mysql://u:p@db.example/x?ssl=1", /knows no parameter "ssl"/],
+    ["mysql://u:p@db.example/x?ssl=1", /unknown parameter "ssl"/],
     ["mysql://u:p@db.example/x?tls-ca=/nowhere", /nowhere cannot be read/],
-    ["mysql://u:p@192.0.2.1/x", /by its name, or its authority/],
-    ["mysql://u:p@[2001:db8::1]/x?tls=required", /by its name, or its authority/],
+    ["mysql://u:p@192.0.2.1/x", /Use a host name/],
+    ["mysql://u:p@[2001:db8::1]/x?tls=required", /Use a host name/],
   ])("%s is refused", (url, reason) => {
     expect(() => openMysqlDatabase(new URL(url))).toThrow(reason);
   });

@@ -38,12 +38,11 @@ export function sendProblem(response: ServerResponse, code: ProblemCode): void {
 }
 
 /**
- * An answer that leaves open what became of the request. Deliberately not problem+json, which is how a client tells
- * that it has to ask again with the same key.
+ * Reports an unknown outcome. The answer is not problem+json: that tells a client to repeat with the same key.
  */
 export function sendOpenOutcome(response: ServerResponse, status: 502 | 504): void {
   if (response.headersSent || response.destroyed) return;
-  const body = `${status === 502 ? "Bad gateway: the server behind closed the connection" : "Gateway time-out: no answer from the server behind"}; whether the request took effect is not known.\n`;
+  const body = `${status === 502 ? "Bad gateway: the server gave no final answer" : "Gateway time-out: the server did not answer in time"}; whether the request took effect is not known.\n`;
   response.writeHead(status, {
     "content-type": "text/plain; charset=utf-8",
     "content-length": Buffer.byteLength(body),

@@ -19,7 +19,7 @@ const REQUEST_TIMEOUT_MS = 30_000;
 const HEADER_BYTES_MAX = 16 * 1024;
 /** A connection that is idle for so long is closed, in ms. */
 const IDLE_TIMEOUT_MS = 65_000;
-/** How long answers that have begun may take to end when the gateway stops, in ms. */
+/** How long running requests may take after a stop. */
 const DRAIN_MS = 2_000;
 
 /** The single entry point: `/api` and `/ws` to game nodes, everything else to auth-server. */
@@ -82,12 +82,12 @@ export class Gateway {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Has these nodes behind it from now on; resolves once each new one was asked whether it is ready. */
+  /** Uses these nodes from now on. Resolves when each new node was probed once. */
   async setNodes(nodes: GatewaySettings["nodes"]): Promise<void> {
     await this.#pool.replace(nodes);
   }
 
-  /** Takes no more requests, lets begun answers end for a moment, and closes everything. */
+  /** Stops listening, gives running requests a moment to finish, and closes everything. */
   async close(): Promise<void> {
     const closed = once(this.#server, "close");
     this.#server.close();
@@ -108,7 +108,7 @@ export class Gateway {
       case "auth":
         return this.#toAuth;
       case "demo":
-        // Where there is no demonstration it is a path like any other that the nodes do not know.
+        // Without --demo, the nodes answer 404 for this path.
         return this.#toDemo ?? this.#pool;
       default:
         return route satisfies never;
@@ -126,8 +126,7 @@ export class Gateway {
     }
     collect(request, (body) => {
       if (body === "too large") {
-        // What is still to come is read and dropped, whatever the client wants of the connection: closed on that it would be
-        // reset, and the answer lost with it.
+        // Read and drop the rest of the body. Closing now would reset the connection and lose the answer.
         response.shouldKeepAlive = true;
         sendProblem(response, "payload_too_large");
         return;
@@ -140,7 +139,7 @@ export class Gateway {
 
 const EMPTY = Buffer.alloc(0);
 
-/** Gives the whole body once it is there; nothing if the client goes away before. */
+/** Calls `done` with the whole body, unless the client disconnects first. */
 function collect(request: IncomingMessage, done: (body: Buffer | "too large") => void): void {
   const { headers } = request;
   if (headers["content-length"] === undefined && headers["transfer-encoding"] === undefined) {

@@ -15,8 +15,8 @@ const HOP_BY_HOP = new Set([
   "upgrade",
 ]);
 
-/** What clients may not say about themselves: the gateway says it. */
-const SAID_BY_US = new Set([
+/** The gateway drops a client's values of these headers. */
+const SET_BY_GATEWAY = new Set([
   "forwarded",
   "x-forwarded-for",
   "x-forwarded-host",
@@ -39,10 +39,10 @@ export function endToEndHeaders(message: IncomingMessage): string[] {
   return kept;
 }
 
-/** Nothing that could end a line of a log, or begin another. */
+/** No character that could forge a line in a log. */
 const REQUEST_ID = /^[A-Za-z0-9._~-]{1,64}$/;
 
-/** The name of a request in all logs: the client's own, if it gave one that may stand there. */
+/** The request's id in all logs. A valid id from the client is kept. */
 export function requestIdOf({ headers }: IncomingMessage): string {
   const given = headers["x-request-id"];
   return typeof given === "string" && REQUEST_ID.test(given) ? given : randomUUID();
@@ -60,7 +60,7 @@ export function forwardedHeaders(
     const name = own[at] ?? "";
     const lower = name.toLowerCase();
     // The whole body is here before it is sent on, so its length is known, and nobody waits for "100 Continue".
-    if (SAID_BY_US.has(lower) || lower === "content-length" || lower === "expect") continue;
+    if (SET_BY_GATEWAY.has(lower) || lower === "content-length" || lower === "expect") continue;
     kept.push(name, own[at + 1] ?? "");
   }
   const { address, protocol } = clientOf(request, isBalancer);

@@ -5,8 +5,7 @@ import { onReload } from "./on-reload.ts";
 import { Gateway } from "./gateway.ts";
 import { GATEWAY_HELP, readGatewaySettings } from "./settings.ts";
 
-// The entry point as a process: `QUORUMBOOK_GATEWAY_*` in, one log line a change of state out, SIGHUP has it read its list
-// of nodes again, SIGTERM ends it.
+// The entry point as a process. SIGHUP reloads the list of nodes; SIGTERM stops it.
 await runCommand("gateway", async () => {
   if (process.argv.some((word) => word === "--help" || word === "-h")) {
     process.stdout.write(GATEWAY_HELP);
@@ -29,9 +28,13 @@ async function open(settings: ReturnType<typeof readGatewaySettings>): Promise<G
     return await Gateway.open(settings);
   } catch (error) {
     if (!isSystemError(error, "EADDRINUSE", "EACCES")) throw error;
-    throw new CommandError(`cannot listen on ${settings.host}:${settings.port} (${error.code})`, 1, {
-      cause: error,
-    });
+    throw new CommandError(
+      `cannot listen on ${settings.host}:${settings.port} (${error.code}); stop the program on that port, or change QUORUMBOOK_GATEWAY_PORT`,
+      1,
+      {
+        cause: error,
+      },
+    );
   }
 }
 

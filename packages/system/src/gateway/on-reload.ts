@@ -2,8 +2,7 @@ import { CommandError } from "../lib/command-error.ts";
 import { type GatewaySettings, readGatewaySettings } from "./settings.ts";
 
 /**
- * Has an entry point take up its list of nodes again at SIGHUP. A list that cannot be used is told of, and the one before
- * goes on.
+ * Reloads the list of nodes at SIGHUP. An invalid list is logged, and the old one stays.
  */
 export function onReload(
   env: Readonly<Record<string, string | undefined>>,
@@ -17,7 +16,7 @@ export function onReload(
       log(`nodes: ${nodes.map(({ host, port }) => `${host}:${port}`).join(", ")}`);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      log(`the list of nodes stays as it is: ${error.message}`);
+      log(`keeping the old list of nodes: ${error.message}`);
     }
   };
   process.on("SIGHUP", () => void reload());

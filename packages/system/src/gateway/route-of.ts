@@ -1,7 +1,7 @@
 /** Which server a request is for; `nowhere` is answered 404 by the gateway itself. */
 export type Route = "node" | "auth" | "demo" | "nowhere";
 
-/** What every process serves for its operators. Never reachable from outside, in no spelling. */
+/** Routes for operators. No spelling of them may be reachable from outside. */
 const INTERNAL = /^\s*(metrics|healthz|readyz|internal)(?![a-z0-9_-])/i;
 
 /**

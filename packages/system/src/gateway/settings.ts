@@ -20,7 +20,7 @@ export interface GatewaySettings {
   readonly port: number;
   readonly auth: Address;
   readonly nodes: readonly Address[];
-  /** Where a demonstration is controlled; undefined: there is none. */
+  /** The control server of --demo, if there is one. */
   readonly demo: Address | undefined;
   /** Addresses and networks of the load balancers in front. */
   readonly balancers: readonly string[];
@@ -39,7 +39,7 @@ Settings (environment):
   QUORUMBOOK_GATEWAY_AUTH        auth-server, host:port (required)
   QUORUMBOOK_GATEWAY_NODES       game nodes, host:port,host:port,…
   QUORUMBOOK_GATEWAY_NODES_FILE  a file with one game node a line, instead of the list; SIGHUP reads it again
-  QUORUMBOOK_GATEWAY_DEMO        the controls of a demonstration, host:port
+  QUORUMBOOK_GATEWAY_DEMO        the control server of --demo, host:port
   QUORUMBOOK_GATEWAY_BALANCERS   load balancers in front, whose X-Forwarded-For is used: 10.0.0.20,10.1.0.0/16
   QUORUMBOOK_GATEWAY_SILENT_MS   when a node is silent for so long, another node is asked too (${SILENT_MS})
 

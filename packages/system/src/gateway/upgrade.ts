@@ -15,7 +15,7 @@ interface Handshake {
 
 /** How long a node may take to accept a WebSocket, in ms. */
 const UPGRADE_TIMEOUT_MS = 5_000;
-/** How long a client may take to read what a node said last, in ms. */
+/** How long a client may take to read the node's last bytes. */
 const LINGER_MS = 2_000;
 
 /**
@@ -83,12 +83,12 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
   opening.once("response", (answer) => {
     stopWaiting();
     if (answer.statusCode === 503) {
-      // It cannot at the moment, as when it is stopping.
+      // The node is unavailable, for example because it is stopping.
       answer.resume();
       tryNext(handshake, pool, tried);
       return;
     }
-    // The node declines: its answer is the answer.
+    // Pass the node's refusal on.
     client.write(headOf(answer));
     answer.pipe(client);
   });
@@ -96,9 +96,8 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
 }
 
 /**
- * Ends a connection whose server is gone, so that the last words of that (a close frame) arrive even at a client that is
- * sending: a connection destroyed with bytes unread is reset, and a reset throws away what has not been read at the
- * other end.
+ * Closes a connection gently, so that the server's close frame arrives. Destroying it with unread bytes would cause a
+ * reset, and the client would lose that frame.
  */
 function lingeringEnd(client: Duplex): void {
   client.unpipe();

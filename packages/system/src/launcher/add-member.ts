@@ -27,5 +27,5 @@ export async function addMember(
     if (!answer.ok) refusal = answer.problem.detail;
     return answer.ok;
   }, CATCH_UP_MS);
-  if (promoted !== true) throw new CommandError(`${name} has no vote: ${refusal}`);
+  if (promoted !== true) throw new CommandError(`${name} could not be promoted to a voter: ${refusal}`);
 }

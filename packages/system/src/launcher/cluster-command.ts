@@ -26,7 +26,7 @@ NODE is a node id (node1, node2, …), a NATS server (nats1, …), "leader", or 
 The system is found by its data folder, QUORUMBOOK_DATA (./data unless set).
 `;
 
-/** How long `leader` may be without a meaning, during an election, in ms. */
+/** How long to wait for an election when the target is `leader`. */
 const LEADER_MS = 15_000;
 
 /** `quorumbook cluster`. Documents go to `out`, everything for people to `tell`. */
@@ -42,10 +42,10 @@ export async function clusterCommand(
     out(HELP);
     return 0;
   }
-  if (verb === undefined) throw new CommandError(`what? See --help\n\n${HELP}`);
+  if (verb === undefined) throw new CommandError(`a command is missing\n\n${HELP}`);
   const action = nodeActions.find((one) => one === verb);
   if (verb !== "status" && verb !== "join" && action === undefined)
-    throw new CommandError(`there is no "${verb}"; see --help`);
+    throw new CommandError(`unknown command "${verb}"; see --help`);
   if (action === undefined && targets.length > 0) {
     throw new CommandError(`too many arguments: ${positionals.join(" ")}; see --help`);
   }

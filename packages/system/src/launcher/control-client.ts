@@ -12,7 +12,7 @@ const ACTION_MS = 120_000;
 const REPORT_MS = 2_000;
 const JOIN_MS = 300_000;
 
-/** The way to the supervisor of the system that runs on a data folder. */
+/** A client of the supervisor that runs on a data folder. */
 export class ControlClient {
   readonly #port: number;
   readonly #token: string;
@@ -39,13 +39,13 @@ export class ControlClient {
     return (await this.#call("GET", "system", REPORT_MS)) as SystemReport;
   }
 
-  /** @returns a sentence on what now holds */
+  /** @returns a message for the operator */
   async act(action: NodeAction, nodeId: string): Promise<string> {
     const path = `nodes/${encodeURIComponent(nodeId)}/${action}`;
     return ((await this.#call("POST", path, ACTION_MS)) as { message: string }).message;
   }
 
-  /** Has one more node started and let in. @returns a sentence on what now holds */
+  /** Starts a node and adds it to the cluster. @returns a message for the operator */
   async join(votes: boolean): Promise<string> {
     const path = `members/${votes ? "voter" : "learner"}`;
     return ((await this.#call("POST", path, JOIN_MS)) as { message: string }).message;

@@ -22,7 +22,7 @@ export async function createAdmin({ args, env }: AuthCommand, username: string):
     env: { ...env },
     stdio: ["ignore", "pipe", "pipe"],
     timeout: CREATE_MS,
-    // Its own process group: Ctrl-C must not end it between the account and the password's only showing.
+    // Its own process group, so that Ctrl-C cannot stop it before it prints the password.
     detached: true,
   });
   const [made, complaint, [code, signal]] = await Promise.all([

@@ -14,7 +14,7 @@ import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { identityOf, isAlive, isSystemError, type ProcessIdentity } from "./process-identity.ts";
 
-/** The file that makes a folder ours: what the system in it is, for as long as its data live. */
+/** The file that marks a data folder and describes its system. */
 export interface Marker {
   readonly format: 1;
   readonly clusterId: string;
@@ -26,7 +26,7 @@ export interface Marker {
   readonly joined?: number;
   /** What replicates the book, where it is not raft-store. */
   readonly log?: LogEngine;
-  /** Whether the first admin has been seen to. */
+  /** Whether the first admin was created. */
   readonly adminMade: boolean;
   /** Set until the folder is emptied for new data, so that an interrupted emptying is finished by the next start. */
   readonly emptying?: boolean;
@@ -51,8 +51,7 @@ export class DataFolder {
   }
 
   /**
-   * Takes the folder, and makes it where there is none. What is in it stays until `begin`, also where the data are to
-   * be new: the system may turn out unable to start.
+   * Locks the folder, and creates it if needed. Old data stay until `begin`, because the start can still fail.
    *
    * @throws CommandError when another system runs on it, when it holds something else, or another number of nodes
    */
@@ -90,7 +89,7 @@ export class DataFolder {
     return this.#marker;
   }
 
-  /** Empties the folder where the data are to be new. From here on it is this system's. */
+  /** Deletes the old data if the system starts fresh. */
   begin(): void {
     const { emptying, ...marker } = this.#marker;
     if (emptying !== true) return;
@@ -138,7 +137,7 @@ function refuseForeignData(path: string): void {
   if (inTheWay.length === 0) return;
   throw new CommandError(
     `${path} has ${inTheWay.join(", ")} but no ${MARKER}: it is not a data folder of Quorumbook, ` +
-      "so nothing in it is touched; choose another with QUORUMBOOK_DATA",
+      "so it was left unchanged; choose another with QUORUMBOOK_DATA",
     exitCodes.config,
   );
 }
@@ -146,8 +145,8 @@ function refuseForeignData(path: string): void {
 function refuseOtherSize(path: string, marker: Marker, nodes: number | undefined): void {
   if (nodes === undefined || nodes === marker.nodes) return;
   throw new CommandError(
-    `QUORUMBOOK_NODES is ${nodes}, but the book in ${path} was begun with ${marker.nodes} nodes; ` +
-      "leave the variable unset, choose another QUORUMBOOK_DATA, or begin anew with --fresh",
+    `QUORUMBOOK_NODES is ${nodes}, but the book in ${path} was created with ${marker.nodes} nodes; ` +
+      "leave the variable unset, choose another QUORUMBOOK_DATA, or delete the data with --fresh",
     exitCodes.config,
   );
 }
@@ -157,11 +156,11 @@ function refuseOtherLog(path: string, { log = "raft-store" }: Marker, wanted: Lo
   const names: Record<LogEngine, string> = {
     "raft-store": "raft-store (neither --nats nor QUORUMBOOK_LOG)",
     nats: "NATS servers of its own (--nats)",
-    "other-nats": "NATS servers elsewhere (QUORUMBOOK_LOG)",
+    "other-nats": "external NATS servers (QUORUMBOOK_LOG)",
   };
   throw new CommandError(
-    `the book in ${path} is on ${names[log]}, and this run is to be on ${names[wanted]}; ` +
-      "choose another QUORUMBOOK_DATA, or begin anew with --fresh",
+    `the book in ${path} is on ${names[log]}, but this start asks for ${names[wanted]}; ` +
+      "choose another QUORUMBOOK_DATA, or delete the data with --fresh",
     exitCodes.config,
   );
 }
@@ -173,7 +172,7 @@ function readMarker(path: string): Marker | undefined {
   if (typeof marker === "object" && marker !== null && "format" in marker && marker.format === 1) {
     return marker as Marker;
   }
-  throw new CommandError(`${file} is of a format that this version does not know`, exitCodes.config);
+  throw new CommandError(`${file} has an unknown format; use the release that created it`, exitCodes.config);
 }
 
 function writeMarker(path: string, marker: Marker): void {
@@ -204,7 +203,7 @@ function takeLock(path: string): void {
           "stop it first, or choose another folder with QUORUMBOOK_DATA (and other ports with PORT)",
       );
     }
-    // Its holder was killed without a chance to let go. Taking it away by a rename lets only one of several do it.
+    // The lock's holder was killed. A rename lets only one of several processes remove the lock.
     stealLock(file);
   }
 }

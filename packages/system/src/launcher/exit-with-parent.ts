@@ -1,6 +1,5 @@
-// A preload (`node --import`) for every process of the system: ends the process when the supervisor is gone, also
-// when that was killed without a chance to say so. The supervisor holds the other end of standard input and never
-// writes to it; the kernel closes it with the supervisor, whatever the reason.
+// A preload (`node --import`) that stops a process when the supervisor is gone. The supervisor holds the other end of
+// standard input, and the kernel closes that even after SIGKILL.
 import { readFileSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
 import { isSystemError, signalIfAlive } from "./process-identity.ts";
@@ -27,7 +26,7 @@ function parentIsGone(): void {
   setTimeout(() => process.kill(process.pid, "SIGKILL"), GRACE_MS);
 }
 
-/** A stopped process cannot notice that its standard input closed, so those that can wake it. */
+/** A paused process cannot notice that its input closed, so the other processes resume it. */
 function wakeSiblings(): void {
   const file = process.env["QUORUMBOOK_RUNNING_FILE"];
   if (file === undefined) return;

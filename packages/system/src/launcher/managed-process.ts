@@ -36,15 +36,15 @@ export interface ProcessExit {
 }
 
 export interface ProcessEvents {
-  /** Its pid or state is another. */
+  /** Its pid or state has changed. */
   changed(): void;
-  /** Something worth a line on the operator's terminal. */
+  /** A message for the operator's terminal. */
   said(line: string): void;
 }
 
 /** First wait before a crashed process is started again; doubled with each crash in a row. In ms. */
 const BACKOFF_MS_MIN = 250;
-/** Longest such wait: a process with a lasting trouble must not keep the machine busy. */
+/** The longest wait, so that a process that keeps crashing does not load the machine. */
 const BACKOFF_MS_MAX = 10_000;
 /** A process that lived this long has recovered: its next crash counts as the first. */
 const STABLE_MS = 30_000;
@@ -64,7 +64,7 @@ export class ManagedProcess {
   #startedAt = 0;
   #crashesInARow = 0;
   #restartTimer: NodeJS.Timeout | undefined;
-  /** Exits while this is set were asked for. */
+  /** While this is set, an exit is no crash. */
   #expectExit = false;
   #lastExit: ProcessExit | undefined;
   #restarts = 0;
@@ -115,7 +115,7 @@ export class ManagedProcess {
       });
       this.#child = child;
       this.#identity = child.pid === undefined ? null : identityOf(child.pid);
-      // The pipe only tells the child that we are gone; a child that went first is told by "exit".
+      // The pipe only lets the child notice our exit. Its own exit arrives as "exit".
       child.stdin?.on("error", () => child.stdin?.destroy());
       child.once("error", (error) => this.#ended(`could not be started: ${error.message}`, null));
       child.once("exit", (code, signal) =>
@@ -133,7 +133,7 @@ export class ManagedProcess {
     try {
       return (await httpJson(this.spec.readyUrl, { timeoutMs: READY_PROBE_MS })).status === 200;
     } catch (error) {
-      // A process that is starting refuses connections; that is an answer to this question.
+      // A starting process refuses connections, so it is not ready.
       if (error instanceof Error && "code" in error) return false;
       throw error;
     }
@@ -148,7 +148,7 @@ export class ManagedProcess {
     this.#become("down");
   }
 
-  /** SIGHUP: it is to read its settings again, if it is there. */
+  /** Sends SIGHUP, which reloads its settings. */
   reload(): void {
     this.#signal("SIGHUP");
   }
@@ -173,11 +173,11 @@ export class ManagedProcess {
   async stop(): Promise<void> {
     this.#expectExit = true;
     clearTimeout(this.#restartTimer);
-    // A stopped process takes no SIGTERM before it is continued, by whomever it was stopped.
+    // A paused process handles SIGTERM only after SIGCONT.
     this.#signal("SIGTERM");
     this.#signal("SIGCONT");
     if (!(await this.#gone(STOP_GRACE_MS))) {
-      this.#events.said(`${this.spec.name} did not end within ${STOP_GRACE_MS / 1000} s and is killed`);
+      this.#events.said(`${this.spec.name} did not stop within ${STOP_GRACE_MS / 1000} s; killing it`);
       this.#signal("SIGKILL");
       await this.#gone(STOP_GRACE_MS);
     }
@@ -203,7 +203,7 @@ export class ManagedProcess {
     }
     if (code === exitCodes.config) {
       // The same settings would be refused again.
-      this.#events.said(`${this.spec.name} refuses its settings: ${this.#lastExit.lastWords}`);
+      this.#events.said(`${this.spec.name} has an invalid setting: ${this.#lastExit.lastWords}`);
       this.#crashesInARow += 1;
       this.#become("down");
       return;
@@ -211,7 +211,7 @@ export class ManagedProcess {
     this.#crashesInARow = performance.now() - this.#startedAt > STABLE_MS ? 1 : this.#crashesInARow + 1;
     const waitMs = Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * 2 ** (this.#crashesInARow - 1));
     this.#events.said(
-      `${this.spec.name} ended by itself (${how}); started again in ${waitMs} ms; its log: ${this.spec.logFile}`,
+      `${this.spec.name} crashed (${how}); restarting in ${waitMs} ms; its log: ${this.spec.logFile}`,
     );
     this.#become("waiting");
     this.#restartTimer = setTimeout(() => {

@@ -9,7 +9,7 @@ export interface NodeStatus {
   readonly nodeId: string;
   /** Null while it is down. */
   readonly pid: number | null;
-  /** `unknown` while the node does not answer. What it last said may no longer hold, so the rest is null then. */
+  /** `unknown` while the node does not answer; the other fields are then null. */
   readonly role: NodeRole;
   readonly term: number | null;
   readonly httpPort: number;
@@ -23,7 +23,7 @@ export interface NodeStatus {
 /** A node's process, and where it listens. */
 type NodeProcess = Pick<NodeReport, "name" | "pid" | "httpPort" | "raftPort">;
 
-/** How long a node may take to tell of itself, in ms. A paused one never does. */
+/** How long a node may take to report its status. */
 const ANSWER_MS = 1_500;
 
 /** What `GET /api/cluster` of a game node answers, as far as it is used here. */

@@ -1,11 +1,11 @@
 import { startTimeOf } from "../lib/start-time.mjs";
 
-/** A process as another run can recognise it: process ids are used again, but not with the same start time. */
+/** Identifies a process across runs. Process ids are reused, but not with the same start time. */
 export interface ProcessIdentity {
   readonly pid: number;
   /** As `startTimeOf` tells it; null for a process that was gone before it could be asked for. */
   readonly startedAt: string | null;
-  /** The same, as systems that were started by an earlier version have written it down. */
+  /** The start time in the format of earlier releases. */
   readonly startedAtTicks?: number | null;
 }
 
@@ -13,7 +13,7 @@ export function identityOf(pid: number): ProcessIdentity {
   return { pid, startedAt: startTimeOf(pid) };
 }
 
-/** Whether this very process still runs (a zombie does not). One whose start time is not known is never taken for it. */
+/** Whether this exact process still runs. False for a zombie, and if its start time is unknown. */
 export function isAlive({ pid, startedAt, startedAtTicks }: ProcessIdentity): boolean {
   const known = startedAt ?? startedAtTicks?.toString();
   return known !== undefined && startTimeOf(pid) === known;

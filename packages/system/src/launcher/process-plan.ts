@@ -16,23 +16,23 @@ export interface NodeSpec extends ProcessSpec {
   readonly raftPort: number;
 }
 
-/** NATS servers of a system that has its own: as many as have the stream. */
+/** With --nats there is one server for each replica of the stream. */
 export const NATS_SERVERS = 3;
 
 export interface NatsSpec extends ProcessSpec {
   readonly monitorPort: number;
 }
 
-/** Everything that is to run, and how. */
+/** All processes of a system, with their settings. */
 export interface ProcessPlan {
-  /** None where the book is not on NATS servers of this system's own. */
+  /** Empty without --nats. */
   readonly nats: readonly NatsSpec[];
   readonly auth: ProcessSpec;
   readonly gateway: ProcessSpec;
   readonly nodes: readonly NodeSpec[];
   /** Where the entry point reads which nodes there are: one `host:port` a line. */
   readonly nodesFile: string;
-  /** A node of that number that joins the running ones; undefined where the log takes no members. */
+  /** Plans a node that joins the running cluster. Undefined on NATS. */
   readonly joining: ((number: number) => NodeSpec) | undefined;
   readonly authCommand: AuthCommand;
 }
@@ -68,7 +68,7 @@ export function planProcesses(
     QUORUMBOOK_WEB_ROOT: webRoot,
     ...(settings.admin !== undefined && { QUORUMBOOK_ADMIN: settings.admin }),
   };
-  // The game nodes have no business with the credentials of accounts.
+  // Game nodes must not get the credentials of the accounts.
   const nodeShared = without(shared, "DATABASE_URL", "QUORUMBOOK_ADMIN");
   const first = numbersUpTo(marker.nodes);
   const numbers = numbersUpTo(marker.nodes + (marker.joined ?? 0));

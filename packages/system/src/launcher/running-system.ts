@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { writeFileAtomically } from "./data-folder.ts";
 import { isSystemError, type ProcessIdentity } from "./process-identity.ts";
 
-/** What runs on a data folder, as the file `cluster.json` in it tells other processes. */
+/** The content of `cluster.json`: the processes that run on a data folder. */
 export interface RunningSystem {
   readonly supervisor: ProcessIdentity;
   readonly entryPort: number;

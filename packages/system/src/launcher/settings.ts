@@ -13,7 +13,7 @@ export interface Settings {
   readonly nodes: number | undefined;
   /** `name:password` of the first admin. */
   readonly admin: string | undefined;
-  /** What stands at the front. */
+  /** The program that serves as the entry point. */
   readonly entryPoint: "gateway" | "nginx";
   /** What replicates the book. */
   readonly log: LogEngine;
@@ -79,10 +79,10 @@ export function readDataDir(env: Environment): string {
   return resolve(present(env, "QUORUMBOOK_DATA") ?? "data");
 }
 
-/** What a game node takes. */
+/** The limit of the game nodes. */
 const BANKROLL_MAX = 100_000_000_000;
 
-/** Variables that processes read themselves, checked here so that a wrong one is told before anything starts. */
+/** The processes read these variables. Checking them here reports a mistake before anything starts. */
 const passedOnChecks: Readonly<Record<string, (value: string) => string | undefined>> = {
   QUORUMBOOK_LOG: (value) =>
     value === "raft-store" || /^(nats|tls):\/\/./.test(value)

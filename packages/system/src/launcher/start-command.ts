@@ -23,7 +23,7 @@ export const START_HELP = `Runs the whole system on ${HOST}: game nodes, auth-se
 Usage: ${typedCommand("start [OPTIONS]")}
 
   --fresh  begin with empty data; without it, the data of the last run are used
-  --demo   let operators break and repair nodes from the page, with bettors to watch
+  --demo   let operators break and repair nodes from the page, while simulated bettors play
   --nginx  use nginx, which must be installed, instead of the built-in entry point
   --nats   keep the book on three NATS servers, which must be installed, instead of the nodes' own log
 
@@ -31,14 +31,14 @@ Settings (environment):
   PORT                   the entry point's port (8080); the others follow from it: auth PORT+1, control
                          PORT+2, node i's HTTP PORT+10+i, its Raft PORT+20+i
   QUORUMBOOK_DATA        folder of all data (./data)
-  QUORUMBOOK_ADMIN       name:password of the first admin, made if there is none; unset: one with a
-                         random password is made and printed once
+  QUORUMBOOK_ADMIN       name:password of the first admin, created if there is none; if unset, a
+                         random password is generated and printed once
   QUORUMBOOK_NODES       how many game nodes a new book begins with (${DEFAULT_NODES})
   QUORUMBOOK_BANKROLL    house money of a new book in minor units (100000000)
   QUORUMBOOK_RULES       currency, welcome gift and default pricing of a new book, as JSON
-  QUORUMBOOK_ACCESS_TTL  life of an access token in seconds (900)
+  QUORUMBOOK_ACCESS_TTL  lifetime of an access token in seconds (900)
   QUORUMBOOK_RATE_LIMIT  factor on all rate limits (1); 0 switches them off
-  QUORUMBOOK_SOCKETS     what carries requests: auto (uWebSockets.js where it is installed, else ws), uws or ws
+  QUORUMBOOK_SOCKETS     HTTP server: auto (uWebSockets.js if it is installed, else ws), uws or ws
   QUORUMBOOK_LOG         nats://host:port,… for a book on NATS servers that run already
   DATABASE_URL           mysql://… for the accounts; unset: a file in the data folder
 
@@ -63,7 +63,7 @@ export async function startCommand(
     process.stdout.write(START_HELP);
     return exitCodes.ok;
   }
-  // From here on a signal means: stop in order, whatever is going on, and however often it comes.
+  // From here on, any number of signals causes one orderly stop.
   const stop = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
 
@@ -108,7 +108,7 @@ async function runSystem(
   const load = new DemoLoad(
     `http://${HOST}:${ports.entry}`,
     (name) => supervisor.createAdmin(name),
-    (error) => say(`a bettor of the demonstration gave up: ${String(error)}`),
+    (error) => say(`a demo bettor stopped: ${String(error)}`),
   );
   const demo = settings.demo ? new DemoServer(supervisor, load, ports.auth) : undefined;
   const control = await serveControl(supervisor, ports.control, demo);
@@ -118,7 +118,7 @@ async function runSystem(
       `starting ${nodes} game nodes, auth-server and the entry point${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
     );
     await supervisor.start(stop);
-    if (!stop.aborted) await seeToAdmin(settings, folder, supervisor, stop);
+    if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) {
       greet(settings, folder);
       await once(stop, "abort");
@@ -134,8 +134,8 @@ async function runSystem(
   }
 }
 
-/** Makes the first admin, unless there has been one, and says who it is. */
-async function seeToAdmin(
+/** Creates the first admin if needed, and prints the name. */
+async function ensureAdmin(
   settings: Settings,
   folder: DataFolder,
   supervisor: Supervisor,
@@ -144,7 +144,7 @@ async function seeToAdmin(
   if (settings.admin !== undefined) {
     // The auth-server has made it at its start if there was no admin.
     const name = settings.admin.slice(0, settings.admin.indexOf(":"));
-    say(`admin: ${name}, unless there was another before (QUORUMBOOK_ADMIN makes the first one only)`);
+    say(`admin: ${name}, unless an admin already existed (QUORUMBOOK_ADMIN creates only the first one)`);
     folder.rememberAdminMade();
     return;
   }
@@ -152,17 +152,16 @@ async function seeToAdmin(
   try {
     const { username, password } = await createFirstAdmin(supervisor);
     folder.rememberAdminMade();
-    say(`admin: ${username}, password: ${password} (random, and shown this once only)`);
+    say(`admin: ${username}, password: ${password} (random; shown only once)`);
   } catch (error) {
-    // Whoever told us to stop may have told the command as well; the next start makes the admin.
+    // The stop signal may have ended that command too. The next start creates the admin.
     if (!stop.aborted) throw error;
   }
 }
 
 /**
- * The accounts may be older than the data folder (`DATABASE_URL`), or an earlier start was killed before it could show
- * the password: the usual name is taken then, and its password nobody's business. Where the name was not what was
- * wrong, the second attempt says what is.
+ * The usual name can be taken: the database is older than the data folder, or an earlier start was killed before it
+ * printed the password. So a second attempt uses a random name.
  */
 async function createFirstAdmin(supervisor: Supervisor): Promise<AdminCredentials> {
   try {

@@ -14,7 +14,7 @@ import type { NodeSpec, ProcessPlan } from "./process-plan.ts";
 import { forgetRunningSystem, readRunningSystem, tokenFile, writeRunningSystem } from "./running-system.ts";
 import { NODES_MAX } from "./settings.ts";
 
-/** One process as the control interface tells of it. */
+/** One process, as the control interface reports it. */
 export interface ProcessReport {
   readonly name: string;
   readonly pid: number | null;
@@ -38,9 +38,9 @@ export type NodeAction = (typeof nodeActions)[number];
 
 /** How long all processes together may take until they are ready, in ms: a long log may have to be replayed. */
 const READY_MS = 120_000;
-/** A process that crashed so often before it was ever ready will not become so. */
+/** The start fails after so many crashes of one process. */
 const CRASHES_AT_START_MAX = 4;
-/** How long `restart` waits for readiness, in ms. Without a majority there is none to wait for, so not for ever. */
+/** How long `restart` waits for the node to become ready. */
 const RESTART_READY_MS = 15_000;
 const OTHERS_START_MS = 1_000;
 /** How long processes that an earlier, killed supervisor left behind get to end by themselves, in ms. */
@@ -53,7 +53,7 @@ export class Supervisor {
   readonly #dataDir: string;
   readonly #ports: { readonly entry: number; readonly control: number };
   readonly #say: (line: string) => void;
-  /** One more node is a member, and has to be started with the others from now on. */
+  /** Records a new member, so that later starts include it. */
   readonly #onJoined: () => void;
   readonly #auth: ManagedProcess;
   readonly #gateway: ManagedProcess;
@@ -109,7 +109,7 @@ export class Supervisor {
           waiting.delete(one);
           this.#say(`${one.spec.name} is ready (process ${one.identity?.pid})`);
         } else {
-          this.#requireHope(one);
+          this.#failIfCrashing(one);
         }
       }
       if (waiting.size > 0 && performance.now() - began > READY_MS) {
@@ -120,7 +120,7 @@ export class Supervisor {
     }
   }
 
-  #requireHope(one: ManagedProcess): void {
+  #failIfCrashing(one: ManagedProcess): void {
     const refused = one.state === "down" && one.lastExit !== undefined;
     if (!refused && one.crashesInARow < CRASHES_AT_START_MAX) return;
     const { how = "", code = null, lastWords = "" } = one.lastExit ?? {};
@@ -148,10 +148,9 @@ export class Supervisor {
   }
 
   /**
-   * Does what the operator asked of a node. Resolves once it is done; a restart once the node is ready, or after
-   * a while if it is not.
+   * Kills, pauses, resumes or restarts a node. A restart waits a limited time for the node to become ready.
    *
-   * @returns a sentence on what now holds
+   * @returns a message for the operator
    * @throws CommandError when there is no such node, or it is not in a state for that
    */
   async act(action: NodeAction, nodeId: string): Promise<string> {
@@ -197,7 +196,7 @@ export class Supervisor {
     const { name } = node.spec;
     switch (action) {
       case "kill":
-        return `${name} is killed and stays down; back with: ${typedCommand(`cluster restart ${name}`)}`;
+        return `${name} was killed and stays down; start it with: ${typedCommand(`cluster restart ${name}`)}`;
       case "pause":
         return `${name} is paused`;
       case "resume":
@@ -229,17 +228,17 @@ export class Supervisor {
   }
 
   /**
-   * Starts one more node, lets it in, and has the entry point send requests to it. Resolves once it serves.
+   * Starts a node and adds it to the cluster and the entry point. Resolves when it serves.
    *
    * @param votes whether it is to have a vote; a learner serves readers and sockets without one
-   * @returns a sentence on what now holds
-   * @throws CommandError where there can be none, or it was not let in
+   * @returns a message for the operator
+   * @throws CommandError if no node can be added
    */
   async join(votes: boolean): Promise<string> {
     const number = this.#nodes.length + 1;
     const spec = this.#plan.joining?.(number);
-    if (spec === undefined) throw new CommandError("nodes join a book on raft-store only");
-    if (number > NODES_MAX) throw new CommandError(`there is room for ${NODES_MAX} nodes`);
+    if (spec === undefined) throw new CommandError("nodes cannot join a book on NATS with this command");
+    if (number > NODES_MAX) throw new CommandError(`one machine can run at most ${NODES_MAX} nodes`);
     if (this.#stopping || this.#joining)
       throw new CommandError("the system is stopping, or another node is joining");
     this.#joining = true;
@@ -253,7 +252,7 @@ export class Supervisor {
       this.#onJoined();
       this.#publish();
       if ((await until(() => node.isReady(), READY_MS)) !== true) {
-        throw new CommandError(`${spec.name} is a member, and not ready yet; its log: ${spec.logFile}`);
+        throw new CommandError(`${spec.name} has joined, but is not ready yet; its log: ${spec.logFile}`);
       }
       this.#writeNodes();
       this.#gateway.reload();
@@ -269,7 +268,7 @@ export class Supervisor {
     writeFileAtomically(this.#plan.nodesFile, lines.join(""));
   }
 
-  /** Ends everything in order: first what takes requests, then what serves them. Never leaves a process behind. */
+  /** Stops the entry point, then the servers. Leaves no process behind. */
   async stop(): Promise<void> {
     this.#stopping = true;
     await this.#gateway.stop();
@@ -292,7 +291,7 @@ export class Supervisor {
   }
 }
 
-/** Ends what a supervisor that was killed has left behind on this data folder. */
+/** Stops the processes that a killed supervisor left on this data folder. */
 export async function endLeftBehind(dataDir: string, say: (line: string) => void): Promise<void> {
   const left = (readRunningSystem(dataDir)?.processes ?? []).flatMap(({ identity }) =>
     identity !== null && isAlive(identity) ? [identity] : [],

@@ -9,7 +9,7 @@ const MORE_FOLDERS = ["/usr/sbin", "/usr/local/sbin", "/usr/local/bin", "/opt/ho
 
 export interface NatsProgram {
   readonly path: string;
-  /** As it says itself, such as 2.9.10. */
+  /** For example 2.9.10. */
   readonly version: string;
   /** Whether it can sync each message to the disk before it acknowledges it; since 2.10. */
   readonly canSyncAlways: boolean;

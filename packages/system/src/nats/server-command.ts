@@ -22,7 +22,7 @@ export interface NatsClusterSpec {
   readonly syncAlways: boolean;
 }
 
-/** Has the kernel end a server whose starter was killed; where there is no such program, it is left running. */
+/** Makes the kernel stop a server whose parent was killed, if this program is installed. */
 const SETPRIV = "/usr/bin/setpriv";
 
 /** The configuration of one server: deploy/nats/nats.conf with this cluster's addresses. */

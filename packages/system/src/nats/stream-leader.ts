@@ -9,7 +9,7 @@ interface JetStreamReport {
   }[];
 }
 
-/** The name of the server that leads the book's stream, as the first one says that answers; undefined while none does. */
+/** The leader of the book's stream, according to the first server that answers. */
 export async function streamLeader(
   servers: readonly Pick<NatsServerSpec, "host" | "monitorPort">[],
 ): Promise<string | undefined> {
@@ -22,7 +22,7 @@ export async function streamLeader(
       const leader = streams[0]?.cluster?.leader;
       if (leader !== undefined && leader !== "") return leader;
     } catch {
-      // Down, or on its way: another one knows as well.
+      // This server is down or starting. Ask the next one.
       continue;
     }
   }

@@ -4,10 +4,9 @@ import { readGatewaySettings } from "../gateway/settings.ts";
 import { runCommand } from "../lib/run-command.ts";
 import { Nginx } from "./nginx.ts";
 
-// Nginx as the entry point, in the place of the built-in gateway and with its settings: `QUORUMBOOK_GATEWAY_*` in,
-// SIGHUP has it read its list of nodes again, SIGTERM ends it. Ends when nginx does.
+// Runs nginx with the settings and signals of the built-in gateway. Exits when nginx does.
 await runCommand("nginx", async () => {
-  // First of all: a signal during the start must not leave an nginx without its keeper.
+  // Handle signals first, so that a signal during the start leaves no nginx behind.
   const told = new Promise<boolean>((resolve) => {
     for (const name of ["SIGINT", "SIGTERM"] as const) process.on(name, () => resolve(true));
   });

@@ -15,7 +15,7 @@ import { entryPointConfig, mainConfig } from "./render-config.ts";
 const MORE_FOLDERS = ["/usr/sbin", "/usr/local/sbin", "/opt/homebrew/bin"];
 /** How long nginx may take to listen, in ms. */
 const START_MS = 10_000;
-/** How long answers that have begun may take to end when it stops, in ms. */
+/** How long running requests may take after a stop. */
 const DRAIN_MS = 2_000;
 
 /** @returns the program's path, or undefined where it is not installed */
@@ -85,7 +85,7 @@ export class Nginx {
       if (listens !== true || child.exitCode !== null) {
         await nginx.close();
         throw new CommandError(
-          `nginx does not listen on ${settings.host}:${settings.port}; see its words above`,
+          `nginx does not listen on ${settings.host}:${settings.port}; see its error above`,
         );
       }
       return nginx;
@@ -95,7 +95,7 @@ export class Nginx {
     }
   }
 
-  /** Has these nodes behind it from now on: requests under way end with the processes that had the list before. */
+  /** Uses these nodes from now on. Nginx's old workers finish the running requests. */
   async setNodes(nodes: GatewaySettings["nodes"]): Promise<void> {
     configure(this.#program, this.#folder, { ...this.#settings, nodes });
     this.#child.kill("SIGHUP");
@@ -106,7 +106,7 @@ export class Nginx {
     if (this.#child.exitCode === null && this.#child.signalCode === null) await once(this.#child, "exit");
   }
 
-  /** Takes no more requests, lets begun answers end for a moment, and ends. */
+  /** Stops listening, gives running requests a moment to finish, and closes everything. */
   async close(): Promise<void> {
     const ended = this.ended();
     this.#child.kill("SIGQUIT");
@@ -127,13 +127,13 @@ function configure(program: string, folder: string, settings: GatewaySettings): 
   return arguments_;
 }
 
-/** Lets nginx read the configuration first: what it refuses comes as one sentence rather than as an exit code. */
+/** Tests the configuration first, to report nginx's message and not only an exit code. */
 function check(program: string, arguments_: readonly string[]): void {
   try {
     execFileSync(program, [...arguments_, "-t", "-q"], { stdio: ["ignore", "ignore", "pipe"] });
   } catch (error) {
     const said = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : String(error);
-    throw new CommandError(`nginx refuses its configuration: ${said}`, exitCodes.config, { cause: error });
+    throw new CommandError(`the nginx configuration is invalid: ${said}`, exitCodes.config, { cause: error });
   }
 }
 

@@ -1,5 +1,4 @@
-// What whatever stands at the front must do: run against the built-in gateway and against nginx. The servers behind are
-// small stand-ins.
+// The contract of an entry point. It runs against the built-in gateway and nginx, with stand-ins as servers.
 import { once } from "node:events";
 import {
   Agent,
@@ -124,7 +123,7 @@ export function describeEntryPoint(
 ): void {
   const system = () => systemBehind(open);
   describe(name, () => {
-    it("names each request, for the server behind and for the client", async () => {
+    it("gives each request an id that the server and the client see", async () => {
       const { url } = await system();
       const named = await httpJson(`${url}/api/games`, { headers: { "x-request-id": "mine-1" } });
       expect(named.headers["x-request-id"]).toBe("mine-1");
@@ -145,7 +144,7 @@ export function describeEntryPoint(
       expect(from(await httpJson(`${url}/games/12`))).toBe("auth");
     });
 
-    it("has other nodes behind it once it is told, and lets requests under way end", async () => {
+    it("switches to a new list of nodes, and lets running requests finish", async () => {
       const { a, b, gateway, url } = await system();
       const c = await new Upstream("c").listen();
       cleanups.push(() => c.close());
@@ -173,7 +172,7 @@ export function describeEntryPoint(
       expect((await underWay).text).toContain('"a"');
     });
 
-    it("passes headers and bodies on both ways, and says itself who the client is", async () => {
+    it("passes headers and bodies on both ways, and sets the client's address itself", async () => {
       const { a, b, url } = await system();
       const echo: Handler = (incoming, response) => {
         response.writeHead(201, { "content-type": "application/json", "book-command-index": "12" });
@@ -217,7 +216,7 @@ export function describeEntryPoint(
     });
 
     it.each(WRITES)(
-      "never sends a %s twice once it was sent: a cut one is an open outcome",
+      "never repeats a %s without a key: after a cut its outcome is unknown",
       async (method) => {
         const { a, b, url } = await system();
         a.handler = (incoming) => incoming.socket.destroy();
@@ -239,7 +238,7 @@ export function describeEntryPoint(
       }
     });
 
-    it.each(WRITES)("leaves open what became of a %s that the second node cut", async (method) => {
+    it.each(WRITES)("reports an unknown outcome for a %s that the second node cut", async (method) => {
       const { a, b, url } = await system();
       a.close();
       b.handler = (incoming) => incoming.socket.destroy();
@@ -264,7 +263,7 @@ export function describeEntryPoint(
       },
     );
 
-    it("asks another node for what a stopped one was asked to read, without waiting for the time-out", async () => {
+    it("repeats a read on another node when one hangs, without waiting for the time-out", async () => {
       const { a, b, url } = await system();
       a.stopped = true;
       const began = performance.now();
@@ -414,7 +413,7 @@ export function describeEntryPoint(
       await expect(httpJson(`${url}/api/games`)).rejects.toThrow(/aborted|hang up/);
     });
 
-    it("refuses a body over 1 MiB, announced or not, and to whom sends all of it before reading", async () => {
+    it("refuses a body over 1 MiB, announced or not, also if the client sends all of it before reading", async () => {
       const { a, b, gateway, url } = await system();
       const announced = await httpJson(`${url}/api/bets`, { method: "POST", body: "x".repeat(1_100_000) });
       expect([announced.status, announced.json]).toMatchObject([413, { code: "payload_too_large" }]);
@@ -487,7 +486,7 @@ export function describeEntryPoint(
       expect(error.message).toMatch(/404/);
     });
 
-    it("takes a request that offers another protocol as one without the offer", async () => {
+    it("ignores an offer to upgrade to another protocol", async () => {
       const { a, b, gateway } = await system();
       const upgrade = { connection: "Upgrade, HTTP2-Settings", upgrade: "h2c", "http2-settings": "AAMAAABk" };
       const asked = request({ host: "127.0.0.1", port: gateway.port, path: "/api/games", headers: upgrade });

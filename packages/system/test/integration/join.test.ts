@@ -1,4 +1,4 @@
-// Nodes that join a running system, for real: the supervisor starts them and has them let in, and the entry point finds them.
+// Real nodes join a running system, and the entry point sends requests to them.
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { type ChildProcess, spawn } from "node:child_process";

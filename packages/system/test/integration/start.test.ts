@@ -183,7 +183,7 @@ describe("npm start", () => {
       expect(isAlive(nginx)).toBe(false);
     });
 
-    it("leaves none behind when the supervisor is killed, and takes the place of one whose keeper was", async () => {
+    it("leaves none behind when the supervisor is killed, and replaces an nginx whose parent was killed", async () => {
       const system = await start(["--nginx"]);
       const [keeper] = readRunningSystem(dataDir)?.processes.filter(({ name }) => name === "gateway") ?? [];
       const orphan = nginxOf(dataDir);
@@ -212,7 +212,7 @@ describe("npm start", () => {
     await stop(second, "SIGTERM");
   });
 
-  it("makes an admin of another name where the accounts have the usual one already", async () => {
+  it("gives the first admin another name if the usual one is taken", async () => {
     const system = await start([], { STAND_IN_TAKEN: "^admin$" });
     expect(system.output).toMatch(/admin: admin\.[0-9a-f]{8}, password: a stand-in's password/);
   });
@@ -251,7 +251,7 @@ describe("npm start", () => {
     expect(readFileSync(join(dataDir, "quorumbook.json"), "utf8")).not.toBe(marker);
   });
 
-  it("keeps the old data where it was to begin with empty ones, but cannot start", async () => {
+  it("keeps the old data if a start with --fresh fails", async () => {
     await stop(await start(), "SIGTERM");
     writeFileSync(join(dataDir, "node1/old"), "x");
     const marker = readFileSync(join(dataDir, "quorumbook.json"), "utf8");
@@ -321,7 +321,7 @@ describe("npm start", () => {
     expect(other.output).toContain("--fresh");
   });
 
-  it("passes on what a process says of a setting that it refuses", async () => {
+  it("shows a process's message about an invalid setting", async () => {
     const picky = join(folder, "picky.ts");
     writeFileSync(picky, 'process.stderr.write("QUORUMBOOK_X: no\\n");\nprocess.exit(78);\n');
     const system = run(startStandIns, [], { STAND_IN_NODE: picky });
@@ -329,7 +329,7 @@ describe("npm start", () => {
     expect(system.output).toContain("QUORUMBOOK_X: no");
   });
 
-  it("gives up with the log's place when a process keeps crashing at its start", async () => {
+  it("gives up and names the log file when a process keeps crashing at its start", async () => {
     const broken = join(folder, "broken.ts");
     writeFileSync(broken, "process.exit(70);\n");
     const system = run(startStandIns, [], { STAND_IN_NODE: broken });
@@ -347,7 +347,7 @@ describe("npm start", () => {
       return now?.pid !== null && now?.pid !== before?.pid && now?.role === "follower" ? now : undefined;
     }, 15_000);
     expect(after?.httpPort).toBe(before?.httpPort);
-    expect(system.output).toContain("node1 ended by itself (exit code 3)");
+    expect(system.output).toContain("node1 crashed (exit code 3)");
     leftOvers.push(...children());
   });
 

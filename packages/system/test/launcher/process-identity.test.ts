@@ -28,7 +28,7 @@ describe("a process that another run started", () => {
     expect(signalIfAlive(identity, "SIGTERM")).toBe(false);
   });
 
-  it("is not taken for another one that has its id now, also where its start time is not known", () => {
+  it("is not confused with a new process of the same id, even without a start time", () => {
     for (const startedAt of [null, "1"]) {
       expect(isAlive({ pid, startedAt })).toBe(false);
       expect(signalIfAlive({ pid, startedAt }, "SIGKILL")).toBe(false);

@@ -111,7 +111,7 @@ function load({ batch, ...rest }: BetLoad): Promise<Answered> {
   return closedLoop(rest, () => (answered) => {
     let left = batch;
     const applied = (_: unknown, { outcome }: Applied): void => {
-      if (outcome.status !== "accepted") throw new Error(`a bet was refused: ${outcome.rejection.code}`);
+      if (outcome.status !== "accepted") throw new Error(`a bet was refused: ${JSON.stringify(outcome)}`);
       left -= 1;
       if (left === 0) answered();
     };

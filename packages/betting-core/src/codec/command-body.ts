@@ -68,10 +68,10 @@ export function readBody(from: ByteReader, type: CommandType, envelope: Envelope
   const old = readOldBody(from, type, envelope);
   if (from.peek() !== NEW_FIELDS_MARK || !(type in NEW_FIELDS)) return old;
   from.byte();
-  const command: Record<string, unknown> = { ...old, ...NEW_FIELDS[type]?.read(from) };
-  // Grades take the place of the other verdicts.
-  const { winner: _, winners: __, push: ___, ...graded } = command;
-  return ("grades" in command ? graded : command) as unknown as Command;
+  const command = { ...old, ...NEW_FIELDS[type]?.read(from) };
+  // Grades take the place of the winner, which is written empty.
+  if ("grades" in command) Reflect.deleteProperty(command, "winner");
+  return command;
 }
 
 function isNew(type: CommandType): type is NewType {

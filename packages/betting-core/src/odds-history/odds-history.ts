@@ -7,7 +7,7 @@ import { emptyGame, type GameRecord, type QuoteHistory } from "../state/game-rec
 import { trusted } from "../units.ts";
 import type { OddsPoint } from "../views.ts";
 import { OddsReplay } from "./odds-replay.ts";
-import { rowsIn } from "./odds-samples.ts";
+import { rowsIn } from "./rows-in.ts";
 
 const POINTS_MAX = 1000;
 /** A game with more bets shows its samples; a smaller one is played again, so that each bet can be a point. */

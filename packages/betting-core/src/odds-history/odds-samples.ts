@@ -5,6 +5,7 @@ import { pricesOf } from "../games/market-prices.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { OddsReplay } from "./odds-replay.ts";
+import { rowsIn } from "./rows-in.ts";
 
 /** Bets between two samples, at first. Under a byte a bet with three outcomes. */
 const STRIDE_MIN = 64;
@@ -53,11 +54,4 @@ export class OddsSamples {
       .flat();
     samples.stride *= 2;
   }
-}
-
-/** Cuts a flat list into rows. Flat lists take a fraction of the memory of objects. */
-export function rowsIn(numbers: readonly number[], width: number): number[][] {
-  return Array.from({ length: numbers.length / width }, (_, row) =>
-    numbers.slice(row * width, (row + 1) * width),
-  );
 }

@@ -2,7 +2,7 @@
 
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
-import { rowsIn } from "./odds-samples.ts";
+import { rowsIn } from "./rows-in.ts";
 
 const POINTS_MAX = 200;
 

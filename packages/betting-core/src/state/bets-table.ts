@@ -170,7 +170,7 @@ class BetField implements RestoredField {
     this.#word = word;
     this.#upper = upper;
     this.#shift = shift;
-    this.#mask = (2 ** bits - 1) | 0;
+    this.#mask = bits === 32 ? -1 : (1 << bits) - 1;
   }
 
   get(bet: number): number {

@@ -134,7 +134,7 @@ describe("betting", () => {
     expect(exposure?.worstCase).toBe(500);
     const done = bench.apply<"placeBet">(bet()).outcome;
     expect(done).toMatchObject({ status: "accepted", balance: 9_000 });
-    if (outcome.status === "rejected" || done.status === "rejected") throw new Error("both are accepted");
+    if (outcome.status === "rejected" || done.status !== "accepted") throw new Error("both are accepted");
     expect({ ...outcome, bet: { ...outcome.bet, placedAt: done.bet.placedAt } }).toEqual(done);
     expect(game).toEqual(bench.book.game(gameId(1)));
     expect(exposure).toEqual(bench.book.exposure(gameId(1)));
@@ -174,7 +174,7 @@ describe("status", () => {
       for (const each of before) bench.accept(each);
       const { outcome } = bench.apply(command);
       const status = bench.book.game(gameId(1))?.status;
-      expect(outcome.status === "accepted" ? status : outcome.rejection.code).toBe(after);
+      expect(outcome.status === "rejected" ? outcome.rejection.code : status).toBe(after);
     });
   }
 

@@ -87,5 +87,5 @@ function codeOf(faults: readonly Code[]): string {
   let faulty: PlaceBet = bet({ stake: amount(20) });
   for (const fault of faults) faulty = FAULTS[fault](bench, faulty);
   const { outcome } = bench.apply(faulty);
-  return outcome.status === "accepted" ? "accepted" : outcome.rejection.code;
+  return outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
 }

@@ -4,27 +4,28 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { QuorumbookClient } from "@quorumbook/client";
+import { findLeader } from "@quorumbook/system";
 import { runProgram } from "../../packages/system/test/operator/support/run-program.ts";
 import { startSystem } from "../trials/system/trial-system.ts";
 
 const MATCHES = Array.from({ length: 40 }, (_, at) => at + 1);
 const folder = mkdtempSync(join(tmpdir(), "quorumbook-match-day-"));
 const kickOff = new Date(Date.now() - 3_600_000).toISOString();
-let system;
-let env;
-let bettor;
+let system: Awaited<ReturnType<typeof startSystem>>;
+let env: Record<string, string>;
+let bettor: QuorumbookClient;
 
-const attempt = (line, as = env) => runProgram(line.split(" "), as);
-async function run(line, as = env) {
-  const { error, out, json } = await attempt(line, as);
+const attempt = (line: string, as = env) => runProgram(line.split(" "), as);
+async function run(line: string, as = env) {
+  const { error, out } = await attempt(line: string, as);
   expect(error).toBeUndefined();
-  return line.endsWith("--json") ? json[0] : out;
+  return line.endsWith("--json") ? JSON.parse(out) : out;
 }
-function saved(name, lines) {
+function saved(name: string, lines: string[]) {
   writeFileSync(join(folder, name), lines.join("\r\n"));
   return join(folder, name);
 }
-const bet = (gameId, odds) => bettor.placeBet({ gameId, outcome: "opt1", stake: 100, odds });
+const bet = (gameId: number, odds: number) => bettor.placeBet({ gameId, outcome: "opt1", stake: 100, odds });
 const balance = async () => (await run("customer show bettor-1 --json")).balance;
 
 beforeAll(async () => {
@@ -32,7 +33,7 @@ beforeAll(async () => {
   const { username, password } = await system.createAdmin("trader");
   const admin = new QuorumbookClient({ url: system.entry });
   await admin.login(username, password);
-  env = { QUORUMBOOK_URL: system.entry, QUORUMBOOK_TOKEN: await admin.session.token() };
+  env = { QUORUMBOOK_URL: system.entry, QUORUMBOOK_TOKEN: (await admin.session.token()) ?? "" };
   bettor = new QuorumbookClient({ url: system.entry });
   await bettor.register("bettor-1", "a long phrase for match days");
 });
@@ -65,7 +66,7 @@ it("names the row and column of a fixture that the book refuses", async () => {
     `import ${saved("bad.csv", [header, `x,Cup,A,B,${kickOff},1x2,2 3 4`])}`,
   );
   expect(out).toContain("row 2, column startsAt (x): invalid_request");
-  expect(error.message).toContain("1 of 1 fixtures refused");
+  expect(String(error)).toContain("1 of 1 fixtures refused");
 });
 
 it("takes bets unless everything is suspended", async () => {
@@ -80,7 +81,7 @@ it("moves prices with a key, which may do nothing else", async () => {
   const { id, key } = await run("keys create feed --scope prices --json");
   const feed = { ...env, QUORUMBOOK_TOKEN: key };
   expect(await run("game prices 1 1,8 - 4.5 --if-version 1", feed)).toContain("price version 2");
-  expect((await attempt("score m-1 1-0", feed)).error.message).toContain("forbidden");
+  expect((await attempt("score m-1 1-0", feed)).error).toMatchObject({ code: "forbidden" });
   expect(await run("keys")).toMatch(/feed +prices +trader/);
   await run(`keys end ${id}`);
 });
@@ -100,10 +101,10 @@ it("settles 40 scores, and skips a match until it has one", async () => {
 
 it("corrects a score only with a reason, and makes the report from before again", async () => {
   const { index, items } = await run("report --by customer --json");
-  expect(items.filter(({ bets }) => bets > 0)).toMatchObject([
+  expect(items.filter(({ bets }: { bets: number }) => bets > 0)).toMatchObject([
     { turnover: 8000, result: -5800, customerFunds: 15_800 },
   ]);
-  expect((await attempt("score m-1 1-2")).error.message).toContain("add --reason");
+  expect(String((await attempt("score m-1 1-2")).error)).toContain("add --reason");
   expect(await run("score m-1 1-2 --reason Swapped")).toContain("1 resettled, 1 same");
   expect(await run("customer statement bettor-1 --limit 1")).toMatch(/adjustment +-2.00 +156.00/);
   const out = join(folder, "report.csv");
@@ -145,4 +146,22 @@ it("finds a customer, and sets terms and rules", async () => {
   expect(await run("customer write-off bettor-1 --reason None")).toContain("Written off: 0.00");
   await run('rules set {"shareBp":2500} --reason Shared');
   expect(await run("rules --json")).toMatchObject({ shareBp: 2500 });
+});
+
+it("reads the day again from a stopped node", async () => {
+  const { userId } = await run("customer show bettor-1 --json");
+  const { index, items } = await run("report --json");
+  const leader = await findLeader(system.control);
+  await system.control.act("kill", leader);
+  const data = join(system.dataDir, leader);
+  expect(await run(`verify ${data}`)).toContain("81 games, 83 bets");
+  expect((await run(`report --data ${data} --index ${index} --json`)).items).toEqual(items);
+  expect((await run(`replay ${data} --json`)).replayed.bets.taken).toBe(41);
+  const log = (await attempt(`log ${data} --json`)).json as { command?: { type: string } }[];
+  expect(log.findLast(({ command }) => command?.type === "placeBet")?.command).toMatchObject({
+    actor: userId,
+    gameId: 81,
+    outcome: "opt1",
+    odds: 30_000,
+  });
 });

@@ -8,7 +8,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** Name, default and meaning of each variable, as `--help` prints them. Those without a default are required. */
 export type Variables = readonly (readonly [name: string, fallback: string | undefined, means: string])[];
 
-/** A variable that is missing or wrong. The process that meets one ends with {@link EXIT_BAD_CONFIG}. */
+/** A variable is missing or wrong. The process exits with {@link EXIT_BAD_CONFIG}. */
 export class ConfigError extends Error {
   readonly variable: string;
 
@@ -26,14 +26,14 @@ export const EXIT_FATAL = 70;
 
 export const LOG_LEVELS = ["fatal", "error", "warn", "info", "debug", "trace", "silent"];
 
-/** @throws ConfigError where the variable is unset or empty */
+/** @throws ConfigError if the variable is unset or empty */
 export function required(env: Environment, name: string): string {
   const value = env[name];
   if (value === undefined || value === "") throw new ConfigError(name, "is required");
   return value;
 }
 
-/** Reads variables that have a default: what is unset or empty is what the table says. */
+/** Reads a variable, or its default from the table if it is unset or empty. */
 export function optionalFrom(variables: Variables): (env: Environment, name: string) => string {
   const fallbacks = new Map(variables.map(([name, fallback]) => [name, fallback ?? ""]));
   return (env, name) => env[name] || (fallbacks.get(name) ?? "");
@@ -42,14 +42,15 @@ export function optionalFrom(variables: Variables): (env: Environment, name: str
 /** An address or a host's name to listen on. */
 export function readHost(variable: string, value: string): string {
   if (isIP(value) === 0 && !/^[A-Za-z0-9.-]{1,253}$/.test(value)) {
-    throw new ConfigError(variable, `"${value}" is no address or host name`);
+    throw new ConfigError(variable, `"${value}" must be an IP address or a host name`);
   }
   return value;
 }
 
 export function readFactor(variable: string, value: string): number {
   const factor = /^\d{1,6}(\.\d{1,6})?$/.test(value) ? Number(value) : Number.NaN;
-  if (Number.isNaN(factor)) throw new ConfigError(variable, `"${value}" is no factor (0, 1, 2.5, …)`);
+  if (Number.isNaN(factor))
+    throw new ConfigError(variable, `"${value}" must be a factor such as 0, 1 or 2.5`);
   return factor;
 }
 
@@ -73,7 +74,8 @@ export function readProxies(variable: string, value: string): readonly string[] 
 }
 
 export function readLogLevel(variable: string, value: string): string {
-  if (!LOG_LEVELS.includes(value)) throw new ConfigError(variable, `"${value}" is not a level`);
+  if (!LOG_LEVELS.includes(value))
+    throw new ConfigError(variable, `"${value}" is not a level. Use ${LOG_LEVELS.join(", ")}`);
   return value;
 }
 

@@ -1,4 +1,4 @@
-// What is wrong with a request, field by field, in the same words on every route.
+// The invalid fields of a request, in the same words on every route.
 import type { TSchema } from "typebox";
 
 export interface FieldError {
@@ -10,7 +10,7 @@ export interface FieldError {
 /** More errors than these help nobody, and a hostile body could make thousands. */
 const ERRORS_MAX = 10;
 
-/** As TypeBox's validators report it. */
+/** An error from a TypeBox validator. */
 interface RawError {
   readonly keyword: string;
   readonly instancePath: string;
@@ -31,13 +31,13 @@ export function fieldErrors(raw: readonly RawError[]): readonly FieldError[] {
 const DIGITS = /^(?:0|[1-9][0-9]{0,15})$/;
 
 /**
- * Text of a path or a query as the schema wants it: where a property is an integer, canonical digits become a
- * number. Everything else stays text and is left for the check to refuse.
+ * Converts path and query parameters to numbers where the schema expects an integer. Other text stays as it is, and
+ * the validator refuses it.
  */
 export function textToTyped(schema: TSchema, text: unknown): unknown {
   if (typeof text !== "object" || text === null) return text;
   const properties = "properties" in schema ? (schema.properties as Record<string, { type?: unknown }>) : {};
-  // By definition of each property, not by assignment: one may be called `__proto__`.
+  // Not by assignment: a property may be called `__proto__`.
   return Object.fromEntries(
     Object.entries(text).map(([name, value]) => {
       const isInteger = Object.hasOwn(properties, name) && properties[name]?.type === "integer";

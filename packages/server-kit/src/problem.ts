@@ -1,17 +1,17 @@
-// Refusals as application/problem+json (RFC 9457). Which there are is each server's own table.
+// Refusals as application/problem+json (RFC 9457). Each server has its own table of codes.
 
 /** Status and title by code. The title is the same for every occurrence (RFC 9457 §3.1.3). */
 export type ProblemTable<Code extends string> = Readonly<
   Record<Code, readonly [status: number, title: string]>
 >;
 
-/** A refusal before it is dressed for the wire. */
+/** A refusal, independent of HTTP. */
 export interface Refusal<Code extends string> {
   readonly code: Code;
   readonly detail: string;
-  /** What it carries beside its code, so that a client can act on it without another request. */
+  /** Extra fields, so that a client can act without another request. */
   readonly facts?: Readonly<Record<string, unknown>>;
-  /** Seconds for `Retry-After`, where repeating helps. */
+  /** Seconds for `Retry-After`, if a repeat can succeed. */
   readonly retryAfter?: number;
 }
 
@@ -44,9 +44,9 @@ export function problemBody<Code extends string>(
 }
 
 /**
- * Name and value in turn.
+ * Headers as a flat list of names and values.
  *
- * @param challenge what `WWW-Authenticate` says with a 401
+ * @param challenge the value of `WWW-Authenticate` for a 401
  */
 export function problemHeaders<Code extends string>(
   problems: ProblemTable<Code>,

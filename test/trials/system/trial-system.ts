@@ -88,7 +88,7 @@ export async function startSystem(
   env: NodeJS.ProcessEnv,
   options: readonly string[],
   say: (line: string) => void,
-): Promise<TrialSystem> {
+): Promise<TrialSystem & { readonly dataDir: string }> {
   const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-trial-"));
   const onNats = options.includes("--nats");
   const port = await findFreeEntryPort(NODES, onNats ? NATS_SERVERS : 0);
@@ -123,5 +123,5 @@ export async function startSystem(
     await close(true);
     throw new CommandError(`the system was not ready within ${START_MS / 1000} s:\n${output}`);
   }
-  return connected(control, port, true, onNats, close);
+  return { ...connected(control, port, true, onNats, close), dataDir };
 }

@@ -3,7 +3,7 @@ import { isForPeople } from "./lib/errors-for-people.ts";
 import { exitCodeOf } from "./lib/exit-code-of.ts";
 import { createProgram } from "./program.ts";
 
-// A reader that went away (`quorumbook log … | head`) is no failure; an answer that a full disk has cut is one.
+// A closed pipe (`quorumbook log … | head`) is not a failure. A full disk is.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   process.exit(error.code === "EPIPE" ? 0 : report(error));
 });
@@ -16,7 +16,7 @@ try {
 
 /** @returns the exit code */
 function report(error: unknown): number {
-  // Commander has said what is wrong; its own code is 1 where the words were off, 0 after --help.
+  // Commander has printed the message. Its exit code is 0 after --help, and 1 for bad arguments.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
   const words = error instanceof Error && !isForPeople(error) ? error.stack : messageOf(error);
   process.stderr.write(`quorumbook: ${words}\n`);

@@ -7,26 +7,26 @@ import { gameCommands } from "./desk/game-commands.ts";
 import { keyCommands } from "./desk/key-commands.ts";
 import { rulesCommands } from "./desk/rules-commands.ts";
 import { dataCommands } from "./offline/data-commands.ts";
+import { replayCommand } from "./offline/replay-command.ts";
 import { clusterCommands } from "./online/cluster-commands.ts";
 import { membersCommands } from "./online/members-commands.ts";
 import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
 import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
 
-/**
- * The whole command line. Parsing rejects with a CommanderError where the words are off, and with whatever a command
- * throws.
- */
+/** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
 export function createProgram(
   env: Readonly<Record<string, string | undefined>>,
   out: NodeJS.WritableStream,
   err: NodeJS.WritableStream,
 ): Command {
   const program = new Command("quorumbook")
-    .description("Runs Quorumbook on this machine, operates a cluster, and reads the data of stopped nodes.")
+    .description(
+      "Runs Quorumbook and its match days, operates a cluster, and reads the data of stopped nodes.",
+    )
     .exitOverride()
     .configureOutput({ writeOut: (text) => out.write(text), writeErr: (text) => err.write(text) })
-    .showHelpAfterError("(--help says more)");
+    .showHelpAfterError("(add --help for usage)");
   program.commandsGroup("Run the whole system on this machine:");
   listed(program, systemCommands);
   const shell = createShell(env, out, err);
@@ -44,6 +44,7 @@ export function createProgram(
   membersCommands(program, shell);
   program.commandsGroup("Read, verify and restore the data of a stopped node:");
   dataCommands(program, shell);
+  replayCommand(program, shell);
   program.commandsGroup("Manage accounts and keys, where auth-server runs:");
   accountCommands(program, shell);
   program.commandsGroup("Run one part of a system, with settings from the environment:");
@@ -51,7 +52,7 @@ export function createProgram(
   return program;
 }
 
-/** Commands that read their own words: main.ts runs them, and this lists them in the help. */
+/** Lists commands that parse their own arguments. main.ts runs them. */
 function listed(program: Command, commands: readonly SystemCommand[]): void {
   for (const { name, usage, description } of commands)
     program.command(name).usage(usage).description(description);

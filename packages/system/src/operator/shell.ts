@@ -1,4 +1,4 @@
-// What every command has in common: where it asks, how it answers.
+// What all commands share: the cluster's address, paths and output.
 import { resolve } from "node:path";
 import type { Command } from "commander";
 import { type Output, outputTo } from "./lib/output.ts";
@@ -11,11 +11,11 @@ export interface Shell {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** A command that asks a running cluster. */
   online(command: Command, role?: "an operator" | "an admin"): Command;
-  /** A command on what lies on this machine. */
+  /** A command that works on local files. */
   local(command: Command): Command;
-  /** Reads a path as it is meant: from where whoever types it stands. */
+  /** Resolves a path from the folder in which the user typed the command. */
   readonly readPath: (text: string) => string;
-  /** For a command's action: its answers, and the cluster that it asks. */
+  /** The output and the cluster for a command's action. */
   of(command: Command): { readonly output: Output; readonly api: ClusterApi };
 }
 
@@ -45,7 +45,7 @@ export function createShell(
       const { json, url } = command.opts<{ readonly json?: true; readonly url?: URL }>();
       return {
         output: outputTo(out, progress, json === true),
-        // Made for who asks a cluster: for anybody else it does not matter whether its address is one.
+        // Lazy, so that a bad QUORUMBOOK_URL does not stop local commands.
         get api() {
           return new ClusterApi(url ?? entryPointFrom(env), credentialsFrom(env));
         },
@@ -55,8 +55,8 @@ export function createShell(
 }
 
 /**
- * As a script of the project this runs in the project's folder, from wherever npm was called. Paths are not left to a change
- * of folder: the caller's may be closed to the user that a command runs as.
+ * `npm run` changes to the project's folder. This does not change back, because the command's user may have no
+ * permission to enter the caller's folder.
  */
 function callersFolder(env: Readonly<Record<string, string | undefined>>): string {
   const isScript = env["npm_lifecycle_event"] === "quorumbook";

@@ -270,11 +270,11 @@ describe("the command line", () => {
   it.each([
     [["frob"], /unknown command/],
     [["members", "add", "node4"], /missing required argument/],
-    [["status", "--url", "ftp://x"], /no http or https address/],
+    [["status", "--url", "ftp://x"], /Must start with http/],
     [["status", "--what"], /unknown option/],
-    [["log", "x", "--from", "many"], /no whole number/],
+    [["log", "x", "--from", "many"], /Must be a whole number/],
     [["recover", "--data", "x", "--node", "a", "--members", "a:1"], /is not id=host:port/],
-    [["replay", "x", "--strategy", "luck"], /must be one of ratio\/pre/],
+    [["replay", "x", "--strategy", "luck"], /choices are ratio\/pre/],
   ])("refuses %j with a reason", async (words, reason) => {
     const { err, error } = await runProgram(words);
     expect(error).toBeDefined();

@@ -1,13 +1,18 @@
 import { describe, expect, it } from "vitest";
-import { createBook } from "@quorumbook/betting-core";
+import { type Command, createBook, type Entry, minorUnits } from "@quorumbook/betting-core";
 import { sumLedger } from "../../src/operator/report/sum-ledger.ts";
 
 /** Two customers bet on the 1st. One wins and withdraws all on the 2nd. The result is corrected on the 3rd. */
 function bookWithDebt() {
-  const book = createBook({ openingBankroll: 1e6, rules: { welcome: { amount: 1000, stakeFirst: false } } });
-  const on = (time, type, fields) => {
+  const book = createBook({
+    openingBankroll: minorUnits(1e6),
+    rules: { welcome: { amount: minorUnits(1000), stakeFirst: false } },
+  });
+  const on = (time: string, type: string, fields: object) => {
     const entry = { index: book.index + 1, at: Date.parse(`2030-03-${time}Z`), version: 2 };
-    expect(book.apply({ type, actor: "admin", ...fields }, entry).outcome.status).toBe("accepted");
+    expect(book.apply({ type, actor: "admin", ...fields } as Command, entry as Entry).outcome.status).toBe(
+      "accepted",
+    );
   };
   const pricing = { odds: [19_000, 19_000] };
   const bet = { gameId: 1, odds: 19_000, accept: "exact" };
@@ -18,7 +23,8 @@ function bookWithDebt() {
   on("02T10:00", "settleGame", { gameId: 1, winner: "opt1" });
   on("02T11:00", "withdraw", { actor: "2", amount: 1900 });
   on("03T10:00", "resettleGame", { gameId: 1, winner: "opt2", reason: "Wrong result" });
-  const report = (query) => sumLedger(book, { by: "day", index: book.index, timeZone: "UTC", ...query });
+  const report = (query: object) =>
+    sumLedger(book, { by: "day", index: book.index, timeZone: "UTC", ...query });
   return { book, on, report };
 }
 

@@ -19,9 +19,9 @@ export interface PreviewOptions {
 }
 
 /** Gives a command its action, which gets the command's arguments and then its options. */
-export type OnDesk = <Words extends readonly unknown[]>(
+export type OnDesk = (
   command: Command,
-  action: (context: Context, ...words: Words) => Promise<void>,
+  action: (context: Context, ...words: never[]) => Promise<void>,
 ) => void;
 
 export function onDeskOf(shell: Shell): OnDesk {
@@ -31,7 +31,7 @@ export function onDeskOf(shell: Shell): OnDesk {
       const { url = entryPointFrom(shell.env), approval } = command.opts<{ url?: URL; approval?: string }>();
       const isGuest = Object.keys(credentialsFrom(shell.env)).length === 0;
       const desk = await Desk.open({ url, approval, token: async () => (isGuest ? null : api.signIn()) });
-      await action({ desk, output }, ...(words as never));
+      await action({ desk, output }, ...(words as never[]));
     });
   };
 }

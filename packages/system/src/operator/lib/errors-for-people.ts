@@ -19,7 +19,7 @@ const KINDS = [
   RaftError,
 ];
 
-/** Whether an error's message says all that the person at the terminal can use; a stack would only hide it. */
+/** Whether the message is enough for the user. Other errors are bugs, and are printed with their stack. */
 export function isForPeople(error: Error): boolean {
   return KINDS.some((kind) => error instanceof kind) || "syscall" in error;
 }

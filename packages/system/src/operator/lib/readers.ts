@@ -17,13 +17,14 @@ export function readMembers(text: string): Record<string, string> {
 }
 
 export function readCount(text: string): number {
-  if (!/^\d{1,15}$/.test(text)) throw new InvalidArgumentError("It is no whole number.");
+  if (!/^\d{1,15}$/.test(text.trim()))
+    throw new InvalidArgumentError("Must be a whole number, such as 5000.");
   return Number(text);
 }
 
 export function readUrl(text: string): URL {
   const url = parseHttpUrl(text);
-  if (url === undefined) throw new InvalidArgumentError("It is no http or https address.");
+  if (url === undefined) throw new InvalidArgumentError("Must start with http:// or https://.");
   return url;
 }
 

@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
-import { type Command, InvalidArgumentError } from "commander";
-import { checkBook, decodeCommand, type Pricing, restoreBook } from "@quorumbook/betting-core";
+import type { Command } from "commander";
+import { checkBook, restoreBook } from "@quorumbook/betting-core";
 import {
   type DataDirReport,
   readBackup,
@@ -12,30 +12,21 @@ import {
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
-import { money } from "../lib/output.ts";
 import { readCount, readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { BOOK_OPTIONS } from "./book-options.ts";
+import { commandReader } from "./command-reader.ts";
 import { loadBook } from "./load-book.ts";
-import { type Replayed, replayBook } from "./replay-book.ts";
-
-const STRATEGIES = [
-  "ratio/pre",
-  "ratio/post",
-  "cpmm",
-  "lmsr",
-  "tote",
-] as const satisfies readonly Pricing["strategy"][];
 
 export function dataCommands(program: Command, shell: Shell): void {
   shell
     .local(
       program
         .command("verify")
-        .description("check the data of a stopped node, or a backup, to the last byte")
-        .argument("<path>", "the node's data folder, or a copy of it, or a backup's file", shell.readPath)
-        .option("--backup", "it is a backup")
-        .option("--no-book", "leave out whether the book in it agrees with itself"),
+        .description("check every byte of a stopped node's data, or of a backup")
+        .argument("<path>", "a data folder, a copy of one, or a backup file", shell.readPath)
+        .option("--backup", "the path is a backup file")
+        .option("--no-book", "check only the files, not the book's invariants"),
     )
     .action(async (path: string, options: { readonly backup?: true; readonly book: boolean }, command) => {
       const { output } = shell.of(command);
@@ -73,10 +64,10 @@ export function dataCommands(program: Command, shell: Shell): void {
     .local(
       program
         .command("restore")
-        .description("make the data folder of a member of a new cluster from a backup")
+        .description("create a member's data folder for a new cluster from a backup")
         .argument("<file>", "the backup", shell.readPath)
-        .requiredOption("--data <folder>", "missing or empty", shell.readPath)
-        .requiredOption("--cluster <id>", "of the new cluster: another than the backup's")
+        .requiredOption("--data <folder>", "a folder that is empty or does not exist", shell.readPath)
+        .requiredOption("--cluster <id>", "the new cluster's id; it must differ from the backup's")
         .requiredOption("--node <id>", "which member this folder is for")
         .requiredOption(
           "--members <list>",
@@ -115,23 +106,23 @@ export function dataCommands(program: Command, shell: Shell): void {
     .local(
       program
         .command("recover")
-        .description("make the survivor of a lost majority a cluster again, by force")
+        .description("force the last surviving node to form a new cluster")
         .requiredOption(
           "--data <folder>",
-          "of the survivor that has the most, whose process must not run",
+          "the folder of the survivor with the newest log; stop its process first",
           shell.readPath,
         )
         .requiredOption("--node <id>", "its id")
         .requiredOption(
           "--members <list>",
-          "who are members from now on, usually the survivor alone: a=host:port",
+          "the new members, usually only the survivor: a=host:port",
           readMembers,
         )
-        .option("--accept-data-loss", "what only the lost members had is gone, though it was acknowledged")
+        .option("--accept-data-loss", "accept that bets stored only on the lost members are gone")
         .addHelpText(
           "after",
-          "\nOnly where a majority will never come back with its data, and on one survivor only: the one with the largest" +
-            "\nlast term, and of those the largest last index (verify tells both). docs/recovery.md has the procedure.",
+          "\nUse it only if a majority has lost its data for good. Run it on one survivor: the one with the highest last" +
+            "\nterm, then the highest last index (verify shows both). docs/recovery.md has the procedure.",
         ),
     )
     .action(
@@ -148,8 +139,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         const { data: dataDir, node: nodeId, members } = options;
         if (options.acceptDataLoss !== true) {
           throw new CommandError(
-            "what only the lost members had is gone by this, though it may have been acknowledged: " +
-              "say --accept-data-loss",
+            "this loses acknowledged bets that only the lost members stored. To go ahead, add --accept-data-loss",
           );
         }
         const forced = await recoverLostMajority({ dataDir, nodeId, members, acceptDataLoss: true });
@@ -171,15 +161,16 @@ export function dataCommands(program: Command, shell: Shell): void {
         .option("--to <index>", "last entry", readCount, Number.MAX_SAFE_INTEGER)
         .addHelpText(
           "after",
-          "\nThe log has what followed the latest snapshot, and some before it. Its last entries may not have been committed.",
+          "\nThe log starts shortly before the latest snapshot. Its last entries may not be committed.",
         ),
     )
     .action(async (folder: string, options: { readonly from: number; readonly to: number }, command) => {
       const { output } = shell.of(command);
+      const readCommand = commandReader(folder);
       for await (const { index, term, at, type, data } of readLog(folder, { from: options.from })) {
         if (index > options.to) break;
         const time = new Date(at).toISOString();
-        const what = type === "command" ? decodeCommand(data) : undefined;
+        const what = type === "command" ? await readCommand(data) : undefined;
         const words = what === undefined ? type : JSON.stringify(what);
         output.answer(
           { index, term, at: time, type, ...(what && { command: what }) },
@@ -187,54 +178,6 @@ export function dataCommands(program: Command, shell: Shell): void {
         );
       }
     });
-
-  shell
-    .local(
-      program
-        .command("replay")
-        .description("what if: the settled games of a stopped node once more, under another pricing")
-        .argument("<folder>", "its data folder, or a copy of it", shell.readPath)
-        .option("--strategy <name>", STRATEGIES.join(", "), readStrategy)
-        .option("--commission <basis points>", "the house's cut", readCount)
-        .option("--margin <minor units>", "what the house risks on a game", readCount)
-        .option("--virtual-stake <minor units>", "how deep a market opens", readCount)
-        .addHelpText(
-          "after",
-          "\nThe same bets in the same order at the odds of the other pricing, up to what it takes. People might have bet" +
-            "\notherwise; that nobody knows.",
-        ),
-    )
-    .action(
-      async (
-        folder: string,
-        options: {
-          readonly strategy?: Pricing["strategy"];
-          readonly commission?: number;
-          readonly margin?: number;
-          readonly virtualStake?: number;
-        },
-        command,
-      ) => {
-        const { output } = shell.of(command);
-        const book = await loadBook(folder);
-        const change = {
-          ...(options.strategy !== undefined && { strategy: options.strategy }),
-          ...(options.commission !== undefined && { commissionBp: options.commission }),
-          ...(options.margin !== undefined && { margin: options.margin as Pricing["margin"] }),
-          ...(options.virtualStake !== undefined && {
-            virtualStake: options.virtualStake as Pricing["virtualStake"],
-          }),
-        };
-        const result = replayBook(book, change);
-        output.answer(result, whatIfWords(result.original, result.replayed));
-      },
-    );
-}
-
-function readStrategy(text: string): Pricing["strategy"] {
-  const found = STRATEGIES.find((one) => one === text);
-  if (found === undefined) throw new InvalidArgumentError(`It must be one of ${STRATEGIES.join(", ")}.`);
-  return found;
 }
 
 function soundWords({ identity, snapshot, log, last, advice }: DataDirReport): string {
@@ -256,17 +199,4 @@ function soundWords({ identity, snapshot, log, last, advice }: DataDirReport): s
 function damageWords({ damage, advice }: DataDirReport): string {
   const places = damage.map(({ file, offset, what }) => `${file}, offset ${offset}: ${what}`);
   return `${places.join("\n")}\n${advice}`;
-}
-
-function whatIfWords(original: Replayed, replayed: Replayed): string {
-  const refused = Object.entries(replayed.bets.refused).map(([code, count]) => `${code} ${count}`);
-  return table([
-    ["", "as it was", "what if"],
-    ["games", String(original.games), String(replayed.games)],
-    ["bets", String(original.bets.taken), String(replayed.bets.taken)],
-    ["refused", "", refused.join(", ") || "none"],
-    ["staked", money(original.staked), money(replayed.staked)],
-    ["house result", money(original.houseResult), money(replayed.houseResult)],
-    ["worst game", money(-original.worstGameLoss), money(-replayed.worstGameLoss)],
-  ]);
 }

@@ -1,6 +1,6 @@
 import type { Page } from "@quorumbook/betting-core";
 
-/** All items of a list of the book, page by page, newest first. */
+/** Reads all pages of one of the book's lists, newest first. */
 export function* everyItem<Item>(
   page: (query: { readonly limit: number; readonly cursor?: number }) => Page<Item>,
 ): Generator<Item, void, undefined> {

@@ -1,4 +1,4 @@
-// The book of a stopped node: its snapshot, and the log behind it replayed.
+// Loads the book of a stopped node from its snapshot and log.
 import {
   type Book,
   createBook,
@@ -11,10 +11,9 @@ import { readLog, readSnapshot } from "@quorumbook/raft-store";
 import { BOOK_OPTIONS } from "./book-options.ts";
 
 /**
- * Everything in the log is applied. Its last entries may not have been committed when the node stopped, so this is the
- * book as it will be if they turn out to be.
+ * Applies the whole log, although its last entries may not be committed.
  *
- * @throws RaftError `RAFT_STORAGE_CORRUPT`; CodecError or InvariantError where the book contradicts itself
+ * @throws RaftError `RAFT_STORAGE_CORRUPT`; CodecError or InvariantError if the book is damaged
  */
 export async function loadBook(dataDir: string): Promise<Book> {
   const snapshot = await readSnapshot(dataDir);

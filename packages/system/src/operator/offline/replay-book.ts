@@ -1,4 +1,4 @@
-// What if: the games and bets of a book once more, under another pricing.
+// Replays the games and bets of a book under another pricing.
 import {
   type BetDetailView,
   type Book,
@@ -9,47 +9,47 @@ import {
   type LogIndex,
   minorUnits,
   type MinorUnits,
+  ODDS_MAX,
   type Pricing,
   type UserId,
 } from "@quorumbook/betting-core";
+import { CommandError } from "../../lib/command-error.ts";
 import { everyItem } from "./every-item.ts";
+
+export type PricingChange = Partial<Pick<Pricing, "strategy" | "commissionBp" | "margin" | "virtualStake">>;
 
 export interface Replayed {
   readonly games: number;
   readonly bets: { readonly taken: number; readonly refused: Readonly<Record<string, number>> };
   readonly staked: number;
-  /** Of settled games: stakes less what was paid. */
+  /** Stakes less payouts. */
   readonly houseResult: number;
-  /** The worst that a single settled game cost the house; 0 where none cost anything. */
+  /** The house's largest loss on one game; 0 if it lost on none. */
   readonly worstGameLoss: number;
 }
 
 export interface WhatIf {
   readonly index: LogIndex;
-  /** As it was. */
   readonly original: Replayed;
-  /** As it would have been. */
   readonly replayed: Replayed;
 }
 
-/** Replayed bettors never run out of money: what is compared is the pricing. */
+/** Replayed bettors never run out of money, so only the pricing can refuse a bet. */
 const PURSE = minorUnits(100_000_000_000);
 
 /**
- * Plays every settled game of the book again: the same bets with the same stakes in the same order, at whatever odds
- * the other pricing has by then, up to what it takes, and the same winner. A bet that it does not take is counted
- * as refused; people might have bet otherwise, which nobody knows.
+ * Replays each game that has one winner: the same stakes in the same order, at the odds of the other pricing.
  *
- * @param change what is different in each game's pricing
+ * @param change the fields to replace in each game's pricing
  */
-export function replayBook(book: Book, change: Partial<Omit<Pricing, "prior">>): WhatIf {
+export function replayBook(book: Book, change: PricingChange): WhatIf {
   const games = [...everyItem((page) => book.games({ ...page, status: "settled" }))]
     .filter(({ winner }) => winner !== undefined)
     .reverse();
   return {
     index: book.index,
-    original: tally(games.map((game) => asItWas(book, game))),
-    replayed: tally(games.map((game) => again(book, game, change))),
+    original: tally(games.map((game) => originalGame(book, game))),
+    replayed: tally(games.map((game) => replayGame(book, game, change))),
   };
 }
 
@@ -65,7 +65,7 @@ function betsOf(book: Book, game: GameView): BetDetailView[] {
   return bets.filter(({ status }) => status !== "void");
 }
 
-function asItWas(book: Book, game: GameView): PlayedGame {
+function originalGame(book: Book, game: GameView): PlayedGame {
   const bets = betsOf(book, game);
   const staked = sum(bets.map(({ stake }) => stake));
   return {
@@ -76,8 +76,27 @@ function asItWas(book: Book, game: GameView): PlayedGame {
   };
 }
 
-function again(book: Book, game: GameView, change: Partial<Omit<Pricing, "prior">>): PlayedGame {
-  const other = createBook({ openingBankroll: PURSE, welcomeBalance: minorUnits(0) });
+/** A quoted game keeps its prices. With another strategy, it opens at the chances that its first prices imply. */
+function pricingOf(book: Book, game: GameView, change: PricingChange): Partial<Pricing> {
+  if (game.pricing.odds === undefined) return { ...game.pricing, ...change };
+  const { margin, tick } = { ...game.pricing, ...change };
+  const odds = (book.oddsHistory(game.id)?.[0]?.odds ?? game.pricing.odds).map((price) => price ?? 0);
+  if (change.strategy === undefined) return { odds, margin, tick };
+  return { ...book.rules().pricing, ...change, margin, tick, prior: priorOf(odds) };
+}
+
+/** Chances in basis points that sum to 10 000, each at least 1. */
+function priorOf(odds: readonly number[]): number[] {
+  const weights = odds.map((price) => 1 / (price || ODDS_MAX));
+  const [, ...rest] = weights.map(
+    (weight) => 1 + Math.floor(((10_000 - odds.length) * weight) / sum(weights)),
+  );
+  return [10_000 - sum(rest), ...rest];
+}
+
+function replayGame(book: Book, game: GameView, change: PricingChange): PlayedGame {
+  const other = createBook({ openingBankroll: PURSE, welcomeBalance: minorUnits(0), rules: {} });
+  const pricing = pricingOf(book, game, change);
   let index = 0;
   const next = () => ({ index: logIndex(++index), at: game.createdAt });
   const created = other.apply(
@@ -86,12 +105,16 @@ function again(book: Book, game: GameView, change: Partial<Omit<Pricing, "prior"
       actor: "replay" as UserId,
       question: game.question,
       category: game.category,
-      outcomes: game.outcomes.map(({ label }) => label),
-      pricing: { ...game.pricing, ...change },
+      outcomes: game.outcomes.map(({ key }) => key),
+      pricing,
     },
     next(),
   );
-  if (created.outcome.status === "rejected") throw new RangeError(created.outcome.rejection.code);
+  if (created.outcome.status === "rejected") {
+    throw new CommandError(
+      `game ${game.id} cannot have this pricing: ${JSON.stringify(created.outcome.rejection)}`,
+    );
+  }
   const gameId = 1 as GameId;
   const refused = new Map<string, number>();
   const funded = new Set<UserId>();
@@ -99,6 +122,10 @@ function again(book: Book, game: GameView, change: Partial<Omit<Pricing, "prior"
     const { userId, outcome, stake } = bet;
     if (!funded.has(userId)) other.apply({ type: "deposit", actor: userId, amount: PURSE }, next());
     funded.add(userId);
+    if (pricing.odds !== undefined) {
+      const quoted = game.outcomes.map(({ key }) => (key === outcome ? bet.odds : 0));
+      other.apply({ type: "setPrices", actor: "replay" as UserId, gameId, odds: quoted }, next());
+    }
     const current = other.game(gameId)?.outcomes.find(({ key }) => key === outcome)?.odds;
     const odds = current ?? bet.odds;
     const { outcome: placed } = other.apply(

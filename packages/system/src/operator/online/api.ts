@@ -1,10 +1,10 @@
-// The operators' routes of a running cluster, as they are asked for over its entry point.
+// A client for the operators' routes of a running cluster.
 import { CommandError } from "../../lib/command-error.ts";
 
-/** How long an answer may take, in ms: a node ends its own waits within 5 s, an entry point within 7. */
+/** Longer than the servers' own limits: 5 s in a node, 7 s in the entry point. */
 const ANSWER_MS = 15_000;
 
-/** Who asks: a token, or a name and password to get one with. */
+/** A token, or a name and password to get one. */
 export interface Credentials {
   readonly token?: string;
   readonly username?: string;
@@ -35,7 +35,7 @@ export interface TakenSnapshot {
   readonly index: number;
 }
 
-/** A node's snapshot on its way. */
+/** A snapshot that is being downloaded. */
 export interface OpenBackup {
   /** The last entry that it includes. */
   readonly index: number;
@@ -54,14 +54,14 @@ export class Refused extends CommandError {
   }
 }
 
-/** No answer in time, or an entry point's word that it had none: what became of the request is not known. */
+/** The request timed out, here or in the entry point. Its outcome is unknown. */
 export class OutcomeOpen extends CommandError {}
 
 export class ClusterApi {
   readonly #url: URL;
   readonly #credentials: Credentials;
   #token: string | undefined;
-  /** On the clock of `performance`, in ms; a token that was given is never renewed. */
+  /** In `performance.now()` time. A token from the environment is never renewed. */
   #renewAt = Infinity;
 
   constructor(url: URL, credentials: Credentials) {
@@ -70,13 +70,13 @@ export class ClusterApi {
     this.#token = credentials.token;
   }
 
-  /** Gets the token, for whoever has to know before a request whether there is one. */
+  /** Returns the token, and signs in first if necessary. */
   async signIn(): Promise<string> {
     if (this.#token !== undefined && performance.now() < this.#renewAt) return this.#token;
     const { username, password } = this.#credentials;
     if (username === undefined || password === undefined) {
       throw new CommandError(
-        "this needs an operator: set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD",
+        "you are not signed in: set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD",
       );
     }
     const answer = (await this.#json("POST", "/api/auth/login", false, { username, password })) as {
@@ -84,7 +84,7 @@ export class ClusterApi {
       expiresIn: number;
     };
     this.#token = answer.accessToken;
-    // At half its life: a command may wait for longer than that.
+    // Renew after half its lifetime: a command can run longer than a token lasts.
     this.#renewAt = performance.now() + answer.expiresIn * 500;
     return answer.accessToken;
   }
@@ -116,10 +116,10 @@ export class ClusterApi {
   }
 
   /**
-   * Answers once it is durable, which a large one is only after an entry point has given up.
+   * The node answers when the snapshot is durable. For a large book, the entry point times out first.
    *
-   * @param minIndex what it has to include: a node that is behind waits until it has that
-   * @throws OutcomeOpen where it may be on its way
+   * @param minIndex the entry that it must include; a lagging node waits for it
+   * @throws OutcomeOpen if the node may still be writing it
    */
   takeSnapshot(minIndex: number): Promise<TakenSnapshot> {
     const headers = { "book-min-index": String(minIndex) };
@@ -136,7 +136,7 @@ export class ClusterApi {
     );
   }
 
-  /** A snapshot that includes the entry `minIndex`. The stream has its own end: a cut one is damaged. */
+  /** A snapshot that includes the entry `minIndex`. It has an end mark, so a reader detects a cut stream. */
   async backup(minIndex: number): Promise<OpenBackup> {
     const headers = { "book-min-index": String(minIndex) };
     const response = await this.#ask("GET", "/api/cluster/backup", true, { headers });

@@ -2,9 +2,9 @@ import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "../../lib/command-error.ts";
 import { type ClusterApi, type OpenBackup, Refused, type TakenSnapshot } from "./api.ts";
 
-/** So many that the node is met, also where others' requests change whose turn it is. */
+/** Enough to reach the right node through an entry point that picks nodes in turn. */
 const TRIES_MAX = 100;
-/** Between two tries, in ms: an entry point leaves a node out for a moment that has just been too slow for it. */
+/** The entry point avoids a slow node for a moment. */
 const PAUSE_MS = 100;
 
 /**

@@ -9,12 +9,14 @@ import { takeSnapshot } from "./take-snapshot.ts";
 import { waitUntilReady } from "./wait-until-ready.ts";
 import { writeBackup } from "./write-backup.ts";
 
-/** How long a snapshot may take to be written before it is given up, in seconds: 38 GB, at the 64 MiB/s of a node. */
+/** The default wait for a snapshot: enough for 38 GB at a node's 64 MiB/s. */
 const SNAPSHOT_S = 600;
 
 export function clusterCommands(program: Command, shell: Shell): void {
   shell
-    .online(program.command("status").description("who leads, who has what, and how much may fail"))
+    .online(
+      program.command("status").description("show the leader, each node's progress, and how many may fail"),
+    )
     .action(async (_, command) => {
       const { api, output } = shell.of(command);
       const view = await api.cluster();
@@ -27,9 +29,9 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .local(
       program
         .command("ready")
-        .description("wait until a node can serve: it has what was committed, and hears from a leader")
-        .argument("<address>", "of the node itself: the entry point does not say", readUrl)
-        .option("--wait <seconds>", "how long at most", readCount, 120),
+        .description("wait until a node has caught up and can serve")
+        .argument("<address>", "the node's own address, not the entry point's", readUrl)
+        .option("--wait <seconds>", "the longest wait", readCount, 120),
     )
     .action(async (address: URL, options: { readonly wait: number }, command) => {
       const { output } = shell.of(command);
@@ -41,10 +43,10 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .online(
       program
         .command("leader")
-        .description("who leads")
+        .description("change the leader")
         .command("transfer")
         .description("hand leadership to another voter, without an election time-out")
-        .argument("[node]", "whom; without it, the voter that has the most of the log"),
+        .argument("[node]", "the new leader (default: the voter with the longest log)"),
     )
     .action(async (node: string | undefined, _, command) => {
       const { api, output } = shell.of(command);
@@ -57,8 +59,8 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .online(
       program
         .command("raise-version")
-        .description("make the book another version on every node, once the programs of all know it")
-        .argument("<version>", "of the book; there is no way back", readCount),
+        .description("raise the book's version, after all nodes were upgraded")
+        .argument("<version>", "the new version; it cannot be lowered again", readCount),
     )
     .action(async (version: number, _, command) => {
       const { api, output } = shell.of(command);
@@ -70,8 +72,8 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .online(
       program
         .command("snapshot")
-        .description("have a node take a snapshot, which shortens its log")
-        .option("--wait <seconds>", "how long it may take to be written", readCount, SNAPSHOT_S),
+        .description("take a snapshot on a node, which shortens its log")
+        .option("--wait <seconds>", "the longest wait for the snapshot", readCount, SNAPSHOT_S),
     )
     .action(async (options: { readonly wait: number }, command) => {
       const { api, output } = shell.of(command);
@@ -83,10 +85,10 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .online(
       program
         .command("backup")
-        .description("keep a snapshot of the running cluster in a file")
-        .argument("<file>", "appears under this name once it is whole, checked and durable", shell.readPath)
-        .option("--latest", "what a node has by now, rather than a new snapshot")
-        .option("--wait <seconds>", "how long the snapshot may take to be written", readCount, SNAPSHOT_S),
+        .description("save a snapshot of the running cluster to a file")
+        .argument("<file>", "created only when the backup is complete and verified", shell.readPath)
+        .option("--latest", "use a node's latest snapshot instead of a new one")
+        .option("--wait <seconds>", "the longest wait for the snapshot", readCount, SNAPSHOT_S),
     )
     .action(
       async (file: string, options: { readonly latest?: true; readonly wait: number }, command: Command) => {

@@ -1,6 +1,6 @@
 import type { Credentials } from "./api.ts";
 
-/** Secrets come from the environment alone: an argument is seen by everybody on the machine. */
+/** Secrets come only from the environment, because all users of a machine can see arguments. */
 export function credentialsFrom(env: Readonly<Record<string, string | undefined>>): Credentials {
   const token = env["QUORUMBOOK_TOKEN"];
   const username = env["QUORUMBOOK_USER"];

@@ -3,10 +3,11 @@ import { parseHttpUrl } from "../lib/readers.ts";
 
 export const ENTRY_POINT = "http://127.0.0.1:8080";
 
-/** Where the cluster is asked, unless a command says otherwise. @throws ConfigError */
+/** The address to use without --url. @throws ConfigError */
 export function entryPointFrom(env: Readonly<Record<string, string | undefined>>): URL {
   const text = env["QUORUMBOOK_URL"] || ENTRY_POINT;
   const url = parseHttpUrl(text);
-  if (url === undefined) throw new ConfigError("QUORUMBOOK_URL", `"${text}" is no http or https address`);
+  if (url === undefined)
+    throw new ConfigError("QUORUMBOOK_URL", `"${text}" must start with http:// or https://`);
   return url;
 }

@@ -4,11 +4,11 @@ import type { Shell } from "../shell.ts";
 import { clusterWords } from "./cluster-words.ts";
 import { promoteWhenCaughtUp } from "./wait-until-caught-up.ts";
 
-/** How long a learner may take to catch up before its promotion is given up, in seconds. */
+/** The default wait for a learner to catch up. */
 const CATCH_UP_S = "600";
 
 export function membersCommands(program: Command, shell: Shell): void {
-  const members = program.command("members").description("who belongs to the cluster");
+  const members = program.command("members").description("list and change the members of the cluster");
 
   shell.online(members.command("list").description("the members (as status)")).action(async (_, command) => {
     const { api, output } = shell.of(command);
@@ -20,9 +20,9 @@ export function membersCommands(program: Command, shell: Shell): void {
     .online(
       members
         .command("add")
-        .description("let a node in as a learner: it gets the log and has no vote")
+        .description("add a node as a learner, which copies the log and does not vote")
         .argument("<node>", "its id")
-        .argument("<address>", "where its Raft transport listens, host:port")
+        .argument("<address>", "its Raft address, host:port")
         .addHelpText(
           "after",
           "\nStart its process first, with QUORUMBOOK_JOIN=1, an empty directory and an id that was never used.",
@@ -38,7 +38,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     .online(
       members
         .command("promote")
-        .description("give a learner its vote, as soon as it has the log")
+        .description("make a learner a voter when it has caught up")
         .argument("<node>", "its id")
         .option("--wait <seconds>", "how long it may take to catch up", readCount, Number(CATCH_UP_S)),
     )
@@ -52,23 +52,23 @@ export function membersCommands(program: Command, shell: Shell): void {
     .online(
       members
         .command("remove")
-        .description("take a member out, be it the leader; end its process afterwards")
+        .description("remove a member, even the leader; stop its process afterwards")
         .argument("<node>", "its id"),
     )
     .action(async (nodeId: string, _, command) => {
       const { api, output } = shell.of(command);
       const view = await api.remove(nodeId);
-      output.answer(view, `${nodeId} is no member any more: end its process\n\n${clusterWords(view)}`);
+      output.answer(view, `${nodeId} was removed: stop its process\n\n${clusterWords(view)}`);
     });
 
   shell
     .online(
       members
         .command("replace")
-        .description("add, promote and only then remove: at no moment are there fewer voters than before")
-        .argument("<old>", "the member to be taken out, dead or alive")
-        .argument("<new>", "id of the one in its place, whose process runs with QUORUMBOOK_JOIN=1")
-        .argument("<address>", "where its Raft transport listens, host:port")
+        .description("add and promote a new member, then remove an old one")
+        .argument("<old>", "the member to remove, running or not")
+        .argument("<new>", "the new member's id; start it with QUORUMBOOK_JOIN=1")
+        .argument("<address>", "its Raft address, host:port")
         .option("--wait <seconds>", "how long it may take to catch up", readCount, Number(CATCH_UP_S)),
     )
     .action(
@@ -80,7 +80,7 @@ export function membersCommands(program: Command, shell: Shell): void {
         command: Command,
       ) => {
         const { api, output } = shell.of(command);
-        // A second try goes on where the first one was broken off.
+        // A second run continues an interrupted one.
         const { nodes } = await api.cluster();
         const present = nodes.find((node) => node.nodeId === nodeId);
         if (present === undefined) {
@@ -92,10 +92,7 @@ export function membersCommands(program: Command, shell: Shell): void {
           output.progress(`${nodeId} has a vote`);
         }
         const view = nodes.some((node) => node.nodeId === old) ? await api.remove(old) : await api.cluster();
-        output.answer(
-          view,
-          `${nodeId} is in the place of ${old}: end ${old}'s process\n\n${clusterWords(view)}`,
-        );
+        output.answer(view, `${nodeId} has replaced ${old}: stop ${old}'s process\n\n${clusterWords(view)}`);
       },
     );
 }

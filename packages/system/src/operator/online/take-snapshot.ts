@@ -2,14 +2,12 @@ import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "../../lib/command-error.ts";
 import { type ClusterApi, OutcomeOpen, type TakenSnapshot } from "./api.ts";
 
-/** Between two looks, in ms. */
 const PAUSE_MS = 500;
 
 /**
- * Has a node write a snapshot of at least what is applied now. A node answers once that is durable, and an entry point
- * waits seconds for an answer: what takes longer is looked for until some node has it.
+ * Asks a node for a snapshot of everything applied so far. If the request times out, polls until a node has one.
  *
- * @throws CommandError where none has it within that time
+ * @throws CommandError if no node has one in time
  */
 export async function takeSnapshot(
   api: ClusterApi,

@@ -2,13 +2,12 @@ import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "../../lib/command-error.ts";
 import { type ClusterApi, type ClusterView, Refused } from "./api.ts";
 
-/** Between two looks, in ms. */
 const PAUSE_MS = 500;
 
 /**
- * Promotes a learner as soon as it has the log, and tells how far it is meanwhile.
+ * Promotes a learner when it has caught up, and reports its progress until then.
  *
- * @throws CommandError when it does not get there in that time (it then stays a learner, and may be promoted later)
+ * @throws CommandError if it does not catch up in time; it stays a learner and can be promoted later
  */
 export async function promoteWhenCaughtUp(
   api: ClusterApi,

@@ -1,16 +1,15 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "../../lib/command-error.ts";
 
-/** Between two questions, in ms. */
 const PAUSE_MS = 200;
-/** How long an answer may take, in ms: a node that is stopped never gives one. */
+/** A paused node never answers. */
 const ANSWER_MS = 2_000;
 
 /**
- * Asks a node until it says that it can serve.
+ * Polls a node until it is ready.
  *
  * @returns how long that took, in ms
- * @throws CommandError with what it said last
+ * @throws CommandError with the node's last answer
  */
 export async function waitUntilReady(address: URL, timeoutMs: number): Promise<number> {
   const began = performance.now();
@@ -25,7 +24,7 @@ export async function waitUntilReady(address: URL, timeoutMs: number): Promise<n
   }
 }
 
-/** What is amiss; undefined where it is ready. */
+/** Why the node is not ready; undefined if it is. */
 async function ask(address: URL): Promise<string | undefined> {
   try {
     const response = await fetch(new URL("/readyz", address), { signal: AbortSignal.timeout(ANSWER_MS) });

@@ -8,7 +8,7 @@ import { readBackup } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
 
 /**
- * Writes a backup to a file that appears under its name only once it is whole, checked to its last byte, and durable.
+ * Writes a backup. The file gets its name only when it is complete, verified and durable.
  *
  * @returns its size, and that of the book in it, both in bytes
  */

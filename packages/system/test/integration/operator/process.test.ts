@@ -19,7 +19,7 @@ afterAll(() => rm(folder, { recursive: true }));
 describe("QUORUMBOOK_URL", () => {
   it.each(["bets.example.org", "localhost:8080"])("that is %s is named as what is wrong", async (url) => {
     const { code, err } = await runProcess([...COMMAND_LINE, "status"], { env: { QUORUMBOOK_URL: url } });
-    expect(err).toBe(`quorumbook: QUORUMBOOK_URL: "${url}" is no http or https address\n`);
+    expect(err).toBe(`quorumbook: QUORUMBOOK_URL: "${url}" must start with http:// or https://\n`);
     expect(code).toBe(78);
   });
 

@@ -17,7 +17,7 @@ let bettor: QuorumbookClient;
 
 const attempt = (line: string, as = env) => runProgram(line.split(" "), as);
 async function run(line: string, as = env) {
-  const { error, out } = await attempt(line: string, as);
+  const { error, out } = await attempt(line, as);
   expect(error).toBeUndefined();
   return line.endsWith("--json") ? JSON.parse(out) : out;
 }

@@ -1,5 +1,12 @@
 // The request for a new game as the book's command.
-import { BASIS_POINTS, type CommandOf, DEFAULT_PRICING, ODDS_SCALE } from "@quorumbook/betting-core";
+import {
+  BASIS_POINTS,
+  type CommandOf,
+  DEFAULT_PRICING,
+  ODDS_SCALE,
+  type Pricing,
+  type RulesView,
+} from "@quorumbook/betting-core";
 import { invalidField } from "../contract/invalid-field.ts";
 import { type GameRequest, VIRTUAL_STAKES_MAX } from "../contract/requests.ts";
 import { wireTime } from "../contract/wire-time.ts";
@@ -31,6 +38,25 @@ export function gameCommand(request: GameRequest, asker: Asker, version: number)
     ...(line !== undefined && { line: wireLine(line, "/line") }),
     ...(draw !== undefined && { draw: { ...draw, revealBy: wireTime(draw.revealBy, "/draw/revealBy") } }),
   };
+}
+
+/**
+ * Commands for the same game: without the default pricing, with all of it, and as version 1 wrote it. If the key was used
+ * for one of them, the request is a repeat and not a conflict.
+ */
+export function otherSpellings(
+  command: CommandOf<"createGame">,
+  request: GameRequest,
+  rules: RulesView,
+): CommandOf<"createGame">[] {
+  if (rules.version === 1 || command.pricing.odds !== undefined) return [];
+  const own = Object.entries(command.pricing).filter(
+    ([name, value]) => value !== rules.pricing[name as keyof Pricing],
+  );
+  const full = { ...command, pricing: { ...rules.pricing, ...command.pricing } };
+  const { closesAt, ...neverClosing } = full;
+  const closesByDefault = closesAt !== undefined && request.closesAt === undefined;
+  return [{ ...command, pricing: Object.fromEntries(own) }, full, ...(closesByDefault ? [neverClosing] : [])];
 }
 
 function checkOutcomes(labels: readonly string[]): void {

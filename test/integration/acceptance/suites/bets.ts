@@ -41,6 +41,7 @@ export function betsSuite(world: () => World): void {
       expect(answer.body.game.outcomes[1]!.staked).toBe(1_251);
       expect(await balanceOf(bettor)).toEqual({
         userId: bettor.id,
+        withdrawable: 10_000 - 1_251,
         balance: 10_000 - 1_251,
         openStake: 1_251,
         seq: answer.body.seq,

@@ -284,8 +284,8 @@ export function idempotencySuite(world: () => World): void {
         ...body,
         pricing: {
           strategy: "ratio/pre",
-          virtualStake: 10_000,
-          commissionBp: 5_000,
+          virtualStake: 200_000,
+          commissionBp: 500,
           margin: 5_000,
           tick: 100,
         },

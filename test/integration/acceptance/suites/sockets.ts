@@ -536,7 +536,7 @@ export function socketsSuite(world: () => World): void {
           "authenticated",
         );
         const snapshot = await future.next("personalSnapshot");
-        expect(snapshot).toMatchObject(without(await balanceOf(bettor), "userId"));
+        expect(snapshot).toMatchObject(without(await balanceOf(bettor), "userId", "withdrawable"));
         const openBets = snapshot["openBets"] as Bet[];
         expect(openBets.toSorted((a, b) => a.id - b.id)).toMatchObject(placed.map(({ bet }) => bet));
         expectGoodConduct(future);

@@ -47,6 +47,7 @@ export interface Placed {
 export interface Balance {
   readonly userId: string;
   readonly balance: number;
+  readonly withdrawable: number;
   readonly openStake: number;
   readonly seq: number;
 }

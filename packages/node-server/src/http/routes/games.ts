@@ -1,6 +1,6 @@
 // Games, for anyone; a new one, for admins.
 import { gameId, logIndex } from "@quorumbook/betting-core";
-import { gameCommand } from "../../commands/game-command.ts";
+import { gameCommand, otherSpellings } from "../../commands/game-command.ts";
 import { GameAnswer, GamesPage, OddsHistoryAnswer } from "../../contract/answers.ts";
 import { priceToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
@@ -97,14 +97,13 @@ export function gameRoutes(app: App, services: Services): void {
       config: { access: "admin", key: "optional" },
     },
     async (request, reply) => {
-      const submit = (version: number) =>
-        gateway.submit(gameCommand(request.body, askerOf(request), version), request.deadline);
-      const { version } = machine;
-      let applied = await submit(version);
-      const isConflict =
-        applied.outcome.status === "rejected" && applied.outcome.rejection.code === "idempotency_conflict";
-      // The same request was another command before the book was raised.
-      if (isConflict && version > 1) applied = await submit(1);
+      const command = gameCommand(request.body, askerOf(request), machine.version);
+      let applied = await gateway.submit(command, request.deadline);
+      for (const spelling of otherSpellings(command, request.body, machine.book.rules())) {
+        const { outcome } = applied;
+        if (outcome.status !== "rejected" || outcome.rejection.code !== "idempotency_conflict") break;
+        applied = await gateway.submit(spelling, request.deadline);
+      }
       const { gameId } = accepted(reply, applied);
       readAt(reply, services);
       return reply.code(201).send(gameNow(services, gameId));

@@ -29,17 +29,29 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
   soak: async ({ minutes }) => (await import("./soak.ts")).benchSoak(minutes),
   tail: async ({ bets }) => (await import("./tail.ts")).benchTail(bets),
+  visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),
   ws: async () => (await import("./ws.ts")).benchWs(),
 };
 
 /** Those of `all`, in this order: everything but the soak, the tail and the curves, which take their time. */
-const ALL = ["core", "embedded", "raft", "http", "ws", "failover", "recovery", "auth", "memory"] as const;
+const ALL = [
+  "core",
+  "embedded",
+  "raft",
+  "http",
+  "ws",
+  "visitors",
+  "failover",
+  "recovery",
+  "auth",
+  "memory",
+] as const;
 
 const HELP = `Measures, with the machine's own limit or another program beside it in the same run.
 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
-  npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail)
+  npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail, visitors)
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   some cases and parts alone, such as games100.c128,hot*,postgres,nats
   npm run bench -- http --rounds N      how often

@@ -1,5 +1,6 @@
 // A game node on a log in memory whose book is full: accounts, games and bets as many as it is told. Says its port when
-// it is ready; told "memory", it answers with its resident bytes, after a collection.
+// it is ready; told "memory", it answers with its resident bytes, after a collection. Told "longest turn", it answers
+// with the longest turn of its event loop since it was last asked, in milliseconds.
 import {
   amount,
   type Command,
@@ -9,6 +10,7 @@ import {
   odds,
   userId,
 } from "@quorumbook/betting-core";
+import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -55,7 +57,16 @@ await fill(bets, (number) => ({
   odds: odds(10_100),
   accept: "any",
 }));
-process.on("message", () => {
+const turns = monitorEventLoopDelay({ resolution: 1 });
+turns.enable();
+process.on("message", (message) => {
+  if (message === "longest turn") {
+    const longestMs = turns.max / 1e6;
+    turns.reset();
+    // The histogram drops its first sample after a reset, so let that pass before the next round starts.
+    setTimeout(() => process.send?.(longestMs), 10);
+    return;
+  }
   void (async () => {
     collectGarbage();
     await setImmediate();

@@ -30,7 +30,7 @@ import { settleGame } from "./games/settle-game.ts";
 import { voidGame } from "./games/void-game.ts";
 import { withdrawOutcome } from "./games/withdraw-outcome.ts";
 import { encodeCommandLeaf } from "./history/leaf.ts";
-import { leafHashOf } from "./history/tree.ts";
+import { appendCommandLeaf } from "./history/tree.ts";
 import { addBankroll } from "./house/add-bankroll.ts";
 import { openBook } from "./house/open-book.ts";
 import { setRules } from "./house/rules.ts";
@@ -175,7 +175,7 @@ function remember(state: BookState, command: Command, outcome: AcceptedOutcome):
   // A feed must not fill the memory, and each bet has its odds in its own leaf.
   if (outcome.type === "setPrices" || (outcome.type === "putFixture" && outcome.result === "same")) return;
   const leaf = encodeCommandLeaf(command, state.index, state.at, state.reference);
-  state.history.append(state.bets.count, leafHashOf(leaf));
+  appendCommandLeaf(state, leaf);
 }
 
 function decide(state: BookState, command: Exclude<Command, PlaceBet>): AcceptedOutcome | RejectedOutcome {

@@ -148,6 +148,8 @@ export interface BetProof {
 export interface History {
   /** Commands that changed the book so far. */
   readonly size: number;
+  /** Place of the first leaf with a secret part. Undefined until the command `saltHistory`. */
+  readonly saltedFrom: number | undefined;
   /** Hashes up to so many leaves more. @returns how many still wait */
   hash(leavesMax: number): number;
   /** Root of the tree of the first `size` leaves (default: of all), 32 bytes. */
@@ -158,6 +160,8 @@ export interface History {
   proveBet(id: BetId, size?: number): BetProof | undefined;
   /** That the tree of `from` leaves (at least one) is the beginning of the tree of `to`. */
   proveConsistency(from: number, to?: number): readonly Uint8Array[];
+  /** Whether that proof has the hash of a single leaf without a secret part, which reveals its owner. */
+  exposesLeaf(from: number, to: number): boolean;
 }
 
 /** A consistent, immutable view of the book at one log index. */

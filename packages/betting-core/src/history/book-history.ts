@@ -7,6 +7,7 @@ import type { BetId } from "../units.ts";
 import {
   betLeaf,
   consistencyPath,
+  consistencySubtrees,
   hashHistory,
   historyRoot,
   historySize,
@@ -25,6 +26,10 @@ export class BookHistory implements History {
     return historySize(this.#state);
   }
 
+  get saltedFrom(): number | undefined {
+    return this.#state.history.salt?.from;
+  }
+
   hash(leavesMax: number): number {
     return hashHistory(this.#state, leavesMax);
   }
@@ -40,7 +45,7 @@ export class BookHistory implements History {
     const leafIndex = placeOfBet(this.#state, id);
     if (leafIndex >= size) return undefined;
     const path = inclusionPath(this.#state, leafIndex, size).map(bytesOf);
-    return { leaf: betLeaf(this.#state, id), leafIndex, path };
+    return { leaf: betLeaf(this.#state, id, leafIndex), leafIndex, path };
   }
 
   leafIndexOf(id: BetId): number {
@@ -48,10 +53,20 @@ export class BookHistory implements History {
   }
 
   proveConsistency(from: number, to: number = this.size): readonly Uint8Array[] {
+    this.#checkPair(from, to);
+    return consistencyPath(this.#state, from, to).map(bytesOf);
+  }
+
+  exposesLeaf(from: number, to: number): boolean {
+    this.#checkPair(from, to);
+    const { saltedFrom = to } = this;
+    return consistencySubtrees(from, to).some(({ start, count }) => count === 1 && start < saltedFrom);
+  }
+
+  #checkPair(from: number, to: number): void {
     this.#check(to, 1);
     if (!Number.isInteger(from) || from < 1 || from > to)
       throw new RangeError(`no tree of ${from} leaves before ${to}`);
-    return consistencyPath(this.#state, from, to).map(bytesOf);
   }
 
   /** Proofs are made of what is hashed, so all of that tree is hashed now. */

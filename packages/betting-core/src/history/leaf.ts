@@ -1,8 +1,9 @@
 // What is hashed for a leaf of the history: one command that changed the book, and what came of it.
 //
-//   version 1, kind, log index, log time, then
+//   version, kind, log index, log time, then
 //     kind 0, a command:  what it made (number of a game or ledger row, 1 or 0 for changed or not), the command's bytes
 //     kind 1, a bet:      bet, user, game, position of the outcome, stake, odds, payout agreed
+//   and in version 2, 16 bytes of salt
 //
 // All numbers as in commands. Never changed: a new layout takes the next version, and old leaves keep theirs.
 
@@ -28,6 +29,8 @@ import {
 } from "../units.ts";
 
 const LEAF_VERSION = 1;
+const SALTED_VERSION = 2;
+export const SALT_BYTES = 16;
 const KIND = { command: 0, bet: 1 } as const;
 const USER_MAX = 128;
 
@@ -75,6 +78,15 @@ export function encodeCommandLeaf(command: Command, index: number, at: number, m
   return leaf;
 }
 
+/** Turns a leaf of version 1 into one of version 2. */
+export function withSalt(leaf: Uint8Array, salt: Uint8Array): Uint8Array {
+  const salted = new Uint8Array(leaf.length + SALT_BYTES);
+  salted.set(leaf);
+  salted.set(salt, leaf.length);
+  salted[0] = SALTED_VERSION;
+  return salted;
+}
+
 /**
  * What the leaf of a bet says.
  *
@@ -83,8 +95,8 @@ export function encodeCommandLeaf(command: Command, index: number, at: number, m
 export function decodeBetLeaf(bytes: Uint8Array): BetStatement {
   const from = new ByteReader(bytes);
   const version = from.byte();
-  if (version !== LEAF_VERSION) {
-    throw new CodecError("CODEC_VERSION", `a leaf of version ${version}; ${LEAF_VERSION} is known here`);
+  if (version !== LEAF_VERSION && version !== SALTED_VERSION) {
+    throw new CodecError("CODEC_VERSION", `leaf version ${version} is not supported; update this program`);
   }
   if (from.byte() !== KIND.bet) throw new CodecError("CODEC_MALFORMED", "the leaf is not of a bet");
   const index = trusted<LogIndex>(from.integer());
@@ -96,6 +108,7 @@ export function decodeBetLeaf(bytes: Uint8Array): BetStatement {
   const stake = trusted<MinorUnits>(from.integer(AMOUNT_MAX, 1));
   const odds = trusted<Odds>(from.integer(ODDS_MAX, 1));
   const payout = trusted<MinorUnits>(from.integer());
+  if (version === SALTED_VERSION) for (let left = SALT_BYTES; left > 0; left--) from.byte();
   from.end();
   return { betId, userId, gameId, outcome, stake, odds, payout, placedAt, index };
 }

@@ -16,6 +16,7 @@ import {
   type UnixMillis,
 } from "../units.ts";
 import { encodeBetLeaf } from "./leaf.ts";
+import { leafAt } from "./salt.ts";
 
 /** First byte of what is hashed for a leaf. */
 const LEAF_PREFIX = 0;
@@ -61,7 +62,12 @@ export function inclusionPath(state: BookState, place: number, size: number): Ha
 
 /** PROOF(from, D[0:size]), §2.1.2: that the tree of `from` leaves is the beginning of the tree of `size`. */
 export function consistencyPath(state: BookState, from: number, size: number): HashWords[] {
-  const path: HashWords[] = [];
+  return consistencySubtrees(from, size).map(({ start, count }) => subtree(state, start, count));
+}
+
+/** The subtrees whose roots make up that proof. */
+export function consistencySubtrees(from: number, size: number): { start: number; count: number }[] {
+  const path = [];
   let start = 0;
   let count = size;
   let old = from;
@@ -70,22 +76,26 @@ export function consistencyPath(state: BookState, from: number, size: number): H
   while (old !== count) {
     const left = splitOf(count);
     if (old <= left) {
-      path.push(subtree(state, start + left, count - left));
+      path.push({ start: start + left, count: count - left });
       count = left;
     } else {
-      path.push(subtree(state, start, left));
+      path.push({ start, count: left });
       start += left;
       count -= left;
       old -= left;
       known = false;
     }
   }
-  if (!known) path.push(subtree(state, start, count));
+  if (!known) path.push({ start, count });
   return path.reverse();
 }
 
 /** Bytes of a bet's leaf. */
-export function betLeaf({ accounts, bets, ledger }: BookState, bet: number): Uint8Array {
+export function betLeaf(
+  { accounts, bets, ledger, history }: BookState,
+  bet: number,
+  place: number,
+): Uint8Array {
   const posting = bets.posting.get(bet);
   const stake = trusted<MinorUnits>(bets.stake.get(bet));
   const odds = trusted<Odds>(bets.odds.get(bet));
@@ -99,11 +109,17 @@ export function betLeaf({ accounts, bets, ledger }: BookState, bet: number): Uin
     placedAt: trusted<UnixMillis>(ledger.at.get(posting)),
     index: trusted<LogIndex>(ledger.index.get(posting)),
   };
-  return encodeBetLeaf(agreed, bets.outcome.get(bet));
+  return leafAt(history, place, encodeBetLeaf(agreed, bets.outcome.get(bet)));
 }
 
 export function placeOfBet({ history }: BookState, bet: number): number {
   return bet - 1 + history.rowsBeforeBet(bet);
+}
+
+/** Adds the leaf of a command that is not a bet. */
+export function appendCommandLeaf(state: BookState, unsalted: Uint8Array): void {
+  const { history, bets } = state;
+  history.append(bets.count, leafHashOf(leafAt(history, historySize(state), unsalted)));
 }
 
 export function leafHashOf(leaf: Uint8Array): HashWords {
@@ -141,5 +157,5 @@ function leafHash(state: BookState, place: number): HashWords {
   const rows = history.rowsBefore(place);
   const next = rows + 1;
   if (next <= history.count && history.placeOf(next) === place) return history.hash.get(next);
-  return leafHashOf(betLeaf(state, place - rows + 1));
+  return leafHashOf(betLeaf(state, place - rows + 1, place));
 }

@@ -1,5 +1,6 @@
 // Makes a book: an empty one, or one from a snapshot.
 
+import { tightestBetLimit } from "./accounts/limits.ts";
 import { apply, applyAll } from "./apply.ts";
 import { cashOutOffer } from "./bets/cash-out.ts";
 import { type NumberedBet, numberedOf } from "./bets/numbered-bet.ts";
@@ -61,7 +62,7 @@ import { houseStatement } from "./queries/house-statement.ts";
 import { limitsView } from "./queries/limits-view.ts";
 import { pageOf } from "./queries/paging.ts";
 import { totalsView } from "./queries/totals-view.ts";
-import type { Rejection } from "./rejections.ts";
+import type { Rejection, RejectionOf } from "./rejections.ts";
 import { settledFor } from "./settlements/personal-events.ts";
 import { BookState } from "./state/book-state.ts";
 import { stateOf } from "./state/state-of.ts";
@@ -248,6 +249,10 @@ class ColumnBook implements Book {
 
   transactions(id: UserId, query: PageQuery = {}): Page<TransactionView> {
     return transactionsPage(this.#state, id, query);
+  }
+
+  tightestBetLimit(id: UserId, now: number): RejectionOf<"limit_reached"> | undefined {
+    return tightestBetLimit(this.#state, this.#state.accounts.find(id), now);
   }
 
   limits(id: UserId): LimitsView {

@@ -1,6 +1,6 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
 import { computed, effect, untracked } from "@preact/signals";
-import type { BetPlaced, PersonalMessage } from "@quorumbook/client";
+import type { BetPlaced, Limits, PersonalMessage } from "@quorumbook/client";
 import { notifyDevice } from "./api/notifications.ts";
 import {
   account,
@@ -11,6 +11,7 @@ import {
   commands,
   demo,
   games,
+  http,
   intentions,
   keepReading,
   limits,
@@ -78,7 +79,7 @@ let limitsAsOf = 0;
 export async function readLimits(): Promise<boolean> {
   const user = session.user.peek();
   if (user === null) return true;
-  const answer = await commands.limits();
+  const answer = await http.get<Limits>("/api/limits?remaining=true");
   if (answer.ok && session.user.peek() === user && answer.index >= limitsAsOf) {
     limitsAsOf = answer.index;
     limits.value = answer.value;

@@ -16,6 +16,7 @@ import { DAY_MS, LIMIT_WINDOWS } from "./limit-windows.ts";
 const DAILY_SHARE = 1 / 10_000;
 /** Rows of an account that are looked at before its sums are kept. */
 const LOOKS_MAX = 16;
+const RECENT_MS = 60_000;
 
 export const NO_LIMITS: Limits = { deposit: {}, stake: {}, loss: {} };
 
@@ -76,6 +77,21 @@ export function betLimitReached(
   return (
     reached(state, account, record, "stake", stake, at) ?? reached(state, account, record, "loss", stake, at)
   );
+}
+
+/** The limit that leaves least for a bet, as the refusal of a larger stake. Undefined without such limits. */
+export function tightestBetLimit(
+  state: BookState,
+  account: number,
+  now: number,
+): RejectionOf<"limit_reached"> | undefined {
+  // The book keeps its sums for its own time, which is recent unless the book is idle.
+  const at = now - state.at > RECENT_MS ? now : state.at;
+  const below = (stake: number): RejectionOf<"limit_reached"> | undefined => {
+    const limit = betLimitReached(state, account, stake, at);
+    return limit && (below(limit.remaining) ?? limit);
+  };
+  return below(Number.POSITIVE_INFINITY);
 }
 
 function reached(

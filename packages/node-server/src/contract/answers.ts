@@ -153,6 +153,13 @@ export const LimitsAnswer = closed({
   ...limitFields,
   pending: Type.Optional(closed({ ...limitFields, at: Time })),
   terms: Type.Optional(CustomerTermsAnswer),
+  remaining: Type.Optional(
+    closed({
+      amount: Count,
+      limit: Type.Enum(["stake", "loss"]),
+      window: Type.Enum(["day", "week", "month"]),
+    }),
+  ),
 });
 export type LimitsAnswer = Type.Static<typeof LimitsAnswer>;
 

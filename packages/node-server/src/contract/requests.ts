@@ -33,6 +33,12 @@ export const paging = {
 };
 
 export const ReadQuery = closed({ consistency: Consistency });
+export const LimitsQuery = closed({
+  remaining: Type.Optional(
+    Type.Enum(["true", "false"], { description: "true: also what is left for a bet" }),
+  ),
+  consistency: Consistency,
+});
 export const PageQuery = closed({ ...paging, consistency: Consistency });
 export const GamesQuery = closed({
   status: Type.Optional(GameStatus),

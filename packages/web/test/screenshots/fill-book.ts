@@ -43,7 +43,7 @@ function readSeason(): { home: string; away: string; odds: number[] }[] {
   const file = resolve(import.meta.dirname, "../../../../examples/season/premier-league-2023-24-prior.csv");
   const [, ...rows] = readFileSync(file, "utf8").trim().split("\n");
   return rows.map((row) => {
-    const [, home = "", away = "", ...chances] = row.split(",");
+    const [, home = "", away = "", ...chances] = row.replaceAll(/ FC|AFC /g, "").split(",");
     return { home, away, odds: chances.map((basisPoints) => stepOdds(9_600 / Number(basisPoints), -1)) };
   });
 }

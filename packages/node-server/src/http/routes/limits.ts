@@ -1,7 +1,7 @@
 // A user's own limits.
 import type { Book, UserId } from "@quorumbook/betting-core";
 import { LimitsAnswer } from "../../contract/answers.ts";
-import { LimitsBody, NoQuery, ReadQuery } from "../../contract/requests.ts";
+import { LimitsBody, LimitsQuery, NoQuery } from "../../contract/requests.ts";
 import type { Services } from "../../services.ts";
 import { limitsAnswer, limitsFromWire } from "../../views/limits-answer.ts";
 import type { App } from "../app.ts";
@@ -13,13 +13,17 @@ export function limitRoutes(app: App, services: Services): void {
   app.get(
     "/api/limits",
     {
-      schema: { summary: "Own limits", querystring: ReadQuery, response: { 200: LimitsAnswer } },
+      schema: { summary: "Own limits", querystring: LimitsQuery, response: { 200: LimitsAnswer } },
       config: { access: "user" },
     },
     (request, reply) => {
       readAt(reply, services);
       const { actor } = askerOf(request);
-      reply.send({ ...limitsAnswer(machine.book.limits(actor)), ...termsOf(machine.book, actor) });
+      reply.send({
+        ...limitsAnswer(machine.book.limits(actor)),
+        ...termsOf(machine.book, actor),
+        ...(request.query.remaining === "true" && remainingOf(machine.book, actor)),
+      });
     },
   );
 
@@ -52,4 +56,10 @@ export function limitRoutes(app: App, services: Services): void {
 function termsOf(book: Book, userId: UserId) {
   const terms = book.terms(userId);
   return Object.keys(terms).length === 0 ? {} : { terms };
+}
+
+function remainingOf(book: Book, user: UserId): Pick<LimitsAnswer, "remaining"> {
+  const tightest = book.tightestBetLimit(user, Date.now());
+  if (tightest === undefined || tightest.limit === "deposit") return {};
+  return { remaining: { amount: tightest.remaining, limit: tightest.limit, window: tightest.window } };
 }

@@ -36,7 +36,7 @@ export default defineConfig({
 const COMPRESS_BYTES_MIN = 1_024;
 const COMPRESSIBLE = /\.(?:css|html|js|json|svg)$/;
 
-/** Lays NAME.br and NAME.gz beside each file of the build that is worth it; the server sends them as they are. */
+/** Writes NAME.br and NAME.gz next to each file that is worth compressing. The server sends them as they are. */
 export function compressFiles(): Plugin {
   const encodings = [
     {
@@ -77,8 +77,8 @@ async function replace(path: string, content: Uint8Array): Promise<void> {
 }
 
 /**
- * Removes the assets that neither this build nor the one before it made. All files of one build get one time of
- * change, the page's; so what is older than the page that this build replaced is nobody's any more.
+ * Removes assets that are older than the previous build. All files of a build get the same modification time, so these
+ * are the files older than the replaced index.html.
  */
 export function sweepAssets(): Plugin {
   let outDir = "";

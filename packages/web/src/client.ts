@@ -35,7 +35,7 @@ import { TickerStore } from "./stores/ticker.ts";
 
 export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
 
-/** Longer than the entry point's own 7 s, so that its answer is seen; a connection can die without a word. */
+/** Longer than the entry point's timeout of 7 s, so that its answer arrives. A connection can die silently. */
 const REQUEST_MS = 10_000;
 /** The pause before a failed reading is repeated. */
 const READ_AGAIN_MS = 3_000;
@@ -144,7 +144,7 @@ export const intentions = new Intentions({
 games.onIncomplete = (gameId) => void readGame(gameId);
 
 export const watched = signal<Watched>({});
-/** What the page that is open watches beside the streams. */
+/** Subscriptions of the current screen, in addition to the two streams. */
 export const watching = {
   bets(bets: NonNullable<Watched["bets"]> | null): void {
     const { cluster: also } = watched.peek();
@@ -207,7 +207,7 @@ export function keepReading(read: () => Promise<boolean>): () => void {
   };
 }
 
-/** Waits so long, or until the stream is live again: then the cluster answers, and an open order can be asked for. */
+/** Waits for this time, or until the stream is live again and a retry is likely to succeed. */
 export function untilConnected(milliseconds: number): Promise<void> {
   return new Promise((resolve) => {
     let started = false;

@@ -80,7 +80,7 @@ export class Router {
     history.back();
   }
 
-  /** The focus goes to a new page, as it does where the browser loads one: else screen readers do not tell of it. */
+  /** Moves the focus to the new page, so that screen readers announce it. */
   #show(): void {
     this.#isSheetOpen.value = history.state === SHEET;
     if (this.#path.peek() === location.pathname) return;

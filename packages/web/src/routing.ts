@@ -1,4 +1,4 @@
-// The page's one router, apart from the composition of data so that either can be read alone.
+// The page's router. It has its own module, so that `router.ts` can be imported without a browser.
 import { Router } from "./router.ts";
 
 export const router = new Router();

@@ -61,7 +61,7 @@ describe("the build of our app", () => {
 });
 
 describe("the build", () => {
-  it("is the one that our app has", () => {
+  it("of the app uses the plugins that are tested here", () => {
     const names = (config.plugins ?? []).flat().map((plugin) => plugin && "name" in plugin && plugin.name);
     expect(names).toEqual(["quorumbook:compress-files", "quorumbook:sweep-assets"]);
     expect(config.build?.emptyOutDir).toBe(false);
@@ -98,7 +98,7 @@ describe("the build", () => {
     expect(await buildWith("same ")).toEqual(first);
   });
 
-  it("takes away what is left of compressed files that are no longer worth it", async () => {
+  it("removes old compressed copies of a file that is now too small", async () => {
     await mkdir(join(root, "dist"), { recursive: true });
     await writeFile(join(root, "dist", "index.html.br"), "an old page");
     await buildWith("odds ");

@@ -9,15 +9,15 @@ const problem = (code: string, facts: Record<string, unknown> = {}): Problem => 
   facts,
 });
 
-test("a refusal is told in the page's own words, with its facts", () => {
+test("a refusal is shown in the page's words, with its figures", () => {
   expect(problemText(problem("stake_above_cap", { cap: 1250 }))).toMatch(/12[.,]50/);
 });
 
-test("a refusal that this page does not know is told in the server's", () => {
+test("an unknown refusal is shown in the server's words", () => {
   expect(problemText(problem("something_new"))).toBe("What the server said.");
 });
 
-test("no code finds words by accident of the language", () => {
+test("names of built-in properties are not taken for codes", () => {
   expect(problemText(problem("constructor"))).toBe("What the server said.");
   expect(problemText(problem("toString"))).toBe("What the server said.");
 });

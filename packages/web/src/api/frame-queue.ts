@@ -1,5 +1,5 @@
-// A busy book changes odds a thousand times a second; a screen shows sixty frames. Messages wait for the next frame
-// and are then taken together, in their order.
+// A busy book changes odds a thousand times a second. Messages wait for the next drawing, and are then applied
+// together, in order.
 
 export interface FramePorts {
   /** Runs `work` before the next frame is drawn. */
@@ -16,7 +16,7 @@ export class FrameQueue<Message> {
   readonly #take: (messages: readonly Message[]) => void;
   #waiting: Message[] = [];
   #cancelTimer: () => void = () => undefined;
-  /** A page in the background keeps all that it asks for until it is seen again, so that it asks once. */
+  /** A hidden page may keep all requests for frames until it is visible, so only one is made. */
   #isFrameAsked = false;
 
   constructor(ports: FramePorts, take: (messages: readonly Message[]) => void) {

@@ -1,6 +1,6 @@
 /**
- * Reads again what moves all the time: one reading at a time, with a rest between their beginnings, and always one that
- * began after the last movement.
+ * Rereads data that change often. Readings never overlap, have a pause between them, and one always begins after the
+ * last change.
  *
  * @param rest resolves when the next reading may begin
  * @returns what to call at each movement

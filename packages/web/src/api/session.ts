@@ -15,8 +15,8 @@ export interface SessionPorts {
   /** Runs `work` while no other tab runs its own. */
   exclusively<Result>(work: () => Promise<Result>): Promise<Result>;
   /**
-   * Remembers across loads whose refresh cookie there may be. No secret: it spares guests a refused request, and tells
-   * the other tabs that the cookie is another user's now, or nobody's.
+   * Stores whose refresh cookie the browser may have. It is no secret. It spares guests a refused request, and tells
+   * other tabs when the user changes.
    */
   readonly hint: { get(): string | null; set(userId: string | null): void };
   now(): number;
@@ -26,7 +26,7 @@ export interface SessionPorts {
 
 interface Token {
   readonly text: string;
-  /** When it should be renewed, in local milliseconds: before it ends, so that no request meets its end. */
+  /** When to renew it, in local milliseconds. This is before it expires, so that no request fails. */
   readonly renewAt: number;
 }
 
@@ -59,14 +59,14 @@ export class Session {
   );
   #token: Token | null = null;
   #refreshing: Promise<Renewal> | null = null;
-  /** Grows when somebody signs in or out: what was asked for before is for somebody else. */
+  /** Grows at each sign-in and sign-out, so that late answers for an earlier user are ignored. */
   #era = 0;
 
   constructor(ports: SessionPorts) {
     this.#ports = ports;
   }
 
-  /** Takes up the session of an earlier load, if there is one. */
+  /** Resumes the session of an earlier page load, if there is one. */
   async restore(): Promise<void> {
     if (this.#ports.hint.get() !== null) {
       let renewal = await this.#refresh();
@@ -120,8 +120,8 @@ export class Session {
   }
 
   /**
-   * Another tab changed the hint. Who is signed in here has no cookie any more; the page is a guest's then, rather
-   * than that of the other user, who may be another person.
+   * Another tab signed in or out, so this tab's cookie is gone. The tab signs out and does not switch to the new user,
+   * who may be another person.
    */
   heardOf(userId: string | null): void {
     if (this.user.peek() && this.user.peek()?.id !== userId) this.#leave();
@@ -155,13 +155,13 @@ export class Session {
       const answer = response.ok ? ((await response.json()) as TokenAnswer) : null;
       // The cookie is another user's where somebody signed in in another tab.
       if (answer && era === this.#era) this.heardOf(userOf(answer.accessToken).id);
-      // Also whoever signed out while the answer was on its way stays so.
+      // A user who signed out during the request stays signed out.
       if (era !== this.#era) return "ended";
       if (answer) {
         this.#become(answer);
         return "renewed";
       }
-      // 5xx and 429 say nothing about the session: keep the token, if only to be refused with it later.
+      // 5xx and 429 do not mean that the session has ended, so the token is kept.
       if (response.status >= 500 || response.status === 429) return "unreachable";
       this.forget();
       return "ended";

@@ -1,6 +1,6 @@
 import type { Answer } from "@quorumbook/client";
 
-/** Takes the value of a read whose failure changes nothing on the screen: what was there stays. */
+/** Passes on the value of a successful read. After a failure the screen stays as it is. */
 export async function whenOk<Value>(
   pending: Promise<Answer<Value>>,
   take: (value: Value, index: number) => void,

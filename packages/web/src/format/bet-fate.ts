@@ -1,4 +1,4 @@
-// What became of a bet, and by what: the game's result, a withdrawal, the house. The status alone does not say.
+// Explains the status of a bet: the result, a withdrawal, or a decision of the house.
 import type { Bet, Game, Outcome } from "@quorumbook/client";
 import { hasWon } from "./winners.ts";
 

@@ -2,7 +2,7 @@
 import type { DrawClaim } from "@quorumbook/betting-core";
 import type { Draw } from "@quorumbook/client";
 
-/** A draw's values, and the winner where they tell one. */
+/** A draw's values, and its winner if they include one. */
 export type DrawValues = DrawClaim & Partial<Pick<Draw, "revealBy" | "winner">>;
 
 /** @returns null for anything that has not the form of a draw; whether it is right is another question */

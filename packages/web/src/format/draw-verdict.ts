@@ -1,4 +1,4 @@
-// What repeating a draw has shown, in one sentence. "Right" is said only of what was checked to the end.
+// The result of repeating a draw, in one sentence. It says "right" only after every check has passed.
 import { verifyDraw } from "@quorumbook/betting-core";
 import type { Game, Outcome } from "@quorumbook/client";
 import type { ClosingVerdict } from "../stores/draw-check.ts";
@@ -6,7 +6,7 @@ import { drawWords as words } from "../strings/draws.ts";
 import type { DrawValues } from "./draw-claim.ts";
 
 export interface ShownVerdict {
-  /** `open`: it takes more to tell. */
+  /** `open`: the draw cannot be judged yet. */
   readonly tone: "good" | "bad" | "open";
   readonly title: string;
   readonly text: string;
@@ -35,7 +35,7 @@ export function drawVerdict(
     return { tone, title: words.faults[verdict.fault], text: words.faultTexts[verdict.fault] };
   }
   const drawn = labelOf(verdict.winner, game);
-  // What was paid out counts, not what the values say of themselves.
+  // Compare with the winner that was paid, not with the one that the values claim.
   const told = game?.winner ?? values.winner;
   if (told !== undefined && told !== verdict.winner) {
     return { tone: "bad", title: words.wrong(labelOf(told, game), drawn), text: words.wrongText };

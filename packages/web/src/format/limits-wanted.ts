@@ -1,5 +1,5 @@
-// What a form of limits asks for. A request replaces all of them, so that what the reader left alone goes along as it
-// was last asked for, perhaps on another page.
+// Builds the request for the form of limits. A request replaces all limits, so untouched fields get their latest
+// values, which another tab may have changed.
 import type { Limits, LimitsWanted } from "@quorumbook/client";
 
 export const LIMIT_KINDS = ["deposit", "stake", "loss"] as const;
@@ -19,7 +19,7 @@ export function lastAskedFor(limits: Limits): LimitAmounts {
  */
 export function limitsWanted(filled: LimitsWanted, shown: Limits, latest: Limits): LimitsWanted {
   const [before, now] = [lastAskedFor(shown), lastAskedFor(latest)];
-  // A break that holds goes along, or this would ask to end it.
+  // Include a running break, or the request would ask to end it.
   const excludedUntil = filled.excludedUntil ?? latest.excludedUntil;
   const windowsOf = (kind: keyof LimitAmounts): LimitAmounts[typeof kind] =>
     Object.fromEntries(

@@ -1,4 +1,4 @@
-// What came out of a game, for whoever asks of one outcome.
+// The result of a game, by outcome.
 import type { Game } from "@quorumbook/client";
 
 /** Whether the outcome won, alone or in a dead heat. */

@@ -12,7 +12,7 @@ export class AccountStore {
   /** Null until the first balance arrived, and for guests. */
   readonly money: ReadonlySignal<Money | null> = this.#money;
   #balanceSeq = -1;
-  /** Answers to own writes tell the balance alone, so that the open stake may be of an older seq. */
+  /** Answers to writes have only the balance, so the open stake may have an older seq. */
   #openStakeSeq = -1;
 
   /** Takes a balance unless it is not newer than what is known. */

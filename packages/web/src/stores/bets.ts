@@ -1,16 +1,16 @@
-// Own bets by id, from lists, answers and the personal stream. Each is kept as of the newest log index that told it.
+// The user's bets by id, from lists, answers and the personal stream. The newest log index wins.
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
 import type { Bet, BetListing } from "@quorumbook/client";
 
 export interface BetRecord extends Bet {
-  /** The words of its game, where a list told them. */
+  /** The names of its game and outcome, if it came from a list. */
   readonly question?: string;
   readonly label?: string;
 }
 
 interface Known {
   readonly bet: BetRecord;
-  /** Log index of the state that showed it so. */
+  /** The log index of this state of the bet. */
   readonly asOf: number;
 }
 

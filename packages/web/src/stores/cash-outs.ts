@@ -1,5 +1,5 @@
-// Bets that are being sold back: what the house offers, and what became of a sale. A sale is sent with one idempotency
-// key until it is decided. Nothing of it is stored: a bet can be sold once, and the list of bets says whether it was.
+// Cash-outs: the offers, and the state of each sale. A sale is sent with one idempotency key until it is decided.
+// Nothing is stored: a bet can be sold only once, and the list of bets shows whether it was.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import {
   type Answer,
@@ -30,7 +30,7 @@ export interface CashOutPorts extends DecisionPorts {
 export class CashOutDesk {
   readonly #ports: CashOutPorts;
   readonly #states = signal<ReadonlyMap<number, CashOutState>>(new Map());
-  /** Grows when the user changes: what was asked for before is nobody's any more. */
+  /** Grows when the user changes, so that late answers for the earlier user are ignored. */
   #era = 0;
   /** Takes a sale that was accepted, as of that log index. */
   onSold: (sold: CashedOut, asOf: number) => void = () => undefined;

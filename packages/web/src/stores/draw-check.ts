@@ -11,13 +11,13 @@ import type { HouseKey } from "./house-key.ts";
 
 export type ClosingVerdict =
   | "signed"
-  /** No signature of the house's covers it. */
+  /** No signature of the house covers it. */
   | "unsigned"
   /** Signed with another key than before. */
   | "other-key"
   /** The browser checks signatures on secure addresses alone. */
   | "insecure"
-  /** What it takes to find out could not be fetched. */
+  /** A request failed. */
   | "unknown";
 
 export interface HistorySource {
@@ -26,7 +26,7 @@ export interface HistorySource {
   consistency(from: number, to: number): Promise<Answer<Consistency>>;
 }
 
-/** A node signs anew at most once a second: so often is it asked for one that covers a draw of just now. */
+/** A node signs at most once a second, so a very recent draw needs a few attempts. */
 const ASKED_MAX = 3;
 const ASK_EVERY_MS = 1_000;
 

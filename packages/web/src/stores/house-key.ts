@@ -1,5 +1,4 @@
-// The key that the house signs with, kept from the first time on: a house that comes with another one later is found
-// out.
+// Remembers the house's signing key from the first visit, so that a change of key is noticed.
 import type { TextStorage } from "./preferences.ts";
 
 const KEY = "quorumbook.receipt-key";

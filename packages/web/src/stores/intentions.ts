@@ -1,6 +1,5 @@
-// What a person wants done once: money paid in or out, a game opened. It is sent with one idempotency key until it is
-// decided. Where that takes too long the person is told, and wanting the same again goes on under the same key, from
-// whichever page.
+// Writes that must happen once, such as a deposit or a new game. Each is sent with one idempotency key until it is
+// decided. If that takes too long, the page says so, and the same request from any screen reuses the key.
 import { type Answer, type Decision, type DecisionPorts, untilDecided } from "@quorumbook/client";
 
 export interface IntentionPorts extends DecisionPorts {
@@ -8,14 +7,14 @@ export interface IntentionPorts extends DecisionPorts {
   now(): number;
 }
 
-/** Longer than an election takes, and as long as anybody looks at a button that rests. */
+/** Longer than an election, and about as long as people wait for a busy button. */
 const TELL_AFTER_MS = 20_000;
-/** Wanting the same this long after is wanting it once more: by then the balance, or the list, has told of the first. */
+/** After this time the same request counts as a new one: the page has shown the result of the first by then. */
 const REPEAT_WITHIN_MS = 10 * 60_000;
 
 export class Intentions {
   readonly #ports: IntentionPorts;
-  /** What may have happened, by what was wanted: its key, and when it was last wanted. */
+  /** Undecided writes by their description, with their key and the time of the last request. */
   #open = new Map<string, { readonly key: string; readonly at: number }>();
 
   constructor(ports: IntentionPorts) {
@@ -44,7 +43,7 @@ export class Intentions {
     return decision;
   }
 
-  /** Another user, or none: what was wanted before is nobody's any more. */
+  /** Forgets all undecided writes when the user changes. */
   clear(): void {
     this.#open = new Map();
   }

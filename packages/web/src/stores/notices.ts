@@ -1,4 +1,5 @@
-// Short messages at the edge of the screen, also read out. They go by themselves; nothing is told by them alone.
+// Short messages at the edge of the screen, which screen readers announce. They disappear, so no information may be
+// only here.
 import { type ReadonlySignal, signal } from "@preact/signals";
 
 export type Tone = "good" | "bad" | "plain";

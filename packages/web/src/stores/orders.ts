@@ -23,7 +23,7 @@ export type Decision =
   /** `placed` is the answer to the request, absent where the personal stream told of the bet first. */
   | { readonly type: "placed"; readonly bet: Bet; readonly placed?: BetPlaced }
   | { readonly type: "refused"; readonly problem: Problem }
-  /** Not to be found out: too long ago, or signed out meanwhile. Then it stays stored until its user is back. */
+  /** The order is too old, or its user signed out. In the second case it stays stored until the user returns. */
   | { readonly type: "undecided" };
 
 export interface OrderPorts {
@@ -90,7 +90,7 @@ export class OrderDesk {
       void this.#sendUntilDecided(order, mayHaveHappened).then(decide);
     });
     this.#open.delete(order.key);
-    // Whoever was told that it is not known may bet anew; whoever signed out has still to learn of it.
+    // Keep the order only for a user who signed out. A user who saw "unknown" may have bet again.
     const isLeft = decision.type === "undecided" && this.#ports.userId() !== order.userId;
     if (!isLeft) this.#save(this.#stored.filter((stored) => stored.key !== order.key));
     return decision;

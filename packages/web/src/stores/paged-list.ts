@@ -1,4 +1,4 @@
-// A list that the server tells page by page, newest first. Nothing is in it twice, and nothing is left out in between.
+// A list that is read page by page, newest first, without duplicates or gaps.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { Answer, Page, Problem } from "@quorumbook/client";
 
@@ -36,7 +36,7 @@ export class PagedList<Item> {
     const older = known.filter((item) => !keys.has(this.#keyOf(item)));
     const isJoined = older.length < known.length;
     this.#items.value = isJoined ? [...page.items, ...older] : page.items;
-    // More came in between than a page holds: from here on the list is read anew.
+    // More items arrived than one page holds, so the list starts over.
     if (!isJoined) this.#cursor.value = page.nextCursor;
   }
 
@@ -47,7 +47,7 @@ export class PagedList<Item> {
     this.#isReadingOn.value = true;
     const answer = await this.#read(from);
     this.#isReadingOn.value = false;
-    // The list has begun anew meanwhile, and this is no longer what follows.
+    // The list started over during the request, so this page does not follow it.
     if (this.#cursor.peek() !== from) return;
     const page = this.#pageOf(answer);
     if (page === null) return;

@@ -33,7 +33,7 @@ export class Preferences {
   }
 }
 
-/** A signal that remembers its value; what was stored and is not a choice any more counts as nothing. */
+/** A signal that is saved in the storage. An invalid stored value gives the default. */
 function kept<Choice extends string>(
   storage: TextStorage,
   key: string,

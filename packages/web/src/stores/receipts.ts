@@ -1,4 +1,4 @@
-// Receipts of bets, checked here in the browser: what the house says of them is not asked.
+// Verifies receipts in the browser, without trusting the house.
 import { type Receipt, verifyReceipt } from "@quorumbook/betting-core";
 import type { Answer, Bet, Problem } from "@quorumbook/client";
 import type { HouseKey } from "./house-key.ts";
@@ -6,7 +6,7 @@ import type { HouseKey } from "./house-key.ts";
 /** What the receipt of a bet has shown. */
 export type BetVerdict =
   | { readonly type: "proven"; readonly entries: number }
-  /** The receipt is sound, but of other terms than this page shows. */
+  /** The receipt is valid, but differs from the bet that the page shows. */
   | { readonly type: "differs" }
   /** Hashes or signature do not fit. */
   | { readonly type: "unproven" }

@@ -1,4 +1,4 @@
-// The servers' time, as told at each connection: countdowns must not depend on the reader's clock.
+// The servers' time, received at each connection. Countdowns must not depend on the reader's clock.
 import { type ReadonlySignal, signal } from "@preact/signals";
 
 export class ServerClock {

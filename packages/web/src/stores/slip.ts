@@ -138,7 +138,7 @@ function isEditable(entry: SlipEntry): boolean {
   return !isUnderWay(entry) && !isOver(entry);
 }
 
-/** True once nothing more becomes of the entry: picking the same again begins another. */
+/** True once the entry is finished. Picking the same outcome again creates a new entry. */
 function isOver({ state }: SlipEntry): boolean {
   return state.type === "placed" || state.type === "unknown";
 }
@@ -157,7 +157,7 @@ export function oddsToAgree(
   moves = false,
 ): number | null {
   const told = entry.state.type === "moved" ? entry.state.currentOdds : null;
-  // The stream may not have brought yet what the refusal told.
+  // The refusal may have newer odds than the stream.
   const shown = moves && current !== null && current > entry.odds ? entry.odds : current;
   const now = shown !== null && shown !== entry.odds ? shown : (told ?? shown);
   if (now === null || now === entry.odds || accept === "any") return null;

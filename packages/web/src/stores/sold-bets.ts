@@ -1,5 +1,5 @@
-// Which payouts of a statement are prices of bets that were sold: the ledger calls both a payout. Own bets that were
-// sold are read newest first, as far down as the statement goes; whatever is sold later the personal stream tells.
+// Finds out which payouts of a statement are cash-outs, because the ledger does not distinguish them. It reads sold
+// bets, newest first, as far back as the statement goes. Later sales come from the personal stream.
 import type { Answer, BetListing, Page, Transaction } from "@quorumbook/client";
 
 export interface SoldBetsPorts {

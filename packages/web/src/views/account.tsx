@@ -26,7 +26,7 @@ export function AccountPage() {
         <Figures />
         <MoveMoney />
       </div>
-      {/* Below the fold all of it appears at once: what is read later would push away what was there before. */}
+      {/* These parts appear together, so that a late one does not move the others. */}
       <div class="page" hidden={unread.size > 0}>
         <Statement onRead={() => read("statement")} />
         <LimitsForm onRead={() => read("limits")} />

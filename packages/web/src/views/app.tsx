@@ -91,7 +91,7 @@ function Page({ route }: { route: Route }) {
   }
 }
 
-/** What takes an account. The servers decide what a role may do; this spares others an empty page. */
+/** Guards a page that needs an account. The servers enforce roles; this only avoids an empty page. */
 function SignedIn({ roles, children }: { roles?: readonly string[]; children: ComponentChildren }) {
   const state = session.state.value;
   if (state.type === "unknown") return <p class="quiet">{strings.loading}</p>;

@@ -13,7 +13,7 @@ import { useTitle } from "../parts/controls/use-title.ts";
 import { drawWords as words } from "../strings/draws.ts";
 import { problemText, strings } from "../strings.ts";
 
-/** Repeats a draw before the reader's eyes: of a game, or of whatever values they bring. */
+/** Repeats a draw step by step, from a game's values or from pasted ones. */
 export function DrawPage({ gameId }: { gameId: number | null }) {
   useTitle(words.title);
   const told = useSignal<DrawValues | null>(null);
@@ -29,7 +29,7 @@ export function DrawPage({ gameId }: { gameId: number | null }) {
       else trouble.value = answer.problem.code === "not_found" ? words.notDrawn : problemText(answer.problem);
     };
     void read();
-    // Closing and settling change what is public of it.
+    // Closing and settling publish more of the values.
   }, [gameId, game?.status]);
   const values = own.value ?? told.value;
   const isOwn = own.value !== null;
@@ -116,7 +116,7 @@ function OwnValues({
       open={isOpen}
       data-testid="own-values"
       onToggle={(event) => {
-        // To change one figure and see what becomes of it is the quickest way to trust the rest.
+        // The field starts with the game's values, so that the reader can change one and see the check fail.
         if (event.currentTarget.open && text.value === "" && shown) text.value = drawValuesText(shown);
       }}
     >

@@ -1,5 +1,4 @@
-// How a race is shown whose result is fixed: who is where at which time. It is the same for everybody who watches, and
-// decides nothing.
+// Plans the animation of a race whose result is fixed. Every viewer gets the same plan.
 
 /** Between start and finish, both included. */
 const STAGES = 6;
@@ -13,7 +12,7 @@ const STAGES = 6;
 export function planRace(seed: number, runners: number, winner: number): readonly (readonly number[])[] {
   const random = randomFrom(seed);
   return Array.from({ length: runners }, (_, runner) => {
-    // The others are beaten by little or much, never by nothing.
+    // Every other runner finishes behind the winner.
     const end = runner === winner ? 1 : 0.78 + random() * 0.17;
     const paces = Array.from({ length: STAGES - 1 }, () => 0.6 + random());
     const whole = paces.reduce((sum, pace) => sum + pace, 0);

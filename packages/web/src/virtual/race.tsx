@@ -14,7 +14,7 @@ const RACE_MS = 6_000;
 /** Characters of a name that fit before the start. */
 const NAME_MAX = 18;
 
-/** A lane an outcome; the winner is the first over the line. Everything it shows is said beside it in words. */
+/** One lane for each outcome. The text next to it gives the same result. */
 export function Race({ game, reveal, onEnd }: { game: LiveGame; reveal: Reveal; onEnd: () => void }) {
   const box = useRef<SVGSVGElement>(null);
   const winner = game.outcomes.findIndex(({ key }) => key === game.winner);

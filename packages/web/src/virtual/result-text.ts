@@ -3,7 +3,7 @@ import { hasWon } from "../format/winners.ts";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings.ts";
 
-/** What came out of a settled game, in words. */
+/** The result of a settled game as a sentence. */
 export function resultText(game: Pick<LiveGame, "winner" | "winners" | "outcomes">): string {
   const [first, ...others] = game.outcomes.filter(({ key }) => hasWon(game, key)).map(({ label }) => label);
   if (first === undefined) return strings.game.push;

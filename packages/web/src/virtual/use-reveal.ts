@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { LiveGame } from "../stores/games.ts";
 
-/** What of a result is to be seen: nothing yet, its show, or where it came to rest. */
+/** The stage of the animation: no result yet, running, or finished. */
 export type Reveal = "waiting" | "running" | "done";
 
 /**
- * A result that comes while somebody looks is shown in motion; one that was known when the page opened is at rest, and
- * so is all for readers who want no motion, and a dead heat or a push, which nobody wins alone.
+ * Animates a result that arrives while the page is open. There is no animation for an older result, a dead heat or a
+ * push, or if the reader prefers reduced motion.
  */
 export function useReveal(game: LiveGame): { reveal: Reveal; finished: () => void; again: () => void } {
   const settled = game.status === "settled";

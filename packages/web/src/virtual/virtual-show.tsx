@@ -9,7 +9,7 @@ import { Wheel } from "./wheel.tsx";
 /** More runners than this do not fit on a track; they are fields of a wheel. */
 const RUNNERS_MAX = 6;
 
-/** A virtual game's result, shown after it is fixed: a race of few, a wheel of many. It shows; it decides nothing. */
+/** Animates a result that is already fixed: a race for few outcomes, a wheel for many. */
 export function VirtualShow({ game }: { game: LiveGame }) {
   const { reveal, finished, again } = useReveal(game);
   const Show = game.outcomes.length <= RUNNERS_MAX ? Race : Wheel;

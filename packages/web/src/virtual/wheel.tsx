@@ -10,7 +10,7 @@ const NAME_AT = 92;
 const NAME_MAX = 12;
 const SPIN_MS = 6_000;
 
-/** A field an outcome; the one that won comes to rest under the pointer. */
+/** One field for each outcome. The winner stops under the pointer. */
 export function Wheel({ game, reveal, onEnd }: { game: LiveGame; reveal: Reveal; onEnd: () => void }) {
   const rim = useRef<SVGGElement>(null);
   const fields = game.outcomes.length;

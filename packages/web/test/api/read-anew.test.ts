@@ -23,7 +23,7 @@ function watched() {
   return { moved, begun, answer: () => answer(), wake: () => wake() };
 }
 
-test("the first movement is read at once, and those during its reading once more, after the rest", async () => {
+test("the first change is read at once, and changes during a reading cause one more after the pause", async () => {
   const { moved, begun, answer, wake } = watched();
   moved();
   expect(begun.readings).toBe(1);
@@ -37,7 +37,7 @@ test("the first movement is read at once, and those during its reading once more
   expect(begun.readings).toBe(2);
 });
 
-test("nothing is read where nothing moved, and the next movement at once again", async () => {
+test("nothing is read without a change, and the next change is read at once", async () => {
   const { moved, begun, answer, wake } = watched();
   moved();
   answer();

@@ -40,7 +40,7 @@ function sessionOf(answers: (Response | Promise<Response> | Error)[], hint: stri
 }
 
 describe("a session", () => {
-  test("is taken up again by the refresh cookie, where an earlier load left word of one", async () => {
+  test("is resumed by the refresh cookie, if an earlier load stored a hint", async () => {
     const { session } = sessionOf([answer(tokenOf("7"))], "7");
     await session.restore();
     expect(session.user.value).toEqual({ id: "7", username: "Zoë-7", role: "bettor" });
@@ -53,7 +53,7 @@ describe("a session", () => {
     expect(paths).toEqual([]);
   });
 
-  test("that is over leaves a guest and no word of it", async () => {
+  test("that has ended signs the user out and removes the hint", async () => {
     const { session, hints } = sessionOf([refusal(401)], "7");
     await session.restore();
     expect(session.state.value.type).toBe("guest");
@@ -66,7 +66,7 @@ describe("a session", () => {
     expect(session.user.value?.id).toBe("7");
   });
 
-  test("is not forgotten because the server stayed away: the next load may take it up", async () => {
+  test("keeps its hint while the server is unreachable, so that the next load can resume it", async () => {
     const { session, hints } = sessionOf([], "7");
     await session.restore();
     expect(session.state.value.type).toBe("guest");
@@ -132,7 +132,7 @@ describe("a session", () => {
     }
   });
 
-  test("that is left while its token is being renewed stays left", async () => {
+  test("stays ended if the user signs out during a renewal", async () => {
     const { promise: late, resolve } = Promise.withResolvers<Response>();
     const { session, hints, clock } = sessionOf([answer(tokenOf("7")), late, new Response()]);
     await session.login("zoe", "a fine long password");
@@ -155,13 +155,13 @@ describe("a session", () => {
     expect(hints.userId).toBeNull();
   });
 
-  test("is not begun by a refusal, which is handed on", async () => {
+  test("does not begin after a refusal, and returns that refusal", async () => {
     const { session } = sessionOf([refusal(401)]);
     expect(await session.login("zoe", "wrong")).toMatchObject({ code: "unauthenticated" });
     expect(session.user.value).toBeNull();
   });
 });
 
-test("a token's user is read with all its letters", () => {
+test("the user's name in a token is decoded as UTF-8", () => {
   expect(userOf(tokenOf("42", 1, "admin"))).toEqual({ id: "42", username: "Zoë-42", role: "admin" });
 });

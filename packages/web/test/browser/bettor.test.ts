@@ -265,7 +265,7 @@ describe("a bettor", () => {
     await eventually(() => balance(anna).textContent()).toBe("104.00");
   });
 
-  test("whose connection dies without a word has placed one bet all the same", async () => {
+  test("whose connection dies silently has placed exactly one bet", async () => {
     const anna = await open();
     await register(anna);
     const gameId = await newGame();
@@ -384,7 +384,7 @@ describe("a bettor", () => {
     await anna.locator("html[lang=it]").getByLabel("Lingua").waitFor();
   });
 
-  test("is not told that there is nothing while the list is on its way, and what to do where there is nothing", async () => {
+  test("sees that bets are loading, and then a hint if there are none", async () => {
     const anna = await open();
     await register(anna);
     let letGo: () => void = () => undefined;

@@ -116,7 +116,7 @@ test("values from elsewhere are judged by themselves: right ones, forged ones, a
   await eventually(() => guest.getByTestId("draw-closing").getAttribute("data-verdict")).toBe("unsigned");
   expect(await tone(guest)).toBe("bad");
   await check("{}");
-  await guest.getByText("These are no values of a draw.").waitFor();
+  await guest.getByText("These are not the values of a draw.").waitFor();
   await guest.getByRole("button", { name: "Check the game's own values again" }).click();
   await eventually(() => tone(guest)).toBe("good");
 

@@ -27,7 +27,7 @@ test("a void bet says whether its outcome, the game, the result or the house mad
   expect(fateOf(bet("void"), { ...open, status: "settled", winner: "opt2" })).toEqual({ type: "betVoid" });
 });
 
-test("a bet that stands says so only once betting has ended", () => {
+test("an open bet has an explanation only after betting has closed", () => {
   expect(fateOf(bet("open"), { status: "open", outcomes: OUTCOMES })).toBeNull();
   expect(fateOf(bet("open"), { status: "closed", outcomes: OUTCOMES })).toEqual({ type: "waiting" });
   expect(fateOf(bet("cashedOut"), { status: "settled", winner: "opt2", outcomes: OUTCOMES })).toBeNull();

@@ -47,12 +47,12 @@ test("a sound draw of another game proves nothing of this one", () => {
   expect(title).toContain("another game");
 });
 
-test("what was paid out counts, not what the values say of themselves", () => {
+test("the draw is compared with the winner that was paid, not the one that the values claim", () => {
   const paidOther = drawVerdict({ ...VALUES, winner }, { ...GAME, winner: loser }, "signed");
   expect(paidOther).toMatchObject({ tone: "bad", title: expect.stringContaining("The draw is wrong") });
 });
 
-test("values without a game tell what they give, and not whether that was paid out", () => {
+test("values without a game give a winner, but no verdict on the payout", () => {
   const { tone, title } = drawVerdict({ ...VALUES, winner }, undefined, "signed");
   expect(tone).toBe("good");
   expect(title).toMatch(/^These values give Outcome \d$/);

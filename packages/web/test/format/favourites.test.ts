@@ -9,7 +9,7 @@ test("the favourites are those of the newest odds, in the order of the game", ()
   expect(favouritesOf(points, 8)).toEqual([0, 1, 2, 3]);
 });
 
-test("what is not offered is no favourite, and of equal ones the first are", () => {
+test("an outcome without odds is no favourite, and ties go to the first", () => {
   expect(favouritesOf([point(null, 3, 3, 3)], 2)).toEqual([1, 2]);
   expect(favouritesOf([point(null, null)], 1)).toEqual([0]);
   expect(favouritesOf([], 4)).toEqual([]);

@@ -4,7 +4,7 @@ import { limitsWanted } from "../../src/format/limits-wanted.ts";
 
 const NONE: Limits = { deposit: {}, stake: {}, loss: {} };
 
-test("what was not touched goes along as it is by now, not as it was shown", () => {
+test("an untouched field sends its latest value, not the one that was shown", () => {
   const shown = { ...NONE, deposit: { day: 100, week: 500 } };
   const latest = { ...NONE, deposit: { day: 50, week: 500 }, loss: { month: 900 } };
   expect(limitsWanted({ ...shown, stake: { day: 20 } }, shown, latest)).toEqual({
@@ -24,7 +24,7 @@ test("a higher limit that was asked for stays asked for when another one is chan
   });
 });
 
-test("what was touched is asked for, also that there be no limit", () => {
+test("a changed field is sent, also when it was emptied", () => {
   const shown = { ...NONE, deposit: { day: 100 }, stake: { week: 70 } };
   expect(limitsWanted({ ...NONE, deposit: { day: 80 } }, shown, shown)).toEqual({
     ...NONE,

@@ -29,14 +29,14 @@ test("a settled bet does not open again when its acceptance is repeated", () => 
   expect(bets.all.value[0]?.status).toBe("won");
 });
 
-test("a settlement that was corrected holds against the first one, told late", () => {
+test("a corrected settlement is not replaced by a late message of the first one", () => {
   const bets = new BetsStore();
   bets.put(bet({ status: "lost", payout: 0 }), 25);
   bets.put(bet({ status: "won", payout: 2000 }), 20);
   expect(bets.all.value[0]?.status).toBe("lost");
 });
 
-test("the words that a list told stay when a message without them comes", () => {
+test("names from a list are kept when a message has none", () => {
   const bets = new BetsStore();
   bets.putAll([{ ...bet(), question: "Who?", label: "Me", gameStatus: "open" }], 10);
   bets.put(bet({ status: "lost", payout: 0 }), 20);

@@ -71,7 +71,7 @@ test("nothing is sold before a price was shown, nor twice by two presses", async
   expect(sent).toHaveLength(1);
 });
 
-test("a price that moved is a question; the answer is another intention, with a key of its own", async () => {
+test("a new price must be accepted, and is then sent with a new key", async () => {
   const { desk, sent, state } = deskOf([refused("price_changed", { currentPrice: 900 }), accepted]);
   await desk.ask(BET);
   await desk.sell(BET);
@@ -84,7 +84,7 @@ test("a price that moved is a question; the answer is another intention, with a 
   expect(state()).toBeUndefined();
 });
 
-test("where there is no price, the refusal stays to be told", async () => {
+test("without a price, the refusal is kept for display", async () => {
   const { desk, state } = deskOf([], refused("no_cash_out"));
   await desk.ask(BET);
   expect(state()).toMatchObject({ type: "refused", problem: { code: "no_cash_out" } });

@@ -82,7 +82,7 @@ test("a signature that does not cover it yet is asked for again, but not for eve
   expect(never.asked.length).toBe(3);
 });
 
-test("a house that comes with another key is found out", async () => {
+test("a changed signing key is noticed", async () => {
   const [one, other] = [house(), house()];
   const key = kept();
   const head = one.heads[2] ?? { size: 0, root: "" };

@@ -155,7 +155,7 @@ describe("the list of games", () => {
     expect(seen).toEqual([undefined, "Arsenal – Chelsea"]);
   });
 
-  test("is not computed anew when only odds move", () => {
+  test("is not computed again when only odds move", () => {
     const store = started();
     let times = 0;
     effect(() => {

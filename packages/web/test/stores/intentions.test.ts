@@ -52,13 +52,13 @@ test("a person is told when it takes long, and pressing again goes on under the 
   expect(new Set(keys).size).toBe(1);
 });
 
-test("what is decided is over: the same again is done again", async () => {
+test("the same request after a decision is a new write", async () => {
   const { press, keys } = personWith([accepted, refused("insufficient_balance"), accepted]);
   expect([await press(), await press(), await press()]).toEqual(["accepted", "refused", "accepted"]);
   expect(keys).toEqual(["key-1", "key-2", "key-3"]);
 });
 
-test("something else in between does not make it forgotten", async () => {
+test("another request in between does not discard the key", async () => {
   const { press, keys, world } = personWith([refused("network_failed"), accepted, accepted]);
   world.duringPause = () => {
     world.now += 60_000;
@@ -71,7 +71,7 @@ test("something else in between does not make it forgotten", async () => {
   expect(keys).toEqual(["key-1", "key-2", "key-1"]);
 });
 
-test("the same again after an hour is wanted once more", async () => {
+test("the same request after an hour gets a new key", async () => {
   const { press, keys, world } = personWith([refused("network_failed"), accepted]);
   world.duringPause = () => {
     world.now += 3_600_000;

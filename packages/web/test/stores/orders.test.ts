@@ -76,7 +76,7 @@ describe("an order", () => {
     expect(checks).toHaveLength(3);
   });
 
-  test("that may have happened is not given up at a refusal that speaks of the last attempt alone", async () => {
+  test("that may have been placed is not given up when only a later attempt is refused", async () => {
     const safe = Array.from({ length: 30 }, () => refused("no_leader", 503));
     const { desk, sent } = deskOf([refused("network_failed", 0), ...safe, accepted]);
     expect((await desk.place("7", bet).decision).type).toBe("placed");
@@ -152,7 +152,7 @@ describe("an order", () => {
     expect(kept()).toHaveLength(1);
   });
 
-  test("that its user was told is not known is not taken up again: they may have bet anew", async () => {
+  test("that was shown as unknown is not resumed, because the user may have bet again", async () => {
     const { desk, kept } = deskOf([refused("network_failed", 0), refused("unauthenticated", 401)]);
     expect(await desk.place("7", bet).decision).toEqual({ type: "undecided" });
     expect(kept()).toEqual([]);

@@ -33,7 +33,7 @@ test("newer rows come on top of those that were read, also of later pages", asyn
   expect(list.cursor.value).toBeNull();
 });
 
-test("where more came than a page holds, the list begins anew instead of leaving rows out", async () => {
+test("the list starts over if more rows arrived than one page holds", async () => {
   const { ledger, list } = ledgerOf(4);
   await list.readNewest();
   ledger.count = 9;
@@ -50,7 +50,7 @@ test("a page that is asked for twice is read once", async () => {
   expect(ledger.asked).toEqual([null, "6"]);
 });
 
-test("a page that comes after the list began anew is not what follows", async () => {
+test("a page that arrives after the list started over is dropped", async () => {
   const { ledger, list } = ledgerOf(9);
   await list.readNewest();
   ledger.isHeld = true;
@@ -65,7 +65,7 @@ test("a page that comes after the list began anew is not what follows", async ()
   expect(list.items.value).toEqual([20, 19, 18, 17, 16, 15]);
 });
 
-test("a reading that fails is told, takes nothing away, and can be repeated", async () => {
+test("a failed reading is reported, keeps the rows, and can be repeated", async () => {
   const problem = { code: "no_leader", status: 503, detail: "", facts: {} };
   const answers: Answer<Page<number>>[] = [
     { ok: true, value: { items: [2], nextCursor: "1" }, index: 1 },

@@ -79,7 +79,7 @@ function receiptsOf(
 }
 
 describe("the receipt of a bet", () => {
-  it("proves it, where it is of what the page shows", async () => {
+  it("proves the bet if it matches what the page shows", async () => {
     const receipts = receiptsOf(house());
     expect(await receipts.verify(shown)).toEqual({ type: "proven", entries: 2 });
     expect(await receipts.verify({ ...shown, odds: 1.51 })).toEqual({ type: "differs" });

@@ -47,7 +47,7 @@ test("reads as far down as a payout goes, and no page twice", async () => {
   expect(reads()).toBe(3);
 });
 
-test("goes on behind a page on which there was none", async () => {
+test("continues after an empty page", async () => {
   const { reader, taken } = readerOf([90, 80, NOT_SOLD, NOT_SOLD, 70, 60]);
   await reader.readFor([row("payout", 65)]);
   expect(taken).toEqual([90, 80, 70, 60]);

@@ -10,7 +10,7 @@ import { formatTime } from "../../format/time.ts";
 import { badAmountText, problemText, strings } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
-/** A bettor's own limits, as last asked for. Shown where the servers offer them. */
+/** The form for a bettor's own limits. */
 export function LimitsForm({ onRead }: { onRead: () => void }) {
   const limits = useSignal<Limits | null>(null);
   const trouble = useSignal("");
@@ -22,7 +22,7 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
     }).then(onRead);
   }, []);
   const current = limits.value;
-  // What was typed is asked for by now: the fields show what is known again.
+  // After saving, the fields show the stored limits.
   useEffect(() => form.current?.reset(), [current]);
   if (!current) return null;
   const asked = lastAskedFor(current);

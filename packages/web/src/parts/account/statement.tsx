@@ -10,7 +10,7 @@ import { SoldBets } from "../../stores/sold-bets.ts";
 import { problemText, strings } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
-/** The rest of the account's page is not to be out of reach below its ledger. */
+/** Few rows at first, so that the forms below stay within reach. */
 const ROWS_FIRST = 10;
 const ROWS_STEP = 50;
 

@@ -104,7 +104,7 @@ async function verify(bet: BetRecord, say: (verdict: string) => void): Promise<v
   else say(verdict.type === "problem" ? problemText(verdict.problem) : strings.bets.unproven[verdict.type]);
 }
 
-/** The bet as a file of the bettor's own: what was agreed, and what proves it to anybody. */
+/** Downloads the bet with its receipt, which anybody can verify. */
 async function saveReceipt(
   bet: BetRecord,
   question: string,

@@ -10,7 +10,7 @@ import { drawWords as words } from "../../strings/draws.ts";
 
 interface DrawStepsProps {
   readonly values: DrawValues;
-  /** Whose labels the outcomes have. */
+  /** The game that names the outcomes. */
   readonly game: LiveGame | undefined;
   readonly closing: ClosingVerdict | null;
 }
@@ -97,7 +97,7 @@ function Party({ position, commitment, seed, hash }: PartyProps) {
   );
 }
 
-/** The history when betting ended, and whether the house stands by it. */
+/** The history when betting ended, and whether the house signed it. */
 function Closing({ closing, verdict }: Pick<DrawValues, "closing"> & { verdict: ClosingVerdict | null }) {
   if (!closing) return <p class="quiet">{words.bettingGoesOn}</p>;
   const tone =

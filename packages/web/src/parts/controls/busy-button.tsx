@@ -1,8 +1,7 @@
 import type { ComponentChildren } from "preact";
 
 /**
- * A button that rests while what it began goes on. It keeps the focus meanwhile, as one that is disabled would not, and
- * a further press does nothing, whether by pointer, by key, or by Enter in a field of its form.
+ * A button that ignores presses, and Enter in its form, while it is busy. Unlike a disabled button it keeps the focus.
  */
 export function BusyButton(props: {
   type: "button" | "submit";

@@ -1,7 +1,7 @@
 import { strings } from "../../strings.ts";
 import { BusyButton } from "./busy-button.tsx";
 
-/** What ends a dialogue: doing it, or not. */
+/** The buttons that confirm or cancel a dialog. */
 export function DialogButtons(props: {
   kind: "primary" | "danger";
   action: string;

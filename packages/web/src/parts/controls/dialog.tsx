@@ -3,14 +3,14 @@ import { useEffect, useId, useRef } from "preact/hooks";
 
 const FOCUSABLE = ":is(a[href], button, input, select, textarea, summary):not(:disabled)";
 
-/** A modal dialogue: the browser's own, which keeps the focus inside. Afterwards it is where the reader was. */
+/** The browser's modal dialog. On closing, the focus returns to where it was. */
 export function Dialog(props: { title: string; onClose: () => void; children: ComponentChildren }) {
   const box = useRef<HTMLDialogElement>(null);
   const heading = useId();
   useEffect(() => {
     const way = wayTo(document.activeElement);
     box.current?.showModal();
-    // Taken out of the page it would leave the focus nowhere. A frame later what was done has changed the page.
+    // Removing the dialog loses the focus. Wait a frame, so that the page shows the result of the action.
     return () => requestAnimationFrame(() => returnFocus(way));
   }, []);
   return (
@@ -21,12 +21,12 @@ export function Dialog(props: { title: string; onClose: () => void; children: Co
   );
 }
 
-/** The element and all around it, from within. */
+/** The element and its ancestors, innermost first. */
 function wayTo(element: Element | null): readonly Element[] {
   return element === null ? [] : [element, ...wayTo(element.parentElement)];
 }
 
-/** To what had it; where that is gone, to the first thing that can take it in what is left around that place. */
+/** Focuses the element that had the focus, or the first focusable one in its nearest remaining ancestor. */
 function returnFocus(way: readonly Element[]): void {
   if (document.activeElement !== document.body) return;
   const here = way.find((element) => element.isConnected && element !== document.body);

@@ -1,4 +1,4 @@
-/** What there is to know about one thing, as names and their values. */
+/** A list of names and values. */
 export function Facts(props: { facts: readonly (readonly [name: string, value: string])[]; testId: string }) {
   return (
     <dl class="facts" data-testid={props.testId}>
@@ -9,7 +9,7 @@ export function Facts(props: { facts: readonly (readonly [name: string, value: s
   );
 }
 
-/** One of them, for a list that holds more than plain text. */
+/** One name with its value. */
 export function Fact({ name, value }: { name: string; value: string }) {
   return (
     <div>

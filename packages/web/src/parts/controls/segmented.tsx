@@ -1,4 +1,4 @@
-/** A few choices of which one holds, side by side. */
+/** A row of buttons, of which one is selected. */
 export function Segmented<Choice extends string>(props: {
   label: string;
   choices: readonly { value: Choice; text: string }[];

@@ -3,7 +3,7 @@ import { canVerify, commands, houseKey, wait } from "../../client.ts";
 import type { DrawValues } from "../../format/draw-claim.ts";
 import { checkClosing, type ClosingVerdict } from "../../stores/draw-check.ts";
 
-/** Whether the house stands by the history that a draw was mixed with; null while that is being checked. */
+/** Whether the house signed the history that went into a draw; null during the check. */
 export function useClosing(closing: DrawValues["closing"] | undefined): ClosingVerdict | null {
   const [found, setFound] = useState<{ of: string; verdict: ClosingVerdict } | null>(null);
   const asked = closing ? `${closing.size} ${closing.root}` : "";

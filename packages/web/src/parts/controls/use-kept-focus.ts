@@ -1,8 +1,8 @@
 import { useEffect, useRef } from "preact/hooks";
 
 /**
- * Keeps the reader's place where what had the focus goes away by its own doing: the button that was pressed, say. Then
- * the box as a whole gets it, so that no answer is prepared.
+ * Focuses the box when the focused element inside it disappears. No button gets the focus, so a second Enter confirms
+ * nothing.
  *
  * @param shown names what the box shows now: at a change the focus is looked after
  */
@@ -10,7 +10,7 @@ export function useKeptFocus<Box extends HTMLElement>(shown: string | undefined)
   const box = useRef<Box>(null);
   const before = useRef(shown);
   const hadFocus = useRef(false);
-  // Asked before the page changes: afterwards nobody knows where the focus was.
+  // Check before rendering, while the focused element still exists.
   if (before.current !== shown) hadFocus.current = box.current?.contains(document.activeElement) === true;
   useEffect(() => {
     before.current = shown;

@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { strings } from "../../strings.ts";
 
 /**
- * A page that is fetched when it is first opened: most readers never open it, and their first load is the smaller.
+ * A page that is loaded when it is first opened, to keep the first load small.
  *
  * @param load imports the page; asked again after a failure, so that a lost connection costs a press and no reload
  */

@@ -13,7 +13,8 @@ import {
   submitNewAccount,
   untilConnection,
 } from "./support/browser.ts";
-import { importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
+import { importLongDay, importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
+import { countBytes } from "./support/network.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -200,31 +201,14 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
 });
 
 test("300 matches load in 80 KB, fill the screen, and stay in place while prices move", async () => {
-  await call("POST", "/api/admin/bankroll", { amount: 100_000_000, reason: "a long day" });
-  const club = (n: number) => `${(n * 2_654_435_761).toString(36)} ${["United", "Town", "Rovers"][n % 3]}`;
-  const day = Array.from({ length: 300 }, (_, n) =>
-    matchOf(
-      club(n + 1),
-      club(n + 1_000),
-      { competition: `League ${n % 20}`, startsAt: inHours(1 + (n % 8)) },
-      [(150 + (n % 47)) / 100, (300 + (n % 61)) / 100, (330 + (n % 71)) / 100],
-    ),
-  );
-  const parts = [];
-  for (let from = 0; from < day.length; from += 50)
-    parts.push(...(await importMatches(call, day.slice(from, from + 50))));
+  const parts = await importLongDay(call);
   const guest = await open("about:blank", { ...PHONE, locale: "en-US" });
-  const network = await guest.context().newCDPSession(guest);
-  let bytes = 0;
-  network.on("Network.loadingFinished", ({ encodedDataLength }) => (bytes += encodedDataLength));
-  network.on("Network.webSocketFrameReceived", ({ response }) => (bytes += response.payloadData.length));
-  await network.send("Network.enable");
+  const bytes = await countBytes(await guest.context().newCDPSession(guest));
   await guest.goto("/");
   await lines(guest).nth(299).waitFor({ state: "attached" });
   await untilConnection(guest, "live");
-  console.log("BYTES", bytes, await linesInSight(guest));
-  expect(bytes).toBeGreaterThan(40_000);
-  expect(bytes).toBeLessThanOrEqual(80_000);
+  expect(bytes()).toBeGreaterThan(40_000);
+  expect(bytes()).toBeLessThanOrEqual(80_000);
   expect(await linesInSight(guest)).toBeGreaterThanOrEqual(11);
   expect(await lines(guest).nth(2).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
 

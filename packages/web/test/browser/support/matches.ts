@@ -59,3 +59,21 @@ export async function importMatches(
   if (refused) throw new Error(`a fixture was refused: ${JSON.stringify(refused)}`);
   return items;
 }
+
+/** 300 matches of 600 clubs in 20 competitions. */
+export async function importLongDay(call: Call): Promise<Match[]> {
+  await call("POST", "/api/admin/bankroll", { amount: 100_000_000, reason: "a long day" });
+  const club = (n: number) => `${(n * 2_654_435_761).toString(36)} ${["United", "Town", "Rovers"][n % 3]}`;
+  const day = Array.from({ length: 300 }, (_, n) =>
+    matchOf(
+      club(n + 1),
+      club(n + 1_000),
+      { competition: `League ${n % 20}`, startsAt: inHours(1 + (n % 8)) },
+      [(150 + (n % 47)) / 100, (300 + (n % 61)) / 100, (330 + (n % 71)) / 100],
+    ),
+  );
+  const parts = [];
+  for (let from = 0; from < day.length; from += 50)
+    parts.push(...(await importMatches(call, day.slice(from, from + 50))));
+  return parts;
+}

@@ -14,7 +14,7 @@ import type {
 import type { BalanceChanged, BetSettled, BetsSettled } from "./events.ts";
 import type { Facts } from "./markets/facts.ts";
 import type { AcceptedOutcome, Applied, Outcome, RejectedOutcome } from "./outcomes.ts";
-import type { Rejection } from "./rejections.ts";
+import type { Rejection, RejectionOf } from "./rejections.ts";
 import type { BetId, GameId, LogIndex, MinorUnits, Sequence, UnixMillis, UserId } from "./units.ts";
 import type {
   AccountView,
@@ -272,6 +272,8 @@ export interface Book {
   transactions(id: UserId, query?: PageQuery): Page<TransactionView>;
   /** Also for users without an account, who have no limits. */
   limits(id: UserId): LimitsView;
+  /** The user's stake or loss limit that leaves least for a bet at `now`; undefined without one. */
+  tightestBetLimit(id: UserId, now: number): RejectionOf<"limit_reached"> | undefined;
   /** The sums over all accounts and games. */
   totals(): TotalsView;
   /** The house's own ledger, newest first. */

@@ -128,7 +128,8 @@ describe("the list of fixtures", () => {
   });
 
   it.each([
-    ["br, gzip", "gzip"],
+    ["gzip, br", "br"],
+    ["br;q=0, gzip", "gzip"],
     ["gzip;q=0", null],
     ["identity", null],
   ])("answers Accept-Encoding %s with %s", async (accepted, encoding) => {

@@ -181,7 +181,7 @@ export class Commands extends MarketCommands {
     const body = reason === "" ? {} : { reason };
     return this.#http.post(`/api/games/${id}/${action}`, { body, key: this.#newKey() });
   }
-  /** @param result the winner's key, or what else came out */
+  /** @param result the winner's key, or another kind of result */
   previewSettlement(id: number, result: string | Verdict): Promise<Answer<SettlePreview>> {
     return this.#http.post(`/api/games/${id}/settle/preview`, { body: verdictOf(result) });
   }
@@ -209,7 +209,11 @@ export class Commands extends MarketCommands {
       key,
     });
   }
-  /** Takes an outcome out of a game. @param force also where the game may then cost the house more than its margin */
+  /**
+   * Takes an outcome out of a game.
+   *
+   * @param force even if the game may then cost the house more than its margin
+   */
   withdrawOutcome(
     id: number,
     outcome: string,
@@ -222,8 +226,8 @@ export class Commands extends MarketCommands {
     return this.#http.post(`/api/games/${id}/withdraw`, { body, key });
   }
   /**
-   * @param force  also where the game may then cost the house more than its margin
-   * @param gameId where given, a bet of another game is `bet_not_found`
+   * @param force even if the game may then cost the house more than its margin
+   * @param gameId if given, a bet on another game is `bet_not_found`
    */
   voidBet(
     id: number,
@@ -248,7 +252,7 @@ export class Commands extends MarketCommands {
     return this.#http.get(`/api/admin/audit${query({ cursor, limit: PAGE_SIZE })}`);
   }
 
-  /** Who did what to accounts, newest first; to one of them, where its user is given. */
+  /** The audit log of all accounts, or of one user's, newest first. */
   accountAudit(cursor: string | null, userId?: string): Promise<Answer<Page<AccountDeed>>> {
     return this.#http.get(`/api/auth/audit${query({ cursor, userId, limit: PAGE_SIZE })}`);
   }
@@ -293,7 +297,7 @@ export class Commands extends MarketCommands {
   transferLeadership(nodeId: string): Promise<Answer<unknown>> {
     return this.#http.post("/api/cluster/leader", { body: { nodeId }, key: this.#newKey() });
   }
-  /** Queues, connections, snapshots, and how long commits take; the event stream tells the same to who watches. */
+  /** Queues, connections, snapshots and commit times. `watch` on the event stream gives the same. */
   clusterFigures(): Promise<Answer<ClusterFigures>> {
     return this.#http.get("/api/cluster/figures");
   }
@@ -306,7 +310,7 @@ export class Commands extends MarketCommands {
     const path = `/api/cluster/members/${encodeURIComponent(nodeId)}/promote`;
     return this.#http.post(path, { body: {}, key: this.#newKey() });
   }
-  /** Takes a member out for good. */
+  /** Removes a member permanently. */
   removeMember(nodeId: string): Promise<Answer<Cluster>> {
     const path = `/api/cluster/members/${encodeURIComponent(nodeId)}`;
     return this.#http.request("DELETE", path, { key: this.#newKey() });

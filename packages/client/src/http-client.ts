@@ -15,9 +15,9 @@ export type Answer<Value> =
   | {
       readonly ok: true;
       readonly value: Value;
-      /** The log index that the content is of; 0 where auth-server answered. */
+      /** The log index that the answer shows; 0 if auth-server answered. */
       readonly index: number;
-      /** Index of the entry that decided, of a write. */
+      /** For a write: the index of the entry that decided it. */
       readonly commandIndex?: number;
     }
   | { readonly ok: false; readonly problem: Problem };
@@ -28,9 +28,9 @@ export interface RequestOptions {
   readonly csv?: string | Blob;
   /** Idempotency key of a write: the same key gives the first outcome again. */
   readonly key?: string;
-  /** How often a refusal that did nothing (no leader, overloaded, behind) is tried again; 4 unless told. */
+  /** Retries after a refusal that did nothing (no leader, overloaded, behind). Default 4. */
   readonly retries?: number;
-  /** Least log index that the answer must contain; the newest seen unless told, and none for 0. */
+  /** The least log index that the answer must include. Default: the newest one seen. 0 asks for none. */
   readonly minIndex?: number;
   /** Confirms the request of another admin: the `approval` of its refusal. */
   readonly approval?: string;

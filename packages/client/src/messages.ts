@@ -34,9 +34,9 @@ export interface OddsChanged extends GameMoved {
 
 export interface GameStatusChanged extends GameMoved {
   readonly type: "gameSuspended" | "gameResumed" | "gameClosed" | "gameVoided";
-  /** Where the server tells them along: the prices that hold from here on. */
+  /** The prices from now on, if the server sends them. */
   readonly outcomes?: readonly OutcomePrice[];
-  /** Why it was suspended, where that was said. */
+  /** The reason of a suspension, if one was given. */
   readonly reason?: string;
 }
 
@@ -90,8 +90,8 @@ export type StateMessage =
   | ({ readonly type: "clusterChanged" } & Omit<Cluster, "nodeId">)
   | ({ readonly type: "clusterFigures" } & ClusterFigures)
   /**
-   * `left` counts the bets since the last message that had no room in it; `ended` says which bets, also earlier
-   * ones, were voided or sold since, each by itself. What a game's result made of its bets follows from the game.
+   * `left` counts the bets that did not fit into the message. `ended` lists bets that were voided or sold one by one
+   * since the last message. It leaves out bets that a result settled.
    */
   | {
       readonly type: "betsTaken";

@@ -10,9 +10,9 @@ export interface Problem {
   readonly detail: string;
   /** Seconds to wait before trying again, where the server said so. */
   readonly retryAfter?: number;
-  /** Log index that the answering node vouched for, where one answered. */
+  /** The log index that the node had applied, if one answered. */
   readonly index?: number;
-  /** Index of the entry that decided, where the book did. */
+  /** The index of the deciding entry, if the book refused. */
   readonly commandIndex?: number;
   /** Facts of the refusal: `currentOdds`, `cap`, `balance`, … */
   readonly facts: Readonly<Record<string, unknown>>;
@@ -20,7 +20,7 @@ export interface Problem {
 
 /** The connection failed before an answer came. */
 export const NETWORK_FAILED = "network_failed";
-/** Something in between answered, not a server of ours. */
+/** A proxy or another program in between answered. */
 export const NOT_UNDERSTOOD = "not_understood";
 /** There was no connection to send on, so nothing was sent. */
 export const NOT_CONNECTED = "not_connected";
@@ -56,10 +56,10 @@ export function factNumber(problem: Problem, name: string): number | null {
   return typeof value === "number" ? value : null;
 }
 
-/** The answer's body as a problem; what is not problem+json came from something in between. */
+/** Reads the body as a problem. A body that is not problem+json came from a proxy. */
 export async function readProblem(response: Response): Promise<Problem> {
   const { status, statusText, headers } = response;
-  const said = {
+  const fromHeaders = {
     ...numberOf(headers, "retry-after", "retryAfter"),
     ...numberOf(headers, "book-index", "index"),
     ...numberOf(headers, "book-command-index", "commandIndex"),
@@ -67,11 +67,11 @@ export async function readProblem(response: Response): Promise<Problem> {
   const type = headers.get("content-type") ?? "";
   const body = type.startsWith("application/problem+json") ? await bodyOf(response) : null;
   if (body === null || typeof body["code"] !== "string") {
-    return { code: NOT_UNDERSTOOD, status, detail: statusText, ...said, facts: {} };
+    return { code: NOT_UNDERSTOOD, status, detail: statusText, ...fromHeaders, facts: {} };
   }
   const code = body["code"];
   const detail = [body["detail"], body["title"], code].find((text) => typeof text === "string") ?? code;
-  return { code, status, detail, ...said, facts: body };
+  return { code, status, detail, ...fromHeaders, facts: body };
 }
 
 /** The problem of a request that got no answer at all. */
@@ -86,7 +86,7 @@ export function waitingProblem(waiting: { readonly decideAt: string }): Problem 
   return { code: BET_WAITING, status: 202, detail, facts: waiting };
 }
 
-/** A header that is a number, under the name of a field; nothing where it is none. */
+/** A numeric header as a field; an empty object if it is missing or not a number. */
 export function numberOf<Field extends string>(
   headers: Headers,
   header: string,
@@ -101,7 +101,7 @@ async function bodyOf(response: Response): Promise<Record<string, unknown> | nul
     const body: unknown = await response.json();
     return typeof body === "object" && body !== null ? (body as Record<string, unknown>) : null;
   } catch {
-    // Cut short on the way: as good as no answer.
+    // A truncated body counts as no answer.
     return null;
   }
 }

@@ -1,4 +1,4 @@
-// The client put together, for programs and for pages that need nothing special: an address in, a book to bet on out.
+// The complete client, for programs and pages without special needs.
 import { Commands } from "./commands.ts";
 import { EventStream, type EventStreamHandlers, type Socket } from "./event-stream.ts";
 import { HttpClient } from "./http-client.ts";
@@ -87,10 +87,9 @@ export class QuorumbookClient {
   }
 
   /**
-   * A stream of what happens, begun; it reconnects and resumes by itself until `stop`. What it tells raises the least
-   * index of later reads, so that these never show less.
+   * Starts a stream of events that reconnects and resumes until `stop`. Later reads are never older than its messages.
    *
-   * @param handlers what to do with messages; what is left out is not heard
+   * @param handlers messages without a handler are dropped
    */
   follow(
     handlers: Partial<EventStreamHandlers>,

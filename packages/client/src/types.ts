@@ -1,8 +1,8 @@
-// What the servers take and send. The game nodes' part is made of their own contract, so the two cannot come apart.
-// Money is integer minor units, odds are decimal, times are RFC 3339 in UTC.
+// Requests and answers. Those of the game nodes are derived from their schemas. Money is in integer minor units, odds
+// are decimal, and times are RFC 3339 in UTC.
 import type * as contract from "@quorumbook/node-server/contract";
 
-/** As it came over the wire: nobody changes it. */
+/** Deeply readonly. */
 type Wire<Value> = Value extends readonly (infer Item)[]
   ? readonly Wire<Item>[]
   : Value extends object
@@ -22,11 +22,11 @@ export interface User {
   readonly role: Role;
 }
 
-/** What proves a login beside the password: `PublicKeyCredential.toJSON()` of a passkey, or a recovery code. */
+/** The second factor of a login: `PublicKeyCredential.toJSON()` of a passkey, or a recovery code. */
 export type SecondFactor = { readonly passkey: object } | { readonly recoveryCode: string };
 
 export interface SecondFactors {
-  /** For all that an admin may do. */
+  /** Whether admin actions need a second factor. */
   readonly isRequired: boolean;
   /** Whether this session was proved by one. */
   readonly isProved: boolean;
@@ -54,10 +54,10 @@ export interface ProgramKey extends Required<NewProgramKey> {
   readonly lastUsedAt: string | null;
 }
 
-/** Somewhere that the user is logged in. */
+/** One login of the user. */
 export interface UserSession {
   readonly id: string;
-  /** As it calls itself: "Firefox on Windows". */
+  /** From the user agent: "Firefox on Windows". */
   readonly device: string;
   readonly address: string;
   readonly startedAt: string;
@@ -66,7 +66,7 @@ export interface UserSession {
   readonly isThisOne: boolean;
 }
 
-/** Something that was done to an account. `actor` is null for a stranger, and for somebody at the machine itself. */
+/** An action on an account. `actor` is null for a visitor without a token, and for a command on the server itself. */
 export interface AccountDeed {
   readonly id: string;
   readonly at: string;
@@ -87,7 +87,7 @@ export interface UserRow extends User {
 
 /** `odds` is null where the outcome is not offered; `cap` is the largest stake that would be taken now. */
 export type Outcome = Wire<contract.Outcome>;
-/** What of an outcome moves with each bet. */
+/** The fields of an outcome that bets change. */
 export type OutcomePrice = Omit<Outcome, "label">;
 /** `version` grows by one with each accepted bet and each change of status. */
 export type Game = Wire<contract.Game>;
@@ -96,7 +96,7 @@ export type OddsPoint = Wire<contract.OddsHistory["items"][number]>;
 
 /** `index` is the log index of the entry that accepted it; `payout` is null while open, the stake when void. */
 export type Bet = Wire<contract.Bet>;
-/** A bet as lists show it, with the words of its game. */
+/** A bet with the question and label of its game. */
 export type BetListing = Wire<contract.BetDetail>;
 /** Proof that a bet was accepted: see docs/receipts.md. */
 export type Receipt = Wire<contract.Receipt>;
@@ -115,7 +115,7 @@ export type BetPlaced = Omit<Wire<contract.Placed>, "game"> & { readonly game: B
 
 /** What a bet can be sold for, until the game's version changes. */
 export type CashOutQuote = Wire<contract.CashOutQuote>;
-/** The bet as it was sold, and what the account has since. */
+/** The sold bet and the new balance. */
 export type CashedOut = BetPlaced;
 
 export type Balance = Wire<contract.Balance>;
@@ -195,7 +195,7 @@ export type Cluster = Omit<Wire<contract.Cluster>, "nodeId"> & { readonly nodeId
 export type ClusterFigures = Wire<contract.ClusterFigures>;
 export type NodeFigures = Wire<contract.NodeFigures>;
 
-/** What may be watched beside the streams: bets by admins, figures of the cluster by operators. */
+/** Admins can watch bets, and operators the figures of the cluster. */
 export interface Watched {
   readonly bets?: { readonly minStake?: number; readonly userId?: string };
   readonly cluster?: true;

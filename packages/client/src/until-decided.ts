@@ -1,5 +1,5 @@
-// A write is sent with one idempotency key until it is decided, whatever breaks meanwhile: a repeat either finds out
-// what became of it or does it, never both.
+// Repeats a write with one idempotency key until it is decided. A repeat returns the first outcome or does the write,
+// never both.
 import { type Answer, retryPause } from "./http-client.ts";
 import { type Problem, isSafeToRetry, leavesOutcomeOpen } from "./problem.ts";
 
@@ -23,9 +23,9 @@ export interface DecisionPorts {
 export interface DecisionOptions {
   /** An earlier attempt with this key got no answer. */
   readonly mayHaveHappened?: boolean;
-  /** Refusals that did nothing, after which the caller is told; a cluster that elects takes a second or two. */
+  /** How many safe refusals are retried. An election takes a second or two. */
   readonly safeRetries?: number;
-  /** Called right before each repeat, after the pause, however long that became; false ends them. */
+  /** Called after each pause, right before the repeat. Return false to stop. */
   readonly goOn?: (problem: Problem) => boolean;
 }
 
@@ -34,8 +34,8 @@ const PAUSE_MS = 300;
 const PAUSE_MS_MAX = 5_000;
 
 /**
- * Repeats a write under its key until its outcome is known. There is no end to that by time, other than `goOn`: what
- * may have happened is not to be given up for lost.
+ * Repeats a write under its key until its outcome is known. There is no time limit, because the write may have
+ * happened. Only `goOn` ends it early.
  *
  * @param send one attempt, always with the same key and body
  */

@@ -86,7 +86,7 @@ describe("refusals", () => {
     });
   });
 
-  test("a gateway's page and a cut connection are told apart from what a server of ours said", async () => {
+  test("a proxy's page and a cut connection have their own codes", async () => {
     const { client } = clientOf([new Response("<h1>502</h1>", { status: 502 }), new TypeError("cut")]);
     expect(await client.get("/api/games")).toMatchObject({
       problem: { code: "not_understood", status: 502 },

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { newKey } from "@quorumbook/client";
 
-test("a key is made on addresses that are not secure too, and is one that the servers take", () => {
+test("a valid key is created on insecure pages too", () => {
   vi.spyOn(crypto, "randomUUID").mockImplementation(() => {
     throw new TypeError("crypto.randomUUID is not a function");
   });

@@ -1,4 +1,4 @@
-// What the compiler must say of the client's types: they are the contract's, and what came over the wire is not changed.
+// Type tests: the client's types follow the contract, and answers are readonly.
 import type { Bet, BetOrder, Game } from "@quorumbook/client";
 
 declare const game: Game;

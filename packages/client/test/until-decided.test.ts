@@ -32,7 +32,7 @@ test("a refusal of the book is final", async () => {
 });
 
 test.each(["outcome_unknown", "network_failed", "not_understood"])(
-  "after %s it is sent again until there is an answer, however long safe refusals go on",
+  "after %s it is repeated until decided, despite any number of safe refusals",
   async (code) => {
     const busy = Array.from({ length: 30 }, () => problem("no_leader"));
     const { decision, sent } = await scripted([problem(code), ...busy, accepted]);
@@ -52,7 +52,7 @@ test("a refusal of the token after an open attempt decides nothing", async () =>
   expect(decision).toMatchObject({ type: "undecided", problem: { code: "unauthenticated" } });
 });
 
-test("what changed during a pause counts: nothing is sent after the caller has ended it", async () => {
+test("nothing is sent if the caller stops during a pause", async () => {
   let isWanted = true;
   let sent = 0;
   const send = async (): Promise<Answer<string>> => {
@@ -67,7 +67,7 @@ test("what changed during a pause counts: nothing is sent after the caller has e
   expect(sent).toBe(1);
 });
 
-test("the caller may end it, and is told that it is open", async () => {
+test("the caller can stop it, and the outcome is undecided", async () => {
   const seen: Problem[] = [];
   const goOn = (about: Problem): boolean => seen.push(about) < 3;
   const { decision, sent } = await scripted([], { mayHaveHappened: true, goOn });

@@ -1,5 +1,5 @@
-// How long commands waited for their commit, second by second, for show. Counts in narrow buckets, so that what several
-// nodes have seen can be added up: percentiles cannot be.
+// Commit times per second, for display. They are counts in narrow buckets, because counts of several nodes can be added
+// and percentiles cannot.
 
 /** Bucket b holds what is at most NARROWEST_MS · STEP^b: each is 5 % wide, and the last of them ends above 10 s. */
 const NARROWEST_MS = 0.05;
@@ -48,7 +48,7 @@ export class CommitTimes {
     if (second === this.#second) return;
     const ended = this.#current;
     this.#current = this.#last.fill(0);
-    // After a second in which nobody asked and nothing came, the last one is empty as well.
+    // After an idle second, the previous second is empty too.
     this.#last = second === this.#second + 1 ? ended : ended.fill(0);
     this.#second = second;
   }

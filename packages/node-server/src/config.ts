@@ -21,7 +21,7 @@ import { receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
 import { GUARDED_ROUTES, type GuardedAction } from "./security/second-person.ts";
 
-/** Everything a game node is told from outside. */
+/** The configuration of a game node. */
 export interface NodeConfig {
   readonly nodeId: string;
   readonly host: string;
@@ -31,7 +31,7 @@ export interface NodeConfig {
   readonly raftPort: number;
   /** The whole initial membership, this node included: id → "host:port" of the Raft transport. None on NATS. */
   readonly peers: ReadonlyMap<string, string>;
-  /** Not one of the initial members: it waits to be added as a learner, and `peers` are those that are there now. */
+  /** The node waits to be added as a learner. `peers` are then the current members. */
   readonly join: boolean;
   /** Where the other nodes answer `/statusz` and `/figuresz`: id → base URL. May lack some, or all. */
   readonly peerUrls: ReadonlyMap<string, URL>;
@@ -49,7 +49,7 @@ export interface NodeConfig {
   /** The log is on these servers; undefined: it is raft-store. */
   readonly nats: NatsSettings | undefined;
   readonly jwksUrl: URL;
-  /** Where auth-server tells whose tokens it has called back; undefined: tokens hold until they end. */
+  /** auth-server's list of revoked tokens. Without it, tokens are valid until they expire. */
   readonly revocationsUrl: URL | undefined;
   readonly issuer: string;
   readonly audience: string;
@@ -59,9 +59,9 @@ export interface NodeConfig {
   readonly rules: RulesChange;
   /** Factor on all rate limits; 0 switches them off. */
   readonly rateLimit: number;
-  /** Addresses of proxies whose word on the client's address is taken, beside loopback. */
+  /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies: readonly string[];
-  /** What carries REST and WebSocket. */
+  /** The server library for REST and WebSocket. */
   readonly sockets: SocketChoice;
   readonly logLevel: string;
 }
@@ -76,7 +76,7 @@ const SECRET_LENGTH_MIN = 32;
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/;
 
 export const VARIABLES: Variables = [
-  ["QUORUMBOOK_NODE_ID", undefined, "this node's id, as it stands in QUORUMBOOK_PEERS"],
+  ["QUORUMBOOK_NODE_ID", undefined, "this node's id, as in QUORUMBOOK_PEERS"],
   ["QUORUMBOOK_HOST", "127.0.0.1", "address to listen on"],
   ["QUORUMBOOK_HTTP_PORT", undefined, "port of REST and WebSocket"],
   [
@@ -90,11 +90,7 @@ export const VARIABLES: Variables = [
     undefined,
     "the initial members: node1=host:port,node2=host:port,… (Raft addresses); not on NATS",
   ],
-  [
-    "QUORUMBOOK_JOIN",
-    "0",
-    "1: joins a running cluster, whose members now, and this node, QUORUMBOOK_PEERS names",
-  ],
+  ["QUORUMBOOK_JOIN", "0", "1: join a running cluster; QUORUMBOOK_PEERS lists its members and this node"],
   ["QUORUMBOOK_PEER_URLS", "", "where members answer HTTP, to show their state: node1=http://host:port,…"],
   ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log and snapshots"],
   ["QUORUMBOOK_CLUSTER_ID", undefined, "name of the cluster; a node of another one is refused"],
@@ -114,12 +110,12 @@ export const VARIABLES: Variables = [
     "",
     "PEM file: certificate for this node's id (subject alternative name, DNS)",
   ],
-  ["QUORUMBOOK_RAFT_TLS_CA", "", "PEM file: the authority that issues to members alone"],
-  ["QUORUMBOOK_NATS_REPLICAS", "3", "replicas of the stream, where it is to be made: 1, 3 or 5"],
+  ["QUORUMBOOK_RAFT_TLS_CA", "", "PEM file: an authority that issues certificates only to members"],
+  ["QUORUMBOOK_NATS_REPLICAS", "3", "replicas of a new stream: 1, 3 or 5"],
   ["QUORUMBOOK_NATS_USER", "", "user of the NATS servers"],
   ["QUORUMBOOK_NATS_PASSWORD", "", "the user's password"],
-  ["QUORUMBOOK_NATS_TOKEN", "", "token of the NATS servers, in the place of a user"],
-  ["QUORUMBOOK_NATS_CREDS", "", "credentials file of a NATS user, in the place of a user or token"],
+  ["QUORUMBOOK_NATS_TOKEN", "", "token of the NATS servers, instead of a user"],
+  ["QUORUMBOOK_NATS_CREDS", "", "credentials file of a NATS user, instead of a user or token"],
   ["QUORUMBOOK_NATS_TLS_CA", "", "PEM file: the authority of the NATS servers' certificates"],
   ["QUORUMBOOK_NATS_TLS_CERT", "", "PEM file: this node's certificate for the NATS servers"],
   ["QUORUMBOOK_NATS_TLS_KEY", "", "PEM file: the key of that certificate"],
@@ -129,11 +125,7 @@ export const VARIABLES: Variables = [
     "PEM file: the cluster's private Ed25519 key for receipts; else made of the cluster's secret",
   ],
   ["QUORUMBOOK_JWKS_URL", undefined, "where auth-server publishes its public keys"],
-  [
-    "QUORUMBOOK_REVOCATIONS_URL",
-    "",
-    "where auth-server lists users whose tokens are void before their end (its /internal/revocations)",
-  ],
+  ["QUORUMBOOK_REVOCATIONS_URL", "", "auth-server's list of revoked tokens (its /internal/revocations)"],
   ["QUORUMBOOK_SECOND_PERSON", "", "actions that need two admins: any of settle,void,bankroll"],
   ["QUORUMBOOK_ISSUER", "quorumbook", "required `iss` of a token"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],
@@ -143,12 +135,12 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_TRUSTED_PROXIES",
     "",
-    "addresses and networks whose X-Forwarded-For is believed, beside loopback: 10.0.0.10,10.1.0.0/16",
+    "proxies whose X-Forwarded-For is trusted, in addition to loopback: 10.0.0.10,10.1.0.0/16",
   ],
   [
     "QUORUMBOOK_SOCKETS",
     "auto",
-    "what carries REST and WebSocket: uws (uWebSockets.js), ws (Node's own server), or auto: uws if installed",
+    "server for REST and WebSocket: uws (uWebSockets.js), ws (Node's own), or auto (uws if installed)",
   ],
   ["QUORUMBOOK_LOG_LEVEL", "info", LOG_LEVELS.join(", ")],
 ];
@@ -283,7 +275,10 @@ function readNats(env: Environment): NatsSettings | undefined {
   const cert = file("QUORUMBOOK_NATS_TLS_CERT");
   const key = file("QUORUMBOOK_NATS_TLS_KEY");
   if ((cert === undefined) !== (key === undefined)) {
-    throw new ConfigError("QUORUMBOOK_NATS_TLS_CERT", "goes with QUORUMBOOK_NATS_TLS_KEY, and that with it");
+    throw new ConfigError(
+      "QUORUMBOOK_NATS_TLS_CERT",
+      "set both this and QUORUMBOOK_NATS_TLS_KEY, or neither",
+    );
   }
   const wantsTls = encrypted || ca !== undefined || cert !== undefined;
   return {
@@ -318,21 +313,21 @@ function readServers(value: string): { readonly servers: readonly string[]; read
       );
     }
     if (/^([A-Za-z0-9.-]+|\[[0-9A-Fa-f:]+\])(:\d{1,5})?$/.test(address)) return address;
-    throw new ConfigError(variable, `"${address}" is no address of a server; it has to be ${wanted}`);
+    throw new ConfigError(variable, `"${address}" is not a server address; use ${wanted}`);
   });
   return { servers, encrypted: scheme === "tls" };
 }
 
 function readReplicas(value: string): number {
   if (value === "1" || value === "3" || value === "5") return Number(value);
-  throw new ConfigError("QUORUMBOOK_NATS_REPLICAS", `"${value}" is neither 1, 3 nor 5`);
+  throw new ConfigError("QUORUMBOOK_NATS_REPLICAS", `"${value}" must be 1, 3 or 5`);
 }
 
 function nodeName(variable: string, value: string): string {
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/.test(value)) {
     throw new ConfigError(
       variable,
-      `"${value}" is no node id (letters, digits, ".", "-" and "_", at most 63)`,
+      `"${value}" must be a node id: up to 63 letters, digits, ".", "-" and "_"`,
     );
   }
   return value;
@@ -340,14 +335,14 @@ function nodeName(variable: string, value: string): string {
 
 function readPort(variable: string, value: string): number {
   const port = /^\d{1,5}$/.test(value) ? Number(value) : Number.NaN;
-  if (!(port <= 65_535)) throw new ConfigError(variable, `"${value}" is no port (0 to 65535)`);
+  if (!(port <= 65_535)) throw new ConfigError(variable, `"${value}" must be a port from 0 to 65535`);
   return port;
 }
 
 function readUrl(variable: string, value: string): URL {
   const url = URL.parse(value);
   if (url === null || (url.protocol !== "http:" && url.protocol !== "https:")) {
-    throw new ConfigError(variable, `"${value}" is no http or https URL`);
+    throw new ConfigError(variable, `"${value}" must be an http or https URL`);
   }
   return url;
 }
@@ -357,7 +352,7 @@ function readOptionalUrl(env: Environment, variable: string): URL | undefined {
   return value === "" ? undefined : readUrl(variable, value);
 }
 
-/** `a=x,b=y` as pairs; empty text is no pairs. */
+/** Reads `a=x,b=y` as pairs. Empty text gives an empty list. */
 function readPairs(variable: string, value: string): [string, string][] {
   if (value === "") return [];
   return value.split(",").map((pair) => {
@@ -389,7 +384,7 @@ function readBankroll(value: string): number {
   if (!(amount >= 1 && amount <= BANKROLL_MAX)) {
     throw new ConfigError(
       "QUORUMBOOK_BANKROLL",
-      `"${value}" is no amount of minor units from 1 to ${BANKROLL_MAX}`,
+      `"${value}" must be a whole number of minor units from 1 to ${BANKROLL_MAX}`,
     );
   }
   return amount;
@@ -397,5 +392,5 @@ function readBankroll(value: string): number {
 
 function readSockets(value: string): SocketChoice {
   if (value === "auto" || value === "uws" || value === "ws") return value;
-  throw new ConfigError("QUORUMBOOK_SOCKETS", `"${value}" is neither auto, uws nor ws`);
+  throw new ConfigError("QUORUMBOOK_SOCKETS", `"${value}" must be auto, uws or ws`);
 }

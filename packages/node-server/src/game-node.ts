@@ -43,7 +43,7 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly openLog: (machine: BettingStateMachine) => Promise<Log>;
   readonly peerUrls: ReadonlyMap<string, URL>;
   readonly jwksUrl: URL;
-  /** Where auth-server tells whose tokens it has called back, if it is to be asked. */
+  /** auth-server's list of revoked tokens, if it is used. */
   readonly revocationsUrl?: URL | undefined;
   readonly fetchRevocations?: RevocationsOptions["fetchList"];
   readonly postToAuth?: PostToAuth;
@@ -60,12 +60,12 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   /** Private key of Ed25519 that checkpoints of the history are signed with. */
   readonly receiptKey: KeyObject;
   readonly rateLimit: number;
-  /** Addresses of proxies whose word on the client's address is taken, beside loopback. */
+  /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies?: readonly string[];
-  /** What carries REST and WebSocket; without it, Node's own HTTP server and `ws`. */
+  /** Serves REST and WebSocket. Default: Node's own HTTP server and `ws`. */
   readonly uws?: UwsModule | undefined;
   readonly logger: FastifyBaseLogger;
-  /** The node cannot go on: its state can no longer be vouched for. */
+  /** The node must stop, because its state cannot be trusted. */
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -91,7 +91,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   machine.listen({
     onApplied: ({ index, command, applied: { outcome } }) => {
       appliedAt = performance.now();
-      // On every node: with a request's index or key, its way can be followed through all of them.
+      // Every node logs this, so a request can be traced by its index or key.
       logger.debug(
         {
           index,
@@ -108,7 +108,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     },
   });
   const log = await options.openLog(machine);
-  // Not this machine's own clock, which may be wrong: tokens would end early, or live on.
+  // This machine's clock may be wrong, and tokens would then expire too early or too late.
   const now = (): number => log.now();
   const gateway = new CommandGateway(log, machine);
   const onRevoked = (users: readonly string[]): void => {
@@ -180,7 +180,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     },
   };
   const broadcaster = new Broadcaster(services, clock, (error) =>
-    logger.error({ err: error }, "an entry could not be told to the clients"),
+    logger.error({ err: error }, "failed to broadcast an entry to clients"),
   );
   const requestLog = new RequestLog(logger, metrics.onResponse);
   const app = await createApp(services, logger, requestLog);
@@ -254,7 +254,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   };
 }
 
-/** The list of revocations, where the node is told of one. */
+/** The list of revocations, if one is configured. */
 function openRevocations(
   { revocationsUrl, fetchRevocations, logger }: GameNodeOptions<ReplicatedLog>,
   listeners: Pick<RevocationsOptions, "onRevoked" | "onKeys">,

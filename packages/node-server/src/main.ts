@@ -8,7 +8,7 @@ import { openLog } from "./replication/log/open-log.ts";
 import { tlsReloader } from "./security/reload-tls.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
 
-/** A stop that takes longer than this ends by force; whatever waited for a commit has been answered by then. */
+/** A slower shutdown is forced. All waiting requests have been answered by then. */
 const STOP_MS_MAX = 10_000;
 /** For places where nothing sends SIGHUP after a renewal, such as Kubernetes. */
 const TLS_RELOAD_MS = 60_000;
@@ -28,7 +28,7 @@ async function main(): Promise<void> {
   const { uws, sockets, why } = orExit(() => chooseSockets(config.sockets));
   const logger = pino({ level: config.logLevel, base: { node: config.nodeId, pid: process.pid } });
   const die = (error: unknown): void => {
-    logger.fatal({ err: error }, "the node stops: its state can no longer be vouched for");
+    logger.fatal({ err: error }, "the node stops: its state cannot be trusted");
     process.exit(EXIT_FATAL);
   };
   process.on("uncaughtException", die);
@@ -82,7 +82,7 @@ function variablesHelp(): string {
   ).join("\n");
 }
 
-/** The first signal ends the node in good order; more of them change nothing, since a group gets them all. */
+/** The first signal stops the node cleanly. Later ones are ignored, because a process group can get several. */
 function stopOnSignal(node: GameNode, logger: pino.Logger): void {
   let stopping = false;
   const stop = async (signal: string): Promise<void> => {
@@ -90,7 +90,7 @@ function stopOnSignal(node: GameNode, logger: pino.Logger): void {
     stopping = true;
     logger.info({ signal }, "the node stops");
     setTimeout(() => {
-      logger.warn("the node was slow to stop and is cut off");
+      logger.warn("the shutdown took too long and is forced");
       process.exit(0);
     }, STOP_MS_MAX).unref();
     await node.close();

@@ -77,7 +77,7 @@ function addGauges(registry: Registry, measured: Measured): void {
   gauge("quorumbook_raft_applied_index", "Index applied to the book", () => log.status().appliedIndex);
   gauge(
     "quorumbook_clock_offset_seconds",
-    "This clock minus the middle one of the members'",
+    "This clock minus the median of the members' clocks",
     () => (log.status().clockOffsetMs ?? 0) / 1000,
   );
   gauge("quorumbook_log_time_seconds", "Time of the last entry applied, since 1970", () =>
@@ -99,12 +99,12 @@ function addGauges(registry: Registry, measured: Measured): void {
   total("open_games", "Games that are neither settled nor voided", "openGames");
 }
 
-/** What the log says of itself, and of the others where it leads. */
+/** Metrics of the log, and on the leader of the other members. */
 function watchLog(registry: Registry, { log }: Measured): void {
   const registers = [registry];
   const lag: Gauge<"member"> = new Gauge({
     name: "quorumbook_raft_member_lag_seconds",
-    help: "On the leader: for how long there has been something in the log that the member does not have",
+    help: "On the leader: age of the oldest entry that the member lacks",
     labelNames: ["member"],
     registers,
     collect: () => {
@@ -149,11 +149,11 @@ function watchLog(registry: Registry, { log }: Measured): void {
 
 function watchCommands(registry: Registry, { machine, gateway }: Measured): void {
   const registers = [registry];
-  /** How many, by type, then by what the book said. */
+  /** Counts by type, then by outcome. */
   const counts = new Map<string, Map<string, { count: number }>>();
   const commands: Counter<"type" | "outcome"> = new Counter({
     name: "quorumbook_commands_applied_total",
-    help: "Commands applied, by type and what the book said",
+    help: "Commands applied, by type and outcome",
     labelNames: ["type", "outcome"],
     registers,
     collect: () => {
@@ -165,7 +165,7 @@ function watchCommands(registry: Registry, { machine, gateway }: Measured): void
   });
   const apply = new TimeHistogram({
     name: "quorumbook_apply_seconds",
-    help: "Time that the book takes over a command",
+    help: "Time to apply a command",
     buckets: SHORT_SECONDS,
     registers,
   }).tally({});
@@ -173,8 +173,8 @@ function watchCommands(registry: Registry, { machine, gateway }: Measured): void
     onApplied: ({ command, applied: { outcome }, tookMs }: AppliedEntry) => {
       apply.observe(tookMs / 1000);
       const ofType = keptBy(counts, command.type, () => new Map());
-      const said = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
-      keptBy(ofType, said, () => ({ count: 0 })).count += 1;
+      const label = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
+      keptBy(ofType, label, () => ({ count: 0 })).count += 1;
     },
     onRestored: () => undefined,
   });

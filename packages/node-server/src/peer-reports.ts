@@ -1,5 +1,4 @@
-// What the other nodes say of themselves, asked for once a second over their own ports, for show alone: nothing
-// in the cluster depends on it.
+// Polls the other nodes' reports once a second. They are only for display.
 import { setTimeout as wait } from "node:timers/promises";
 import { FiguresReport, NodeAnswer } from "./contract/answers.ts";
 import { compileGuard } from "./contract/validation.ts";
@@ -22,12 +21,12 @@ export class PeerReporter {
     this.#urls = urls;
   }
 
-  /** The last word of each node; of one that does not answer, that it does not. */
+  /** The last report of each node, or that it is unreachable. */
   get reports(): ReadonlyMap<string, NodeAnswer> {
     return this.#reports;
   }
 
-  /** The last figures of each node that told any: one that runs an older program has none. */
+  /** The last figures of each node. Older programs send none. */
   get figures(): ReadonlyMap<string, HeardFigures> {
     const now = performance.now();
     return new Map(
@@ -66,7 +65,7 @@ export class PeerReporter {
       const answer: unknown = await (await fetch(url, { signal })).json();
       return is(answer) ? answer : undefined;
     } catch {
-      // Down, paused or cut off: that it says nothing is what there is to report.
+      // The node is down, paused or cut off: report it as unreachable.
       return undefined;
     }
   }

@@ -22,7 +22,7 @@ export interface Services {
   readonly log: ReplicatedLog;
   readonly gateway: CommandGateway;
   readonly tokens: TokenVerifier;
-  /** Whether auth-server has called back the token that this identity came from. */
+  /** Whether auth-server has revoked the identity's token. */
   readonly isRevoked: (identity: Identity) => boolean;
   readonly programKeys: ProgramKeys;
   readonly secondPerson: SecondPerson;
@@ -32,11 +32,11 @@ export interface Services {
   readonly addressOf: ClientAddress;
   /** This node's row of the cluster, now. */
   readonly ownReport: () => NodeAnswer;
-  /** What the other nodes last said of themselves. */
+  /** The other nodes' last reports. */
   readonly peerReports: () => PeerReports;
-  /** Of all nodes, now. */
+  /** The current figures of all nodes. */
   readonly clusterFigures: () => ClusterFiguresAnswer;
-  /** This node's, as the others ask for them. */
+  /** This node's figures, as it reports them to the others. */
   readonly ownFigures: () => FiguresReport;
   /** Whether this node may be sent requests, and why not. */
   readonly readiness: () => Readiness;

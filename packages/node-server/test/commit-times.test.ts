@@ -24,7 +24,7 @@ describe("the times of commits", () => {
     expect(times.lastSecond()).toEqual([]);
   });
 
-  it("of a second before a pause are not taken for those of the last one", () => {
+  it("are dropped after an idle second", () => {
     let now = 5_000;
     const times = new CommitTimes(() => now);
     times.add(2);
@@ -56,7 +56,7 @@ describe("the times of commits", () => {
     expect(percentilesOf([[], timesOf()])).toBeNull();
   });
 
-  it("take what is out of all measure into the outermost buckets", () => {
+  it("put extreme values into the outermost buckets", () => {
     expect(percentilesOf([timesOf(0)])?.p50).toBeLessThan(0.06);
     expect(percentilesOf([timesOf(1e9)])?.p50).toBeGreaterThan(9_000);
   });

@@ -72,7 +72,7 @@ describe("the configuration", () => {
     expect(read).toThrow(variable);
   });
 
-  it("reads the three files of the Raft transport's certificates, and takes no two of them", () => {
+  it("needs all three TLS files of the Raft transport", () => {
     const tls = {
       QUORUMBOOK_RAFT_TLS_KEY: import.meta.filename,
       QUORUMBOOK_RAFT_TLS_CERT: import.meta.filename,
@@ -86,7 +86,7 @@ describe("the configuration", () => {
     }
   });
 
-  it("needs no Raft on NATS, and reads where the servers are and who it is to them", () => {
+  it("reads NATS servers and credentials, and needs no Raft settings", () => {
     const rest = { ...good, QUORUMBOOK_RAFT_PORT: "", QUORUMBOOK_PEERS: "" };
     const nats = {
       QUORUMBOOK_LOG: "tls://a:4222,tls://b:4222,[::1]:4222",
@@ -103,7 +103,7 @@ describe("the configuration", () => {
       password: "hush",
       token: undefined,
     });
-    expect(config.nats?.tls?.ca).toContain("needs no Raft on NATS");
+    expect(config.nats?.tls?.ca).toContain("needs no Raft settings");
     const plain = { ...rest, QUORUMBOOK_LOG: "nats://a:4222" };
     expect(readConfig(plain).nats?.tls).toBeUndefined();
     for (const [variable, value] of [

@@ -42,7 +42,7 @@ describe("a system with other settings", () => {
       return answer.status === 401;
     });
 
-  it("gives tokens the life that was asked for, and takes an expired one as none at all", async () => {
+  it("gives tokens the configured lifetime, and refuses expired ones", async () => {
     const credentials = { username: "expiring", password: PASSWORD };
     const registered = await world.anyone.post<Session>("/api/auth/register", credentials);
     expect(registered.body.expiresIn).toBe(TTL_S);
@@ -99,7 +99,7 @@ describe("a system with other settings", () => {
   });
 });
 
-describe("a system that nobody named an admin for", () => {
+describe("a system without a configured admin", () => {
   let system: System;
   let first: { readonly username: string; readonly password: string };
   let bettor: Person;
@@ -137,7 +137,7 @@ describe("a system that nobody named an admin for", () => {
     expect({ exitCode, leftBehind }).toEqual({ exitCode: 0, leftBehind: [] });
   });
 
-  it("begins again with all that was, and says no password twice", async () => {
+  it("keeps its data over a restart, and prints the password only once", async () => {
     await system.start();
     expect(printedAdmin()).toBeUndefined();
     const http = new Http(system.port);
@@ -155,7 +155,7 @@ describe("a system that nobody named an admin for", () => {
     expect({ exitCode, leftBehind }).toEqual({ exitCode: 0, leftBehind: [] });
   });
 
-  it("begins anew with --fresh", async () => {
+  it("starts empty with --fresh", async () => {
     await system.start("--fresh");
     const http = new Http(system.port);
     const old = { username: bettor.username, password: PASSWORD };

@@ -1,4 +1,4 @@
-// A bet as asked for, over REST or the WebSocket, as the book's command. One place, so that both refuse alike.
+// Turns a bet request into the book's command. REST and WebSocket share it, so both refuse alike.
 import { amount, type CommandOf, gameId } from "@quorumbook/betting-core";
 import { invalidField } from "../contract/invalid-field.ts";
 import type { BetRequest } from "../contract/requests.ts";

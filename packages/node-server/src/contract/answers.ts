@@ -40,7 +40,7 @@ export const OutcomeAnswer = closed({
   withdrawn: Type.Optional(Type.Literal(true, { description: "It cannot win any more" })),
   deduction: Deduction,
 });
-/** What came out of a settled game; `winners` in a dead heat, `push` where all stakes went back. */
+/** The result of a settled game: `winners` if several won, `push` if all stakes went back. */
 const resultFields = {
   winner: Type.Optional(Key),
   winners: Type.Optional(Type.Array(Key)),
@@ -57,7 +57,7 @@ export const GameAnswer = closed({
   totalStaked: Count,
   startsAt: Type.Optional(Time),
   closesAt: Type.Optional(Time),
-  reason: Type.Optional(Type.String({ description: "Why it is suspended, where that was said" })),
+  reason: Type.Optional(Type.String({ description: "The reason of a suspension, if one was given" })),
   ...resultFields,
   createdAt: Time,
   closedAt: Type.Optional(Time),
@@ -112,7 +112,7 @@ export const BetsPage = pageOf(BetDetailAnswer);
 export const CustomerBetAnswer = closed({ ...betDetailFields, userId: UserId });
 export const CustomerBetsPage = pageOf(CustomerBetAnswer);
 
-/** The game around a bet. */
+/** The game that a bet is on. */
 const BetGame = closed({ id: Id, version: Count, outcomes: Type.Array(OutcomeAnswer) });
 export type BetGameAnswer = Type.Static<typeof BetGame>;
 export const PlacedAnswer = closed({ bet: BetAnswer, balance: Balance, seq: Count, game: BetGame });
@@ -292,7 +292,7 @@ export const AuditPage = pageOf(
 
 const orNull = <Schema extends Type.TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
 const Digest = closed({ index: Index, value: Type.String() });
-/** A member as the answering node knows it; null where it does not. */
+/** A member as the answering node sees it. Unknown values are null. */
 export const NodeAnswer = closed({
   nodeId: Type.String(),
   role: Type.Enum(["leader", "follower", "candidate", "learner", "unknown"]),
@@ -311,7 +311,7 @@ export const ClusterAnswer = closed({
   nodes: Type.Array(NodeAnswer),
 });
 export type ClusterAnswer = Type.Static<typeof ClusterAnswer>;
-/** What a node tells the others of itself; times of commits as counts, which can be added up. */
+/** A node's report to the others. Commit times are counts, so they can be added. */
 export const FiguresReport = closed({
   nodeId: Type.String(),
   version: Type.String(),
@@ -330,7 +330,7 @@ const CommitMs = orNull(
     { description: "How long commands of the last second waited for their commit, in ms" },
   ),
 );
-/** null where nothing was heard of the node yet. */
+/** Values are null until the node has reported. */
 const NodeFigures = closed({
   nodeId: Type.String(),
   version: orNull(Type.String()),
@@ -343,5 +343,5 @@ const NodeFigures = closed({
 export type NodeFiguresAnswer = Type.Static<typeof NodeFigures>;
 export const ClusterFiguresAnswer = closed({ commitMs: CommitMs, nodes: Type.Array(NodeFigures) });
 export type ClusterFiguresAnswer = Type.Static<typeof ClusterFiguresAnswer>;
-/** Which node took it, and what it includes of the log. */
+/** The node that took the snapshot, and the last index in it. */
 export const SnapshotAnswer = closed({ nodeId: Type.String(), index: Index });

@@ -1,5 +1,4 @@
-// The interface as types, for clients: made from the schemas that validate, so that the two cannot come apart. There
-// is nothing here at run time.
+// The types of the interface, for clients. They are derived from the schemas. This file has no run-time code.
 import type { Static } from "typebox";
 import type * as answers from "./answers.ts";
 import type * as marketAnswers from "./market-answers.ts";

@@ -1,5 +1,4 @@
-// Every code a game node may refuse with, its HTTP status and its title. docs/errors.md says of each when it
-// comes and what to do; a test compares the two, both ways.
+// Every refusal code of a game node, with its HTTP status and title. A test compares them with docs/errors.md.
 import * as kit from "@quorumbook/server-kit";
 
 export const PROBLEMS = {
@@ -21,11 +20,11 @@ export const PROBLEMS = {
   wrong_status: [409, "The game's status does not allow this"],
   already_settled: [409, "The game is already settled"],
   outcome_withdrawn: [409, "The outcome cannot win any more"],
-  bet_closed: [409, "The bet does not stand any more"],
+  bet_closed: [409, "The bet is no longer open"],
   price_changed: [409, "The price has changed"],
   prices_changed: [409, "Somebody else has changed the prices"],
   book_version: [409, "The book's version is too old for this"],
-  margin_exceeded: [409, "The game could cost more than it may"],
+  margin_exceeded: [409, "The game could cost more than its margin"],
   drawn_game: [409, "The result of the game is drawn"],
   reveal_too_late: [409, "The time to reveal seeds has passed"],
   preview_stale: [409, "The preview no longer holds"],
@@ -43,7 +42,7 @@ export const PROBLEMS = {
   no_cash_out: [422, "There is no price for the bet"],
   stake_too_small: [422, "The stake is too small"],
   stake_above_cap: [422, "The stake is above the cap"],
-  insufficient_balance: [422, "The balance does not suffice"],
+  insufficient_balance: [422, "The balance is too low"],
   house_underfunded: [422, "The bankroll does not cover the margin"],
   rate_limited: [429, "Too many requests"],
   headers_too_large: [431, "The headers are too large"],
@@ -56,11 +55,11 @@ export const PROBLEMS = {
 
 export type ProblemCode = keyof typeof PROBLEMS;
 
-/** A refusal before it is dressed for REST (problem+json) or the WebSocket (`betRejected`, `error`). */
+/** A refusal before it is formatted for REST (problem+json) or the WebSocket (`betRejected`, `error`). */
 export type Refusal = kit.Refusal<ProblemCode>;
 
 /** Carries a {@link Refusal} out of a handler. Thrown for requests that never reach the log. */
 export class ProblemError extends kit.ProblemError<ProblemCode> {}
 
-/** Of a failure within the node nothing is told but that it was one. */
+/** Internal errors are not described to clients. */
 export const INTERNAL_ERROR: Refusal = { code: "internal_error", detail: "The node failed to answer." };

@@ -55,7 +55,7 @@ export const BetsQuery = closed({
   consistency: Consistency,
 });
 export const OddsHistoryQuery = closed({ since: Type.Optional(Index), consistency: Consistency });
-/** Sizes of the history: from 1 to the newest checkpoint's unless told. */
+/** Sizes of the history. Defaults: 1, and the size of the newest checkpoint. */
 export const ConsistencyQuery = closed({
   from: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER, default: 1 })),
   to: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })),
@@ -133,7 +133,7 @@ const verdictFields = {
     Type.Array(Name, {
       minItems: 2,
       maxItems: 32,
-      description: "A dead heat: a bet on one of these pays its payout divided by how many they are",
+      description: "The outcomes that take the places. More winners than places are a dead heat",
     }),
   ),
   push: Type.Optional(Type.Literal(true, { description: "Nothing was decided: all stakes go back" })),
@@ -174,7 +174,7 @@ export const CashOutBody = closed({
 export const RevealBody = closed({ seed: Type.String({ pattern: "^[0-9a-f]{64}$" }) });
 export const BankrollBody = closed({ amount: Amount, reason: Text });
 
-/** Nothing is asked; the body itself may be left out. */
+/** Has no fields, and may be left out. */
 export const EmptyBody = closed({});
 export const MemberParams = closed({ id: NodeId });
 /** `address` is host:port of the node's Raft transport. */

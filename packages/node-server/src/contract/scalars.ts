@@ -13,7 +13,7 @@ export const Amount = Type.Integer({
 export const Balance = Type.Integer({ minimum: -SAFE, maximum: SAFE, description: "Money in minor units" });
 export const Count = Type.Integer({ minimum: 0, maximum: SAFE });
 export const Index = Type.Integer({ minimum: 0, maximum: SAFE, description: "A log index" });
-/** The book counts to 2^32; an id beyond what it has counted names nothing, which is the book's to say. */
+/** Ids end at 2^32. A larger one passes here, and the book answers that it does not exist. */
 export const Id = Type.Integer({ minimum: 1, maximum: SAFE });
 export const Odds = Type.Number({
   exclusiveMinimum: 1,
@@ -26,7 +26,7 @@ export const TEXT_LENGTH_MAX = 200;
 export const TEXT_PATTERN = "^(?=[\\s\\S]*\\S)[^\\u0000-\\u001f\\u007f]*$";
 /** Printable text that is not blank. Shown as text, never as markup. */
 export const Text = Type.String({ minLength: 1, maxLength: TEXT_LENGTH_MAX, pattern: TEXT_PATTERN });
-/** Text that is looked up rather than shown: what it may name is decided by the book. */
+/** Text that the book looks up, such as an outcome's key. */
 export const Name = Type.String({ minLength: 1, maxLength: 64 });
 export const NodeId = Type.String({ pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$" });
 export const UserId = Type.String({ minLength: 1, maxLength: 128 });

@@ -1,11 +1,11 @@
-// What clients may say over the WebSocket. What nodes say is encoded in socket/messages.ts.
+// Messages from clients over the WebSocket. socket/messages.ts encodes those from nodes.
 import type { FieldError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
 import { betFields } from "./requests.ts";
 import { Amount, closed, Id, IdempotencyKey, Index, UserId } from "./scalars.ts";
 import { compileGuard } from "./validation.ts";
 
-/** More games than these are asked for as "all". */
+/** For more games, a client subscribes to "all". */
 const GAMES_MAX = 1_000;
 
 export const Games = Type.Union([
@@ -29,7 +29,7 @@ const Unsubscribe = closed({ type: Type.Literal("unsubscribe") });
 const Ping = closed({ type: Type.Literal("ping") });
 const PlaceBet = closed({ type: Type.Literal("placeBet"), requestId: IdempotencyKey, ...betFields });
 
-/** What is not named is not watched any more. */
+/** Replaces the previous watch. */
 const Watch = closed({
   type: Type.Literal("watch"),
   bets: Type.Optional(closed({ minStake: Type.Optional(Amount), userId: Type.Optional(UserId) })),
@@ -66,11 +66,11 @@ export type ParsedMessage =
       readonly detail: string;
       readonly requestId?: string;
       readonly isBet: boolean;
-      /** What is wrong with which field, where the message was one at all. */
+      /** The fields at fault, if the message had a known type. */
       readonly errors?: readonly FieldError[];
     };
 
-/** A message that has the form it should, or what to say about it. */
+/** Returns the valid message, or what is wrong with it. */
 export function parseClientMessage(text: string): ParsedMessage {
   let value: unknown;
   try {

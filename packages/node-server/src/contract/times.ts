@@ -4,8 +4,8 @@ const RFC_3339 =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:[Zz]|([+-])(\d\d):(\d\d))$/;
 
 /**
- * RFC 3339 date-time → milliseconds since 1970, or undefined where the text is none, names a day or time that
- * does not exist, or lies before 1970. Fractions of a millisecond are dropped.
+ * RFC 3339 date-time → milliseconds since 1970. Undefined for other text, impossible dates and dates before 1970.
+ * Fractions of a millisecond are dropped.
  */
 export function timeFromWire(text: string): number | undefined {
   const match = RFC_3339.exec(text);
@@ -46,7 +46,7 @@ export function timeFromWire(text: string): number | undefined {
 let lastMillis = 0;
 let lastText = new Date(lastMillis).toISOString();
 
-/** Milliseconds since 1970 → RFC 3339 in UTC. Entries of one write have one time, so that the last text often serves. */
+/** Milliseconds since 1970 → RFC 3339 in UTC. The last result is cached, because a batch of entries shares one time. */
 export function timeToWire(millis: number): string {
   if (millis !== lastMillis) {
     lastText = new Date(millis).toISOString();

@@ -3,7 +3,7 @@ import { type FieldError, fieldErrors } from "@quorumbook/server-kit";
 import type { Static, TSchema } from "typebox";
 import { Compile } from "typebox/compile";
 
-/** A schema made ready. Returns what is wrong, or undefined where nothing is. */
+/** A compiled schema. Returns the errors, or undefined for a valid value. */
 export type Check = (value: unknown) => readonly FieldError[] | undefined;
 
 export function compileCheck(schema: TSchema): Check {
@@ -11,7 +11,7 @@ export function compileCheck(schema: TSchema): Check {
   return (value) => (validator.Check(value) ? undefined : fieldErrors(validator.Errors(value)));
 }
 
-/** As {@link compileCheck}, telling the compiler the type of what passed. */
+/** Like {@link compileCheck}, as a type guard. */
 export function compileGuard<Schema extends TSchema>(schema: Schema) {
   const validator = Compile(schema);
   return {

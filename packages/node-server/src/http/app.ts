@@ -1,4 +1,4 @@
-// The REST front door: fastify with this node's hooks, schemas and routes.
+// The REST server: fastify with this node's hooks, schemas and routes.
 import swagger from "@fastify/swagger";
 import type { TypeBoxTypeProvider } from "@fastify/type-provider-typebox";
 import { type FieldError, textToTyped } from "@quorumbook/server-kit";
@@ -43,12 +43,12 @@ import { tradingRoutes } from "./routes/trading.ts";
 
 export type App = ReturnType<typeof bareApp>;
 
-/** A whole request must arrive within this time: who drips it byte by byte is cut off. */
+/** A whole request must arrive within this time. Slower clients are disconnected. */
 const REQUEST_MS_MAX = 10_000;
-/** How often connections are looked at for that; a connection that never says a word falls under it too. */
+/** How often that limit is checked. It also applies to silent connections. */
 const CHECK_EVERY_MS = 2_000;
 
-/** Found before it turns out that the address takes no body, or is none. */
+/** Fastify reports these before it finds that the route does not exist. */
 const BODY_FAULTS: ReadonlySet<string> = new Set<ProblemCode>([
   "invalid_request",
   "payload_too_large",
@@ -95,14 +95,14 @@ export async function createApp(
   app.setErrorHandler<Error>((error, request, reply) => {
     const refusal = refusalOf(error);
     if (refusal?.code === "payload_too_large") {
-      // What is still to come of the body is read and dropped, whatever the client wants of the connection: closed on that it
-      // would be reset, and the answer lost with it.
+      // Read and drop the rest of the body. Closing now would reset the connection, and the client would lose the
+      // answer.
       reply.removeHeader("connection");
       reply.raw.shouldKeepAlive = true;
     }
     if (refusal !== undefined) {
-      const isForNobody = request.is404 && BODY_FAULTS.has(refusal.code);
-      return sendProblem(reply, isForNobody ? NOT_FOUND : withClockNote(refusal, services));
+      const isUnknownRoute = request.is404 && BODY_FAULTS.has(refusal.code);
+      return sendProblem(reply, isUnknownRoute ? NOT_FOUND : withClockNote(refusal, services));
     }
     log.failed(error, request.id, request.url);
     return sendProblem(reply, request.method === "GET" ? INTERNAL_ERROR : FAILED_WRITE);
@@ -171,7 +171,7 @@ function validator(schema: TSchema, httpPart: string | undefined) {
     case undefined:
     default:
       return (data: unknown) => {
-        // Without a body: as one without fields. The body parser lets no other `null` through.
+        // A missing body counts as `{}`. The body parser refuses a literal `null`.
         const value = data ?? {};
         const errors = check(value);
         return errors === undefined
@@ -181,7 +181,7 @@ function validator(schema: TSchema, httpPart: string | undefined) {
   }
 }
 
-/** An id that no game or bet can have names nothing. */
+/** A malformed id gives 404. */
 function malformedId(): ProblemError {
   return new ProblemError(NOT_FOUND);
 }

@@ -1,4 +1,4 @@
-// Answers to what is not even HTTP, in the form of every other refusal.
+// Answers malformed HTTP with problem+json, like every other refusal.
 import { STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { Refusal } from "../contract/problem-codes.ts";
@@ -26,7 +26,7 @@ const REFUSALS: Readonly<Record<string, Refusal>> = {
   },
 };
 
-/** @param index the log index that this replica vouches for */
+/** @param index the log index that this replica has applied */
 export function answerClientError(error: ClientError, socket: Socket, index: number): void {
   if (error.code === "ECONNRESET" || !socket.writable) {
     socket.destroy();

@@ -1,5 +1,4 @@
-// What the routes' schemas cannot say: refusals by status with their codes, and the headers of every answer. Added to the
-// document that is made of the schemas, so that it is complete without each route repeating it.
+// Adds refusals and answer headers to the OpenAPI document, so that routes do not have to repeat them.
 import { PROBLEMS } from "../contract/problem-codes.ts";
 import { IMPORT_PATH } from "./request-limits.ts";
 
@@ -55,7 +54,7 @@ function withCsvImport(paths: NonNullable<Document["paths"]>): typeof paths {
 
 function completeOperation(operation: Operation): Operation {
   const { responses = {}, parameters = [], tags = [] } = operation;
-  // What operators do is not decided by the book.
+  // Operators' writes are not commands of the book.
   const isWrite = parameters.some(({ name }) => name === "Idempotency-Key") && !tags.includes("operators");
   const answers = mapValues(responses, (response) => {
     const decided = isWrite ? { "Book-Command-Index": ref("headers", "Book-Command-Index") } : {};
@@ -65,7 +64,7 @@ function completeOperation(operation: Operation): Operation {
       "X-Request-Id": ref("headers", "X-Request-Id"),
       ...decided,
     };
-    // What has no schema is bytes: a backup.
+    // Only the backup has no schema: it is bytes.
     const { content = { "application/octet-stream": {} } } = response;
     return { description: "Done as asked", content, headers };
   });

@@ -1,4 +1,4 @@
-// Bodies of requests: one JSON object in UTF-8, and nothing that only looks like one.
+// Parses a request body, which must be one JSON object in UTF-8.
 import { isUtf8 } from "node:buffer";
 import { ProblemError } from "../contract/problem-codes.ts";
 
@@ -9,9 +9,9 @@ const CLOSING_BRACKET = 0x5d;
 const BRACE = 0x7b;
 const CLOSING_BRACE = 0x7d;
 
-/** Levels of objects and lists in each other: several times what any request has. */
+/** Levels of nesting: several times what any request needs. */
 const DEPTH_MAX = 32;
-/** A shorter body is parsed sooner than looked through. */
+/** For a shorter body, parsing is faster than scanning. */
 const SCANNED_BYTES_MIN = 1_024;
 
 /**
@@ -36,8 +36,8 @@ export function parseJsonBody(bytes: Buffer): object | undefined {
 }
 
 /**
- * Whether it goes deeper than any request, which is known after so many bytes, where to parse it all and throw it away
- * costs a microsecond for each twenty.
+ * A scan stops at the first level that is too deep. Parsing would cost a microsecond per twenty bytes of the whole
+ * body.
  */
 function isNestedTooDeeply(bytes: Buffer): boolean {
   let depth = 0;

@@ -7,7 +7,7 @@ export function problemBody(refusal: Refusal): kit.ProblemBody {
   return kit.problemBody(PROBLEMS, refusal);
 }
 
-/** Name and value in turn. */
+/** Alternating names and values. */
 export function problemHeaders(refusal: Refusal): readonly string[] {
   return kit.problemHeaders(PROBLEMS, refusal, 'Bearer realm="quorumbook"');
 }
@@ -21,7 +21,7 @@ export function sendProblem(reply: FastifyReply, refusal: Refusal): FastifyReply
 
 export const NOT_FOUND: Refusal = { code: "not_found", detail: "There is nothing at this address." };
 
-/** A write that broke off inside the node may have been committed before. */
+/** A write that failed inside the node may already be committed. */
 export const FAILED_WRITE: Refusal = {
   code: "outcome_unknown",
   detail:
@@ -29,10 +29,7 @@ export const FAILED_WRITE: Refusal = {
   retryAfter: 1,
 };
 
-/**
- * What a thrown value is to the client; undefined for what is no refusal but a failure of this node, of which
- * nothing is told.
- */
+/** The refusal for a thrown error; undefined for an internal error. */
 export function refusalOf(error: FastifyError | Error): Refusal | undefined {
   if (error instanceof ProblemError) return error.refusal;
   const code = "code" in error ? error.code : undefined;
@@ -51,7 +48,10 @@ export function refusalOf(error: FastifyError | Error): Refusal | undefined {
     case "FST_ERR_CTP_INVALID_CONTENT_LENGTH":
     case "FST_ERR_CTP_EMPTY_JSON_BODY":
     case "FST_ERR_CTP_INVALID_JSON_BODY":
-      return { code: "invalid_request", detail: "The body is not what its headers say." };
+      return {
+        code: "invalid_request",
+        detail: "The body does not match its Content-Length, or is not valid JSON.",
+      };
     case undefined:
     default:
       return undefined;

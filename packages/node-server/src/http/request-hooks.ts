@@ -1,5 +1,5 @@
-// What every request passes on its way: security headers, token, role, rate; then key, index and account. The
-// order is the interface's: 401 before 403 before whatever is wrong with the body.
+// The checks of every request: token, role and rate, then key, index and account. Their order is part of the interface:
+// 401, 403, then errors in the body.
 import type { Applied } from "@quorumbook/betting-core";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { invalidField } from "../contract/invalid-field.ts";
@@ -21,7 +21,7 @@ declare module "fastify" {
     readonly access?: "anyone" | "user" | "operator" | "admin";
     /** Whether an `Idempotency-Key` is read, or needed. */
     readonly key?: "optional" | "required";
-    /** What a user may ask for less often than for other things. */
+    /** An expensive request with its own rate limit. */
     readonly dear?: DearRequest;
     /** Routes that are not part of the interface: health, metrics. */
     readonly internal?: boolean;
@@ -30,7 +30,7 @@ declare module "fastify" {
     /** Set on every route that is not for anyone. */
     identity: Identity | null;
     idempotencyKey: string | null;
-    /** Of all that the request waits for. */
+    /** Shared by all waits of the request. */
     deadline: Deadline;
     /** In monotonic milliseconds. */
     bodyAwaitedAt: number;
@@ -40,7 +40,7 @@ declare module "fastify" {
 export function addRequestHooks(app: FastifyInstance, services: Services): void {
   app.decorateRequest("identity", null);
   app.decorateRequest("idempotencyKey", null);
-  // The type holds from the first hook on, which is before anybody reads it.
+  // The first hook sets it, before any use.
   app.decorateRequest("deadline", null as unknown as Deadline);
   app.decorateRequest("bodyAwaitedAt", 0);
 
@@ -63,7 +63,7 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
       request.identity = identity;
     };
     settle(() => {
-      // A token that is known costs nothing; to check signatures for strangers without end would.
+      // Known tokens are free. Signature checks count against the address.
       const takeWork = (): void => services.rates.takeTokenCheck(addressOf(request, services));
       const identity = services.tokens.verify(bearer(request), takeWork);
       return identity instanceof Promise ? identity.then(admit) : admit(identity);
@@ -83,7 +83,7 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
 
   app.addHook("onSend", (request, reply, _payload, done) => {
     if (reply.statusCode === 200) recordExport(request, services);
-    // A read sets its own, of the moment it was made; what is left are refusals and writes, which are newer.
+    // A read has set the index that it shows. Refusals and writes get the current one.
     if (!reply.hasHeader("book-index")) reply.header("book-index", services.gateway.index);
     done();
   });
@@ -127,7 +127,7 @@ function prepare(request: FastifyRequest, services: Services): Promise<void> | u
   refuseOtherBook(request, services);
   if (config.key !== undefined) request.idempotencyKey = readKey(request, config.key);
   requireSecondPerson(request, services);
-  // Once the request is known to be well-formed: what is not costs little.
+  // Charged after validation, because malformed requests are cheap.
   if (config.dear !== undefined) {
     services.rates.takeDear(config.dear, request.identity?.userId ?? addressOf(request, services));
   }
@@ -168,7 +168,7 @@ function readKey(request: FastifyRequest, need: "optional" | "required"): string
     if (need === "optional") return null;
     throw new ProblemError({
       code: "idempotency_key_required",
-      detail: "Send an Idempotency-Key header of 8 to 64 URL-safe characters, a UUID say.",
+      detail: "Send an Idempotency-Key header of 8 to 64 URL-safe characters, such as a UUID.",
     });
   }
   // Libraries that follow the IETF draft of this header put the key in quotes.
@@ -195,9 +195,9 @@ export function askerOf(request: FastifyRequest): Asker {
 }
 
 /**
- * Marks the answer with the entry that decided it, and lets only what was accepted pass.
+ * Sets `Book-Command-Index` and returns the outcome.
  *
- * @throws ProblemError where the book refused
+ * @throws ProblemError if the book refused
  */
 export function accepted<Outcome extends Applied>(reply: FastifyReply, applied: Outcome) {
   reply.header("book-command-index", applied.commandIndex);

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 
 export const REQUEST_ID_HEADER = "x-request-id";
 
-/** Nothing that could end a line of a log, or begin another. */
+/** Excludes characters that could forge a log line. */
 const REQUEST_ID = /^[A-Za-z0-9._~-]{1,64}$/;
 
 export function requestIdOf(header: string | string[] | undefined): string {

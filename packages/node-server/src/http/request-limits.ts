@@ -1,10 +1,10 @@
-// How large a request may be, whatever carries it.
+// Size limits of requests, for both server libraries.
 
 /** A game of 32 outcomes with the longest labels is some 27 KB; only an import is larger. */
 export const BODY_BYTES_MAX = 65_536;
 export const IMPORT_BYTES_MAX = 1_048_576;
 export const IMPORT_PATH = "/api/fixtures";
-/** A token is below 1 KB; more header than this is not ours. */
+/** Generous: a token has less than 1 KB. */
 export const HEADER_BYTES_MAX = 16_384;
 
 export function bodyBytesMax(url: string): number {

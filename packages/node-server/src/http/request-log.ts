@@ -1,4 +1,4 @@
-// What is kept of a request once it is answered, whatever carried it: its time for the figures, a line for the log.
+// Records each answered request in the metrics and the log.
 import type { FastifyBaseLogger } from "fastify";
 
 /** A request that takes longer is worth a line in the log. */
@@ -13,7 +13,7 @@ export interface AnsweredRequest {
   readonly requestId: string;
   readonly user?: string | undefined;
   readonly key?: string | undefined;
-  /** Of the entry that decided: with it, the entry is found in the log of every node. */
+  /** The index of the deciding entry, by which it can be found on every node. */
   readonly index?: number | undefined;
 }
 
@@ -38,7 +38,7 @@ export class RequestLog {
     else this.#logger.debug(line, "request");
   }
 
-  /** The node itself failed over a request. */
+  /** Logs an internal error. */
   failed(error: unknown, requestId: string, url: string): void {
     this.#logger.error({ err: error, requestId, url }, "request failed");
   }

@@ -1,4 +1,4 @@
-/** On every answer: name and value in turn. They keep browsers from guessing, framing and storing. */
+/** Alternating names and values for every answer. They forbid type sniffing, framing and caching. */
 export const SECURITY_HEADERS: readonly string[] = [
   "x-content-type-options",
   "nosniff",

@@ -1,5 +1,5 @@
-// A histogram that costs its observer a few additions. The library's own makes objects and strings for every value, and
-// with those of counters that was a twentieth of what a bet costs.
+// A histogram that costs a few additions per value. The library's allocates for each value; with its counters that is 5
+// % of a bet's cost.
 import { Histogram, type HistogramConfiguration } from "prom-client";
 
 type Labels<Label extends string> = Partial<Record<Label, string | number>>;
@@ -8,7 +8,7 @@ type Told<Label extends string> = Awaited<ReturnType<Histogram<Label>["get"]>>;
 /** The values of one set of labels. */
 export class TimeTally {
   readonly #bounds: readonly number[];
-  /** How many were at most so long; behind the last bound, all others. */
+  /** Counts by upper bound. The last one holds all larger values. */
   readonly counts: Float64Array;
   sum = 0;
 
@@ -39,7 +39,7 @@ export class TimeHistogram<Label extends string = never> extends Histogram<Label
     this.#bounds = options.buckets;
   }
 
-  /** Begins to tell of these labels: to be asked for once, and kept. */
+  /** Creates the series with these labels. Call it once and keep the result. */
   tally(labels: Labels<Label>): TimeTally {
     const tally = new TimeTally(this.#bounds);
     this.#tallies.push({ labels, tally });
@@ -57,7 +57,7 @@ export class TimeHistogram<Label extends string = never> extends Histogram<Label
     };
   }
 
-  /** What the registry asks for, where there is one, in place of `get`. */
+  /** The registry calls this instead of `get` if it exists. */
   getForPromString(): Promise<Told<Label>> {
     return this.get();
   }

@@ -16,10 +16,10 @@ const WAITING_MAX = 1_024;
 
 const TOO_MANY: Refusal = {
   code: "overloaded",
-  detail: `At most ${WAITING_MAX} bets of a connection wait at once; this one was not looked at.`,
+  detail: `A connection can have ${WAITING_MAX} unanswered bets. This one was not placed: send it again later.`,
 };
 
-/** What is said of a failure within the node: the bet may have been committed before. */
+/** After an internal error the bet may already be committed. */
 const FAILED: Refusal = {
   code: "outcome_unknown",
   detail: "The node failed while it dealt with the bet. Repeat it with the same requestId to find out.",
@@ -37,7 +37,7 @@ export class BetDesk {
     this.#context = context;
   }
 
-  /** Never throws: whatever becomes of the bet, the client is told. */
+  /** Never throws: the client always gets an answer. */
   async place(message: PlaceBetMessage): Promise<void> {
     const { requestId } = message;
     const { services, now, onError } = this.#context;
@@ -49,7 +49,7 @@ export class BetDesk {
       if (this.#waiting > WAITING_MAX) throw new ProblemError(TOO_MANY);
       services.rates.take(identity.userId);
       const command = betCommand(message, { actor: identity.userId, key: requestId });
-      this.#tell(await services.gateway.submit(command), command, requestId);
+      this.#answer(await services.gateway.submit(command), command, requestId);
     } catch (error) {
       if (!(error instanceof ProblemError)) onError(error);
       this.reject(requestId, error instanceof ProblemError ? error.refusal : FAILED);
@@ -58,14 +58,14 @@ export class BetDesk {
     }
   }
 
-  #tell(decided: Applied<"placeBet">, { actor }: CommandOf<"placeBet">, requestId: string): void {
+  #answer(decided: Applied<"placeBet">, { actor }: CommandOf<"placeBet">, requestId: string): void {
     const { outcome, replayed, commandIndex } = decided;
     if (outcome.status === "rejected") {
       const text = betRejectedText(requestId, rejectionProblem(outcome.rejection), commandIndex);
       this.#outbox.send(replayed ? asReplay(text) : text);
       return;
     }
-    // A new bet has come with the personal stream by now, unless that has stopped meanwhile.
+    // The personal stream has already sent a new bet, unless it has stopped.
     if (!replayed && this.#personal.identity?.userId === actor) return;
     const { book } = this.#context.services.machine;
     const text =
@@ -80,7 +80,7 @@ export class BetDesk {
     this.#outbox.send(replayed ? asReplay(text) : text);
   }
 
-  /** Says no to a bet that the book was not asked about. */
+  /** Refuses a bet that did not reach the book. */
   reject(requestId: string, refusal: Refusal): void {
     this.#outbox.send(betRejectedText(requestId, refusal));
   }

@@ -1,4 +1,4 @@
-// From the book to the sockets: every node tells what it applied, so all clients everywhere see one order.
+// Sends the book's events to the sockets. Every node sends what it applies, so all clients see one order.
 import {
   type BetPlaced,
   type BetSettled,
@@ -29,11 +29,11 @@ import { SettlementNews } from "./settlement-news.ts";
 import { Subscriptions } from "./subscriptions.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
-/** How often the house's money is told to admins at most. */
+/** The least interval of `bookChanged`. */
 const BOOK_INTERVAL_MS = 200;
-/** How often bets are told to who watches them. */
+/** The least interval of `betsTaken`. */
 const BETS_INTERVAL_MS = 200;
-/** How often the cluster is looked at; a change of leader is told at once. */
+/** How often the cluster is checked. A change of leader is sent at once. */
 const CLUSTER_INTERVAL_MS = 1_000;
 
 export class Broadcaster implements MachineListener {
@@ -50,7 +50,7 @@ export class Broadcaster implements MachineListener {
   #bookTimer: (() => void) | undefined;
   #betsTimer: (() => void) | undefined;
   #clusterTimer: (() => void) | undefined;
-  #clusterTold: string | undefined;
+  #lastClusterState: string | undefined;
   readonly #unsubscribe: () => void;
 
   constructor(
@@ -63,9 +63,9 @@ export class Broadcaster implements MachineListener {
     this.#onError = onError;
     this.#clock = clock;
     this.feed = feed;
-    // The book may have come out of a snapshot when the node started: of what happened before, the feed holds nothing.
+    // The book may come from a snapshot. The feed has no events from before it.
     this.feed.reset(services.machine.book.index);
-    this.#conflation = new Conflation((items) => this.#tellPublic(items), clock);
+    this.#conflation = new Conflation((items) => this.#broadcastPublic(items), clock);
     this.#news = new SettlementNews(
       {
         isHere: (id) => this.subscriptions.ofUser(id).size > 0,
@@ -75,32 +75,29 @@ export class Broadcaster implements MachineListener {
         startOver: (id) => {
           for (const session of this.subscriptions.ofUser(id)) session.startPersonalOver();
         },
-        onError: (error) => this.#startAllOver(error),
+        onError: (error) => this.#disconnectAll(error),
       },
       clock,
     );
     services.machine.listen(this);
     this.#unsubscribe = services.log.subscribe(({ type }) => {
-      if (type === "changed") this.#tellCluster();
+      if (type === "changed") this.#broadcastCluster();
     });
-    this.#tellCluster();
+    this.#broadcastCluster();
     this.#watchCluster();
   }
 
-  /**
-   * What goes wrong in telling must not stop the book: then nobody is told anything, all connections are cut, and
-   * the clients come back for a snapshot.
-   */
+  /** A failed broadcast must not stop the book. All connections are cut instead, and clients return for a snapshot. */
   onApplied(entry: AppliedEntry): void {
     if (entry.applied.events.length === 0) return;
     try {
-      this.#tellEntry(entry);
+      this.#broadcastEntry(entry);
     } catch (error) {
-      this.#startAllOver(error);
+      this.#disconnectAll(error);
     }
   }
 
-  #startAllOver(error: unknown): void {
+  #disconnectAll(error: unknown): void {
     this.#onError(error);
     this.feed.reset(this.#services.machine.book.index);
     this.#conflation.reset();
@@ -108,7 +105,7 @@ export class Broadcaster implements MachineListener {
     for (const session of this.sessions) session.terminate();
   }
 
-  #tellEntry({ index, command, applied }: AppliedEntry): void {
+  #broadcastEntry({ index, command, applied }: AppliedEntry): void {
     let odds: OddsChanged | undefined;
     for (const event of applied.events) {
       switch (event.type) {
@@ -154,7 +151,7 @@ export class Broadcaster implements MachineListener {
           this.#addPersonal({ index, event });
           break;
         case "bookChanged":
-          if (this.subscriptions.admins.size > 0) this.#tellBookSoon();
+          if (this.subscriptions.admins.size > 0) this.#scheduleBookChanged();
           break;
         default:
           event satisfies never;
@@ -176,10 +173,10 @@ export class Broadcaster implements MachineListener {
 
   #addPersonal(item: PersonalItem): void {
     this.feed.addPersonal(item);
-    if (this.sessions.size > 0) this.#tellPersonal(item);
+    if (this.sessions.size > 0) this.#routePersonal(item);
   }
 
-  /** A snapshot took the book's place: nobody knows what was missed, so everybody gets the new state. */
+  /** A snapshot replaced the book. Events are missing, so every client gets the new state. */
   onRestored(index: number): void {
     this.feed.reset(index);
     this.#conflation.reset();
@@ -194,7 +191,7 @@ export class Broadcaster implements MachineListener {
     }
   }
 
-  #tellPublic(items: readonly PublicItem[]): void {
+  #broadcastPublic(items: readonly PublicItem[]): void {
     for (const item of items) {
       if (!this.#isFollowed(item)) continue;
       const { index, event } = item;
@@ -216,16 +213,14 @@ export class Broadcaster implements MachineListener {
     return event.type !== "gameCreated" && subscriptions.ofGame(event.gameId).size > 0;
   }
 
-  /**
-   * Tells the user's sessions what still waits for them: to be called before one begins or ceases to speak for the user.
-   */
+  /** Sends the user's pending messages. Call it before a session of that user signs in or out. */
   catchUp(id: string): void {
     this.#news.catchUp(id);
   }
 
-  #tellPersonal(item: PersonalItem): void {
+  #routePersonal(item: PersonalItem): void {
     const { event } = item;
-    if (this.subscriptions.betWatchers.size > 0 && "bet" in event) this.#tellWatchers(event);
+    if (this.subscriptions.betWatchers.size > 0 && "bet" in event) this.#notifyWatchers(event);
     this.#news.catchUp(item.event.userId);
     this.#sendPersonal(item);
   }
@@ -237,7 +232,7 @@ export class Broadcaster implements MachineListener {
     for (const session of sessions) session.tell(text);
   }
 
-  #tellBookSoon(): void {
+  #scheduleBookChanged(): void {
     this.#bookTimer ??= this.#clock.after(BOOK_INTERVAL_MS, () => {
       this.#bookTimer = undefined;
       const { gateway, machine } = this.#services;
@@ -246,7 +241,7 @@ export class Broadcaster implements MachineListener {
     });
   }
 
-  #tellWatchers({ type, bet }: BetPlaced | BetSettled): void {
+  #notifyWatchers({ type, bet }: BetPlaced | BetSettled): void {
     for (const { watch } of this.subscriptions.betWatchers) {
       if (type === "betPlaced") watch.take(bet);
       else watch.end(bet);
@@ -258,7 +253,7 @@ export class Broadcaster implements MachineListener {
     });
   }
 
-  #tellFigures(): void {
+  #broadcastFigures(): void {
     const { clusterWatchers } = this.subscriptions;
     if (clusterWatchers.size === 0) return;
     const texts = [
@@ -270,19 +265,19 @@ export class Broadcaster implements MachineListener {
 
   #watchCluster(): void {
     this.#clusterTimer = this.#clock.after(CLUSTER_INTERVAL_MS, () => {
-      this.#tellCluster();
-      this.#tellFigures();
+      this.#broadcastCluster();
+      this.#broadcastFigures();
       this.#watchCluster();
     });
   }
 
-  #tellCluster(): void {
+  #broadcastCluster(): void {
     const cluster = clusterNow(this.#services);
     const seen = cluster.nodes.map(({ nodeId, role, reachable }) => `${nodeId} ${role} ${reachable}`);
-    const told = [cluster.leader, cluster.term, ...seen].join("|");
-    if (told === this.#clusterTold) return;
-    const isFirst = this.#clusterTold === undefined;
-    this.#clusterTold = told;
+    const state = [cluster.leader, cluster.term, ...seen].join("|");
+    if (state === this.#lastClusterState) return;
+    const isFirst = this.#lastClusterState === undefined;
+    this.#lastClusterState = state;
     if (isFirst || this.sessions.size === 0) return;
     const text = clusterChangedText(cluster);
     for (const session of this.sessions) session.tell(text);

@@ -2,13 +2,13 @@
 // out of order.
 import type { PublicItem } from "../replication/feed/event-feed.ts";
 
-/** Between two sendings of what is held back: not more than 20 in any second, whatever the timers do. */
+/** Keeps to 20 messages a second, even with inexact timers. */
 const INTERVAL_MS = 52;
 
 export interface ConflationClock {
   /** Milliseconds, monotonic. */
   now(): number;
-  /** Calls back once, not before that many milliseconds; returns how to call it off. */
+  /** Calls back once, after at least that many milliseconds. Returns a function that cancels it. */
   after(ms: number, then: () => void): () => void;
 }
 

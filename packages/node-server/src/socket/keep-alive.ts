@@ -1,12 +1,16 @@
-// Connections whose other end is gone without a word are found by silence: pinged first, then cut.
+// Finds dead connections: a silent one is pinged, then cut.
 import type { Session } from "./session.ts";
 
 const PING_AFTER_MS = 25_000;
-/** Two pings in vain and some. */
+/** A little longer than two unanswered pings. */
 const IDLE_MS_MAX = 60_000;
 const LOOK_EVERY_MS = 5_000;
 
-/** One look at all sessions. @param now monotonic milliseconds */
+/**
+ * Checks all sessions once.
+ *
+ * @param now monotonic milliseconds
+ */
 export function keepAlive(sessions: Iterable<Session>, now: number): void {
   for (const session of sessions) {
     const silence = now - session.lastHeardAt;

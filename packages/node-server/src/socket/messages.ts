@@ -1,4 +1,4 @@
-// What a node says over the WebSocket, as text. A message for many is made once, not once a client.
+// Encodes a node's WebSocket messages. A broadcast is encoded once for all clients.
 import {
   type BetView,
   type Book,
@@ -57,7 +57,7 @@ export function publicText({ index, event, game, fixture }: PublicItem): string 
   }
 }
 
-/** A message of a personal stream; the book tells the labels of a bet's game. */
+/** A message of a personal stream. Labels come from the book. */
 export function personalText({ index, event, requestId, odds }: PersonalItem, book: Book): string {
   switch (event.type) {
     case "betPlaced": {
@@ -109,7 +109,7 @@ export function betGame(id: GameId, book: Book, odds?: PersonalItem["odds"]): Be
   return odds === undefined ? betGameAnswer(game) : betGameAt(odds, game);
 }
 
-/** The same message as one that the client may have missed, so that a page neither flashes nor toasts it. */
+/** Marks a message as a replay, so that a page does not announce it as news. */
 export function asReplay(text: string): string {
   return `${text.slice(0, -1)},"replay":true}`;
 }

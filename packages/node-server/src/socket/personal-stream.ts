@@ -7,13 +7,10 @@ import { asReplay, personalText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { Session, SessionContext } from "./session.ts";
 
-/** What `setTimeout` takes. */
+/** The longest delay of `setTimeout`. */
 const TIMER_MS_MAX = 2_147_483_647;
 
-/**
- * Pages of 200 open bets in a snapshot, the newest; some 250 KB. Who has more, or some behind tens of thousands of others,
- * reads them as a list, page by page.
- */
+/** A snapshot has this many pages of 200 open bets, about 250 KB. Clients read further ones over REST. */
 const OPEN_BETS_PAGES_MAX = 5;
 
 export class PersonalStream {
@@ -29,28 +26,28 @@ export class PersonalStream {
     this.#context = context;
   }
 
-  /** Whom the connection speaks for now. */
+  /** The signed-in user. */
   get identity(): Identity | undefined {
     return this.#identity;
   }
 
   /**
-   * Begins, in place of what was before.
+   * Starts the stream, and ends any previous one.
    *
-   * @param from the last personal index that the client has seen, where it wants what it missed
+   * @param from the last personal index that the client has seen, if it wants a replay
    */
   begin(identity: Identity, from: number | undefined): void {
     const { services, broadcaster, now } = this.#context;
     const { userId, role, expiresAt } = identity;
     if (this.#identity !== undefined) broadcaster.catchUp(this.#identity.userId);
     this.stop();
-    // From here on, what waits for the user's other connections is in what this one is given to begin with.
+    // Flush pending messages to the user's other connections. This one gets them in its replay or snapshot.
     broadcaster.catchUp(userId);
     this.#identity = identity;
     const index = services.gateway.index;
     this.#outbox.send(JSON.stringify({ type: "authenticated", userId, role, index }));
     if (from !== undefined) this.#resume(userId, from, index);
-    // Too slow for that, and let go.
+    // The client was too slow, and is disconnected.
     if (!this.#outbox.isOpen) return;
     broadcaster.subscriptions.identify(this.#session, userId, role === "admin");
     const left = Math.min(Math.max(0, expiresAt - now()), TIMER_MS_MAX);
@@ -87,7 +84,7 @@ export class PersonalStream {
     );
   }
 
-  /** The client gets the user's new state, in place of what happened. */
+  /** Sends a snapshot instead of single events. */
   startOver(): void {
     if (this.#identity === undefined) return;
     const index = this.#context.services.gateway.index;

@@ -16,7 +16,7 @@ export class PublicStream {
   #following: Games | undefined;
   /** If not, snapshots are empty: they only signal that the client must read its lists again. */
   #wantsSnapshot = true;
-  /** What has this index or a lower one is in the snapshot or replay that the client was given. */
+  /** Events up to this index are in the client's snapshot or replay. */
   floor = 0;
 
   constructor(session: Session, outbox: Outbox, context: SessionContext) {
@@ -59,7 +59,7 @@ export class PublicStream {
   }
 }
 
-/** Followers of some games hear nothing of the others, nor of new ones. */
+/** Followers of some games get only those games, and all fixtures. */
 function replay(games: Games, missed: readonly PublicItem[]): LongAnswer {
   const wanted = typeof games === "string" ? undefined : new Set(games);
   const items = missed.filter(

@@ -21,7 +21,7 @@ import type { ConnectionListener, SocketConnection } from "./socket-server.ts";
 
 /** Larger messages are answered with an error: no message of ours comes near. */
 const MESSAGE_BYTES_MAX = 16_384;
-/** So many bad messages on one connection and it is closed: its program is broken, or hostile. */
+/** This many bad messages close the connection. */
 const STRIKES_MAX = 10;
 /** Messages that wait while a token is verified. */
 const QUEUE_MAX = 1_024;
@@ -49,12 +49,12 @@ export class Session implements ConnectionListener {
   readonly #personal: PersonalStream;
   readonly #bets: BetDesk;
   readonly watch: Watch;
-  /** Takes one of what the connection may ask of subscribing and authenticating; throws where nothing is left. */
+  /** Charges the connection's limit on subscribing and authenticating. Throws if it is used up. */
   readonly #takeAsk: () => void;
   /** While a token is verified, what came after it waits: messages take effect in the order they were sent. */
   #queue: ClientMessage[] | undefined;
   #strikes = 0;
-  /** When the client was last heard of, in monotonic milliseconds; looked at by the keeper of idle connections. */
+  /** When the client last sent something, in monotonic milliseconds. See keep-alive.ts. */
   lastHeardAt: number;
 
   constructor(connection: SocketConnection, context: SessionContext) {
@@ -86,7 +86,7 @@ export class Session implements ConnectionListener {
     return this.#outbox.unreadBytes;
   }
 
-  // What the connection says.
+  // Events of the connection.
 
   onAlive(): void {
     this.lastHeardAt = performance.now();
@@ -145,10 +145,10 @@ export class Session implements ConnectionListener {
     this.#outbox.close(INTERNAL_FAILURE, "the node failed");
   }
 
-  // What the client asks.
+  // Requests of the client.
 
   #take(message: ClientMessage): void {
-    // Of a connection that has closed meanwhile nobody would ever end what is begun now.
+    // Nothing would clean up a stream that starts after the connection has closed.
     if (!this.#outbox.isOpen) return;
     if (this.#queue === undefined) this.#obey(message);
     else if (this.#queue.length < QUEUE_MAX) this.#queue.push(message);
@@ -235,7 +235,7 @@ export class Session implements ConnectionListener {
     this.tell(errorText(code, detail));
   }
 
-  // What the broadcaster and the keeper of idle connections do.
+  // Calls from the broadcaster and keep-alive.
 
   tell(message: string | Uint8Array): void {
     this.#outbox.send(message);
@@ -256,7 +256,7 @@ export class Session implements ConnectionListener {
     this.#personal.startOver();
   }
 
-  /** The token behind the personal stream may have been called back; if so the stream ends, as when a token ends. */
+  /** Ends the personal stream if its token was revoked. */
   revoke(): void {
     this.#personal.revoke();
   }

@@ -1,12 +1,12 @@
-// Tells the users who are connected here what a settlement was to them. A game may have a million bets and a node
-// thousands of users: they are told in slices, but each before anything that happened to them later.
+// Sends each connected user their part of a settlement. The work is done in slices, because a game can have a million
+// bets. A user always gets it before any later event.
 import type { BalanceChanged, BetSettled, BetsSettled } from "@quorumbook/betting-core";
 import { personalItemsOf, type PersonalItem } from "../replication/feed/event-feed.ts";
 import type { ConflationClock } from "./conflation.ts";
 
-/** The loop is held up no longer than this at a time, in milliseconds, but for one user with a thousand bets or more. */
+/** The longest slice, in milliseconds. Only a user with thousands of bets exceeds it. */
 const SLICE_MS = 4;
-/** As much is left to everything else. */
+/** The pause between slices. */
 const PAUSE_MS = 4;
 
 /** All that one entry settled. Facts settle many games, and each user gets the balance once. */
@@ -18,21 +18,21 @@ export interface SettledEntry {
 export interface NewsSource {
   /** Whether the user is connected here. */
   isHere(userId: string): boolean;
-  /** Undefined where the user has too many bets in it to be told of each. */
+  /** Undefined if the user has too many bets for single messages. */
   settledFor(userId: string, settlement: SettledEntry): readonly (BetSettled | BalanceChanged)[] | undefined;
   tell(item: PersonalItem): void;
-  /** Gives the user a new state, in place of what happened. */
+  /** Sends a snapshot instead of single events. */
   startOver(userId: string): void;
   onError(error: unknown): void;
 }
 
 interface Waiting {
   readonly settlement: SettledEntry;
-  /** Who was connected when it happened. */
+  /** The users who were connected at the time. */
   readonly users: readonly string[];
-  /** The first of them who has not had a turn. */
+  /** The position of the next user. */
   next: number;
-  /** Who was told out of turn, or came later and got it otherwise. */
+  /** Users who already have it. */
   readonly served: Set<string>;
 }
 
@@ -48,15 +48,15 @@ export class SettlementNews {
     this.#clock = clock;
   }
 
-  /** Begins to tell those users; where they are few, they are told on return. */
+  /** Starts to notify the users. A few are notified before it returns. */
   add(settlement: SettledEntry, users: Iterable<string>): void {
     this.#waiting.push({ settlement, users: [...users], next: 0, served: new Set() });
     if (this.#cancel === undefined) this.#work();
   }
 
   /**
-   * Tells the user all that waits. To be called before the user is told anything else, and before a connection begins or
-   * ceases to speak for the user: one that begins gets what came before in another way.
+   * Sends the user's pending settlements. Call it before any other message to the user, and before one of their
+   * connections signs in or out.
    */
   catchUp(userId: string): void {
     for (const waiting of this.#waiting) this.#serve(waiting, userId);

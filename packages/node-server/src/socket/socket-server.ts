@@ -1,4 +1,4 @@
-// WebSockets as a port: what sessions need from whatever carries their messages.
+// The interface between sessions and a WebSocket library.
 
 export type FragmentPosition = "first" | "middle" | "last";
 
@@ -13,13 +13,13 @@ export interface SocketConnection {
   /** Bytes that were queued and have not left the process. */
   readonly bufferedBytes: number;
   ping(): void;
-  /** Sends a close frame behind what is queued; the listener may be told at once that this was the end. */
+  /** Sends a close frame after the queued messages. The listener may be called at once. */
   close(code: number, reason: string): void;
   /** Cuts the connection at once. */
   terminate(): void;
 }
 
-/** What a session hears of its connection. The implementer calls these one at a time, in order of arrival. */
+/** Events of a connection, delivered one at a time in order of arrival. */
 export interface ConnectionListener {
   onText(text: string, bytes: number): void;
   /** A binary message: there are none in this interface. */
@@ -30,7 +30,7 @@ export interface ConnectionListener {
   onClose(): void;
 }
 
-/** Who asks for a connection. */
+/** A request for a connection. */
 export interface Handshake {
   /** The other end of the connection. */
   readonly peer: string | undefined;
@@ -39,28 +39,27 @@ export interface Handshake {
   readonly host: string | undefined;
 }
 
-/** An answer in HTTP to who gets no connection. */
+/** The HTTP answer to a refused upgrade. */
 export interface HandshakeAnswer {
   readonly status: number;
-  /** Name and value in turn. */
+  /** Alternating names and values. */
   readonly headers: readonly string[];
   readonly body: string;
 }
 
-/** Why a server that is there gives no connection: it is at its end, or there is nothing at the address. */
+/** Why the server refuses: it is stopping, or the path is wrong. */
 export type NoSocket = "stopping" | "elsewhere";
 
 /** Asked before each upgrade. */
 export interface SocketGate {
-  /** @returns what is to be called once, when the connection is gone; or the answer to who is to have none */
+  /** @returns a function to call once when the connection ends, or the refusal */
   admit(handshake: Handshake): (() => void) | HandshakeAnswer;
   refuse(reason: NoSocket): HandshakeAnswer;
 }
 
 /**
- * Accepts connections on `/ws` of the node's HTTP port. The implementer refuses before the upgrade other paths and whom
- * the {@link SocketGate} does not admit, checks UTF-8, answers pings, and ends a connection with a message above
- * {@link FRAME_BYTES_MAX} (1009, or without a word).
+ * Accepts connections on `/ws`. An implementation refuses other paths and clients that the {@link SocketGate} refuses.
+ * It checks UTF-8, answers pings, and ends a connection after a message above {@link FRAME_BYTES_MAX}.
  */
 export interface SocketServer {
   /** To be called once, before the first connection. */

@@ -1,4 +1,4 @@
-// Who hears what: sessions by the games they follow, and by the user they speak for.
+// Sessions, indexed by the games that they follow and by their user.
 
 const NOBODY: ReadonlySet<never> = new Set();
 
@@ -75,7 +75,7 @@ export class Subscriptions<Session> {
     return this.#byGame.get(gameId) ?? NOBODY;
   }
 
-  /** Users for whom some session speaks. */
+  /** Users with a session. */
   get users(): Iterable<string> {
     return this.#byUser.keys();
   }

@@ -34,7 +34,7 @@ export class UwsSocketServer implements SocketServer {
       maxPayloadLength: FRAME_BYTES_MAX,
       idleTimeout: IDLE_S_MAX,
       sendPingsAutomatically: false,
-      // Who reads too slowly is let go by its session: none of its messages is dropped before.
+      // Sessions disconnect slow clients, so the library must not drop messages.
       maxBackpressure: 0,
       upgrade: (response, request, context) => {
         const refuse = ({ status, headers, body }: HandshakeAnswer): void => {
@@ -109,7 +109,7 @@ export class UwsSocketServer implements SocketServer {
 
   async close(code: number, reason: string): Promise<void> {
     this.#isClosing = true;
-    // The library takes each as closed at once, and sees to the close frame itself.
+    // The library treats each as closed at once, and sends the close frame itself.
     for (const connection of this.#connections) connection.close(code, reason);
   }
 }
@@ -165,8 +165,8 @@ class UwsConnection implements SocketConnection {
   }
 
   /**
-   * The library forgets a connection once it is to end, and would keep what such a client has not read for as long as that
-   * reads a little of it. So the end waits until all is read, and `terminate` can still cut it.
+   * After `end`, the library keeps unread data as long as the client reads a little, and we cannot cut it. So `end`
+   * waits until all is read.
    */
   close(code: number, reason: string): void {
     this.#flush();

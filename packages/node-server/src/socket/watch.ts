@@ -1,5 +1,4 @@
-// What the house watches over a connection beside its streams: bets as they are taken, for admins; figures of the
-// cluster, for operators. Nothing of it is resumed: it is the moment that counts.
+// Live views: bets for admins, and figures of the cluster for operators. They are not replayed.
 import type { BetView } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { WatchMessage } from "../contract/socket-messages.ts";
@@ -10,7 +9,7 @@ import type { PersonalStream } from "./personal-stream.ts";
 
 /** Bets in one message: more than a person reads between two of them. */
 const BETS_MAX = 20;
-/** Bets in one message that ended meanwhile; of more, the newest are told. */
+/** Ended bets in one message. Older ones are dropped. */
 const ENDED_MAX = 40;
 
 const MAY_WATCH = {
@@ -34,9 +33,9 @@ export class Watch {
   }
 
   /**
-   * Watches this from now on, in place of what was watched before.
+   * Replaces the previous watch.
    *
-   * @throws ProblemError `forbidden` where the token's role may not
+   * @throws ProblemError `forbidden` if the role does not allow it
    */
   begin({ bets, cluster }: WatchMessage): void {
     if (bets !== undefined && !this.#may("bets")) throw forbidden("bets");
@@ -58,7 +57,7 @@ export class Watch {
     return this.#wanted.cluster === true;
   }
 
-  /** A bet was taken: kept for the next message, if it is one that is watched for. */
+  /** Keeps a new bet for the next message, if it matches the filter. */
   take(bet: BetView): void {
     if (!this.#isWatched(bet)) return;
     this.#taken.push(bet);
@@ -67,7 +66,7 @@ export class Watch {
     this.#left += 1;
   }
 
-  /** A bet ended by itself, voided or sold: kept for the next message, if it is one that is watched for. */
+  /** Keeps a voided or sold bet for the next message, if it matches the filter. */
   end(bet: BetView): void {
     if (!this.#isWatched(bet)) return;
     this.#ended.push({ id: bet.id, status: bet.status });
@@ -75,8 +74,7 @@ export class Watch {
   }
 
   /**
-   * Tells of the bets since the last time. A token that has ended tells nothing, until there is a new one: bets that
-   * were taken meanwhile are missed, what became of those that were told is not.
+   * Sends the bets since the last message. While the token is expired, new bets are dropped and ended ones are kept.
    */
   tellBets(index: number): void {
     const [taken, left] = [this.#taken, this.#left];

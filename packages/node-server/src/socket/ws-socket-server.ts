@@ -12,7 +12,7 @@ import {
   type SocketServer,
 } from "./socket-server.ts";
 
-/** Who has not answered our close frame by then is cut off. */
+/** A client that has not answered the close frame by then is cut off. */
 const CLOSE_MS_MAX = 2_000;
 
 export class WsSocketServer implements SocketServer {

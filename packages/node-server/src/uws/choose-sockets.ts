@@ -1,4 +1,4 @@
-// Which of the two carries this node's REST and WebSocket, and why.
+// Chooses the server library for REST and WebSocket.
 import { ConfigError } from "@quorumbook/server-kit";
 import type { SocketChoice } from "../config.ts";
 import { loadUws, UwsUnavailableError } from "./load-uws.ts";
@@ -12,7 +12,7 @@ export interface ChosenSockets {
   readonly why: string;
 }
 
-/** @throws ConfigError where uWebSockets.js was asked for and cannot be had */
+/** @throws ConfigError if uWebSockets.js is required but cannot be loaded */
 export function chooseSockets(choice: SocketChoice, load = loadUws): ChosenSockets {
   if (choice === "ws") return { uws: undefined, sockets: "ws", why: "QUORUMBOOK_SOCKETS says so" };
   try {

@@ -3,9 +3,9 @@
 import { createRequire } from "node:module";
 import type { UwsModule } from "./uws-module.ts";
 
-/** The largest request head that is read, so that what exceeds our own limit can be told so in due form. */
+/** Above our own limit, so that an oversized head gets a proper refusal. */
 const HEAD_BYTES_MAX = 65_536;
-/** The module's switch against naming itself in every answer. */
+/** Stops the module from adding its name to every answer. */
 const SAY_NO_NAME = "999999990007";
 
 /** It is not there, or this machine cannot run it; the message says why. */

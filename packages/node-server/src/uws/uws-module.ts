@@ -1,5 +1,4 @@
-// uWebSockets.js as far as it is used here. Its package is an optional one, so that nothing can be imported from it, not
-// even its types.
+// The part of uWebSockets.js that we use. The package is optional, so its types cannot be imported.
 
 export interface UwsModule {
   App(): UwsApp;

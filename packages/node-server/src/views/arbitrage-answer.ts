@@ -9,7 +9,7 @@ import type { ExposureAnswer } from "../contract/answers.ts";
 
 type ArbitrageAnswer = NonNullable<ExposureAnswer["arbitrage"]>;
 
-// The search takes milliseconds and pages ask often; a game's terms never change, and go with it. Outcomes may.
+// Cached, because the search takes milliseconds. Terms never change, but outcomes can be withdrawn.
 const known = new WeakMap<Pricing, { readonly gone: number; readonly answer: ArbitrageAnswer | undefined }>();
 
 /** @returns undefined where bettors are not known to have a sure win */

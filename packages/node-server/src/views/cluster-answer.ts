@@ -3,7 +3,7 @@ import type { ClusterAnswer, NodeAnswer } from "../contract/answers.ts";
 import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
 import type { LogMember, LogStatus, ReplicatedLog } from "../replication/log/replicated-log.ts";
 
-/** What other nodes said of themselves, by node id. */
+/** The other nodes' reports, by node id. */
 export type PeerReports = ReadonlyMap<string, NodeAnswer>;
 
 /** A book that has not moved for so long (ms) is idle: its newest digest is the one all nodes have. */
@@ -40,7 +40,7 @@ export function clusterAnswer(log: ReplicatedLog, own: NodeAnswer, peers: PeerRe
   };
 }
 
-/** A member's row: what it said of itself, where it did, and what the log knows of it. */
+/** A member's row, from its own report and from the log. */
 function otherReport(member: LogMember, status: LogStatus, said: NodeAnswer | undefined): NodeAnswer {
   const reachable = said?.reachable ?? member.reachable;
   return {
@@ -55,7 +55,7 @@ function otherReport(member: LogMember, status: LogStatus, said: NodeAnswer | un
   };
 }
 
-/** What a node said of itself may be a second old: who leads is told by the log alone, so that there are never two. */
+/** Reports can be a second old. Only the log names the leader, so there are never two. */
 function roleOf({ nodeId, voter }: LogMember, { leader }: LogStatus, said?: NodeAnswer): NodeAnswer["role"] {
   if (nodeId === leader) return "leader";
   if (said === undefined) return voter ? "follower" : "learner";

@@ -1,10 +1,10 @@
-// Figures of all nodes, for operators: this node's own, and what the others last told.
+// Figures of all nodes, for operators.
 import { type CommitTimes, percentilesOf } from "../commit-times.ts";
 import type { ClusterFiguresAnswer, FiguresReport, NodeFiguresAnswer } from "../contract/answers.ts";
 import type { LogStatus } from "../replication/log/replicated-log.ts";
 import { VERSION } from "../version.ts";
 
-/** What another node said of itself, and how long ago. */
+/** Another node's report, and its age. */
 export interface HeardFigures {
   readonly report: FiguresReport;
   readonly agoMs: number;
@@ -41,7 +41,7 @@ export function clusterFigures(
   return { commitMs: percentilesOf(current.map(({ commits }) => commits)), nodes };
 }
 
-/** A node that has been silent for longer has not committed what it last told of. */
+/** Commit times from an older report are ignored. */
 const CURRENT_MS = 2_500;
 
 function isCurrent(agoMs: number): boolean {

@@ -21,7 +21,7 @@ export function gameAnswer(game: GameView): GameAnswer {
     createdAt: timeToWire(game.createdAt),
     ...(game.closedAt === undefined ? {} : { closedAt: timeToWire(game.closedAt) }),
     ...(game.settledAt === undefined ? {} : { settledAt: timeToWire(game.settledAt) }),
-    // Told where it means something to a bettor: his stake moves its own price, or the odds are but an estimate.
+    // Other strategies matter to bettors: a stake may move its own price, or the odds may be an estimate.
     ...(game.pricing.strategy === DEFAULT_PRICING.strategy ? {} : { strategy: game.pricing.strategy }),
     ...marketFields(game),
   };
@@ -49,7 +49,7 @@ function marketFields({
   };
 }
 
-/** What came out, in games and in the message of a settlement. */
+/** The result, for games and for `gameSettled`. */
 export function resultAnswer({ winner, winners, push, grades }: ResultKeys) {
   return {
     ...(winner === undefined ? {} : { winner }),

@@ -23,7 +23,7 @@ export function limitsToWire({ deposit, stake, loss, excludedUntil }: Limits): L
   };
 }
 
-/** @throws ProblemError `invalid_request` where `excludedUntil` is no time */
+/** @throws ProblemError `invalid_request` if `excludedUntil` is not a time */
 export function limitsFromWire(request: LimitsRequest): Limits {
   const limits = {
     deposit: windows(request.deposit),

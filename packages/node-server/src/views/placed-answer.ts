@@ -1,4 +1,4 @@
-// What the bettor is told of a bet that was taken.
+// The answer to an accepted bet.
 import type { AcceptedOutcome, Book } from "@quorumbook/betting-core";
 import type { PlacedAnswer } from "../contract/answers.ts";
 import { betAnswer } from "./bet-answer.ts";

@@ -130,7 +130,7 @@ export function rejectionProblem(rejection: Rejection): Refusal {
     case "margin_exceeded":
       return {
         code,
-        detail: `The game could then cost ${rejection.excess} more than the house bears.`,
+        detail: `The game could then cost ${rejection.excess} more than its margin. Send force to accept that.`,
         facts: { excess: rejection.excess },
       };
     case "outcome_withdrawn":
@@ -146,7 +146,7 @@ export function rejectionProblem(rejection: Rejection): Refusal {
         facts: { betStatus: rejection.betStatus },
       };
     case "no_cash_out":
-      return { code, detail: "Bets on the other outcomes that pay as much cannot be had at present." };
+      return { code, detail: "This bet cannot be cashed out at the moment." };
     case "price_changed":
       return {
         code,
@@ -154,15 +154,15 @@ export function rejectionProblem(rejection: Rejection): Refusal {
         facts: { currentPrice: rejection.currentPrice },
       };
     case "drawn_game":
-      return { code, detail: "The result of the game comes from its draw, and from nobody's choice." };
+      return { code, detail: "This game is decided by its draw. It cannot be changed by hand." };
     case "unknown_seed":
-      return { code, detail: "No commitment of the game is of that seed." };
+      return { code, detail: "The seed matches none of the game's commitments." };
     case "reveal_too_late": {
       const revealBy = timeToWire(rejection.revealBy);
-      return { code, detail: `Seeds were to be revealed by ${revealBy}.`, facts: { revealBy } };
+      return { code, detail: `The time to reveal seeds ended at ${revealBy}.`, facts: { revealBy } };
     }
     case "invalid_request": {
-      // The book names a field as its own code would; clients get a JSON pointer, as for every other field.
+      // The book names fields with dots. Clients get a JSON pointer.
       const path = `/${rejection.path.replaceAll(".", "/")}`;
       const { message } = rejection;
       return { code, detail: `${path} ${message}`, facts: { errors: [{ path, message }] } };

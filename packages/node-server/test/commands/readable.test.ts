@@ -79,7 +79,7 @@ function orRefused<Made>(make: () => Made): Made | undefined {
   }
 }
 
-describe("a command that a request became", () => {
+describe("a command from a request", () => {
   const games = compileGuard(GameBody);
   const bets = compileGuard(BetBody);
   const limit = compileGuard(LimitsBody);

@@ -39,7 +39,7 @@ describe("odds on the wire", () => {
     null,
     [2],
     true,
-  ])("are refused where they are no odds: %s", (value) => {
+  ])("are refused if invalid: %s", (value) => {
     expect(oddsFromWire(value)).toBeUndefined();
   });
 

@@ -35,7 +35,7 @@ describe("times on the wire", () => {
     "1969-12-31T23:59:59Z",
     "tomorrow",
     "",
-  ])("are refused where they are none: %s", (text) => {
+  ])("are refused if invalid: %s", (text) => {
     expect(timeFromWire(text)).toBeUndefined();
   });
 });

@@ -8,7 +8,7 @@ describe("without uWebSockets.js", () => {
     throw new UwsUnavailableError("it is not installed");
   };
 
-  it("Node's own server and ws carry the node, and the log is told why", () => {
+  it("the node uses Node's own server and ws, and logs why", () => {
     expect(chooseSockets("auto", missing)).toEqual({
       uws: undefined,
       sockets: "ws",
@@ -16,7 +16,7 @@ describe("without uWebSockets.js", () => {
     });
   });
 
-  it("a node that was told to use it does not start", () => {
+  it("a node that requires it does not start", () => {
     expect(() => chooseSockets("uws", missing)).toThrow(
       new ConfigError("QUORUMBOOK_SOCKETS", "uWebSockets.js cannot be loaded: it is not installed"),
     );

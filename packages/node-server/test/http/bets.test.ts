@@ -260,7 +260,7 @@ describe("a bet that an admin voids", () => {
     expectProblem(await node.post(`/api/admin/bets/${id}/void`, mistaken, admin), 404, "bet_not_found");
   });
 
-  it("stays where others were taken on the strength of its stake, unless it is forced", async () => {
+  it("is refused without force if its stake covers other bets", async () => {
     const gameId = await node.openGame(["Home", "Away"], { pricing: { commissionBp: 0 } });
     const bet = (outcome: string, stake: number, as: string) =>
       node.post("/api/bets", { gameId, outcome, stake, odds: 1.01, accept: "any" }, { as });

@@ -38,7 +38,7 @@ describe("an operator", () => {
     { nodeId: "node4", address: "127.0.0.1" },
     { nodeId: "node4", address: "127.0.0.1:123456" },
     { nodeId: "node4" },
-  ])("is told of a malformed learner: %o", async (body) => {
+  ])("cannot add a malformed learner: %o", async (body) => {
     expectProblem(await node.post("/api/cluster/learners", body, op), 400, "invalid_request");
   });
 
@@ -57,7 +57,7 @@ describe("an operator", () => {
     expectProblem(await node.post("/api/cluster/leader", { nodeId: "node9" }, op), 409, "membership_invalid");
   });
 
-  it("makes the book a version that every program knows, and no other", async () => {
+  it("raises the book only to a version that all programs support", async () => {
     expect((await node.post("/api/cluster/version", { version: 1 }, op)).body["leader"]).toBe("node1");
     expectProblem(await node.post("/api/cluster/version", { version: 3 }, op), 409, "membership_invalid");
     for (const version of [0, 1.5, "1", 1e9]) {
@@ -70,14 +70,14 @@ describe("an operator", () => {
     ["not_caught_up", "1"],
     ["transfer_failed", "1"],
     ["membership_invalid", undefined],
-  ] as const)("is told of %s, and whether to try again", async (code, retryAfter) => {
+  ] as const)("gets %s with advice on retrying", async (code, retryAfter) => {
     node.log.failNext({ code });
     const answer = await node.post("/api/cluster/leader", { nodeId: "node1" }, op);
     expectProblem(answer, 409, code);
     expect(answer.headers["retry-after"]).toBe(retryAfter);
   });
 
-  it("is not told to repeat with a key what no book remembers", async () => {
+  it("is not advised to repeat with a key, which has no effect here", async () => {
     node.log.failNext({ code: "outcome_unknown" });
     const answer = await node.post("/api/cluster/learners", learner, op);
     expectProblem(answer, 503, "outcome_unknown");

@@ -95,7 +95,7 @@ describe("a drawn game", () => {
 });
 
 describe("a game without a draw", () => {
-  it("has none to show, and is settled by an admin as ever", async () => {
+  it("has no draw to show, and is settled by an admin", async () => {
     const id = await node.openGame(["Red", "Black"], { category: "virtual" });
     expectProblem(await node.get(`/api/games/${id}/draw`), 404, "not_found");
     expectProblem(await node.get("/api/games/99/draw"), 404, "game_not_found");

@@ -57,7 +57,7 @@ describe("opening a game", () => {
     expect(answer.bookIndex).toBeGreaterThanOrEqual(answer.commandIndex ?? Number.NaN);
   });
 
-  it("can be put right under the same key where it was malformed, also where only the book could tell", async () => {
+  it("can be corrected under the same key after invalid_request, also from the book", async () => {
     const key = freshKey();
     const game = { question: "Rain?", category: "real", outcomes: ["Yes", "No"] };
     const late = { ...game, closesAt: "2026-11-22T11:00:00Z" };
@@ -122,7 +122,7 @@ describe("opening a game", () => {
     },
   );
 
-  it("refuses a chance of nothing to a market maker, before the log", async () => {
+  it("refuses a zero chance for a market maker, before the log", async () => {
     const pricing = { strategy: "lmsr", prior: [10_000, 0] };
     const body = { question: "Q", category: "real", outcomes: ["a", "b"], pricing };
     const before = node.digest();
@@ -199,14 +199,14 @@ describe("reading games", () => {
     expectProblem(await node.get(`/api/games?${query}`), 400, "invalid_request");
   });
 
-  it("says game_not_found of an id that names none, and not_found of what is no id", async () => {
+  it("answers game_not_found for an unknown id, and not_found for a malformed one", async () => {
     expectProblem(await node.get("/api/games/4000000"), 404, "game_not_found");
     for (const id of ["0", "-1", "1.5", "x", "01", "1e2", "99999999999999999999", "%00", "constructor"]) {
       expectProblem(await node.get(`/api/games/${id}`), 404, "not_found");
     }
   });
 
-  it("tells how the odds moved", async () => {
+  it("shows the history of odds", async () => {
     const id = await node.openGame();
     await bet(id, "opt1", 100);
     await bet(id, "opt2", 100);
@@ -276,7 +276,7 @@ describe("the life of a game", () => {
     expect(balance.body["balance"]).toBe(10_000 - 1_000 + payout);
   });
 
-  it("can be settled anew with a reason", async () => {
+  it("can be resettled with a reason", async () => {
     const id = await node.openGame();
     await bet(id, "opt1", 1_000, "first");
     await bet(id, "opt2", 1_000, "second");
@@ -296,7 +296,7 @@ describe("the life of a game", () => {
     expect(same.status).toBe(200);
   });
 
-  it("may have several winners, or none, and says so wherever it says who won", async () => {
+  it("may have several winners or none, in every view of the result", async () => {
     const id = await node.openGame();
     const placed = await bet(id, "opt1", 1_000, "tied");
     const payout = (placed.body["bet"] as { potentialPayout: number }).potentialPayout;
@@ -374,7 +374,7 @@ describe("the life of a game", () => {
     );
   });
 
-  it("tells why it is suspended, until it is not", async () => {
+  it("shows the reason while it is suspended", async () => {
     const id = await node.openGame();
     const suspended = await node.post(`/api/games/${id}/suspend`, { reason: "a streaker" }, admin);
     conforms(GameAnswer, suspended.body);

@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => node.close());
 
-/** Every route, with a call of it that is in order but for the token. */
+/** Every route, with a valid request. */
 interface RouteCase {
   readonly method: string;
   readonly url: string;
@@ -131,7 +131,7 @@ describe("every route", () => {
   );
 
   it.each(ROUTES.filter(({ body }) => body !== undefined))(
-    "refuses bodies that are not what it takes: $method $url",
+    "refuses invalid bodies: $method $url",
     async ({ method, url, body }) => {
       const before = node.digest();
       const call = (more: object) => node.call(method, url, { as: "admin", key: freshKey(), ...more });
@@ -181,10 +181,13 @@ describe("every route", () => {
     },
   );
 
-  it.each(["/api/openapi.json", "/api/docs"])("is described, as the book is at no index: %s", async (url) => {
-    expect((await node.get(url)).status).toBe(200);
-    expectProblem(await node.get(`${url}?colour=blue`), 400, "invalid_request");
-  });
+  it.each(["/api/openapi.json", "/api/docs"])(
+    "has a description, which takes no parameters: %s",
+    async (url) => {
+      expect((await node.get(url)).status).toBe(200);
+      expectProblem(await node.get(`${url}?colour=blue`), 400, "invalid_request");
+    },
+  );
 
   it.each(ROUTES.filter(({ method, url }) => method === "GET" || url.endsWith("/preview")))(
     "reads linearizably where asked to, and says no_leader where that cannot be: $method $url",
@@ -319,7 +322,7 @@ describe("every answer", () => {
     expectProblem(await node.get(`/api/games/${"9".repeat(500)}`), 404, "not_found");
   });
 
-  it("tells nothing of what broke inside", async () => {
+  it("hides the details of internal errors", async () => {
     const broken = vi.spyOn(node.node.services.machine.book, "games").mockImplementation(() => {
       throw new Error("secret detail at /home/book");
     });
@@ -343,7 +346,7 @@ describe("the cluster", () => {
 });
 
 describe("a node's own routes", () => {
-  it("tell health, readiness, figures and state", async () => {
+  it("report health, readiness, metrics and status", async () => {
     expect((await node.get("/healthz")).body).toEqual({ status: "ok" });
     expect((await node.get("/readyz")).status).toBe(200);
     const metrics = await node.get("/metrics");
@@ -371,7 +374,7 @@ describe("a node's own routes", () => {
 });
 
 describe("a user who asks too much", () => {
-  it("is told to wait, and the book is not asked", async () => {
+  it("is rate-limited before the book", async () => {
     const strict = await startMemoryNode({ rateLimit: 0.002 });
     for (let asked = 0; asked < 4; asked += 1) {
       expect((await strict.get("/api/balance", { as: "ann" })).status).toBe(200);
@@ -389,7 +392,7 @@ describe("a user who asks too much", () => {
 describe("strangers at one address", () => {
   const from = (address: string) => ({ headers: { "x-forwarded-for": address } });
 
-  it("share a limit on public reads, which neither other addresses nor users feel", async () => {
+  it("share a limit on public reads that does not affect other addresses or users", async () => {
     const strict = await startMemoryNode({ rateLimit: 0.01 });
     await strict.get("/api/balance", { as: "ann" });
     const statuses: number[] = [];
@@ -398,7 +401,7 @@ describe("strangers at one address", () => {
     }
     expect(statuses.filter((status) => status === 200).length).toBeLessThan(15);
     expectProblem(await strict.get("/api/games", from("198.51.100.1")), 429, "rate_limited");
-    // What a client claims before the proxy's own word changes nothing.
+    // Addresses that the client adds to the header are ignored.
     expectProblem(await strict.get("/api/games", from("192.0.2.99, 198.51.100.1")), 429, "rate_limited");
     expect((await strict.get("/api/games", from("198.51.100.2"))).status).toBe(200);
     const ann = await strict.get("/api/balance", { as: "ann", ...from("198.51.100.1") });
@@ -406,7 +409,7 @@ describe("strangers at one address", () => {
     await strict.close();
   });
 
-  it("cannot have signatures checked without end", async () => {
+  it("have a limit on signature checks", async () => {
     const strict = await startMemoryNode({ rateLimit: 0.01 });
     const [header, claims] = (await strict.token("ann")).split(".");
     const codes: unknown[] = [];
@@ -425,7 +428,7 @@ describe("strangers at one address", () => {
 });
 
 describe("a request's id", () => {
-  it("is the one it came with, or a new one, and is told in every answer", async () => {
+  it("is the client's or a new one, and is in every answer", async () => {
     const given = await node.get("/api/games", { headers: { "x-request-id": "abc-123" } });
     expect(given.headers["x-request-id"]).toBe("abc-123");
     const made = await node.get("/api/nothing");

@@ -20,7 +20,7 @@ describe("a body", () => {
     ["objects", '{"b":', "}"],
     ["lists", "[", "]"],
     ["both", '[{"c":', "}]"],
-  ])("with %s within each other is taken up to a depth, and beyond it refused", (_, open, close) => {
+  ])("with nested %s is refused beyond a depth", (_, open, close) => {
     const levels = open.length === 1 || open === '{"b":' ? 1 : 2;
     const depth = Math.floor(31 / levels);
     expect(parse(nested(open, depth, "1", close))).toBeTypeOf("object");
@@ -41,7 +41,7 @@ describe("a body", () => {
     expect(parse(JSON.stringify({ list }))).toEqual({ list });
   });
 
-  test("that is no JSON is told from a deep one", () => {
+  test("that is not JSON gets another message than a deep one", () => {
     expect(refusal(`{"a":"${"[".repeat(1_100)}`)).toBe("invalid_request: The body is not JSON.");
     expect(refusal("]".repeat(1_100))).toBe("invalid_request: The body is not JSON.");
   });

@@ -35,7 +35,7 @@ describe("an account", () => {
     expect(node.log.status().lastIndex).toBe(before + 1);
   });
 
-  it("leaves the request undone, for sure, where it could not be opened for sure", async () => {
+  it("refuses the request safely if the outcome of opening it is unknown", async () => {
     for (const applied of [false, true]) {
       node.log.failNext({ code: "outcome_unknown", applied });
       const answer = await node.post("/api/deposits", { amount: 1 }, { as: `unlucky ${applied}` });
@@ -52,7 +52,7 @@ describe("an account", () => {
     expect(node.digest()).toBe(before);
   });
 
-  it("is not to be had without a token", async () => {
+  it("needs a token", async () => {
     for (const url of ["/api/balance", "/api/bets", "/api/bets/1", "/api/transactions", "/api/limits"]) {
       const answer = await node.get(url);
       expectProblem(answer, 401, "unauthenticated");
@@ -70,7 +70,7 @@ describe("an account", () => {
 });
 
 describe("deposits and withdrawals", () => {
-  it("move the balance and tell which entry did", async () => {
+  it("change the balance and name their entry", async () => {
     const deposit = await node.post("/api/deposits", { amount: 2_500 }, { as: "saver" });
     expect(deposit.status, deposit.text).toBe(201);
     conforms(BookedAnswer, deposit.body);
@@ -187,7 +187,7 @@ describe("limits", () => {
     { ...none, excludedUntil: 5 },
     { ...none, more: 1 },
     { ...none, loss: null },
-  ])("are refused where they are none: %j", async (body) => {
+  ])("are refused if invalid: %j", async (body) => {
     const before = node.digest();
     expectProblem(await node.call("PUT", "/api/limits", { as: "admin", body }), 400, "invalid_request");
     expect(node.digest()).toBe(before);
@@ -205,7 +205,7 @@ describe("the house's money", () => {
     expectProblem(await node.get("/api/admin/book"), 401, "unauthenticated");
   });
 
-  it("has a statement of its own, each movement with what it left", async () => {
+  it("has a statement with the balance after each movement", async () => {
     await node.openGame();
     const { body } = await node.get("/api/admin/statement?limit=3", admin);
     conforms(StatementPage, body);

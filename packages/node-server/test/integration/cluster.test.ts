@@ -27,7 +27,7 @@ async function openGame(node: NodeProcess): Promise<number> {
 }
 
 describe("three nodes", () => {
-  it("take a write anywhere and show it everywhere to who has seen its index", async () => {
+  it("take a write anywhere, and show it everywhere with Book-Min-Index", async () => {
     const { followers } = await cluster.roles();
     const [writer, reader] = [followers[0], followers[1]];
     if (writer === undefined || reader === undefined) throw new Error("no followers");
@@ -131,7 +131,7 @@ describe("three nodes", () => {
     await cluster.commonDigest();
   });
 
-  it("let a client go on at another node without a gap or a repeat", async () => {
+  it("let a client resume at another node without a gap or a repeat", async () => {
     const { leader, followers } = await cluster.roles();
     const [refuge] = followers;
     if (refuge === undefined) throw new Error("no follower");

@@ -1,4 +1,4 @@
-// Clients that are broken or mean, on raw sockets: the node answers in form, and goes on.
+// Broken and hostile clients on raw sockets. The node refuses them and keeps running.
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:net";
@@ -38,10 +38,10 @@ describe("a client that speaks no HTTP", () => {
       "length and chunks",
       "POST /api/bets HTTP/1.1\r\nhost: x\r\ncontent-length: 4\r\ntransfer-encoding: chunked\r\n\r\n0\r\n\r\n",
     ],
-  ])("is told so, in the form of every refusal where the carrier lets us: %s", async (what, bytes) => {
+  ])("is refused, with problem+json if the library allows it: %s", async (what, bytes) => {
     const answer = await raw(bytes);
     if (carrier() === "uws" && what !== "two lengths") {
-      // The library answers what it cannot read itself, closes the connection, and has no say in the wording.
+      // The library answers unreadable requests in its own words, and closes the connection.
       expect(answer).toMatch(/^HTTP\/1\.1 (?:400|505) [^]*connection: close/i);
       return;
     }
@@ -51,7 +51,7 @@ describe("a client that speaks no HTTP", () => {
     expect(answer).toContain('"code":"invalid_request"');
   });
 
-  it("has a method of its own: there is nothing for that, and the node goes on", async () => {
+  it("gets not_found for an unknown method", async () => {
     const answer = await raw("FOO /api/games HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n");
     expect(answer).toMatch(carrier() === "uws" ? /^HTTP\/1\.1 404 / : /^HTTP\/1\.1 400 /);
     expect((await node.get("/healthz")).status).toBe(200);
@@ -65,7 +65,7 @@ describe("a client that speaks no HTTP", () => {
 });
 
 describe("a body", () => {
-  it("of bytes that are no UTF-8 is refused", async () => {
+  it("that is not UTF-8 is refused", async () => {
     const token = await node.token("ann");
     await node.get("/api/balance", { as: "ann" });
     const before = node.digest();
@@ -84,14 +84,14 @@ describe("a body", () => {
     expect(node.digest()).toBe(before);
   });
 
-  it("that is too large is refused, also to whom sends all of it before reading", async () => {
+  it("that is too large is refused, also if the client sends all of it before reading", async () => {
     const token = await node.token("ann");
     for (const path of ["/api/bets", "/api/deposits"]) {
       expect(await statusesAfterBody(port, path, 3_000_000, token)).toEqual([413, 413]);
     }
   });
 
-  it("that comes late leaves the book as much time to decide as any", async () => {
+  it("that arrives late does not shorten the time for the commit", async () => {
     const gameId = await node.openGame();
     await node.get("/api/balance", { as: "ann" });
     const body = JSON.stringify({ gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" });
@@ -108,7 +108,7 @@ describe("a body", () => {
     expect(answer.toString()).toMatch(/^HTTP\/1\.1 201 /);
   });
 
-  it("that says one length and has another is not waited for without end", async () => {
+  it("that is shorter than its Content-Length times out", async () => {
     const token = await node.token("ann");
     const socket = connect(port, "127.0.0.1").resume();
     await once(socket, "connect");
@@ -144,12 +144,12 @@ describe("a client that breaks the WebSocket's rules", () => {
       Buffer.from([0x81, MASKED | 127, 0x7f, 255, 255, 255, 255, 255, 255, 255, 0, 0, 0, 0]),
     ],
     ["an end without a beginning", frame(0x80, MASKED | 2, Buffer.from("{}"))],
-  ])("is let go, and nobody else is: %s", async (what, bytes) => {
+  ])("is disconnected without affecting others: %s", async (what, bytes) => {
     const honest = await SocketClient.connect(port);
     const socket = connect(port, "127.0.0.1");
     socket.on("error", () => socket.destroy());
     socket.write(hello);
-    // Not before the answer: what comes with the request itself is nothing to one carrier, and frames to the other.
+    // Wait for the upgrade: one library drops early bytes, and the other reads them as frames.
     await once(socket, "data");
     socket.resume();
     socket.write(bytes);
@@ -161,7 +161,7 @@ describe("a client that breaks the WebSocket's rules", () => {
     await honest.close();
   });
 
-  it("is let go, whatever bytes come at random", async () => {
+  it("is disconnected after random bytes", async () => {
     const honest = await SocketClient.connect(port);
     for (let some = 0; some < 20; some += 1) {
       const connections = Array.from({ length: 20 }, async () => {
@@ -183,7 +183,7 @@ describe("a client that breaks the WebSocket's rules", () => {
 });
 
 describe("many at once", () => {
-  it("of connections that say nothing leave honest ones unharmed", async () => {
+  it("silent connections do not block other clients", async () => {
     const idle = await Promise.all(
       Array.from({ length: 300 }, async () => {
         const socket = connect(port, "127.0.0.1");

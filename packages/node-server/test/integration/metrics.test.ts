@@ -1,4 +1,4 @@
-// What the dashboard and the alerts ask for is what a node tells.
+// Nodes export every metric that the dashboard and the alerts use.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -44,7 +44,7 @@ async function flood(
 }
 
 describe("three nodes that are asked for more than they can do", () => {
-  it("say no early, keep their leader, and take each bet once when it is repeated", async () => {
+  it("refuse early, keep their leader, and take each repeated bet once", async () => {
     const { leader } = await cluster.roles();
     const { term } = await leader.cluster();
     const pricing = { margin: 100_000_000, virtualStake: 1_000_000_000 };
@@ -81,7 +81,7 @@ describe("three nodes that are asked for more than they can do", () => {
       refusedAtFirst ??= left.reduce((sum, { ids }) => sum + ids.length, 0);
     }
 
-    // Where the machine is too slow even for what was let in, some are told so, and repeating tells.
+    // On a slow machine some admitted bets time out. A repeat finds their outcome.
     codes.delete("outcome_unknown");
     expect(codes).toEqual(new Set(["overloaded"]));
     expect(refusedAtFirst).toBeGreaterThan(0);

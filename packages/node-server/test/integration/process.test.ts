@@ -1,4 +1,4 @@
-// The process itself: how it ends where it cannot begin.
+// How the process exits if it cannot start.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";

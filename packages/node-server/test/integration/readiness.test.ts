@@ -49,7 +49,7 @@ it("a node that has slept is not ready before it has caught up", async () => {
   }
   await slept;
   const first = sleeper.ask("GET", "/readyz");
-  // So that the question waits for the node, and not the node for the question.
+  // The request must be waiting when the node wakes up.
   await new Promise((resolve) => setTimeout(resolve, 200));
   sleeper.signal("SIGCONT");
   expect((await first).status).toBe(503);

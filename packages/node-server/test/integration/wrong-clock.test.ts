@@ -1,4 +1,4 @@
-// A node whose clock is wrong leads: time in the book goes on as if it were right.
+// Log time stays right when the leader's clock is wrong.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { eventually, type NodeProcess, TestCluster } from "./support/cluster.ts";
 

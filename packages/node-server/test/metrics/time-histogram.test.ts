@@ -6,7 +6,7 @@ import { TimeHistogram } from "../../src/metrics/time-histogram.ts";
 const options = { name: "waits", help: "Waits", labelNames: ["how"], buckets: [0.001, 0.01, 0.1, 1] };
 
 describe("a histogram of tallies", () => {
-  it("tells what the library's own tells of the same values", async () => {
+  it("reports the same as the library's histogram", async () => {
     // Quarters add up without rounding, in whatever order.
     const seconds = fc.oneof(
       fc.constantFrom(...options.buckets),
@@ -30,7 +30,7 @@ describe("a histogram of tallies", () => {
     );
   });
 
-  it("tells zeros before the first value", async () => {
+  it("reports zeros before the first value", async () => {
     const registry = new Registry();
     new TimeHistogram({ ...options, registers: [registry] }).tally({ how: "well" });
     expect(await registry.metrics()).toContain('waits_bucket{le="+Inf",how="well"} 0');

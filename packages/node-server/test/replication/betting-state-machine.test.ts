@@ -24,7 +24,7 @@ async function restored(from: BettingStateMachine): Promise<BettingStateMachine>
 }
 
 it.each([999, 1_000, 1_001, 1_500])(
-  "tells no other digest at a shared index than a node that saw it passed, with a snapshot at %i",
+  "reports the same digests as a node without a restart, after a snapshot at %i",
   async (taken) => {
     const whole = new BettingStateMachine();
     applyUpTo(whole, taken);

@@ -35,7 +35,7 @@ async function codeOf(asked: Promise<unknown> | undefined): Promise<string> {
   }
 }
 
-it("all waits of one request share its time: what one takes is missing to the next", async () => {
+it("all waits of one request share one deadline", async () => {
   const asked: number[] = [];
   const slowly = async (waitMs: number): Promise<void> => {
     asked.push(waitMs);

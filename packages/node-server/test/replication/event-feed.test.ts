@@ -151,7 +151,7 @@ const indexesOf = (items: Iterable<{ index: number }> | undefined): number[] | u
   items === undefined ? undefined : [...items].map(({ index }) => index);
 
 describe("the event feed", () => {
-  it("gives what has a higher index, to each user its own", () => {
+  it("returns each user's own items after an index", () => {
     const feed = new EventFeed();
     add(feed, entry(1, ["ann"]));
     add(feed, entry(3, ["bob", "ann"]));
@@ -164,7 +164,7 @@ describe("the event feed", () => {
     expect(indexesOf(feed.personalSince(eve, 0, NOTHING_SETTLED))).toEqual([]);
   });
 
-  it("says so where it no longer holds what was missed", () => {
+  it("reports when missed items are gone", () => {
     const feed = new EventFeed({ publicMax: 2, personalMax: 3, settlementsMax: 3 });
     for (let index = 1; index <= 5; index += 1) add(feed, entry(index, ["ann"]));
     expect(feed.publicSince(2)).toBeUndefined();
@@ -205,7 +205,7 @@ describe("the event feed", () => {
     );
   });
 
-  it("gives back what the book told, the newest odds of each game, and bets as they were taken", () => {
+  it("returns the book's events, with the newest odds of each game and bets as placed", () => {
     fc.assert(
       fc.property(
         fc.array(happenings, { maxLength: 100 }),
@@ -276,7 +276,7 @@ describe("the event feed", () => {
     expect(indexesOf(feed.personalSince(ann, 1, book))).toEqual([]);
   });
 
-  it("says so where it no longer holds a settlement", () => {
+  it("reports when a missed settlement is gone", () => {
     const feed = new EventFeed({ publicMax: 9, personalMax: 9, settlementsMax: 2 });
     for (let index = 1; index <= 4; index += 1) add(feed, settled(index));
     const book: Asked = {

@@ -57,7 +57,7 @@ async function answerAll(): Promise<void> {
 }
 
 describe("the way into the log", () => {
-  it("refuses at once what is more than it can promise, and what waits is still answered", async () => {
+  it("refuses commands above the limit at once, and answers those that wait", async () => {
     const waiting = ask(WAITING_AT_FIRST);
     expect(await Promise.all(ask(3))).toEqual(Array(3).fill("overloaded, retry after 1"));
     await answerAll();
@@ -104,7 +104,7 @@ describe("how many may wait", () => {
     expect(roomOf(slow)).toBe(WAITING_AT_FIRST);
   });
 
-  it("begins anew after a pause", () => {
+  it("is reset after a pause", () => {
     const admission = busy();
     answer(admission, 4_000, 100);
     admission.leave(100);

@@ -51,7 +51,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-it("a client that does not read costs a megabyte, and is then let go with 1013", () => {
+it("a client that does not read is closed with 1013 after a megabyte", () => {
   for (let i = 0; i < 5_000; i += 1) outbox.send(kilobyte);
   expect(connection.closedWith).toBe(1013);
   expect(connection.bufferedBytes).toBeLessThanOrEqual(BUFFER_BYTES_MAX + 1_024);
@@ -60,7 +60,7 @@ it("a client that does not read costs a megabyte, and is then let go with 1013",
   expect(connection.terminated).toBe(true);
 });
 
-it("a client that reads is never let go", () => {
+it("a client that reads is never disconnected", () => {
   for (let i = 0; i < 5_000; i += 1) {
     outbox.send(kilobyte);
     if (i % 500 === 0) connection.bufferedBytes = 0;

@@ -69,7 +69,7 @@ function say(message: object): void {
   session.onText(text, text.length);
 }
 
-describe("of a connection that has closed nothing is left", () => {
+describe("a closed connection leaves nothing behind", () => {
   it("while its token was verified, and it had asked for games meanwhile", async () => {
     const { services, broadcaster } = node.node;
     let answer = (): void => undefined;

@@ -80,7 +80,7 @@ describe("the news of a settlement", () => {
     expect(node.longest).toBeLessThanOrEqual(5);
   });
 
-  it("is a new state for who has too many bets to be told of each", () => {
+  it("is a snapshot for a user with too many bets", () => {
     const node = new Node();
     node.whale = "bob";
     for (const user of USERS) node.here.add(user);
@@ -91,7 +91,7 @@ describe("the news of a settlement", () => {
     expect([...node.heard.keys()]).toEqual(USERS.filter((user) => user !== "bob"));
   });
 
-  it("has all that waits in that new state", () => {
+  it("is not sent again after that snapshot", () => {
     const node = new Node();
     for (const user of USERS) node.here.add(user);
     node.cost = 10;

@@ -42,7 +42,7 @@ export interface TestNode {
   readonly node: GameNode<MemoryLog>;
   readonly log: MemoryLog;
   readonly issuer: TokenIssuer;
-  /** What auth-server says of tokens that it called back. */
+  /** auth-server's list of revoked tokens. */
   revoked: { userId: string; notBefore: number }[];
   /** Where the node listens; it begins to when it is first asked. */
   port(): Promise<number>;
@@ -221,7 +221,7 @@ function sender(port: number): Send {
   const agent = new Agent({ keepAlive: false });
   return ({ method, url, headers, body }) =>
     new Promise((resolve, reject) => {
-      // Told by itself for some methods only.
+      // Node sets it automatically only for some methods.
       const length = body === undefined ? {} : { "content-length": Buffer.byteLength(body) };
       const options = {
         port,

@@ -1,4 +1,4 @@
-// What every log must do that a game node is to stand on.
+// The contract of every replicated log.
 import { type Command, minorUnits, SYSTEM, userId } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { BettingStateMachine } from "../../src/replication/book/betting-state-machine.ts";
@@ -75,7 +75,7 @@ export function replicatedLogContract(
       await expect(wait).rejects.toMatchObject({ code: "replica_behind" });
     });
 
-    it("knows itself", () => {
+    it("reports its status", () => {
       const status = log.status();
       expect(status).toMatchObject({ role: "leader", leader: status.nodeId, ready: true });
       expect(status.appliedIndex).toBeGreaterThanOrEqual(machine.book.index);

@@ -16,7 +16,7 @@ interface Served {
   readonly port: number;
   /** Chunks that were taken from the source so far. */
   readonly taken: () => number;
-  /** The source was let go of. */
+  /** The source was released. */
   readonly released: Promise<void>;
 }
 
@@ -90,7 +90,7 @@ describe("a large answer", () => {
     }
   });
 
-  it("lets go of its source when the client goes", async () => {
+  it("releases its source when the client disconnects", async () => {
     const { port, taken, released } = await serve(CHUNKS);
     const socket = await get(port);
     await once(socket, "data");

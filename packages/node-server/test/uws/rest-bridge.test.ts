@@ -6,7 +6,7 @@ import { startMemoryNode } from "../support/memory-node.ts";
 
 carryBy("uws");
 
-it("a backup that is broken off lets go of its file", async () => {
+it("an aborted backup closes its file", async () => {
   const node = await startMemoryNode();
   let isReleased = false;
   const data = async function* (): AsyncGenerator<Uint8Array> {

@@ -131,7 +131,7 @@ export function accountsSuite(world: () => World): void {
       });
     });
 
-    it("tells who one is", async () => {
+    it("shows the signed-in user", async () => {
       const { person } = await enter();
       const me = await person.http.get<object>("/api/auth/me");
       expectStatus(me, 200);
@@ -238,7 +238,7 @@ export function accountsSuite(world: () => World): void {
       good = (await enter()).person;
     });
 
-    it("gives one and the same answer to every token that is not right", async () => {
+    it("gives the same answer to every invalid token", async () => {
       const [header, claims] = parts(good.token);
       const [head, body, signature] = good.token.split(".") as [string, string, string];
       const foreign = generateKeyPairSync("ed25519").privateKey;
@@ -282,7 +282,7 @@ export function accountsSuite(world: () => World): void {
       expectStatus(await http().get("/api/balance", { token: good.token }), 200);
     });
 
-    it("lets nobody without a token near anything personal", async () => {
+    it("needs a token for all personal routes", async () => {
       const routes: readonly (readonly [string, string, object?])[] = [
         ["GET", "/api/balance"],
         ["POST", "/api/deposits"],
@@ -307,7 +307,7 @@ export function accountsSuite(world: () => World): void {
       }
     });
 
-    it("lets neither bettors nor operators do what is an admin's", async () => {
+    it("keeps bettors and operators out of admin routes", async () => {
       const { person } = await enter();
       await world().admin.http.send("PATCH", `/api/auth/users/${person.id}`, { role: "operator" });
       const login = { username: person.username, password: PASSWORD };

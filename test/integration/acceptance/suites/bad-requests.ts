@@ -77,7 +77,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("refuses bodies that are no JSON object", async () => {
+    it("refuses bodies that are not JSON objects", async () => {
       for (const [person, method, path] of writes()) {
         for (const raw of ["{", '{"amount":1', "null", "[]", '"text"', "1", "\u0000"]) {
           const answer = await person.http.send(method, path, undefined, { raw, key: newKey() });
@@ -106,7 +106,7 @@ export function badRequestsSuite(world: () => World): void {
       expectStatus(await admin.http.post(`/api/games/${id}/void`), 200);
     });
 
-    it("refuses names that every object has, and bodies nested without end", async () => {
+    it("refuses prototype names and deep nesting", async () => {
       for (const raw of [
         '{"amount": 5, "__proto__": {"x": 1}}',
         '{"amount": 5, "constructor": 1}',
@@ -142,7 +142,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("refuses amounts that are no integer from 1 to 1e11", async () => {
+    it("refuses amounts that are not integers from 1 to 1e11", async () => {
       for (const path of ["/api/deposits", "/api/withdrawals"]) {
         for (const amount of AMOUNTS_REFUSED) {
           expectRefusal(await bettor.http.post(path, { amount }, { key: newKey() }), 400, "invalid_request");
@@ -205,7 +205,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("refuses games that cannot be", async () => {
+    it("refuses invalid games", async () => {
       const fit = { question: "Q?", category: "real", outcomes: ["a", "b"] };
       const wrong: readonly Record<string, unknown>[] = [
         { question: "" },
@@ -294,7 +294,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("refuses a Book-Min-Index that is no index", async () => {
+    it("refuses a malformed Book-Min-Index", async () => {
       for (const index of ["abc", "-1", "1.5"]) {
         const headers = { "book-min-index": index };
         expectRefusal(await bettor.http.get("/api/balance", { headers }), 400, "invalid_request");
@@ -327,7 +327,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("knows no other methods and paths", async () => {
+    it("answers 404 for other methods and paths", async () => {
       const unknown: readonly [string, string][] = [
         ["DELETE", "/api/games"],
         ["PUT", `/api/games/${game.id}`],
@@ -348,7 +348,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("knows no malformed ids", async () => {
+    it("answers 404 for malformed ids", async () => {
       const ids = ["abc", "0", "-1", "1.5", "1e3", "01", "+1", "%20", "0x1", "9".repeat(30)];
       for (const id of ids) {
         const paths = [`/api/games/${id}`, `/api/games/${id}/odds-history`, `/api/bets/${id}`];
@@ -360,7 +360,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("knows no games and bets that there are not", async () => {
+    it("answers 404 for unknown games and bets", async () => {
       for (const beyond of [2 ** 32, 2 ** 53 - 1]) {
         expectRefusal(await admin.http.get(`/api/games/${beyond}`), 404, "game_not_found");
         expectRefusal(await admin.http.post(`/api/games/${beyond}/close`, {}), 404, "game_not_found");

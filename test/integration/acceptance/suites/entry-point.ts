@@ -27,7 +27,7 @@ export function entryPointSuite(world: () => World): void {
       expect(docs.headers["content-type"]).toMatch(/^text\/html/);
     });
 
-    it("shows nothing of the inside, however it is spelled", async () => {
+    it("hides internal routes, however their path is spelled", async () => {
       const paths = [
         "/metrics",
         "/healthz",

@@ -35,7 +35,7 @@ const statusForm = list(
   }),
 );
 
-/** Bets as a careful client does: the same key again until there is an answer that is one. */
+/** Bets as a careful client does: it repeats the key until the bet is decided. */
 class Punter {
   readonly acknowledged = new Map<number, Placed>();
   /** What was answered under which key. */
@@ -106,7 +106,7 @@ export function faultsSuite(world: () => World): void {
     );
 
   describe("faults", () => {
-    it("status tells of all nodes, which agree when idle", async () => {
+    it("status lists all nodes, which agree when idle", async () => {
       const nodes = await waitFor("all nodes report one digest", async () => {
         const all = await world().system.status();
         return all.every(({ digest }) => digest !== null && digest.index === all[0]!.digest!.index) && all;
@@ -301,7 +301,7 @@ export function faultsSuite(world: () => World): void {
       if (rejected["code"] === "no_leader") expect(mine.filter(({ stake }) => stake === 20)).toEqual([]);
     });
 
-    it("commands refuse what there is not", async () => {
+    it("commands refuse unknown targets", async () => {
       for (const args of [["kill", "node9"], ["dance", "node1"], ["pause"]]) {
         await expect(cluster(...args)).rejects.toMatchObject({ code: expect.any(Number) });
       }
@@ -317,7 +317,7 @@ interface Role {
 
 const portsOf = ({ httpPort, wsPort, raftPort }: NodeStatus) => ({ httpPort, wsPort, raftPort });
 
-/** What the node says of itself; undefined where it says nothing. */
+/** The node's own report; undefined if it does not answer. */
 async function roleOf({ nodeId, httpPort }: NodeStatus): Promise<Role | undefined> {
   try {
     const answer = await fetch(`http://127.0.0.1:${httpPort}/api/cluster`, {

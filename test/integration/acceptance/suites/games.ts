@@ -282,7 +282,7 @@ export function gamesSuite(world: () => World): void {
   });
 
   describe("the life of a game", () => {
-    it("goes through suspended and open to closed, and asking for what is changes nothing", async () => {
+    it("goes through suspended and open to closed, and a repeated step changes nothing", async () => {
       const game = await world().game();
       const bettor = await world().richBettor();
       const body = betOn(game, "opt1", 100);
@@ -407,7 +407,7 @@ export function gamesSuite(world: () => World): void {
       expect(problem["gameStatus"]).toBe("settled");
     });
 
-    it("is settled anew when the result was wrong, even if a balance falls below zero by it", async () => {
+    it("is resettled after a wrong result, even if a balance becomes negative", async () => {
       const game = await world().game();
       const [anna, ben] = await Promise.all([1, 2].map(() => world().bettor()));
       const first = await place(anna!, betOn(game, "opt1", 3_000));

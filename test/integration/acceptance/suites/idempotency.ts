@@ -212,7 +212,7 @@ export function idempotencySuite(world: () => World): void {
       expect(await balanceOf(bettor)).toEqual(balance);
     });
 
-    it("lets one of many at the same time through", async () => {
+    it("applies concurrent requests with one key once", async () => {
       const bettor = await world().bettor();
       await bettor.http.get("/api/balance");
       const key = newKey();

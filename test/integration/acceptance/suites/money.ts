@@ -269,7 +269,7 @@ export function moneySuite(world: () => World): void {
       expect(performance.now() - from).toBeLessThan(5_000);
     });
 
-    it("tell of the cluster", async () => {
+    it("show the cluster", async () => {
       const answer = await world().anyone.get<{
         nodeId: string;
         leader: string;

@@ -193,7 +193,7 @@ export function socketsSuite(world: () => World): void {
       expect((await world().read(game.id)).totalStaked).toBe(0);
     });
 
-    it("is told of malformed and unknown messages, and closed with 1008 if it goes on", async () => {
+    it("gets errors for malformed and unknown messages, and is closed with 1008 after many", async () => {
       await using socket = await open();
       const bad: readonly string[] = [
         "{",
@@ -263,7 +263,7 @@ export function socketsSuite(world: () => World): void {
   });
 
   describe("the public stream", () => {
-    it("tells a subscriber to all games of everything that happens to them", async () => {
+    it("sends every event to a subscriber to all games", async () => {
       const old = await world().game();
       await using socket = await open();
       const subscribed = await socket.ask({ type: "subscribe", games: "all" }, "subscribed");
@@ -312,7 +312,7 @@ export function socketsSuite(world: () => World): void {
       for (const message of socket.all(...publicTypes)) expect(message).not.toHaveProperty("replay");
     });
 
-    it("tells a subscriber to some games of those alone, until it unsubscribes", async () => {
+    it("sends only the chosen games, until the client unsubscribes", async () => {
       const [mine, other] = [await world().game(), await world().game()];
       await using socket = await open();
       const subscribed = await socket.ask({ type: "subscribe", games: [mine.id] }, "subscribed");
@@ -379,7 +379,7 @@ export function socketsSuite(world: () => World): void {
       }
     });
 
-    it("tells when a game ends by itself", async () => {
+    it("sends the close of a game at closesAt", async () => {
       await using socket = await open();
       await socket.ask({ type: "subscribe", games: "all" }, "snapshot");
       const game = await world().game({ closesAt: new Date(Date.now() + 1_000).toISOString() });
@@ -389,7 +389,7 @@ export function socketsSuite(world: () => World): void {
       expectGoodConduct(socket);
     });
 
-    it("begins anew with a snapshot where it cannot resume", async () => {
+    it("sends a snapshot if it cannot resume", async () => {
       await using socket = await open();
       await socket.ask({ type: "subscribe", games: "all" }, "snapshot");
       const game = await world().game();
@@ -433,7 +433,7 @@ export function socketsSuite(world: () => World): void {
   });
 
   describe("the personal stream", () => {
-    it("tells a bettor of bets and money, on all connections", async () => {
+    it("sends a bettor's bets and money to all connections", async () => {
       const bettor = await world().bettor();
       const game = await world().game();
       await using first = await enter(bettor);
@@ -485,7 +485,7 @@ export function socketsSuite(world: () => World): void {
       expect(stranger.all(...personalTypes)).toEqual([]);
     });
 
-    it("tells of refunds, resettled bets and withdrawals", async () => {
+    it("sends refunds, resettled bets and withdrawals", async () => {
       const bettor = await world().bettor();
       const [voided, wrong] = [await world().game(), await world().game()];
       await using socket = await enter(bettor);

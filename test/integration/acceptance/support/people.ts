@@ -156,7 +156,7 @@ export async function place(person: Person, body: object, key = newKey()): Promi
   return answer.body;
 }
 
-/** A bet that any odds are right for. */
+/** A bet that accepts any odds. */
 export function betOn(game: { readonly id: number }, outcome: string, stake: number): object {
   return { gameId: game.id, outcome, stake, odds: 1.5, accept: "any" };
 }

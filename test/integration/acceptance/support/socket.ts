@@ -1,4 +1,4 @@
-// A WebSocket client that keeps all it hears, so that a test may ask what came, in which order, and what not.
+// A WebSocket client that records all messages in order.
 import { once } from "node:events";
 import { WebSocket } from "ws";
 import { waitFor } from "./wait-for.ts";
@@ -76,7 +76,7 @@ export class Socket implements AsyncDisposable {
     return this.next(wanted);
   }
 
-  /** A message and its answer: all that the node had to say before it has come by then. */
+  /** After a ping and its pong, all earlier messages have arrived. */
   async settle(): Promise<void> {
     await this.ask({ type: "ping" }, "pong");
   }

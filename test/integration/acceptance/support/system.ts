@@ -118,7 +118,7 @@ export class System {
     return { exitCode: npm.exitCode, leftBehind: family.filter(isRunning) };
   }
 
-  /** After a test, whatever became of it: nothing runs on and no data stay. */
+  /** Stops all processes and removes the data. */
   async dispose(): Promise<void> {
     const family = this.processes();
     if (this.#npm !== undefined && this.#npm.exitCode === null) {

@@ -50,7 +50,7 @@ async function ofBets({ bettor, admin, anyone }: Stop): Promise<void> {
   };
   await refused(betOn({ id: FAR }, "opt1", 100), 404, "game_not_found");
   await refused(betOn({ id }, "opt9", 100), 422, "unknown_outcome");
-  // With a commission of all but everything there is nothing to win.
+  // A commission of 99.99 % leaves nothing to win.
   await refused(betOn({ id: await open({ commissionBp: 9_999 }) }, "opt1", 100), 422, "outcome_not_offered");
   await refused({ ...betOn({ id }, "opt1", 100), odds: 1.505 }, 400, "invalid_odds");
   await refused({ gameId: id, outcome: "opt1", stake: 100, odds: odds + 1 }, 409, "odds_changed");

@@ -1,5 +1,4 @@
-// The interface as a list of rows: every route, message, header and code of docs/api.md and docs/errors.md. The tour
-// has to come by each of them; what it cannot provoke says where it is tested instead.
+// Every route, message, header and code of the interface. The tour must meet each, or name the test that does.
 
 /** What game nodes answer, as `METHOD path`. */
 export const NODE_ROUTES = [

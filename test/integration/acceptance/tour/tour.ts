@@ -1,5 +1,5 @@
-// The whole interface at every node, with the leader on every node in turn: nine short tours, each of which comes by
-// every row of docs/api.md. What the answers mean in depth is the other suites' matter.
+// Nine short tours of the whole interface: at every node, with every node as leader. The other suites test the answers
+// in depth.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -74,7 +74,7 @@ export function tourSuite(world: () => World): void {
       });
     }
 
-    it("has no row that was not come by", async () => {
+    it("has no row that the tour missed", async () => {
       const routesAt = async (path: string): Promise<string[]> => {
         const { body } = await world().anyone.get<{ paths: Record<string, Record<string, unknown>> }>(path);
         return Object.entries(body.paths).flatMap(([route, methods]) =>

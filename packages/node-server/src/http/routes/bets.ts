@@ -66,7 +66,7 @@ export function betRoutes(app: App, services: Services): void {
       const { id } = request.params;
       readAt(reply, services);
       const bet = machine.book.bet(betId(id));
-      // Somebody else's bet is answered like none: ids are not to be guessed.
+      // Another user's bet gets the same answer as a missing one, so ids cannot be probed.
       if (bet === undefined || bet.userId !== askerOf(request).actor) {
         throw betNotFound(id);
       }

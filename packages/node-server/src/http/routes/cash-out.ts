@@ -18,7 +18,7 @@ export function cashOutRoutes(app: App, services: Services): void {
     "/api/bets/:id/cash-out",
     {
       schema: {
-        summary: "What an own bet can be sold for",
+        summary: "The cash-out price of your bet",
         params: IdParams,
         querystring: ReadQuery,
         response: { 200: CashOutQuoteAnswer },
@@ -37,7 +37,7 @@ export function cashOutRoutes(app: App, services: Services): void {
     "/api/bets/:id/cash-out",
     {
       schema: {
-        summary: "Sells an own bet",
+        summary: "Sells your bet",
         params: IdParams,
         body: CashOutBody,
         querystring: NoQuery,

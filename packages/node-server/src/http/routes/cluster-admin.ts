@@ -1,5 +1,4 @@
-// What an operator does with the cluster: members in and out, who leads, the book's version, snapshots. Any node takes it; the log sees to
-// it that the leader does it.
+// Operators' routes: members, leadership, the book's version and snapshots. The log forwards them to the leader.
 import { SYSTEM } from "@quorumbook/betting-core";
 import { Readable } from "node:stream";
 import { ClusterAnswer, ClusterFiguresAnswer, SnapshotAnswer } from "../../contract/answers.ts";
@@ -30,7 +29,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     "/api/cluster/learners",
     {
       schema: {
-        summary: "Adds a member without a vote, started to join; answers once that is committed",
+        summary: "Adds a joining node as a member without a vote",
         body: LearnerBody,
         querystring: NoQuery,
         response: { 201: ClusterAnswer },
@@ -69,7 +68,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
   app.delete(
     "/api/cluster/members/:id",
     {
-      schema: { summary: "Takes a member out, be it the leader", params: MemberParams, ...answer },
+      schema: { summary: "Removes a member, also the leader", params: MemberParams, ...answer },
       config,
     },
     async (request, reply) => {
@@ -94,7 +93,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     "/api/cluster/version",
     {
       schema: {
-        summary: "Makes the book another version on every node, once all members' programs know it",
+        summary: "Raises the book's version, if all members' programs support it",
         body: VersionBody,
         ...answer,
       },
@@ -167,7 +166,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
   );
 }
 
-/** The log's failures as refusals. What is unknown cannot be asked for by key: no book remembers it. */
+/** Turns log errors into refusals. Keys have no effect here, so an unknown outcome gets other advice. */
 async function tried<T>(asked: Promise<T>): Promise<T> {
   try {
     return await asked;

@@ -8,7 +8,7 @@ import { docsPage } from "../docs-page.ts";
 const PAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; base-uri 'none'";
 
 export function docsRoutes(app: App, _services: Services): void {
-  // Both are the same for ever: made once, when somebody asks first.
+  // Neither changes, so each is built on its first request.
   let json: string | undefined;
   let page: string | undefined;
   const schema = { hide: true, querystring: NoQuery };

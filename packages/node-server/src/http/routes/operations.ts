@@ -1,4 +1,4 @@
-// For those who run the node, on its own port only: alive, ready, figures, and its own state.
+// Health, readiness, metrics and status. Only the node's own port serves them.
 import type { Services } from "../../services.ts";
 import type { App } from "../app.ts";
 

@@ -17,29 +17,29 @@ export type LoggedCommand = Command | NumberedBet;
 
 /** Committed commands as the log hands them over. */
 export interface LogRun {
-  /** Of the first; each next one has the next. */
+  /** The index of the first command; the others follow without gaps. */
   readonly index: number;
   /** Stamped by the leader, in milliseconds. */
   readonly at: number;
-  /** Of the book; 1 unless the log says so. */
+  /** The version of the book. Default 1. */
   readonly version?: number;
   readonly commands: readonly LoggedCommand[];
 }
 
-/** What one entry did, for those who tell others. */
+/** An applied entry, for listeners. */
 export interface AppliedEntry {
   readonly index: number;
   readonly at: number;
   readonly command: LoggedCommand;
   readonly applied: Applied;
-  /** How long the book took over it, in milliseconds. */
+  /** Time to apply it, in milliseconds. */
   readonly tookMs: number;
 }
 
 export interface MachineListener {
   /** Called right after the entry was applied: the book is exactly at its index. */
   onApplied(entry: AppliedEntry): void;
-  /** Called after a snapshot took the place of the book: what happened before `index` was not seen. */
+  /** Called after a snapshot replaced the book. Listeners have missed entries up to `index`. */
   onRestored(index: number): void;
 }
 
@@ -52,7 +52,7 @@ export interface DigestPoint {
 /** Every node notes its digest at each multiple of this index, so that busy nodes can be compared. */
 const DIGEST_EVERY = 1_000;
 
-/** Each process has its own: bettors choose the keys and names that its books must find quickly. */
+/** Random per process, so that bettors cannot craft keys or names that collide in the book's tables. */
 const SECRET = getRandomValues(new Uint32Array(4));
 
 /**
@@ -111,17 +111,17 @@ export class BettingStateMachine {
 
   applyRun({ index, at, version = 1, commands }: LogRun): readonly Applied[] {
     this.#noteDigest(index);
-    // Up to the next point at which a digest is taken, and then the others.
+    // Split the run at the next digest point.
     const count = Math.min(commands.length, this.#passed + DIGEST_EVERY + 1 - index);
     const entry = { index: logIndex(index), at: unixMillis(at), version };
-    const applied = this.#book.applyAll(commands.slice(0, count), entry, this.#teller(index, commands));
+    const applied = this.#book.applyAll(commands.slice(0, count), entry, this.#notifier(index, commands));
     if (count === commands.length) return applied;
     const others = { index: index + count, at, version, commands: commands.slice(count) };
     return [...applied, ...this.applyRun(others)];
   }
 
-  /** Tells the listeners of each command, while the book is exactly at its index. */
-  #teller(first: number, commands: readonly LoggedCommand[]) {
+  /** Calls the listeners after each command, while the book is exactly at its index. */
+  #notifier(first: number, commands: readonly LoggedCommand[]) {
     if (this.#listeners.length === 0) return undefined;
     let began = performance.now();
     return (applied: Applied, place: number): void => {
@@ -163,13 +163,13 @@ export class BettingStateMachine {
     this.#book = await restoreBook(chunks, { secret: SECRET });
     const index = this.#book.index;
     this.#digest = { index: 0, value: createBook().digest() };
-    // What the book was at the last of these points is not known: it has gone on since.
+    // The snapshot is newer than the last digest point, so that digest is unknown.
     this.#passed = lastPointBefore(index);
     for (const listener of this.#listeners) listener.onRestored(index);
   }
 }
 
-/** The multiple of {@link DIGEST_EVERY} that a command at `index` leaves behind. */
+/** The last multiple of {@link DIGEST_EVERY} before `index`. */
 function lastPointBefore(index: number): number {
   return Math.floor(Math.max(0, index - 1) / DIGEST_EVERY) * DIGEST_EVERY;
 }

@@ -1,4 +1,4 @@
-// The one way from a request into the log: waits for commit and apply, and says truly what is known at the end.
+// The only way from a request into the log. It waits until the command is committed and applied.
 import {
   type Applied,
   CodecError,
@@ -18,7 +18,7 @@ import { Deadline, REQUEST_WAIT_MS } from "../log/deadline.ts";
 import { LOG_REFUSALS, logRefusalOf } from "../log/log-refusals.ts";
 import { LogError, type LogErrorCode, type ReplicatedLog } from "../log/replicated-log.ts";
 
-/** A ReadIndex round is one message each way; what takes longer than this has no leader. */
+/** A ReadIndex round is one message each way. A longer wait means that there is no leader. */
 const BARRIER_WAIT_MS = 2_000;
 
 /** How long a read waits for the replica to reach the client's `Book-Min-Index`. */
@@ -28,9 +28,9 @@ export class CommandGateway {
   readonly #log: ReplicatedLog;
   readonly #machine: BettingStateMachine;
   readonly #opening = new Map<UserId, Promise<void>>();
-  /** Told how long each command waited for its commit and apply, in seconds, and how that ended. */
+  /** Called with each command's wait in seconds, and how it ended. */
   onSettled: (seconds: number, outcome: "applied" | LogErrorCode) => void = () => undefined;
-  /** Told how long each command waited that was committed and applied here, in milliseconds. */
+  /** Called with the wait of each applied command, in milliseconds. */
   onCommitted: (ms: number) => void = () => undefined;
   readonly #admission = new Admission();
   #reached = 0;
@@ -45,25 +45,22 @@ export class CommandGateway {
     return this.#admission.waiting;
   }
 
-  /**
-   * The log index that this replica vouches for. The log has entries without a command, so a read point may lie
-   * above the newest entry that the book has seen.
-   */
+  /** The log index that this replica has applied. It can be above the book's, because some entries have no command. */
   get index(): number {
     return Math.max(this.#machine.book.index, this.#reached);
   }
 
   /**
-   * @param deadline of the request that asks; its own where there is none
-   * @returns what the book decided, after commit and after apply on this node
-   * @throws ProblemError where the book was not asked, or where it is not known whether it was
+   * @param deadline the request's; a new one by default
+   * @returns the book's decision, once it is committed and applied on this node
+   * @throws ProblemError if the command was not submitted, or its outcome is unknown
    */
   async submit<Type extends CommandType>(
     command: CommandOf<Type>,
     deadline = new Deadline(),
   ): Promise<Applied<Type>> {
     const waitMs = deadline.within(REQUEST_WAIT_MS);
-    // Without time to wait in, the outcome would be unknown for no reason: so it is not asked for.
+    // With no time left, refuse safely instead of causing an unknown outcome.
     if (!this.#machine.opened || waitMs === 0) throw new ProblemError(LOG_REFUSALS.no_leader);
     if (command.type !== "placeBet") {
       this.requireVersion(versionNeeded(command));
@@ -110,10 +107,7 @@ export class CommandGateway {
     return opening;
   }
 
-  /**
-   * Opening twice is opening once, and the request proper has not been looked at: where it is not known whether the
-   * account was opened, the request may safely be repeated.
-   */
+  /** Opening an account is idempotent, and the request itself has not run. So an unknown outcome is safe to retry. */
   async #openAccount(actor: UserId, deadline: Deadline): Promise<void> {
     try {
       await this.submit({ type: "openAccount", actor }, deadline);
@@ -153,8 +147,8 @@ export class CommandGateway {
 }
 
 /**
- * A command that the codec writes but does not read would stop every node that applies it, again at each start. The
- * schemas let none pass; this makes sure before one is in the log. Bets hold numbers and one short word, and are many.
+ * A command that can be encoded but not decoded would stop every node, at every start. This is a second guard after the
+ * schemas. Bets skip it: they are simple and many.
  *
  * @throws ProblemError `invalid_request`
  */
@@ -164,7 +158,7 @@ function assertReadable(command: Command): void {
   } catch (error) {
     if (!(error instanceof CodecError)) throw error;
     throw new ProblemError(
-      { code: "invalid_request", detail: "The book cannot hold this." },
+      { code: "invalid_request", detail: "A value in the request is outside the range that can be stored." },
       { cause: error },
     );
   }

@@ -1,5 +1,5 @@
-// The last events of the book, numbered by log index, so that a connection that was cut can go on at any node:
-// one stream for the public, one for each user. Bounded; who comes back too late gets a snapshot instead.
+// The book's recent events by log index, so that a client can resume at any node. There is one public stream and one
+// per user. Clients that return too late get a snapshot.
 import type {
   BalanceChanged,
   BetPlaced,
@@ -44,35 +44,31 @@ export type OddsAfterBet = Pick<OddsChanged, "version" | "odds" | "caps" | "stak
 export interface PersonalItem {
   readonly index: number;
   readonly event: PersonalEvent;
-  /** With `betPlaced`: the key it was asked with, where there was one. */
+  /** With `betPlaced`: the request's key, if it had one. */
   readonly requestId?: string | undefined;
   /** With `betPlaced`: the game's odds right after the bet. */
   readonly odds?: OddsAfterBet | undefined;
 }
 
-/** All bets of a game were settled. What that is to a user is asked of the book when it is needed. */
+/** All bets of a game were settled. The book computes each user's part on demand. */
 export interface SettlementItem {
   readonly index: number;
   readonly event: BetsSettled;
 }
 
-/**
- * Public events kept at most, of odds the newest of each game: hours of them, unless games by the ten thousand are bet on.
- * Some 300 bytes each with three outcomes, so 30 MB.
- */
+/** Only the newest odds of each game count, so this usually covers hours. About 300 bytes each, 30 MB in all. */
 const PUBLIC_MAX = 100_000;
 /**
- * Bets and other personal events kept at most, over all users: at 5 000 bets a second those of the last quarter of a
- * minute, and up to half of one. Some 200 bytes each with the key where games have three outcomes, so 30 MB; 140 where all
- * have 32.
+ * For all users together: 15 to 30 s at 5 000 bets a second. That is 30 MB with three outcomes a game, and 140 MB with
+ * 32.
  */
 const PERSONAL_MAX = 150_000;
 /** Settlements kept, some 300 bytes each. A user who comes back asks the book for its part in all that were missed. */
 const SETTLEMENTS_MAX = 10_000;
 
 /**
- * Bets of one user in settlements that are told one by one, some ten milliseconds of work at most. Who has more is given
- * a new state: so many messages would pass what a connection may have in its buffer.
+ * A user with more settled bets gets a snapshot, because the messages would overflow the connection's buffer. This many
+ * take about 10 ms.
  */
 export const SETTLED_BETS_MAX = 2_000;
 
@@ -82,14 +78,14 @@ const DEFAULT_LIMITS: FeedLimits = {
   settlementsMax: SETTLEMENTS_MAX,
 };
 
-/** Where there were so many, at least half of them are kept. */
+/** When a limit is reached, at least half of the items stay. */
 export interface FeedLimits {
   readonly publicMax: number;
   readonly personalMax: number;
   readonly settlementsMax: number;
 }
 
-/** What a settlement was to one user, as items of the personal stream. */
+/** One user's part of a settlement, as items of the personal stream. */
 export function personalItemsOf(
   { index }: { readonly index: number },
   events: readonly PersonalEvent[],
@@ -112,7 +108,7 @@ export class EventFeed {
     this.#settlementsMax = settlementsMax;
   }
 
-  /** Index of the newest public event: what a snapshot of all games taken now is of. */
+  /** The index of the newest public event, which is also that of a snapshot of all games. */
   get lastPublicIndex(): number {
     return this.#lastPublicIndex;
   }

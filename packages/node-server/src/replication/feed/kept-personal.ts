@@ -1,4 +1,4 @@
-// The newest personal items of all users, in two halves: where the newer one is full, it takes the place of the older.
+// The newest personal items of all users, in two halves. When the newer half is full, it replaces the older.
 import type { Book, UserId } from "@quorumbook/betting-core";
 import type { PersonalItem } from "./event-feed.ts";
 import { PersonalRows } from "./personal-rows.ts";
@@ -9,7 +9,7 @@ export class KeptPersonal {
   /** Items at or below this index may be missing. */
   #floor = 0;
 
-  /** @param max rows that are kept at most; half as many are there at least, once there were so many */
+  /** @param max the most rows to keep; at least half of them survive an overflow */
   constructor(max: number) {
     this.#older = new PersonalRows(Math.ceil(max / 2));
     this.#newer = new PersonalRows(Math.ceil(max / 2));
@@ -37,7 +37,7 @@ export class KeptPersonal {
     this.#newer = dropped;
   }
 
-  /** The user's of a higher index, oldest first; undefined where some of them may be gone. */
+  /** The user's items after the index, oldest first; undefined if some may be missing. */
   above(userId: UserId, from: number, book: Pick<Book, "betAsPlaced">): PersonalItem[] | undefined {
     if (from < this.#floor) return undefined;
     return [...this.#older.above(userId, from, book), ...this.#newer.above(userId, from, book)];

@@ -1,5 +1,4 @@
-// The newest public items, oldest first. Odds change with every bet, and of a game's changes the newest says it all: it
-// takes the place of the one before.
+// The newest public items, oldest first. New odds of a game replace its previous ones.
 import type { PublicItem } from "./event-feed.ts";
 
 export class KeptPublic {
@@ -11,7 +10,7 @@ export class KeptPublic {
   /** Items at or below this index may be missing. */
   #floor = 0;
 
-  /** @param max items that are kept at most; half as many are there at least, once there were so many */
+  /** @param max the most items to keep; at least half of them survive an overflow */
   constructor(max: number) {
     this.#max = max;
   }
@@ -34,7 +33,7 @@ export class KeptPublic {
     this.#items.push(item);
   }
 
-  /** Closes the gaps, and drops the oldest items where those are less than half. */
+  /** Closes the gaps, and drops the oldest items until half of the room is free. */
   #makeRoom(): void {
     const items = this.#items.filter((item) => item !== undefined);
     const dropped = Math.max(0, items.length - Math.floor(this.#max / 2));
@@ -47,7 +46,7 @@ export class KeptPublic {
     }
   }
 
-  /** Those of a higher index, oldest first; undefined where some of them may be gone. */
+  /** The items after the index, oldest first; undefined if some may be missing. */
   above(from: number): PublicItem[] | undefined {
     if (from < this.#floor) return undefined;
     const items: PublicItem[] = [];

@@ -1,6 +1,5 @@
-// Personal items of all users, oldest first. Nearly all are of bets, and of those only what the book does not know is
-// kept, as numbers: by the hundred thousand, objects would have the collector copy each twice and mark it for as long as
-// it lives. There is no list a user either: whoever bets next is anybody, and few come back to ask.
+// Personal items of all users, oldest first. Bets are stored as numbers, and only what the book lacks: so many objects
+// would burden the garbage collector. There is no list per user, because few users resume.
 import {
   type BalanceChanged,
   type BetId,
@@ -13,7 +12,7 @@ import {
 } from "@quorumbook/betting-core";
 import type { OddsAfterBet, PersonalItem } from "./event-feed.ts";
 
-/** What is kept of a bet, by place in its numbers. Behind them: odds, then caps, then stakes of its game. */
+/** Offsets into a bet's numbers. The odds, caps and stakes of its game follow. */
 const BET = 0;
 const BALANCE = 1;
 const OPEN_STAKE = 2;
@@ -28,7 +27,7 @@ const NUMBERS_USUAL = ODDS + 3 * 3;
 
 export class PersonalRows {
   readonly #max: number;
-  /** Rows that are there; one is an item, or a bet together with the change of balance that it made. */
+  /** A row is an item, or a bet with its change of balance. */
   #length = 0;
   readonly #indexes: Float64Array;
   /** The hash of each row's user, so that hardly any row of others is looked at. */
@@ -36,7 +35,7 @@ export class PersonalRows {
   /** Where the numbers of each row begin, and those of the next one will. */
   readonly #starts: Int32Array;
   #numbers: Float64Array;
-  /** The key that a bet was asked with; of anything else the item itself. */
+  /** For a bet, its key. For any other row, the item. */
   #others: (PersonalItem | string | undefined)[] = [];
 
   constructor(max: number) {
@@ -106,7 +105,7 @@ export class PersonalRows {
     return this.#numbers;
   }
 
-  /** The user's of a higher index, oldest first. */
+  /** The user's items after the index, oldest first. */
   above(userId: UserId, from: number, book: Pick<Book, "betAsPlaced">): PersonalItem[] {
     const owner = hashOf(userId);
     const rows: number[] = [];
@@ -116,7 +115,7 @@ export class PersonalRows {
     return rows.reverse().flatMap((row) => this.#itemsAt(row, userId, book));
   }
 
-  /** None where the row is another's, whose hash is the same. */
+  /** Empty if the row belongs to another user with the same hash. */
   #itemsAt(row: number, userId: UserId, book: Pick<Book, "betAsPlaced">): PersonalItem[] {
     const other = this.#others[row];
     if (typeof other === "object") return other.event.userId === userId ? [other] : [];

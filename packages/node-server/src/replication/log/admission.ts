@@ -1,15 +1,14 @@
-// How many commands may wait for the log at once: as many as it has lately answered in time, found by trying.
-// Slow start and back-off as in TCP's congestion control (RFC 5681, section 3.1), with answers in the place of
-// acknowledgements: what is refused before it is proposed has an outcome that is known.
+// Limits how many commands wait for the log, with slow start and back-off as in TCP (RFC 5681, section 3.1). A command
+// that is refused here has a known outcome; one that times out does not.
 
-/** Where a node begins that knows nothing of the log's pace: a burst of so many is answered in seconds by a slow one. */
+/** The initial limit. Even a slow log answers this many in seconds. */
 export const WAITING_AT_FIRST = 1_000;
-/** Commands of a node that may wait at once: 200 bytes each, so it is their time that counts, not their room. */
+/** The highest limit. It bounds waiting time; memory is only 200 bytes a command. */
 export const WAITING_MAX = 10_000;
-/** An answer that took longer than this, in milliseconds, says that too many wait. */
+/** A slower answer, in milliseconds, means that too many commands wait. */
 export const SLOW_MS = 500;
 
-/** How fast the limit goes down where answers are slow: by so many for each, where each in time adds one. */
+/** Each slow answer lowers the limit by this much. Each fast one raises it by one. */
 const BACK_OFF = 4;
 
 export class Admission {
@@ -21,7 +20,7 @@ export class Admission {
     return this.#waiting;
   }
 
-  /** Takes a place, where there is one. */
+  /** Returns false if the limit is reached. */
   enter(): boolean {
     if (this.#waiting >= this.#limit) return false;
     this.#waiting += 1;

@@ -1,9 +1,8 @@
-// By when a request must have its answer: all that it waits for, one thing after another, shares this one time.
+// One deadline for all waits of a request.
 
 /**
- * A request may wait for its token's keys, a read point, an index, its user's account and its commit. Each has a
- * bound of its own, and together they have this one: the interface promises an end within 5 s, and an entry point
- * gives up after 7.
+ * A request may wait for token keys, a read point, an index, its account and its commit. This bounds their sum: the
+ * interface promises an answer within 5 s, and the entry point gives up after 7.
  */
 export const REQUEST_WAIT_MS = 4_500;
 
@@ -21,12 +20,12 @@ export class Deadline {
     return performance.now() - this.#beganAt;
   }
 
-  /** The client took so long over the rest of its request: none of the time for its answer. */
+  /** Extends the deadline by the time that the client took to send its body. */
   leaveOut(ms: number): void {
     this.#beganAt += ms;
   }
 
-  /** How long a wait may take that would by itself take up to `most` ms; 0 where no time is left. */
+  /** The time that is left, but no more than `most` ms. */
   within(most: number): number {
     return Math.max(0, Math.min(most, this.#ms - this.elapsedMs));
   }

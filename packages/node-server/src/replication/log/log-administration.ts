@@ -5,12 +5,12 @@ export type MemberChange =
   | { readonly type: "add-learner"; readonly nodeId: string; readonly address: string }
   /** Gives a learner its vote. */
   | { readonly type: "promote"; readonly nodeId: string }
-  /** Takes a member out, be it the leader. */
+  /** Removes a member, also the leader. */
   | { readonly type: "remove"; readonly nodeId: string };
 
 /** The latest snapshot of this node, as bytes that carry their own checksums. */
 export interface Backup {
-  /** What the snapshot includes of the log. */
+  /** The last log index in the snapshot. */
   readonly index: number;
   readonly bytes: number;
   readonly data: AsyncIterable<Uint8Array>;
@@ -25,18 +25,17 @@ export interface LogAdministration {
   changeMembers(change: MemberChange, timeoutMs: number): Promise<number>;
 
   /**
-   * Has that voter lead; does nothing where it leads already.
+   * Hands leadership to that voter, unless it leads already.
    *
-   * @throws LogError `membership_invalid` where it is no voter, `transfer_failed` where it did not take over in time;
-   *         as `changeMembers` otherwise
+   * @throws LogError `membership_invalid` if it is not a voter, `transfer_failed` if it did not take over in time;
+   * otherwise as `changeMembers`
    */
   handOver(nodeId: string, timeoutMs: number): Promise<void>;
 
   /**
-   * Makes the book another version at one place of the log, the same for every replica. A version that is in force, or was,
-   * changes nothing.
+   * Raises the book's version at the same log index on every replica. The current or an older version changes nothing.
    *
-   * @throws LogError `membership_invalid` while a member runs a program that does not know it; as `changeMembers` otherwise
+   * @throws LogError `membership_invalid` while a member's program does not support it; otherwise as `changeMembers`
    */
   raiseVersion(version: number, timeoutMs: number): Promise<number>;
 

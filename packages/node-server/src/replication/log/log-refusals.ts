@@ -1,4 +1,4 @@
-// What becomes of a failure of the log at the edge.
+// Turns errors of the log into refusals.
 import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";
 import { LogError, type LogErrorCode } from "./replicated-log.ts";
 
@@ -15,7 +15,7 @@ export const LOG_REFUSALS: Record<LogErrorCode, Refusal> = {
   },
   low_space: {
     code: "overloaded",
-    detail: "The disk has no room for it; nothing was changed. Make room, and try again.",
+    detail: "The disk is full; nothing was changed. Free some space, and try again.",
     retryAfter: 1,
   },
   replica_behind: {
@@ -45,12 +45,12 @@ export const LOG_REFUSALS: Record<LogErrorCode, Refusal> = {
   },
   transfer_failed: {
     code: "transfer_failed",
-    detail: "The node did not take over in time; whoever leads goes on.",
+    detail: "The node did not take over in time. The current leader continues.",
     retryAfter: 1,
   },
 };
 
-/** The refusal of a failed log; anything else is handed on as it is. */
+/** The refusal for a log error. Other errors are returned unchanged. */
 export function logRefusalOf(error: unknown): unknown {
   return error instanceof LogError ? new ProblemError(LOG_REFUSALS[error.code], { cause: error }) : error;
 }

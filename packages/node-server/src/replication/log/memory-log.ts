@@ -13,7 +13,7 @@ import {
   type ReplicatedLog,
 } from "./replicated-log.ts";
 
-/** What the next call shall suffer, so that tests can see how a node answers for its log. */
+/** A fault that tests inject into the next call. */
 export interface Fault {
   readonly code: LogErrorCode;
   /** Whether the command takes effect all the same (with `outcome_unknown`). */
@@ -30,7 +30,7 @@ export class MemoryLog implements ReplicatedLog {
   #at = 0;
   #version = 1;
   #leads = true;
-  /** Votes, by id. Only the first is there at all. */
+  /** Whether each member votes. Only the first one really exists. */
   readonly #members = new Map([["node1", true]]);
   #snapshot: { readonly index: number; readonly digest: string } | undefined;
 
@@ -40,7 +40,7 @@ export class MemoryLog implements ReplicatedLog {
     this.#now = now;
   }
 
-  /** While it is set, no read point can be had: the node's own looks at its readiness fail with it. */
+  /** While it is set, read barriers and readiness checks fail. */
   barrierFault: LogErrorCode | undefined;
 
   /** The next submit, or change of the cluster, ends this way. */
@@ -101,14 +101,14 @@ export class MemoryLog implements ReplicatedLog {
   async handOver(nodeId: string): Promise<void> {
     this.#fail();
     const votes = this.#members.get(nodeId) === true;
-    if (!votes) throw new LogError("membership_invalid", `${nodeId} is no voter`);
+    if (!votes) throw new LogError("membership_invalid", `${nodeId} is not a voter`);
     if (nodeId !== "node1") throw new LogError("transfer_failed", `${nodeId} is not there`);
   }
 
   async raiseVersion(version: number): Promise<number> {
     this.#fail();
     if (version > BOOK_VERSIONS.max)
-      throw new LogError("membership_invalid", `nobody knows version ${version}`);
+      throw new LogError("membership_invalid", `version ${version} is not supported`);
     this.#version = Math.max(this.#version, version);
     this.#machine.onVersion(this.#version);
     return this.#index;

@@ -14,7 +14,7 @@ export async function openLog(
   machine: BettingStateMachine,
 ): Promise<ReplicatedLog> {
   if (nats === undefined) return openRaftLog(options, machine);
-  // Loaded only here: who does not use NATS does not load its client either.
+  // Imported here, so that nodes on Raft do not load the NATS client.
   const { openNatsLog } = await import("./nats/nats-log.ts");
   return openNatsLog({ ...options, nats }, machine);
 }

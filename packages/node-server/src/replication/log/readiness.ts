@@ -1,13 +1,12 @@
-// Whether this node may be sent requests. What a node knows by itself is not enough: one that is cut off sees nothing
-// wrong. So it asks the leader for a read point again and again, and is ready as long as one was confirmed and applied
-// here not long ago.
+// Whether this node can serve requests. A node that is cut off cannot see that locally. So it keeps asking the leader
+// for read points, and is ready while a recent one is applied.
 import { LogError, type ReplicatedLog } from "./replicated-log.ts";
 
 export type Readiness =
   | "ready"
   /** Has not applied yet what was committed when it started, or the book is not open. */
   | "starting"
-  /** Takes nothing new any more. */
+  /** Refuses new requests. */
   | "stopping"
   /** Knows no leader that a majority follows. */
   | "cut-off"
@@ -43,7 +42,7 @@ export class ReadinessWatch {
     if (this.#stopped) return "stopping";
     const { ready, leader } = log.status();
     if (!opened() || !ready) return "starting";
-    // Nobody watches yet: what the log says of the start is all there is.
+    // Before the first check, only the log's own status is known.
     if (!this.#watching || performance.now() - this.#currentAt < log.outageMsMax) return "ready";
     return leader === undefined ? "cut-off" : "behind";
   }

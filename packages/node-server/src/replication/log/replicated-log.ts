@@ -26,7 +26,7 @@ export interface LogStatus {
   readonly commitIndex: number;
   /** Everything up to here has been given to the state machine, entries without a command included. */
   readonly appliedIndex: number;
-  /** What this node's newest snapshot includes of the log; 0 where it has none. */
+  /** The last index in this node's newest snapshot; 0 without one. */
   readonly snapshotIndex: number;
   /** Whether what was committed when this node started has been applied. */
   readonly ready: boolean;
@@ -75,9 +75,9 @@ export class LogError extends Error {
 export type LogEvent =
   /** Role, leader, term or membership changed: read `status()`. */
   | { readonly type: "changed" }
-  /** Something was made durable here; `ms` from the order to the end. */
+  /** A write to this node's disk became durable after `ms`. */
   | { readonly type: "persisted"; readonly ms: number }
-  /** The log cannot go on, nor can this node. */
+  /** The log has failed, and the node must stop. */
   | { readonly type: "fatal"; readonly error: Error };
 
 /**
@@ -86,10 +86,7 @@ export type LogEvent =
  * of `submit` settles only after that on this node.
  */
 export interface ReplicatedLog extends LogAdministration {
-  /**
-   * How long this log may be without a leader, in milliseconds, when nothing but the one it had has failed. While that
-   * lasts, a node that waits is as good as any other.
-   */
+  /** How long an election may take after the leader fails, in milliseconds. Nodes stay ready during that time. */
   readonly outageMsMax: number;
 
   /**
@@ -125,9 +122,9 @@ export interface ReplicatedLog extends LogAdministration {
   now(): number;
 
   /**
-   * Whoever listens after the end is told of it all the same.
+   * A listener that subscribes after a fatal error still receives it.
    *
-   * @returns how to stop listening
+   * @returns a function that unsubscribes
    */
   subscribe(listener: (event: LogEvent) => void): () => void;
 

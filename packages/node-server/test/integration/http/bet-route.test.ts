@@ -15,7 +15,7 @@ import {
 
 /** A type that means the same, and that the route for bets leaves to fastify. */
 const TO_FASTIFY = { "content-type": "application/json; charset=utf-8" };
-/** Of the connection or the moment. */
+/** Headers that depend on the connection or the time. */
 const MAY_DIFFER = ["date", "content-length", "x-request-id", "book-index"];
 
 let node: TestNode;
@@ -106,7 +106,7 @@ describe("a bet on its own route", () => {
     },
   );
 
-  it("is open where the node fails over it, and nothing is told of that", async () => {
+  it("has an unknown outcome after an internal error, without details", async () => {
     const broken = vi.spyOn(node.node.services.machine.book, "game").mockImplementation(() => {
       throw new Error("secret detail at /home/book");
     });
@@ -118,7 +118,7 @@ describe("a bet on its own route", () => {
     expect(answers[0].text).not.toContain("secret");
   });
 
-  it("has the name that the request was given", async () => {
+  it("keeps the request's id", async () => {
     const { answer, route } = await bet(good(), { key: freshKey(), headers: { "x-request-id": "req-17" } });
     expect(route).toBe("fast");
     expect(answer.headers["x-request-id"]).toBe("req-17");
@@ -175,7 +175,7 @@ describe("a bet on its own route", () => {
     agent.destroy();
   });
 
-  it("leaves to fastify what is not in order", async () => {
+  it("leaves invalid requests to fastify", async () => {
     const cases: [unknown, Call, number][] = [
       [good(), {}, 400],
       [good(), { key: "short" }, 400],

@@ -72,7 +72,7 @@ async function depositThrough(half: () => Promise<unknown>, prefix: string): Pro
 }
 
 describe.skipIf(!hasNats)("the book on NATS", () => {
-  it("takes a write anywhere, and shows it everywhere to who has seen its index or asks for the latest", async () => {
+  it("takes a write anywhere, and shows it everywhere with Book-Min-Index or a linearizable read", async () => {
     const [writer, reader] = cluster.nodes;
     if (writer === undefined || reader === undefined) throw new Error("no nodes");
     for (let i = 1; i <= 5; i += 1) {

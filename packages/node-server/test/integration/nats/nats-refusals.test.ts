@@ -145,7 +145,7 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     });
   });
 
-  it("ends where the servers do not let it in", async () => {
+  it("exits if the servers refuse it", async () => {
     const { log, fatal } = await open("stranger", "wrong");
     expect((await fatal).message).toMatch(/authorization/i);
     await expect(log.submit(opening, 1_000)).rejects.toMatchObject({ code: "no_leader" });
@@ -166,7 +166,7 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     await log.close();
   });
 
-  it("passes over what somebody else put into the stream", async () => {
+  it("skips foreign messages in the stream", async () => {
     const { log } = await open("node3");
     const before = await log.barrier(5_000);
     await asOperator((manager) => manager.jetstream().publish("quorumbook.book.log", "hello"));
@@ -174,7 +174,7 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     await log.close();
   });
 
-  it("goes on without a snapshot that cannot be written", async () => {
+  it("keeps running if a snapshot cannot be written", async () => {
     const { log, warnings } = await open("node7");
     const before = await log.barrier(5_000);
     const draft = join(folder, "node7", "book.snapshot.tmp");

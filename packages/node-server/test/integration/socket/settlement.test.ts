@@ -1,5 +1,5 @@
-// A settlement of more bets than its own entry writes, as users see it over real sockets: whole, once, in order, and the
-// same to who comes back, whether its rows are written yet or not.
+// A settlement with more bets than one entry writes, over real sockets. Users get it once and in order, even before its
+// rows are written.
 import { amount, type CommandOf, gameId as asGameId, odds, SYSTEM, userId } from "@quorumbook/betting-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { SETTLED_BETS_MAX } from "../../../src/replication/feed/event-feed.ts";
@@ -70,7 +70,7 @@ const plain = (message: Heard): Heard => {
 };
 
 describe("a settlement that is still being written", () => {
-  it("is told to each user whole and before anything later, and replayed the same at any time", async () => {
+  it("reaches each user before later events, and is replayed unchanged", async () => {
     const game = await closedGame("ann");
     const other = await node.openGame();
     const [first, second] = [await member("ann"), await member("ann")];
@@ -79,7 +79,7 @@ describe("a settlement that is still being written", () => {
     const placed = { type: "placeBet", requestId: freshKey(), gameId: other, outcome: "opt1", stake: 20 };
     await node.log.submit(settle);
     expect(isWritten()).toBe(false);
-    // A connection that begins now is told what it missed; the others are told all the same.
+    // A new connection gets a replay. The others still get their messages.
     const late = await member("ann", since);
     first.send({ ...placed, odds: 1.01, accept: "any" });
     const confirmed = await first.next("betConfirmed", { requestId: placed.requestId });
@@ -124,7 +124,7 @@ describe("a settlement that is still being written", () => {
     }
   });
 
-  it("is in a snapshot of a connection that knows nothing, and in the statement", async () => {
+  it("is in a new connection's snapshot, and in the statement", async () => {
     const game = await closedGame("bob");
     await node.log.submit({ type: "settleGame", actor: SYSTEM, gameId: asGameId(game), winner: "opt2" });
     const fresh = await member("bob", 1_000_000);

@@ -43,7 +43,7 @@ async function handshake(to: number, path: string, more: Record<string, string> 
   return { status: response.statusCode, headers: response.headers, body };
 }
 
-/** A connection that speaks for the user. */
+/** An authenticated connection. */
 async function member(user: string, from?: number): Promise<SocketClient> {
   const made = await client();
   const token = await node.token(user, user === "admin" ? "admin" : "bettor");
@@ -134,7 +134,7 @@ describe("a connection", () => {
     expect(node.digest()).toBe(before);
   });
 
-  it("says that a message is too large, and goes on", async () => {
+  it("refuses a message that is too large, and stays open", async () => {
     const socket = await client();
     socket.send(JSON.stringify({ type: "ping", filler: "x".repeat(17_000) }));
     expect(await socket.next("error")).toMatchObject({ code: "payload_too_large" });
@@ -148,7 +148,7 @@ describe("a connection", () => {
     expect(socket.of("error").length).toBeGreaterThan(3);
   });
 
-  it("that does not read is let go with 1013, and keeps its place until it has read that", async () => {
+  it("that does not read is closed with 1013, and counts until it has read the close", async () => {
     const large = await startMemoryNode();
     const { broadcaster } = large.node;
     const slow = await SocketClient.connect(await large.port());
@@ -179,7 +179,7 @@ describe("a connection", () => {
     await (await client()).settled();
   });
 
-  it("hears of a change of leader", async () => {
+  it("receives a change of leader", async () => {
     const socket = await client();
     node.log.lead(false);
     expect(await socket.next("clusterChanged", { leader: null })).toMatchObject({
@@ -238,7 +238,7 @@ describe("the public stream", () => {
     await socket.next("gameCreated");
   });
 
-  it("tells the life of a game in order of the log", async () => {
+  it("sends a game's events in log order", async () => {
     const socket = await client();
     await socket.ask({ type: "subscribe", games: "all" }, "snapshot");
     const after = socket.heard.length;
@@ -282,7 +282,7 @@ describe("the public stream", () => {
     await socket.next("gameVoided", { gameId: voided });
   });
 
-  it("tells a follower of some games nothing of the others, nor of new ones", async () => {
+  it("sends a follower of some games only those", async () => {
     const [mine, other] = [await node.openGame(), await node.openGame()];
     const socket = await client();
     const snapshot = await socket.ask({ type: "subscribe", games: [mine, mine, 4_000_000] }, "snapshot");
@@ -331,7 +331,7 @@ describe("the public stream", () => {
     });
   });
 
-  it("goes on from any index without a gap or a repeat", async () => {
+  it("resumes from any index without a gap or a repeat", async () => {
     const witness = await client();
     await witness.ask({ type: "subscribe", games: "all" }, "snapshot");
     const after = witness.heard.length;
@@ -373,7 +373,7 @@ describe("the public stream", () => {
     }
   });
 
-  it("gives a fresh snapshot to who comes from the future", async () => {
+  it("sends a snapshot for an index in the future", async () => {
     const socket = await client();
     await socket.ask({ type: "subscribe", games: "all", from: 1_000_000 }, "snapshot");
     expect(socket.types()).toEqual(["welcome", "subscribed", "snapshot"]);
@@ -409,7 +409,7 @@ describe("the personal stream", () => {
     }
   });
 
-  it("tells all of a user's connections of bets and money, and nobody else's", async () => {
+  it("sends bets and money to all connections of their owner, and no others", async () => {
     const gameId = await node.openGame();
     const [first, second, stranger] = [await member("eva"), await member("eva"), await member("max")];
     const placed = await bet(gameId, "eva", 500);
@@ -438,7 +438,7 @@ describe("the personal stream", () => {
     expect(seqs).toEqual([...new Set(seqs)].sort((a, b) => a - b));
   });
 
-  it("tells the owner of a bet that was voided alone, then or later, and everybody of the odds", async () => {
+  it("sends a voided bet to its owner, live or replayed, and the odds to everybody", async () => {
     const gameId = await node.openGame();
     const [own, all] = [await member("vic"), await client()];
     await all.ask({ type: "subscribe", games: [gameId] }, "snapshot");
@@ -500,7 +500,7 @@ describe("the personal stream", () => {
     expect(snapshot["openStake"]).toBe(9_900);
   });
 
-  it("stops when the token expires, and goes on with a new one", async () => {
+  it("stops when the token expires, and continues with a new one", async () => {
     const socket = await client();
     const seconds = Math.floor(Date.parse("2026-11-22T12:00:00Z") / 1_000);
     const token = await node.issuer.token("tim", "bettor", { expires: seconds + 1 });
@@ -515,7 +515,7 @@ describe("the personal stream", () => {
     await socket.next("balanceChanged", { cause: "deposit", replay: true });
   });
 
-  it("ends when auth-server calls the token back, on every connection of the user and on no other", async () => {
+  it("ends on all of a user's connections when the token is revoked", async () => {
     const [first, second, other] = [await member("rita"), await member("rita"), await member("olga")];
     const issuedAt = Math.floor(Date.parse("2026-11-22T12:00:00Z") / 1000);
     node.revoked = [{ userId: "rita", notBefore: issuedAt + 1 }];
@@ -539,7 +539,7 @@ describe("the personal stream", () => {
     expect(socket.of("balanceChanged").every(({ balance }) => balance !== 10_001)).toBe(true);
   });
 
-  it("tells admins of the house's money", async () => {
+  it("sends the house's money to admins", async () => {
     const [admin, bettor] = [await member("admin"), await member("ann")];
     const gameId = await node.openGame();
     await bet(gameId, "ann", 1_000);
@@ -623,7 +623,7 @@ describe("a bet over the socket", () => {
     expect((await node.get("/api/bets", { as: "ref" })).body["items"]).toHaveLength(1);
   });
 
-  it("is refused to who has not said who it is", async () => {
+  it("is refused without a token", async () => {
     const socket = await client();
     const message = {
       type: "placeBet",
@@ -676,7 +676,7 @@ describe("when something extraordinary happens", () => {
     await onTime.ask({ type: "subscribe", games: [gameId], from: index }, "oddsChanged", { replay: true });
   });
 
-  it("a client that cannot be told of that snapshot is cut off, and the book and the others go on", async () => {
+  it("a client that cannot receive that snapshot is cut off, and the others continue", async () => {
     const gameId = await node.openGame();
     const [one, other] = [await client(), await client()];
     await one.ask({ type: "subscribe", games: "all" }, "snapshot");
@@ -694,7 +694,7 @@ describe("when something extraordinary happens", () => {
     await other.next("oddsChanged", { gameId }, after);
   });
 
-  it("an entry that cannot be told cuts the connections, and the book goes on", async () => {
+  it("a failed broadcast cuts the connections, and the book continues", async () => {
     const gameId = await node.openGame();
     const socket = await client();
     await socket.ask({ type: "subscribe", games: "all" }, "snapshot");
@@ -712,7 +712,7 @@ describe("when something extraordinary happens", () => {
 });
 
 describe("a client that does not read", () => {
-  it("is let go with 1013, and resumes where it was", async () => {
+  it("is closed with 1013, and can resume", async () => {
     const labels = Array.from({ length: 32 }, (_, at) => `Outcome ${at} ${"long ".repeat(30)}`);
     const gameId = await node.openGame(labels, { pricing: { margin: 50_000_000 } });
     const socket = await member("slow");

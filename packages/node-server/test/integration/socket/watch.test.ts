@@ -33,7 +33,7 @@ async function bet(user: string, stake: number): Promise<number> {
   return (answer.body["bet"] as { id: number }).id;
 }
 
-/** Whoever else was to hear of it has: one who watches everything has heard of the bet, and of so many figures since. */
+/** Waits until a watcher of everything has the bet and so many figures. Other watchers have had theirs by then. */
 async function heardBy(witness: SocketClient, id: number, figures = 0): Promise<void> {
   const before = witness.of("clusterFigures").length;
   await expect.poll(() => idsIn(witness.of("betsTaken"))).toContain(id);
@@ -53,7 +53,7 @@ const idsIn = (heard: readonly Heard[]) =>
   heard.flatMap((message) => (message["bets"] as { id: number }[]).map(({ id }) => id));
 
 describe("an admin who watches bets", () => {
-  it("is told of each as it is taken, with whose it is", async () => {
+  it("receives each new bet with its user", async () => {
     const admin = await member("admin", "admin");
     await admin.ask({ type: "watch", bets: {} }, "watching");
     const id = await bet("ann", 100);
@@ -65,7 +65,7 @@ describe("an admin who watches bets", () => {
     expect(told["index"]).toBeGreaterThanOrEqual((told["bets"] as { index: number }[])[0]?.index ?? 0);
   });
 
-  it("may ask for those of a user, and of a stake at least", async () => {
+  it("can filter by user and least stake", async () => {
     const admin = await member("admin", "admin");
     await admin.ask({ type: "watch", bets: { userId: "bob", minStake: 200 } }, "watching");
     await bet("ann", 300);
@@ -75,7 +75,7 @@ describe("an admin who watches bets", () => {
     await expect.poll(() => idsIn(admin.of("betsTaken"))).toEqual(wanted);
   });
 
-  it("is told of the newest in a rush, and how many there were beside", async () => {
+  it("receives the newest bets of a rush, and a count of the others", async () => {
     const admin = await member("admin", "admin");
     await admin.ask({ type: "watch", bets: {} }, "watching");
     const placed: number[] = [];
@@ -88,7 +88,7 @@ describe("an admin who watches bets", () => {
     for (const message of heard) expect((message["bets"] as unknown[]).length).toBeLessThanOrEqual(20);
   });
 
-  it("is told which bets were voided since, of those that it watches for", async () => {
+  it("receives voids of the watched bets", async () => {
     const admin = await member("admin", "admin");
     const earlier = await bet("ann", 120);
     await admin.ask({ type: "watch", bets: { minStake: 115 } }, "watching");
@@ -105,7 +105,7 @@ describe("an admin who watches bets", () => {
     expect(ended()).toEqual(expected);
   });
 
-  it("hears no more of them after asking for something else, or for nothing", async () => {
+  it("receives no more bets after changing the watch", async () => {
     const admin = await member("admin", "admin");
     await admin.ask({ type: "watch", bets: {} }, "watching");
     await admin.ask({ type: "watch" }, "watching");
@@ -116,7 +116,7 @@ describe("an admin who watches bets", () => {
 });
 
 describe("an operator who watches the cluster", () => {
-  it("is told its figures every second, how long commits took among them", async () => {
+  it("receives figures with commit times every second", async () => {
     const operator = await member("op", "operator");
     await operator.ask({ type: "watch", cluster: true }, "watching");
     await expect
@@ -152,7 +152,7 @@ describe("nobody else", () => {
     await stranger.ask(message, "error", { code: "forbidden" });
   });
 
-  it("hears what an admin asked for, once the connection speaks for somebody else", async () => {
+  it("inherits an admin's watch by signing in on that connection", async () => {
     const admin = await member("admin", "admin");
     await admin.ask({ type: "watch", bets: {}, cluster: true }, "watching");
     await admin.ask({ type: "authenticate", token: await node.token("bob") }, "authenticated");
@@ -169,7 +169,7 @@ describe("nobody else", () => {
     { type: "watch", bets: { stake: 1 } },
     { type: "watch", cluster: false },
     { type: "watch", games: "all" },
-  ])("is understood who says %o", async (message) => {
+  ])("can watch with the malformed message %o", async (message) => {
     const admin = await member("admin", "admin");
     await admin.ask(message, "error", { code: "invalid_request" });
   });

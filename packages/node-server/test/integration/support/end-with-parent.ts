@@ -1,5 +1,5 @@
-// A preload (`node --import`) for the nodes of a test or a bench: whoever holds the other end of standard input may be
-// interrupted or killed, and then nothing of theirs is left, neither the process nor its data.
+// A preload (`node --import`) for nodes of tests and benches. When the parent dies, standard input closes, and the node
+// removes its data and exits.
 import { rmSync } from "node:fs";
 
 process.stdin
@@ -9,5 +9,5 @@ process.stdin
     process.kill(process.pid, "SIGKILL");
   })
   .resume();
-// What runs in the node decides how long it lives, as without this.
+// This listener must not keep the process alive.
 if ("unref" in process.stdin) process.stdin.unref();

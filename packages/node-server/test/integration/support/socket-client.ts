@@ -1,4 +1,4 @@
-// A WebSocket client for tests: keeps what it hears, and waits for what it should.
+// A WebSocket client for tests that records all messages.
 import { expect } from "vitest";
 import { WebSocket } from "ws";
 

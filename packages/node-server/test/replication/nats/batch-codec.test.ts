@@ -10,7 +10,7 @@ import {
 const head: BatchHead = { nodeId: "node1", session: "a1", seq: 7, floor: 3, appliedIndex: 12 };
 const commands = [Buffer.from("one"), Buffer.alloc(0), Buffer.from("three")];
 
-it("reads what it wrote, also of none", () => {
+it("decodes what it encodes, also an empty batch", () => {
   const read = decodeBatch(encodeBatch({ head: { ...head, leaving: true }, commands }));
   expect(read.head).toEqual({ ...head, leaving: true });
   expect(read.commands.map(String)).toEqual(["one", "", "three"]);
@@ -23,7 +23,7 @@ it("keeps its bytes: a stream outlives the program that wrote it", () => {
   expect(bytes).toBe(`51424c0145000000${json}030000006f6e65`);
 });
 
-it("takes what is none of ours, or cut anywhere, for damage", () => {
+it("reports foreign or truncated bytes as damage", () => {
   const whole = encodeBatch({ head, commands });
   expect(() => decodeBatch(Buffer.from("hello"))).toThrow(BatchDamage);
   expect(() => decodeBatch(Buffer.alloc(0))).toThrow(BatchDamage);

@@ -61,7 +61,7 @@ it("keeps the snapshot that it has, and nothing else, when the next one cannot b
   expect((await restored(folder)).found).toEqual(state);
 });
 
-it("finds any byte that is not what was written, and any that is missing", async () => {
+it("detects any changed or missing byte", async () => {
   const folder = await DataFolder.open(path);
   await folder.writeSnapshot(state, chunks());
   const file = join(path, "book.snapshot");

@@ -34,7 +34,7 @@ beforeEach(
 );
 afterEach(() => void vi.useRealTimers());
 
-it("sends what comes in one turn as one message, and tells each what became of it", async () => {
+it("batches the commands of one turn, and answers each", async () => {
   const { box, attempts } = outbox("stored");
   const [a, passed, b] = [box.submit(command("a"), 100), box.pass(100), box.submit(command("b"), 100)];
   await vi.advanceTimersByTimeAsync(1);
@@ -97,7 +97,7 @@ it.each<{ ends: Sent[]; code: string; why: string }>([
   box.close();
 });
 
-it("leaves a command whose time is up out of the next attempt, as it told its sender", async () => {
+it("leaves an expired command out of the next attempt", async () => {
   const { box, attempts, failure } = outbox("nobody", "nobody", "nobody", "nobody");
   const short = failure(box.submit(command("short"), 60));
   const long = box.submit(command("long"), 5_000);
@@ -114,7 +114,7 @@ it.each<{ end: Sent; told: string }>([
   { end: "unknown", told: "outcome_unknown" },
   { end: "refused", told: "overloaded" },
 ])(
-  "gives nobody the result of one who has left, when a message comes back that was $end",
+  "does not pass an expired command's result to another, after a message that was $end",
   async ({ end, told }) => {
     const { box, failure } = outbox(end);
     const short = failure(box.submit(command("short"), 20));
@@ -130,7 +130,7 @@ it.each<{ end: Sent; told: string }>([
   },
 );
 
-it("knows nothing of its commands when another message comes back under its number", async () => {
+it("reports unknown outcomes if another message comes back under its number", async () => {
   const { box, failure } = outbox("stored");
   const [a, b, passed] = [box.submit(command("a"), 100), box.submit(command("b"), 100), box.pass(100)];
   const failures = [failure(a), failure(b)];
@@ -140,7 +140,7 @@ it("knows nothing of its commands when another message comes back under its numb
   box.close();
 });
 
-it("tells of batches that were given up, so that they take no effect behind a later one", async () => {
+it("announces abandoned batches, so that they cannot take effect later", async () => {
   const { box, attempts, failure } = outbox("unknown");
   const given = failure(box.submit(command("a"), 30));
   await vi.advanceTimersByTimeAsync(100);
@@ -151,7 +151,7 @@ it("tells of batches that were given up, so that they take no effect behind a la
   box.close();
 });
 
-it("ends with the truth about what is under way", async () => {
+it("reports the right outcome of pending commands when it closes", async () => {
   const { box, failure } = outbox();
   const sent = failure(box.submit(command("a"), 1_000));
   await vi.advanceTimersByTimeAsync(1);

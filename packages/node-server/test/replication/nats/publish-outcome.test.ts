@@ -10,7 +10,7 @@ it.each([
   answer(10_109, "invalid operation on sealed stream", 400),
   answer(10_077, "maximum bytes exceeded"),
   answer(10_077, "maximum messages exceeded"),
-])("takes what every server refuses alike for refused: $message", (error) => {
+])("treats an error of all servers as a refusal: $message", (error) => {
   expect(publishOutcome(error)).toBe("refused");
 });
 
@@ -20,6 +20,6 @@ it.each([
   answer(10_077, "write /var/lib/nats/1.blk: no space left on device"),
   answer(10_158, "expected message id is in process"),
   new Error("timeout"),
-])("does not know what became of a message that one server may have failed at: $message", (error) => {
+])("treats an error of one server as an unknown outcome: $message", (error) => {
   expect(publishOutcome(error)).toBe("unknown");
 });

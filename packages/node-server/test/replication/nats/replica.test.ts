@@ -67,7 +67,7 @@ it("counts commands, whatever messages they came in", () => {
   expect(machine.book.account(userId("ann"))?.balance).toBe(10_010);
 });
 
-it("applies a message that is in the stream twice once, and says so", () => {
+it("applies a duplicate message once", () => {
   const log = stream();
   log.say("node1", 1_000, [openBook, deposit]);
   log.again(1);
@@ -76,12 +76,12 @@ it("applies a message that is in the stream twice once, and says so", () => {
   expect(replica.index).toBe(2);
 });
 
-it("passes over what is none of ours, and stops where messages are missing", () => {
+it("skips foreign messages, and stops at a gap", () => {
   const log = stream();
   log.say("node1", 1_000, [openBook]);
   const { replica } = follow(log.messages);
   expect(replica.take({ seq: 2, at: 1_001, data: Buffer.from("hello") })).toMatchObject({ head: undefined });
-  expect(() => replica.take({ seq: 4, at: 1_002, data: Buffer.from("hello") })).toThrow("goes on at 4");
+  expect(() => replica.take({ seq: 4, at: 1_002, data: Buffer.from("hello") })).toThrow("continues at 4");
 });
 
 it("takes nothing twice from a server that begins too early, and stops at another stream's message", () => {
@@ -113,7 +113,7 @@ it("never lets log time go back", () => {
   expect(machine.book.at).toBe(2_000);
 });
 
-it("has the first that speaks lead, and the next one once that is away or has left", () => {
+it("makes the first sender leader, and the next one when it is gone", () => {
   const log = stream();
   log.say("node2", 10_000);
   log.say("node1", 10_001);
@@ -136,7 +136,7 @@ it("has the first that speaks lead, and the next one once that is away or has le
   ]);
 });
 
-it("has nobody lead that still reads what was there before it came, not even who led before", () => {
+it("never makes a node leader while it catches up", () => {
   const log = stream();
   log.say("node1", 10_000, [], { catchingUp: true });
   log.say("node2", 10_001);
@@ -164,7 +164,7 @@ it("replaces a leader that is gone also while log time stands still", () => {
   expect(leadersOf(log.messages)).toEqual(["1 node1", "1 node1", "1 node1", "2 node2"]);
 });
 
-it("goes on with the roster of a snapshot that has no clock of its own", () => {
+it("restores a roster from a snapshot without a clock", () => {
   const members = [{ nodeId: "node1", at: 9_000, left: false, appliedIndex: 0 }];
   const roster = { leader: "node1", term: 1, members };
   const old = { position: 1, index: 0, at: 10_000, sessions: [], roster };
@@ -173,7 +173,7 @@ it("goes on with the roster of a snapshot that has no clock of its own", () => {
   expect(leadersOf(log.messages.slice(1), old)).toEqual(["1 node1", "2 node2"]);
 });
 
-it("goes on from a snapshot as from the beginning", async () => {
+it("reaches the same state from a snapshot as from the beginning", async () => {
   const log = stream();
   log.say("node1", 1_000, [openBook, deposit]);
   log.say("node2", 1_001, [deposit]);
@@ -212,18 +212,18 @@ describe("nodes that have different books", () => {
     return follow(log.messages).taken.map(({ differs }) => differs);
   }
 
-  it("stop where most have another one than they", () => {
+  it("stop if most nodes have another book", () => {
     expect(() => hear(["node1", "wrong"], ["node2", "wrong"])).toThrow(StateDiverged);
     expect(() => hear(["node1", "right"], ["node2", "wrong"], ["node3", "wrong"])).toThrow(StateDiverged);
   });
 
-  it("go on, and know it, where one is alone with its own, be it the leader's", () => {
+  it("continue and report it if only one node differs, even the leader", () => {
     expect(hear(["node1", "wrong"]).at(-1)).toBe(true);
     expect(hear(["node1", "wrong"], ["node2", "right"]).slice(-2)).toEqual([true, false]);
     expect(hear(["node1", "wrong"], ["node1", "wrong"]).at(-1)).toBe(true);
   });
 
-  it("go on where as many have theirs as the other one", () => {
+  it("continue in a tie", () => {
     const differ = hear(["node1", "wrong"], ["node2", "wrong"], ["node3", "right"], ["node4", "right"]);
     expect(differ.slice(-4)).toEqual([true, true, false, false]);
   });

@@ -28,7 +28,7 @@ it("says the same after a snapshot as before", () => {
   );
 });
 
-it("remembers no more sessions than can matter, those heard of last", () => {
+it("keeps only the most recent sessions", () => {
   const sessions = new Sessions();
   for (let i = 0; i < 2_000; i += 1) {
     sessions.note(`s${i}`, 1, 1);

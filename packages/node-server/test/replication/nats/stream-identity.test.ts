@@ -5,7 +5,7 @@ const first = { created: "2026-12-18T22:39:15.772369626Z" };
 const second = { created: "2026-12-18T22:39:15.772369627Z" };
 const inTheMaking = { created: "0001-01-01T00:00:00Z" };
 
-it("tells two streams of one name by when they were made, and knows nothing of one that is not made yet", () => {
+it("distinguishes streams of one name by their creation time, once they have one", () => {
   expect([first, second, inTheMaking].map(isMade)).toEqual([true, true, false]);
   expect(isAnother(first, second)).toBe(true);
   expect(isAnother(first, { ...first })).toBe(false);

@@ -1,22 +1,22 @@
-// What one message of the stream holds: who sent it, which of its batches it is, and commands, none or many.
+// One message of the stream: its sender, its number and its commands.
 
 /** A batch as its sender describes it. */
 export interface BatchHead {
   /** The node that sent it. */
   readonly nodeId: string;
-  /** Drawn by each process at its start: sequence numbers begin anew with it. */
+  /** Random per process. Sequence numbers restart with each session. */
   readonly session: string;
   /** Counts the session's batches, from 1. */
   readonly seq: number;
-  /** Batches of the session below this one are over: they are applied, or nobody waits for them. */
+  /** The session's batches below this number are applied or abandoned. */
   readonly floor: number;
   /** What the sender had applied when it sent this. */
   readonly appliedIndex: number;
   /** The sender's digest at the newest multiple of 1000 that it had passed. */
   readonly digest?: { readonly index: number; readonly value: string };
-  /** The sender still reads what was there before it came. */
+  /** The sender is still catching up. */
   readonly catchingUp?: true;
-  /** The sender ends. */
+  /** The sender is shutting down. */
   readonly leaving?: true;
 }
 
@@ -25,7 +25,7 @@ export interface Batch {
   readonly commands: readonly Uint8Array[];
 }
 
-/** Bytes that no program of this kind has written. */
+/** The bytes are not a valid batch. */
 export class BatchDamage extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
@@ -46,7 +46,7 @@ const VERSION = 1;
 const PREFIX_BYTES = MAGIC.length + 1;
 const LENGTH_BYTES = 4;
 
-/** Bytes of a command in a batch beside its own. */
+/** Overhead per command, in bytes. */
 export const COMMAND_OVERHEAD_BYTES = LENGTH_BYTES;
 
 /** `QBL`, the format (1 byte), the head as JSON, the commands; head and commands each behind their length (u32, LE). */
@@ -69,7 +69,7 @@ export function encodeBatch({ head, commands }: Batch): Uint8Array {
 export function decodeBatch(bytes: Uint8Array): Batch {
   const batch = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (batch.length < PREFIX_BYTES || !batch.subarray(0, MAGIC.length).equals(MAGIC)) {
-    throw new BatchDamage("a message of the stream is no batch of commands");
+    throw new BatchDamage("a message of the stream is not a batch of commands");
   }
   const version = batch.readUInt8(MAGIC.length);
   if (version !== VERSION) throw new BatchVersionUnknown(version);
@@ -91,9 +91,9 @@ function readHead(bytes: Buffer): BatchHead {
   try {
     head = JSON.parse(bytes.toString("utf8"));
   } catch (cause) {
-    throw new BatchDamage("the head of a batch is no JSON", { cause });
+    throw new BatchDamage("the head of a batch is not JSON", { cause });
   }
-  if (!isHead(head)) throw new BatchDamage("the head of a batch lacks something");
+  if (!isHead(head)) throw new BatchDamage("the head of a batch lacks a field");
   return head;
 }
 

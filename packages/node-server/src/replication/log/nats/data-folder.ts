@@ -1,5 +1,5 @@
-// What a node on NATS keeps on its own disk: which stream its book is from, and the latest snapshot of the book with
-// its place in the stream. All of it can be had again from the stream; it only makes starting quick.
+// A NATS node's local data: the identity of its stream, and the latest snapshot with its position. It only speeds up
+// the start: the stream has everything.
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises";
@@ -13,14 +13,14 @@ const FORMAT = 1;
 const LENGTH_BYTES = 4;
 const HASH = "sha256";
 const HASH_BYTES = 32;
-/** Nothing that a snapshot consists of is longer: a length beyond this is damage. */
+/** No part of a snapshot is longer, so a greater length means damage. */
 const PART_BYTES_MAX = 64 << 20;
 
-/** The folder's files are not what was written, or are another cluster's. */
+/** The folder's files are damaged, or belong to another cluster. */
 export class DataDamaged extends Error {
   constructor(file: string, what: string, options?: ErrorOptions) {
     super(
-      `${file} ${what}; with the folder empty the node makes its book again from the stream, if that is whole`,
+      `${file} ${what}. If the stream is complete, empty the folder: the node then rebuilds its book`,
       options,
     );
     this.name = "DataDamaged";
@@ -79,12 +79,12 @@ export class DataFolder {
     if (format !== FORMAT)
       throw new DataDamaged(path, `has the format ${format}, which this program does not know`);
     await restore(parts);
-    // Whoever restores may stop at the end of the book; the checksum is behind it.
-    if ((await parts.next()).done !== true) throw new DataDamaged(path, "goes on behind the book");
+    // `restore` may stop at the end of the book, but the checksum follows it.
+    if ((await parts.next()).done !== true) throw new DataDamaged(path, "has unexpected data after the book");
     return state;
   }
 
-  /** Takes the place of the snapshot before; durable on return. */
+  /** Replaces the previous snapshot; durable on return. */
   async writeSnapshot(state: ReplicaState, chunks: AsyncIterable<Uint8Array>): Promise<void> {
     await this.#replace(SNAPSHOT, async (file) => {
       const hash = createHash(HASH);
@@ -110,7 +110,7 @@ export class DataFolder {
       await write(file);
       await file.sync();
     } catch (error) {
-      // It may have taken the last of the disk.
+      // The partial file may have filled the disk.
       await rm(draft, { force: true });
       throw error;
     } finally {
@@ -126,7 +126,7 @@ export class DataFolder {
   }
 }
 
-/** The parts of a snapshot, each behind its length; behind the last one a length of 0, and the hash of all before. */
+/** Each part follows its length. A length of 0 and the hash of everything end the file. */
 async function* readParts(path: string): AsyncGenerator<Buffer, void, void> {
   const hash = createHash(HASH);
   let pending: Buffer = Buffer.alloc(0);

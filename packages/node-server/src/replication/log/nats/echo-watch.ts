@@ -1,13 +1,13 @@
 // Whether what this node puts into the stream comes back to it. A server that is cut off from the others, or behind
 // them, still answers pings and says that there is nothing new.
 
-/** What is stored comes back in this time, or the reader is with a server that is behind. */
+/** A stored message comes back within this time, unless the reader's server is behind. */
 const READER_MS_MAX = 3_000;
-/** Longer than the servers are without a leader when they have lost one: another server would be no better then. */
+/** Longer than an election of the servers, during which another server would not help. */
 const SERVER_MS_MAX = 10_000;
 
 export class EchoWatch {
-  /** Since when something that was sent is waited for, on its way there or back, in milliseconds. */
+  /** When the wait for a sent message began, in milliseconds. */
   #sentSince: number | undefined;
   /** Since when that is known to be in the stream, or a new reader looks for it. */
   #storedSince: number | undefined;
@@ -17,10 +17,10 @@ export class EchoWatch {
   }
 
   stored(nowMs: number): void {
-    // It may have come back before the servers said so.
+    // The message can arrive before its acknowledgement.
     if (this.#sentSince === undefined || this.#storedSince !== undefined) return;
     this.#storedSince = nowMs;
-    // The server that this node is connected to is not cut off: it has as long again for the way back.
+    // The connected server is not cut off, so the timer restarts for the way back.
     this.#sentSince = nowMs;
   }
 

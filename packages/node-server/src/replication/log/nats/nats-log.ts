@@ -29,17 +29,17 @@ export interface NatsLogOptions {
   readonly onWarning: (message: string) => void;
 }
 
-/** A snapshot is taken when so much of the stream was taken since the one before: some seconds of reading. */
+/** A snapshot is taken after this much of the stream, which takes some seconds to read. */
 const SNAPSHOT_EVERY_BYTES = 64 << 20;
 /** NATS waits 4 to 9 s for a leader that is gone before it elects another one. */
 const OUTAGE_MS_MAX = 12_000;
-/** How long the first message may take, that shows where the stream ended when this node began to read. */
+/** The time limit of this node's first message, which marks the end of its catch-up. */
 const READY_TRY_MS = 2_000;
-/** How long a node that ends tries to say so. */
+/** How long a stopping node tries to announce that. */
 const LEAVE_MS = 500;
 
 /**
- * Opens this node's data and begins to look for the servers; what is asked meanwhile waits for them.
+ * Opens the local data and starts to connect. Requests wait for the connection.
  *
  * @throws DataDamaged
  */
@@ -71,7 +71,7 @@ export class NatsLog implements ReplicatedLog {
   #stream: BookStream | undefined;
   #ready = false;
   #fatal: LogEvent | undefined;
-  /** When the batches under way were sent, by this machine's clock: what the stamp is compared with. */
+  /** Local send times of the batches in flight, to compare with the servers' stamps. */
   readonly #sentAt = new Map<number, number>();
   #lastSent = 0;
   /** Nodes that were seen to have another book. */
@@ -92,7 +92,7 @@ export class NatsLog implements ReplicatedLog {
     this.#machine = machine;
     this.#folder = folder;
     this.#replica = replica;
-    // What a replica begins with is what the snapshot had.
+    // A replica starts from the snapshot's state.
     this.#snapshotIndex = replica.index;
     this.#outbox = new Outbox({
       session: this.#session,
@@ -108,7 +108,7 @@ export class NatsLog implements ReplicatedLog {
     return this.#outbox.submit(encodeCommand(command), timeoutMs);
   }
 
-  /** A server cannot be asked: one that was cut off would answer from the past. So the stream itself is. */
+  /** A server that is cut off would answer with old data. So the barrier goes through the stream. */
   async barrier(timeoutMs: number): Promise<number> {
     try {
       return await this.#outbox.pass(timeoutMs);
@@ -144,7 +144,7 @@ export class NatsLog implements ReplicatedLog {
     const { index, roster } = this.#replica;
     const silentMs = this.now() - this.#replica.stamp;
     const connected = this.#stream?.connected === true;
-    // While it still reads what was there before, it may lead in a past that it only hears of.
+    // While it catches up, old messages may name it as the leader.
     const leads = connected && this.#ready && roster.leader === nodeId;
     const others = roster.members.filter((member) => member.nodeId !== nodeId);
     return {
@@ -181,7 +181,7 @@ export class NatsLog implements ReplicatedLog {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Who is a member is said by who reads the stream; who holds it, is the servers' business. */
+  /** Every reader of the stream is a member. NATS manages the servers that store it. */
   async changeMembers(_change: MemberChange): Promise<number> {
     throw new LogError(
       "membership_invalid",
@@ -199,7 +199,7 @@ export class NatsLog implements ReplicatedLog {
 
   async raiseVersion(version: number): Promise<number> {
     if (version === 1) return this.status().commitIndex;
-    throw new LogError("membership_invalid", "on NATS there is no way yet to ask every node what it knows");
+    throw new LogError("membership_invalid", "the version of a book on NATS cannot be raised yet");
   }
 
   takeSnapshot(): Promise<number> {
@@ -209,7 +209,7 @@ export class NatsLog implements ReplicatedLog {
     return this.#snapshotting;
   }
 
-  /** The stream is what has to be backed up, by the means of NATS. */
+  /** Back up the stream with the tools of NATS. */
   async backup(): Promise<Backup | undefined> {
     return undefined;
   }
@@ -253,20 +253,20 @@ export class NatsLog implements ReplicatedLog {
     }
   }
 
-  /** A connection that is lost is made again; one that has ended is not: the servers do not want this node. */
+  /** The client reconnects after a loss. A closed connection means that the servers refuse this node. */
   async #watchEnd(stream: BookStream): Promise<void> {
     const error = await stream.closed();
     if (!this.#stopping.signal.aborted) this.#fail(error ?? new Error("the NATS connection has ended"));
   }
 
-  /** What was in the stream when this node came is applied once a message of its own came back. */
+  /** The node has caught up once one of its own messages comes back. */
   async #becomeReady(): Promise<void> {
     while (!this.#ready && !this.#stopping.signal.aborted) {
       try {
         await this.#outbox.pass(READY_TRY_MS);
         this.#ready = true;
         this.#tell({ type: "changed" });
-        // Whoever leads has to have said that it is ready.
+        // A node can lead only after it has announced that it is ready.
         this.#outbox.pass(READY_TRY_MS).catch(() => undefined);
       } catch (error) {
         if (!(error instanceof LogError)) throw error;
@@ -277,7 +277,7 @@ export class NatsLog implements ReplicatedLog {
   async #send(seq: number, message: Uint8Array, timeoutMs: number): Promise<Sent> {
     const stream = this.#stream;
     if (stream === undefined) return "nobody";
-    // Of a batch that is sent again, nobody knows which attempt was stamped.
+    // For a repeated batch it is unknown which attempt got the stamp.
     if (seq > this.#lastSent) this.#sentAt.set(seq, Date.now());
     this.#lastSent = Math.max(this.#lastSent, seq);
     const began = performance.now();
@@ -309,10 +309,10 @@ export class NatsLog implements ReplicatedLog {
     const taken = this.#replica.take(message);
     if (taken === undefined) return;
     const { head, results, rosterChanged, differs } = taken;
-    // What this node sends is behind all that it has to read first.
+    // This node's messages come after the backlog that it still reads.
     if (!this.#ready || head?.session === this.#session) this.#echo.heard();
     if (head === undefined) {
-      this.#options.onWarning(`message ${message.seq} of the stream is none of ours and is passed over`);
+      this.#options.onWarning(`message ${message.seq} of the stream is not from a game node and is skipped`);
     } else if (head.session === this.#session && results !== undefined) {
       const sentAt = this.#sentAt.get(head.seq);
       if (sentAt !== undefined) this.#stream?.noteStamp(sentAt, message.at, Date.now());
@@ -330,14 +330,14 @@ export class NatsLog implements ReplicatedLog {
     if (rosterChanged) this.#tell({ type: "changed" });
     this.#bytesSinceSnapshot += message.data.length;
     if (this.#bytesSinceSnapshot < SNAPSHOT_EVERY_BYTES || this.#snapshotting !== undefined) return;
-    // Without it the next start reads more of the stream, no more than that: it is tried again as far on.
+    // Without a snapshot the next start only takes longer. Try again after the same interval.
     this.takeSnapshot().catch((error: unknown) => {
       this.#options.onWarning(`no snapshot could be written: ${String(error)}`);
     });
   }
 
   async #writeSnapshot(): Promise<number> {
-    // Both at the same moment: nothing is taken in between.
+    // Both are taken in one turn, so no message is applied in between.
     const snapshot = this.#machine.snapshot();
     const state = this.#replica.state();
     this.#bytesSinceSnapshot = 0;
@@ -346,7 +346,7 @@ export class NatsLog implements ReplicatedLog {
     return state.index;
   }
 
-  /** A node that has nothing to say says that: the others learn that it is there, and itself whether it is heard. */
+  /** An idle node sends empty batches. They show the others that it is alive, and test its own connection. */
   #beat(): void {
     const stream = this.#stream;
     if (stream === undefined) return;
@@ -357,7 +357,7 @@ export class NatsLog implements ReplicatedLog {
     this.#outbox.pass(HEARTBEAT_MS).catch(() => undefined);
   }
 
-  /** So that another one takes over at once. It is no matter if that gets lost. */
+  /** Lets another node take over at once. Losing this message does no harm. */
   async #leave(): Promise<void> {
     const stream = this.#stream;
     if (stream === undefined) return;

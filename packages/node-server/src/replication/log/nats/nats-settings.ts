@@ -1,11 +1,11 @@
-// Where the NATS servers are, and how they are to be spoken to.
+// How to connect to the NATS servers.
 
 export interface NatsSettings {
   /** host:port of some or all of them; the client learns of the others. */
   readonly servers: readonly string[];
-  /** Of a stream that is to be made. */
+  /** For a new stream. */
   readonly replicas: number;
-  /** Undefined: not encrypted. With a certificate of its own, a node shows who it is by it. */
+  /** Undefined: not encrypted. A client certificate authenticates the node. */
   readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string } | undefined;
   readonly user: string | undefined;
   readonly password: string | undefined;

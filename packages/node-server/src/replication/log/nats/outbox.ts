@@ -1,5 +1,5 @@
-// What this process has to say, on its way into the stream and back: commands that come together go as one message, a
-// message that may be lost is sent again under the same number, and whoever waits is told the truth when its time is up.
+// Sends commands into the stream in batches, and waits until they come back. A batch that may be lost is repeated under
+// the same number.
 import type { Applied } from "@quorumbook/betting-core";
 import { type Committed, LogError, type LogErrorCode } from "../replicated-log.ts";
 import { type BatchHead, COMMAND_OVERHEAD_BYTES, encodeBatch } from "./batch-codec.ts";
@@ -8,18 +8,18 @@ import { type BatchHead, COMMAND_OVERHEAD_BYTES, encodeBatch } from "./batch-cod
 export type Sent =
   /** It is in the stream. */
   | "stored"
-  /** It is not, and will not be by this attempt: nobody was there to take it. */
+  /** This attempt did not store it: no server was available. */
   | "nobody"
-  /** It is not, and will not be by this attempt: the stream does not allow it, or is as full as it may be. */
+  /** This attempt did not store it: the stream refused it, or is full. */
   | "refused"
-  /** It may or may not be. */
+  /** It may be in the stream. */
   | "unknown";
 
 export interface OutboxOptions {
   readonly session: string;
   /** Puts a message into the stream; whatever it takes, it ends within `timeoutMs`. Never rejects. */
   readonly send: (seq: number, message: Uint8Array, timeoutMs: number) => Promise<Sent>;
-  /** The head of the next batch, but for what the outbox knows itself. */
+  /** The head of the next batch, without the fields that the outbox sets. */
   readonly describe: () => Omit<BatchHead, "session" | "seq" | "floor">;
   /** The index up to which the book is applied. */
   readonly appliedIndex: () => number;
@@ -27,31 +27,31 @@ export interface OutboxOptions {
 
 /** Messages that may be under way at once: one is written while the next is on its way and a third gathers. */
 const IN_FLIGHT_MAX = 4;
-/** Longest message; NATS allows 1 MiB where it is not told otherwise. */
+/** The longest message. NATS allows 1 MiB by default. */
 const BATCH_BYTES_MAX = 256 << 10;
 /** An attempt that is not answered in this time is repeated. */
 const ATTEMPT_MS = 1_000;
-/** Before an attempt is repeated: one may fail at once. */
+/** The pause before a retry, because an attempt can fail at once. */
 const PAUSE_MS = 50;
-/** How often it is seen whose time is up. */
+/** How often time limits are checked. */
 const SWEEP_MS = 25;
 
 interface Waiting {
-  /** Undefined of a barrier: it is in the stream by being in a batch. */
+  /** Undefined for a barrier, which only needs a batch to travel in. */
   readonly command: Uint8Array | undefined;
   readonly deadline: number;
   readonly committed: (done: Committed | undefined) => void;
   readonly failed: (error: LogError) => void;
-  /** It has been told that its time is up. Its command keeps its place in a message that may be in the stream. */
+  /** It has timed out. Its command keeps its place in a message that may be in the stream. */
   told: boolean;
 }
 
 interface Flight {
   readonly seq: number;
   waiting: Waiting[];
-  /** Whose commands were in each message that was sent, by their count: it only gets less. */
+  /** The senders of each message that was sent, by its number of commands. That number only falls. */
   readonly sent: Map<number, readonly Waiting[]>;
-  /** What was sent, once that may be in the stream: the same number never names anything else. */
+  /** Fixed once it may be in the stream: one number must never name two messages. */
   message: Uint8Array | undefined;
   /** How the last attempt ended. */
   last: Sent | undefined;
@@ -113,7 +113,7 @@ export class Outbox {
     this.#end(flight);
   }
 
-  /** Ends everything: what may be in the stream is unknown, what is not will not be. */
+  /** Rejects all waiting commands. Those that may be in the stream have an unknown outcome. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -169,7 +169,7 @@ export class Outbox {
         flight.last = "stored";
         return;
       }
-      // What an earlier attempt left open, a later one that failed does not close.
+      // A failed attempt does not settle an earlier one whose outcome is unknown.
       flight.last = wasUnknown ? "unknown" : sent;
       if (flight.last !== "unknown") flight.message = undefined;
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
@@ -203,7 +203,7 @@ export class Outbox {
         }
       }
       if (kept === 0) this.#end(flight);
-      // What is not in the stream, and will not be by the last attempt, is left out of the next one.
+      // Expired commands that cannot be in the stream are left out of the next attempt.
       else if (flight.message === undefined) flight.waiting = flight.waiting.filter(({ told }) => !told);
     }
   }
@@ -215,7 +215,7 @@ export class Outbox {
   }
 }
 
-/** What is to be said of the commands of a batch that is given up. */
+/** The error for the commands of an abandoned batch. */
 function failureOf({ message, last }: Flight): LogError {
   if (message !== undefined) {
     return new LogError(

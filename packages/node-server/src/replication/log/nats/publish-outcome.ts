@@ -1,7 +1,7 @@
 import { JetStreamApiError } from "@nats-io/jetstream";
 import type { Sent } from "./outbox.ts";
 
-/** Of nats-server, where the client has no names for them. */
+/** Error codes of nats-server for which the client has no names. */
 const MESSAGE_TOO_LARGE = 10_054;
 const STREAM_SEALED = 10_109;
 const STORE_FAILED = 10_077;
@@ -9,8 +9,8 @@ const STORE_FAILED = 10_077;
 const STREAM_FULL = /^maximum (?:bytes|messages) exceeded$/;
 
 /**
- * What is known of a message whose publishing ended with an error. The leader of the stream may fail to store what it
- * has given to the others already: so an error that only one server may have says nothing of what became of it.
+ * Classifies a failed publish. The stream's leader can fail to store a message that it has already replicated. So an
+ * error of a single server leaves the outcome unknown.
  */
 export function publishOutcome(error: unknown): Exclude<Sent, "stored"> {
   // Nobody listens on the subject: while the stream has no leader, the servers have nowhere to put it.

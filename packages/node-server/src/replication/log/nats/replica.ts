@@ -1,5 +1,5 @@
-// The stream's messages, one after another, on the book: a function of the stream alone, so that every node has the
-// same indexes, times and digests wherever it began. Knows nothing of NATS.
+// Applies the stream's messages to the book. The result depends only on the stream, so all nodes get the same indexes,
+// times and digests. It does not depend on NATS.
 import { type Applied, decodeCommand } from "@quorumbook/betting-core";
 import type { BettingStateMachine, DigestPoint } from "../../book/betting-state-machine.ts";
 import { type BatchHead, BatchDamage, decodeBatch } from "./batch-codec.ts";
@@ -7,11 +7,11 @@ import { Roster, type RosterRow } from "./roster.ts";
 import { type SessionRow, Sessions } from "./sessions.ts";
 import { StreamUnusable } from "./stream-unusable.ts";
 
-/** What a snapshot holds beside the book. */
+/** The state that a snapshot holds in addition to the book. */
 export interface ReplicaState {
   /** Sequence, in the stream, of the last message that was taken. */
   readonly position: number;
-  /** Its `at`, by which it is known again. Older snapshots lack it. */
+  /** The `at` of that message, to recognise it. Older snapshots lack it. */
   readonly stamp?: number | undefined;
   /** Commands taken so far: the log index of the last one. */
   readonly index: number;
@@ -29,19 +29,19 @@ export interface StreamMessage {
   readonly data: Uint8Array;
 }
 
-/** What a message came to. */
+/** The result of a message. */
 export interface Taken {
-  /** Undefined where the message was none of ours. */
+  /** Undefined for a foreign message. */
   readonly head: BatchHead | undefined;
-  /** Of each command, with its index; undefined where the batch was there before. */
+  /** Each command's result and index; undefined for a duplicate batch. */
   readonly results: readonly { readonly index: number; readonly applied: Applied }[] | undefined;
-  /** Whether the leader or the members are others now. */
+  /** Whether the leader or the members changed. */
   readonly rosterChanged: boolean;
   /** Whether the sender has another book at the same index. */
   readonly differs: boolean;
 }
 
-/** The book here is another one than most nodes have at the same index. */
+/** This node's book differs from that of most nodes at the same index. */
 export class StateDiverged extends Error {
   constructor(others: readonly string[], theirs: DigestPoint, ours: string) {
     super(
@@ -56,9 +56,9 @@ interface Compared extends DigestPoint {
   readonly said: Map<string, string>;
 }
 
-/** Digests remembered, one a thousand entries: a node tells of one that is some batches old. */
+/** Digests kept, one per thousand entries. Other nodes report digests that are some batches old. */
 const DIGESTS_MAX = 16;
-/** So many have to agree on another book: of one that is alone, nobody knows whether it is the one that is wrong. */
+/** This many nodes must agree on another book. A single one may itself be wrong. */
 const AGAINST_MIN = 2;
 
 const EMPTY: ReplicaState = {
@@ -109,11 +109,10 @@ export class Replica {
   }
 
   /**
-   * Takes the next message.
+   * Applies the next message.
    *
-   * @returns undefined where it was taken before
-   * @throws where messages are missing, it is another one than was taken in its place, it cannot be read, or shows that
-   *   most nodes have another book: the node must stop then
+   * @returns undefined for a message that was already applied
+   * @throws if messages are missing, changed or unreadable, or most nodes have another book; the node must then stop
    */
   take({ seq, at, data }: StreamMessage): Taken | undefined {
     if (seq <= this.#position) {
@@ -125,7 +124,9 @@ export class Replica {
       return undefined;
     }
     if (seq > this.#position + 1) {
-      throw new Error(`the stream goes on at ${seq}, and not at ${this.#position + 1}: messages are missing`);
+      throw new Error(
+        `the stream continues at ${seq} instead of ${this.#position + 1}: messages are missing`,
+      );
     }
     const batch = read(data);
     this.#position = seq;
@@ -180,7 +181,7 @@ export class Replica {
   }
 }
 
-/** Undefined of what is no batch: it is in the stream for good, and every node passes it over alike. */
+/** Undefined for a foreign message. It stays in the stream, and every node skips it. */
 function read(data: Uint8Array): ReturnType<typeof decodeBatch> | undefined {
   try {
     return decodeBatch(data);

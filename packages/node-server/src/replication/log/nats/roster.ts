@@ -1,5 +1,5 @@
-// The game nodes as the log tells of them: who is heard of, and which one has the duties of a leader. There is no
-// election: it is a function of the log, so all nodes that have applied the same of it agree.
+// Which game nodes are alive, and which one leads. There is no election: the roster is a function of the log, so all
+// nodes agree.
 
 import type { BatchHead } from "./batch-codec.ts";
 
@@ -7,7 +7,7 @@ export interface Heard {
   readonly nodeId: string;
   /** When its last batch came, on the roster's clock. */
   readonly at: number;
-  /** It has said that it ends. */
+  /** It has announced its shutdown. */
   readonly left: boolean;
   /** It does not have the whole book yet, and cannot lead. */
   readonly catchingUp?: true;
@@ -23,11 +23,11 @@ export interface RosterRow {
   readonly clock?: number;
 }
 
-/** A node says something this often, if only that it is there. */
+/** The interval of heartbeats. */
 export const HEARTBEAT_MS = 2_000;
-/** A node that was not heard of for so long is away; if it led, the next one that speaks leads. */
+/** A node that is silent for this long is away. If it led, the next sender leads. */
 export const AWAY_MS = 3 * HEARTBEAT_MS;
-/** A node that was away for so long is no member any more. */
+/** A node that is away for this long stops being a member. */
 const FORGOTTEN_MS = 24 * 3_600_000;
 
 export class Roster {
@@ -35,8 +35,8 @@ export class Roster {
   #leader: string | undefined;
   #term: number;
   /**
-   * In milliseconds. Log time stands still while the servers' clocks are behind it, for hours if one was wrong by that;
-   * this one goes on with them.
+   * In milliseconds. Log time stands still while the servers' clocks are behind it, possibly for hours. This clock
+   * keeps running.
    */
   #clock: number;
 
@@ -51,7 +51,7 @@ export class Roster {
     return this.#leader;
   }
 
-  /** How often another node has come to lead. */
+  /** The number of leader changes. */
   get term(): number {
     return this.#term;
   }
@@ -60,15 +60,15 @@ export class Roster {
     return [...this.#members.values()].toSorted((a, b) => (a.nodeId < b.nodeId ? -1 : 1));
   }
 
-  /** So much later is the next message than the one before, by the stamps of both; less than nothing counts as nothing. */
+  /** Advances by the difference between two stamps. A negative one counts as 0. */
   pass(ms: number): void {
     this.#clock += Math.max(0, ms);
   }
 
   /**
-   * A node has spoken.
+   * Records a node's batch.
    *
-   * @returns whether the leader or the members are others now
+   * @returns whether the leader or the members changed
    */
   note({ nodeId, appliedIndex, leaving, catchingUp }: BatchHead): boolean {
     const left = leaving === true;
@@ -86,7 +86,7 @@ export class Roster {
     return this.#elect(speaker) || before?.left !== left || forgotten.length > 0;
   }
 
-  /** Whoever leads goes on as long as it can; else it is the one that speaks. */
+  /** The leader stays while it can. Otherwise the sender takes over. */
   #elect(speaker: Heard): boolean {
     const led = this.#leader === undefined ? undefined : this.#members.get(this.#leader);
     if (led !== undefined && this.#canLead(led)) return false;

@@ -1,5 +1,5 @@
-// Which batches were applied. The servers drop a message whose id they have seen, for a while and as well as they can;
-// this is exact: it is a function of the log, the same on every node, and part of every snapshot.
+// Tracks applied batches. The servers drop duplicates only for a while. This check is exact: it is a function of the
+// log, and part of every snapshot.
 
 /** A session's batches that were seen, from its floor on. */
 interface Seen {
@@ -15,13 +15,13 @@ export interface SessionRow {
 }
 
 /**
- * Sessions remembered, those that were heard of last. A batch is sent for some seconds at the most, and a thousand
- * processes do not start in that time.
+ * The most recent sessions that are kept. A batch is retried for seconds, and a thousand processes do not start in that
+ * time.
  */
 const SESSIONS_MAX = 1_000;
 
 export class Sessions {
-  /** In the order in which they were last heard of. */
+  /** Least recently active first. */
   readonly #sessions = new Map<string, Seen>();
 
   constructor(rows: readonly SessionRow[] = []) {

@@ -32,41 +32,41 @@ import { StreamUnusable } from "./stream-unusable.ts";
 
 /** Older ones may leave a hole in the stream where an account is at its quota (nats-server's pull request 5056). */
 const SERVER_VERSION_MIN = "2.10.11";
-/** For how long the servers know a message again by its id; a node repeats one for some seconds at the most. */
+/** The servers' window for duplicates. A node repeats a message for some seconds at most. */
 const DUPLICATE_WINDOW_MS = 20_000;
-/** A server that does not answer is left for another one: two pings that stay unanswered. */
+/** After two unanswered pings the client changes to another server. */
 const PING_EVERY_MS = 2_000;
 const CONNECT_MS = 2_000;
 const RECONNECT_WAIT_MS = 100;
 /** Between tries to find the stream, or to read on. */
 const TRY_EVERY_MS = 250;
-/** A server that delivers says this often that it is there. */
+/** The interval of the delivering server's heartbeats. */
 const DELIVERY_HEARTBEAT_MS = 1_000;
-/** A reader that heard nothing for so long is given up for a new one. */
+/** A reader that is silent for this long is replaced. */
 const SILENT_MS_MAX = 2_500;
-/** The leader of the stream may be one that does not have all of it yet, for so long. */
+/** For this long, a new stream leader may lack the newest messages. */
 const SHORT_MS_MAX = 20_000;
-/** A server by which the stream cannot be found for so long may be cut off from the others. */
+/** A server that cannot find the stream for this long may be cut off. */
 const SERVER_MS_MAX = 10_000;
-/** How long the servers may take to answer a question of their own interface. */
+/** The time limit of a JetStream API request. */
 const ANSWER_MS_MAX = 2_000;
 /** Messages that are on their way to this node at once. */
 const DELIVER_AT_ONCE = 256;
 /** A consumer whose reader is gone is forgotten by the servers after so long. */
 const CONSUMER_IDLE_MS = 30_000;
-/** By how much a clock may be off before log time is taken for right rather than it. */
+/** Beyond this offset, log time is trusted instead of the local clock. */
 const CLOCK_SKEW_MS_MAX = 1_000;
 
 export interface StreamOptions {
   readonly settings: NatsSettings;
   readonly nodeId: string;
   readonly clusterId: string;
-  /** The stream that this node's data come from, if it has any. Without, the stream is made where there is none. */
+  /** The stream that the local data belong to. A node without data creates the stream if it is missing. */
   readonly expected: StreamIdentity | undefined;
   /** Sequence of the last message that this node has taken; 0 before the first. */
   readonly position: number;
   readonly onWarning: (message: string) => void;
-  /** Connected to a server, or to none. */
+  /** Whether a server is connected. */
   readonly onConnection: (connected: boolean) => void;
 }
 
@@ -118,7 +118,7 @@ export class BookStream {
       reconnectJitter: RECONNECT_WAIT_MS,
       reconnectJitterTLS: RECONNECT_WAIT_MS,
       timeout: CONNECT_MS,
-      // The one that was left longest ago, or never tried: the client's own choice may be the one that it just left.
+      // Prefer the least recently used server. The client's own choice may be the one that it just left.
       reconnectToServer: (servers) => servers.toSorted((a, b) => a.lastConnect - b.lastConnect)[0] ?? null,
       pingInterval: PING_EVERY_MS,
       maxPingOut: 2,
@@ -161,7 +161,7 @@ export class BookStream {
   /** As `OutboxOptions.send` says. */
   async send(id: string, message: Uint8Array, timeoutMs: number): Promise<Sent> {
     if (!this.#connected) {
-      // Handed to the client now, it would go out whenever a connection is there again.
+      // The client would buffer it, and send it at some unknown later time.
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_WAIT_MS));
       return "nobody";
     }
@@ -174,11 +174,11 @@ export class BookStream {
   }
 
   /**
-   * Reads the stream for as long as it is open: whatever breaks, it is read on where it broke off.
+   * Reads the stream until it is closed, and resumes after every failure.
    *
-   * @param position the sequence of the last message that was taken
-   * @param take is given one message after another, beginning with the last that was taken, or with one before that
-   *   where the server that delivers does not have all of the stream yet; what it throws ends the reading
+   * @param position the sequence of the last applied message
+   * @param take gets messages in order, from the last applied one or, from a lagging server, an earlier one; if it
+   * throws, reading ends
    * @throws StreamUnusable
    */
   async read(position: () => number, take: (message: StreamMessage) => void): Promise<void> {
@@ -188,7 +188,7 @@ export class BookStream {
       } catch (error) {
         if (error instanceof ReadingFailed) throw error.cause;
         if (this.#connection.isClosed() && !this.#closing) throw error;
-        // No server to deliver, or none that answers: asked again.
+        // No server answers: try again.
       }
       await new Promise((resolve) => setTimeout(resolve, TRY_EVERY_MS));
     }
@@ -225,9 +225,9 @@ export class BookStream {
       },
     });
     this.#reader = reader;
-    // Beside the reading: while the stream has no leader, nobody answers.
+    // Runs in parallel, because a stream without a leader does not answer.
     this.#requireSame(position).catch(fail);
-    // The client would mend its reader by itself, in its own time; a new one at our own place is sooner there.
+    // A new reader is faster than the client's own recovery.
     const watch = setInterval(() => {
       if (performance.now() - heardAt > SILENT_MS_MAX || !this.#connected) reader.stop();
     }, TRY_EVERY_MS);
@@ -264,8 +264,8 @@ export class BookStream {
   /** Leaves the server that this node is connected to for another one. */
   changeServer(): void {
     if (!this.#connected) return;
-    this.#options.onWarning(`nothing comes back by the NATS server ${this.#connection.getServer()}`);
-    // Where the connection has ended for good, `closed` tells.
+    this.#options.onWarning(`no messages come back through the NATS server ${this.#connection.getServer()}`);
+    // `closed` reports a permanent end of the connection.
     this.#connection.reconnect().catch(() => undefined);
   }
 
@@ -274,7 +274,7 @@ export class BookStream {
     this.#clockOffsetMs = (sentMs + receivedMs) / 2 - stampMs;
   }
 
-  /** Resolves when the connection has ended for good, by `close` or because the servers do not want this node. */
+  /** Resolves when the connection ends permanently: after `close`, or because the servers refuse this node. */
   async closed(): Promise<Error | undefined> {
     return (await this.#connection.closed()) ?? undefined;
   }
@@ -297,10 +297,10 @@ export class BookStream {
   }
 }
 
-/** What ends the reading for good: the cause is what the taker threw, or what is wrong with the stream. */
+/** Ends reading permanently. Its cause is the error of `take`, or a fault of the stream. */
 class ReadingFailed extends Error {
   constructor(cause: unknown) {
-    super("the stream cannot be read on", { cause });
+    super("cannot continue to read the stream", { cause });
     this.name = "ReadingFailed";
   }
 }
@@ -317,7 +317,7 @@ function authenticatorOf({ user, password, token, creds }: NatsSettings): Authen
   return user === undefined ? undefined : usernamePasswordAuthenticator(user, password ?? "");
 }
 
-/** The stream; made where there is none and this node has no data of one. */
+/** Finds the stream. Creates it if it is missing and this node has no data. */
 async function find(
   connection: NatsConnection,
   manager: JetStreamManager,
@@ -336,7 +336,7 @@ async function find(
     }
     try {
       const info = await manager.streams.info(name);
-      if (!isMade(info)) throw new Error("the servers are about to make it");
+      if (!isMade(info)) throw new Error("the servers are still creating it");
       if (expected === undefined || !isAnother(expected, info)) return info;
       throw anotherStream(name, expected.created, info.created);
     } catch (error) {
@@ -348,7 +348,7 @@ async function find(
         );
       }
       const why = isMissing ? await make(manager, name, subject, settings.replicas) : String(error);
-      if (why !== undefined && why !== told) onWarning(`the stream ${name} cannot be had yet: ${why}`);
+      if (why !== undefined && why !== told) onWarning(`the stream ${name} is not available yet: ${why}`);
       told = why;
       if (why !== undefined) await new Promise((resolve) => setTimeout(resolve, TRY_EVERY_MS));
     }

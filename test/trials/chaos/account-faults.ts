@@ -1,27 +1,35 @@
-// Faults behind auth-server. Bets must go on, and each login must get its answer or a 503 that says to try again.
+// Faults behind auth-server. Bets must go on, and each request must get its answer or a 503 that says to try again.
 import assert from "node:assert/strict";
-import { httpJson } from "@quorumbook/system/command";
+import type { HttpClient } from "@quorumbook/client";
+import { CommandError } from "@quorumbook/system/command";
 import type { Fault } from "./faults.ts";
 
 /** Often enough to fill a pool of ten within a second. */
-const LOGIN_EVERY_MS = 100;
+const REQUEST_EVERY_MS = 100;
+const EXPECTED = new Set(["ok", "invalid_credentials", "overloaded"]);
 
 export const accountFaults: readonly Fault[] = [
-  withLogins("slow-name-server", "the name of the accounts' database resolves too slowly", "slowNameServer"),
-  withLogins("full-pool", "all of auth-server's database connections wait for a lock", "fillPool"),
+  withVisitors(
+    "slow-name-server",
+    "the name of the accounts' database resolves too slowly",
+    "slowNameServer",
+  ),
+  withVisitors("full-pool", "all of auth-server's database connections wait for a lock", "fillPool"),
 ];
 
-function withLogins(name: string, says: string, fault: "slowNameServer" | "fillPool"): Fault {
+function withVisitors(name: string, says: string, fault: "slowNameServer" | "fillPool"): Fault {
   return {
     name,
     says,
     needs: ["database"],
     holdMs: [5_000, 8_000],
-    async begin({ database, entry }) {
+    async begin(system) {
+      const { database, entry } = system;
+      const http = (await system.operator()).at(entry);
       assert(database !== undefined);
       const heal = await database[fault]();
-      const logins: Promise<Login>[] = [];
-      const timer = setInterval(() => logins.push(logIn(entry, `visitor${logins.length}`)), LOGIN_EVERY_MS);
+      const visits: Promise<Visit>[] = [];
+      const timer = setInterval(() => visits.push(visit(http, visits.length)), REQUEST_EVERY_MS);
       return {
         what: "auth-server",
         heal: async () => {
@@ -29,13 +37,10 @@ function withLogins(name: string, says: string, fault: "slowNameServer" | "fillP
           await heal();
         },
         longestWaitMs: async () => {
-          const ended = await Promise.all(logins);
-          const wrong = ended.filter(({ status }) => status !== 401 && status !== 503);
-          assert.deepEqual(
-            wrong,
-            [],
-            `${name}: logins were answered with ${wrong.map(({ status }) => status).join()}`,
-          );
+          const ended = await Promise.all(visits);
+          const wrong = ended.find(({ code }) => !EXPECTED.has(code));
+          if (wrong)
+            throw new CommandError(`${name}: a request ended with ${wrong.code} after ${wrong.ms} ms`);
           return Math.max(...ended.map(({ ms }) => ms));
         },
       };
@@ -43,15 +48,18 @@ function withLogins(name: string, says: string, fault: "slowNameServer" | "fillP
   };
 }
 
-interface Login {
-  /** 0 without an answer. */
-  readonly status: number;
+interface Visit {
+  readonly code: string;
   readonly ms: number;
 }
 
-async function logIn(entry: string, username: string): Promise<Login> {
+/** Every fifth request is a login; the others read the list of users. */
+async function visit(http: HttpClient, number: number): Promise<Visit> {
   const began = performance.now();
-  const call = { method: "POST", body: { username, password: "nobody has this password" } };
-  const { status } = await httpJson(`${entry}/api/auth/login`, call).catch(() => ({ status: 0 }));
-  return { status, ms: performance.now() - began };
+  const body = { username: `visitor${number}`, password: "nobody has this password" };
+  const answer =
+    number % 5 === 0
+      ? await http.post("/api/auth/login", { body, retries: 0 })
+      : await http.get("/api/auth/users", { retries: 0 });
+  return { code: answer.ok ? "ok" : answer.problem.code, ms: Math.round(performance.now() - began) };
 }

@@ -65,7 +65,11 @@ async function tryAll(chosen: typeof DEPLOYMENTS, folder: string): Promise<numbe
     for (const { name, network, run } of chosen) {
       const began = performance.now();
       const site = await Site.open(folder, name, network);
-      await run(site).finally(() => site.close());
+      try {
+        await run(site);
+      } finally {
+        await site.close();
+      }
       say(`${name} works (${((performance.now() - began) / 1000).toFixed(1)} s)`);
     }
     return exitCodes.ok;

@@ -19,9 +19,9 @@ import type { Schema, SqlDatabase } from "./schema.ts";
 const CONNECTIONS_MAX = 10;
 /** Requests that wait for a connection; more than that is refused at once rather than later. */
 const WAITING_MAX = 200;
-const CONNECT_TIMEOUT_MS = 2_400;
+const CONNECT_TIMEOUT_MS = 1_900;
 /** The longest wait for a connection. With one query it stays below the 7 s that the entry point waits. */
-const WAIT_TIMEOUT_MS = 2_500;
+const WAIT_TIMEOUT_MS = 2_000;
 /** A query that takes this long hangs on a database that is stuck; its connection is given up. */
 const QUERY_TIMEOUT_MS = 4_000;
 /** A migration of a large table takes minutes, and a second server waits for its lock. */

@@ -362,7 +362,8 @@ export function describeEntryPoint(
           .end(gzipSync(JSON.stringify(headers)));
       b.handler = a.handler;
       const headers = { "content-type": type, "accept-encoding": "gzip" };
-      const answer = await fetch(url + path, { method, headers, body: "ö".repeat(1 << 19) });
+      const sent = { method, headers, body: "ö".repeat(1 << 19) };
+      const answer = await fetch(url + path, sent);
       expect(await answer.json()).toMatchObject(headers);
       expect(answer.headers.getSetCookie()).toEqual(["a=1", "b=2"]);
       expect(a.bodyBytes + b.bodyBytes).toBe(1 << 20);

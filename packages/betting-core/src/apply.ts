@@ -137,7 +137,7 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
     return refused(state, taken);
   }
   const account = bet.account === 0 ? openAccountFor(state, wordsOf(state, bet).actor) : bet.account;
-  const delayMs = delayOf(state, taken.game);
+  const delayMs = delayOf(state, taken.game, at);
   if (delayMs > 0) return holdBet(state, account, bet, delayMs);
   return new AcceptedBet(state, placeBet(state, account, bet, taken));
 }

@@ -12,7 +12,7 @@ import { accountOf, balanceOrWelcome } from "./open-account.ts";
 export function withdraw(state: BookState, command: Withdraw): Outcome<"withdraw"> {
   const existing = state.accounts.find(command.actor);
   const amount: number = command.amount;
-  if (withdrawableOf(state, existing) < amount) return rejected(tooLittleToWithdraw(state, existing));
+  if (payableTo(state, existing) < amount) return rejected(tooLittleToWithdraw(state, existing));
   const account = accountOf(state, command.actor);
   const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
   state.counters.withdrawals += amount;
@@ -38,6 +38,15 @@ export function tooLittleToWithdraw(state: BookState, account: number): Rejectio
   return {
     code: "insufficient_balance",
     balance: trusted(balanceOrWelcome(state, account)),
-    ...(state.version === 1 ? {} : { withdrawable: withdrawableOf(state, account) }),
+    ...(state.version === 1 ? {} : { withdrawable: payableTo(state, account) }),
   };
+}
+
+/** After a corrected result two customers may have been paid for one game. Version 2 never pays out more than came in. */
+function payableTo(state: BookState, account: number): MinorUnits {
+  const { openingBankroll, deposits, withdrawals } = state.counters;
+  const own = withdrawableOf(state, account);
+  return state.version === 1
+    ? own
+    : trusted(Math.min(own, Math.max(0, openingBankroll + deposits - withdrawals)));
 }

@@ -15,6 +15,7 @@ import type { GameRecord } from "../state/game-record.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../units.ts";
 import type { BetStatus } from "../views.ts";
 import { type Hedge, hedgeOf } from "./hedge.ts";
+import { delayOf } from "./waiting-bets.ts";
 
 export function cashOut(state: BookState, command: CashOut): Outcome<"cashOut"> {
   const { betId, actor } = command;
@@ -74,6 +75,8 @@ export function cashOutOffer(state: BookState, bet: number, user: UserId, at: nu
   }
   const gameStatus = statusAt(game, at);
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
+  // A sale does not wait, so whoever sees a goal first could sell the losing side at its old price.
+  if (delayOf(state, game, at) > 0) return { code: "no_cash_out" };
   return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
 }
 

@@ -19,8 +19,8 @@ import { AcceptedBet, placeBet } from "./place-bet.ts";
 
 const DECIDED_PER_TICK_MAX = 256;
 
-/** How long a bet on the game must wait now, in milliseconds. */
-export function delayOf({ fixtures, at }: BookState, { desk }: GameRecord): number {
+/** How long a bet on the game must wait at that time, in milliseconds. */
+export function delayOf({ fixtures }: BookState, { desk }: GameRecord, at: number): number {
   const fixture = desk === null ? undefined : fixtures.get(desk.fixture);
   return fixture !== undefined && at >= fixture.startsAt ? fixture.delayMs : 0;
 }

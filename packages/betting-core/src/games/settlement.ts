@@ -17,10 +17,11 @@ import {
 import { TAG } from "../state/tags.ts";
 import { type MinorUnits, ODDS_SCALE, trusted } from "../units.ts";
 import type { SettlementView } from "../views.ts";
-import { resultOf } from "./decision.ts";
+import { gradesUnder, resultOf } from "./decision.ts";
 import { strategyOf } from "./market-prices.ts";
-import { gradeUnder, hasDeductions, isRefunded, paidUnderTerms, termsUnder } from "./payout-rule.ts";
-import { eachStandingBet, heldStakes, promisedOn, standingOn, standingStakes } from "./standing.ts";
+import { hasDeductions, isRefunded } from "./payout-rule.ts";
+import { heldStakes, promisedOn, standingOn, standingStakes } from "./standing.ts";
+import { sumPayouts } from "./sum-payouts.ts";
 
 /** What settling by that decision pays. */
 export function settlementOf(state: BookState, game: GameRecord, decision: GameResult): SettlementView {
@@ -38,19 +39,10 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
   if (result.type === "withdrawn") return standingOn(game, result.outcome);
   if (isRefunded(game, result)) return standingStakes(game);
   if (strategyOf(game).pool) return sharesOf(state, game, winnersOf(result));
-  const known = game.staked.map((_, position) =>
-    paidBySums(state, game, position, gradeUnder(result, position)),
-  );
-  let paid = known.reduce((sum: number, each) => sum + (each ?? 0), 0);
-  if (!known.includes(undefined)) return paid;
-  const terms = known.map((each, position) =>
-    each === undefined ? termsUnder(game, result, position) : undefined,
-  );
-  eachStandingBet(state, game, (bet, position) => {
-    const own = terms[position];
-    if (own !== undefined) paid += paidUnderTerms(state, own, bet);
-  });
-  return paid;
+  const grades = gradesUnder(game, result);
+  const known = grades.map((grade, position) => paidBySums(state, game, position, grade));
+  const sums = known.every((each) => each !== undefined) ? known : sumPayouts(state, game, grades);
+  return sums.reduce((sum, each) => sum + each, 0);
 }
 
 /** What a grade pays on an outcome, in O(1). Undefined where only the bets tell: parts such as 2/3, ties after a deduction. */

@@ -38,18 +38,6 @@ function stakesOf(cashedOut: GameRecord["cashedOut"]): number {
   return cashedOut === null ? 0 : cashedOut.staked.reduce((sum, stake) => sum + stake, 0);
 }
 
-/** Visits the bets that were neither voided, sold nor withdrawn. O(bets of the game). */
-export function eachStandingBet(
-  { bets, departures }: BookState,
-  game: GameRecord,
-  visit: (bet: number, position: number) => void,
-): void {
-  for (let bet = game.lastBet; bet !== 0; bet = bets.previousOfGame.get(bet)) {
-    const position = bets.outcome.get(bet);
-    if (game.betCounts[position] !== 0 && !departures.has(bet)) visit(bet, position);
-  }
-}
-
 /** Whether the bet was neither voided, sold nor withdrawn. */
 export function stands({ bets, departures }: BookState, game: GameRecord, bet: number): boolean {
   return !departures.has(bet) && !isWithdrawn(game, bets.outcome.get(bet));

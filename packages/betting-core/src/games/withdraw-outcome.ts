@@ -4,6 +4,7 @@
 
 import type { WithdrawOutcome } from "../commands.ts";
 import { DEDUCTION_MAX, isDeduction, rule4Deduction } from "../markets/deduction.ts";
+import type { Grade } from "../markets/grade.ts";
 import { quote } from "../odds-history/quote.ts";
 import type { Outcome } from "../outcomes.ts";
 import { present } from "../present.ts";
@@ -18,9 +19,9 @@ import { type MinorUnits, outcomeKey, outcomePosition, trusted } from "../units.
 import { positionsLeft, pricesOf } from "./market-prices.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { overridden } from "./overridden.ts";
-import { liabilityOf } from "./payout-rule.ts";
-import { eachStandingBet, isWithdrawn, standingOn } from "./standing.ts";
+import { isWithdrawn, standingOn } from "./standing.ts";
 import { stopGame } from "./stops.ts";
+import { sumPayouts } from "./sum-payouts.ts";
 
 export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Outcome<"withdrawOutcome"> {
   const { gameId, reason, force = false } = command;
@@ -131,10 +132,8 @@ export function planWithdrawal(state: BookState, game: GameRecord, command: With
 
 /** Each payout is rounded by itself, so the sums after a deduction come from the bets. */
 function sumLiabilities(state: BookState, game: GameRecord): void {
-  const liabilities = game.liabilities.fill(game.cashedOut?.promised ?? 0);
-  eachStandingBet(state, game, (bet, position) => {
-    liabilities[position] = (liabilities[position] as number) + liabilityOf(state, game, bet);
-  });
+  const allWon = game.staked.map((): Grade => "won");
+  game.liabilities = sumPayouts(state, game, allWon).map((sum) => sum + (game.cashedOut?.promised ?? 0));
 }
 
 /** How much of the game's margin would let bettors win for sure on the outcomes that are left. */

@@ -121,6 +121,27 @@ export class BetsTable {
     this.keyed++;
   }
 
+  /** Visits a bet and all earlier bets of its game, newest first. It reads each row once, for passes over large games. */
+  eachOfGame(
+    newest: number,
+    visit: (bet: number, position: number, stake: number, odds: number) => void,
+  ): void {
+    for (let bet = newest; bet !== 0; ) {
+      const words = this.rows.readable(bet * BET_WORDS);
+      const row = (bet * BET_WORDS) & PAGE_MASK;
+      const last = words[row + 15] as number;
+      visit(
+        bet,
+        (last >>> 8) & 0xff,
+        (last & 0xff) * UPPER + ((words[row + 3] as number) >>> 0),
+        words[row + 2] as number,
+      );
+      const upper = ((words[row + 13] as number) >>> 16) & 0xff;
+      bet = (words[row + 8] as number) >>> 0;
+      if (upper > 0) bet += upper * UPPER;
+    }
+  }
+
   isKeyed(bet: number): boolean {
     return (this.#word(bet, 15) & KEYED) !== 0;
   }

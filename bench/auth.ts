@@ -1,6 +1,6 @@
-// What knowing who somebody is costs: a token at a game node, a login, and what a flood of logins does to the others.
+// `auth`: the cost of a token check and of a login, and the delay that a flood of logins causes.
 //
-// Each run measures the machine's bare limit right after ours, so that noise hits both much alike.
+// Each run measures the machine's limit right after ours, so that noise affects both alike.
 import { createPublicKey, type JsonWebKey, type KeyObject, verify } from "node:crypto";
 import { createPasswordHasher } from "@quorumbook/auth-server";
 import { TokenVerifier } from "@quorumbook/node-server";
@@ -9,11 +9,11 @@ import { type AuthProcess, startAuthServer } from "./auth/auth-process.ts";
 import { median, type Row, rowOf } from "./lib/report.ts";
 
 const RUNS = 5;
-/** Different tokens a run, so that none is cached. */
+/** Distinct tokens in a run, so that none is cached. */
 const TOKENS = 2_000;
 const CACHED_LOOKS = 200_000;
 const FLOOD_MS = 3_000;
-/** Clients that log in again as soon as they are in: many more than are hashed at once. */
+/** Clients that log in without a pause: many more than the server hashes at once. */
 const FLOOD_CLIENTS = 64;
 /** As many as the server hashes at once. */
 const HASHES_AT_ONCE = 2;
@@ -121,7 +121,7 @@ async function microseconds(times: number, work: () => void | Promise<void>): Pr
   return ((performance.now() - from) * 1_000) / times;
 }
 
-/** The server at rest, then in a flood; and the hashes alone that the machine does in the same time. */
+/** Measures the idle server, the flooded server, and password hashes without a server. */
 async function logins(
   server: AuthProcess,
 ): Promise<Record<Exclude<keyof Samples, "cached" | "verified" | "bareVerified">, number>> {
@@ -150,7 +150,7 @@ async function logins(
   };
 }
 
-/** Does `work` for FLOOD_MS, and tells how late the server's event loop was meanwhile. */
+/** Runs `work` for FLOOD_MS and returns the delay of the server's event loop. */
 async function watched<Result>(server: AuthProcess, work: (isOver: () => boolean) => Promise<Result>) {
   const end = performance.now() + FLOOD_MS;
   await server.watchDelay();
@@ -158,7 +158,7 @@ async function watched<Result>(server: AuthProcess, work: (isOver: () => boolean
   return { result, delay: await server.delay() };
 }
 
-/** Milliseconds that each refresh of one client takes, who has a session already. */
+/** The time of each token refresh of one signed-in client, in milliseconds. */
 async function refreshTimes(server: AuthProcess, isOver: () => boolean): Promise<number[]> {
   let cookie = await server.logIn();
   const times: number[] = [];

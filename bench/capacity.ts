@@ -1,6 +1,5 @@
-// `capacity`: what one bet costs a node, for who has to size machines: CPU time of the leader and of a follower, bytes in
-// the log, syncs, and bytes sent between nodes. Three game nodes as processes, each write synced, bets
-// at a fixed rate.
+// `capacity`: what one bet costs a node in CPU time, log bytes, syncs and network bytes. Three game nodes take bets
+// at a fixed rate and sync each write.
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -75,11 +74,11 @@ function unitOf(name: string): string {
 
 interface Look {
   readonly cpuUs: number;
-  /** Writes to the disk, each with its sync, by the node's own count. The kernel's count of bytes is of whole folios. */
+  /** Synced writes, as the node counts them. The kernel counts only whole folios. */
   readonly syncs: number;
-  /** Of the log, whose files are made longer than what is in them. */
+  /** Used bytes of the log's preallocated files. */
   readonly log: number;
-  /** From other nodes, by the kernel's count for each connection. */
+  /** Bytes from other nodes, as the kernel counts them. */
   readonly received: number;
 }
 
@@ -104,14 +103,14 @@ function logBytes(dataDir: string): number {
   return files.reduce((sum, name) => sum + usedBytes(readFileSync(join(folder, name))), 0);
 }
 
-/** Up to the zeros at the end, which a file has before anything is written there. */
+/** The length without the preallocated zeros at the end. */
 function usedBytes(bytes: Buffer): number {
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end -= 1;
   return end;
 }
 
-/** What came in on the connections that the other nodes have made to this one. */
+/** Bytes received on the incoming Raft connections. */
 function receivedBytes({ raftPort }: NodeProcess): number {
   const lines = execFileSync("ss", ["-tinHO", "state", "established"], { encoding: "utf8" }).split("\n");
   const own = lines.filter((line) => line.split(/\s+/)[2]?.endsWith(`:${raftPort}`));

@@ -1,4 +1,4 @@
-// `core`: what the book alone does in one process, without a log, a disk or a network.
+// `core`: the book in one process, without a log, a disk or a network.
 import { type Book, type PlaceBet, restoreBook } from "@quorumbook/betting-core";
 import { betNumber, bookWithGames, entries, userOf, USERS } from "./core/bets.ts";
 import { applyBets, memory, type Rates, SAMPLE, type Taker, takerOf } from "./core/measure.ts";
@@ -43,7 +43,7 @@ export async function benchCore(): Promise<Row[]> {
   return rows;
 }
 
-/** Bets of which each is taken by itself. */
+/** Adapts a function that takes one bet at a time. */
 function each(takes: (command: PlaceBet, number: number) => boolean): Taker {
   return (commands, first) =>
     commands.filter((command, place) => !takes(command as PlaceBet, first + place)).length;
@@ -59,7 +59,7 @@ async function measurePlainMap(): Promise<{ readonly rates: Rates; readonly byte
   return { rates, bytesPerBet: ((await memory()) - before) / map.count };
 }
 
-/** The same bets, of each of which the book learns when it is applied. */
+/** Applies the bets one at a time, so the book cannot look ahead. */
 function measureOneByOne(): Rates {
   const entry = entries();
   const book = bookWithGames(GAMES, entry);
@@ -74,7 +74,7 @@ function measurePlainColumns(): Rates {
   );
 }
 
-/** Opened, encoded while bets go on, and restored. */
+/** Opens a snapshot, encodes it while bets go on, and restores it. */
 async function snapshotRows(book: Book, take: Taker): Promise<Row[]> {
   const opened: number[] = [];
   for (let run = 0; run < RUNS; run++) {
@@ -108,11 +108,11 @@ async function snapshotRows(book: Book, take: Taker): Promise<Row[]> {
   const started = performance.now();
   const copy = await restoreBook(chunks);
   const seconds = (performance.now() - started) / 1e3;
-  if (copy.digest() !== snapshot.digest) throw new Error("the restored book is another one");
+  if (copy.digest() !== snapshot.digest) throw new Error("the restored book has another digest");
   return [
     rowOf("core.snapshot_open_ms", "ms", opened),
     rowOf("core.snapshot_max_pause_ms", "ms", [greatest(pauses)], [greatest(alone)]),
-    rowOf("core.snapshot_p999_pause_ms", "ms", [almostGreatest(pauses)], [almostGreatest(alone)]),
+    rowOf("core.snapshot_p999_pause_ms", "ms", [p999(pauses)], [p999(alone)]),
     rowOf("core.restore_10m_s", "s", [seconds]),
     rowOf("core.snapshot_bytes_per_bet", "bytes", [
       chunks.reduce((sum, { length }) => sum + length, 0) / ALL,
@@ -124,7 +124,7 @@ function greatest(pauses: readonly number[]): number {
   return pauses.reduce((most, pause) => Math.max(most, pause), 0);
 }
 
-/** One turn in a thousand takes longer. */
-function almostGreatest(pauses: readonly number[]): number {
+/** The 99.9th percentile. */
+function p999(pauses: readonly number[]): number {
   return pauses.toSorted((one, other) => one - other)[Math.floor(pauses.length * 0.999)] ?? Number.NaN;
 }

@@ -1,5 +1,4 @@
-// `curves`: how things grow. A bet's cost and room with the bets in the book, in one process; the time to an answer with
-// the load, at three nodes as processes, each write synced.
+// `curves`: a bet's CPU time and memory by the size of the book, and the response time of three nodes by their load.
 import { TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
 import { bookWithGames, entries } from "./core/bets.ts";
 import { applyBets, memory, SAMPLE, takerOf } from "./core/measure.ts";
@@ -8,13 +7,13 @@ import { makeBettors, openGames } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
 
 const GAMES = 100;
-/** Bets in the book where a sample is taken. */
+/** The sizes of the book that are measured, in bets. */
 const HELD = [100_000, 300_000, 1_000_000, 3_000_000, 10_000_000];
-/** Samples in front of each of those, where there is room. */
+/** Samples before each size, if they fit. */
 const SAMPLES = 5;
 
 const CONNECTIONS = 128;
-/** In percent of what as many connections reach when each sends its next bet at once. */
+/** In percent of the highest rate with the same connections. */
 const LOADS = [10, 25, 50, 75, 90];
 const ROUNDS = 3;
 const FIRST_MS = 5_000;

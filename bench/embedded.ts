@@ -1,5 +1,5 @@
-// `embedded`: the book without a server around it. Three processes, the machine and codec of a node on raft-store, bettors in
-// the leader's process; beside it the same log with a machine that does nothing, and TigerBeetle where there is one.
+// `embedded`: the book on raft-store in three processes, with the bettors in the leader's. Compared with the same log
+// under an empty state machine, and with TigerBeetle if it is installed.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ import { startStore } from "./lib/start-store.ts";
 
 const RUNS = 5;
 const LOAD_MS = 1_000;
-/** About what a bet takes in the log. */
+/** The approximate size of a bet in the log. */
 const COMMAND_BYTES = 80;
 const CASES = [
   { name: "c1", clients: 1, batch: 1 },

@@ -1,5 +1,4 @@
-// `failover`: for how long nobody can write when the leader's process is killed, under load, again and again, and whether
-// anything that was acknowledged is gone afterwards.
+// `failover`: kills the leader under load, measures the time without writes, and checks that no write was lost.
 import { setTimeout as sleep } from "node:timers/promises";
 import { Cluster, NodeFailure, type NodeProcess } from "../packages/raft-store/test/integration/cluster.ts";
 import { type Row, rowOf } from "./lib/report.ts";
@@ -7,18 +6,18 @@ import { type Row, rowOf } from "./lib/report.ts";
 const KILLS = 20;
 /** The store's defaults. */
 const TUNING = { electionTimeoutMs: 500, lostLeaderMs: 20 };
-/** Clients at each of the two that live on, each of which writes again as soon as it is answered. */
+/** Clients at each surviving node. They write without a pause. */
 const CLIENTS = 8;
 /** Under load before each kill, so that all connections are warm. */
 const WARM_MS = 500;
 const PADDING = "x".repeat(180);
 
-/** What has been written so far, over the whole run. */
+/** All writes of the run. */
 class Writes {
   readonly acknowledged = new Set<number>();
   #next = 1;
 
-  /** Whether it was acknowledged; what was on its way when the leader died may be of unknown end. Each id is tried once. */
+  /** Tries one new id, once. Returns false if the outcome is unknown or a refusal. */
   async one(node: NodeProcess): Promise<boolean> {
     const id = this.#next++;
     try {

@@ -1,6 +1,5 @@
-// `http`: bets over REST at three nodes as processes, each with its own disk directory and every write synced, beside the
-// bare path of the same machine behind the same HTTP, beside PostgreSQL with the bet as one stored procedure, and beside the
-// same nodes on NATS. The load's share of the two cores is counted in.
+// `http`: bets over REST at three nodes that sync every write. Compared with the bare path behind the same HTTP server,
+// with PostgreSQL, and with the same nodes on NATS. The load generator shares the machine.
 import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -19,10 +18,10 @@ import type { Tallied } from "./load/tally.ts";
 const ROUNDS = 3;
 const WARM_MS = 500;
 const MEASURE_MS = 1_500;
-/** The first load warms compilers up: a node takes a fifth more bets after so long than after a few seconds. */
+/** Warms the compilers: after this time a node takes a fifth more bets than after a few seconds. */
 const FIRST_MS = 15_000;
 const BETTORS = 1_000;
-/** Bets in the game that is hot already. */
+/** Bets in the large game before it is measured. */
 const HELD = 1_000_000;
 const HELD_CONNECTIONS = 512;
 const BANKROLL = "100000000000";
@@ -45,22 +44,22 @@ const CASES: readonly Case[] = [
   { name: "hot.c128", games: "hot", connections: 128, policy: "any" },
   { name: "hot.c128.better", games: "hot", connections: 128, policy: "better" },
 ];
-/** Many more than can be served at once: the node has to say no, and to go on. */
+/** An overload: the node has to refuse bets and keep serving. */
 const FLOOD: Case = { name: "flood", games: "games100", connections: 6_000, policy: "any" };
-/** Also what the bare path is asked with, as much as the case that it stands beside. */
+/** The warm-up load, also for the bare path. */
 const WARMING: Case = { name: "warming", games: "games100", connections: 128, policy: "any" };
 const HELD_CASE: Case = { name: "hot_1m.c128", games: "hot_1m", connections: 128, policy: "any" };
 
 export interface HttpOptions {
   /**
    * Names of cases, or their beginnings with a `*`, and of parts: `postgres`, `nats`, `flood`, `hot_1m`, `half_load`, `ws`, `carriers`.
-   * Without, everything.
+   * By default, all of them.
    */
   readonly only?: readonly string[];
   readonly rounds?: number;
 }
 
-/** What of the bench is to be run. */
+/** The parts of the bench to run. */
 interface Choice {
   readonly has: (part: string) => boolean;
   readonly rounds: number;
@@ -71,7 +70,7 @@ export async function benchHttp({ only, rounds = ROUNDS }: HttpOptions = {}): Pr
     only === undefined ||
     only.some((one) => part === one || (one.endsWith("*") && part.startsWith(one.slice(0, -1))));
   const choice: Choice = { has, rounds };
-  // What all processes of the bench are started with.
+  // All child processes use this Node.
   process.execPath = nodeWithUws();
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-bench-peers-"));
   // PostgreSQL runs as a user of its own.
@@ -96,7 +95,7 @@ export async function benchHttp({ only, rounds = ROUNDS }: HttpOptions = {}): Pr
   }
 }
 
-/** The two cases that tell one way from another. */
+/** Two cases are enough to compare variants. */
 function inBrief({ rounds }: Choice): Choice {
   return { rounds, has: (part) => part === "games100.c128" || part === "hot.c128" };
 }
@@ -191,7 +190,7 @@ function onPeer(peer: Peer, { games, connections }: Case): Promise<Tallied> {
   return peer.run({ ...load, games: games === "games100" ? games : "hot" });
 }
 
-/** Places bets on the game until it holds so many. */
+/** Places bets until the game has `count`. */
 async function hold(count: number, run: (what: Case, more: object) => Promise<Tallied>): Promise<void> {
   for (let held = 0; held < count; ) {
     const { acceptedPerSecond } = await run(HELD_CASE, {
@@ -252,7 +251,7 @@ function rowsOf(cases: readonly Case[], samples: Samples, peers: readonly Peer[]
   return rows;
 }
 
-/** PostgreSQL with standbys at as many connections; on one hot game, where more of them only hinder it, at its best. */
+/** PostgreSQL with standbys and the same connections. On one hot game, more connections slow it, so its best rate counts. */
 function bestOfPeer(what: Case, cases: readonly Case[], samples: Samples): number[] {
   const same =
     what.games === "games100"

@@ -1,6 +1,5 @@
-// `learners`: reads and subscribers behind one entry point, with three voters and no learner, one, and two, while bets go
-// on; and that a learner's reads are what was promised. Each node is held to a tenth of a core, where that can be done, so
-// that a further one brings what a further machine would.
+// `learners`: reads and subscribers behind one entry point, with three voters and up to two learners. If possible, each
+// node is limited to a tenth of a core, so that another node adds capacity as another machine would.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -29,7 +28,7 @@ const WARM_MS = 1_000;
 const MEASURE_MS = 3_000;
 const SUBSCRIBERS = 1_000;
 const GAMES = 20;
-/** Writes whose own reads are asked of each learner. */
+/** Writes that are read back at each learner. */
 const OWN_READS = 50;
 
 export async function benchLearners(): Promise<Row[]> {
@@ -46,7 +45,7 @@ export async function benchLearners(): Promise<Row[]> {
     if (first === undefined) throw new Error("a cluster without nodes");
     const tokens = await makeBettors(cluster, BETTORS);
     const games = await openGames(first, GAMES);
-    // Compilers warm up before anybody is held back.
+    // Warm the compilers before the CPU limits apply.
     await measure(entry.port, tokens, games);
     for (const node of cluster.nodes) hold(node);
     const rows: Row[] = [];
@@ -99,7 +98,7 @@ interface Measured {
   readonly bets: Tallied;
 }
 
-/** Readers that ask again as soon as they are answered, and bets at a fixed rate, all at one port. */
+/** Reads without a pause and bets at a fixed rate, all at one port. */
 async function measure(port: number, tokens: readonly string[], games: readonly number[]): Promise<Measured> {
   const readers = await Promise.all(Array.from({ length: READERS }, () => HttpConnection.open(port)));
   const from = performance.now() + WARM_MS;
@@ -142,7 +141,7 @@ async function addLearner(cluster: TestCluster, nodeId: string): Promise<NodePro
   return node;
 }
 
-/** What was written elsewhere is read at the learner: by the index that the answer told of, and linearizably. */
+/** Writes at another node and reads at the learner, by the write's index and linearizably. */
 async function checkReads(learner: NodeProcess, elsewhere: NodeProcess): Promise<void> {
   for (let turn = 0; turn < OWN_READS; turn += 1) {
     const body = { amount: 100 + turn };
@@ -158,7 +157,7 @@ async function checkReads(learner: NodeProcess, elsewhere: NodeProcess): Promise
   }
 }
 
-/** The built-in gateway as a process, with a list of nodes that it reads again when told to. */
+/** The built-in gateway as a process that can reload its list of nodes. */
 class EntryPoint {
   readonly port: number;
   readonly #folder: string;
@@ -188,7 +187,7 @@ class EntryPoint {
     return new EntryPoint(port, folder, child);
   }
 
-  /** Resolves once the gateway has said that it has them. */
+  /** Resolves when the gateway has loaded the list. */
   async setNodes(nodes: readonly NodeProcess[]): Promise<void> {
     writeFileSync(join(this.#folder, "nodes"), listOf(nodes));
     let said = "";

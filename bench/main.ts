@@ -5,16 +5,16 @@ import { jsonLine, type Row, table } from "./lib/report.ts";
 import { saveResult } from "./lib/save.ts";
 
 interface Options {
-  /** In the book of the benches that begin with one; each has its own number unless it is given. */
+  /** The size of the book, for benches that fill one first. */
   readonly bets?: number;
   /** How long the soak lasts. */
   readonly minutes?: number;
-  /** Of `http`: which cases and parts, and how often. */
+  /** The cases and parts of `http` to run. */
   readonly only?: readonly string[];
   readonly rounds?: number;
 }
 
-/** Each loads what it measures only when it is asked for. */
+/** Loaded lazily. */
 const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = {
   auth: async () => (await import("./auth.ts")).benchAuth(),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),
@@ -33,7 +33,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   ws: async () => (await import("./ws.ts")).benchWs(),
 };
 
-/** Those of `all`, in this order: everything but the soak, the tail and the curves, which take their time. */
+/** What `all` runs. The longest benches are left out. */
 const ALL = [
   "core",
   "embedded",
@@ -99,7 +99,7 @@ function parse(argv: readonly string[]) {
       args: [...argv],
       options: {
         help: { type: "boolean", short: "h" },
-        // Standard output is the JSON line alone anyway, so this asks for nothing more.
+        // Has no effect: standard output is always only the JSON line.
         json: { type: "boolean" },
         save: { type: "boolean" },
         bets: { type: "string" },

@@ -1,4 +1,4 @@
-// `memory`: the room that one node takes whose book is full, and how much more with ten thousand WebSockets.
+// `memory`: the memory of a node with a large book, and what ten thousand WebSockets add.
 import { join } from "node:path";
 import { startChild } from "./lib/child.ts";
 import { startKeyServer } from "./lib/key-server.ts";

@@ -1,5 +1,4 @@
-// `raft`: writes a second of three nodes on loopback, each with its own disk directory and every write synced, beside the bare
-// path of the same machine and beside etcd and NATS JetStream, in the same runs and under the same load.
+// `raft`: synced writes a second on three nodes. Compared with the bare path, etcd and NATS JetStream under the same load.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -25,7 +24,7 @@ const RUNS = 5;
 const CLIENTS = [1, 32, 256, 1000] as const;
 const COMMAND_BYTES = 200;
 const LOAD_MS = 1_000;
-/** For each member: more let etcd spread its work no better. */
+/** For each member. More do not make etcd faster. */
 const ETCD_CONNECTIONS = 4;
 /** For each NATS server. */
 const NATS_CONNECTIONS = 2;
@@ -34,7 +33,7 @@ const NATS_CONNECTIONS = 2;
 const NATS_NAMES = ["nats", "nats_unsynced"] as const;
 type NatsName = (typeof NATS_NAMES)[number];
 
-/** Something that is written to. Clients go to its members in turn, the leader first, or all to the leader. */
+/** A system under test. Clients are spread over its members, or all use the leader. */
 interface System {
   readonly name: "store" | "spread" | "bare" | "etcd" | NatsName;
   readonly measure: (load: Load) => Promise<Measured>;
@@ -52,7 +51,7 @@ export async function benchRaft(): Promise<Row[]> {
       await startBare(folder, stops),
     ];
     const etcd = findProgram("etcd", "etcd-server");
-    if (etcd === undefined) process.stderr.write("etcd cannot be had here: its rows are left out\n");
+    if (etcd === undefined) process.stderr.write("etcd is not available: its rows are left out\n");
     else systems.push(await startPeer(etcd, join(folder, "etcd"), stops));
     const nats = await startNatsPeer(folder, stops);
     if (nats !== undefined) systems.push(nats);
@@ -155,7 +154,7 @@ async function startNatsPeer(folder: string, stops: (() => Promise<void>)[]): Pr
   };
 }
 
-/** The load spread over the processes as evenly as it goes. */
+/** Spreads the clients evenly over the processes. */
 async function loadOn(children: readonly Child[], { clients, milliseconds }: Load): Promise<Measured> {
   const parts = children.map((child, i) => ({
     child,

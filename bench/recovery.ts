@@ -1,5 +1,4 @@
-// `recovery`: how long it takes until a node that was killed serves again, and until an empty one has everything, with
-// betting-core's book as the machine.
+// `recovery`: the time until a killed node serves again, and until an empty node has caught up.
 import { createReadStream } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,7 +12,7 @@ import { type Row, rowOf } from "./lib/report.ts";
 import type { BookServerOptions, BookStatus, Request } from "./recovery/book-server.ts";
 
 const CATCH_UP_BETS = 10_000_000;
-/** In the snapshot of the node that is restarted, and in its log behind that. */
+/** Bets in the snapshot of the restarted node. */
 const RESTART_BETS = 100_000;
 const RESTART_ENTRIES = 1_000_000;
 const RESTARTS = 3;
@@ -52,7 +51,7 @@ async function restartRow(): Promise<Row> {
   });
 }
 
-/** Two empty nodes, one after the other: while clients ask as fast as they are answered, and at half that rate. */
+/** Adds one empty node under full load, and another under half load. */
 async function catchUpRows(bets: number): Promise<Row[]> {
   return await withNodes(async (nodes) => {
     const members = await addresses(["a", "b", "c", "d"]);
@@ -113,7 +112,7 @@ async function catchUpRows(bets: number): Promise<Row[]> {
   });
 }
 
-/** A backup of a cluster whose book holds so many bets: the path of its file. */
+/** Backs up a book with this many bets, and returns the file's path. */
 async function seed(nodes: Nodes, bets: number): Promise<string> {
   await nodes.start("seed", { clusterId: "seed", members: await addresses(["seed"]), bets });
   await nodes.ready("seed");
@@ -127,7 +126,7 @@ async function seed(nodes: Nodes, bets: number): Promise<string> {
 
 type NodeOptions = Omit<BookServerOptions, "nodeId" | "dataDir">;
 
-/** Nodes in processes of their own, their data in a folder that goes with them. */
+/** Node processes with their data in a temporary folder. */
 class Nodes {
   readonly #folder: string;
   readonly #children = new Map<string, Child>();
@@ -164,12 +163,12 @@ class Nodes {
     for (const nodeId of this.#children.keys()) await this.kill(nodeId);
   }
 
-  /** Has everything that was acknowledged before it was started. */
+  /** Waits until the node has applied everything that was acknowledged before its start. */
   async ready(nodeId: string): Promise<void> {
     while (!(await this.ask<BookStatus>(nodeId, { type: "status" })).ready) await sleep(10);
   }
 
-  /** The leader that all know. */
+  /** Waits until all nodes name the same leader. */
   async leader(): Promise<string> {
     for (;;) {
       const ids = [...this.#children.keys()];

@@ -1,5 +1,4 @@
-// `soak`: whether anything but the book grows. Three nodes as processes, each write synced, bets at a modest rate for as long
-// as it is told, games that end and others that begin, and WebSockets that come and go.
+// `soak`: looks for leaks. Three nodes take bets at a modest rate while games and WebSockets come and go.
 import type {
   NodeProcess,
   TestCluster as Cluster,
@@ -16,14 +15,14 @@ const CONNECTIONS = 32;
 const BETTORS = 1_000;
 const GAMES = 50;
 const BANKROLL = "100000000000";
-/** One span of load, at the end of which everything is looked at. */
+/** The time between two samples. */
 const SPAN_MS = 60_000;
-/** Games that end in each span, as many as begin. */
+/** Games that are replaced in each span. */
 const ENDING = 5;
 const SOCKETS = 100;
-/** Every so often all sockets are exchanged for new ones, in milliseconds. */
+/** All sockets are replaced after this time. */
 const SOCKET_LIFE_MS = 10_000;
-/** In spans: sooner than a token ends. */
+/** Tokens are renewed after this many spans, before they expire. */
 const TOKEN_LIFE = 10;
 const MIB = 2 ** 20;
 const HEAP_SAMPLES = 10;
@@ -34,7 +33,7 @@ interface Look {
   readonly bets: number;
   /** Of the largest node, in bytes. */
   readonly resident: number;
-  /** The least of some looks at each node's heap, of the largest node: what a collection leaves. */
+  /** The largest node's live heap: the lowest of several samples. */
   readonly heap: number;
   readonly p50: number;
   readonly p99: number;
@@ -84,7 +83,7 @@ function told({ bets, resident, heap, p50, p99 }: Look): string {
   return `${Math.round(bets)} bets, ${mib(resident)} resident, heap ${mib(heap)}, p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms`;
 }
 
-/** The last quarter beside the second: in the first, compilers and buffers still take their room. */
+/** Compares the last quarter with the second. In the first, compilers and buffers still grow. */
 function rowsOf(looks: readonly Look[]): Row[] {
   const quarter = Math.max(1, Math.floor(looks.length / 4));
   const early = looks.slice(quarter, 2 * quarter);
@@ -116,7 +115,7 @@ async function exchangeGames(node: NodeProcess, games: readonly number[]): Promi
   return [...games.slice(ENDING), ...(await openGames(node, ENDING))];
 }
 
-/** WebSockets that follow all games, at every node, and give way to others. */
+/** Opens WebSockets that follow all games at every node, and replaces them regularly. */
 async function visit(cluster: Cluster, signal: AbortSignal): Promise<void> {
   let number = 0;
   while (!signal.aborted) {

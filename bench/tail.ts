@@ -1,5 +1,4 @@
-// `tail`: what the slowest bets wait while something large goes on: three nodes as processes, each write synced, bets at a
-// fixed rate, and beside them a snapshot of every node, the settlement of a game of a million bets, a node that catches up.
+// `tail`: the latency of the slowest bets at a fixed rate, during a snapshot, a large settlement and a node's catch-up.
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { freshKey, makeBettors, openGames } from "./load/bettors.ts";
@@ -10,13 +9,10 @@ const HELD = 1_000_000;
 const HELD_CONNECTIONS = 512;
 const CONNECTIONS = 64;
 const BETTORS = 1_000;
-/** Far from what three nodes can do, so that the tail is not that of a queue. */
+/** Well below capacity, so that bets do not queue. */
 const PER_SECOND = 2_000;
 const CALM_MS = 8_000;
-/**
- * A phase lasts this long at least, in milliseconds, and until what goes on is over: as long as the book takes to write the
- * rows of a million bets.
- */
+/** The shortest phase: the book takes this long to write the rows of a million bets. */
 const PHASE_MS = 8_000;
 const PHASE_MS_MAX = 60_000;
 const BANKROLL = "100000000000";
@@ -72,7 +68,7 @@ export async function benchTail(held = HELD): Promise<Row[]> {
   }
 }
 
-/** Bets at a fixed rate while `happens` goes on, and what they waited. */
+/** Measures the latency of bets while `happens` runs. */
 async function phase(
   name: string,
   nodes: readonly NodeProcess[],

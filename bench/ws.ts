@@ -1,5 +1,5 @@
-// `ws`: bets over WebSockets at three nodes as processes, each write synced; and how long a change of odds takes to reach
-// the last of many subscribers of one node. On both carriers.
+// `ws`: bets over WebSockets at three nodes, and the time until new odds reach the last subscriber. Runs on `ws` and on
+// uWebSockets.js.
 import { TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { nodeWithUws } from "@quorumbook/test-support/uws";
@@ -13,14 +13,14 @@ const SOCKETS = 64;
 const IN_FLIGHT = 16;
 const WARM_MS = 1_000;
 const MEASURE_MS = 2_000;
-/** The first load warms compilers up: a node takes a fifth more bets after so long than after a few seconds. */
+/** Warms the compilers: after this time a node takes a fifth more bets than after a few seconds. */
 const FIRST_MS = 15_000;
 const SUBSCRIBERS = [200, 1_000, 10_000] as const;
 const BANKROLL = "100000000000";
 
 export async function benchWs(): Promise<Row[]> {
   const rows: Row[] = [];
-  // What all nodes are started with.
+  // All nodes use this Node.
   process.execPath = nodeWithUws();
   for (const sockets of ["uws", "ws"] as const) {
     for (const row of await measure(sockets)) {

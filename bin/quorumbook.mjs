@@ -1,13 +1,13 @@
 #!/usr/bin/env node
-// The command of the installed package, in JavaScript that every Node since 20 reads. It finds a Node that is new enough
-// for the rest, and ends when the shell that npm started it through has ended.
+// The command of the installed package, in JavaScript for Node 20. It finds a newer Node for the rest, and exits when
+// the shell that npm started it through exits.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
-/** The Node that runs the system where the installed one is too old. The checkout uses the same. */
+/** Used if the installed Node is too old. The checkout pins the same version. */
 const NODE_VERSION = "24.21.0";
 const PARENT_CHECK_MS = 200;
 
@@ -24,7 +24,7 @@ endWithParent();
 if (isNewEnough(process.versions.node)) await import(pathToFileURL(main).href);
 else runOn(cachedNode() ?? fetchNode());
 
-/** npm run and npx start this through a shell that a SIGTERM ends, but that does not pass the signal on. */
+/** npm run and npx start this through a shell that exits on SIGTERM without passing it on. */
 function endWithParent() {
   if (process.env.npm_command === undefined) return;
   const parent = process.ppid;
@@ -47,7 +47,7 @@ function cachedNode() {
   return existsSync(node) ? node : undefined;
 }
 
-/** Installs Node from npm's registry into the user's cache folder: once, and whole or not at all. */
+/** Installs Node from npm's registry into the user's cache folder, once and atomically. */
 function fetchNode() {
   say(`this is Node ${process.versions.node}; fetching Node ${NODE_VERSION} once, from npm's registry …`);
   const folder = nodeFolder();

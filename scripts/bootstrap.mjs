@@ -27,7 +27,7 @@ const major = Number(process.versions.node.split(".")[0]);
 if (major < 20)
   fail(`Node ${process.versions.node} is too old: Quorumbook needs Node 20 or newer to set itself up.`);
 
-// For who must not have the dependencies replaced underneath: says whether they are those of the lockfile.
+// Only checks whether the dependencies match the lockfile, for callers that are using them.
 if (process.argv.includes("--check")) process.exit(installIsCurrent() ? 0 : 1);
 
 if (!(installIsCurrent() && webIsCurrent())) {
@@ -48,19 +48,19 @@ function webIsCurrent() {
 function install() {
   say("installing dependencies (npm ci) …");
   rmSync(installStamp, { force: true });
-  // NODE_ENV=production and settings of the user's would leave some of it out.
+  // NODE_ENV=production or the user's npm settings would omit these.
   const everything = ["--include=dev", "--include=optional"];
   runNpm(["ci", ...everything, "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"]);
   requireUsable();
   writeFileSync(installStamp, lockfileHash());
 }
 
-/** To npm an install without the optional packages is a success, and the pinned Node is one of them. */
+/** npm reports success even if optional packages are missing, and the pinned Node is optional. */
 function requireUsable() {
   if (!existsSync(join(root, "node_modules/vite"))) {
     fail("npm ci has left out vite, which builds the web app; look for `omit` in the settings of npm.");
   }
-  // As npm run finds it.
+  // The PATH that npm run uses.
   const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
   const version = String(spawnSync("node", ["--version"], { env: { ...process.env, PATH } }).stdout);
   const [major, minor] = version.slice(1).split(".").map(Number);
@@ -95,7 +95,7 @@ function runNpm(args) {
   if (result.status !== 0) fail(`npm ${args.join(" ")} failed; see its messages above.`);
 }
 
-/** Runs `work` in one process at a time. The lock is a link that leads nowhere: it is made together with its text. */
+/** Runs `work` in one process at a time. The lock is a dangling symlink, which is created atomically with its text. */
 async function withLock(work) {
   for (let told = false; !takeLock(); await new Promise((resolve) => setTimeout(resolve, 250))) {
     const holder = readLock();
@@ -109,12 +109,12 @@ async function withLock(work) {
   work();
 }
 
-/** Who holds the lock. In a container that is started again, the id alone would often be that of another process. */
+/** Identifies the lock's holder. A restarted container reuses process ids, so the start time is included. */
 function lockOf(pid) {
   return `${pid} ${startTimeOf(pid)}`;
 }
 
-/** Not by rmSync alone: some versions of Node leave a link that leads nowhere where it is, without a word. */
+/** In some versions of Node, rmSync silently skips a dangling symlink. */
 function removeLock() {
   try {
     unlinkSync(lock);
@@ -133,7 +133,7 @@ function takeLock() {
   }
 }
 
-/** Undefined where it was let go just now. */
+/** Undefined if the lock was just released. */
 function readLock() {
   try {
     return readlinkSync(lock);
@@ -163,7 +163,7 @@ function webHash() {
   for (const name of ["src", "public", "index.html", "vite.config.ts", "package.json"]) {
     add(join(root, "packages/web", name));
   }
-  // What the page is built from besides.
+  // The page also bundles these packages.
   for (const name of ["betting-core", "client"]) add(join(root, "packages", name, "src"));
   return hash.digest("hex");
 }

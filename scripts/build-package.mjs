@@ -1,5 +1,5 @@
-// Makes dist/, which with bin/ is all that the package `quorumbook` holds: its programs and libraries, each with everything
-// that it imports, and the web app. npm runs this before it packs this folder, or installs it from a git address.
+// Builds dist/ for the package `quorumbook`: bundled programs and libraries, and the web app. npm runs this before it
+// packs this folder or installs it from a git address.
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -14,7 +14,7 @@ const inRoot = (path) => join(root, path);
 const shared = {
   // With "import" or "default" named here too, require() would be given ES modules.
   resolve: { conditionNames: ["@quorumbook/source"] },
-  // Both are used where they are installed, and not needed.
+  // Both are optional.
   external: ["uWebSockets.js", "msgpackr-extract"],
 };
 
@@ -54,7 +54,7 @@ for (const [name, platform] of Object.entries(libraries)) {
 copyTypes(Object.keys(libraries));
 writeLicenses([built, web]);
 
-/** The declarations that the libraries' own lead to, in the folders of their packages, with relative imports. */
+/** Copies the libraries' declarations and all that they import, and makes the imports relative. */
 function copyTypes(names) {
   const projects = names.map((name) => `packages/${name}`);
   execFileSync(inRoot("node_modules/.bin/tsc"), ["-b", ...projects], { cwd: root, stdio: "inherit" });
@@ -88,12 +88,12 @@ function typesOf(specifier, from) {
   if (specifier.startsWith(".")) return join(dirname(from), specifier.replace(/\.[jt]s$/, ".d.ts"));
   const [, name, entry = "."] = /^@quorumbook\/([^/]+)(?:\/(.+))?$/.exec(specifier) ?? [];
   if (name !== undefined) return inRoot(`packages/${name}/dist/${join(entry, "index.d.ts")}`);
-  // The contract's schemas are values of typebox; whoever reads answers needs only what they say of a value.
+  // The contract's schemas use typebox. Clients need only their static types, which a small stub provides.
   if (specifier === "typebox") return inRoot("packages/client/types/typebox.d.ts");
   throw new Error(`${relative(root, from)}: the package has no types of ${specifier}`);
 }
 
-/** The names, versions and licences of everything in dist that others wrote. */
+/** Lists the names, versions and licences of the bundled dependencies. */
 function writeLicenses(outputs) {
   const modules = outputs.flatMap(({ output }) => output.flatMap(({ moduleIds = [] }) => moduleIds));
   const folders = new Set(modules.flatMap((id) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(id)?.[0] ?? []));

@@ -9,7 +9,7 @@ import { CommandError, projectRoot, runCommand } from "@quorumbook/system/comman
 import { countResults, type TestCounts } from "./run-tests/count-results.ts";
 import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-tests/test-groups.ts";
 
-/** Skipped tests told by name; a filter on the command line skips hundreds. */
+/** How many skipped tests are listed by name. A filter skips hundreds. */
 const SKIPPED_SHOWN = 10;
 
 const path = process.env["PATH"] ?? "";
@@ -26,7 +26,7 @@ await runCommand("test", async () => {
   for (const name of skipped.slice(0, SKIPPED_SHOWN)) tell(`skipped: ${name}`);
   if (skipped.length > SKIPPED_SHOWN) tell(`skipped: ${skipped.length} tests in all`);
   if (!all) tell(`left out: ${leftOut()}, and most random cases; npm run test:all runs everything`);
-  // A run that was to leave nothing out must not pass because much was skipped; nor one that found no test at all.
+  // A complete run fails if it skipped tests. Any run fails if it found none.
   const incomplete = (all && filtersOf(passedOn).length === 0 && skipped.length > 0) || passed + failed === 0;
   if (incomplete)
     tell(passed + failed === 0 ? "no test was run" : "tests were skipped, so the run has failed");
@@ -44,12 +44,12 @@ function groupsToRun(all: boolean, passedOn: readonly string[]): readonly TestGr
   return testGroups.filter(({ isQuick }) => all || isQuick);
 }
 
-/** What is left of the arguments beside the groups: names of files, or parts of names of tests. */
+/** The arguments other than --project: file names and title filters. */
 function filtersOf(passedOn: readonly string[]): string[] {
   return passedOn.filter((one, at) => !one.startsWith("--project") && passedOn[at - 1] !== "--project");
 }
 
-/** One vitest run a group: the quick ones first, and no group beside another that measures time. */
+/** Each group has its own vitest run, so that it does not slow the others. */
 async function runGroup(
   project: string,
   passedOn: readonly string[],

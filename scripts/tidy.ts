@@ -1,5 +1,4 @@
-// Rules about the code itself that neither compiler nor linter states: `npm run tidy`. Every rule proves with each run
-// that it still bites: its canaries are code that it has to reject.
+// `npm run tidy`: rules that neither the compiler nor the linter checks. Each rule has canaries, samples that it must reject.
 import { projectRoot, runCommand } from "@quorumbook/system/command";
 import { tidy } from "./tidy/rules.ts";
 import { readProject } from "./tidy/project-file.ts";

@@ -14,12 +14,12 @@ export interface LoopDelay {
 }
 
 export interface AuthProcess {
-  /** Answers the refresh cookie. */
+  /** Returns the refresh cookie. */
   logIn(): Promise<string>;
-  /** Answers the next refresh cookie. */
+  /** Returns the next refresh cookie. */
   refresh(cookie: string): Promise<string>;
   watchDelay(): Promise<void>;
-  /** Since it was last watched. */
+  /** The event loop's delay since the last `watch`. */
   delay(): Promise<LoopDelay>;
   stop(): Promise<void>;
 }

@@ -1,9 +1,9 @@
-// auth-server in a process of its own that also tells how late its event loop is, when asked. The parent sends
-// "watch", then "delay"; the answers are the port at first, "watching", and the delay in milliseconds.
+// auth-server in its own process. It sends its port, answers "watch" with "watching", and answers "delay" with the
+// delay of its event loop in milliseconds.
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { createAuthServer, readConfig } from "@quorumbook/auth-server";
 
-/** Between two looks at the clock, milliseconds; the histogram counts it in. */
+/** The sampling interval. The histogram includes it in every sample. */
 const RESOLUTION_MS = 1;
 
 const server = await createAuthServer({
@@ -28,7 +28,7 @@ process.on("message", (message) => {
     process.send?.({ p99: milliseconds(histogram.percentile(99)), max: milliseconds(histogram.max) });
   }
 });
-// The end of the parent, however it comes, is the end of this.
+// Exit with the parent.
 process.on("disconnect", () => {
   server.close().then(
     () => process.exit(0),

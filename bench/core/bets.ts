@@ -18,7 +18,7 @@ import {
 
 export const USERS = 100_000;
 const START = 1_700_000_000_000;
-/** Log time goes on a millisecond in so many entries. */
+/** Entries in one millisecond of log time. */
 const ENTRIES_PER_MS = 1_000;
 
 /** The entries of one log, numbered from 1. */
@@ -50,7 +50,7 @@ export function bookWithGames(games: number, entry: () => Entry): Book {
   return book;
 }
 
-/** Who makes the bet of that number: users come in no order, as chance would have them, but the same in each run. */
+/** The user of a bet: pseudo-random, and the same in each run. */
 export function userOf(number: number): number {
   let mixed = Math.imul(number ^ (number >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
@@ -71,7 +71,7 @@ export function madeBet(number: number, games: number): PlaceBet {
   };
 }
 
-/** The same as a log hands it over: its texts come from bytes and are nobody else's. */
+/** The bet after a round trip through the codec, so that its strings are new objects, as they are from a log. */
 export function betNumber(number: number, games: number): PlaceBet {
   return decodeCommand(encodeCommand(madeBet(number, games))) as PlaceBet;
 }

@@ -1,4 +1,4 @@
-// Rates and memory of a run of bets, taken by samples.
+// Samples the rate and the memory of a run of bets.
 import { setFlagsFromString } from "node:v8";
 import { setImmediate } from "node:timers/promises";
 import { runInNewContext } from "node:vm";
@@ -13,7 +13,7 @@ import {
 } from "@quorumbook/betting-core";
 import { betNumber } from "./bets.ts";
 
-/** Commands in hand at a time: as many as a log commits at once, still in the cache when they are applied. */
+/** About as many commands as a log commits at once. They are still in the cache when they are applied. */
 const BATCH = 1_000;
 /** Bets in one sample of the rates. */
 export const SAMPLE = 100_000;
@@ -23,14 +23,14 @@ const collectGarbage = runInNewContext("gc") as () => void;
 
 export interface Rates {
   readonly perSecond: number[];
-  /** By CPU time of the whole process with its collector threads: what other work on the machine distorts least. */
+  /** By the process's CPU time, garbage collection included. Other load distorts this figure least. */
   readonly perCpuSecond: number[];
 }
 
-/** Takes bets, the first of which has that number. @returns how many were refused */
+/** Applies bets that are numbered from `first`. @returns how many were refused */
 export type Taker = (commands: readonly (PlaceBet | NumberedBet)[], first: number) => number;
 
-/** A book that takes lists, or one bet after another, each in the next entry. */
+/** Applies bets to a book as one list, or one at a time. */
 export function takerOf(book: Book, entry: () => Entry, isListed = true): Taker {
   const refusals = (applied: readonly Applied[]): number =>
     applied.filter(({ outcome }) => outcome.status === "rejected").length;
@@ -44,9 +44,9 @@ export function takerOf(book: Book, entry: () => Entry, isListed = true): Taker 
 }
 
 /**
- * Commands are decoded outside of the clock; only applying them is measured.
+ * Measures only applying the commands, not decoding them.
  *
- * @param book that puts the bets in numbers, as whoever submits them has it do
+ * @param book converts the bets to numbers first, as a node does before it submits them
  */
 export function applyBets(
   { first, count, games }: { readonly first: number; readonly count: number; readonly games: number },
@@ -78,9 +78,9 @@ export function applyBets(
   return rates;
 }
 
-/** Bytes in use, with what typed arrays hold. */
+/** Heap and typed arrays, in bytes. */
 export async function memory(): Promise<number> {
-  // Typed arrays that nobody holds are freed a turn of the loop after the first collection that finds them.
+  // Unreachable typed arrays are freed one turn of the event loop after the collection that finds them.
   collectGarbage();
   await setImmediate();
   collectGarbage();

@@ -1,5 +1,4 @@
-// What memory alone allows: the fields of a bet appended to typed arrays made beforehand, and nothing else. No key, no
-// name, no rule; the user comes as a number.
+// The limit that memory sets: appends a bet's fields to preallocated typed arrays, without keys, names or rules.
 import type { PlaceBet } from "@quorumbook/betting-core";
 
 export class PlainColumns {

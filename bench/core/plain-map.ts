@@ -1,5 +1,5 @@
-// What any book costs on this machine: the same bets into a Map of objects, without rules, prices, events, ledger,
-// digest or snapshots. Only repeats are found, balances kept and stakes counted. The figure to compare with.
+// A baseline: bets in a Map of objects. It finds repeats, keeps balances and sums stakes, and has no rules, prices,
+// events, ledger, digest or snapshots.
 
 import type { PlaceBet } from "@quorumbook/betting-core";
 

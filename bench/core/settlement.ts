@@ -1,6 +1,5 @@
-// Settles one game that holds a million bets of 100 000 users, and goes on until the last of its rows is written: bets on
-// another game, a tick now and then, and readers who ask for what is not written yet. Then what is still in proportion
-// to bets, or was: a dead heat of all of them, and a user who has a hundred thousand.
+// Settles a game with a million bets of 100 000 users. Bets, ticks and reads go on until its last row is written.
+// Also measures a dead heat in that game, and the next bet of a user who has 100 000 bets in it.
 import { type Book, type Entry, gameId, type PlaceBet, SYSTEM, userId } from "@quorumbook/betting-core";
 import { type Row, rowOf } from "../lib/report.ts";
 import { betNumber, bookWithGames, entries, USERS } from "./bets.ts";
@@ -12,7 +11,7 @@ const ENTRIES_PER_MS = 2;
 /** Entries between two ticks: a leader's tick comes every 200 ms. */
 const TURNS_PER_TICK = 400;
 const BETS_OF_ONE = 100_000;
-/** Users who ask, in each turn. */
+/** Users who read their account in each turn. */
 const READERS = 2;
 
 interface Turns {

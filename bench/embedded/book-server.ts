@@ -28,12 +28,12 @@ import { childOptions } from "../lib/child.ts";
 import { type Answered, closedLoop, type Load } from "../lib/closed-loop.ts";
 import type { MemberOptions, StoreStatus } from "../lib/start-store.ts";
 
-/** Each client submits so many bets at once, and the next ones when all are answered. */
+/** Each client submits `batch` bets at once, and waits for all answers. */
 export type BetLoad = Load & { readonly batch: number };
 
 const GAMES = 100;
 
-/** As a node has it, but for those who are told. */
+/** A node's state machine without its event feed. */
 class Machine implements StateMachine<Command | NumberedBet, Applied> {
   book: Book = createBook();
 

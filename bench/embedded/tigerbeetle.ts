@@ -1,4 +1,4 @@
-// TigerBeetle beside the book: three replicas of a binary that is there already, and the program's own benchmark as client.
+// Three replicas of an installed TigerBeetle, with its own benchmark as the client.
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir } from "node:fs/promises";
@@ -12,7 +12,7 @@ const REPLICAS = 3;
 const BATCHES = 500;
 
 export interface TigerBeetle {
-  /** Transfers a second, so many in a request, the next request when one is answered. */
+  /** Transfers a second, with one request of `batch` transfers in flight. */
   perSecond(batch: number): Promise<number>;
   stop(): Promise<void>;
 }

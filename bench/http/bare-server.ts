@@ -1,12 +1,12 @@
-// One of the three processes of the bare path behind HTTP: a bet as JSON comes in over uWebSockets.js, is on two of three
-// disks, and a bet as JSON goes out. No token, no key, no rule, no book.
+// One of three processes of the bare path behind HTTP. It parses a bet, syncs it on two of three disks and answers
+// with JSON. It has no tokens, keys, rules or book.
 import { loadUws } from "@quorumbook/node-server";
 import { followBare, leadBare } from "../lib/bare-path.ts";
 import { childOptions } from "../lib/child.ts";
 
 export interface BareHttpOptions {
   readonly file: string;
-  /** Ports of the two others; none for one of those. */
+  /** The followers' ports; empty in a follower. */
   readonly followers: readonly number[];
 }
 

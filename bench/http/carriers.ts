@@ -1,5 +1,5 @@
-// What one node on a log in memory spends on a bet, by what carries it: Node's own HTTP server or uWebSockets.js, and on
-// each the route that bets have for themselves, or fastify.
+// One node's CPU time for a bet, with the log in memory: on Node's HTTP server or uWebSockets.js, and through the
+// fast route for bets or through fastify.
 import { join } from "node:path";
 import { NodeProcess } from "../../packages/node-server/test/integration/support/cluster.ts";
 import { startChild } from "../lib/child.ts";
@@ -16,7 +16,7 @@ const MEASURE_MS = 2_000;
 const BETTORS = 500;
 const GAMES = 100;
 const BANKROLL = 100_000_000_000;
-/** Means the same, and is left to fastify by the route that bets have. */
+/** The fast route leaves this spelling of the content type to fastify. */
 const FASTIFY_TYPE = "application/json; charset=utf-8";
 
 export async function benchCarriers(): Promise<Row[]> {

@@ -1,5 +1,4 @@
-// A game node on a log in memory: what carrying, checking, deciding and answering a bet costs, without replication. Told
-// "cpu" by its parent, it answers with the CPU time that it has had, in microseconds.
+// A game node with its log in memory, to measure a bet without replication. It answers "cpu" with its CPU time in µs.
 import { childOptions } from "../lib/child.ts";
 import { type OneNodeOptions, startOneNode } from "../lib/one-node.ts";
 

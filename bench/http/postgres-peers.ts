@@ -1,4 +1,4 @@
-// PostgreSQL beside the nodes: alone, and with two standbys. Left out, with a word, where it cannot be had.
+// PostgreSQL as a peer: alone, and with two standbys. Skipped with a message if it is not available.
 import { join } from "node:path";
 import { MONEY, PRICING } from "../load/bettors.ts";
 import type { Tallied } from "../load/tally.ts";
@@ -6,9 +6,9 @@ import { loadOnPostgres, prepareBook } from "../postgres/load.ts";
 import { findPostgres, startPostgres } from "../postgres/postgres.ts";
 
 export interface Peer {
-  /** Ends the names of its rows. */
+  /** The suffix of its rows. */
   readonly name: "postgres" | "postgres_single";
-  /** @param games on how many */
+  /** @param games the number of games to bet on */
   readonly run: (load: {
     readonly games: "games100" | "hot";
     readonly connections: number;
@@ -23,7 +23,7 @@ const GAMES = 101;
 export async function startPostgresPeers(folder: string, bettors: number): Promise<Peer[]> {
   const programs = findPostgres();
   if (programs === undefined) {
-    process.stderr.write("PostgreSQL cannot be had here: its rows are left out\n");
+    process.stderr.write("PostgreSQL is not available: its rows are left out\n");
     return [];
   }
   const peers: Peer[] = [];

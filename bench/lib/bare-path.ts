@@ -1,16 +1,15 @@
-// The bare path: what the disk and the network allow when nothing is checked, elected, numbered or applied. One process
-// sends entries to two others; each writes what it has, batched, into a file made beforehand, synced; an entry is there
-// when two of the three have it on their disks.
+// The bare path: the limit of disk and network, without checks, elections or a state machine. A leader sends entries to
+// two followers. Each syncs them in batches to a preallocated file. An entry is durable when two of the three have it.
 import { closeSync, constants, fsyncSync, openSync, write, writeSync } from "node:fs";
 import { connect, createServer, type Socket } from "node:net";
 
 const FILE_BYTES = 64 << 20;
-/** Entries on their way at a time, at most. */
+/** The most entries in flight. */
 const RING = 1 << 14;
 const ZEROS = Buffer.alloc(1 << 20);
 const { O_RDWR, O_CREAT, O_TRUNC, O_DSYNC } = constants;
 
-/** Synced writes, one at a time; what comes in during one goes with the next. */
+/** One synced write at a time. Bytes that arrive during it join the next. */
 class Disk {
   readonly #fd: number;
   readonly #onSynced: (bytes: number) => void;
@@ -47,7 +46,7 @@ class Disk {
   }
 }
 
-/** One of the two others. Answers with the count of bytes that have been synced so far, 8 bytes each time. */
+/** Runs a follower. It answers with the number of bytes synced so far, as 8 bytes. */
 export function followBare(file: string): void {
   let synced = 0;
   const server = createServer((socket) => {
@@ -68,11 +67,11 @@ export function followBare(file: string): void {
 }
 
 export interface BareLog {
-  /** Takes one entry, of always the same length; calls back when it is there. */
+  /** Appends an entry of fixed length, and calls back when it is durable. */
   append(entry: Buffer, onThere: () => void): void;
 }
 
-/** The first of the three. */
+/** Runs the leader. */
 export async function leadBare(
   file: string,
   entryBytes: number,

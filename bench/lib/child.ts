@@ -1,4 +1,4 @@
-// A part of a bench in a process of its own: asked over IPC, one question at a time.
+// A child process of a bench. It answers one IPC request at a time.
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { sourceFlags } from "@quorumbook/system/command";
@@ -9,15 +9,15 @@ export const ROOMY_HEAP = ["--initial-heap-size=256"];
 export interface Child {
   /** Sends a message and resolves with the one that answers it. */
   ask<Answer>(message: object | string): Promise<Answer>;
-  /** Its first message of its own accord. */
+  /** Resolves with its first message. */
   readonly ready: Promise<unknown>;
-  /** Ends it without warning. */
+  /** Sends SIGKILL. */
   kill(): Promise<void>;
   readonly process: ChildProcess;
 }
 
 export interface ChildOptions {
-  /** Handed over as its one argument, as JSON. */
+  /** Passed as its only argument, in JSON. */
   readonly options: object;
   readonly nodeFlags?: readonly string[];
 }
@@ -60,7 +60,7 @@ export function startChild(program: string, { options, nodeFlags = [] }: ChildOp
   };
 }
 
-/** In the child: the options that it was started with. The end of the parent, however it comes, is the child's. */
+/** Called in the child: returns its options, and makes it exit with the parent. */
 export function childOptions(): unknown {
   process.on("disconnect", () => process.exit(0));
   return JSON.parse(process.argv[2] ?? "{}");

@@ -1,4 +1,4 @@
-// Clients that each ask for one thing after another: the next as soon as the one before is answered.
+// Closed-loop clients: each sends its next request when the previous one is answered.
 
 /** Starts one piece of work and calls back when it is answered. */
 export type Ask = (answered: () => void) => void;
@@ -6,21 +6,21 @@ export type Ask = (answered: () => void) => void;
 export interface Load {
   readonly clients: number;
   readonly milliseconds: number;
-  /** All clients together, at most; without it as many as are answered. */
+  /** The highest rate of all clients together; unlimited by default. */
   readonly perSecond?: number;
 }
 
 export interface Answered {
-  /** Answers within the time, and how long that was in the end, in milliseconds. */
+  /** The number of answers. */
   readonly count: number;
   readonly milliseconds: number;
-  /** Of each, in milliseconds, in no order. */
+  /** In milliseconds, unsorted. */
   readonly latencies: Float32Array;
 }
 
 /**
- * Resolves once every client has stopped. At a fixed rate a late answer makes what is asked behind it late, and that counts:
- * it is reckoned from when it was due.
+ * Resolves when every client has stopped. At a fixed rate, latency counts from when a request was due, so a late answer
+ * also counts against the requests that it delays.
  */
 export function closedLoop(load: Load, askFor: (client: number) => Ask): Promise<Answered> {
   const intervalMs = load.perSecond === undefined ? 0 : (load.clients * 1_000) / load.perSecond;
@@ -41,7 +41,7 @@ export function closedLoop(load: Load, askFor: (client: number) => Ask): Promise
         if (now < until) {
           askedAt = intervalMs === 0 ? now : askedAt + intervalMs;
           const waitMs = askedAt - now;
-          // A timer is not finer than that.
+          // Timers have a resolution of 1 ms.
           if (waitMs <= 1) ask(answered);
           else setTimeout(ask, waitMs, answered);
           return;
@@ -71,7 +71,7 @@ export interface Measured {
   readonly p99Ms: number;
 }
 
-/** What clients in several processes, at the same time, had together. */
+/** Combines the results of processes that ran at the same time. */
 export function together(parts: readonly Answered[]): Measured {
   const latencies = new Float32Array(parts.reduce((sum, part) => sum + part.count, 0));
   let at = 0;

@@ -1,13 +1,13 @@
-// Holds a process to a share of a core, so that several on one machine are as far apart as on machines of their own.
+// Limits a process to a share of a core, so that nodes on one machine do not compete for CPU.
 import { existsSync, mkdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** The cpu controller of cgroup v1. */
 const ROOT = "/sys/fs/cgroup/cpu";
-/** Short against heartbeats: a process that has used up its share waits for the rest of this, in µs. */
+/** Much shorter than a heartbeat, because a throttled process waits for the rest of the period. */
 const PERIOD_US = 10_000;
 
-/** Why processes cannot be held here; undefined if they can. */
+/** Why this machine cannot limit processes; undefined if it can. */
 export function whyNoCoreShares(): string | undefined {
   if (process.getuid?.() !== 0) return "only root can hold processes to a share of a core";
   return existsSync(join(ROOT, "cpu.cfs_quota_us"))
@@ -15,7 +15,7 @@ export function whyNoCoreShares(): string | undefined {
     : "the cpu controller of cgroup v1 is not mounted";
 }
 
-/** @returns lets go of it, once the process has ended */
+/** @returns the clean-up, to call after the process has exited */
 export function holdToShare(pid: number, share: number): () => void {
   const folder = join(ROOT, `quorumbook-bench-${pid}`);
   mkdirSync(folder);

@@ -1,4 +1,4 @@
-// Programs of other people that a bench measures beside ours.
+// Finds the other programs that benches compare with.
 import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -6,7 +6,7 @@ import { delimiter, join } from "node:path";
 /** Where Debian puts servers, which a user's PATH may lack. */
 const MORE_FOLDERS = ["/usr/sbin"];
 
-/** The program's path. Installed from Debian's package if it is missing and this is root; undefined if it cannot be had. */
+/** The program's path, or undefined. As root, installs Debian's package if it is missing. */
 export function findProgram(name: string, debianPackage: string): string | undefined {
   const found = lookFor(name);
   if (found !== undefined || process.getuid?.() !== 0) return found;

@@ -1,23 +1,23 @@
-// What a bench found, for people and for programs.
+// A bench's results as a table and as JSON.
 import { spawnSync } from "node:child_process";
 
 export interface Row {
-  /** Dotted, beginning with the bench's name, ending with the unit where it is not plain. */
+  /** Dotted: starts with the bench's name, and includes the unit unless that is obvious. */
   readonly name: string;
   /** Median of the runs. */
   readonly value: number;
   readonly unit: string;
   /** Greatest minus least of the runs. */
   readonly spread?: number;
-  /** What the machine does in the same run with nothing of ours around it. */
+  /** The machine's limit, measured in the same run. */
   readonly limit?: number;
   /** Value divided by limit. */
   readonly ratio?: number;
-  /** What the other system had in the same run. */
+  /** The other system's value in the same run. */
   readonly peer?: number;
 }
 
-/** A row of the samples of several runs, with the limit's and the peer's samples of the same runs beside it. */
+/** Summarises the samples of several runs, with those of the limit and the peer. */
 export function rowOf(
   name: string,
   unit: string,

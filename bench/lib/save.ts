@@ -13,7 +13,7 @@ export async function saveResult(bench: string, json: string, began: Date): Prom
     cores: processors.length,
     memoryGiB: Math.round(totalmem() / 2 ** 30),
     system: `${process.platform} ${release()} ${arch()}`,
-    /** Of the last minute, the bench's own processes among it. */
+    /** The load of the last minute, including the bench itself. */
     loadAtEnd: Number((loadavg()[0] ?? 0).toFixed(1)),
   };
   const result = { date: began.toISOString(), machine, ...(JSON.parse(json) as object) };

@@ -1,4 +1,4 @@
-// Three NATS servers on loopback, with their data on the real disk. Left out, with a word, where they cannot be had.
+// Three NATS servers on loopback, with data on the real disk. Skipped with a message if NATS is not available.
 import { join } from "node:path";
 import { findNats, NatsCluster } from "@quorumbook/system";
 import { freePort } from "@quorumbook/test-support";
@@ -8,16 +8,16 @@ const PORTS = 9;
 
 export interface BenchNats {
   readonly servers: NatsCluster;
-  /** Whether a message is on the disks when it is acknowledged; NATS can that since 2.10. */
+  /** Whether messages are synced before they are acknowledged. This needs NATS 2.10. */
   readonly synced: boolean;
 }
 
-/** @param syncAlways where the program can: what it does instead is told */
+/** @param syncAlways ignored, with a message, if the server is too old */
 export async function startNats(folder: string, syncAlways: boolean): Promise<BenchNats | undefined> {
   findProgram("nats-server", "nats-server");
   const program = findNats(process.env["PATH"] ?? "");
   if (program === undefined) {
-    process.stderr.write("nats-server cannot be had here: its rows are left out\n");
+    process.stderr.write("nats-server is not available: its rows are left out\n");
     return undefined;
   }
   const synced = syncAlways && program.canSyncAlways;

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { freePorts } from "@quorumbook/test-support";
 import { type Child, ROOMY_HEAP, startChild } from "./child.ts";
 
-/** What each member is told, with what its program needs besides. */
+/** The options that every member gets. */
 export interface MemberOptions {
   readonly nodeId: string;
   readonly dataDir: string;
@@ -15,8 +15,8 @@ export interface MemberOptions {
 export type StoreStatus = { readonly leader: string | null };
 
 /**
- * @param program runs a member, and says so once it is open
- * @param stops   told how to end the processes
+ * @param program runs a member, and sends a message when it is open
+ * @param stops   collects the functions that stop the processes
  * @returns the leader first
  */
 export async function startStore(

@@ -1,11 +1,11 @@
-// Bets as text, made as cheaply as can be: the load's share of the two cores is not to be ours.
+// Builds bet requests cheaply, because the load generator shares the CPU with the nodes.
 import { freshKey, type Policy } from "./bettors.ts";
 
 const OUTCOMES = ["opt1", "opt2", "opt3"];
-/** Below whatever is offered, for who takes any odds. */
+/** The lowest odds, for bets that accept any. */
 const LEAST_ODDS = 1.01;
 
-/** The odds that the answers showed, by game: what a bettor with a lock on the odds bets at. */
+/** The latest odds of each game, for bets with an odds lock. */
 export class OddsSeen {
   readonly #odds = new Map<number, number[]>();
 
@@ -43,7 +43,7 @@ export interface NextBet {
   readonly body: string;
 }
 
-/** Bets in no order, but the same in each run. */
+/** Pseudo-random bets, the same in each run. */
 export function betsOn(
   games: readonly number[],
   bettors: number,

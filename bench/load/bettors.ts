@@ -1,4 +1,4 @@
-// The people of the load: each has a token and money on a cluster of three nodes, and bets on games without end.
+// Sets up bettors with tokens and money, and games, on a cluster.
 import { randomBytes } from "node:crypto";
 import type {
   NodeProcess,
@@ -7,14 +7,14 @@ import type {
 
 export type Policy = "any" | "better" | "exact";
 
-/** Of each bettor, in minor units: more than it can lose in a bench. */
+/** Each bettor's balance: more than a bench can lose. */
 export const MONEY = 10_000_000_000;
-/** So large that no game ever says no, and small enough that odds move with the bets. */
+/** No bet reaches the cap, and the odds still move. */
 export const PRICING = { virtualStake: 1_000_000, margin: 500_000_000 };
 const AT_ONCE = 64;
 const OUTCOMES = ["Home", "Draw", "Away"];
 
-/** Gives that many people money, and every node a look at their tokens, which are returned. */
+/** Funds the bettors and returns their tokens. */
 export async function makeBettors(
   cluster: Pick<TestCluster, "nodes" | "issuer">,
   count: number,
@@ -29,13 +29,13 @@ export async function makeBettors(
   return signIn(cluster, count);
 }
 
-/** New tokens of the same people, good for as long as auth-server's, and every node's look at them. */
+/** Issues new tokens for the bettors, and has every node verify them once. */
 export async function signIn(
   cluster: Pick<TestCluster, "nodes" | "issuer">,
   count: number,
 ): Promise<readonly string[]> {
   const tokens = await Promise.all(bettorNames(count).map((name) => cluster.issuer.token(name)));
-  // A signature costs more than a bet: the first look at each token is not what is measured.
+  // A signature check costs more than a bet, so fill the token caches before measuring.
   for (const each of cluster.nodes) {
     await forEach(tokens, async (token) => {
       const headers = { authorization: `Bearer ${token}` };
@@ -49,7 +49,7 @@ function bettorNames(count: number): string[] {
   return Array.from({ length: count }, (_, i) => `bettor-${i}`);
 }
 
-/** Opens games; gives their ids. */
+/** Opens games and returns their ids. */
 export async function openGames(node: NodeProcess, count: number): Promise<number[]> {
   const ids: number[] = [];
   for (let game = 0; game < count; game += 1) {
@@ -64,13 +64,13 @@ export async function openGames(node: NodeProcess, count: number): Promise<numbe
 let keys = 0;
 const keyPrefix = randomBytes(12).toString("hex");
 
-/** As long as a UUID; no other request has it, of this run or another. */
+/** A unique key with the length of a UUID. */
 export function freshKey(): string {
   keys += 1;
   return `${keyPrefix}-${keys.toString(16).padStart(11, "0")}`;
 }
 
-/** Calls for each, some at a time. */
+/** Runs `work` for each item, with limited concurrency. */
 export async function forEach<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   let next = 0;
   const lane = async (): Promise<void> => {

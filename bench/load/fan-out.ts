@@ -3,7 +3,7 @@ import type { NodeProcess } from "../../packages/node-server/test/integration/su
 import { freshKey } from "./bettors.ts";
 import { SocketConnection } from "./socket-connection.ts";
 
-/** Changes that are told, one after another. */
+/** Odds changes to measure. */
 const CHANGES = 15;
 const OPEN_AT_ONCE = 100;
 const BETWEEN_MS = 100;

@@ -1,4 +1,4 @@
-// A client's connection for load: what it sends is made beforehand, and of an answer it reads no more than it must.
+// A minimal HTTP client: it sends prepared text, and parses only an answer's status and length.
 // An HTTP library would cost as much as the server that is measured, on the same two cores.
 import type { Socket } from "node:net";
 import { openQuickSocket } from "./quick-socket.ts";
@@ -12,7 +12,7 @@ export type OnAnswer = (status: number, body: Buffer) => void;
 
 export class HttpConnection {
   readonly #socket: Socket;
-  /** What has come of an answer that is not whole yet. */
+  /** The start of an incomplete answer. */
   #part: Buffer | undefined;
   #onAnswer: OnAnswer | undefined;
 

@@ -10,11 +10,11 @@ export interface HttpLoad {
   readonly games: readonly number[];
   readonly policy: Policy;
   readonly connections: number;
-  /** Before the counting begins, and counted. */
+  /** Time before counting starts. */
   readonly warmMs: number;
   readonly measureMs: number;
   readonly contentType?: string;
-  /** All connections together, at most; without it as many as are answered. */
+  /** The highest rate of all connections together; unlimited by default. */
   readonly perSecond?: number;
 }
 
@@ -29,7 +29,7 @@ export async function loadOverHttp(load: HttpLoad): Promise<Tallied> {
   const intervalMs = load.perSecond === undefined ? 0 : (load.connections * 1_000) / load.perSecond;
   const run = (connection: HttpConnection, first: number): Promise<void> =>
     new Promise((resolve) => {
-      // At a fixed rate a late answer makes the bets behind it late, and that counts: it is when they were due.
+      // At a fixed rate, latency counts from when the bet was due.
       let dueAt = performance.now() + first * intervalMs;
       const ask = (): void => {
         const { game, outcome, bettor, body } = next();

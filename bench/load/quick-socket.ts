@@ -1,11 +1,11 @@
-// A plain socket for load, as cheap as can be on the two cores that are measured: what comes in is read into one buffer.
+// A socket that reads into one reused buffer, to leave the CPU to the nodes.
 import { connect, type Socket } from "node:net";
 
 const READ_BYTES = 65_536;
 
 export interface QuickSocket {
   readonly socket: Socket;
-  /** Who is given what comes in, valid until it returns; before that it is lost, so that a client speaks first. */
+  /** The bytes are valid until it returns. Bytes that arrive before it is set are dropped. */
   onBytes: (bytes: Buffer) => void;
 }
 

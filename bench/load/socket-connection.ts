@@ -1,15 +1,15 @@
-// A WebSocket client for load: raw frames on a plain socket, as cheap as can be on the two cores that are measured.
+// A minimal WebSocket client on a plain socket, to leave the CPU to the nodes.
 import { connect, type Socket } from "node:net";
 
 const HEAD_END = Buffer.from("\r\n\r\n");
 const TEXT = 0x81;
 const READ_BYTES = 65_536;
-/** Frames of the server are not masked: a length of up to 125, or this and two bytes, or more and eight. */
+/** Marks a length of two bytes. Lower values are the length; 127 marks one of eight bytes. */
 const LENGTH_16 = 126;
 const LENGTH_64 = 127;
 const MASKED = 0x80;
 
-/** One buffer for all connections: what it holds is read before the next chunk comes. */
+/** Shared by all connections: each chunk is consumed before the next is read. */
 const shared = Buffer.allocUnsafe(READ_BYTES);
 
 export class SocketConnection {
@@ -62,7 +62,7 @@ export class SocketConnection {
     });
   }
 
-  /** Frames of a client are masked; by zeros, which leave the text as it is. */
+  /** A client must mask its frames. A mask of zeros leaves the text unchanged. */
   send(text: string): void {
     const length = text.length;
     const headBytes = length < LENGTH_16 ? 6 : 8;
@@ -78,7 +78,7 @@ export class SocketConnection {
     this.#socket.write(frame);
   }
 
-  /** The first message that begins so, from now on. */
+  /** Waits for the next message with this prefix. */
   next(start: string): Promise<void> {
     const begins = Buffer.from(start);
     return new Promise((resolve) => {
@@ -97,7 +97,7 @@ export class SocketConnection {
 
   #read(chunk: Buffer): void {
     const bytes = this.#part === undefined ? chunk : Buffer.concat([this.#part, chunk]);
-    // What several messages that came together are answered with leaves together.
+    // Send the replies to one chunk in one write.
     this.#socket.cork();
     let at = 0;
     for (;;) {

@@ -1,4 +1,4 @@
-// Bets over WebSockets spread over the nodes: each keeps so many in flight.
+// Bets over WebSockets to all nodes, with a fixed number in flight on each.
 import { betsOn, OddsSeen } from "./bets.ts";
 import { freshKey } from "./bettors.ts";
 import { SocketConnection } from "./socket-connection.ts";
@@ -6,7 +6,7 @@ import { Tally, type Tallied } from "./tally.ts";
 
 export interface SocketLoad {
   readonly ports: readonly number[];
-  /** One a socket. */
+  /** One for each socket. */
   readonly tokens: readonly string[];
   readonly games: readonly number[];
   readonly inFlight: number;
@@ -31,7 +31,7 @@ export async function loadOverSockets(load: SocketLoad): Promise<Tallied> {
   const tally = new Tally(warmMs, measureMs);
   const run = (socket: SocketConnection): Promise<void> =>
     new Promise((resolve) => {
-      // A node answers the bets of one connection in the order of the log, which is that in which they came.
+      // A node answers the bets of one connection in order.
       const askedAt: number[] = [];
       const ask = (): void => {
         askedAt.push(performance.now());

@@ -1,8 +1,8 @@
-// What became of the bets of a load: how many were taken, how many refused and why, and how long it took.
+// Counts accepted and refused bets, and their latency.
 
 export interface Tallied {
   readonly acceptedPerSecond: number;
-  /** Milliseconds, of the accepted ones. */
+  /** Latency of accepted bets, in milliseconds. */
   readonly p50: number;
   readonly p99: number;
   readonly p999: number;
@@ -26,7 +26,7 @@ export class Tally {
     return now >= this.#until;
   }
 
-  /** @param outcome `accepted`, or why not */
+  /** @param outcome `accepted`, or the refusal's code */
   count(now: number, milliseconds: number, outcome: string): void {
     if (now < this.#from || now >= this.#until) return;
     if (outcome !== "accepted") {

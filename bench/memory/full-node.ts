@@ -1,6 +1,5 @@
-// A game node on a log in memory whose book is full: accounts, games and bets as many as it is told. Says its port when
-// it is ready; told "memory", it answers with its resident bytes, after a collection. Told "longest turn", it answers
-// with the longest turn of its event loop since it was last asked, in milliseconds.
+// A game node with its log in memory and a large book. It sends its port when ready. It answers "memory" with its
+// resident bytes after a collection, and "longest turn" with the longest turn since the last such request, in ms.
 import {
   amount,
   type Command,
@@ -24,7 +23,7 @@ export interface FullNodeOptions {
   readonly jwksUrl: string;
 }
 
-/** Commands between two turns of the loop, which is alive all the while. */
+/** Commands in one turn of the event loop. */
 const BATCH = 5_000;
 const BANKROLL = 1e14;
 
@@ -86,7 +85,7 @@ async function fill(count: number, command: (number: number) => Command): Promis
   }
 }
 
-/** Numbers in no order, the same in each run. */
+/** Pseudo-random, and the same in each run. */
 function scattered(number: number, below: number): number {
   let mixed = Math.imul(number ^ (number >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);

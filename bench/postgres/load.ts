@@ -1,4 +1,4 @@
-// Bets on PostgreSQL: the same bets by as many connections as over HTTP, each sending its next one when it has its answer.
+// Closed-loop bets on PostgreSQL, with the same bets and connections as over HTTP.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { betsOn, OddsSeen } from "../load/bets.ts";
@@ -17,7 +17,7 @@ export interface PgLoad {
   readonly measureMs: number;
 }
 
-/** Makes tables, procedure, bettors with money, and games, with the figures that the nodes' have. */
+/** Creates the tables and the procedure, and the same bettors and games that the nodes have. */
 export async function prepareBook(
   port: number,
   {

@@ -1,12 +1,12 @@
-// A client of PostgreSQL for load, over its native protocol (version 3): one statement that is prepared once, and messages
-// made as cheaply as can be. A client library would cost as much as a good part of the server, on the same two cores.
+// A minimal client for PostgreSQL's protocol 3, with one prepared statement. A library would take much of the CPU that
+// the server needs.
 import type { Socket } from "node:net";
 import { openQuickSocket } from "../load/quick-socket.ts";
 
 const PROTOCOL = 196_608;
 const MESSAGE_HEAD_BYTES = 5;
 
-/** The columns of the first row, or the server's complaint. */
+/** The columns of the first row, or the server's error. */
 export type PgAnswer = { readonly row: readonly string[] } | { readonly error: string };
 
 export class PgConnection {
@@ -20,7 +20,7 @@ export class PgConnection {
     this.#socket = socket;
   }
 
-  /** @param port on loopback, of a server that trusts whoever connects there */
+  /** @param port of a server on loopback with `trust` authentication */
   static async open(port: number, database: string): Promise<PgConnection> {
     const opened = await openQuickSocket(port);
     const { socket } = opened;
@@ -128,7 +128,7 @@ function message(type: string, body: string): Buffer {
   return bytes;
 }
 
-/** Of a DataRow, all as text. */
+/** Parses a DataRow in text format. */
 function columnsOf(body: Buffer): string[] {
   const columns: string[] = [];
   let at = 2;

@@ -1,5 +1,4 @@
-// PostgreSQL on loopback with its data on the real disk, every commit synced; alone, or with two standbys of which any one
-// has to have synced it too before a commit is answered.
+// PostgreSQL on loopback, syncing every commit: alone, or with two standbys of which one must also sync it.
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { chownSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
@@ -14,7 +13,7 @@ const STANDBYS = ["s1", "s2"];
 /** Debian keeps the servers of each version here. */
 const DEBIAN = "/usr/lib/postgresql";
 
-/** What a team sets on a machine like this; everything that durability hangs on is as it comes. */
+/** Usual tuning for a small machine. Durability settings keep their defaults. */
 const SETTINGS = {
   listen_addresses: "127.0.0.1",
   unix_socket_directories: "",
@@ -26,7 +25,7 @@ const SETTINGS = {
 
 export interface Postgres {
   readonly version: string;
-  /** Of the one that is written to. */
+  /** The primary's port. */
   readonly port: number;
   stop(): Promise<void>;
 }
@@ -135,7 +134,7 @@ function unprivileged(): { readonly uid: number; readonly gid: number } | undefi
 async function end(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
   const exited = once(child, "exit");
-  // Immediate shutdown: its children end with it, which SIGKILL would leave.
+  // Immediate shutdown. SIGKILL would leave its children running.
   child.kill("SIGQUIT");
   await exited;
 }

@@ -1,4 +1,4 @@
-// One of the three processes of the bare path; the first of them is also its own client.
+// One of three processes of the bare path. The leader also runs the clients.
 import { followBare, leadBare } from "../lib/bare-path.ts";
 import { childOptions } from "../lib/child.ts";
 import { type Ask, closedLoop, type Load } from "../lib/closed-loop.ts";
@@ -6,7 +6,7 @@ import { type Ask, closedLoop, type Load } from "../lib/closed-loop.ts";
 export interface BareOptions {
   readonly file: string;
   readonly entryBytes: number;
-  /** Ports of the two others; none for one of those. */
+  /** The followers' ports; empty in a follower. */
   readonly followers: readonly number[];
 }
 

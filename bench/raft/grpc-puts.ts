@@ -1,5 +1,5 @@
-// A client of etcd that costs next to nothing, so that it is etcd that is measured: HTTP/2 frames written by hand, for the
-// one call that the bench makes. All requests of a turn go in one write; many are under way on one connection.
+// A minimal gRPC client for etcd's Put, so that the bench measures etcd and not a library. It multiplexes calls on one
+// connection, and sends those of one turn in one write.
 import { connect, type Socket } from "node:net";
 import type { Ask } from "../lib/closed-loop.ts";
 
@@ -10,7 +10,7 @@ const END_STREAM = 1;
 const ACK = 1;
 const END_HEADERS = 4;
 const SETTING_INITIAL_WINDOW = 4;
-/** What either side may send before it is told to go on (RFC 9113 §6.9.2). */
+/** The initial flow-control window (RFC 9113 §6.9.2). */
 const WINDOW_BYTES = 65_535;
 const WINDOW_BYTES_MAX = 2 ** 31 - 1;
 
@@ -62,7 +62,7 @@ function u32(value: number): Buffer {
 
 interface Call {
   readonly answered: () => void;
-  /** A message came: an error has none. */
+  /** Only a successful call gets a response message. */
   succeeded: boolean;
 }
 

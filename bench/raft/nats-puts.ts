@@ -1,4 +1,4 @@
-// Messages into a JetStream stream of three replicas, each acknowledged by the servers; many under way on one connection.
+// Publishes acknowledged messages to a JetStream stream with three replicas, many in flight on one connection.
 import { jetstreamManager, RetentionPolicy, StorageType } from "@nats-io/jetstream";
 import { connect, createInbox, type NatsConnection } from "@nats-io/transport-node";
 import type { Ask } from "../lib/closed-loop.ts";
@@ -7,7 +7,7 @@ const SUBJECT = "bench.log";
 const STREAM = "bench";
 const REPLICAS = 3;
 
-/** Makes the stream, empty; what an earlier measurement left would only cost disk. */
+/** Creates the stream, and drops earlier messages. */
 export async function makeStream(servers: readonly string[]): Promise<void> {
   const connection = await connect({ servers: [...servers] });
   const manager = await jetstreamManager(connection);

@@ -1,5 +1,4 @@
-// One node of a raft-store cluster, and the clients that submit in its process. Asked by its parent: "status" is answered
-// with the leader's id, a load with what was answered.
+// A raft-store node with clients in its process. It answers "status" with the leader's id, and a load with its results.
 import { RaftStore, type StateMachine } from "@quorumbook/raft-store";
 import { childOptions } from "../lib/child.ts";
 import { type Answered, closedLoop, type Load } from "../lib/closed-loop.ts";
@@ -8,7 +7,7 @@ import type { MemberOptions, StoreStatus } from "../lib/start-store.ts";
 type StoreOptions = MemberOptions & { readonly commandBytes: number };
 type StoreRequest = "status" | Load;
 
-/** Does next to nothing, so that what is measured is the store. */
+/** A trivial state machine, so that the bench measures only the store. */
 class Counter implements StateMachine<Uint8Array, number> {
   #count = 0;
 

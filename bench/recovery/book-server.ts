@@ -35,7 +35,7 @@ export interface BookServerOptions extends RaftTuning {
 
 export type Request =
   | { readonly type: "status" }
-  /** Places bets for so long, beginning with the number given. */
+  /** Places bets for a given time. */
   | {
       readonly type: "load";
       readonly first: number;
@@ -43,7 +43,7 @@ export type Request =
       readonly milliseconds: number;
       readonly perSecond?: number;
     }
-  /** Places so many bets. */
+  /** Places a given number of bets. */
   | {
       readonly type: "fill";
       readonly first: number;
@@ -63,7 +63,7 @@ export interface BookStatus {
 }
 
 const GAMES = 100;
-/** Entries that the book takes itself to have seen before the log's first: those that placed its bets. */
+/** Added to each log index, because the preloaded bets used the lower ones. */
 const INDEX_BEFORE = 100_000_000;
 
 class BookMachine implements StateMachine<Command, Applied> {

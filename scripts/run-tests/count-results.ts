@@ -6,7 +6,7 @@ export interface TestCounts {
   readonly skipped: readonly string[];
 }
 
-/** What vitest's JSON reporter writes, as far as it is counted here. */
+/** The fields of vitest's JSON report that are used here. */
 interface VitestReport {
   readonly testResults: readonly {
     readonly name: string;

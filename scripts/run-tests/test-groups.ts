@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
-/** A group of tests: a vitest project, and what it needs beside Node and npm. */
+/** A vitest project, and the programs that it needs. */
 export interface TestGroup {
   readonly project: string;
   readonly what: string;
   /** Whether `npm test` runs it too. */
   readonly isQuick?: true;
-  /** A program that has to be on the machine, under one of these names; none for tests that need nothing more. */
+  /** A program that must be installed under one of these names. */
   readonly needs?: { readonly name: string; readonly programs: readonly string[] };
 }
 
@@ -27,7 +27,7 @@ export const testGroups: readonly TestGroup[] = [
   },
 ];
 
-/** Tests inside a group that run only where what they need is installed. */
+/** Tests that run only if their program is installed. */
 export const optionalTests: readonly TestGroup[] = [
   {
     project: "integration",

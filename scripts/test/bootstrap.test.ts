@@ -18,10 +18,10 @@ import { projectRoot, startTimeOf, until } from "@quorumbook/system/command";
 import { importsOf } from "../tidy/imports-of.ts";
 import { readProject } from "../tidy/project-file.ts";
 
-// The set-up for real, on a project that has nothing but the files it looks at, and with a stand-in for npm.
+// Runs the real set-up on a minimal project, with a stand-in for npm.
 let root: string;
 
-/** Notes what it is asked for, and leaves out of an install what the file `left-out` names. */
+/** Records its arguments. An install omits the package named in the file `left-out`. */
 const NPM = `
   import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
   const [verb] = process.argv.slice(2);
@@ -66,7 +66,7 @@ function begin() {
   return run;
 }
 
-/** What npm was asked for by one whole set-up. */
+/** Runs the set-up and returns the npm calls that it made. */
 async function setUp(): Promise<{ code: number; said: string; asked: string[] }> {
   rmSync(join(root, "asked"), { force: true });
   const run = begin();
@@ -90,7 +90,7 @@ describe("the set-up before a start", () => {
     ["vite", /left out vite/],
     ["node", /Node 22\.18 or newer.*node is v20\.11\.0/],
   ])(
-    "does not take an install without %s for a good one, and tries again the next time",
+    "rejects an install without %s, and tries again the next time",
     async (name, sentence) => {
       write("left-out", name);
       const first = await setUp();
@@ -103,7 +103,7 @@ describe("the set-up before a start", () => {
     },
   );
 
-  it("builds the page anew after a change to any package that it is built from", async () => {
+  it("rebuilds the page after a change to any package that it bundles", async () => {
     await setUp();
     const packages = [...packagesOf("web")];
     expect(packages).toContain("client");
@@ -113,7 +113,7 @@ describe("the set-up before a start", () => {
     }
   });
 
-  it("waits for another one that is at work, and says for which", async () => {
+  it("waits for another running set-up, and names its process", async () => {
     const other = `${process.pid} ${startTimeOf(process.pid)}`;
     symlinkSync(other, join(root, ".bootstrap-lock"));
     const run = begin();
@@ -124,14 +124,14 @@ describe("the set-up before a start", () => {
     expect(run.said.match(/waiting/g)).toHaveLength(1);
   });
 
-  it("waits for none that was interrupted, though another process has its id now", async () => {
+  it("ignores the lock of an interrupted set-up whose process id was reused", async () => {
     symlinkSync(`${process.pid} 1`, join(root, ".bootstrap-lock"));
     expect(await setUp()).toMatchObject({ code: 0, said: expect.not.stringContaining("waiting") as string });
     expect(() => lstatSync(join(root, ".bootstrap-lock"))).toThrow("ENOENT");
   });
 });
 
-/** The folders of the packages whose code is in a package's own, itself among them. */
+/** The folders of a package and of all packages that it depends on. */
 function packagesOf(name: string, found = new Set<string>()): Set<string> {
   if (found.has(name)) return found;
   found.add(name);

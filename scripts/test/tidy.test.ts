@@ -11,7 +11,7 @@ describe("tidy", () => {
     expect(brokenCanaries(rule)).toEqual([]);
   });
 
-  it("notices a rule that has gone blind, and one that sees ghosts", () => {
+  it("notices a rule that finds nothing, and one that rejects good code", () => {
     const [rule] = rules;
     if (rule === undefined) throw new Error("there are rules");
     const blind = brokenCanaries({ ...rule, check: () => [] });
@@ -44,7 +44,7 @@ describe("the view of code alone", () => {
     ["`${ {a: `x`} }`", "`   {a: ` `}  `"],
     ["x = /[/'\"]/.test(y) / z;", "x =        .test(y) / z;"],
     ["a / b / c", "a / b / c"],
-  ])("blanks out what is none, and moves nothing: %j", (text, code) => {
+  ])("blanks comments and strings, and keeps positions: %j", (text, code) => {
     expect(codeOnly(text)).toBe(code);
   });
 

@@ -31,7 +31,7 @@ const impure: readonly Ban[] = [
   ban("fetch", /\bfetch\s*\(/g, "effects are data that the caller carries out"),
 ];
 
-/** The simulator alone may let the promises of one virtual moment run out; that takes no time and has one order. */
+/** Only the simulator may use these, to drain promises. That is deterministic and takes no virtual time. */
 const SIMULATOR = /^packages\/raft-store\/src\/sim\//;
 const unordered = ban(
   "setImmediate or process.nextTick",
@@ -39,7 +39,7 @@ const unordered = ban(
   "order comes from the log, or from the Timers port",
 );
 
-/** Results differ between engines and versions, so that replicas could come to differ. */
+/** Their results differ between engines and versions, so replicas could diverge. */
 const inexact: readonly Ban[] = [
   ban(
     "a transcendental function",
@@ -49,12 +49,12 @@ const inexact: readonly Ban[] = [
   ban("**", /\*\*/g, "write integer multiplication; ** of fractions differs between engines"),
 ];
 
-/** Nowhere in the project. */
+/** Banned in the whole project. */
 const anywhere: readonly Ban[] = [
   ban(
     "an empty catch",
     /\bcatch\s*(?:\([^)]*\)\s*)?\{\s*\}/g,
-    "handle the error, or say in code why it is none",
+    "handle the error, or show in code why it is harmless",
   ),
   ban("any", /\bas\s+any\b|:\s*any\b|<any>/g, "use unknown and a check, or the right type"),
   ban("debugger", /\bdebugger\b/g, "take it out"),
@@ -64,7 +64,7 @@ const inTests: readonly Ban[] = [
   ban(
     "a test that does not run",
     /\b(?:describe|it|test)\s*\.\s*(?:skip|todo|only|fails)\b/g,
-    "make it run, or delete it; what a machine may lack is left out with skipIf and told",
+    "make it run, or delete it; use skipIf for a missing program",
   ),
 ];
 

@@ -6,7 +6,7 @@ import { isSource, type ProjectFile, projectFile, type Rule } from "./project-fi
 const ENTRY =
   /(^|\/)(index|main)\.tsx?$|\.(test|test-d|bench)\.tsx?$|\.config\.(ts|mjs)$|\.d\.ts$|^(packages\/[^/]+\/)?(bench|examples)\/[^/]+\.ts$/;
 
-/** Finds source files that nothing leads to: no entry imports them, no script or string names them. */
+/** Finds source files that no entry imports and no script or string names. */
 export const deadFiles: Rule = {
   name: "no dead files",
   check: (files) => {

@@ -4,7 +4,7 @@ import { lineAt, type ProjectFile } from "./project-file.ts";
 export interface Import {
   /** As written. */
   readonly specifier: string;
-  /** Where a relative one leads, from the project's root; undefined for a package. */
+  /** The path of a relative import, from the project's root; undefined for a package. */
   readonly target: string | undefined;
   readonly typeOnly: boolean;
   readonly line: number;

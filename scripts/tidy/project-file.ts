@@ -18,17 +18,17 @@ export interface Fault {
   readonly message: string;
 }
 
-/** A check of the project's files, with files that it must reject: a rule that lets its canary live is broken. */
+/** A check of the project's files, with samples that test the check itself. */
 export interface Rule {
   readonly name: string;
   check(files: readonly ProjectFile[]): Fault[];
   /** Each is checked as a whole project of its own and must have a fault. */
   readonly canaries: readonly (readonly ProjectFile[])[];
-  /** Each is checked likewise and must have none: what the rule must not be so strict as to forbid. */
+  /** Each is checked in the same way and must have no fault. */
   readonly allowed: readonly (readonly ProjectFile[])[];
 }
 
-/** Folders that hold nothing of ours, or nothing that is source. */
+/** Folders without source. */
 const LEFT_OUT = new Set(["node_modules", "dist", ".git"]);
 /** The data folder of a system that runs in the project's folder. */
 const DATA = "data";

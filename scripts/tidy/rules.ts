@@ -7,7 +7,7 @@ import { soundTexts } from "./sound-texts.ts";
 
 export const rules: readonly Rule[] = [importBoundaries, bannedCalls, deadFiles, soundTexts, fileNames];
 
-/** Every fault that a rule finds in the project, and every canary that a rule no longer rejects. */
+/** All faults in the project, and all canaries that their rule fails to reject. */
 export function tidy(files: readonly ProjectFile[]): Fault[] {
   return rules.flatMap((rule) => [...brokenCanaries(rule), ...rule.check(files)]);
 }

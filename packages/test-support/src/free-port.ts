@@ -1,13 +1,13 @@
 import { createServer } from "node:net";
 
-// Below the ephemeral ports, from which every connection that is begun meanwhile takes its own.
+// Below the ephemeral ports, which outgoing connections can take at any time.
 const FIRST = 20_000;
 const LAST = 32_000;
 
-/** Goes on from port to port, so that nobody in this process is given one that another is about to use. */
+/** Always advances, so that this process does not hand out a port twice. */
 let next = FIRST + Math.floor(Math.random() * (LAST - FIRST));
 
-/** So many ports in a row of loopback that nobody listens on. */
+/** Consecutive free ports on loopback. */
 export async function freePorts(count: number): Promise<readonly number[]> {
   for (let looked = 0; looked < LAST - FIRST; looked += count) {
     if (next + count > LAST) next = FIRST;

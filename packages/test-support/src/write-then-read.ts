@@ -4,11 +4,11 @@ import { setTimeout as delay } from "node:timers/promises";
 const PIECE_BYTES = 65_536;
 
 /**
- * POSTs a body of spaces like a client that reads nothing before all of it is sent, and takes a while for that: once with a
- * connection that is to stay open, once with one that is not. Where the server has closed it meanwhile, the answer is lost.
+ * POSTs a body slowly and reads only afterwards: once with keep-alive, once without. If the server closes the
+ * connection early, the answer is lost.
  *
  * @returns the status of each answer
- * @throws the socket's error, ECONNRESET or EPIPE, where there is none
+ * @throws the socket's error, ECONNRESET or EPIPE, if an answer was lost
  */
 export async function statusesAfterBody(
   port: number,

@@ -1,4 +1,4 @@
-// Holds a history against what the interface promises. Every fault is a sentence; none is a pass.
+// Checks a history against the interface's guarantees. Returns one sentence for each fault.
 import { checkLedgers } from "./check-ledgers.ts";
 import { checkOrder } from "./check-order.ts";
 import { checkReads } from "./check-reads.ts";

@@ -1,5 +1,5 @@
-// Writes against the ledgers: what was acknowledged is there once, where and as it was told; what was refused is not;
-// what was left open is there once or not at all. And the nodes agree.
+// Checks writes against the ledgers. An acknowledged write appears once, as answered; a refused one never; an undecided
+// one at most once. All nodes agree.
 import type { History, Row, Write } from "./history.ts";
 
 export function checkLedgers({ operations, ledgers }: History): string[] {

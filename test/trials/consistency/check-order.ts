@@ -1,9 +1,9 @@
-// Real time against the log: what began after something was answered comes after it.
+// Checks real-time order: a request that starts after an answer comes later in the log.
 import type { Operation, Write } from "./history.ts";
 
 /**
- * Whatever an answer told of index N shows that N was committed by then. So each new decision, and each linearizable
- * read, that was asked for later has a higher index, or at least as high a one.
+ * An answer with index N proves that N was committed. A later write must get a higher index, and a later linearizable
+ * read at least N.
  */
 export function checkOrder(operations: readonly Operation[]): string[] {
   return [...checkRealTime(operations), ...checkKeys(operations)];
@@ -30,7 +30,7 @@ function checkRealTime(operations: readonly Operation[]): string[] {
       }
       continue;
     }
-    // A repeat is decided where the first attempt was.
+    // A repeat has the index of the first attempt.
     if (firstOf.get(keyOf(operation)) !== operation) continue;
     const decided = decidedAt(operation);
     if (decided !== undefined && decided <= told) {

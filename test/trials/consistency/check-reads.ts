@@ -1,4 +1,4 @@
-// Reads against the ledgers: each shows the book at exactly the index that it names, and no less than was asked for.
+// Checks that each read shows the book at exactly its index, and that this is at least the requested index.
 import type { History, Read, Row } from "./history.ts";
 
 export function checkReads({ operations, ledgers }: History): string[] {
@@ -38,7 +38,7 @@ export function checkReads({ operations, ledgers }: History): string[] {
   return faults;
 }
 
-/** The row that holds at an index; several may have one. */
+/** The last row up to an index. Several rows can share one. */
 function lastAt(rows: readonly Row[], index: number): Row | undefined {
   let low = 0;
   let high = rows.length;
@@ -52,7 +52,7 @@ function lastAt(rows: readonly Row[], index: number): Row | undefined {
 
 interface Stake {
   readonly index: number;
-  /** Of all stakes up to this one. */
+  /** The sum of all stakes up to this one. */
   readonly sum: number;
 }
 

@@ -1,5 +1,4 @@
-// Streams: whatever node a connection went to, and from whatever index it resumed, it was told the same in the same
-// order, without a gap or a repeat.
+// Checks that all connections get the same messages in the same order, without gaps or repeats, from any node and index.
 import type { Quote, Segment } from "./history.ts";
 
 export function checkStreams(segments: readonly Segment[]): string[] {
@@ -24,7 +23,7 @@ export function checkQuotes(quotes: readonly Quote[]): string[] {
 
 function checkStream(stream: string, segments: readonly Segment[]): string[] {
   const faults: string[] = [];
-  /** What each index brought; the longest that anybody heard, as a connection may be cut in its middle. */
+  /** The longest list of messages seen for each index. A connection may be cut within an index. */
   const truth = new Map<number, { readonly texts: readonly string[]; readonly node: string }>();
   const heard = segments.map((segment) => ({ segment, byIndex: byIndexOf(segment, stream, faults) }));
   for (const { segment, byIndex } of heard) {

@@ -14,10 +14,10 @@ Checked are: real time against log index, reads of one's own writes, linearizabl
 that did nothing, and streams that are the same on every node from any index. Exits 1 if anything is off.
 `;
 
-/** Faults told to people; the report has all. */
+/** How many faults are printed. The report has all. */
 const FAULTS_SHOWN = 20;
 
-/** `npm run consistency`. The document goes to `out`, everything for people to `tell`. */
+/** `npm run consistency`. The JSON report goes to `out`, and progress to `tell`. */
 export async function consistencyCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,

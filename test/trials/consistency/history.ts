@@ -1,4 +1,4 @@
-// What was observed, by clients alone: what each asked when, and what each was told. The checks see nothing else.
+// The requests and answers that clients observed. The checks see nothing else.
 
 /** Milliseconds on one monotonic clock. */
 export interface Span {
@@ -7,7 +7,7 @@ export interface Span {
 }
 
 export type Outcome =
-  /** The book took it, at log index `commandIndex`; `index` is what the answering node vouched for. */
+  /** Accepted at `commandIndex`. `index` is the answering node's applied index. */
   | {
       readonly type: "accepted";
       readonly index: number;
@@ -31,7 +31,7 @@ export interface Write extends Span {
   readonly node: string;
   readonly key: string;
   readonly move: Move;
-  /** A client uses each amount once for a key, so that a row of its ledger tells which key made it. */
+  /** Unique for each key of a client, so that a ledger row identifies its key. */
   readonly amount: number;
   readonly gameId?: number;
   readonly outcome: Outcome;
@@ -42,10 +42,10 @@ export interface Read extends Span {
   readonly type: "read";
   readonly client: string;
   readonly node: string;
-  /** What the client asked for at least; 0 for nothing. */
+  /** The least index that the client asked for, or 0. */
   readonly minIndex: number;
   readonly linearizable: boolean;
-  /** What the answer is of. */
+  /** The index of the answer. */
   readonly index: number;
   readonly saw:
     | { readonly type: "balance"; readonly balance: number; readonly seq: number }
@@ -54,7 +54,7 @@ export interface Read extends Span {
 
 export type Operation = Write | Read;
 
-/** A row of a client's ledger as a node tells it at the end, oldest first. */
+/** A row of a client's ledger, read from a node at the end. */
 export interface Row {
   readonly seq: number;
   readonly index: number;
@@ -65,19 +65,19 @@ export interface Row {
   readonly gameId?: number;
 }
 
-/** What one connection was told of one stream, in order, from a resume point on. */
+/** The messages that one connection received on one stream, from its resume point on. */
 export interface Segment {
   readonly node: string;
-  /** Of whom, or `public` without changes of odds, which are merged. */
+  /** The user, or `public`. Odds changes are left out, because nodes merge them. */
   readonly stream: string;
   /** Messages of higher indexes were asked for. */
   readonly from: number;
-  /** Up to here the connection is known to have been told everything; it may have been cut in the middle of more. */
+  /** The connection received everything up to this index. Later messages may be incomplete. */
   readonly through: number;
   readonly messages: readonly { readonly index: number; readonly text: string }[];
 }
 
-/** Odds as one connection was told of them: one version of a game has one price list. */
+/** Odds that one connection received. Each version of a game has one list of prices. */
 export interface Quote {
   readonly node: string;
   readonly gameId: number;

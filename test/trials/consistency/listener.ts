@@ -19,14 +19,14 @@ const SNAPSHOTS = new Set(["snapshot", "personalSnapshot"]);
 const IN_STREAMS =
   /^(gameCreated|gameSuspended|gameResumed|gameClosed|gameSettled|gameVoided|outcomeWithdrawn|betConfirmed|betSettled|balanceChanged)$/;
 
-/** Connects to one node after another, resumes anywhere, and writes down what it is told. */
+/** Connects to one node after another, resumes at a random index, and records the messages. */
 export class Listener {
   readonly segments: Segment[] = [];
   readonly quotes: Quote[] = [];
   readonly #sockets: ReadonlyMap<string, string>;
   readonly #sessions: readonly Session[];
   readonly #random: Random;
-  /** The newest log index that anybody was told of. */
+  /** The newest log index that any client has seen. */
   readonly #newest: () => number;
 
   /** @param sockets addresses by node */
@@ -51,7 +51,7 @@ export class Listener {
     }
   }
 
-  /** @param session whose personal stream it is to be; the public one without */
+  /** @param session for a personal stream; without it, the public stream */
   async listen(
     node: string,
     url: string,
@@ -90,8 +90,8 @@ export class Listener {
     const messages = heard
       .filter(({ type }) => IN_STREAMS.test(type))
       .map((message) => ({ index: message.index ?? 0, text: unmarked(message) }));
-    // What comes with a pong behind it is all there was. A connection that was cut may have lost the rest of its last index,
-    // and of what it was to be told of the time before it, whatever index it began with.
+    // A pong proves that all earlier messages arrived. A cut connection may have lost part of its last index, and part of
+    // the replay, whatever index it started at.
     const whole = heard.some(({ type }) => type === "pong");
     const last = messages.at(-1)?.index ?? 0;
     const through = whole ? Math.max(begun.index ?? 0, last) : last - 1;
@@ -104,7 +104,7 @@ export class Listener {
   }
 }
 
-/** A message is the same whether it was missed or not. */
+/** Removes the mark of a replayed message, so that it compares equal to a live one. */
 function unmarked(message: Heard): string {
   return JSON.stringify({ ...message, replay: undefined });
 }

@@ -4,7 +4,7 @@ import type { Random } from "../crowd/random.ts";
 import type { TrialSystem } from "../system/trial-system.ts";
 import { waitUntilBack } from "../system/wait-until-back.ts";
 
-/** Kills and pauses leaders, now and then another node; never so that a majority is gone for long. */
+/** Kills and pauses leaders, and sometimes followers. A majority is never down for long. */
 export class Nemesis {
   readonly counts = { killedLeaders: 0, killedFollowers: 0, pausedLeaders: 0 };
   readonly #system: TrialSystem;

@@ -6,7 +6,7 @@ import type { Row } from "./history.ts";
 
 const AT_ONCE = 16;
 
-/** Everybody's whole ledger as every node has it, at one index at least. */
+/** Reads every client's ledger from every node, at the given index or later. */
 export async function readLedgers(
   sessions: readonly Session[],
   origins: ReadonlyMap<string, string>,

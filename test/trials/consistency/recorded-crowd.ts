@@ -17,13 +17,13 @@ export interface CrowdOptions {
   readonly clients: number;
   readonly seed: number;
   /**
-   * Whether every second client comes through the entry point; all others, and without it all, ask nodes directly. Then
-   * some more come to the entry point one after another, and do not wait for each other: at any time somebody is new.
+   * Sends every second client through the entry point instead of directly to nodes. Also adds clients there that start
+   * writes at a fixed rate, without waiting for answers.
    */
   readonly atEntry?: boolean;
 }
 
-/** What came of it all, once everything was quiet. */
+/** The result of the checks at the end. */
 export interface Conclusion {
   readonly history: History;
   readonly digestsEqual: boolean;
@@ -32,12 +32,12 @@ export interface Conclusion {
 
 const LISTENERS = 8;
 const ARRIVING = 8;
-/** Between two writes of one who arrives anew, in ms. */
+/** The interval of the clients that write at a fixed rate. */
 const ARRIVE_EVERY_MS = 200;
-/** Names the entry point where a node's name would stand. */
+/** Used as the node's name for requests to the entry point. */
 export const ENTRY = "entry";
 
-/** Clients, listeners and an admin of a system, and at the end all that they were told is held against its books. */
+/** Runs clients, listeners and an admin, then checks their answers against the books. */
 export class RecordedCrowd {
   readonly clients: readonly RecordingClient[];
   readonly sessions: readonly Session[];
@@ -47,10 +47,10 @@ export class RecordedCrowd {
   readonly #sockets: ReadonlyMap<string, string>;
   readonly #house: RestlessHouse;
   readonly #listeners: readonly Listener[];
-  /** How many of the clients, the first ones, arrive anew rather than wait for the answer before. */
+  /** The first so many clients write at a fixed rate. */
   readonly #arriving: number;
   readonly #say: (line: string) => void;
-  /** The newest log index that anybody was told of. */
+  /** The newest log index that any client has seen. */
   #newest = 0;
 
   private constructor(
@@ -113,9 +113,9 @@ export class RecordedCrowd {
     ]);
   }
 
-  /** Asks for what was left open, reads every node's books, and checks. */
+  /** Resolves undecided writes, reads every node's book, and runs the checks. */
   async conclude(): Promise<Conclusion> {
-    this.#say("all is quiet; what was left open is asked for …");
+    this.#say("resolving undecided writes …");
     await Promise.all(this.clients.map((client) => client.resolve()));
     const [last] = this.#listeners;
     for (const [node, url] of this.#sockets) await last?.listen(node, url, undefined, 0, 500);
@@ -130,7 +130,7 @@ export class RecordedCrowd {
       segments: this.#listeners.flatMap(({ segments }) => segments),
       quotes: this.#listeners.flatMap(({ quotes }) => quotes),
     };
-    this.#say(`${history.operations.length} operations are checked …`);
+    this.#say(`checking ${history.operations.length} operations …`);
     return { history, digestsEqual, faults: [...checkHistory(history), ...findings.faults] };
   }
 }

@@ -13,19 +13,19 @@ import type { Random } from "../crowd/random.ts";
 import type { Session } from "../crowd/session.ts";
 import type { Move, Operation, Outcome, Read, Write } from "./history.ts";
 
-/** What a client may ask: which nodes there are, and which games take bets. */
+/** The nodes and open games that a client can use. */
 export interface Surroundings {
   readonly origins: ReadonlyMap<string, string>;
   readonly games: readonly number[];
-  /** The newest log index that anybody was told of. */
+  /** Reports a log index that this client has seen. */
   told(index: number): void;
 }
 
 /** Longest pause between two requests, in ms. */
 const PAUSE_MS_MAX = 30;
-/** Keys that may be asked again on purpose. */
+/** How many keys are kept for deliberate repeats. */
 const REMEMBERED = 20;
-/** How often an open outcome is asked for again before it is left as it is. */
+/** The most repeats of an undecided write. */
 const RESOLVE_TRIES = 60;
 
 interface Wish {
@@ -35,7 +35,7 @@ interface Wish {
   readonly gameId?: number;
 }
 
-/** One of many who ask at random, at random nodes, and write down what they are told. */
+/** Sends random requests to random nodes and records the answers. */
 export class RecordingClient {
   readonly name: string;
   readonly session: Session;
@@ -64,7 +64,7 @@ export class RecordingClient {
     }
   }
 
-  /** Begins a write every so often, whatever has become of the ones before: what a crowd of people does. */
+  /** Starts writes at a fixed rate without waiting for answers, as a crowd does. */
   async arrive(until: () => boolean, everyMs: number): Promise<void> {
     const begun: Promise<void>[] = [];
     while (!until()) {
@@ -74,7 +74,7 @@ export class RecordingClient {
     await Promise.all(begun);
   }
 
-  /** Asks for half of what was left open; the other half stays so. */
+  /** Repeats half of the undecided writes. The others stay undecided. */
   async resolve(): Promise<void> {
     for (const [at, wish] of this.#open.entries()) {
       if (at % 2 === 0) await this.#insist(wish);
@@ -119,7 +119,7 @@ export class RecordingClient {
         else this.#open.push(wish);
         break;
       case "nothing":
-        // Given up or asked again: a refusal that did nothing must be one either way.
+        // A safe refusal must have no effect, whether or not the client repeats the write.
         if (this.#random.chance(30)) await this.#insist(wish);
         break;
       case "refused":
@@ -192,7 +192,7 @@ export class RecordingClient {
     }));
   }
 
-  /** A read from the local replica, of one's own writes, or a linearizable one. @param saw knows what the path gives */
+  /** A local, read-your-writes or linearizable read. @param saw extracts the value to record */
   async #read(path: string, saw: (value: never) => Read["saw"]): Promise<void> {
     const [node, http] = this.#random.pick([...this.#nodes]);
     const how = this.#random.int(0, 2);

@@ -6,7 +6,7 @@ import type { Session } from "../crowd/session.ts";
 const OPEN_GAMES = 5;
 const EVERY_MS = 250;
 
-/** Opens games, suspends and resumes them, and settles them, so that there is always something to tell. */
+/** Keeps opening, suspending, resuming and settling games, so that the streams have events. */
 export class RestlessHouse {
   /** Games that take bets, mostly. */
   readonly games: number[] = [];
@@ -43,7 +43,7 @@ export class RestlessHouse {
       await this.#write(`/api/games/${id}/suspend`, {}, over);
       await this.#write(`/api/games/${id}/resume`, {}, over);
     } else if (dice < 6) {
-      // Nobody is to bet on it, nor to read it, as if it were open.
+      // Keep clients from choosing it.
       this.games.splice(this.games.indexOf(id), 1);
       await this.#write(`/api/games/${id}/close`, {}, over);
       if (dice === 5) await this.#write(`/api/games/${id}/void`, {}, over);
@@ -51,7 +51,7 @@ export class RestlessHouse {
     }
   }
 
-  /** Sends it until it is decided, or all is over: a cluster may be without a leader to the end. */
+  /** Repeats the write until it is decided or the trial ends. The cluster may never get a leader again. */
   #write<Value>(path: string, body: object, over: () => boolean): Promise<Decision<Value>> {
     const options = { body, key: newKey(), retries: 0, minIndex: 0 };
     const send = (): Promise<Answer<Value>> => this.#admin.client.http.post(path, options);

@@ -14,7 +14,7 @@ export interface ConsistencyReport {
   readonly seconds: number;
   readonly clients: number;
   readonly operations: number;
-  /** Attempts at writes by what came of them, and reads by how they were asked for. */
+  /** Attempts by outcome. */
   readonly writes: Readonly<Record<string, number>>;
   readonly reads: Readonly<Record<string, number>>;
   readonly segments: number;
@@ -25,7 +25,7 @@ export interface ConsistencyReport {
   readonly passed: boolean;
 }
 
-/** Lets many ask at random while leaders die and sleep, and checks all that they were told. */
+/** Runs random clients while leaders are killed and paused, and checks all answers. */
 export async function runConsistency(
   system: TrialSystem,
   { seconds, seed, clients }: ConsistencyOptions,

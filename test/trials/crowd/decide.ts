@@ -4,18 +4,18 @@ import type { Tally } from "./tally.ts";
 
 /** How long one write may stay undecided before the trial is called failed, in ms. */
 const PATIENCE_MS = 120_000;
-/** Shorter than the Retry-After of a second: an outage is to be measured as precisely as that. */
+/** Shorter than Retry-After, because it sets the resolution of measured outages. */
 const AGAIN_MS = 150;
-/** Refusals of one attempt alone: another node may answer the next, or a new token open it. */
+/** A repeat can succeed, at another node or with a new token. */
 const PASSING = new Set(["unauthenticated", "internal_error"]);
 
 export type Decided<Value> = Exclude<Decision<Value>, { type: "undecided" }>;
 
 /**
- * Sends a write until the book has said yes or no.
+ * Repeats a write until the book accepts or refuses it.
  *
  * @param send one attempt, always under the same key
- * @param tally is told that it is under way, and why it has to be sent again
+ * @param tally counts the write and the reasons for its repeats
  * @throws Error when it stays undecided for two minutes
  */
 export async function decide<Value>(

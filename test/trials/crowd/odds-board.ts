@@ -22,7 +22,7 @@ export class OddsBoard {
     this.#client = new QuorumbookClient({ url: entry });
   }
 
-  /** The newest odds that are known of a game; those that it opened with until others are. */
+  /** The newest known odds of a game. */
   outcomes(gameId: number): readonly OutcomePrice[] {
     return this.#games.get(gameId)?.outcomes ?? [];
   }
@@ -35,7 +35,7 @@ export class OddsBoard {
     }
   }
 
-  /** Follows these games from now on, on whatever node there is. */
+  /** Subscribes to these games. */
   follow(gameIds: readonly number[]): void {
     if (this.#stream === undefined) {
       this.#stream = this.#client.follow({ onPublic: (message) => this.#take(message) }, gameIds);

@@ -1,13 +1,10 @@
-/**
- * A time in which writes were under way and none was accepted, ended by one that was; in ms on the monotonic clock.
- * Times in which nobody wanted to write belong to none.
- */
+/** A time with pending writes, up to the next accepted one. In ms on the monotonic clock; idle time does not count. */
 export interface Wait {
   readonly from: number;
   readonly to: number;
 }
 
-/** How long after a kill a wait is put down to it, in ms. */
+/** A wait that starts within this time after a kill is attributed to it. */
 const WINDOW_MS = 3_000;
 
 /**
@@ -29,7 +26,7 @@ export function longestWait(waits: readonly Wait[], from: number, to: number): n
   return longest < 0 ? Number.POSITIVE_INFINITY : longest;
 }
 
-/** The middle value, or of an even number the lower of the two; 0 of none. */
+/** The lower median; 0 for an empty list. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? 0;

@@ -7,10 +7,10 @@ const TRY_EVERY_MS = 250;
 const PAGE = 200;
 
 /**
- * Reads at one node, which has to answer: who audits asks all of them.
+ * Reads from one node, and fails if it does not answer.
  *
  * @param node of `Session.at`
- * @param atLeast the log index that the answer is to be of
+ * @param atLeast the least log index of the answer
  */
 export async function readAtNode<Value>(node: HttpClient, path: string, atLeast: number): Promise<Value> {
   let said = "";

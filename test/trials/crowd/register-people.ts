@@ -5,7 +5,7 @@ import { Session } from "./session.ts";
 /** Registrations at once: hashing a password is slow on purpose, and queues at auth-server. */
 const AT_ONCE = 8;
 
-/** Makes so many accounts, with names that no other run has. @param name what the names begin with */
+/** Registers accounts with unique names. @param name their prefix */
 export async function registerPeople(entry: string, name: string, count: number): Promise<Session[]> {
   const run = randomBytes(4).toString("hex");
   const password = randomBytes(18).toString("base64url");

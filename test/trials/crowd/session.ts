@@ -7,7 +7,7 @@ const TRY_EVERY_MS = 500;
 /** Longer than the entry point's own time-out, so that its answer is seen. */
 const CALL_TIMEOUT_MS = 10_000;
 
-/** Somebody who is logged in, and stays so: tokens live for minutes, a trial may last longer. */
+/** A signed-in user. It renews its token, because a trial can last longer than one. */
 export class Session {
   readonly username: string;
   readonly client: QuorumbookClient;
@@ -19,7 +19,7 @@ export class Session {
     this.client = new QuorumbookClient({ url: entry, timeoutMs: CALL_TIMEOUT_MS });
   }
 
-  /** Somebody who has an account already. */
+  /** Signs in to an existing account. */
   static async logIn(entry: string, { username, password }: AdminCredentials): Promise<Session> {
     const session = new Session(entry, username, password);
     await session.#enter("login");
@@ -30,7 +30,7 @@ export class Session {
     return this.#enter("register");
   }
 
-  /** Requests to one node directly, with this one's token. */
+  /** A client for one node, with this user's token. */
   at(origin: string): HttpClient {
     const session: PasswordSession = this.client.session;
     return new HttpClient({

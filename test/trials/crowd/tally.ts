@@ -6,14 +6,14 @@ export class Tally {
   readonly waits: Wait[] = [];
   /** Bets that were acknowledged. */
   acknowledged = 0;
-  /** The same by the way they were placed. */
+  /** Acknowledged bets by protocol. */
   readonly byWay = { rest: 0, socket: 0 };
   readonly refusals = new Map<string, number>();
   /** Why writes had to be sent again, before they were decided. */
   readonly repeats = new Map<string, number>();
-  /** Keys of accepted bets that were sent again on purpose, and answered as at first. */
+  /** Deliberate repeats that got the original answer. */
   replays = 0;
-  /** Keys that were sent again on purpose with another bet, and refused for it. */
+  /** Keys that were deliberately reused for another bet, and refused. */
   conflicts = 0;
   readonly faults: string[] = [];
 

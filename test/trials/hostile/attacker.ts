@@ -1,9 +1,9 @@
-// An attack in a thread of its own, so that what honest clients wait for is not the attacker's own work.
+// Runs an attack in a worker thread, so that it does not delay the honest clients in this process.
 import { parentPort, Worker, workerData } from "node:worker_threads";
 import { seededRandom } from "../crowd/random.ts";
 import { attacks, type Target } from "./attacks.ts";
 
-/** What an attack is to be done with; the thread makes the rest. */
+/** The options for the worker. */
 export interface Order extends Omit<Target, "random"> {
   readonly attack: string;
   readonly seed: number;

@@ -8,7 +8,7 @@ export interface Target {
   readonly port: number;
   /** A good token, to get past the first check, and to tamper with. */
   readonly token: string;
-  /** The public keys as auth-server gives them, for whoever signs with what is not a secret. */
+  /** auth-server's public keys, for tokens that misuse them as a secret. */
   readonly jwks: string;
   readonly sockets: number;
   readonly random: Random;
@@ -16,13 +16,13 @@ export interface Target {
 
 export interface Attack {
   readonly name: string;
-  /** Goes on until told, and lets go of everything. */
+  /** Runs until `until` returns true, then closes its connections. */
   run(target: Target, until: () => boolean): Promise<void>;
 }
 
-/** Connections of one attack that are at work at once. */
+/** Concurrent connections of one attack. */
 const AT_ONCE = 32;
-/** An exchange that gets no end is given up. */
+/** The time limit of one exchange. */
 const EXCHANGE_MS = 3_000;
 
 export const attacks: readonly Attack[] = [
@@ -69,7 +69,7 @@ export const attacks: readonly Attack[] = [
   ),
 ];
 
-/** An attack of many short exchanges: bytes out, whatever comes back in, and the next. */
+/** Many short connections that send bytes and discard the answer. */
 function exchanges(name: string, bytes: (target: Target) => string | Buffer): Attack {
   return {
     name,
@@ -87,7 +87,7 @@ function exchange({ host, port }: Target, bytes: string | Buffer): Promise<void>
     const socket = connect(port, host);
     const timer = setTimeout(() => socket.destroy(), EXCHANGE_MS);
     socket.on("data", () => undefined);
-    // What the other side does to an attacker is its right.
+    // The server may reset the connection.
     socket.on("error", () => socket.destroy());
     socket.once("close", () => {
       clearTimeout(timer);
@@ -112,7 +112,7 @@ async function slowLoris(target: Target, until: () => boolean): Promise<void> {
   for (const socket of open) socket.destroy();
 }
 
-/** Half of them say nothing at all, half are WebSockets that never say a word. */
+/** Silent connections: half plain TCP, half WebSockets. */
 async function idleSockets(target: Target, until: () => boolean): Promise<void> {
   const open = await openMany(target, target.sockets, until);
   const hello = upgrade(target);
@@ -165,7 +165,7 @@ function malformed(random: Random): string {
   ]);
 }
 
-/** A good token made bad, in one of the ways that libraries have fallen for. */
+/** Corrupts a valid token in a way that some libraries have accepted. */
 function tampered({ token, jwks, random }: Target): string {
   const [header = "", claims = "", signature = ""] = token.split(".");
   const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString("base64url");
@@ -194,7 +194,7 @@ function upgrade(_target: Target): Buffer {
   );
 }
 
-/** Frames of every kind, most of them wrong: reserved bits and codes, unmasked, lengths that lie, text that is none. */
+/** Mostly invalid frames: reserved bits and codes, no mask, wrong lengths, invalid UTF-8. */
 function frames(random: Random): Buffer {
   const some: Buffer[] = [];
   for (let left = random.int(1, 30); left > 0; left -= 1) {

@@ -14,7 +14,7 @@ export interface Experience {
   readonly p99: number;
 }
 
-/** People who use the service as it is meant to be used, and notice how long it takes. */
+/** Ordinary clients that measure their latency. */
 export class Honest {
   readonly #sessions: readonly Session[];
   readonly #gameId: number;

@@ -14,7 +14,7 @@ Malformed JSON, deep nesting, huge bodies, invalid UTF-8, noise for HTTP, tamper
 sockets, WebSocket frames at random. Exits 1 if a node ends or grows without bound, or honest clients are harmed.
 `;
 
-/** `npm run hostile`. The document goes to `out`, everything for people to `tell`. */
+/** `npm run hostile`. The JSON report goes to `out`, and progress to `tell`. */
 export async function hostileCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,

@@ -38,9 +38,9 @@ export interface HostileReport {
 const HONEST_CLIENTS = 8;
 /** A node that is attacked may grow by this much at most, in MiB. */
 const GROWTH_MIB_MAX = 512;
-/** An honest client waits no longer than this at the 99th percentile, in ms, whatever goes on beside it. */
+/** The highest latency allowed for honest clients during an attack. */
 const HONEST_P99_MS_MAX = 2_000;
-/** So many of a hundred honest requests may be refused or cut while an attack goes on. */
+/** The share of honest requests that may fail during an attack. */
 const FAILURE_PERCENT_MAX = 1;
 
 /** Attacks a running system in every way of attacks.ts, at its entry point and at one node, and watches what happens. */
@@ -110,7 +110,7 @@ async function suffer(
 
 function faultsOf({ attack, at, requests, failures, p99 }: AttackReport): string[] {
   const faults: string[] = [];
-  // A system with limits on rates holds back whoever shares the attacker's address; here everybody does.
+  // Rate limits apply by address, and here all clients share the attacker's.
   const harmed = failures.filter((code) => code !== "rate_limited");
   if (harmed.length * 100 > requests * FAILURE_PERCENT_MAX) {
     const codes = [...new Set(harmed)].join(", ");
@@ -120,7 +120,7 @@ function faultsOf({ attack, at, requests, failures, p99 }: AttackReport): string
   return faults;
 }
 
-/** The same processes as before, and all of them ready. */
+/** Checks that no node has restarted and that all are ready. */
 async function aliveFaults(system: TrialSystem, pids: readonly (number | null)[]): Promise<string[]> {
   const faults: string[] = [];
   for (const [at, node] of (await system.nodes()).entries()) {

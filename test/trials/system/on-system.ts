@@ -2,10 +2,10 @@ import { exitCodes } from "@quorumbook/system/command";
 import { openSystem, type TrialSystem } from "./trial-system.ts";
 
 /**
- * Does something on the running system, or on one of its own; ends that afterwards, also at a signal, and keeps its data
- * if what was done did not pass.
+ * Runs a trial on the running system, or on a temporary one. It stops a temporary system afterwards, also on a signal,
+ * and keeps its data if the trial failed.
  *
- * @param options of `npm start`; with any, no running system will do
+ * @param options for `npm start`; any option forces a temporary system
  * @returns the exit code
  */
 export async function onSystem(

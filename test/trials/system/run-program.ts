@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { CommandError } from "@quorumbook/system/command";
 
-/** Runs a program to its end and returns what it said. @throws CommandError with its complaint, where it fails */
+/** Runs a program and returns its output. @throws CommandError with its error output if it fails */
 export async function runProgram(program: string, ...args: readonly string[]): Promise<string> {
   try {
     return (await promisify(execFile)(program, args)).stdout;

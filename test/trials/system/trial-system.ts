@@ -18,12 +18,12 @@ import { CommandError, projectRoot, until } from "@quorumbook/system/command";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 import type { AuditedNodes } from "../crowd/audit.ts";
 
-/** How long a system of its own may take to start, in ms. */
+/** The longest wait for a temporary system to start. */
 const START_MS = 150_000;
 const NODES = 3;
 const NATS_SERVERS = 3;
 
-/** A system to bet on, and to look into afterwards. */
+/** A system to bet on and to audit. */
 export interface BettingSystem extends AuditedNodes {
   /** Address of the entry point, `http://host:port`. */
   readonly entry: string;
@@ -37,16 +37,16 @@ export interface TrialSystem extends BettingSystem {
   readonly own: boolean;
   /** Whether the book is on NATS servers of this system's own. */
   readonly onNats: boolean;
-  /** The one of them that leads the book's stream, while there is one. */
+  /** The NATS server that leads the book's stream, if any. */
   natsLeader(): Promise<string | undefined>;
-  /** Ends a system of one's own; its data are kept where something was off. */
+  /** Stops a temporary system. */
   close(keepData: boolean): Promise<void>;
 }
 
 /**
  * Takes the running system, or starts one in a temporary folder.
  *
- * @param options of `npm start`; with any, no running system will do
+ * @param options for `npm start`; any option forces a temporary system
  */
 export async function openSystem(
   env: NodeJS.ProcessEnv,
@@ -102,7 +102,7 @@ export async function startSystem(
       QUORUMBOOK_NODES: String(NODES),
       QUORUMBOOK_RATE_LIMIT: "0",
     },
-    // The pipe it reads from tells it when the trial is gone.
+    // The system exits when this pipe closes.
     stdio: ["pipe", "pipe", "inherit"],
     detached: true,
   });

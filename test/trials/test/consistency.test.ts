@@ -1,4 +1,4 @@
-// The checker of histories: takes a true one, and rejects each that is forged in one place.
+// The history checker accepts a valid history, and rejects every history that is forged in one place.
 import { describe, expect, it } from "vitest";
 import { checkHistory } from "../consistency/check-history.ts";
 import type { History, Operation, Quote, Read, Row, Segment, Write } from "../consistency/history.ts";
@@ -123,7 +123,7 @@ function everywhere(rows: readonly Row[]): ReadonlyMap<string, readonly Row[]> {
   return new Map(["node1", "node2", "node3"].map((node) => [node, rows]));
 }
 
-/** The true history with one operation in another's place, or one more. */
+/** The valid history with one operation replaced or added. */
 function withOperation(forged: Operation, instead?: Operation): History {
   const rest = truth.operations.filter((one) => one !== instead);
   return { ...truth, operations: [...rest, forged] };
@@ -137,11 +137,11 @@ function withSegment(forged: Segment): History {
   return { ...truth, segments: [whole, forged] };
 }
 
-it("a true history is taken", () => {
+it("a valid history is accepted", () => {
   expect(checkHistory(truth)).toEqual([]);
 });
 
-it("what was left open may have happened, once", () => {
+it("an undecided write may have happened once", () => {
   const later = { seq: 4, index: 9, cause: "deposit", amount: 502, balance: 10_902 };
   expect(checkHistory(withAnnsRows([...annsRows, later]))).toEqual([]);
   const twice = { ...later, seq: 5, index: 10, balance: 11_404 };
@@ -154,12 +154,12 @@ describe("a forged history is rejected:", () => {
   const accepted = stake.outcome as Extract<Write["outcome"], { type: "accepted" }>;
   const cases: readonly (readonly [what: string, history: History, fault: RegExp])[] = [
     [
-      "a write decided before what was told when it began",
+      "a write ordered before an earlier answer",
       withOperation({ ...bobs, outcome: { ...bobs.outcome, commandIndex: 4 } as never }, bobs),
       /k2 was decided at 4, though begun after 5 was told/,
     ],
     [
-      "a refusal decided before what was told when it began",
+      "a refusal ordered before an earlier answer",
       withOperation(
         { ...refused, outcome: { type: "refused", code: "insufficient_balance", commandIndex: 6 } },
         refused,
@@ -203,7 +203,7 @@ describe("a forged history is rejected:", () => {
       /ann k1 was answered/,
     ],
     [
-      "a repeat that was decided anew",
+      "a repeat that was decided again",
       withOperation({ ...repeat, outcome: { ...accepted, commandIndex: 9, index: 9 } }, repeat),
       /ann k1 was answered/,
     ],
@@ -292,7 +292,7 @@ describe("a forged history is rejected:", () => {
       /5 comes after 7/,
     ],
     [
-      "a stream that tells something else",
+      "a stream with a different message",
       withSegment({ ...whole, node: "node2", messages: [said(5, "betSettled"), ...whole.messages.slice(1)] }),
       /at 5 it was told 1 of 1/,
     ],

@@ -1,4 +1,4 @@
-// What a connection vouches for: all it was told, if it was whole to the end; less, if it was cut.
+// The index up to which a connection's messages are known to be complete.
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it } from "vitest";
@@ -8,7 +8,7 @@ import { seededRandom } from "../crowd/random.ts";
 
 const BEGUN = 10;
 
-/** Listens to a server that begins at index 10, replays these indexes, and then goes on as told. */
+/** Listens to a server that starts at index 10, replays these indexes, and then answers or cuts the connection. */
 async function heard(indexes: readonly number[], isCut: boolean): Promise<number | undefined> {
   const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
   await once(server, "listening");
@@ -33,12 +33,12 @@ async function heard(indexes: readonly number[], isCut: boolean): Promise<number
 }
 
 describe("a connection", () => {
-  it("vouches for all up to where it began, and on, if it was answered to the end", async () => {
+  it("is complete through its starting index or later if the server answers to the end", async () => {
     expect(await heard([4, 7], false)).toBe(BEGUN);
     expect(await heard([4, 12], false)).toBe(12);
   });
 
-  it("that was cut vouches for nothing behind the index before its last, wherever it began", async () => {
+  it("is complete only through the index before its last if it was cut", async () => {
     expect(await heard([4, 7], true)).toBe(6);
     expect(await heard([], true)).toBe(-1);
   });

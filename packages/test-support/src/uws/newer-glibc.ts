@@ -1,10 +1,9 @@
-// A newer C library than this machine's, for one program: Debian's own package, unpacked into a folder. It comes from
-// wherever the machine has its packages from, and nothing of the machine is changed.
+// Unpacks a newer glibc from the machine's Debian mirror into a folder, for one program. It changes nothing else.
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** A release of Debian, and where the keys are that it is signed with. */
+/** The Debian release that has it. */
 const RELEASE = "trixie";
 const KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg";
 
@@ -18,7 +17,7 @@ export function isDebian(): boolean {
   return /^ID=debian$/m.test(osRelease());
 }
 
-/** @param folder an empty one */
+/** @param folder must be empty */
 export function fetchGlibc(folder: string): void {
   const release = /^VERSION_CODENAME=(.*)$/m.exec(osRelease())?.[1] ?? "";
   const list = run(
@@ -55,7 +54,7 @@ export function fetchGlibc(folder: string): void {
 
 /**
  * @param folder what {@link fetchGlibc} filled
- * @returns the words that go before a program and its arguments, to run it on that library
+ * @returns the command prefix that runs a program on that library
  */
 export function onGlibc(folder: string): string[] {
   const all = join(folder, "libc6/usr/lib");

@@ -1,5 +1,4 @@
-// A Node that can load uWebSockets.js, for the tests and benches of that carrier: a program in a cache folder that runs
-// this very Node, finds the library, and has a C library that is new enough for it.
+// A wrapper around this Node that can load uWebSockets.js, for tests and benches. It adds the library and a newer glibc.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,21 +14,21 @@ const GLIBC_MINOR_MIN = 38;
 
 const cache = join(projectRoot, "node_modules/.cache/uws");
 
-/** Why no such program can be had on this machine; undefined where it can. */
+/** Why this machine cannot run uWebSockets.js; undefined if it can. */
 export function whyNoUws(): string | undefined {
   if (hasGlibc() || isDebian()) return undefined;
   return `it needs glibc 2.${GLIBC_MINOR_MIN}, this machine has ${glibcVersion() ?? "none"}, and a newer one is fetched on Debian only`;
 }
 
-/** The path of the program. What it needs is fetched the first time. */
+/** The wrapper's path. The first call downloads its parts. */
 export function nodeWithUws(): string {
   const program = join(cache, `node-${process.version}`);
   if (process.execPath === program) return program;
   const why = whyNoUws();
-  if (why !== undefined) throw new Error(`uWebSockets.js cannot be had: ${why}`);
+  if (why !== undefined) throw new Error(`uWebSockets.js is not available: ${why}`);
   const modules = once(`modules-${process.versions.modules}`, fetchUws);
   const loader = hasGlibc() ? [] : onGlibc(once("glibc", fetchGlibc));
-  // Under a loader of its own Node takes the loader for itself, and would start that in the place of another Node.
+  // Under another loader, `process.execPath` names the loader, and child processes would not start.
   const preload = `data:text/javascript,process.execPath=${encodeURIComponent(JSON.stringify(program))}`;
   const words = [...loader, process.execPath, "--import", preload].map((word) => `'${word}'`);
   const written = `${program}.${process.pid}`;
@@ -42,7 +41,7 @@ function hasGlibc(): boolean {
   return process.platform !== "linux" || Number(glibcVersion()?.split(".")[1]) >= GLIBC_MINOR_MIN;
 }
 
-/** A folder of the cache, which is there as a whole or not at all. */
+/** Fills a cache folder once, atomically. */
 function once(name: string, fill: (folder: string) => void): string {
   const folder = join(cache, name);
   if (existsSync(folder)) return folder;
@@ -57,7 +56,7 @@ function once(name: string, fill: (folder: string) => void): string {
   return folder;
 }
 
-/** Of the package the one module that this Node loads, and what leads there. */
+/** Extracts only the native module for this Node, and its loader. */
 function fetchUws(folder: string): void {
   const options = { cwd: folder, encoding: "utf8" } as const;
   const [packed] = JSON.parse(execFileSync("npm", ["pack", PACKAGE, "--json"], options)) as [

@@ -1,4 +1,4 @@
-// Where vitest runs tests of uWebSockets.js: in processes like any others, but of a Node that can load it.
+// A vitest pool whose processes can load uWebSockets.js.
 import { ForksPoolWorker, type PoolRunnerInitializer } from "vitest/node";
 import { nodeWithUws } from "./node-with-uws.ts";
 

@@ -24,6 +24,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   failover: async () => (await import("./failover.ts")).benchFailover(),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
   learners: async () => (await import("./learners.ts")).benchLearners(),
+  markets: async ({ rounds }) => (await import("./markets.ts")).benchMarkets(rounds),
   memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
   raft: async () => (await import("./raft.ts")).benchRaft(),
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
@@ -54,7 +55,7 @@ const HELP = `Measures, with the machine's own limit or another program beside i
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail, visitors)
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   some cases and parts alone, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      how often
+  npm run bench -- http --rounds N      how often (also for markets)
   npm run bench -- NAME --save     saves the result as bench/results/NAME.json, which git ignores
   npm run -s bench -- NAME --json  nothing but the JSON line on standard output, as without it
 

@@ -89,19 +89,16 @@ describe("the set-up before a start", () => {
   it.each([
     ["vite", /left out vite/],
     ["node", /Node 22\.18 or newer.*node is v20\.11\.0/],
-  ])(
-    "rejects an install without %s, and tries again the next time",
-    async (name, sentence) => {
-      write("left-out", name);
-      const first = await setUp();
-      expect([first.code, first.said]).toEqual([1, expect.stringMatching(sentence)]);
-      rmSync(join(root, "left-out"));
-      expect(await setUp()).toMatchObject({
-        code: 0,
-        asked: [expect.stringMatching(/^ci /), expect.any(String)],
-      });
-    },
-  );
+  ])("rejects an install without %s, and tries again the next time", async (name, sentence) => {
+    write("left-out", name);
+    const first = await setUp();
+    expect([first.code, first.said]).toEqual([1, expect.stringMatching(sentence)]);
+    rmSync(join(root, "left-out"));
+    expect(await setUp()).toMatchObject({
+      code: 0,
+      asked: [expect.stringMatching(/^ci /), expect.any(String)],
+    });
+  });
 
   it("rebuilds the page after a change to any package that it bundles", async () => {
     await setUp();

@@ -1,0 +1,115 @@
+// `markets`: what a season of open markets, and a feed of prices, cost the bets at three nodes.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { projectRoot, sourceFlags } from "@quorumbook/system/command";
+import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
+import { type Row, rowOf } from "./lib/report.ts";
+import { makeBettors, PRICING } from "./load/bettors.ts";
+import { loadOverSockets } from "./load/socket-load.ts";
+
+const MATCHES = 380;
+const MARKETS_PER_MATCH = 20;
+const FED_MATCHES = 20;
+const SETTINGS = { QUORUMBOOK_BANKROLL: "100000000000" };
+/** Long enough for the compilers to finish. */
+const WARM_MS = 10_000;
+
+type Rate = (measureMs?: number) => Promise<number>;
+
+export async function benchMarkets(pairs = 10): Promise<Row[]> {
+  const clusters = await Promise.all([TestCluster.start(SETTINGS), TestCluster.start(SETTINGS)]);
+  const [small, season] = clusters;
+  try {
+    const few = await rateOf(small, await importMatches(small, 5));
+    const started = performance.now();
+    const games = await importMatches(season, MATCHES);
+    const importSeconds = (performance.now() - started) / 1e3;
+    const some = await rateOf(season, games.slice(0, 100));
+    const all = await rateOf(season, games);
+    await few(WARM_MS);
+    await all(WARM_MS);
+    return [
+      rowOf("markets.import_s", "s", [importSeconds]),
+      ...(await compare("season", pairs, some, few)),
+      ...(await compare("spread", pairs, all, few)),
+      ...(await withFeed(season, pairs, some)),
+    ];
+  } finally {
+    await Promise.all(clusters.map((cluster) => cluster.stop()));
+  }
+}
+
+/** @returns the ids of all markets */
+async function importMatches({ nodes }: TestCluster, count: number): Promise<number[]> {
+  const pricing = { odds: [2.8, 2.8, 2.8], margin: PRICING.margin / 100 };
+  const fixtures = Array.from({ length: count }, (_, match) => ({
+    ref: `match-${match}`,
+    competition: match < FED_MATCHES ? "Today" : "Later",
+    participants: [`Home ${match}`, `Away ${match}`],
+    startsAt: new Date(Date.now() + 86_400_000).toISOString(),
+    markets: Array.from({ length: MARKETS_PER_MATCH }, (_, at) => ({
+      type: "europeanHandicap",
+      line: at + 1,
+      pricing,
+    })),
+  }));
+  const { status, body } = await (nodes[0] as NodeProcess).ask("POST", "/api/fixtures", {
+    as: "admin",
+    body: { fixtures },
+  });
+  if (status !== 200) throw new Error(`the import was refused: ${JSON.stringify(body)}`);
+  return (body["items"] as { gameIds: number[] }[]).flatMap(({ gameIds }) => gameIds);
+}
+
+async function rateOf(cluster: TestCluster, games: readonly number[]): Promise<Rate> {
+  const tokens = await makeBettors(cluster, 64);
+  const load = {
+    ports: cluster.nodes.map(({ httpPort }) => httpPort),
+    tokens,
+    games,
+    inFlight: 16,
+    warmMs: 400,
+  };
+  return async (measureMs = 1_000) => {
+    const { acceptedPerSecond, refusals } = await loadOverSockets({ ...load, measureMs });
+    if (Object.keys(refusals).length > 0) throw new Error(`bets were refused: ${JSON.stringify(refusals)}`);
+    return acceptedPerSecond;
+  };
+}
+
+/** Measures the two in turn, so that a slow minute affects both. */
+async function compare(name: string, pairs: number, subject: Rate, baseline: Rate): Promise<Row[]> {
+  const rates: number[] = [];
+  const baselines: number[] = [];
+  for (let pair = 0; pair < pairs; pair++) {
+    baselines.push(await baseline());
+    rates.push(await subject());
+  }
+  const ratios = rates.map((rate, pair) => rate / (baselines[pair] as number));
+  return [
+    rowOf(`markets.per_s.${name}`, "bets/s", rates, baselines),
+    rowOf(`markets.pair_ratio.${name}`, "1", ratios),
+  ];
+}
+
+/** The feed is paused for the baseline. A new process for each pair would spend its time compiling. */
+async function withFeed(cluster: TestCluster, pairs: number, rate: Rate): Promise<Row[]> {
+  const program = [...sourceFlags, join(projectRoot, "examples/price-feed/main.ts"), "--competition=Today"];
+  const env = {
+    QUORUMBOOK_URL: `http://127.0.0.1:${cluster.nodes[0]?.httpPort}`,
+    QUORUMBOOK_KEY: await cluster.issuer.token("admin", "admin"),
+  };
+  const feed = spawn(process.execPath, program, { env, stdio: ["ignore", "pipe", "inherit"] });
+  const after = (signal: NodeJS.Signals) => (): Promise<number> => {
+    if (!feed.kill(signal)) throw new Error("the feed has exited");
+    return rate(2_000);
+  };
+  try {
+    await once(feed.stdout, "readable");
+    await rate(WARM_MS);
+    return await compare("feed", pairs, after("SIGCONT"), after("SIGSTOP"));
+  } finally {
+    feed.kill("SIGKILL");
+  }
+}

@@ -32,7 +32,9 @@ export function watchBookTime(timed: Timed, report: (message: string) => void): 
 export function withClockNote(refusal: Refusal, timed: Timed): Refusal {
   const isAboutTime = refusal.code === "invalid_request" && /closesAt|startsAt|revealBy/.test(refusal.detail);
   const note = isAboutTime ? clockNote(timed) : undefined;
-  return note === undefined ? refusal : { ...refusal, detail: `${refusal.detail} ${note}` };
+  return note === undefined
+    ? refusal
+    : { ...refusal, detail: `${refusal.detail.replace(/\.$/, "")}. ${note}` };
 }
 
 function clockNote(timed: Timed): string | undefined {

@@ -55,12 +55,12 @@ export interface RaftTuning {
   readonly timeoutMs?: number;
   /**
    * Whether a leader that a majority has answered lately answers reads without asking them again. Off by default, as it
-   * rests on clocks: see `maxClockDriftPpm`. The same on every member, and so `electionTimeoutMs` and `tickMs`. Needs
+   * rests on clocks: see `maxClockDriftPpm`. A lease needs it on the leader and on a majority. Needs
    * `checkQuorum`; gives up the fast election of `lostLeaderMs`.
    */
   readonly leaseReads?: boolean;
   /**
-   * With `leaseReads`: how far the rate of any member's monotonic clock may be from true time, in millionths. A machine
+   * With `leaseReads`: how far the rate of this node's monotonic clock may be from true time, in millionths. A machine
    * that is suspended as a whole, and whose clock stands still meanwhile, is beyond any bound.
    */
   readonly maxClockDriftPpm?: number;
@@ -128,7 +128,9 @@ export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
   }
   if (resolved.leaseReads && !resolved.checkQuorum)
     throw new RaftError("RAFT_CONFIG_INVALID", "leaseReads needs checkQuorum");
-  if (resolved.leaseReads && leaseMsOf(resolved) <= heartbeatMs) {
+  // A lease must outlast a heartbeat, after the drift of two clocks.
+  const driftMs = (electionTimeoutMs * resolved.maxClockDriftPpm) / 1e6;
+  if (resolved.leaseReads && leaseMsOf(resolved) - driftMs <= heartbeatMs) {
     throw new RaftError(
       "RAFT_CONFIG_INVALID",
       "electionTimeoutMs leaves no room for a lease: it has to be longer, or maxClockDriftPpm less",
@@ -158,9 +160,14 @@ const STALL_ELECTION_TIMEOUTS = 4;
  */
 const LEASE_SLACK_TICKS = 5;
 
-/** Two clocks, one slow and one fast, each within the bound. */
+/** The true time that an election time-out lasts at least, even on a fast clock. */
 function leaseMsOf({ electionTimeoutMs, tickMs, maxClockDriftPpm }: ResolvedTuning): number {
-  return (electionTimeoutMs - LEASE_SLACK_TICKS * tickMs) * (1 - (2 * maxClockDriftPpm) / 1_000_000);
+  return Math.floor((electionTimeoutMs - LEASE_SLACK_TICKS * tickMs) * (1 - maxClockDriftPpm / 1e6));
+}
+
+/** For how long a node with this tuning may promise its vote, in whole milliseconds of its own clock. */
+export function promiseMsOf({ leaseReads, electionTimeoutMs }: ResolvedTuning): number {
+  return leaseReads ? Math.ceil(electionTimeoutMs) : 0;
 }
 
 /** The tuning in the core's units. */
@@ -179,6 +186,7 @@ export function coreTuning(
   | "preVote"
   | "checkQuorum"
   | "leaseMs"
+  | "clockDrift"
 > {
   const electionTicks = Math.ceil(tuning.electionTimeoutMs / tuning.tickMs);
   return {
@@ -192,6 +200,6 @@ export function coreTuning(
     stallTicks: electionTicks * STALL_ELECTION_TIMEOUTS,
     preVote: tuning.preVote,
     checkQuorum: tuning.checkQuorum,
-    ...(tuning.leaseReads && { leaseMs: leaseMsOf(tuning) }),
+    ...(tuning.leaseReads && { leaseMs: leaseMsOf(tuning), clockDrift: tuning.maxClockDriftPpm / 1e6 }),
   };
 }

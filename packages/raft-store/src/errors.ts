@@ -41,7 +41,7 @@ const RETRY = {
   RAFT_UPGRADE_REQUIRED: "no",
   /** Not every member has told the leader that its program knows the version of the machine that is asked for. */
   RAFT_VERSION_UNSUPPORTED: "safe",
-  /** This replica's state is not what the leader's was at the same index; the node has stopped. */
+  /** This replica's state differs from the majority's, or no state has a majority; the node has stopped. */
   RAFT_STATE_DIVERGED: "no",
   /** Those who would have to carry the change do not answer, or lack too much of the log: wait, and ask again. */
   RAFT_NOT_CAUGHT_UP: "safe",

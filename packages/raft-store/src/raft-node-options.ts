@@ -18,14 +18,16 @@ export interface RaftNodeOptions {
   readonly data: DataDirectory;
   readonly transport: Transport;
   readonly machine: NodeMachine;
-  /** 1 alone unless given. */
-  readonly machineVersions?: MachineVersions;
+  readonly machineVersions: MachineVersions;
   readonly tuning: ResolvedTuning;
+  /** See `RaftStoreOptions`. */
+  readonly begin?: "majority" | "all" | undefined;
 }
 
 export interface NodeStatus extends CoreStatus {
   readonly appliedIndex: LogIndex;
   readonly ready: boolean;
+  readonly waitsFor: readonly NodeId[];
   readonly machineVersion: number;
   /** Messages that were passed over because a newer program sent them. */
   readonly unknownMessages: number;

@@ -19,6 +19,11 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
    * are there now, and where this node will listen. It waits to be added by `addLearner`, on any of them.
    */
   readonly join?: boolean;
+  /**
+   * When a new cluster takes its first command: once a majority of the first members has met (the default), or once all have.
+   * With `all`, neither a wrong list of members nor a lost disk can cost a command. Later starts need a majority either way.
+   */
+  readonly begin?: "majority" | "all";
   readonly machine: StateMachine<Command, Result>;
   /**
    * The versions of the machine that this program can be, both included; 1 alone unless given. `initial` is what a new

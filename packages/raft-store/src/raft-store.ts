@@ -1,5 +1,5 @@
 import { resolve as resolvePath } from "node:path";
-import { longestCommand, type ResolvedTuning, resolveTuning } from "./config.ts";
+import { longestCommand, promiseMsOf, type ResolvedTuning, resolveTuning } from "./config.ts";
 import { commandMachine } from "./driver/commands/command-machine.ts";
 import { configuration, NO_MEMBERS } from "./core/configuration.ts";
 import type { Backup } from "./driver/snapshots/backup.ts";
@@ -95,6 +95,8 @@ export class RaftStore<Command, Result> {
       })),
     );
     const machineVersions = resolveMachineVersions(options.machineVersions);
+    if (![undefined, "majority", "all"].includes(options.begin))
+      throw new RaftError("RAFT_CONFIG_INVALID", `begin must be "majority" or "all", not "${options.begin}"`);
     const joins = options.join === true;
     const listen = options.members[id];
     if (listen === undefined)
@@ -118,15 +120,17 @@ export class RaftStore<Command, Result> {
         nodeId: id,
         bootstrap: joins ? NO_MEMBERS : named,
         segmentBytes: tuning.segmentBytes,
+        promiseMs: promiseMsOf(tuning),
       }).catch(failStorage);
       const { machine, clusterId, secret, tls } = options;
-      const { incarnation, epoch } = data.identity;
+      const { incarnation, epoch, firstList } = data.identity;
       const transport = new TcpTransport(
         {
           clusterId,
           nodeId: id,
           incarnation,
           epoch,
+          firstList,
           listen,
           frameBytesMax: frameBytesMax(tuning),
           ...(secret !== undefined && { secret }),
@@ -146,6 +150,7 @@ export class RaftStore<Command, Result> {
         machine: commandMachine(machine, codec),
         machineVersions,
         tuning,
+        begin: options.begin,
       });
       await node.start();
       return new RaftStore(id, node, codec, { lock, transport }, tuning);
@@ -315,6 +320,7 @@ export class RaftStore<Command, Result> {
       appliedIndex,
       snapshotIndex,
       ready,
+      waitsFor: rest.waitsFor,
       machineVersion: rest.machineVersion,
       unknownMessages: rest.unknownMessages,
       clockOffsetMs: rest.clockOffsetMs,

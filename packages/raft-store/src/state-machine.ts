@@ -55,7 +55,7 @@ export interface StateMachine<Command, Result> {
   onVersion?(version: number): void;
   /**
    * A digest of the state as of now: equal wherever the state is, cheap, and of at most a few dozen bytes. If there is
-   * one, replicas compare theirs every so many entries, and one that differs from the leader's stops.
+   * one, replicas compare theirs every so many entries, and one that differs from the majority's stops.
    */
   digest?(): Uint8Array | string;
 }

@@ -13,6 +13,8 @@ export interface StoreStatus {
   readonly snapshotIndex: LogIndex;
   /** Whether this node has caught up with what was committed when it started. */
   readonly ready: boolean;
+  /** With `begin: "all"`: the first members that this node does not reach, while the new cluster waits for them. */
+  readonly waitsFor: readonly NodeId[];
   /** Which version of the machine is in force behind `appliedIndex`. */
   readonly machineVersion: number;
   /** Messages that were passed over because a newer program sent them. */

@@ -3,7 +3,7 @@ import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId } from "../units.ts";
 import { commitTo } from "./commitment.ts";
 import type { EntryList } from "./entry.ts";
-import { keepsLease, promiseVote } from "./lease.ts";
+import { promisedMs, promiseVote } from "./lease.ts";
 import { appendConfigurations, truncateConfigurations } from "./membership-log.ts";
 import type { AppendEntries } from "./messages.ts";
 import type { RaftState } from "./raft-state.ts";
@@ -72,7 +72,7 @@ export function acknowledge(state: RaftState, to: NodeId, verified: LogIndex): v
   state.out.message(to, {
     type: "AppendEntriesReply",
     machineVersion: state.machineVersionMax,
-    keepsLease: keepsLease(state),
+    promisedMs: promisedMs(state),
     lowSpace: state.lowSpace,
     term: state.currentTerm,
     success: true,
@@ -95,7 +95,7 @@ function reject(
   state.out.message(to, {
     type: "AppendEntriesReply",
     machineVersion: state.machineVersionMax,
-    keepsLease: keepsLease(state),
+    promisedMs: promisedMs(state),
     lowSpace: state.lowSpace,
     term: state.currentTerm,
     success: false,

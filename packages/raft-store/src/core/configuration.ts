@@ -1,6 +1,7 @@
 // Who belongs to the cluster: an immutable list of members, kept as entries of the log (§6, thesis §4.1).
 import { RaftError } from "../errors.ts";
 import { nodeId, type NodeId } from "../units.ts";
+import type { EntryType } from "./entry.ts";
 
 export interface Member {
   readonly nodeId: NodeId;
@@ -13,6 +14,16 @@ export interface Member {
 /** Members in the order of their ids, so that equal memberships are equal bytes. */
 export interface Configuration {
   readonly members: readonly Member[];
+  /** Present from the first cluster entry on. */
+  readonly cluster?: Cluster;
+}
+
+/** What a cluster entry adds to the members (cluster.ts). */
+export interface Cluster {
+  /** The incarnation of every node that ever was a voter. Only grows. */
+  readonly bound: ReadonlyMap<NodeId, string>;
+  /** Whether the cluster takes commands. */
+  readonly begun: boolean;
 }
 
 /** What a node knows that joins: nobody, until the log tells it. It waits to be contacted, and never campaigns. */
@@ -44,25 +55,38 @@ export function isVoter(config: Configuration, id: NodeId): boolean {
   return memberOf(config, id)?.voter === true;
 }
 
-/** Version 1 of the bytes in a `config` entry: UTF-8 JSON, so that a hex dump of a log can be read. */
-const CONFIGURATION_VERSION = 1;
+/** Whether the configuration binds the node to another data directory than this one. */
+export function bindsOther({ cluster }: Configuration, id: NodeId, incarnation: string | undefined): boolean {
+  const bound = cluster?.bound.get(id);
+  return bound !== undefined && bound !== incarnation;
+}
 
-export function encodeConfiguration(config: Configuration): Uint8Array {
+export function isConfiguration(type: EntryType): boolean {
+  return type === "config" || type === "cluster";
+}
+
+/** Versions of the bytes in the two types of entry. Both are UTF-8 JSON, so that a hex dump of a log can be read. */
+const VERSION = { config: 1, cluster: 2 };
+
+export function encodeConfiguration({ cluster, ...config }: Configuration): Uint8Array {
   const members = config.members.map(({ nodeId: id, address, voter }) => ({ nodeId: id, address, voter }));
-  return new TextEncoder().encode(JSON.stringify({ version: CONFIGURATION_VERSION, members }));
+  const fields =
+    cluster === undefined
+      ? { version: VERSION.config, members }
+      : { version: VERSION.cluster, members, bound: Object.fromEntries(cluster.bound), begun: cluster.begun };
+  return new TextEncoder().encode(JSON.stringify(fields));
 }
 
 /** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are not what `encodeConfiguration` makes */
 export function decodeConfiguration(bytes: Uint8Array): Configuration {
   try {
-    const parsed = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes)) as {
-      version?: unknown;
-      members?: unknown;
-    };
-    if (parsed.version !== CONFIGURATION_VERSION || !Array.isArray(parsed.members)) {
+    const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    const { version, members, bound, begun } = JSON.parse(text) as Record<string, unknown>;
+    if ((version !== VERSION.config && version !== VERSION.cluster) || !Array.isArray(members)) {
       throw new TypeError("not a configuration");
     }
-    return configuration(parsed.members.map(checkedMember));
+    const config = configuration(members.map(checkedMember));
+    return version === VERSION.config ? config : { ...config, cluster: checkedCluster(bound, begun) };
   } catch (cause) {
     throw new RaftError("RAFT_STORAGE_CORRUPT", "a configuration entry cannot be read", { cause });
   }
@@ -74,4 +98,12 @@ function checkedMember(value: unknown): Member {
     throw new TypeError("not a member");
   }
   return { nodeId: nodeId(id), address, voter };
+}
+
+function checkedCluster(bound: unknown, begun: unknown): Cluster {
+  const pairs = Object.entries(bound as Record<string, string>);
+  if (typeof begun !== "boolean" || pairs.some(([, incarnation]) => typeof incarnation !== "string")) {
+    throw new TypeError("not a cluster entry");
+  }
+  return { bound: new Map(pairs.map(([id, incarnation]) => [nodeId(id), incarnation])), begun };
 }

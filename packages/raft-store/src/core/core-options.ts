@@ -10,6 +10,10 @@ export interface CoreOptions {
   readonly session: number;
   /** The membership before any `config` entry. The same on every node of a new cluster. */
   readonly bootstrap: Configuration;
+  /** The random name of this node's data directory. A leader without one writes no cluster entry (cluster.ts). */
+  readonly incarnation?: string;
+  /** Whether a new cluster takes commands only after all first members have met. */
+  readonly beginsWithAll?: boolean;
   readonly random: Random;
   /** Ticks without a leader before campaigning: drawn anew from [electionTicks, 2 × electionTicks) (§5.2). */
   readonly electionTicks: number;
@@ -30,11 +34,12 @@ export interface CoreOptions {
   readonly stallTicks: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /**
-   * With lease reads: for how long after the sending of a round that a majority answers the leader's place is safe, in
-   * milliseconds; see lease.ts. The same on every member, as is `electionTicks`.
-   */
+  /** With lease reads: for how many true milliseconds `electionTicks` last at least. This node promises that (lease.ts). */
   readonly leaseMs?: number;
+  /** With lease reads: by which fraction this node's clock may be slow. */
+  readonly clockDrift?: number;
+  /** For how many ticks an earlier process of this node may have promised its vote. */
+  readonly promisedTicksAtStart?: number;
   /** The newest version of the machine that this program can be; 1 if not given. */
   readonly machineVersionMax?: number;
   /** What the machine is in a log that this node begins; 1 if not given. */

@@ -14,6 +14,7 @@ export type Input =
   | {
       readonly type: "message";
       readonly from: NodeId;
+      readonly sender?: Sender | undefined;
       readonly message: Message;
       readonly now: UnixMillis;
       readonly monotonicMs?: number;
@@ -75,7 +76,7 @@ export type Input =
       readonly version: number;
       readonly now: UnixMillis;
     }
-  /** The digest of the machine at an index, to be said in the log if this node leads (state-digest.ts). */
+  /** The digest of the machine at an index, for the leader to compare (state-digest.ts). */
   | { readonly type: "proposeDigest"; readonly digest: StateDigest; readonly now: UnixMillis }
   /** Leadership is handed to `to`, or to the most caught-up voter; leader only (thesis §3.10). */
   | { readonly type: "transfer"; readonly to?: NodeId }
@@ -85,6 +86,13 @@ export type Input =
   | { readonly type: "unreachable"; readonly nodeId: NodeId }
   /** No connection to or from a member is left: most likely its process has ended. */
   | { readonly type: "gone"; readonly nodeId: NodeId };
+
+/** What the transport knows about the process that sent a message. */
+export interface Sender {
+  readonly incarnation: string;
+  /** Whether its program reads cluster entries and reports digests. The previous release does neither. */
+  readonly isUpgraded: boolean;
+}
 
 export type MembershipChange =
   | { readonly type: "add-learner"; readonly nodeId: NodeId; readonly address: string }
@@ -152,6 +160,8 @@ export type MembershipOutcome =
       readonly reason:
         | "not-leader"
         | "in-progress"
+        /** The leader is writing the first cluster entries, or waits for members to do so. */
+        | "starting"
         | "invalid"
         | "not-caught-up"
         | "transferring"
@@ -167,6 +177,12 @@ export type CoreEvent =
       readonly type: "SnapshotRefused";
       readonly index: LogIndex;
       readonly reason: "stale-term" | "behind-commit";
+    }
+  /** The voters that answer have different states, and none has a majority. The leader must stop. */
+  | {
+      readonly type: "DigestsTied";
+      readonly index: LogIndex;
+      readonly digests: ReadonlyMap<NodeId, Uint8Array>;
     }
   /** A follower refuses what it had acknowledged to this leader: it lost part of its log. Told once. */
   | { readonly type: "LogRegressed"; readonly nodeId: NodeId; readonly matchIndex: LogIndex }

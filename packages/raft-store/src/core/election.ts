@@ -1,6 +1,6 @@
 // Elections: RequestVote (§5.2, §5.4.1), PreVote (thesis §9.6), and the protection of a living leader (§4.2.3).
 import type { NodeId, Term } from "../units.ts";
-import { isPromised, keepsLease } from "./lease.ts";
+import { isPromised } from "./lease.ts";
 import type { PreVote, PreVoteReply, RequestVote, RequestVoteReply } from "./messages.ts";
 import { majority } from "./quorum.ts";
 import { below } from "./random.ts";
@@ -35,7 +35,7 @@ export function campaign(state: RaftState): void {
 export function loseLeader(state: RaftState, nodeId: NodeId): void {
   if (state.role !== "follower" || state.leader !== nodeId || !state.options.preVote) return;
   // It was promised more time than that.
-  if (keepsLease(state)) return;
+  if (isPromised(state)) return;
   const { lostLeaderTicks, random } = state.options;
   const turn = state.voters.filter((voter) => voter !== nodeId && voter < state.nodeId).length;
   state.campaignAt = state.ticks + 1 + 2 * turn * lostLeaderTicks + below(random, lostLeaderTicks);

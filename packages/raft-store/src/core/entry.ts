@@ -8,9 +8,10 @@ import type { Run } from "./run.ts";
  * - `command`: opaque bytes for the state machine;
  * - `config`: a membership, encoded by `encodeConfiguration`, in force from the moment it is appended (§6);
  * - `version`: the machine is another version from here on (machine-version.ts);
- * - `digest`: what the leader's machine was at an index before it (state-digest.ts).
+ * - `digest`: the state of a majority's machines at an index before it (state-digest.ts);
+ * - `cluster`: like `config`, with the voters' incarnations (cluster.ts).
  */
-export type EntryType = "noop" | "command" | "config" | "version" | "digest";
+export type EntryType = "noop" | "command" | "config" | "version" | "digest" | "cluster";
 
 export interface Entry {
   readonly index: LogIndex;

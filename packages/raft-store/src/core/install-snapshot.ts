@@ -4,6 +4,7 @@ import type { LogIndex } from "../units.ts";
 import { acknowledge } from "./append-entries.ts";
 import { commitTo } from "./commitment.ts";
 import type { Input } from "./effects.ts";
+import { forgetUnversionedStart } from "./machine-version.ts";
 import { forgetConfigurationsBefore, resetConfiguration } from "./membership-log.ts";
 import type { RaftState } from "./raft-state.ts";
 import { rememberPositions } from "./replication.ts";
@@ -67,6 +68,7 @@ export function noteSnapshotTaken(state: RaftState, input: Extract<Input, { type
   });
   state.snapshot = snapshot;
   rememberPositions(state, compactThrough);
+  forgetUnversionedStart(state);
   state.log.compact(compactThrough);
   state.readableAfter = Math.max(state.readableAfter, readableAfter) as LogIndex;
   forgetConfigurationsBefore(state, snapshot.configurationIndex);

@@ -1,12 +1,12 @@
 // Reads without a round of messages (thesis §6.4.1), where its owner trusts the clocks: a leader that a majority has
 // answered lately knows that they will vote for nobody else for a while, and so that nothing is committed without it.
 //
-// The argument. A round was sent at time s, by the leader's monotonic clock. Each voter that answered it heard the leader
-// after s, and votes for nobody for `electionTicks` of its own ticks from then on, whatever happens to it: the promise stands
-// when it learns of another term (`isPromised`) and is taken for given at a start (it may have forgotten), and it does not
-// act on closed connections (`loseLeader`). So until s + leaseMs, which is that time less the granularity of ticks and the
-// drift of both clocks, no majority elects another. The exception is an election that the leader has asked for itself,
-// after which it does not trust its lease again in that term.
+// The argument. The leader sent a round at time s. A voter that answers it has received it after s. From then on it votes
+// for nobody, itself included, for the time that its answer names. It keeps that promise in later terms and over a restart.
+// So nobody else is elected while the promises of a majority last, whatever time-out each member has. The exception is an
+// election that the leader has asked for: after that it does not use its lease again in the term.
+import type { AppendEntriesReply } from "./messages.ts";
+import type { Progress } from "./progress.ts";
 import { quorumValue } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
 
@@ -26,37 +26,41 @@ export function startRound(state: RaftState): void {
   roundsSent.push({ round: state.round, at });
 }
 
-/** Whether this member keeps what a lease rests on, and says so with every answer. */
-export function keepsLease(state: RaftState): boolean {
-  return state.options.leaseMs !== undefined && state.options.checkQuorum;
+/** What this member promises with every answer. */
+export function promisedMs({ options }: RaftState): number {
+  return options.checkQuorum ? (options.leaseMs ?? 0) : 0;
 }
 
 /** The leader has just been heard: for an election time-out nobody else gets this vote. */
 export function promiseVote(state: RaftState): void {
-  state.promisedUntil = state.ticks + state.options.electionTicks;
+  if (promisedMs(state) === 0) return;
+  state.promisedUntil = Math.max(state.promisedUntil, state.ticks + state.options.electionTicks);
 }
 
 /** Whether this vote is promised to a leader, of whatever term. */
 export function isPromised(state: RaftState): boolean {
-  return keepsLease(state) && state.ticks < state.promisedUntil;
+  return state.ticks < state.promisedUntil;
 }
 
-/** Nobody else can have been elected by the time of this step's reading of the clock. */
-export function holdsLease(state: RaftState): boolean {
-  const { leaseMs } = state.options;
-  const now = state.monotonicMs;
-  if (state.role !== "leader" || leaseMs === undefined || now === undefined || !keepsLease(state))
-    return false;
-  if (state.transfer !== undefined || state.timeoutNowSent) return false;
-  const confirmed = quorumValue(
-    state.voters.map((voter) => {
-      if (voter === state.nodeId) return state.round;
-      const progress = state.progress.get(voter);
-      return progress?.keepsLease === true ? progress.ackedRound : 0;
-    }),
+/** The leader counts a promise from the time when it sent the round. */
+export function notePromise(state: RaftState, progress: Progress, reply: AppendEntriesReply): void {
+  const sent = state.roundsSent.findLast(({ round }) => round <= reply.round);
+  if (sent === undefined) return;
+  const until = sent.at + reply.promisedMs * (1 - (state.options.clockDrift ?? 0));
+  progress.promisedUntilMs = Math.max(progress.promisedUntilMs, until);
+}
+
+/** Nobody else can be elected before this time of the leader's monotonic clock. */
+export function leaseEnd(state: RaftState): number {
+  if (state.role !== "leader" || promisedMs(state) === 0) return -Infinity;
+  if (state.transfer !== undefined || state.timeoutNowSent) return -Infinity;
+  return quorumValue(
+    state.voters.map((voter) =>
+      voter === state.nodeId ? Infinity : (state.progress.get(voter)?.promisedUntilMs ?? -Infinity),
+    ),
   );
-  const last = state.roundsSent.findLastIndex(({ round }) => round <= confirmed);
-  if (last === -1) return false;
-  state.roundsSent.splice(0, last);
-  return now - (state.roundsSent[0] as SentRound).at < leaseMs;
+}
+
+export function holdsLease(state: RaftState): boolean {
+  return state.monotonicMs !== undefined && state.monotonicMs < leaseEnd(state);
 }

@@ -1,9 +1,12 @@
 // The version of the state machine, switched for all replicas at one place of the log. A program that applies a command
 // differently from the one before must not do so while others still do it the old way: logs would be equal, states not.
+import type { LogIndex } from "../units.ts";
 import type { Input, MembershipOutcome } from "./effects.ts";
 import { appendOwnEntry } from "./own-entry.ts";
 import { encodeMachineVersion } from "./machine-version-codec.ts";
 import type { RaftState } from "./raft-state.ts";
+
+const FIRST_INDEX = 1 as LogIndex;
 
 /**
  * Appends the switch to `version`, provided that every member, learners included, has told this leader that its program
@@ -20,12 +23,35 @@ export function raiseMachineVersion(state: RaftState, input: Extract<Input, { ty
   state.out.membership({ id, outcome: "appended", index, term });
 }
 
+/**
+ * The first entry of a log names the version that the machine starts with, unless the previous release wrote it. A snapshot
+ * always names the version. So an upgraded node takes one, and never sends the start of such a log again.
+ */
+export function needsVersionSnapshot(state: RaftState): boolean {
+  return (
+    state.snapshot === undefined && state.configuration.cluster !== undefined && startsUnversioned(state)
+  );
+}
+
+/** Once there is a snapshot, a member without entries receives that, and not a log that names no version. */
+export function forgetUnversionedStart(state: RaftState): void {
+  if (state.snapshot === undefined || !startsUnversioned(state)) return;
+  state.log.compact(FIRST_INDEX);
+  state.readableAfter = FIRST_INDEX;
+}
+
+function startsUnversioned({ log }: RaftState): boolean {
+  const first = log.entryAt(FIRST_INDEX);
+  return first?.type === "noop" && first.data.length === 0;
+}
+
 function refusalOf(
   state: RaftState,
   version: number,
 ): Extract<MembershipOutcome, { outcome: "refused" }>["reason"] | undefined {
   if (state.role !== "leader") return "not-leader";
   if (state.transfer !== undefined) return "transferring";
+  if (!state.hasBegun) return "starting";
   const supported = state.configuration.members.every(({ nodeId }) => {
     const own = nodeId === state.nodeId;
     return version <= (own ? state.machineVersionMax : (state.progress.get(nodeId)?.machineVersion ?? 0));

@@ -1,13 +1,13 @@
 // The configurations in the log: in force once appended, undone when their entry is cut off (§6, thesis §4.1).
 import type { LogIndex } from "../units.ts";
-import { type Configuration, decodeConfiguration } from "./configuration.ts";
+import { type Configuration, decodeConfiguration, isConfiguration } from "./configuration.ts";
 import type { EntryList } from "./entry.ts";
 import type { PlacedConfiguration, RaftState } from "./raft-state.ts";
 import { runsOf } from "./run-list.ts";
 
 export function appendConfigurations(state: RaftState, entries: EntryList): void {
   for (const run of runsOf(entries)) {
-    if (run.type === "config") push(state, run.index, decodeConfiguration(run.dataAt(0)));
+    if (isConfiguration(run.type)) push(state, run.index, decodeConfiguration(run.dataAt(0)));
   }
 }
 

@@ -1,13 +1,14 @@
 // Membership changes, one server at a time (thesis §4.1–4.2, with the correction of 2015).
-import type { LogIndex, NodeId, UnixMillis } from "../units.ts";
-import { configuration, type Configuration, encodeConfiguration, memberOf, voters } from "./configuration.ts";
+import type { NodeId } from "../units.ts";
+import { withBound } from "./cluster.ts";
+import { configuration, type Configuration, memberOf, voters } from "./configuration.ts";
 import type { Input, MembershipChange, MembershipOutcome } from "./effects.ts";
-import type { Entry } from "./entry.ts";
-import { appendConfigurations } from "./membership-log.ts";
+import { needsVersionSnapshot } from "./machine-version.ts";
+import { appendConfiguration } from "./own-entry.ts";
 import type { Progress } from "./progress.ts";
 import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
-import { appendOwn, becomeFollower, trackMembers } from "./roles.ts";
+import { becomeFollower } from "./roles.ts";
 
 type RefusedReason = Extract<MembershipOutcome, { outcome: "refused" }>["reason"];
 
@@ -23,24 +24,16 @@ export function changeMembership(
   // What makes no sense is told before what could be waited for: a voter cannot be promoted, however far it lags.
   const next = changed(state.configuration, change);
   const refusal =
-    refusalOf(state) ?? (next === undefined ? "invalid" : (lagOf(state, change) ?? deadlockOf(state, next)));
+    refusalOf(state, change) ??
+    (next === undefined ? "invalid" : (lagOf(state, change) ?? deadlockOf(state, next)));
   if (next === undefined || refusal !== undefined) {
     state.out.membership({ id, outcome: "refused", reason: refusal ?? "invalid" });
     return;
   }
-  const entry: Entry = {
-    index: (state.log.lastIndex + 1) as LogIndex,
-    term: state.currentTerm,
-    at: Math.max(now, state.log.lastAt ?? state.snapshot?.at ?? 0) as UnixMillis,
-    type: "config",
-    session: 0,
-    seq: 0,
-    data: encodeConfiguration(next),
-  };
-  appendOwn(state, [entry]);
-  appendConfigurations(state, [entry]);
-  trackMembers(state);
-  state.out.membership({ id, outcome: "appended", index: entry.index, term: entry.term });
+  const { cluster } = state.configuration;
+  const bound = cluster && { cluster: withBound(state, cluster, voters(next)) };
+  const { index, term } = appendConfiguration(state, { ...next, ...bound }, now);
+  state.out.membership({ id, outcome: "appended", index, term });
 }
 
 /**
@@ -78,13 +71,17 @@ export function mostCaughtUp(
   return best;
 }
 
-function refusalOf(state: RaftState): RefusedReason | undefined {
+function refusalOf(state: RaftState, change: MembershipChange): RefusedReason | undefined {
   if (state.role !== "leader") return "not-leader";
   if (state.transfer !== undefined) return "transferring";
-  // Two changes under way, or one begun before this leader knows what is committed, can make two majorities that do
-  // not meet (Ongaro's correction of 2015).
-  const early = state.commitIndex < state.termStart;
-  return early || state.configurationPending ? "in-progress" : undefined;
+  if (!state.hasBegun || isBinding(state)) return "starting";
+  if (change.type === "add-learner" && needsVersionSnapshot(state)) return "starting";
+  return state.mayChangeConfiguration ? undefined : "in-progress";
+}
+
+/** Whether the change under way is one of the first cluster entries, which no operator has asked for. */
+function isBinding({ configuration: latest, committedConfiguration }: RaftState): boolean {
+  return latest.cluster?.begun !== committedConfiguration.cluster?.begun;
 }
 
 function lagOf(state: RaftState, change: MembershipChange): RefusedReason | undefined {

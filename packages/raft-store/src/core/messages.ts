@@ -63,8 +63,8 @@ export interface AppendEntriesReply {
   readonly hintTerm: Term;
   /** The newest version of the machine that the sender's program can be. */
   readonly machineVersion: number;
-  /** The sender keeps what a lease of the leader's rests on (lease.ts). */
-  readonly keepsLease: boolean;
+  /** For how many milliseconds after it received `round` the sender votes for nobody else; 0 without lease reads. */
+  readonly promisedMs: number;
   /** The sender's disk is nearly full: it should not lead. */
   readonly lowSpace: boolean;
 }
@@ -119,6 +119,14 @@ export interface TimeoutNow {
   readonly term: Term;
 }
 
+/** The digest of the sender's machine after entry `index`, for the leader to compare (state-digest.ts). */
+export interface DigestReport {
+  readonly type: "DigestReport";
+  readonly term: Term;
+  readonly index: LogIndex;
+  readonly digest: Uint8Array;
+}
+
 export type Message =
   | PreVote
   | PreVoteReply
@@ -130,4 +138,5 @@ export type Message =
   | ForwardRejected
   | ReadIndex
   | ReadIndexReply
-  | TimeoutNow;
+  | TimeoutNow
+  | DigestReport;

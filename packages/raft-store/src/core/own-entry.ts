@@ -1,8 +1,10 @@
 // The entries that a leader makes of its own accord, stamped as those of its clients are.
 import type { LogIndex, UnixMillis } from "../units.ts";
+import { type Configuration, encodeConfiguration } from "./configuration.ts";
 import type { Entry, EntryType } from "./entry.ts";
+import { appendConfigurations } from "./membership-log.ts";
 import type { RaftState } from "./raft-state.ts";
-import { appendOwn } from "./roles.ts";
+import { appendOwn, trackMembers } from "./roles.ts";
 
 /** Appends one entry that no client proposed; it takes the next place in the leader's log. */
 export function appendOwnEntry(state: RaftState, type: EntryType, data: Uint8Array, now: UnixMillis): Entry {
@@ -16,5 +18,14 @@ export function appendOwnEntry(state: RaftState, type: EntryType, data: Uint8Arr
     data,
   };
   appendOwn(state, [entry]);
+  return entry;
+}
+
+/** Appends a configuration. It is in force at once (§6). */
+export function appendConfiguration(state: RaftState, next: Configuration, now: UnixMillis): Entry {
+  const type = next.cluster === undefined ? "config" : "cluster";
+  const entry = appendOwnEntry(state, type, encodeConfiguration(next), now);
+  appendConfigurations(state, [entry]);
+  trackMembers(state);
   return entry;
 }

@@ -5,7 +5,7 @@ import { ENTRY_OVERHEAD_BYTES, type EntryType } from "./entry.ts";
 import { Run } from "./run.ts";
 import { RunList, runsBetween } from "./run-list.ts";
 
-const TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest"];
+const TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 
 /** Where the numbers of a run stand in its row. */
 const FIRST = 0;

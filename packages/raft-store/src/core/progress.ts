@@ -1,5 +1,6 @@
 // What a leader knows of one follower (§5.3 `nextIndex[]`, `matchIndex[]`), and how fast it may send to it.
 import type { LogIndex } from "../units.ts";
+import type { Sender } from "./effects.ts";
 import type { LogPosition } from "./entry.ts";
 
 /**
@@ -34,8 +35,10 @@ export class Progress {
   /** The highest round it has answered, and the highest it has been sent. */
   ackedRound = 0;
   sentRound = 0;
-  /** It says that a lease may rest on it. */
-  keepsLease = false;
+  /** The process that answered last. */
+  sender: Sender | undefined;
+  /** Until when it votes for nobody else, by the monotonic clock of the leader (lease.ts). */
+  promisedUntilMs = Number.NEGATIVE_INFINITY;
   /** It says that its disk is nearly full. */
   lowSpace = false;
   /** The newest version of the machine that it says it can be; 0: it has not said. */

@@ -70,7 +70,9 @@ function take(
 ): Taken {
   const fresh = unseen(state, session, settledBelow, proposals);
   const seqs = fresh.map((proposal) => proposal.seq);
-  if (state.transfer !== undefined) return { taken: [], refused: seqs, reason: "transferring" };
+  // In both cases the proposer keeps the commands and sends them again.
+  if (state.transfer !== undefined || !state.hasBegun)
+    return { taken: [], refused: seqs, reason: "transferring" };
   if (lacksSpace(state)) return { taken: [], refused: seqs, reason: "low-space" };
   if (state.uncommittedBytes > state.options.uncommittedBytesMax) {
     return { taken: [], refused: seqs, reason: "overloaded" };

@@ -2,6 +2,7 @@
 // inside one synchronous `step`, so that no message can be said in another term than it was decided in.
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import { handleAppendEntries, acknowledgeDurable, refuseStaleAppend } from "./append-entries.ts";
+import { advanceCluster, isImpostor, noteSender } from "./cluster.ts";
 import { advanceCommit } from "./commitment.ts";
 import type { CoreOptions, RecoveredState } from "./core-options.ts";
 import type { Effects, Input } from "./effects.ts";
@@ -18,8 +19,9 @@ import {
 import type { Entry, EntryList, SnapshotMeta } from "./entry.ts";
 import { installSnapshot, noteSnapshotTaken } from "./install-snapshot.ts";
 import { checkState, checkStep, type CoreView } from "./invariants.ts";
+import { leaseEnd } from "./lease.ts";
 import { noteSpace } from "./low-space.ts";
-import { raiseMachineVersion } from "./machine-version.ts";
+import { forgetUnversionedStart, needsVersionSnapshot, raiseMachineVersion } from "./machine-version.ts";
 import { changeMembership, dropRemovedMembers } from "./membership.ts";
 import type { Message } from "./messages.ts";
 import { handleForward, handleForwardRejected, propose } from "./propose.ts";
@@ -36,7 +38,7 @@ import {
 } from "./replication.ts";
 import type { Role } from "./role.ts";
 import { becomeFollower } from "./roles.ts";
-import { proposeDigest } from "./state-digest.ts";
+import { countDigest, proposeDigest } from "./state-digest.ts";
 import { tick } from "./tick.ts";
 import { advanceTransfer, beginTransfer } from "./transfer.ts";
 
@@ -70,6 +72,7 @@ export class RaftCore {
   /** @throws RaftInvariantError if what storage recovered does not fit together */
   constructor(options: CoreOptions, recovered: RecoveredState) {
     this.#state = new RaftState(options, recovered);
+    forgetUnversionedStart(this.#state);
     checkState(this.view());
   }
 
@@ -104,6 +107,21 @@ export class RaftCore {
   /** Who leads as far as this node knows. */
   get leader(): NodeId | null {
     return this.#state.leader;
+  }
+
+  /** Whether the cluster takes commands, as far as this node knows. */
+  get hasBegun(): boolean {
+    return this.#state.hasBegun;
+  }
+
+  /** Whether the driver should take a snapshot now, however short the log is. */
+  get needsSnapshot(): boolean {
+    return needsVersionSnapshot(this.#state);
+  }
+
+  /** Until when this node would answer reads by its lease, for checks. */
+  get leaseEnd(): number {
+    return leaseEnd(this.#state);
   }
 
   status(): CoreStatus {
@@ -214,8 +232,9 @@ export class RaftCore {
     }
   }
 
-  #receive({ from, message, now }: Extract<Input, { type: "message" }>): void {
+  #receive({ from, sender, message, now }: Extract<Input, { type: "message" }>): void {
     const state = this.#state;
+    if (isImpostor(state, from, sender, message)) return;
     const campaigns = message.type === "PreVote" || message.type === "RequestVote";
     if (campaigns && protectsLeader(state, message)) return;
     // §5.1: a higher term is taken over, except from PreVote, which speaks of a term that nobody is in yet.
@@ -223,6 +242,8 @@ export class RaftCore {
     if (message.term > state.currentTerm && !hypothetical) {
       becomeFollower(state, message.term, message.type === "AppendEntries" ? from : null);
     }
+    if (message.type === "AppendEntriesReply" && message.term === state.currentTerm)
+      noteSender(state, from, sender);
     this.#dispatch(from, message, now);
   }
 
@@ -252,6 +273,8 @@ export class RaftCore {
         return stale ? undefined : handleForward(state, from, message, now);
       case "ReadIndex":
         return stale ? undefined : handleReadIndex(state, from, message);
+      case "DigestReport":
+        return countDigest(state, from, message, now);
       case "TimeoutNow":
         return stale ? undefined : handleTimeoutNow(state);
       default:
@@ -264,6 +287,7 @@ export class RaftCore {
     const state = this.#state;
     if (state.role !== "leader") return;
     advanceCommit(state);
+    advanceCluster(state);
     advanceReads(state);
     advanceTransfer(state);
     replicate(state);

@@ -2,7 +2,7 @@
 // The rules that change it are functions in the files beside this one, one file a topic.
 import { assertInvariant } from "../errors.ts";
 import { type LogIndex, type NodeId, type Term, logIndex, term as checkedTerm } from "../units.ts";
-import { type Configuration, decodeConfiguration, isVoter, voters } from "./configuration.ts";
+import { bindsOther, type Configuration, decodeConfiguration, isVoter, voters } from "./configuration.ts";
 import type { CoreOptions, RecoveredState } from "./core-options.ts";
 import type { SnapshotMeta } from "./entry.ts";
 import type { SentRound } from "./lease.ts";
@@ -95,6 +95,9 @@ export class RaftState {
   reads: LeaderRead[] = [];
   readonly readsAwaitingCommit: ReadAsker[] = [];
   readonly sessions = new Map<number, SeenSeqs>();
+  /** Digests that voters have reported, by index, and the highest index that is decided (state-digest.ts). */
+  readonly digests = new Map<LogIndex, Map<NodeId, Uint8Array>>();
+  digestedIndex = 0 as LogIndex;
   uncommittedBytes = 0;
   /** The disk is nearly full (low-space.ts). */
   lowSpace = false;
@@ -115,7 +118,8 @@ export class RaftState {
         configuration: recovered.snapshot?.configuration ?? options.bootstrap,
       },
     ];
-    for (const entry of this.log.ofType("config")) {
+    const changes = [...this.log.ofType("config"), ...this.log.ofType("cluster")];
+    for (const entry of changes.sort((a, b) => a.index - b.index)) {
       if (entry.index > this.commitIndex) {
         this.configurations.push({ index: entry.index, configuration: decodeConfiguration(entry.data) });
       }
@@ -123,8 +127,9 @@ export class RaftState {
     this.out.durableIndex = this.log.lastIndex;
     // Drawn at start as at every change of role, lest nodes that start together campaign together.
     this.electionTimeout = options.electionTicks + below(options.random, options.electionTicks);
-    // Whom it heard just before its start it may have forgotten.
-    this.promisedUntil = options.electionTicks;
+    // An earlier process may have promised its vote just before it ended.
+    const ownTicks = options.leaseMs === undefined ? 0 : options.electionTicks;
+    this.promisedUntil = Math.max(ownTicks, options.promisedTicksAtStart ?? 0);
     // Nobody else can lead a cluster of one: there is nobody to wait for, unless it has just become one under a lease.
     const alone = this.voters.length === 1 && this.voters[0] === options.nodeId;
     if (alone && options.leaseMs === undefined) this.campaignAt = 1;
@@ -151,9 +156,20 @@ export class RaftState {
     return this.configurationAt(this.commitIndex).configuration;
   }
 
-  /** A change is under way: the configuration in force is not committed yet. */
-  get configurationPending(): boolean {
-    return this.latestConfiguration.index > this.commitIndex;
+  /**
+   * Two changes under way, or one begun before this leader knows what is committed, can make two majorities that do not
+   * meet (thesis §4.1, corrected in 2015).
+   */
+  get mayChangeConfiguration(): boolean {
+    return this.commitIndex >= this.termStart && this.latestConfiguration.index <= this.commitIndex;
+  }
+
+  /** Whether the cluster takes commands. One that has taken some before, as after an upgrade or a restore, waits for nobody. */
+  get hasBegun(): boolean {
+    const { cluster } = this.configuration;
+    if (cluster !== undefined) return cluster.begun;
+    if (this.options.beginsWithAll !== true || this.snapshot !== undefined) return true;
+    return this.log.ofType("command").next().done !== true;
   }
 
   /** The configuration in force behind `index`, which is at or after the latest snapshot. */
@@ -173,6 +189,7 @@ export class RaftState {
    * restart the one known to be committed may be from before this server was a member.
    */
   get promotable(): boolean {
+    if (bindsOther(this.configuration, this.nodeId, this.options.incarnation)) return false;
     const { index } = this.configurationAt(this.commitIndex);
     return this.configurations.some(
       (placed) => placed.index >= index && isVoter(placed.configuration, this.nodeId),

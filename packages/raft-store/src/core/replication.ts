@@ -3,7 +3,7 @@ import type { LogIndex, NodeId, Term } from "../units.ts";
 import { advanceCommit } from "./commitment.ts";
 import type { Input } from "./effects.ts";
 import type { LogPart, LogPosition } from "./entry.ts";
-import { startRound } from "./lease.ts";
+import { notePromise, startRound } from "./lease.ts";
 import type { AppendEntries, AppendEntriesReply } from "./messages.ts";
 import type { Progress } from "./progress.ts";
 import type { RaftState } from "./raft-state.ts";
@@ -35,7 +35,7 @@ export function handleAppendEntriesReply(state: RaftState, from: NodeId, message
   progress.active = true;
   progress.answered = true;
   progress.lowSpace = message.lowSpace;
-  progress.keepsLease = message.keepsLease;
+  notePromise(state, progress, message);
   progress.machineVersion = message.machineVersion;
   progress.ackedRound = Math.max(progress.ackedRound, message.round);
   if (message.success) taken(state, progress, message.matchIndex);

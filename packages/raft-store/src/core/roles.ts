@@ -12,7 +12,11 @@ import { bytesOf } from "./run-list.ts";
 export function becomeFollower(state: RaftState, term: Term, leader: NodeId | null): void {
   assertInvariant(term >= state.currentTerm, "terms never go back", { from: state.currentTerm, to: term });
   if (term > state.currentTerm) enterTerm(state, term, null);
+  // Figure 2: a higher term alone does not reset a follower's timer. A candidate with a shorter time-out and an older log
+  // would otherwise keep it from ever campaigning.
+  const waited = state.role === "follower" && leader === null ? state.electionElapsed : 0;
   leaveRole(state);
+  state.electionElapsed = waited;
   state.role = "follower";
   state.leader = leader;
 }
@@ -120,6 +124,7 @@ function leaveRole(state: RaftState): void {
   state.roundsSent.length = 0;
   state.timeoutNowSent = false;
   state.sessions.clear();
+  state.digests.clear();
   if (state.transfer !== undefined) {
     state.out.event({ type: "TransferEnded", to: state.transfer.to, reason: "done" });
     state.transfer = undefined;

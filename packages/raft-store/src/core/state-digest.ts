@@ -1,10 +1,14 @@
-// A digest of the machine's state, said by the leader in the log and checked by every replica at the same index: equal
-// logs make equal states only if the machine is deterministic and the memory it lives in is sound.
+// Equal logs make equal states only if the machine is deterministic and its memory is sound. So the voters report digests
+// of their machines to the leader, which writes the majority's into the log. A replica that differs stops, even the leader.
 import { RaftError } from "../errors.ts";
-import { logIndex, type LogIndex } from "../units.ts";
+import { logIndex, type LogIndex, type NodeId, type UnixMillis } from "../units.ts";
 import type { Input } from "./effects.ts";
 import { appendOwnEntry } from "./own-entry.ts";
+import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
+
+/** Indexes whose digests a node keeps while it waits for the decision. */
+export const DIGESTS_KEPT = 64;
 
 /** The digest that the machine had once `index` was applied. */
 export interface StateDigest {
@@ -27,8 +31,56 @@ export function decodeStateDigest(data: Uint8Array): StateDigest {
   return { index: logIndex(Number(index)), digest: data.subarray(8) };
 }
 
-/** The leader says what its machine was. Anybody else keeps its digest to itself, to compare. */
-export function proposeDigest(state: RaftState, input: Extract<Input, { type: "proposeDigest" }>): void {
+export function sameDigest(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, i) => byte === b[i]);
+}
+
+/** This node has taken a digest. A report that is lost is not repeated: the next digest shows the same difference. */
+export function proposeDigest(
+  state: RaftState,
+  { digest, now }: Extract<Input, { type: "proposeDigest" }>,
+): void {
+  if (state.role === "leader") countDigest(state, state.nodeId, digest, now);
+  else if (state.leader !== null)
+    state.out.message(state.leader, { type: "DigestReport", term: state.currentTerm, ...digest });
+}
+
+/** The leader counts a voter's digest, and writes it once a majority has it. */
+export function countDigest(state: RaftState, from: NodeId, report: StateDigest, now: UnixMillis): void {
+  const { index, digest } = report;
+  const { voters } = state;
   if (state.role !== "leader" || state.transfer !== undefined) return;
-  appendOwnEntry(state, "digest", encodeStateDigest(input.digest), input.now);
+  if (index <= state.digestedIndex || !voters.includes(from)) return;
+  const digests = reportsAt(state, index).set(from, digest.slice());
+  const reported = voters.flatMap((voter) => digests.get(voter) ?? []);
+  const agreeing = reported.filter((other) => sameDigest(other, digest)).length;
+  if (agreeing >= majority(voters.length) || (from === state.nodeId && hasOlderProgram(state))) {
+    state.digestedIndex = index;
+    appendOwnEntry(state, "digest", encodeStateDigest(report), now);
+  } else if (
+    agreeing < reported.length &&
+    voters.every((voter) => digests.has(voter) || isSilent(state, voter))
+  ) {
+    // Nothing is written: a wrong digest in the log would stop the healthy replicas again at every start.
+    state.out.event({ type: "DigestsTied", index, digests });
+  }
+}
+
+function reportsAt({ digests }: RaftState, index: LogIndex): Map<NodeId, Uint8Array> {
+  const reports = digests.get(index) ?? new Map<NodeId, Uint8Array>();
+  digests.set(index, reports);
+  if (digests.size > DIGESTS_KEPT) digests.delete(Math.min(...digests.keys()) as LogIndex);
+  return reports;
+}
+
+function isSilent(state: RaftState, voter: NodeId): boolean {
+  return state.progress.get(voter)?.answers === false;
+}
+
+/** The previous release reports no digests. While a member runs it, the leader's digest is the measure. */
+function hasOlderProgram({ configuration, progress }: RaftState): boolean {
+  return (
+    configuration.cluster === undefined &&
+    [...progress.values()].some(({ sender }) => sender?.isUpgraded === false)
+  );
 }

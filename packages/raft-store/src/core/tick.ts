@@ -1,5 +1,6 @@
 // The passing of logical time: heartbeats and the leader's duties, or the wait for a leader (§5.2).
 import { campaign } from "./election.ts";
+import { isPromised } from "./lease.ts";
 import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
 import { expireForwardedReads } from "./read-index.ts";
@@ -12,6 +13,8 @@ export function tick(state: RaftState): void {
   state.electionElapsed++;
   if (state.role === "leader") return lead(state);
   expireForwardedReads(state);
+  // A campaign is a vote for oneself.
+  if (isPromised(state)) return;
   const leaderGone = state.campaignAt !== undefined && state.ticks >= state.campaignAt;
   if (state.electionElapsed < state.electionTimeout && !leaderGone) return;
   if (!state.promotable) {

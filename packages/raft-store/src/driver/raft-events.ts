@@ -26,7 +26,7 @@ export type RaftEvent =
 export type RaftListener = (event: RaftEvent) => void;
 
 /** The core's events in the owner's words. */
-export function raftEventOf(event: CoreEvent): RaftEvent {
+export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>): RaftEvent {
   switch (event.type) {
     case "RoleChanged":
       return { type: "role", role: event.role, term: event.term };

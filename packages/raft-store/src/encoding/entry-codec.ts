@@ -5,7 +5,7 @@ import type { Entry, EntryType } from "../core/entry.ts";
 import { logIndex, term, unixMillis } from "../units.ts";
 
 /** The byte that stands for a type is its place in this list. Places are never reused. */
-const ENTRY_TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest"];
+const ENTRY_TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 const TYPE_OFFSET = 5 * 8;
 const LENGTH_OFFSET = TYPE_OFFSET + 1;
 

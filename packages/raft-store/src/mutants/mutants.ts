@@ -93,7 +93,7 @@ const found = {
   /** A received snapshot is installed over a newer commit. */
   "snapshot-over-commit": [
     ["core/install-snapshot", "if (snapshot.index <= state.commitIndex) {", "if (false) {"],
-    ["raft-node", "this.#snapshots.reached(index);", ""],
+    ["driver/snapshots/compaction", "this.snapshots.reached(index);", ""],
   ],
   /** A forwarded command that arrives twice is appended twice. */
   "forward-not-deduplicated": [
@@ -108,9 +108,7 @@ const found = {
     ],
   ],
   /** Membership changes do not wait for the leader's own commit, nor for one another (thesis §4.1, corrected 2015). */
-  "membership-unguarded": [
-    ["core/membership", 'return early || state.configurationPending ? "in-progress" :', "return"],
-  ],
+  "membership-unguarded": [["core/membership", "state.mayChangeConfiguration", "true"]],
   /** Storage reports a write durable without a sync. */
   "no-sync": [["sim/sim-disk", "dataSync: () => {", "dataSync: async () => { if (true) return;"]],
   /** A rename is taken for durable without a sync of its directory. */
@@ -182,11 +180,9 @@ const found = {
   /** A configuration stays in force though its entry was cut off (§6). */
   "cut-configuration-kept": [["core/append-entries", "truncateConfigurations(state, index);", ""]],
   /** A membership change does not wait for the leader's own commit (the bug of 2015). */
-  "change-before-own-commit": [["core/membership", "return early ||", "return"]],
+  "change-before-own-commit": [["core/raft-state", "this.commitIndex >= this.termStart &&", ""]],
   /** A membership change does not wait for the one before it (thesis §4.1). */
-  "two-changes-at-once": [
-    ["core/membership", "return early || state.configurationPending ?", "return early ?"],
-  ],
+  "two-changes-at-once": [["core/raft-state", "&& this.latestConfiguration.index <= this.commitIndex", ""]],
   /** A leader goes on though its removal is committed (thesis §4.2.2). */
   "removed-leader-stays": [["core/membership", "if (state.promotable) return;", "return;"]],
   /** A log that contradicts a received snapshot is kept (Figure 13, rule 7). */
@@ -202,13 +198,15 @@ const found = {
     ["core/install-snapshot", "if (state.log.termAt(snapshot.index) === snapshot.term) {", "if (false) {"],
   ],
   /** A snapshot says that it ends one entry before it does. */
-  "snapshot-named-early": [["raft-node", "const first = { index,", "const first = { index: index - 1,"]],
+  "snapshot-named-early": [
+    ["driver/snapshots/compaction", "const first = { index,", "const first = { index: index - 1,"],
+  ],
   /** The log is cut before the snapshot that stands for it is durable (§7). */
   "compact-before-snapshot": [
     [
-      "raft-node",
-      "this.#snapshots.take(meta, view, this.#space.snapshotBytesMax);",
-      "this.#snapshots.take(meta, view, this.#space.snapshotBytesMax); this.#cutLog(index);",
+      "driver/snapshots/compaction",
+      "replica.snapshotBegun();",
+      "replica.snapshotBegun(); this.#cutLog(index);",
     ],
   ],
   /** A snapshot is encoded from the machine as it is by then. */
@@ -236,20 +234,21 @@ const found = {
     ["core/proposals", 'return waited ? "refused" : "unknown";', 'return "refused";'],
   ],
   /** A process proposes under the session of the one before it. */
-  "session-reused": [["raft-node", "const session = sessionOf(runtime);", "const session = 1;"]],
+  "session-reused": [["driver/core-setup", "session: sessionOf(runtime),", "session: 1,"]],
   /** The leader's clock is passed on as it is, back and forth. */
   "time-goes-back": [["core/propose", "Math.max(now, state.log.lastAt ?? state.snapshot?.at ?? 0)", "(now)"]],
   /** A node whose disk was lost is let in under its old name. */
   "incarnation-ignored": [
     ["raft-node", "admit: (peer) => this.#neighbours.admit(peer),", "admit: async () => undefined,"],
+    ["core/raft-core", "isImpostor(state, from, sender, message)", "false"],
   ],
   /** A listener refuses whom its own configuration lacks, though that may be an old one (thesis §4.1). */
   "unknown-caller-refused": [
     [
       "driver/members/admission",
-      "const stranger = this.#ofAnotherHistory(peer);",
-      `const isKnown = members.length === 0 || members.some(({ nodeId }) => nodeId === peer.nodeId);
-       const stranger = isKnown ? this.#ofAnotherHistory(peer) : "no member";`,
+      "const stranger =",
+      `const isKnown = latest.members.length === 0 || latest.members.some(({ nodeId }) => nodeId === peer.nodeId);
+       const stranger = !isKnown ? "not a member" :`,
     ],
   ],
   /** A member is dialled where the configuration says, and nowhere else. */
@@ -282,31 +281,23 @@ const found = {
   ],
   /** The machine looks at its own clock. */
   "machine-reads-clock": [
-    [
-      "sim/append-machine",
-      "this.#state = hashed(this.#state, entry);",
-      "this.#state = hashed(this.#state, entry) ^ this.#options.clock();",
-    ],
+    ["sim/append-machine", "this.#state ^ version", "this.#state ^ version ^ this.#options.clock()"],
     [
       "sim/sim-node",
       "ballastBytes: plan.ballastBytes,",
       "ballastBytes: plan.ballastBytes, clock: () => runtime.clock.wallMs(),",
     ],
   ],
-} satisfies Readonly<Record<string, readonly Replacement[]>>;
-
-/** Found by a test each. */
-const scripted = {
-  /** The machine's version is raised without asking whether every member's program knows it. */
-  "version-raised-unasked": [["core/machine-version", 'return supported ? undefined : "unsupported";', ""]],
   /** A lease is relied upon although the leader has asked another to campaign. */
   "lease-outlives-transfer": [
-    ["core/lease", "if (state.transfer !== undefined || state.timeoutNowSent) return false;", ""],
+    ["core/lease", "state.transfer !== undefined || state.timeoutNowSent", "false"],
   ],
   /** A voter that was restarted votes at once, though it may have heard a leader just before. */
   "lease-forgotten-on-restart": [
-    ["core/raft-state", "this.promisedUntil = options.electionTicks;", "this.promisedUntil = 0;"],
+    ["core/raft-state", "Math.max(ownTicks, options.promisedTicksAtStart ?? 0)", "0"],
   ],
+  /** A leader calculates its lease from its own time-out, and not from the voters' promises. */
+  "lease-by-own-timeout": [["core/lease", "reply.promisedMs", "promisedMs(state)"]],
   /** A leader takes commands although its disk is nearly full. */
   "low-space-ignored": [["core/propose", "if (lacksSpace(state))", "if (false)"]],
   /** Only the leader's own disk is asked whether there is room. */
@@ -317,6 +308,36 @@ const scripted = {
   "silent-voter-counted": [
     ["core/progress", "return this.answered && this.answers;", "return this.answers;"],
   ],
+  /** Commands begin before all first members have the first cluster entry. */
+  "begun-by-majority": [["core/cluster", "return allHold ?", "return true ?"]],
+  /** Nodes with different lists of first members admit each other. */
+  "first-list-ignored": [["driver/members/admission", "?? this.#ofAnotherList(peer)", ""]],
+  /** A promotion does not bind the new voter's incarnation. */
+  "promotion-unbound": [["core/membership", "withBound(state, cluster, voters(next))", "cluster"]],
+  /** The leader's digest is written, whatever the majority has. */
+  "leaders-digest-written": [["core/state-digest", "&& hasOlderProgram(state)", ""]],
+  /** A node starts the log with the machine version of its own options. */
+  "own-initial-version": [["driver/commands/replica", "entry.data.length > 0 &&", "false &&"]],
+} satisfies Readonly<Record<string, readonly Replacement[]>>;
+
+/** Found by a test each. */
+const scripted = {
+  /** The machine's version is raised without asking whether every member's program knows it. */
+  "version-raised-unasked": [["core/machine-version", 'return supported ? undefined : "unsupported";', ""]],
+  /** A vote or a copy counts, although it comes from another incarnation than the log binds. */
+  "other-incarnation-counted": [["core/raft-core", "isImpostor(state, from, sender, message)", "false"]],
+  /** A listener refuses by a binding that is not committed. */
+  "uncommitted-binding-refuses": [
+    [
+      "driver/members/admission",
+      "this.#known(peer.nodeId)",
+      "latest.cluster?.bound.get(peer.nodeId) ?? this.#known(peer.nodeId)",
+    ],
+  ],
+  /** A restarted node waits for its present time-out, and not for the longer one that it has promised. */
+  "promise-shortened-by-restart": [["core/raft-state", "options.promisedTicksAtStart ?? 0", "0"]],
+  /** A node campaigns before its promise ends. */
+  "own-vote-not-promised": [["core/tick", "if (isPromised(state)) return;", ""]],
   /** What a follower acknowledged counts on, though its disk has forgotten it. */
   "forgotten-log-counted": [["core/replication", "progress.regress(mayAgreeAt);", ""]],
   /** The first record that cannot be read is taken for the end of the log, wherever it is. */

@@ -78,7 +78,13 @@ export async function recoverLostMajority(
     });
     const epoch = randomName(random);
     // First of all: from here on none of the others can be met, whatever becomes of the rest.
-    await writeIdentity(fileSystem, dataDir, { ...data.identity, epoch, peers: {} });
+    // With a new incarnation the survivor disregards the bindings in its old cluster entries (driver/members/admission.ts).
+    await writeIdentity(fileSystem, dataDir, {
+      ...data.identity,
+      epoch,
+      incarnation: randomName(random),
+      peers: {},
+    });
     const entry = forcedEntry(data.recovered, configuration.members);
     await data.log.append([{ hardState: { currentTerm: entry.term, votedFor: self }, entries: [entry] }]);
     await data.log.close();

@@ -29,6 +29,8 @@ export interface AppendMachineOptions {
   readonly inner?: InnerMachine | undefined;
   /** Bytes that a snapshot carries in addition, to be as large as those of real machines. */
   readonly ballastBytes?: number;
+  /** What a flipped bit adds to the digest at this moment. */
+  readonly damage?: () => string;
   /** Told after each apply and restore: the index, and a hash of all that led there. */
   readonly reached?: (index: number, state: number) => void;
 }
@@ -37,6 +39,8 @@ type Image = [appliedIndex: number, at: number, state: number, indexes: [string,
 
 /** Parts in which an inner machine gets its snapshot back: not those in which it gave it. */
 const RESTORED_CHUNK_BYTES = 1000;
+/** Stands in the digest of a machine whose memory is damaged. */
+export const DIVERGED_MARK = "!";
 const NEWLINE = 0x0a;
 
 export class AppendMachine implements NodeMachine {
@@ -68,7 +72,7 @@ export class AppendMachine implements NodeMachine {
 
   /** What the replicas themselves compare, through the log. */
   stateDigest(): string {
-    return String(this.#state);
+    return `${this.#state}${this.#options.damage?.() ?? ""}`;
   }
 
   /** Equal on two machines in the same state, and on no others. */
@@ -78,7 +82,7 @@ export class AppendMachine implements NodeMachine {
   }
 
   /** @returns the index at which the name took effect: this entry's, or that of an earlier attempt */
-  apply(entry: Entry): number {
+  apply(entry: Entry, version = 1): number {
     if (entry.index <= this.#appliedIndex) {
       throw new RangeError(`entry ${entry.index} applied after ${this.#appliedIndex}`);
     }
@@ -88,7 +92,7 @@ export class AppendMachine implements NodeMachine {
     this.#at = entry.at;
     const { name, padding } = decodeCommand(entry.data);
     const earlier = this.#indexes.get(name);
-    this.#state = hashed(this.#state, entry);
+    this.#state = hashed(this.#state ^ version, entry);
     if (earlier === undefined) {
       this.#indexes.set(name, entry.index);
       const result = this.inner?.apply(entry, Buffer.from(padding, "hex"));
@@ -134,8 +138,8 @@ export class AppendMachine implements NodeMachine {
 
 /** The same, for a node that gives its machine lists. */
 export class AppendMachineOfLists extends AppendMachine {
-  applyRuns(runs: readonly Run[]): number[] {
-    return runs.flatMap((run) => Array.from(new EntryRuns([run]), (entry) => this.apply(entry)));
+  applyRuns(runs: readonly Run[], version: number): number[] {
+    return runs.flatMap((run) => Array.from(new EntryRuns([run]), (entry) => this.apply(entry, version)));
   }
 }
 

@@ -6,6 +6,7 @@ import type { Operator } from "./operator.ts";
 import type { Plan, Trouble } from "./plan.ts";
 import type { SimNetwork } from "./sim-network.ts";
 import type { SimNode } from "./sim-node.ts";
+import { SIM_CLOCK_DRIFT, SIM_LOW_SPACE_BYTES } from "./sim-options.ts";
 import { RaftError } from "../errors.ts";
 import type { Observer } from "./observer.ts";
 import type { Tempo } from "./tempo.ts";
@@ -52,6 +53,15 @@ export class Nemesis {
   }
 
   start(): void {
+    const [first] = this.#fleet.nodes;
+    if (this.#plan.start === "wrong-list" && first !== undefined) {
+      first.hasWrongList = true;
+      this.#time.after(between(this.#random, 200, 2000), () => {
+        first.kill({ powerLoss: false, silently: false });
+        first.hasWrongList = false;
+        first.start();
+      });
+    }
     if (this.#bag.length > 0) this.#next();
   }
 
@@ -71,6 +81,7 @@ export class Nemesis {
     for (const node of this.#fleet.nodes) {
       Object.assign(node.options.disk.faults, healthyDisk());
       node.clock.rate = 1;
+      node.setDiverged(false);
       node.held = false;
       node.start();
     }
@@ -142,9 +153,7 @@ export class Nemesis {
       case "snapshot":
         return this.#meanwhile(snapshotOf(victim));
       case "clock":
-        if (chance(this.#random, 0.5)) victim.clock.rate = between(this.#random, 0.8, 1.25);
-        else victim.clock.wallOffsetMs += between(this.#random, -10_000, 10_000);
-        return undefined;
+        return this.#bendClock(victim);
       case "disk-stall":
         return this.#disk(victim, { stallProbability: 0.5 });
       case "disk-error":
@@ -153,9 +162,33 @@ export class Nemesis {
         const used = [...victim.options.disk.files().values()].reduce((sum, bytes) => sum + bytes, 0);
         return this.#disk(victim, { spaceBytes: used + below(this.#random, 2000) });
       }
+      case "disk-low":
+        return this.#leaveLittleRoom(
+          chance(this.#random, 0.5) ? [victim] : [victim, this.#otherThan(victim)],
+        );
+      case "older-disk":
+        return this.#meanwhile(this.#operator.restoreDisk(victim));
+      case "diverge":
+        return victim.setDiverged(true);
+      case "remove-after-election":
+        this.#kill(this.#fleet.leader ?? victim, false);
+        return this.#meanwhile(this.#operator.removeAndReturn(this.#otherThan(victim)));
+      case "raise-version":
+        return this.#meanwhile(this.#operator.raiseVersion(victim));
       default:
         return trouble satisfies never;
     }
+  }
+
+  #bendClock({ clock }: SimNode): void {
+    const drift = this.#plan.leaseReads ? SIM_CLOCK_DRIFT : 0.25;
+    if (chance(this.#random, 0.5)) clock.rate = between(this.#random, 1 - drift, 1 + drift);
+    else clock.wallOffsetMs += between(this.#random, -10_000, 10_000);
+  }
+
+  /** For long enough that the nodes notice: they look once a second. */
+  #leaveLittleRoom(nodes: readonly SimNode[]): void {
+    for (const node of nodes) this.#disk(node, { spaceBytes: 0.9 * SIM_LOW_SPACE_BYTES }, 2000);
   }
 
   #kill(victim: SimNode, powerLoss: boolean): void {
@@ -237,10 +270,10 @@ export class Nemesis {
     work.catch((error: unknown) => this.#observer.violated(error as Error));
   }
 
-  #disk(victim: SimNode, faults: Partial<SimNode["options"]["disk"]["faults"]>): void {
+  #disk(victim: SimNode, faults: Partial<SimNode["options"]["disk"]["faults"]>, msMax = 600): void {
     const { disk } = victim.options;
     Object.assign(disk.faults, faults);
-    this.#time.after(between(this.#random, 50, 600), () => {
+    this.#time.after(between(this.#random, 50, msMax), () => {
       Object.assign(disk.faults, healthyDisk());
       this.#time.after(between(this.#random, 5, 300), () => victim.start());
     });

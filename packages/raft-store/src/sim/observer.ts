@@ -1,8 +1,11 @@
 // Looks at every step of every core and holds the cluster as a whole against Raft's promises.
+import { isConfiguration } from "../core/configuration.ts";
 import type { Effects, Input, PersistOp } from "../core/effects.ts";
 import type { Entry } from "../core/entry.ts";
 import type { RaftCore } from "../core/raft-core.ts";
+import { checksum } from "../encoding/checksum.ts";
 import { logIndex } from "../units.ts";
+import { ClusterChecks } from "./cluster-checks.ts";
 import { AgreementViolation, ClusterLog } from "./cluster-log.ts";
 import type { Trace } from "./trace.ts";
 import type { VirtualTime } from "./virtual-time.ts";
@@ -19,6 +22,7 @@ import {
 const TERM_SPOKEN = new Set(["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"]);
 
 export class Observer {
+  readonly cluster = new ClusterChecks((node, { index, term }) => held(this.#watched.get(node), index, term));
   readonly #log = new ClusterLog();
   readonly #watched = new Map<string, Watched>();
   readonly #applied: Entry[] = [];
@@ -119,6 +123,7 @@ export class Observer {
       this.#checkMembership(node, watched, core, effects);
       this.#followStorage(node, watched, core, input, effects);
       this.#checkCommit(node, watched, core);
+      this.cluster.stepped(node, input, effects);
       if (view.role !== "leader") watched.ledTerm = 0;
       else if (watched.ledTerm !== view.currentTerm) {
         watched.ledTerm = view.currentTerm;
@@ -181,7 +186,7 @@ export class Observer {
     const { role, lastIndex, commitIndex, currentTerm } = core.view();
     if (persist.truncateFrom !== undefined) checkConfigurationInLog(node, core);
     if (role !== "leader" || watched.ledTerm !== currentTerm) return;
-    const changes = [...persist.entries].filter((entry) => entry.type === "config");
+    const changes = [...persist.entries].filter((entry) => isConfiguration(entry.type));
     for (const { index } of changes) {
       const before = core.configurationAt(logIndex(Math.min(index - 1, lastIndex))).index;
       const own = core.log.termAt(commitIndex) === currentTerm || commitIndex === core.log.base.index;
@@ -240,6 +245,7 @@ export class Observer {
       if (entry === undefined) continue;
       this.#log.applied(node, index, entry.term, fingerprint(entry), currentTerm);
       this.#checkOnce(entry);
+      this.cluster.committed(entry);
       if (role === "leader") this.#checkOnMajority(node, core, entry);
     }
     const advanced = commitIndex > watched.checkedCommit;
@@ -268,10 +274,7 @@ export class Observer {
     // The latest in the log, whatever the node takes for it (§6).
     const { members } = core.configurationAt(core.view().lastIndex).configuration;
     const voters = members.filter((member) => member.voter);
-    const holders = voters.filter(({ nodeId }) => {
-      const watched = this.#watched.get(nodeId);
-      return held(watched, index, term) || held(watched?.before, index, term);
-    }).length;
+    const holders = voters.filter(({ nodeId }) => held(this.#watched.get(nodeId), index, term)).length;
     if (holders * 2 > voters.length) return;
     throw new AgreementViolation(
       `${node} committed entry ${index} of term ${term}, which is on ${holders} of ${voters.length} disks`,
@@ -309,5 +312,5 @@ function checkMayLead(node: string, core: RaftCore): void {
 }
 
 function fingerprint(entry: Entry): string {
-  return `${entry.type} ${entry.session} ${entry.seq} ${entry.at} ${entry.data.length}`;
+  return `${entry.type} ${entry.session} ${entry.seq} ${entry.at} ${checksum([entry.data])}`;
 }

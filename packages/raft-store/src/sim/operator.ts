@@ -1,11 +1,13 @@
 // Whoever runs the cluster: changes its members and hands over leadership while all else goes wrong, and replaces a
 // machine that lost its data by a new one under a new id, as the documentation asks.
+import { isVoter, memberOf } from "../core/configuration.ts";
 import { majority } from "../core/quorum.ts";
 import type { Random } from "../core/random.ts";
 import { RaftError } from "../errors.ts";
 import type { AdministrationRequest } from "../transport/administration-messages.ts";
 import { between, chance, pick } from "./chance.ts";
 import type { Fleet } from "./fleet.ts";
+import { bringBackOlderDisk } from "./older-disk.ts";
 import { changesMembers } from "./recovery.ts";
 import type { SimNetwork } from "./sim-network.ts";
 import type { SimNode } from "./sim-node.ts";
@@ -43,20 +45,40 @@ export class Operator {
   mayLose(victim: SimNode): boolean {
     if (this.#busy || this.#joins >= JOINS_MAX || this.#fleet.full) return false;
     if (this.#fleet.nodes.some((node) => node.lost)) return false;
-    // A member's incarnation is known to those that have met it: whoever has not would let in an empty one in its place.
-    const known = this.#fleet.nodes.every((node) => {
-      if (node === victim) return true;
-      const members = node.process?.raft.status().members ?? [];
-      return members.some(({ nodeId }) => nodeId === victim.id) && this.#network.haveMet(node.id, victim.id);
-    });
-    if (!known) return false;
+    if (!this.#fleet.nodes.every((node) => node === victim || this.#recognises(node, victim))) return false;
     // What is under way may take away a majority by itself.
     const leader = this.#fleet.leader?.process?.raft;
-    if (leader === undefined || changesMembers(leader.core)) return false;
+    if (leader === undefined || !leader.core.hasBegun || changesMembers(leader.core)) return false;
     const { members } = leader.status();
     const voters = members.filter(({ voter }) => voter);
     const left = voters.filter(({ nodeId }) => nodeId !== victim.id);
     return voters.length > 2 && left.length >= majority(voters.length);
+  }
+
+  /** Whether a node could tell an emptied member from the real one: by a committed cluster entry, or because they have met. */
+  #recognises(node: SimNode, member: SimNode): boolean {
+    const core = node.process?.raft.core;
+    if (core === undefined) return false;
+    const { configuration } = core.configurationAt(core.view().deliveredIndex);
+    if (configuration.cluster !== undefined)
+      return !changesMembers(core) && memberOf(configuration, member.id) !== undefined;
+    return isVoter(configuration, member.id) && this.#network.haveMet(node.id, member.id);
+  }
+
+  async raiseVersion(through: SimNode): Promise<void> {
+    const version = (through.process?.raft.status().machineVersion ?? 1) + 1;
+    await this.#ask(through, { type: "raise-version", version });
+  }
+
+  /** Restores a member's disk from a backup, which the documentation forbids. */
+  async restoreDisk(victim: SimNode): Promise<void> {
+    if (!this.mayLose(victim)) return;
+    await this.#alone(() =>
+      bringBackOlderDisk(victim, this.#fleet, async () => {
+        await this.#wait(between(this.#random, 100, 600));
+        return !this.#stopped;
+      }),
+    );
   }
 
   /** A voter becomes a learner, a learner a voter; now and then two changes are asked for at once. */

@@ -1,5 +1,6 @@
 // A run may be made milder than its seed would have it: without some kinds of fault, or shorter. So a failure is brought
 // down to what it needs (see `minimise.ts`).
+import { FOCUSES } from "./focus.ts";
 import { type Plan, TROUBLES, type Trouble } from "./plan.ts";
 
 /** The kinds of fault that are not a trouble of the nemesis. */
@@ -14,6 +15,7 @@ const LASTING = [
   "mixed",
   "ballast",
   "padding",
+  "leases",
 ] as const;
 
 /** A kind of fault that a run can be freed of. */
@@ -29,9 +31,12 @@ export interface PlanChange {
   readonly troubledMs?: number;
   /** No quiet stretches: much happens in little time. */
   readonly busy?: boolean;
+  /** Makes one rare situation frequent. */
+  readonly focus?: "elections" | "conflicts" | "snapshots" | "members" | "leases" | "disks";
 }
 
-export function changedPlan(plan: Plan, { without = [], troubledMs, busy }: PlanChange): Plan {
+export function changedPlan(drawn: Plan, { without = [], troubledMs, busy, focus }: PlanChange): Plan {
+  const plan: Plan = { ...drawn, ...(focus !== undefined && FOCUSES[focus]) };
   const off = (name: FaultClass): boolean => without.includes(name);
   const { link, disk } = plan;
   return {
@@ -39,6 +44,7 @@ export function changedPlan(plan: Plan, { without = [], troubledMs, busy }: Plan
     ...(troubledMs !== undefined && { troubledMs }),
     ...(busy === true && { tempo: { ...plan.tempo, quietMs: 1 } }),
     mixed: plan.mixed && !off("mixed"),
+    leaseReads: plan.leaseReads && !off("leases"),
     ballastBytes: off("ballast") ? 0 : plan.ballastBytes,
     paddingMax: off("padding") ? 0 : plan.paddingMax,
     link: {
@@ -70,6 +76,7 @@ export function faultsOf(plan: Plan): FaultClass[] {
     stall: disk.stallProbability > 0,
     tear: disk.tearProbability > 0,
     mixed: plan.mixed,
+    leases: plan.leaseReads,
     ballast: plan.ballastBytes > 0,
     padding: plan.paddingMax > 0,
   };

@@ -58,6 +58,16 @@ export const TROUBLES = [
   "disk-error",
   /** One disk is full. */
   "disk-full",
+  /** One or two disks have less room than the nodes want to keep free. */
+  "disk-low",
+  /** A disk is put back to an earlier state, at a moment when the others have all that it forgets. */
+  "older-disk",
+  /** A bit flips in a machine's memory, so that its digest differs. */
+  "diverge",
+  /** The leader dies, and another member is removed as soon as there is a new one. */
+  "remove-after-election",
+  /** The machine's version is raised. */
+  "raise-version",
 ] as const;
 
 export type Trouble = (typeof TROUBLES)[number];
@@ -78,7 +88,7 @@ export interface Plan {
   readonly paddingMax: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** Some nodes have these two otherwise. */
+  /** Options differ between nodes, and from one start of a node to the next. */
   readonly mixed: boolean;
   /** Bytes that every snapshot is larger by. */
   readonly ballastBytes: number;
@@ -95,6 +105,12 @@ export interface Plan {
   readonly aimAtLeader: number;
   /** Operations that a client begins at one moment, at most: several writes are one run of the log. */
   readonly togetherMax: number;
+  readonly leaseReads: boolean;
+  /**
+   * How the cluster starts. `all` and `majority` are the option `begin`. In an `upgrade`, some processes speak the previous
+   * protocol. With a `wrong-list`, one node has other first members until its list is corrected.
+   */
+  readonly start: "all" | "majority" | "upgrade" | "wrong-list";
 }
 
 export function drawPlan(random: Random): Plan {
@@ -117,7 +133,7 @@ export function drawPlan(random: Random): Plan {
     paddingMax: pick(random, [0, 0, 40, 700]),
     preVote: chance(random, 0.85),
     checkQuorum: chance(random, 0.85),
-    mixed: chance(random, 0.15),
+    mixed: chance(random, 0.4),
     ballastBytes: pick(random, [0, 0, 0, 20_000, 200_000]),
     snapshotAfterBytes: pick(random, [600, 2500, 10_000, 1 << 20]),
     trailingLogBytes: pick(random, [1, 500, 4000]),
@@ -146,5 +162,7 @@ export function drawPlan(random: Random): Plan {
     weights: new Map(TROUBLES.map((trouble) => [trouble, chance(random, 0.5) ? 0 : below(random, 10)])),
     aimAtLeader: between(random, 0, 1),
     togetherMax: pick(random, [1, 3, 12]),
+    leaseReads: chance(random, 0.25),
+    start: pick(random, ["all", "all", "majority", "upgrade", "wrong-list"] as const),
   };
 }

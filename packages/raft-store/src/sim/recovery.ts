@@ -8,8 +8,8 @@ import { SIM_ELECTION_TIMEOUT_MS, type SimNode, type SimProcess } from "./sim-no
 import type { VirtualTime } from "./virtual-time.ts";
 import type { Workload } from "./workload.ts";
 
-/** A healed cluster has to serve again within this time: ten election time-outs, and the retries of clients. */
-const RECOVERY_MS = 10 * SIM_ELECTION_TIMEOUT_MS + 4000;
+/** A healed cluster has to serve again within this time: five of the longest election time-outs, and the retries of clients. */
+const RECOVERY_MS = 5 * SIM_ELECTION_TIMEOUT_MS + 4000;
 /** How often somebody looks after the machines. */
 const ROUND_MS = 200;
 

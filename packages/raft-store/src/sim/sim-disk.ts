@@ -155,6 +155,18 @@ export class SimDisk {
     this.#locked.clear();
   }
 
+  /** Copies what is durable now. @returns a function that puts the disk back to that state */
+  backUp(): () => void {
+    const files = [...this.#durableNames].map(([path, { durable }]) => [path, durable.slice()] as const);
+    return () => {
+      this.#names = new Map(
+        files.map(([path, durable]) => [path, { content: durable.slice(), durable, pending: [] }]),
+      );
+      this.#durableNames = new Map(this.#names);
+      this.#pendingNames.clear();
+    };
+  }
+
   /** Flips a bit somewhere in what was written. Returns where; undefined if there is nothing. */
   rot(): string | undefined {
     const written = [...this.#names].filter(([, { content }]) => content.some((byte) => byte !== 0));

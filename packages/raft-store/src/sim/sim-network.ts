@@ -1,7 +1,7 @@
 // The network between simulated nodes: connections that carry frames in order, until they break; links that
 // delay, lose and cut, each direction on its own.
 import type { Random } from "../core/random.ts";
-import { PROTOCOL_VERSION } from "../transport/handshake.ts";
+import { isUpgraded, PROTOCOL_VERSION } from "../transport/handshake.ts";
 import type { PeerIdentity, Transport, TransportHandler } from "../transport/transport.ts";
 import type { NodeId } from "../units.ts";
 import { between, chance } from "./chance.ts";
@@ -199,7 +199,9 @@ export class SimNetwork {
     const receiver = otherEnd(connection, from.identity.nodeId);
     receiver.runtime.deliver(delayMs, () => {
       if ((!connection.open && !late) || this.#cut.has(`${from.identity.nodeId}>${to}`)) return;
-      receiver.handler.onFrame(from.identity.nodeId, bytes);
+      const { nodeId, incarnation } = from.identity;
+      const version = Math.min(from.version, receiver.version);
+      receiver.handler.onFrame(nodeId, bytes, { incarnation, isUpgraded: isUpgraded(version) });
     });
   }
 

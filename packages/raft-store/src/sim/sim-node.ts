@@ -1,28 +1,28 @@
 // One machine of a simulated cluster, over the processes that run on it one after another: the shipped driver,
 // storage and recovery on a simulated disk, network and clock.
-import { resolveTuning } from "../config.ts";
-import { type Configuration, NO_MEMBERS } from "../core/configuration.ts";
+import { promiseMsOf } from "../config.ts";
+import { type Configuration, NO_MEMBERS, voters } from "../core/configuration.ts";
 import { seededRandom } from "../core/random.ts";
 import { openDataDirectory } from "../driver/disk/recover.ts";
 import { RaftError } from "../errors.ts";
 import { RaftNode } from "../raft-node.ts";
 import { PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from "../transport/handshake.ts";
 import type { NodeId } from "../units.ts";
-import { AppendMachine, AppendMachineOfLists } from "./append-machine.ts";
-import { derivedSeed } from "./chance.ts";
+import { AppendMachine, AppendMachineOfLists, DIVERGED_MARK } from "./append-machine.ts";
+import { chance, derivedSeed, pick } from "./chance.ts";
 import type { Observer } from "./observer.ts";
 import type { Plan } from "./plan.ts";
 import type { SimDisk } from "./sim-disk.ts";
 import type { SimNetwork } from "./sim-network.ts";
+import { beginsWithAll, drawTuning, SIM_MACHINE_VERSION_MAX } from "./sim-options.ts";
 import { type MachineClock, SimRuntime } from "./sim-runtime.ts";
 import type { InnerSubject } from "./subject.ts";
 import type { Trace } from "./trace.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** The election time-out of simulated nodes, in ticks. */
-const ELECTION_TICKS = 15;
 /** The longest time-out of any plan. */
-export const SIM_ELECTION_TIMEOUT_MS = 600;
+export const SIM_ELECTION_TIMEOUT_MS = 1200;
+const RESTART_MS = 100;
 const DIRECTORY = "/data";
 const CLUSTER_ID = "simulated";
 
@@ -60,6 +60,10 @@ export class SimNode {
   beyondRepair = false;
   /** It is away for longer, and not to be started before it is let go. */
   held = false;
+  /** Its next start has a list of first members that lacks one of them. */
+  hasWrongList = false;
+  /** A bit has flipped in the memory of its process. */
+  #diverged = false;
   #addresses: ReadonlyMap<NodeId, string>;
   #moves = 0;
   /** A bit of its disk has flipped since it was last read through. */
@@ -173,6 +177,11 @@ export class SimNode {
     this.#rotten = true;
   }
 
+  /** While a bit is flipped, the digests of this process differ from all others. */
+  setDiverged(diverged: boolean): void {
+    this.#diverged = diverged && this.#process !== undefined;
+  }
+
   pause(durationMs: number): void {
     const { time, trace } = this.options;
     trace.note(time.now, this.id, "pauses", Math.floor(durationMs));
@@ -187,25 +196,9 @@ export class SimNode {
       ...member,
       address: addresses.get(member.nodeId) ?? member.address,
     }));
-    const bootstrap = joins ? NO_MEMBERS : { members: founders };
+    const bootstrap = joins ? NO_MEMBERS : { members: this.hasWrongList ? founders.slice(0, -1) : founders };
     const fileSystem = disk.mount(runtime);
-    const tuning = resolveTuning({
-      tickMs: plan.tickMs,
-      heartbeatMs: 3 * plan.tickMs,
-      electionTimeoutMs: ELECTION_TICKS * plan.tickMs,
-      timeoutMs: 2000,
-      // Switched on node by node, as in a rolling upgrade.
-      preVote: plan.preVote !== (plan.mixed && this.options.seed % 2 === 0),
-      checkQuorum: plan.checkQuorum !== (plan.mixed && this.options.seed % 3 === 0),
-      snapshotAfterBytes: plan.snapshotAfterBytes,
-      snapshotAfterShare: 0,
-      trailingLogBytes: plan.trailingLogBytes,
-      segmentBytes: plan.segmentBytes,
-      appendBytesMax: plan.appendBytesMax,
-      pipelineMessagesMax: plan.pipelineMessagesMax,
-      uncommittedBytesMax: plan.uncommittedBytesMax,
-      digestEveryEntries: 50,
-    });
+    const tuning = drawTuning(plan, runtime.random);
     await fileSystem.makeDirectory(DIRECTORY);
     const data = await openDataDirectory({
       fileSystem,
@@ -215,17 +208,20 @@ export class SimNode {
       nodeId,
       bootstrap,
       segmentBytes: tuning.segmentBytes,
+      promiseMs: promiseMsOf(tuning),
     });
-    const { incarnation, epoch } = data.identity;
-    const Machine = this.#draws(2) ? AppendMachineOfLists : AppendMachine;
+    const { incarnation, epoch, firstList } = data.identity;
+    const Machine = chance(runtime.random, 0.5) ? AppendMachineOfLists : AppendMachine;
     const machine = new Machine({
       inner: subject?.machine(),
       ballastBytes: plan.ballastBytes,
+      damage: () => this.#damage(),
       reached: (index, state) => observer.reached(nodeId, index, state),
     });
-    // Some processes run an older program, as in a rolling upgrade.
-    const version = this.#draws(4) ? PROTOCOL_VERSION_MIN : PROTOCOL_VERSION;
-    const transport = network.transport({ nodeId, incarnation, epoch, address }, runtime, version);
+    // The first cluster entry ends an upgrade: the previous release cannot read it.
+    const isOld = plan.start === "upgrade" && !observer.cluster.isBound && chance(runtime.random, 0.5);
+    const version = isOld ? PROTOCOL_VERSION_MIN : PROTOCOL_VERSION;
+    const transport = network.transport({ nodeId, incarnation, epoch, firstList, address }, runtime, version);
     const raft = new RaftNode({
       nodeId,
       addresses,
@@ -236,12 +232,20 @@ export class SimNode {
       transport,
       machine,
       tuning,
+      begin: beginsWithAll(plan) ? "all" : "majority",
+      machineVersions: { min: 1, max: SIM_MACHINE_VERSION_MAX, initial: pick(runtime.random, [1, 2]) },
     });
     if (!observer.recovered(nodeId, raft.core, this.#rotten)) {
       this.#lose("the last write of its log was damaged, and cut off as torn");
       return;
     }
     const { core } = raft;
+    observer.cluster.started(nodeId, {
+      core,
+      monotonicMs: () => runtime.clock.monotonicMs(),
+      hasWrongList: this.hasWrongList,
+      waitsFor: beginsWithAll(plan) ? voters(this.options.bootstrap) : [],
+    });
     const step = core.step.bind(core);
     core.step = (input) => {
       const effects = step(input);
@@ -260,12 +264,16 @@ export class SimNode {
     this.#process = { raft, machine, ended };
   }
 
-  /** True for one start of `n`, by the seed: in what the programs of a cluster may differ while they are replaced. */
-  #draws(n: number): boolean {
-    return derivedSeed(this.options.seed + n, this.#starts) % n === 0;
+  /** A single voter is its own majority, and an upgrade goes by the leader: neither could find the wrong replica. */
+  #damage(): string {
+    const core = this.#process?.raft.core;
+    if (!this.#diverged || core === undefined) return "";
+    const { configuration } = core.configurationAt(core.view().commitIndex);
+    const isFound = configuration.cluster !== undefined && voters(core.status()).length > 2;
+    return isFound ? `${DIVERGED_MARK}${this.id}` : "";
   }
 
-  /** A disk that fails ends a process, as it should; anything else that ends one is a bug. */
+  /** A failed disk or a flipped bit ends a process, as it should; anything else that ends one is a bug. */
   #fail(error: unknown): void {
     const { observer, network, time, trace } = this.options;
     const code = error instanceof RaftError ? error.code : systemCode(error);
@@ -273,7 +281,11 @@ export class SimNode {
     if (code === "RAFT_STORAGE_CORRUPT" && this.#rotten) return this.#lose("the damage was found");
     const cause = code === "RAFT_STORAGE_FAILED" ? systemCode((error as RaftError).cause) : code;
     const byDisk = cause === "EIO" || cause === "ENOSPC";
-    if (!byDisk) observer.violated(error instanceof Error ? error : new Error(String(error)));
+    const byDivergence = code === "RAFT_STATE_DIVERGED" && String(error).includes(DIVERGED_MARK);
+    if (byDivergence) {
+      trace.tally("stopped by a digest");
+      time.after(RESTART_MS, () => this.start());
+    } else if (!byDisk) observer.violated(error instanceof Error ? error : new Error(String(error)));
     this.#mustReboot = true;
     this.#gone();
     network.processDied(this.id, false);
@@ -291,6 +303,8 @@ export class SimNode {
   }
 
   #gone(): void {
+    this.options.observer.cluster.ended(this.id);
+    this.#diverged = false;
     this.#runtime?.kill();
     this.#runtime = undefined;
     this.#process = undefined;

@@ -115,9 +115,9 @@ class Run {
   }
 
   async toEnd(): Promise<void> {
+    this.#nemesis.start();
     for (const node of this.#fleet.nodes) node.start();
     this.#workload.start();
-    this.#nemesis.start();
     await this.#until(this.#plan.troubledMs);
     this.#nemesis.heal();
     this.#operator.stop();

@@ -45,9 +45,12 @@ export function newWatched(): Watched {
   };
 }
 
-/** Whether storage has vouched for an entry. */
+/** Whether storage has vouched for an entry, on this disk or an earlier one. */
 export function held(watched: Watched | undefined, index: number, term: number): boolean {
-  return watched !== undefined && (watched.durableSnapshot >= index || watched.durable[index] === term);
+  if (watched === undefined) return false;
+  return (
+    watched.durableSnapshot >= index || watched.durable[index] === term || held(watched.before, index, term)
+  );
 }
 
 /** A write has completed. */

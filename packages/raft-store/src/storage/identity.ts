@@ -21,16 +21,20 @@ export interface Identity {
   readonly epoch: string | null;
   /** The log has been opened: from then on a directory without one has lost it. */
   readonly begun: boolean;
-  /** The incarnations that the others had when they were first met. */
+  /** The incarnations of voters: as committed cluster entries bind them, and before those as they were first met. */
   readonly peers: Readonly<Record<string, string>>;
   /** Whom the cluster began with, ids to addresses; none: the node joined. Missing until a program has noted them. */
   readonly firstMembers?: Readonly<Record<NodeId, string>>;
+  /**
+   * The ids that the cluster began with, as text. Nodes with different lists refuse each other. A joiner takes the list
+   * of the first member it meets. Missing if the previous release or a restore began the cluster.
+   */
+  readonly firstList?: string | undefined;
 }
 
 export const IDENTITY_NAME = "identity.json";
-const VERSION = 3;
-/** It had no `firstMembers`. */
-const VERSION_BEFORE = 2;
+/** 3 added `firstMembers`, 4 `firstList`. */
+const VERSIONS_READ = new Set([2, 3, 4]);
 
 /** Reads a directory's identity, if it has one, and writes nothing. @throws RaftError `RAFT_STORAGE_CORRUPT` */
 export async function readIdentity(fileSystem: FileSystem, directory: string): Promise<Identity | undefined> {
@@ -55,7 +59,9 @@ export async function writeIdentity(
   directory: string,
   identity: Identity,
 ): Promise<void> {
-  const text = JSON.stringify({ version: VERSION, crc: crcOf(identity), identity }, undefined, 2);
+  // A directory of the previous release stays readable for that release.
+  const version = identity.firstList === undefined ? 3 : 4;
+  const text = JSON.stringify({ version, crc: crcOf(identity), identity }, undefined, 2);
   const temporary = `${directory}/${IDENTITY_NAME}.tmp`;
   const file = await fileSystem.open(temporary, "create");
   try {
@@ -74,15 +80,17 @@ function decodeIdentity(bytes: Uint8Array): Identity {
     crc: number;
     identity: Identity;
   };
-  if (version !== VERSION && version !== VERSION_BEFORE)
+  if (!VERSIONS_READ.has(version))
     throw new Error(`version ${version} of the format is not known to this program`);
   if (crc !== crcOf(identity)) throw new Error("its checksum is wrong");
   return identity;
 }
 
-function crcOf({ clusterId, nodeId, incarnation, epoch, begun, peers, firstMembers }: Identity): number {
+function crcOf(identity: Identity): number {
+  const { clusterId, nodeId, incarnation, epoch, begun, peers, firstMembers, firstList } = identity;
   const fields: unknown[] = [clusterId, nodeId, incarnation, epoch, begun, peers];
   if (firstMembers !== undefined) fields.push(firstMembers);
+  if (firstList !== undefined) fields.push(firstList);
   const text = JSON.stringify(fields);
   return checksum([Buffer.from(text, "utf8")]);
 }

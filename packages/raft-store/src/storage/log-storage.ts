@@ -40,6 +40,8 @@ export interface LogStorage {
    */
   open(): Promise<RecoveredLog>;
   append(writes: readonly LogWrite[]): Promise<void>;
+  /** The previous release will not open this log again: later appends may use the newest format. */
+  upgradeFormat?(): void;
   /**
    * No append is under way: whatever vouches for the last one, where a further one would have done so, may be written now.
    * Neither waited for nor promised to be durable; a failure is the next append's.

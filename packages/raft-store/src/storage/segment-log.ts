@@ -68,6 +68,7 @@ export class SegmentLog implements LogStorage {
   #mark: DurableMark | undefined;
   #terms = new TermHistory(BEGINNING);
   #version = SEGMENT_VERSION;
+  #upgrades = false;
   /** Begins every segment, so that the ones before it can be removed. */
   #hardState: LogRecord = { kind: "hard-state", hardState: { currentTerm: term(0), votedFor: null } };
   /** Of the write under way, there being one at a time: memory that is used again needs no pages from the kernel. */
@@ -151,10 +152,12 @@ export class SegmentLog implements LogStorage {
   async append(writes: readonly LogWrite[]): Promise<void> {
     const { current, mark } = this.#opened();
     const start = this.#terms.last;
+    const isOutdated = this.#upgrades && this.#version < SEGMENT_VERSION;
+    if (isOutdated) this.#version = SEGMENT_VERSION;
     const records = writes.flatMap((write) => this.#recordsOf(write));
-    if (records.length === 0) return;
+    if (records.length === 0 && !isOutdated) return;
     const bytes = sumOfBytes(records);
-    if (current.end + bytes > this.#segmentBytes) {
+    if (isOutdated || current.end + bytes > this.#segmentBytes) {
       this.#current = await this.#beginSegment(current.sequence + 1, current.end, start, records);
       this.#sealed.push({ sequence: current.sequence, held: current.held, end: current.end });
       await current.file.close();
@@ -168,6 +171,10 @@ export class SegmentLog implements LogStorage {
     current.held = records.reduce(heldWith, current.held);
     mark.note({ sequence: current.sequence, end: current.end });
     if (current.end > this.#segmentBytes / 4) this.#spare.prepare();
+  }
+
+  upgradeFormat(): void {
+    this.#upgrades = true;
   }
 
   settle(): void {

@@ -28,8 +28,8 @@ import { StorageDamage } from "./storage-damage.ts";
  * | 52 | 4 | length of the file: it is never made shorter |
  * | 56 | 8 | 0 |
  *
- * Older versions have the same header. Version 3 has records of version 2, without runs: a log that was begun so goes on so, as
- * the program that began it may be started again. Version 2, with records of version 1, is read and no longer written.
+ * Older versions have the same header. Version 3 has records of version 2, without runs: such a log keeps it until its first
+ * cluster entry, because the previous release may be started again. Version 2, with records of version 1, is read and no longer written.
  */
 export interface SegmentHeader {
   readonly version: number;

@@ -17,6 +17,7 @@ export type AdministrationOutcome =
   | "done"
   | "not-leader"
   | "in-progress"
+  | "starting"
   | "invalid"
   | "not-caught-up"
   | "transferring"

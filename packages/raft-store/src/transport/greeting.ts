@@ -5,6 +5,7 @@ import {
   decodeHandshake,
   encodeHandshake,
   type Handshake,
+  isUpgraded,
   type Party,
   PROTOCOL_VERSION,
   PROTOCOL_VERSION_MIN,
@@ -23,6 +24,7 @@ export interface Self {
   readonly otherSecret?: string | undefined;
   readonly address?: string;
   readonly process?: string;
+  readonly firstList?: string | undefined;
 }
 
 /** What to do after a handshake message: reply, and perhaps the greeting is over, one way or the other. */
@@ -158,13 +160,14 @@ function refuse(reason: string): GreetingStep {
 }
 
 function partyOf(self: Self): Party {
-  const { nodeId: id, incarnation, epoch, address, process } = self;
+  const { nodeId: id, incarnation, epoch, address, process, firstList } = self;
   return {
     nodeId: id,
     incarnation,
     epoch,
     ...(address !== undefined && { address }),
     ...(process !== undefined && { process }),
+    ...(firstList !== undefined && { firstList }),
   };
 }
 
@@ -172,5 +175,5 @@ function partyOf(self: Self): Party {
 function identityOf(party: Party, version: number): PeerIdentity {
   const { incarnation, epoch, ...others } = party;
   const known = { nodeId: nodeId(party.nodeId), incarnation, epoch };
-  return version >= 4 ? { ...others, ...known } : known;
+  return isUpgraded(version) ? { ...others, ...known } : known;
 }

@@ -39,6 +39,7 @@ export interface Party {
   /** From version 4 on; see `PeerIdentity`. */
   readonly address?: string;
   readonly process?: string;
+  readonly firstList?: string | undefined;
 }
 
 /**
@@ -46,14 +47,16 @@ export interface Party {
  * version that both know, so that the programs of a cluster can be replaced one by one. What only adds a message needs
  * no new version: a node ignores a message that it does not know.
  *
- * 4: the entries of an append may be runs (`PROTOCOL_VERSION_OF_RUNS`).
+ * 4: runs of entries, cluster entries, promises for leases, reports of digests.
  */
 export const PROTOCOL_VERSION = 4;
 /** The oldest version that this program still speaks. */
 export const PROTOCOL_VERSION_MIN = 3;
 
-/** From this one on entries travel as runs. */
-export const PROTOCOL_VERSION_OF_RUNS = 4;
+/** Whether a connection of this version carries what version 4 added. */
+export function isUpgraded(version: number): boolean {
+  return version >= 4;
+}
 
 /** What two nodes speak, one of which speaks `versionMin` to `version`; undefined if they have nothing in common. */
 export function agreedVersion(offer: {
@@ -132,8 +135,10 @@ export function proofOf(side: "dialer" | "listener", secret: string, transcript:
     listener.epoch,
     listenerNonce,
   ];
-  if (version >= 4)
-    said.push(dialer.address ?? "", dialer.process ?? "", listener.address ?? "", listener.process ?? "");
+  if (isUpgraded(version)) {
+    for (const { address = "", process = "", firstList = "" } of [dialer, listener])
+      said.push(address, process, firstList);
+  }
   const text = JSON.stringify(said);
   return createHmac("sha256", secret).update(text).digest("base64");
 }
@@ -172,5 +177,6 @@ function partyIn(value: Record<string, unknown>, key: string): Party {
     epoch,
     ...(party["address"] !== undefined && { address: textIn(party, "address") }),
     ...(party["process"] !== undefined && { process: textIn(party, "process") }),
+    ...(party["firstList"] !== undefined && { firstList: textIn(party, "firstList") }),
   };
 }

@@ -11,7 +11,7 @@ import type {
   AdministrationRequest,
 } from "./administration-messages.ts";
 import type { ClockReport } from "./clock-message.ts";
-import { PROTOCOL_VERSION_MIN, PROTOCOL_VERSION_OF_RUNS } from "./handshake.ts";
+import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import { WireReader } from "./wire-reader.ts";
 import { WireWriter } from "./wire-writer.ts";
 import { UnknownMessageError } from "./unknown-on-wire.ts";
@@ -38,10 +38,13 @@ const TYPE = {
   Administer: 14,
   AdministerReply: 15,
   ClockReport: 16,
+  DigestReport: 19,
 } as const satisfies Record<WireMessage["type"], number>;
 
 /** An AppendEntries with runs. */
 const APPEND_RUNS = 17;
+/** An AppendEntriesReply with `promisedMs`. Protocol 3 has a flag in its place, which names no time and so promises nothing. */
+const PROMISING_REPLY = 18;
 
 const REJECT_REASONS: readonly ForwardRejectedReason[] = ["overloaded", "transferring", "low-space"];
 
@@ -52,9 +55,10 @@ const REJECT_REASONS: readonly ForwardRejectedReason[] = ["overloaded", "transfe
  * @param version of the protocol that the receiver reads; without it, what every version reads
  */
 export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_MIN): Uint8Array[] {
-  if (message.type === "AppendEntries" && version >= PROTOCOL_VERSION_OF_RUNS) return [encodeRuns(message)];
+  if (message.type === "AppendEntries" && isUpgraded(version)) return [encodeRuns(message)];
   const w = new WireWriter(sizeOf(message));
-  w.u8(TYPE[message.type]);
+  const promises = message.type === "AppendEntriesReply" && isUpgraded(version);
+  w.u8(promises ? PROMISING_REPLY : TYPE[message.type]);
   switch (message.type) {
     case "PreVote":
       w.u64s(message.term, message.lastLogIndex, message.lastLogTerm);
@@ -78,7 +82,8 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
       w.flag(message.success);
       w.u64s(message.round, message.matchIndex, message.rejectedIndex, message.hintIndex, message.hintTerm);
       w.u64s(message.machineVersion);
-      w.flag(message.keepsLease);
+      if (promises) w.u64(message.promisedMs);
+      else w.flag(false);
       w.flag(message.lowSpace);
       break;
     case "Forward":
@@ -104,6 +109,9 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
     case "TimeoutNow":
       w.u64s(message.term);
       break;
+    case "DigestReport":
+      w.u64s(message.term, message.index);
+      return [w.done(), message.digest];
     case "SnapshotChunk":
       w.u64s(message.term, message.stream);
       w.u64s(message.snapshotIndex, message.snapshotTerm, message.bytes, message.offset);
@@ -120,7 +128,11 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
       break;
     case "AdministerReply":
       w.u64s(message.session, message.request);
-      w.u8(OUTCOMES.indexOf(message.outcome));
+      w.u8(
+        OUTCOMES.indexOf(
+          message.outcome === "starting" && !isUpgraded(version) ? "in-progress" : message.outcome,
+        ),
+      );
       w.u64s(message.index);
       break;
     case "ClockReport":
@@ -166,6 +178,7 @@ const OUTCOMES: readonly AdministrationOutcome[] = [
   "superseded",
   "unknown",
   "unsupported",
+  "starting",
 ];
 
 /** Id and address, empty where there is none: a transfer may leave the choice to the leader. */
@@ -221,6 +234,7 @@ function readMessage(r: WireReader): WireMessage {
     case APPEND_RUNS:
       return { ...readAppendHead(r), entries: new EntryRuns(r.list(RUN_FIXED_BYTES, () => r.run())) };
     case TYPE.AppendEntriesReply:
+    case PROMISING_REPLY:
       return {
         type: "AppendEntriesReply",
         term: r.term(),
@@ -231,7 +245,7 @@ function readMessage(r: WireReader): WireMessage {
         hintIndex: r.index(),
         hintTerm: r.term(),
         machineVersion: r.u64(),
-        keepsLease: r.flag(),
+        promisedMs: readPromise(r, type),
         lowSpace: r.flag(),
       };
     case TYPE.Forward:
@@ -256,6 +270,8 @@ function readMessage(r: WireReader): WireMessage {
       return { type: "ReadIndexReply", term: r.term(), session: r.u64(), request: r.u64(), index: r.index() };
     case TYPE.TimeoutNow:
       return { type: "TimeoutNow", term: r.term() };
+    case TYPE.DigestReport:
+      return { type: "DigestReport", term: r.term(), index: r.index(), digest: r.rest() };
     case TYPE.SnapshotChunk:
       return {
         type: "SnapshotChunk",
@@ -296,6 +312,12 @@ function readMessage(r: WireReader): WireMessage {
     default:
       throw new UnknownMessageError(`a message of unknown type ${type}`);
   }
+}
+
+function readPromise(r: WireReader, type: number): number {
+  if (type === PROMISING_REPLY) return r.u64();
+  r.flag();
+  return 0;
 }
 
 function readAppendHead(r: WireReader): Omit<AppendEntries, "entries"> {

@@ -10,6 +10,8 @@ export interface TcpTransportOptions {
   readonly incarnation: string;
   /** See `Identity`; the first history if absent. */
   readonly epoch?: string | null;
+  /** See `Identity`. */
+  readonly firstList?: string | undefined;
   /** Host and port to listen on. Port 0 takes a free one; `address()` then tells which. */
   readonly listen: string;
   /** Known to every member and nobody else. Empty: the cluster id alone keeps clusters apart. */
@@ -36,6 +38,7 @@ export function resolveTcpOptions({ tls: _, ...options }: TcpTransportOptions): 
     secret: "",
     otherSecret: undefined,
     epoch: "",
+    firstList: undefined,
     frameBytesMax: FRAME_BYTES_MAX,
     // A peer that is this far behind is better served by probing again than by a queue: the core resends.
     bufferedBytesMax: 64 * 1024 * 1024,

@@ -1,11 +1,12 @@
 import { randomBytes } from "node:crypto";
 import type { Server, Socket } from "node:net";
+import type { Sender } from "../core/effects.ts";
 import { RaftError } from "../errors.ts";
 import type { Runtime } from "../runtime.ts";
 import type { NodeId } from "../units.ts";
 import { FramedSocket, FrameKind, GREETING_FRAME_BYTES_MAX } from "./framed-socket.ts";
 import { greetAsListener } from "./greeting.ts";
-import { PROTOCOL_VERSION_MIN } from "./handshake.ts";
+import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import { OutgoingConnection } from "./outgoing-connection.ts";
 import { TcpLink, type TlsCredentials } from "./tcp-link.ts";
 import {
@@ -190,6 +191,7 @@ export class TcpTransport implements Transport {
       },
     });
     let peer: NodeId | undefined;
+    let sender: Sender;
     const greet = async (body: Uint8Array): Promise<void> => {
       const step = await greeting.take(body);
       if ("refusal" in step) this.#warnOnce(`${origin.address}: ${step.refusal}`);
@@ -197,6 +199,7 @@ export class TcpTransport implements Transport {
       if ("refusal" in step) framed.finish("refused");
       if ("admitted" in step && caller !== undefined && this.#strangers.has(framed)) {
         peer = step.admitted;
+        sender = { incarnation: caller.incarnation, isUpgraded: isUpgraded(step.version) };
         this.#places.admit(origin);
         this.#onAdmitted({ identity: caller, socket: framed });
       }
@@ -205,7 +208,7 @@ export class TcpTransport implements Transport {
     const limits = { frameBytesMax: GREETING_FRAME_BYTES_MAX, silenceMsMax };
     const framed = new FramedSocket(socket, this.#runtime, limits, {
       onFrame: ({ kind, body }) => {
-        if (peer !== undefined && kind === FrameKind.message) this.#handler?.onFrame(peer, body);
+        if (peer !== undefined && kind === FrameKind.message) this.#handler?.onFrame(peer, body, sender);
         else if (peer === undefined && kind === FrameKind.handshake) void greet(body);
         else throw new Error(`a frame of kind ${kind} is out of place`);
       },

@@ -1,3 +1,4 @@
+import type { Sender } from "../core/effects.ts";
 import type { NodeId } from "../units.ts";
 
 /** Who a peer says it is, in the handshake that opens every connection. */
@@ -11,6 +12,8 @@ export interface PeerIdentity {
   readonly address?: string;
   /** Drawn at each start of the peer's process: two at once are a node and its copy. */
   readonly process?: string;
+  /** The first members of its cluster (storage/identity.ts). */
+  readonly firstList?: string | undefined;
 }
 
 /**
@@ -44,7 +47,7 @@ export interface TransportHandler {
    * A frame from a peer that was admitted. The bytes are the handler's to keep. If it throws, the peer does not
    * speak the protocol, and its connection is closed.
    */
-  onFrame(from: NodeId, frame: Uint8Array): void;
+  onFrame(from: NodeId, frame: Uint8Array, sender: Sender): void;
   /** A connection to this peer is open in both directions. */
   onConnected(peer: NodeId): void;
   /** The connection to this peer is gone; what was in flight may be lost. */

@@ -54,6 +54,8 @@ export interface GroupOptions extends Partial<CoreOptions> {
   /** Started with an empty configuration: they wait to be added. */
   readonly joining?: readonly string[];
   readonly seed?: number;
+  /** Options of single nodes, asked for at each start. */
+  readonly optionsOf?: (id: string) => Partial<CoreOptions>;
 }
 
 export class CoreGroup {
@@ -64,6 +66,8 @@ export class CoreGroup {
   loses: (mail: Mail) => boolean = () => false;
   /** Nodes whose disks do not answer. */
   readonly stalled = new Set<string>();
+  /** Nodes that run the previous release. */
+  readonly older = new Set<string>();
   /** What becomes of a message on its way: what another program would have said in its place. */
   alters: (mail: Mail) => Mail = (mail) => mail;
   readonly #options: GroupOptions;
@@ -113,7 +117,9 @@ export class CoreGroup {
   }
 
   receive(to: string, from: string, message: Message): Effects {
-    return this.step(to, { type: "message", from: nodeId(from), message, now: unixMillis(1) });
+    const incarnation = this.#options.optionsOf?.(from).incarnation;
+    const sender = incarnation === undefined ? undefined : { incarnation, isUpgraded: !this.older.has(from) };
+    return this.step(to, { type: "message", from: nodeId(from), sender, message, now: unixMillis(1) });
   }
 
   tick(id: string, times = 1): void {
@@ -210,6 +216,11 @@ export class CoreGroup {
     this.nodes.set(id, this.#start(id, this.node(id).disk));
   }
 
+  /** The node starts again with an empty disk. */
+  wipe(id: string): void {
+    this.nodes.set(id, this.#start(id, emptyDisk()));
+  }
+
   /** The node has a durable snapshot at `index`, and forgets its log up to `compactThrough`. */
   snapshot(id: string, index: number, compactThrough = index): void {
     const { core, disk } = this.node(id);
@@ -262,6 +273,7 @@ export class CoreGroup {
         preVote: true,
         checkQuorum: true,
         ...this.#options,
+        ...this.#options.optionsOf?.(id),
       },
       {
         hardState: disk.hardState,

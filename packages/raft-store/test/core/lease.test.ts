@@ -58,7 +58,7 @@ test("a lease does not rest on a member that does not keep it", () => {
   const group = new CoreGroup({ leaseMs: LEASE_MS });
   group.alters = (mail) =>
     mail.message.type === "AppendEntriesReply"
-      ? { ...mail, message: { ...mail.message, keepsLease: false } }
+      ? { ...mail, message: { ...mail.message, promisedMs: 0 } }
       : mail;
   for (const id of group.nodes.keys()) group.tick(id, ELECTION_TICKS);
   group.elect("a");
@@ -156,4 +156,24 @@ test("the bound is stated where the tuning is, and refused where it leaves no le
   expect(DEFAULT_TUNING.leaseReads).toBe(false);
   expect(() => resolveTuning({ leaseReads: true, checkQuorum: false })).toThrow("needs checkQuorum");
   expect(() => resolveTuning({ leaseReads: true, maxClockDriftPpm: 490_000 })).toThrow("no room for a lease");
+});
+
+test("a lease is as long as the voters promise, less the drift of the leader's clock", () => {
+  const group = leased({ optionsOf: (id) => (id === "a" ? { leaseMs: 3000, clockDrift: 0.25 } : {}) });
+  expect(answeredAtOnce(group, 0.75 * LEASE_MS - 1)).toBe(true);
+  expect(answeredAtOnce(group, 0.75 * LEASE_MS)).toBe(false);
+});
+
+/** After how many ticks a node campaigns whose last process promised its vote for 100. */
+function ticksUntilCampaign(Group = CoreGroup): number {
+  const group = new Group({ promisedTicksAtStart: 100 });
+  let ticks = 0;
+  for (; group.mail.length === 0; ticks++) group.tick("b");
+  return ticks;
+}
+
+test("a node restarted with a shorter time-out does not even vote for itself before its promise ends", async () => {
+  expect(ticksUntilCampaign()).toBe(100);
+  expect(ticksUntilCampaign(await mutatedGroup("promise-shortened-by-restart"))).toBeLessThan(100);
+  expect(ticksUntilCampaign(await mutatedGroup("own-vote-not-promised"))).toBeLessThan(100);
 });

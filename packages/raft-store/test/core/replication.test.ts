@@ -71,7 +71,7 @@ test("Figure 8: an entry of an older term on a majority is not committed by coun
   group.receive("s1", "s2", {
     type: "AppendEntriesReply",
     machineVersion: 1,
-    keepsLease: false,
+    promisedMs: 0,
     lowSpace: false,
     term: term(4),
     success: true,

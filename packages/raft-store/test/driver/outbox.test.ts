@@ -33,7 +33,7 @@ function reply(matchIndex: number, more: Partial<AppendEntriesReply> = {}): Appe
     hintIndex: logIndex(0),
     hintTerm: term(0),
     machineVersion: 1,
-    keepsLease: false,
+    promisedMs: 0,
     lowSpace: false,
     ...more,
   };

@@ -80,7 +80,7 @@ async function stream(
     ended: (_to, _index, ok) => ended.push(ok),
     failed,
   });
-  const inbox: SnapshotInbox = new SnapshotInbox(target, runtime, SPACIOUS, {
+  const inbox: SnapshotInbox = new SnapshotInbox(target, SPACIOUS, {
     send: (_to, ack: SnapshotAck) => sender.take(ack),
     received: (_from, _term, staged) => received.push(staged),
     warn: (message) => warnings.push(message),
@@ -206,7 +206,7 @@ async function overLink(
     ended: () => undefined,
     failed,
   });
-  const inbox: SnapshotInbox = new SnapshotInbox(store, runtime, SPACIOUS, {
+  const inbox: SnapshotInbox = new SnapshotInbox(store, SPACIOUS, {
     send: (_to, ack) => {
       const atMs = Math.ceil((runtime.nowMs + roundTripMs / 2) / answersEveryMs) * answersEveryMs;
       runtime.scheduler.after(atMs - runtime.nowMs, () => sender.take(ack));
@@ -273,7 +273,7 @@ class Follower {
   streams = 0;
 
   constructor(store: FileSnapshotStore, room: Room = SPACIOUS) {
-    this.inbox = new SnapshotInbox(store, this.runtime, room, {
+    this.inbox = new SnapshotInbox(store, room, {
       send: (to, ack) => this.senders.get(to)?.take(ack),
       received: (from, _term, staged) => this.received.push({ from, staged }),
       warn: () => {},

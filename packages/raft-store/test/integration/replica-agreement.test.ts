@@ -110,16 +110,19 @@ test("programs are replaced one by one, then the machine is raised; an older pro
   expect(machines.get("c")).toMatchObject({ value: 12, versions: [2] });
 });
 
-test("a replica whose state differs from the leader's stops at the next digest; the others go on", async () => {
-  await Promise.all(IDS.map((id) => start(id)));
-  await get("a").submit(1);
-  const odd = IDS.find((id) => get(id).status().role !== "leader") as string;
-  await until(async () => machines.get(odd)?.value === 1 || undefined);
-  (machines.get(odd) as Sum).value = 100;
-  const others = IDS.filter((id) => id !== odd);
-  for (let i = 0; i < 12; i++) await get(others[0] as string).submit(1);
-  await until(async () => fatal.has(odd) || undefined);
-  expect(fatal.get(odd)).toMatchObject({ code: "RAFT_STATE_DIVERGED" });
-  expect((await get(others[1] as string).submit(1)).result).toBe(14);
-  expect([...fatal.keys()]).toEqual([odd]);
-});
+test.each(["follower", "leader"])(
+  "a %s whose state differs from the majority's stops; the others continue",
+  async (role) => {
+    await Promise.all(IDS.map((id) => start(id)));
+    await get("a").submit(1);
+    const odd = await until(async () => IDS.find((id) => get(id).status().role === role));
+    await until(async () => machines.get(odd)?.value === 1 || undefined);
+    (machines.get(odd) as Sum).value = 100;
+    const others = IDS.filter((id) => id !== odd);
+    let sum = 1;
+    for (; !fatal.has(odd); sum++) await get(others[0] as string).submit(1, { timeoutMs: 60_000 });
+    expect(fatal.get(odd)).toMatchObject({ code: "RAFT_STATE_DIVERGED" });
+    expect((await get(others[1] as string).submit(1, { timeoutMs: 60_000 })).result).toBe(sum + 1);
+    expect([...fatal.keys()]).toEqual([odd]);
+  },
+);

@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -108,5 +108,48 @@ test("a released program is replaced node by node under load, and may take its p
   const [first, ...others] = [...machines.values()].map(({ all }) => [...all]);
   for (const other of others) expect(other).toEqual(first);
   expect(first?.toSorted((x, y) => x - y)).toEqual(acknowledged.toSorted((x, y) => x - y));
+  // The first cluster entry ends the upgrade: the log continues with runs, and there is no way back.
+  await expect.poll(() => segmentVersion(join(directory, "a"))).toBe(4);
   await Promise.all([...stores.values()].map((store) => store.close()));
+  await expect(start("a", Released)).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
+  await start("a", RaftStore);
+  await stores.get("a")?.close();
 });
+
+test("a log that the released program began at version 2 keeps it, whatever `initial` is later", async () => {
+  const members = { old: await freeAddress(), joiner: await freeAddress() };
+  const open = (
+    Store: typeof RaftStore,
+    nodeId: string,
+    initial: number,
+  ): Promise<RaftStore<number, number>> =>
+    Store.open({
+      clusterId: "versioned",
+      nodeId,
+      dataDir: join(directory, nodeId),
+      ...(nodeId === "old" ? { members: { old: members.old } } : { members, join: true }),
+      machine: new Numbers(),
+      machineVersions: { min: 1, max: 2, initial },
+      codec,
+      segmentBytes: 64 << 10,
+      timeoutMs: 60_000,
+    });
+  const released = await open(await releasedStore(), "old", 2);
+  await released.submit(1);
+  await released.close();
+  const upgraded = await open(RaftStore, "old", 2);
+  await expect.poll(() => upgraded.status().snapshotIndex).toBeGreaterThan(0);
+  await upgraded.close();
+
+  const [old, joiner] = [await open(RaftStore, "old", 1), await open(RaftStore, "joiner", 1)];
+  await old.readBarrier();
+  await joiner.appliedAtLeast(await old.addLearner("joiner", members.joiner));
+  expect([old, joiner].map((store) => store.status().machineVersion)).toEqual([2, 2]);
+  await Promise.all([old.close(), joiner.close()]);
+});
+
+/** The format of the newest segment. */
+async function segmentVersion(dataDir: string): Promise<number> {
+  const names = (await readdir(join(dataDir, "log"))).filter((name) => name.endsWith(".log")).toSorted();
+  return (await readFile(join(dataDir, "log", names.at(-1) ?? ""))).readUInt32LE(12);
+}

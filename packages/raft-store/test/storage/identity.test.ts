@@ -12,6 +12,7 @@ import { SegmentLog } from "../../src/storage/segment-log.ts";
 import { nodeId, term } from "../../src/units.ts";
 import { countingRandom, entries, entry, members } from "./fixtures.ts";
 import { MemoryFileSystem } from "./memory-file-system.ts";
+import { importMutated } from "../../src/mutants/import-mutated.ts";
 
 const identity: Identity = {
   clusterId: "c",
@@ -128,6 +129,15 @@ describe("the first members", () => {
     expect((await open(disk)).bootstrap.members).toHaveLength(5);
   });
 
+  test("may be dropped by a node that was meant to join", async () => {
+    const disk = new MemoryFileSystem();
+    await (await open(disk)).log.close();
+    expect((await open(disk, { bootstrap: NO_MEMBERS })).identity).toMatchObject({
+      epoch: null,
+      firstList: undefined,
+    });
+  });
+
   test("may move", async () => {
     const disk = new MemoryFileSystem();
     await (await open(disk)).log.close();
@@ -171,70 +181,83 @@ describe("a peer", () => {
     const disk = new MemoryFileSystem();
     await writeIdentity(disk, "/data", identity);
     const peer = { nodeId: nodeId("b"), incarnation: "two" };
-    expect(await new Admission(disk, "/data", identity).admit(peer, members.members)).toBeUndefined();
+    expect(await new Admission(disk, "/data", identity).admit(peer, members)).toBeUndefined();
     const found = (await readIdentity(disk, "/data")) as Identity;
     expect(found.peers).toEqual({ b: "two" });
-    expect(await new Admission(disk, "/data", found).admit(peer, members.members)).toBeUndefined();
+    expect(await new Admission(disk, "/data", found).admit(peer, members)).toBeUndefined();
   });
 
   test("that is being remembered when the node closes is on the disk then, and nobody is let in after it", async () => {
     const disk = new MemoryFileSystem();
     const admission = new Admission(disk, "/data", identity);
-    const admitted = admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members.members);
+    const admitted = admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members);
     await admission.close();
     expect((await readIdentity(disk, "/data"))?.peers).toEqual({ b: "two" });
     expect(await admitted).toBeUndefined();
-    expect(await admission.admit({ nodeId: nodeId("c"), incarnation: "three" }, members.members)).toMatch(
-      /closing/,
-    );
+    expect(await admission.admit({ nodeId: nodeId("c"), incarnation: "three" }, members)).toMatch(/closing/);
     expect((await readIdentity(disk, "/data"))?.peers).toEqual({ b: "two" });
   });
 
   test("that comes back under its id with another data directory is refused", async () => {
     const disk = new MemoryFileSystem();
     const admission = new Admission(disk, "/data", identity);
-    await admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members.members);
-    expect(await admission.admit({ nodeId: nodeId("b"), incarnation: "three" }, members.members)).toMatch(
+    await admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members);
+    expect(await admission.admit({ nodeId: nodeId("b"), incarnation: "three" }, members)).toMatch(
       /must join anew/,
     );
-    expect(
-      await admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members.members),
-    ).toBeUndefined();
+    expect(await admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members)).toBeUndefined();
   });
 
   test("that is no member yet is let in, and remembered once it is one", async () => {
     const disk = new MemoryFileSystem();
     const admission = new Admission(disk, "/data", identity);
     const joiner = { nodeId: nodeId("d"), incarnation: "four" };
-    expect(await admission.admit({ ...joiner, incarnation: "three" }, members.members)).toBeUndefined();
-    expect(await admission.admit(joiner, members.members)).toBeUndefined();
-    const more = [...members.members, { nodeId: nodeId("d") }];
+    expect(await admission.admit({ ...joiner, incarnation: "three" }, members)).toBeUndefined();
+    expect(await admission.admit(joiner, members)).toBeUndefined();
+    const more = configuration([...members.members, { nodeId: nodeId("d"), address: "d:1", voter: true }]);
     await admission.membersChanged(more);
     expect((await readIdentity(disk, "/data"))?.peers).toEqual({ d: "four" });
     expect(await admission.admit({ ...joiner, incarnation: "five" }, more)).toMatch(/must join anew/);
+  });
+
+  test("is refused by a committed binding, even if it was never met, but not by an uncommitted one", async () => {
+    const bound = new Map([
+      [nodeId("a"), "one"],
+      [nodeId("b"), "two"],
+    ]);
+    const latest = { ...members, cluster: { bound, begun: true } };
+    const other = { nodeId: nodeId("b"), incarnation: "three" };
+    const disk = new MemoryFileSystem();
+    const admission = new Admission(disk, "/data", identity);
+    expect(await admission.admit(other, latest)).toBeUndefined();
+    await admission.committed(latest);
+    expect(await admission.admit(other, latest)).toContain("known as two");
+    expect((await readIdentity(disk, "/data"))?.peers).toEqual({ b: "two" });
+
+    const url = new URL("../../src/driver/members/admission.ts", import.meta.url).href;
+    const bug = await importMutated<{ Admission: typeof Admission }>(url, ["uncommitted-binding-refuses"]);
+    expect(await new bug.Admission(disk, "/data", identity).admit(other, latest)).toBeDefined();
   });
 
   test("of another history of the cluster is refused, whichever of the two has been restored", async () => {
     const disk = new MemoryFileSystem();
     const peer = { nodeId: nodeId("b"), incarnation: "two" };
     const first = new Admission(disk, "/data", identity);
-    expect(await first.admit({ ...peer, epoch: "restored" }, members.members)).toMatch(/another history/);
+    expect(await first.admit({ ...peer, epoch: "restored" }, members)).toMatch(/another history/);
     const restored = new Admission(disk, "/data", { ...identity, epoch: "restored" });
-    expect(await restored.admit(peer, members.members)).toMatch(/another history/);
-    expect(await restored.admit({ ...peer, epoch: "restored again" }, members.members)).toMatch(
-      /another history/,
-    );
-    expect(await restored.admit({ ...peer, epoch: "restored" }, members.members)).toBeUndefined();
+    expect(await restored.admit(peer, members)).toMatch(/another history/);
+    expect(await restored.admit({ ...peer, epoch: "restored again" }, members)).toMatch(/another history/);
+    expect(await restored.admit({ ...peer, epoch: "restored" }, members)).toBeUndefined();
   });
 
   test("that is the first one met by a node that joins gives it its history, for good", async () => {
     const disk = new MemoryFileSystem();
     const joining = new Admission(disk, "/data", { ...identity, epoch: null });
     expect(
-      await joining.admit({ nodeId: nodeId("b"), incarnation: "two", epoch: "restored" }, members.members),
+      await joining.admit({ nodeId: nodeId("b"), incarnation: "two", epoch: "restored" }, members),
     ).toBeUndefined();
     expect((await readIdentity(disk, "/data"))?.epoch).toBe("restored");
-    expect(await joining.admit({ nodeId: nodeId("c"), incarnation: "three" }, members.members)).toMatch(
+    expect(await joining.admit({ nodeId: nodeId("c"), incarnation: "three" }, members)).toMatch(
       /another history/,
     );
   });

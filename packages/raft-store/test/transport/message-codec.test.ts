@@ -45,11 +45,11 @@ const MESSAGES: readonly (readonly [WireMessage, string])[] = [
       hintIndex: logIndex(4),
       hintTerm: term(1),
       machineVersion: 2,
-      keepsLease: true,
+      promisedMs: 0,
       lowSpace: false,
     },
     "06 0300000000000000 00 4d00000000000000 0000000000000000 0600000000000000 0400000000000000 0100000000000000" +
-      "0200000000000000 01 00",
+      "0200000000000000 00 00",
   ],
   [
     {
@@ -140,6 +140,30 @@ describe("the codec of messages", () => {
     },
   );
 
+  test("carries a promise from protocol 4 on; the flag of protocol 3 promises nothing", () => {
+    const [plain] = MESSAGES.find(([{ type }]) => type === "AppendEntriesReply") ?? [];
+    const reply = { ...plain, promisedMs: 445 } as WireMessage;
+    const bytes = Buffer.concat(encodeMessage(reply, 4));
+    expect(bytes.toString("hex")).toMatch(/^1203.*bd0100000000000000$/);
+    expect(decodeMessage(bytes)).toEqual(reply);
+    const older = Buffer.concat(encodeMessage(reply, 3));
+    expect(older.at(-2)).toBe(0);
+    older[older.length - 2] = 1;
+    expect(decodeMessage(older)).toEqual(plain);
+  });
+
+  test("writes a DigestReport as these bytes, and reads it back", () => {
+    const report = {
+      type: "DigestReport",
+      term: term(3),
+      index: logIndex(9),
+      digest: Buffer.from("d"),
+    } as const;
+    const bytes = Buffer.concat(encodeMessage(report, 4));
+    expect(bytes.toString("hex")).toBe("130300000000000000090000000000000064");
+    expect(comparable(decodeMessage(bytes))).toEqual(comparable(report));
+  });
+
   test("refuses a message that is cut anywhere, or goes on behind its end", () => {
     for (const [message] of MESSAGES) {
       // The data of a snapshot's chunk go on to the end of the frame, whose length the frame vouches for.
@@ -153,7 +177,7 @@ describe("the codec of messages", () => {
 
   test("answers any bytes with a message or an error, quickly and without much memory", () => {
     fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), fc.integer({ min: 1, max: 16 }), (bytes, type) => {
+      fc.property(fc.uint8Array({ maxLength: 200 }), fc.integer({ min: 1, max: 19 }), (bytes, type) => {
         bytes[0] = type;
         try {
           expect(decodeMessage(bytes)).toHaveProperty("type");

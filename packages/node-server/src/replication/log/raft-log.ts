@@ -87,6 +87,7 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     dataDir,
     members: Object.fromEntries(peers),
     join,
+    begin: "all",
     lowSpaceBytes: LOW_SPACE_BYTES,
     clockSkewMsMax: CLOCK_SKEW_MS_MAX,
     machineVersions: BOOK_VERSIONS,

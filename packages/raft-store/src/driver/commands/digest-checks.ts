@@ -1,13 +1,10 @@
-import { decodeStateDigest, type StateDigest } from "../../core/state-digest.ts";
+import { decodeStateDigest, DIGESTS_KEPT, sameDigest, type StateDigest } from "../../core/state-digest.ts";
 import { RaftError } from "../../errors.ts";
-import type { LogIndex } from "../../units.ts";
-
-/** Digests kept for comparison. The leader's comes within a round trip; a few cover a leader that changes. */
-const KEPT = 8;
+import type { LogIndex, NodeId } from "../../units.ts";
 
 /**
- * This replica's digests at the multiples of an index, and what the leader says they are. The multiples are what makes it
- * possible to compare: by the time that the leader's digest arrives the machine has gone on.
+ * This replica's digests at the multiples of an index, and what the log says they are. The multiples are what makes it
+ * possible to compare: by the time that the majority's digest arrives the machine has gone on.
  */
 export class DigestChecks {
   readonly #everyEntries: number;
@@ -32,7 +29,7 @@ export class DigestChecks {
     const digest = typeof now === "string" ? new TextEncoder().encode(now) : now.slice();
     const taken = { index, digest };
     this.#kept.push(taken);
-    if (this.#kept.length > KEPT) this.#kept.shift();
+    if (this.#kept.length > DIGESTS_KEPT) this.#kept.shift();
     return taken;
   }
 
@@ -49,18 +46,24 @@ export class DigestChecks {
   check(data: Uint8Array): void {
     const { index, digest } = decodeStateDigest(data);
     const own = this.#kept.find((kept) => kept.index === index);
-    if (own === undefined || sameBytes(own.digest, digest)) return;
+    if (own === undefined || sameDigest(own.digest, digest)) return;
     throw new RaftError(
       "RAFT_STATE_DIVERGED",
-      `behind entry ${index} the leader's state had the digest ${readable(digest)}, this node's ` +
-        `${readable(own.digest)}: one of them applied the same log differently. Compare the digests that the other ` +
-        "members report; give the one that is alone a new data directory and let it join anew",
+      `after entry ${index} the cluster's state has the digest ${readable(digest)}, but this node's has ` +
+        `${readable(own.digest)}: this node applied the log differently. ` +
+        "Remove it from the cluster, and let it join with a new id and an empty data directory",
     );
   }
 }
 
-function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i]);
+/** Why a leader stops when no state has a majority. */
+export function tiedError(index: LogIndex, digests: ReadonlyMap<NodeId, Uint8Array>): RaftError {
+  const each = [...digests].map(([node, digest]) => `${node}: ${readable(digest)}`).join(", ");
+  return new RaftError(
+    "RAFT_STATE_DIVERGED",
+    `the replicas differ after entry ${index}, and no state has a majority (${each}). ` +
+      "Start all voters. If they still have no majority, the machine is not deterministic",
+  );
 }
 
 /** Text if it is text, as most digests are; hexadecimal otherwise. */

@@ -229,6 +229,7 @@ export class Replica {
         }
         return undefined;
       case "config":
+      case "cluster":
         return undefined;
       default:
         return entry.type satisfies never;

@@ -3,7 +3,7 @@ import type { RecoveredState } from "../../core/core-options.ts";
 import type { LogPosition, SnapshotMeta } from "../../core/entry.ts";
 import { RaftError } from "../../errors.ts";
 import type { Random } from "../../runtime.ts";
-import { addressesOf, firstMembers } from "../members/first-members.ts";
+import { addressesOf, firstMembers, foundedBy } from "../members/first-members.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FileSnapshotStore } from "../../storage/file-snapshot-store.ts";
 import { IDENTITY_NAME, type Identity, readIdentity, writeIdentity } from "../../storage/identity.ts";
@@ -13,6 +13,7 @@ import { SegmentLog } from "../../storage/segment-log.ts";
 import type { SnapshotStore } from "../../storage/snapshot-store.ts";
 import { randomName } from "../../storage/random-name.ts";
 import { StorageDamage } from "../../storage/storage-damage.ts";
+import { recordPromise } from "../../storage/vote-promise.ts";
 import type { NodeId } from "../../units.ts";
 
 export interface DataDirectory {
@@ -20,6 +21,8 @@ export interface DataDirectory {
   readonly log: LogStorage;
   readonly snapshots: SnapshotStore;
   readonly recovered: RecoveredState;
+  /** For how long an earlier process may have promised its vote. */
+  readonly promisedMs: number;
   /** The members before any that `recovered` names. */
   readonly bootstrap: Configuration;
   /** What the operator has to be told of the settings. */
@@ -35,6 +38,8 @@ export interface DataDirectoryOptions {
   /** The first members as this start is given them; none for a node that joins. */
   readonly bootstrap: Configuration;
   readonly segmentBytes: number;
+  /** For how long this process will promise its vote. */
+  readonly promiseMs?: number;
 }
 
 /**
@@ -63,11 +68,17 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
   const reconciled = await reconcile(directory, log, await log.open(), snapshot);
   const recovered = { ...reconciled, ...(snapshot !== undefined && { snapshot }) };
   const { configuration: bootstrap, areNew, warning } = firstMembers(identity, options.bootstrap, recovered);
-  const first = areNew ? undefined : identity.firstMembers;
-  const begun = { ...identity, firstMembers: first ?? addressesOf(bootstrap), begun: true };
-  if (!identity.begun || first === undefined) await writeIdentity(fileSystem, directory, begun);
+  const begun = {
+    firstMembers: addressesOf(bootstrap),
+    ...identity,
+    ...(areNew && foundedBy(bootstrap)),
+    begun: true,
+  };
+  if (!identity.begun || areNew || identity.firstMembers === undefined)
+    await writeIdentity(fileSystem, directory, begun);
   return {
     identity: begun,
+    promisedMs: await recordPromise(fileSystem, directory, options.promiseMs ?? 0),
     log,
     snapshots,
     recovered,
@@ -97,15 +108,14 @@ async function openIdentity(options: DataDirectoryOptions): Promise<Identity> {
     throw new StorageDamage(`${directory}/${IDENTITY_NAME}`, 0, "the file is missing, though there are data");
   }
   const incarnation = randomName(random);
-  const epoch = options.bootstrap.members.length === 0 ? null : "";
+
   const identity: Identity = {
     clusterId,
     nodeId,
     incarnation,
-    epoch,
     begun: false,
     peers: {},
-    firstMembers: addressesOf(options.bootstrap),
+    ...foundedBy(options.bootstrap),
   };
   await writeIdentity(fileSystem, directory, identity);
   return identity;

@@ -29,8 +29,8 @@ interface Question {
   readonly ticket: number;
   /** Somebody has it and may act on it. */
   sent: boolean;
-  /** Whoever was asked did not lead. */
-  misdirected: boolean;
+  /** Why the last attempt is repeated. */
+  putOff?: "not-leader" | "starting";
   readonly resolve: (index: LogIndex) => void;
   readonly reject: (error: RaftError) => void;
 }
@@ -43,6 +43,10 @@ const ERRORS: Readonly<Record<Exclude<AdministrationOutcome, "done">, readonly [
   "in-progress": [
     "RAFT_CONFIG_IN_PROGRESS",
     "another change is under way, or the leader has committed nothing in its term yet",
+  ],
+  starting: [
+    "RAFT_CONFIG_IN_PROGRESS",
+    "the cluster is still starting: make sure that all members run, then try again",
   ],
   invalid: ["RAFT_MEMBERSHIP_INVALID", "the present members do not allow this change"],
   "not-caught-up": [
@@ -83,7 +87,7 @@ export class Administration {
     const asked = new Promise<LogIndex>((resolve, reject) => {
       const request = this.#nextRequest++;
       const ticket = this.#deadlines.add(request, deadlineMs);
-      this.#questions.set(request, { wish, ticket, sent: false, misdirected: false, resolve, reject });
+      this.#questions.set(request, { wish, ticket, sent: false, resolve, reject });
     });
     this.pump();
     return asked;
@@ -217,10 +221,10 @@ export class Administration {
   #settle(request: number, outcome: AdministrationOutcome, index = logIndex(0)): void {
     const question = this.#questions.get(request);
     if (question === undefined) return;
-    if (outcome === "not-leader") {
-      // Nobody has acted on it: it goes to whoever leads next, if there is time.
+    if (outcome === "not-leader" || outcome === "starting") {
+      // Nobody has acted on it: it is sent again, if there is time.
       question.sent = false;
-      question.misdirected = true;
+      question.putOff = outcome;
       return;
     }
     this.#questions.delete(request);
@@ -235,9 +239,9 @@ function errorOf(outcome: Exclude<AdministrationOutcome, "done">): RaftError {
   return new RaftError(code, message);
 }
 
-function late({ sent, misdirected }: Question, leaderKnown: boolean): RaftError {
+function late({ sent, putOff }: Question, leaderKnown: boolean): RaftError {
   if (sent) return errorOf("unknown");
-  if (misdirected) return errorOf("not-leader");
+  if (putOff !== undefined) return errorOf(putOff);
   if (!leaderKnown) return new RaftError("RAFT_NO_LEADER", "no leader was known before the deadline");
   return new RaftError("RAFT_TIMEOUT", "the leader could not be reached before the deadline");
 }

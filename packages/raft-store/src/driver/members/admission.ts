@@ -1,13 +1,13 @@
+import { type Configuration, voters } from "../../core/configuration.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { type Identity, writeIdentity } from "../../storage/identity.ts";
 import type { PeerIdentity } from "../../transport/transport.ts";
 import type { NodeId } from "../../units.ts";
 
-type Members = readonly { readonly nodeId: NodeId }[];
-
 /**
- * Knows the members again: the first incarnation met under a member's id is remembered for good, and another one is refused. A
- * node that lost its disk would otherwise return under its old name and vote against what it had acknowledged.
+ * Refuses contradictions: another history, another list of first members, or a voter with another data directory. Such a
+ * voter has lost its disk, and could vote against what it had acknowledged. A voter's incarnation is the one that a committed
+ * cluster entry binds; before the first cluster entry, it is the first one met.
  *
  * Who is no member is let in all the same: the configuration here may be an old one, and the caller the leader of a newer
  * (thesis §4.1). Nothing rests on it, as votes and copies are counted by the counter's own configuration.
@@ -32,11 +32,11 @@ export class Admission {
   }
 
   /** Undefined admits the peer; a member is then remembered durably. Rejects if that cannot be written. */
-  async admit(peer: PeerIdentity, members: Members): Promise<string | undefined> {
+  async admit(peer: PeerIdentity, latest: Configuration): Promise<string | undefined> {
     if (this.#closed) return "this node is closing";
-    const stranger = this.#ofAnotherHistory(peer);
+    const stranger = this.#ofAnotherHistory(peer) ?? this.#ofAnotherList(peer);
     if (stranger !== undefined) return stranger;
-    const known = this.#identity.peers[peer.nodeId];
+    const known = this.#known(peer.nodeId);
     if (known !== undefined && known !== peer.incarnation) {
       return (
         `${peer.nodeId} comes with other data than before (incarnation ${peer.incarnation}, known as ${known}): ` +
@@ -45,22 +45,38 @@ export class Admission {
     }
     this.#met.set(peer.nodeId, peer.incarnation);
     // A node that joins belongs to the history of whom it meets first.
-    if (this.#identity.epoch === null) this.#remember({ epoch: epochOf(peer) });
-    await this.membersChanged(members);
+    if (this.#identity.epoch === null) this.#remember({ epoch: epochOf(peer), firstList: peer.firstList });
+    await this.membersChanged(latest);
     return undefined;
   }
 
-  /** Remembers those that are members by now; on return that is on the disk. */
-  async membersChanged(members: Members): Promise<void> {
+  /** Remembers the voters that were met, unless the log binds them. On return that is on the disk. */
+  membersChanged(latest: Configuration): Promise<void> {
+    const unknown =
+      latest.cluster === undefined ? voters(latest).filter((id) => this.#known(id) === undefined) : [];
+    return this.#rememberPeers([...this.#met].filter(([id]) => unknown.includes(id)));
+  }
+
+  /** Remembers the bindings of a committed entry. An uncommitted one may be cut off, so it must refuse nobody. */
+  async committed({ cluster }: Configuration): Promise<void> {
+    const { nodeId, incarnation } = this.#identity;
+    // An entry that does not bind this node may be from before `recoverLostMajority`, which ends all bindings.
+    if (cluster?.bound.get(nodeId) !== incarnation) return;
+    await this.#rememberPeers(
+      [...cluster.bound].filter(([id, bound]) => id !== nodeId && this.#known(id) !== bound),
+    );
+  }
+
+  #known(id: NodeId): string | undefined {
     const { peers } = this.#identity;
-    const fresh = members.flatMap(({ nodeId }) => {
-      const incarnation = this.#met.get(nodeId);
-      return incarnation === undefined || peers[nodeId] !== undefined ? [] : [[nodeId, incarnation]];
-    });
+    return Object.hasOwn(peers, id) ? peers[id] : undefined;
+  }
+
+  #rememberPeers(fresh: readonly (readonly [NodeId, string])[]): Promise<void> {
     if (fresh.length > 0 && !this.#closed) {
-      this.#remember({ peers: { ...peers, ...(Object.fromEntries(fresh) as Record<NodeId, string>) } });
+      this.#remember({ peers: { ...this.#identity.peers, ...Object.fromEntries(fresh) } });
     }
-    await this.#writing;
+    return this.#writing;
   }
 
   #remember(news: Partial<Identity>): void {
@@ -75,6 +91,16 @@ export class Admission {
     this.#closed = true;
     // Whoever was to be let in is told of a failure.
     await this.#writing.catch(() => undefined);
+  }
+
+  #ofAnotherList(peer: PeerIdentity): string | undefined {
+    const { nodeId, firstList } = this.#identity;
+    if (firstList === undefined || peer.firstList === undefined || firstList === peer.firstList)
+      return undefined;
+    return (
+      `the lists of first members differ: ${peer.nodeId} has [${peer.firstList}], ${nodeId} has [${firstList}]. ` +
+      "Correct the wrong list, and start that node with an empty data directory. A later member must be started to join"
+    );
   }
 
   #ofAnotherHistory(peer: PeerIdentity): string | undefined {

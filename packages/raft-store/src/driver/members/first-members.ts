@@ -1,5 +1,6 @@
-import { type Configuration, memberOf } from "../../core/configuration.ts";
+import { type Configuration, isConfiguration, memberOf } from "../../core/configuration.ts";
 import type { RecoveredState } from "../../core/core-options.ts";
+import { checksum } from "../../encoding/checksum.ts";
 import { RaftError } from "../../errors.ts";
 import type { Identity } from "../../storage/identity.ts";
 import type { NodeId } from "../../units.ts";
@@ -7,6 +8,17 @@ import type { NodeId } from "../../units.ts";
 /** As the identity keeps them: ids to addresses. */
 export function addressesOf({ members }: Configuration): Readonly<Record<NodeId, string>> {
   return Object.fromEntries(members.map(({ nodeId, address }) => [nodeId, address]));
+}
+
+/** A refusal in a greeting has room for two lists of this length. */
+const LIST_CHARACTERS_MAX = 250;
+
+/** What the first members decide in a new identity. Without members the node joins. */
+export function foundedBy(first: Configuration): Pick<Identity, "epoch" | "firstMembers" | "firstList"> {
+  if (first.members.length === 0) return { epoch: null, firstMembers: {}, firstList: undefined };
+  const ids = first.members.map(({ nodeId }) => nodeId).join(", ");
+  const rest = ids.length > LIST_CHARACTERS_MAX ? `… (${checksum([Buffer.from(ids)])})` : "";
+  return { epoch: "", firstMembers: addressesOf(first), firstList: ids.slice(0, LIST_CHARACTERS_MAX) + rest };
 }
 
 export interface FirstMembers {
@@ -30,9 +42,12 @@ export function firstMembers(
   given: Configuration,
   recovered: RecoveredState,
 ): FirstMembers {
-  if (kept === undefined || given.members.length === 0) return { configuration: given, areNew: false };
+  if (kept === undefined) return { configuration: given, areNew: false };
   const addresses = Object.entries(kept) as [NodeId, string][];
   const ids = addresses.map(([id]) => id);
+  // A node that was started without `join` by mistake may still join.
+  if (given.members.length === 0)
+    return { configuration: given, areNew: ids.length > 0 && isUntouched(recovered) };
   const same = ids.length === given.members.length && ids.every((id) => memberOf(given, id) !== undefined);
   if (same) return { configuration: given, areNew: false };
   const names = given.members.map(({ nodeId }) => nodeId).join(", ");
@@ -61,6 +76,6 @@ function isUntouched({ snapshot, entries, hardState }: RecoveredState): boolean 
 
 function namesMembers({ snapshot, entries }: RecoveredState): boolean {
   if (snapshot !== undefined) return true;
-  for (const { type } of entries) if (type === "config") return true;
+  for (const { type } of entries) if (isConfiguration(type)) return true;
   return false;
 }

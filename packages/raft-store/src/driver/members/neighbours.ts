@@ -1,6 +1,8 @@
+import type { Configuration, Member } from "../../core/configuration.ts";
 import type { RaftCore } from "../../core/raft-core.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import type { Identity } from "../../storage/identity.ts";
+import { isUpgraded } from "../../transport/handshake.ts";
 import type { PeerIdentity, Transport } from "../../transport/transport.ts";
 import type { NodeId } from "../../units.ts";
 import { Admission } from "./admission.ts";
@@ -8,7 +10,7 @@ import { peersOf } from "./peers.ts";
 
 export interface NeighboursOptions {
   readonly nodeId: NodeId;
-  readonly core: Pick<RaftCore, "status" | "configurationAt">;
+  readonly core: Pick<RaftCore, "status" | "configurationAt" | "hasBegun">;
   readonly transport: Transport;
   readonly fileSystem: FileSystem;
   readonly directory: string;
@@ -48,10 +50,33 @@ export class Neighbours {
 
   /** Another configuration is in force. */
   configurationChanged(): void {
-    const { core, addresses, transport } = this.#options;
-    const { members } = core.status();
-    this.#admission.membersChanged(members).catch((error: unknown) => this.#options.failed(error));
-    transport.setPeers(peersOf(members, addresses));
+    const { addresses, transport, failed } = this.#options;
+    this.#admission.membersChanged(this.#latest).catch(failed);
+    transport.setPeers(peersOf(this.#latest.members, addresses));
+  }
+
+  configurationCommitted(configuration: Configuration): void {
+    this.#admission.committed(configuration).catch(this.#options.failed);
+  }
+
+  /** The first members that a new cluster waits for, as this node sees it. */
+  get waitsFor(): NodeId[] {
+    const { core, transport } = this.#options;
+    return core.hasBegun
+      ? []
+      : this.others(({ nodeId }) => !this.isReachable(nodeId) || !isUpgraded(transport.versionOf(nodeId)));
+  }
+
+  /** Some of the members, without this node. */
+  others(which: (member: Member) => boolean): NodeId[] {
+    return this.#latest.members
+      .filter((member) => member.nodeId !== this.#options.nodeId && which(member))
+      .map(({ nodeId }) => nodeId);
+  }
+
+  get #latest(): Configuration {
+    const { core } = this.#options;
+    return core.configurationAt(core.status().lastIndex).configuration;
   }
 
   /** Once a tick, on the leader: a member that has moved is written down where it is now. */
@@ -68,7 +93,7 @@ export class Neighbours {
   /** Undefined lets the peer in. */
   async admit(peer: PeerIdentity): Promise<string | undefined> {
     try {
-      return await this.#admission.admit(peer, this.#options.core.status().members);
+      return await this.#admission.admit(peer, this.#latest);
     } catch (error) {
       this.#options.failed(error);
       return "this node has failed";

@@ -1,3 +1,4 @@
+import type { Sender } from "../../core/effects.ts";
 import { decodeMessage, type WireMessage } from "../../transport/message-codec.ts";
 import { UnknownEntryError } from "../../encoding/entry-codec.ts";
 import { UnknownMessageError } from "../../transport/unknown-on-wire.ts";
@@ -5,7 +6,7 @@ import type { NodeId } from "../../units.ts";
 import { upgradeRequired } from "../disk/failures.ts";
 
 export interface FramesHandler {
-  message(from: NodeId, message: WireMessage): void;
+  message(from: NodeId, message: WireMessage, sender?: Sender): void;
   warn(message: string): void;
   failed(error: unknown): void;
 }
@@ -25,7 +26,7 @@ export class Frames {
   }
 
   /** @throws RangeError or TypeError if the bytes are no message of any program: the connection is to be closed */
-  take(from: NodeId, frame: Uint8Array): void {
+  take(from: NodeId, frame: Uint8Array, sender?: Sender): void {
     let message: WireMessage;
     try {
       message = decodeMessage(frame);
@@ -33,7 +34,7 @@ export class Frames {
       this.#refuse(from, error);
       return;
     }
-    this.#handler.message(from, message);
+    this.#handler.message(from, message, sender);
   }
 
   #refuse(from: NodeId, error: unknown): void {

@@ -1,5 +1,5 @@
 import { RaftError } from "../../errors.ts";
-import type { Runtime } from "../../runtime.ts";
+
 import type { SnapshotReceiver, SnapshotStore, StagedSnapshot } from "../../storage/snapshot-store.ts";
 import type { SnapshotAck, SnapshotChunk } from "../../transport/snapshot-messages.ts";
 import type { LogIndex, NodeId, Term } from "../../units.ts";
@@ -8,7 +8,6 @@ import type { SnapshotRoom } from "./snapshot-room.ts";
 
 /** Chunks that wait to be written, at most: twice what a sender has under way. What is beyond it will come again. */
 const WAITING_MAX = 32;
-const REST_MS_MAX = 1000;
 
 export interface SnapshotInboxHandler {
   send(to: NodeId, ack: SnapshotAck): void;
@@ -24,7 +23,7 @@ export interface SnapshotInboxHandler {
  */
 export class SnapshotInbox {
   readonly #snapshots: SnapshotStore;
-  readonly #runtime: Runtime;
+
   readonly #room: Pick<SnapshotRoom, "has" | "ranOut">;
   readonly #handler: SnapshotInboxHandler;
   #current:
@@ -42,12 +41,12 @@ export class SnapshotInbox {
 
   constructor(
     snapshots: SnapshotStore,
-    runtime: Runtime,
+
     room: Pick<SnapshotRoom, "has" | "ranOut">,
     handler: SnapshotInboxHandler,
   ) {
     this.#snapshots = snapshots;
-    this.#runtime = runtime;
+
     this.#room = room;
     this.#handler = handler;
   }
@@ -110,7 +109,7 @@ export class SnapshotInbox {
       this.#answer(from, chunk, chunk.bytes, "received");
       return;
     }
-    const began = this.#runtime.clock.monotonicMs();
+
     const receiver = await this.#receiverOf(from, chunk);
     if (receiver === undefined) {
       this.#answer(from, chunk, 0, "failed");
@@ -118,8 +117,6 @@ export class SnapshotInbox {
     }
     if (chunk.offset === receiver.received && !(await this.#write(from, chunk, receiver))) return;
     this.#answer(from, chunk, receiver.received, "receiving");
-    // The disk is the log's for half of the time. What took longer than that waited for a process that stood still.
-    await this.#rest(Math.min(REST_MS_MAX, this.#runtime.clock.monotonicMs() - began));
   }
 
   /** What takes the bytes of this chunk's snapshot; undefined if the disk has no room for them. */
@@ -161,13 +158,6 @@ export class SnapshotInbox {
     }
     if (!this.#stopped) this.#handler.received(from, chunk.term, this.#staged.snapshot);
     return false;
-  }
-
-  async #rest(milliseconds: number): Promise<void> {
-    if (milliseconds < 1 || this.#stopped) return;
-    await new Promise<void>((resolve) => {
-      this.#runtime.scheduler.after(milliseconds, resolve);
-    });
   }
 
   async #drop(): Promise<void> {

@@ -77,7 +77,7 @@ export class Snapshots {
     this.#handler = handler;
     this.#bytesPerSecond = bytesPerSecond;
     this.#pacer = new Pacer(bytesPerSecond);
-    this.#inbox = new SnapshotInbox(store, runtime, roomForReceived, {
+    this.#inbox = new SnapshotInbox(store, roomForReceived, {
       send: (to, ack) => handler.send(to, ack),
       received: (from, term, { meta }) => handler.received(from, term, meta),
       warn: (message) => handler.warn(message),

@@ -2,6 +2,8 @@
 const CHUNKS_MAX = 16;
 /** How much longer than the quickest chunk all others may take: what they waited for, the log waited for as well. */
 const QUEUE_MS = 50;
+/** A link that carries a whole round in this time is wide: the window grows fourfold. */
+const WIDE_MS = 80;
 
 /**
  * How many chunks of a snapshot may be under way. Twice as many with each round of them, until they wait for one another somewhere
@@ -27,7 +29,8 @@ export class StreamWindow {
     this.#unanswered -= 1;
     if (this.#unanswered > 0) return;
     const allWaited = this.#quickestOfRoundMs - this.#quickestMs > QUEUE_MS;
-    this.#begin(allWaited ? this.#chunks >> 1 : 2 * this.#chunks);
+    const growth = tookMs < WIDE_MS ? 4 : 2;
+    this.#begin(allWaited ? this.#chunks >> 1 : growth * this.#chunks);
   }
 
   /** A chunk was lost or passed over. An older program takes one at a time. */

@@ -1,0 +1,80 @@
+// Raft assumes that a server keeps its disk. A cluster entry makes that checkable: it binds each voter's id to the
+// incarnation of its data directory, and a voter that returns with another directory counts toward no majority.
+//
+// The first cluster entry needs an answer from every member, so every member's program can read it. With `beginsWithAll`,
+// commands wait until every member has it on disk. Then nobody can count the vote of a member that has lost a command.
+import type { NodeId, UnixMillis } from "../units.ts";
+import { bindsOther, type Cluster } from "./configuration.ts";
+import type { Sender } from "./effects.ts";
+import type { Message } from "./messages.ts";
+import { appendConfiguration } from "./own-entry.ts";
+import { Progress } from "./progress.ts";
+import type { RaftState } from "./raft-state.ts";
+
+/** Messages that count toward a majority. */
+const COUNTED: ReadonlySet<Message["type"]> = new Set([
+  "PreVoteReply",
+  "RequestVoteReply",
+  "AppendEntriesReply",
+  "DigestReport",
+]);
+
+/** Like a no-op, these entries take the time of the entry before them. */
+const NO_TIME = 0 as UnixMillis;
+
+/** Once at the end of each step of a leader: binds the voters, then lets commands begin. */
+export function advanceCluster(state: RaftState): void {
+  const { members, cluster } = state.configuration;
+  if (cluster?.begun === true || state.transfer !== undefined || !state.mayChangeConfiguration) return;
+  const next = cluster === undefined ? firstEntry(state) : begunEntry(state, cluster);
+  if (next !== undefined) appendConfiguration(state, { members, cluster: next }, NO_TIME);
+}
+
+/** The bindings, with those of these voters added: each to the incarnation that has answered this leader. */
+export function withBound(state: RaftState, { bound, begun }: Cluster, voters: readonly NodeId[]): Cluster {
+  const all = new Map(bound);
+  for (const voter of voters) {
+    const incarnation =
+      voter === state.nodeId ? state.options.incarnation : state.progress.get(voter)?.sender?.incarnation;
+    if (incarnation !== undefined && !all.has(voter)) all.set(voter, incarnation);
+  }
+  return { bound: all, begun };
+}
+
+/** Whether the message must be ignored: it would count for a voter, but comes from another data directory. */
+export function isImpostor(
+  state: RaftState,
+  from: NodeId,
+  sender: Sender | undefined,
+  message: Message,
+): boolean {
+  return COUNTED.has(message.type) && bindsOther(state.configuration, from, sender?.incarnation);
+}
+
+/** A leader notes who answers under an id. A learner with a new data directory starts from nothing. */
+export function noteSender(state: RaftState, from: NodeId, sender: Sender | undefined): void {
+  let progress = state.progress.get(from);
+  if (progress === undefined) return;
+  if (progress.answered && progress.sender?.incarnation !== sender?.incarnation) {
+    progress = new Progress(state.log.lastIndex);
+    state.progress.set(from, progress);
+  }
+  progress.sender = sender;
+}
+
+function firstEntry(state: RaftState): Cluster | undefined {
+  if (state.options.incarnation === undefined) return undefined;
+  if (!allOthers(state, ({ isThere, sender }) => isThere && sender?.isUpgraded === true)) return undefined;
+  return withBound(state, { bound: new Map(), begun: state.hasBegun }, state.voters);
+}
+
+function begunEntry(state: RaftState, cluster: Cluster): Cluster | undefined {
+  const { index } = state.latestConfiguration;
+  const allHold =
+    state.out.durableIndex >= index && allOthers(state, ({ matchIndex }) => matchIndex >= index);
+  return allHold ? { ...cluster, begun: true } : undefined;
+}
+
+function allOthers(state: RaftState, holds: (progress: Progress) => boolean): boolean {
+  return [...state.progress.values()].every(holds);
+}

@@ -1,0 +1,167 @@
+import type { Input } from "../../core/effects.ts";
+import type { SnapshotMeta } from "../../core/entry.ts";
+import { FIRST_MACHINE_VERSION } from "../../core/machine-version-codec.ts";
+import type { RaftCore } from "../../core/raft-core.ts";
+import { RaftError } from "../../errors.ts";
+import type { RaftNodeOptions } from "../../raft-node-options.ts";
+import type { SnapshotView } from "../../state-machine.ts";
+import type { WireMessage } from "../../transport/message-codec.ts";
+import { logIndex, type LogIndex, type NodeId } from "../../units.ts";
+import type { Position, Replica } from "../commands/replica.ts";
+import { SpaceWatch } from "../disk/space-watch.ts";
+import type { StorageQueue } from "../disk/storage-queue.ts";
+import type { Listeners } from "../listeners.ts";
+import { LogCut } from "./log-cut.ts";
+import { SnapshotRequests } from "./snapshot-requests.ts";
+import { SnapshotRoom } from "./snapshot-room.ts";
+import { Snapshots } from "./snapshots.ts";
+
+/** The other parts of the node. */
+export interface CompactionHost {
+  readonly core: RaftCore;
+  readonly replica: Replica;
+  readonly storage: StorageQueue;
+  readonly listeners: Listeners;
+  readonly step: (input: Input) => void;
+  readonly send: (to: NodeId, message: WireMessage) => void;
+  readonly failed: (error: unknown) => void;
+}
+
+/** Log compaction (§7): decides whether a snapshot is taken, and how far the log is cut after it. */
+export class Compaction {
+  readonly snapshots: Snapshots;
+  readonly space: SpaceWatch;
+  readonly requests = new SnapshotRequests();
+  readonly #options: RaftNodeOptions;
+  readonly #host: CompactionHost;
+  readonly #room: SnapshotRoom;
+  readonly #logCut = new LogCut();
+  #lowSpace = false;
+
+  constructor(options: RaftNodeOptions, host: CompactionHost) {
+    const { fileSystem, directory, data, tuning, runtime } = options;
+    const { replica, storage, step, send, failed } = host;
+    const { warn } = host.listeners;
+    this.#options = options;
+    this.#host = host;
+    this.space = new SpaceWatch(fileSystem, directory, tuning.lowSpaceBytes, runtime, {
+      space: (low, freeBytes) => this.#onSpace(low, freeBytes),
+      failed,
+    });
+    const roomFor = (what: string): SnapshotRoom =>
+      new SnapshotRoom(this.space, runtime.clock, () =>
+        warn(`the disk has no room for ${what} until you make room`),
+      );
+    this.#room = roomFor("a snapshot: the log grows");
+    const roomForReceived = roomFor("the leader's snapshot: this node stays behind");
+    const rate = tuning.snapshotBytesPerSecond;
+    this.snapshots = new Snapshots(data.snapshots, storage, runtime, rate, roomForReceived, {
+      send,
+      received: (from, term, snapshot) => step({ type: "snapshotReceived", from, term, snapshot }),
+      sent: (to, index, ok) => step({ type: "snapshotSent", to, index, ok }),
+      taken: (meta) => this.#onTaken(meta),
+      lackedRoom: (bytes) => {
+        this.#room.ranOut(bytes);
+        this.#giveUp(noRoomError());
+      },
+      machineFailed: (error) => {
+        this.#room.putOff();
+        this.#giveUp(error);
+        warn(`${error.message}. The log grows until a snapshot succeeds`);
+      },
+      damaged: (error) => {
+        warn(`the latest snapshot cannot be sent: ${error.message}`);
+        replica.snapshotNow();
+      },
+      installed: (meta) => replica.restorable(meta),
+      warn,
+      failed,
+    });
+  }
+
+  /** Resolves, once it is durable, with the index of a snapshot of at least what is applied now. */
+  async request(): Promise<LogIndex> {
+    const { core, replica } = this.#host;
+    const { snapshotIndex } = core.status();
+    if (replica.appliedIndex <= snapshotIndex) return snapshotIndex;
+    const taken = this.requests.add(replica.appliedIndex);
+    replica.snapshotNow();
+    return taken;
+  }
+
+  /** The machine has applied the log up to `index`. */
+  reached(index: LogIndex): void {
+    this.snapshots.reached(index);
+    if (this.requests.any || this.#host.core.needsSnapshot) this.#host.replica.snapshotNow();
+  }
+
+  /** Begins a snapshot of the machine as it is now, if that is possible. */
+  begin({ index, term, at }: Position, view: () => SnapshotView): void {
+    if (this.snapshots.taking) return;
+    const { core, replica } = this.#host;
+    const { configuration, index: configurationIndex } = core.configurationAt(index);
+    // A snapshot must name the members, and a joiner may not have read them yet.
+    if (configuration.members.length === 0) return;
+    const refusal = this.#refusal();
+    if (refusal !== undefined) {
+      this.requests.refuse(refusal);
+      return;
+    }
+    replica.snapshotBegun();
+    const { machineVersion } = replica;
+    const first = { index, term, at, configuration, configurationIndex };
+    const meta = machineVersion === FIRST_MACHINE_VERSION ? first : { ...first, machineVersion };
+    this.snapshots.take(meta, view, this.space.snapshotBytesMax);
+  }
+
+  #refusal(): RaftError | undefined {
+    const { core, replica } = this.#host;
+    // The core takes a snapshot as proof that commands have begun.
+    if (!core.hasBegun)
+      return new RaftError("RAFT_CONFIG_IN_PROGRESS", "the new cluster still waits for its first members");
+    return this.#room.has(replica.snapshotBytes, this.requests.any) ? undefined : noRoomError();
+  }
+
+  #giveUp(error: RaftError): void {
+    this.#host.replica.snapshotGivenUp();
+    this.requests.refuse(error);
+  }
+
+  #onTaken(meta: SnapshotMeta): void {
+    const { core, replica, listeners, step } = this.#host;
+    this.snapshots.giveUpOutgrown(replica.appliedBytes, 2 * this.#options.tuning.snapshotAfterBytes);
+    const { neededFrom } = this.snapshots;
+    const compactThrough = logIndex(Math.min(meta.index, replica.compactThrough));
+    // Entries that followers still need stay on the disk only. If room is short, followers receive a snapshot instead.
+    const fetched = this.#lowSpace ? compactThrough : core.fetchedByAll;
+    const through = this.#logCut.through(logIndex(Math.min(compactThrough, neededFrom)), fetched);
+    const readableAfter = logIndex(Math.min(through, neededFrom));
+    step({ type: "snapshotTaken", snapshot: meta, compactThrough, readableAfter });
+    listeners.emit({ type: "snapshot-taken", index: meta.index });
+    this.requests.taken(meta.index);
+    if (this.requests.any) replica.snapshotNow();
+    this.#cutLog(readableAfter);
+  }
+
+  #cutLog(through: LogIndex): void {
+    this.#options.data.log.compact(through).catch(this.#host.failed);
+  }
+
+  #onSpace(low: boolean, freeBytes: number): void {
+    const { replica, listeners, step } = this.#host;
+    if (low !== this.#lowSpace) {
+      const what = low ? "commands are refused from now on" : "commands are taken again";
+      listeners.warn(`${freeBytes} bytes are free on the disk: ${what}`);
+    }
+    this.#lowSpace = low;
+    if (this.space.snapshotBytesMax < 0) this.snapshots.yieldRoom();
+    // The log has stopped growing, so no snapshot would become due and shorten it.
+    else if (low && replica.bytesSinceSnapshot > this.#options.tuning.lowSpaceBytes / 4)
+      replica.snapshotNow();
+    step({ type: "space", low });
+  }
+}
+
+function noRoomError(): RaftError {
+  return new RaftError("RAFT_LOW_SPACE", "the disk has no room for a snapshot next to the latest one");
+}

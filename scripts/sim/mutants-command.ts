@@ -1,5 +1,6 @@
 import { type Mutant, MUTANTS, type PlanChange, type SimReport } from "@quorumbook/raft-store/testing";
 import { exitCodes, readOptions, wholeNumber } from "@quorumbook/system/command";
+import { SEARCHES } from "./mutant-searches.ts";
 import { SeedPool, type SeedTask, threadsByDefault } from "./seed-pool.ts";
 
 const BUDGET_DEFAULT = 1000;
@@ -8,7 +9,7 @@ const HELP = `Shows that the simulator finds bugs: puts known ones in, one at a 
 
   npm run sim:mutants                   every mutant, at most ${BUDGET_DEFAULT} dense seeds each
   npm run sim:mutants -- --budget N     at most N seeds each
-  npm run sim:mutants -- --only NAME    one mutant
+  npm run sim:mutants -- --only A,B     these mutants
   npm run sim:mutants -- --threads K    on K threads (${threadsByDefault} unless given)
 
 Exit code 1: a mutant survived, so a bug like it would too.
@@ -16,21 +17,6 @@ Exit code 1: a mutant survived, so a bug like it would too.
 
 /** Runs without quiet stretches: most of what kills a mutant happens while much else does. */
 const DENSE: PlanChange = { busy: true, troubledMs: 15_000 };
-
-/**
- * Seeds tried first, for bugs that take many to find. Another one finds them after each change of what the simulator
- * draws: then the search is as long as it was, and its result belongs here.
- */
-const KNOWN_SEEDS: Partial<Readonly<Record<Mutant, number>>> = {
-  "no-log-matching-check": 41,
-  "ack-unverified-tail": 59,
-  "old-vote-counted": 566,
-  "snapshot-over-commit": 26,
-  "cut-configuration-kept": 48,
-  "snapshot-keeps-conflict": 534,
-  "snapshot-drops-suffix": 208,
-  "incarnation-ignored": 84,
-};
 
 /** `npm run sim:mutants`. The table goes to `out`. */
 export async function mutantsCommand(argv: readonly string[], out: (text: string) => void): Promise<number> {
@@ -40,31 +26,32 @@ export async function mutantsCommand(argv: readonly string[], out: (text: string
     return exitCodes.ok;
   }
   const only = options.get("only");
-  const chosen = MUTANTS.filter((mutant) => only === undefined || mutant === only);
+  const chosen = MUTANTS.filter((mutant) => only === undefined || only.split(",").includes(mutant));
   if (chosen.length === 0) {
     out(`there is no mutant "${only}"; there are ${MUTANTS.join(", ")}\n`);
     return exitCodes.failed;
   }
   const budget = wholeNumber(options, "budget", BUDGET_DEFAULT);
-  const pool = new SeedPool(wholeNumber(options, "threads", threadsByDefault));
   const survivors: Mutant[] = [];
-  try {
-    for (const mutant of chosen) {
-      let runs = 0;
-      let found: SimReport | undefined;
+  const waiting = chosen.values();
+  // Each thread takes whole mutants, so the seed that finds one does not depend on timing.
+  const work = async (pool: SeedPool): Promise<void> => {
+    for (const mutant of waiting) {
       const began = performance.now();
-      await pool.run(seedsFor(mutant, budget), (report) => {
-        runs++;
-        if (report.failure === undefined) return undefined;
-        found = report;
-        return "stop";
-      });
+      const { found, runs } = await search(pool, mutant, budget);
       if (found === undefined) survivors.push(mutant);
       const took = `${((performance.now() - began) / 1000).toFixed(1)} s`;
       out(`${mutant.padEnd(32)} ${verdict(found, runs)} (${took})\n`);
     }
+  };
+  const pools = Array.from(
+    { length: wholeNumber(options, "threads", threadsByDefault) },
+    () => new SeedPool(1),
+  );
+  try {
+    await Promise.all(pools.map(work));
   } finally {
-    await pool.close();
+    await Promise.all(pools.map((pool) => pool.close()));
   }
   if (survivors.length > 0) {
     out(`\n${survivors.length} of ${chosen.length} mutants survived: ${survivors.join(", ")}\n`);
@@ -74,6 +61,22 @@ export async function mutantsCommand(argv: readonly string[], out: (text: string
   return exitCodes.ok;
 }
 
+async function search(
+  pool: SeedPool,
+  mutant: Mutant,
+  budget: number,
+): Promise<{ found: SimReport | undefined; runs: number }> {
+  let runs = 0;
+  let found: SimReport | undefined;
+  await pool.run(seedsFor(mutant, budget), (report) => {
+    runs++;
+    if (report.failure === undefined) return undefined;
+    found = report;
+    return "stop";
+  });
+  return { found, runs };
+}
+
 function verdict(found: SimReport | undefined, runs: number): string {
   if (found?.failure === undefined) return `SURVIVED ${runs} seeds`;
   const message = found.failure.message.split("\n")[0] ?? "";
@@ -81,7 +84,8 @@ function verdict(found: SimReport | undefined, runs: number): string {
 }
 
 function* seedsFor(mutant: Mutant, budget: number): Generator<SeedTask> {
-  const known = KNOWN_SEEDS[mutant];
-  if (known !== undefined) yield { seed: known, mutants: [mutant], change: DENSE };
-  for (let seed = 1; seed <= budget; seed++) yield { seed, mutants: [mutant], change: DENSE };
+  const { seed: known, ...focus } = SEARCHES[mutant] ?? {};
+  const change = { ...DENSE, ...focus };
+  if (known !== undefined) yield { seed: known, mutants: [mutant], change };
+  for (let seed = 1; seed <= budget; seed++) yield { seed, mutants: [mutant], change };
 }

@@ -5,9 +5,9 @@ import { expect, test } from "vitest";
 const page = readFileSync(new URL("../../docs/simulator.md", import.meta.url), "utf8");
 
 test("docs/simulator.md has a row for every known bug, and for no other", () => {
-  const found = [...page.matchAll(/^\| `([a-z-]+)` \| [^|]+ \| (\d+) \|$/gm)];
-  expect(found.map(([, name]) => name)).toEqual([...MUTANTS]);
-  for (const [, , budget] of found) expect([10, 100, 300, 1000]).toContain(Number(budget));
-  const scripted = [...page.matchAll(/^\| `([a-z-]+)` \| [^|]+ \|$/gm)].map(([, name]) => name);
-  expect(scripted).toEqual([...SCRIPTED_MUTANTS]);
+  const tables = page
+    .split("## Known bugs")
+    .slice(1)
+    .map((section) => [...section.matchAll(/^\| `([a-z-]+)` \| [^|]+ \|$/gm)].map(([, name]) => name));
+  expect(tables).toEqual([MUTANTS, SCRIPTED_MUTANTS]);
 });

@@ -6,7 +6,7 @@ import type { RaftCore } from "../core/raft-core.ts";
 import { decodeStateDigest } from "../core/state-digest.ts";
 import type { NodeId } from "../units.ts";
 import { DIVERGED_MARK } from "./append-machine.ts";
-import { AgreementViolation } from "./cluster-log.ts";
+import { check } from "./cluster-log.ts";
 
 /** What the checks need to know about a process that runs. */
 export interface CheckedProcess {
@@ -138,8 +138,4 @@ function isMajority(known: Known, holds: (voter: NodeId) => boolean): boolean {
 
 function latest({ core }: Known): Configuration {
   return core.configurationAt(core.log.lastIndex).configuration;
-}
-
-function check(condition: boolean, message: string): asserts condition {
-  if (!condition) throw new AgreementViolation(message);
 }

@@ -2,6 +2,10 @@
 
 export class AgreementViolation extends Error {}
 
+export function check(condition: boolean, message: string): asserts condition {
+  if (!condition) throw new AgreementViolation(message);
+}
+
 interface KnownEntry {
   readonly fingerprint: string;
   /** The term of the entry before it. */

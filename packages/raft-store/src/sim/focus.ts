@@ -27,7 +27,21 @@ const UNRELIABLE = {
 };
 const DEPOSED = { ...QUICK, aimAtLeader: 0.8, checkQuorum: false, thinkMs: 80, link: UNRELIABLE };
 
-export const FOCUSES = {
+/** A situation that a run can concentrate on. */
+export type Focus =
+  | "elections"
+  | "conflicts"
+  | "snapshots"
+  | "runs"
+  | "crashes"
+  | "compactions"
+  | "lost-answers"
+  | "absences"
+  | "members"
+  | "leases"
+  | "disks";
+
+export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
   /** Votes arrive terms later. */
   elections: {
     ...IDLE,
@@ -53,6 +67,53 @@ export const FOCUSES = {
     trailingLogBytes: 1,
     weights: only("isolate", "mute", "cut-link", "power-loss"),
   },
+  /** A deposed leader has sent only a part of a run. */
+  runs: {
+    ...DEPOSED,
+    togetherMax: 12,
+    readProbability: 0,
+    appendBytesMax: 1,
+    pipelineMessagesMax: 1,
+    snapshotAfterBytes: 1 << 20,
+    weights: only("isolate"),
+  },
+  /** The power fails during slow writes. */
+  crashes: {
+    ...IDLE,
+    preVote: false,
+    disk: { ...HEALTHY_DISK, stallProbability: 0.1, stallMs: 300 },
+    weights: only("power-loss", "transfer"),
+  },
+  /** The power fails while snapshots are written. */
+  compactions: {
+    ...QUICK,
+    thinkMs: 80,
+    paddingMax: 700,
+    segmentBytes: 4096,
+    snapshotAfterBytes: 10_000,
+    disk: { ...HEALTHY_DISK, syncMsMax: 40 },
+    weights: only("power-loss"),
+  },
+  /** A follower is sent a snapshot of entries that it has, because its answers were lost. */
+  "lost-answers": {
+    ...IDLE,
+    thinkMs: 150,
+    togetherMax: 3,
+    readProbability: 0,
+    calmMs: 40,
+    aimAtLeader: 0,
+    snapshotAfterBytes: 1 << 20,
+    trailingLogBytes: 1,
+    pipelineMessagesMax: 64,
+    appendBytesMax: 1 << 20,
+    weights: new Map([
+      ["snapshot", 12],
+      ["mute", 1],
+      ["move", 2],
+    ]),
+  },
+  /** Members return to a cluster of nodes that they do not know. */
+  absences: { ...IDLE, aimAtLeader: 1, weights: only("replace-while-away") },
   /** Members change while leaders do. */
   members: {
     ...IDLE,
@@ -73,7 +134,7 @@ export const FOCUSES = {
   },
   /** Disks are lost, damaged and short of room. */
   disks: { ...IDLE, thinkMs: 60, aimAtLeader: 0, weights: only("wipe", "rot", "disk-low", "older-disk") },
-} satisfies Record<string, Partial<Plan>>;
+};
 
 function only(...troubles: Trouble[]): Plan["weights"] {
   return new Map(troubles.map((trouble) => [trouble, 1]));

@@ -7,6 +7,7 @@ import { checksum } from "../encoding/checksum.ts";
 import { logIndex } from "../units.ts";
 import { ClusterChecks } from "./cluster-checks.ts";
 import { AgreementViolation, ClusterLog } from "./cluster-log.ts";
+import { LeaseChecks } from "./lease-checks.ts";
 import type { Trace } from "./trace.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 import {
@@ -25,6 +26,7 @@ export class Observer {
   readonly cluster = new ClusterChecks((node, { index, term }) => held(this.#watched.get(node), index, term));
   readonly #log = new ClusterLog();
   readonly #watched = new Map<string, Watched>();
+  readonly #leases = new Map<string, LeaseChecks>();
   readonly #applied: Entry[] = [];
   readonly #payloads = new Map<string, number>();
   readonly #time: VirtualTime;
@@ -60,6 +62,7 @@ export class Observer {
     const before = this.#watched.get(node);
     this.#watched.set(node, { ...newWatched(), ...(before !== undefined && { before }) });
     this.#log.forget(node);
+    this.#leases.delete(node);
   }
 
   /** A machine has applied up to `index`, and all that led there is `state`: everywhere the same. */
@@ -77,6 +80,7 @@ export class Observer {
   recovered(node: string, core: RaftCore, rotten: boolean): boolean {
     const watched = this.#watched.get(node) ?? newWatched();
     this.#watched.set(node, watched);
+    if (!this.#leases.has(node)) this.#leases.set(node, new LeaseChecks(node));
     try {
       checkRecovered(node, watched, core);
     } catch (error) {
@@ -124,6 +128,7 @@ export class Observer {
       this.#followStorage(node, watched, core, input, effects);
       this.#checkCommit(node, watched, core);
       this.cluster.stepped(node, input, effects);
+      this.#leases.get(node)?.stepped(core, input, effects, this.#time.now);
       if (view.role !== "leader") watched.ledTerm = 0;
       else if (watched.ledTerm !== view.currentTerm) {
         watched.ledTerm = view.currentTerm;

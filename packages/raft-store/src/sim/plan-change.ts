@@ -1,6 +1,6 @@
 // A run may be made milder than its seed would have it: without some kinds of fault, or shorter. So a failure is brought
 // down to what it needs (see `minimise.ts`).
-import { FOCUSES } from "./focus.ts";
+import { type Focus, FOCUSES } from "./focus.ts";
 import { type Plan, TROUBLES, type Trouble } from "./plan.ts";
 
 /** The kinds of fault that are not a trouble of the nemesis. */
@@ -32,7 +32,7 @@ export interface PlanChange {
   /** No quiet stretches: much happens in little time. */
   readonly busy?: boolean;
   /** Makes one rare situation frequent. */
-  readonly focus?: "elections" | "conflicts" | "snapshots" | "members" | "leases" | "disks";
+  readonly focus?: Focus;
 }
 
 export function changedPlan(drawn: Plan, { without = [], troubledMs, busy, focus }: PlanChange): Plan {

@@ -35,6 +35,8 @@ export function message(of: Message): string {
       return `${head}: request ${of.request}`;
     case "ReadIndexReply":
       return `${head}: request ${of.request} at ${of.index}`;
+    case "DigestReport":
+      return `${head}: at ${of.index}`;
     case "TimeoutNow":
       return head;
     default:
@@ -93,6 +95,9 @@ function* told(id: string, event: CoreEvent): Generator<string> {
       break;
     case "SnapshotRefused":
       yield `${id}: snapshot at ${event.index} refused, ${event.reason}`;
+      break;
+    case "DigestsTied":
+      yield `${id}: no digest at ${event.index} has a majority`;
       break;
     case "LogRegressed":
       yield `${id}: ${event.nodeId} LOST what it had acknowledged up to ${event.matchIndex}`;

@@ -13,6 +13,10 @@ import { decodeSegmentHeader, encodeSegmentHeader } from "../../src/storage/segm
 import { SnapshotDecoder, SnapshotEncoder } from "../../src/storage/snapshot-codec.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
 import { entry, goldenBytes, plain, run, snapshotMeta } from "./fixtures.ts";
+import { decodeConfiguration, encodeConfiguration } from "../../src/core/configuration.ts";
+import { byteOfType } from "../../src/encoding/entry-codec.ts";
+import { readIdentity, writeIdentity } from "../../src/storage/identity.ts";
+import { MemoryFileSystem } from "./memory-file-system.ts";
 
 const golden = goldenBytes();
 
@@ -147,4 +151,32 @@ describe("what is on the disk", () => {
     expect(Buffer.concat(decoder.push(bytes)).toString()).toBe("state");
     expect(decoder.finish()).toEqual(snapshotMeta(42));
   });
+});
+
+test("a cluster entry has type 5 and these bytes", () => {
+  const a = nodeId("a");
+  const configuration = {
+    members: [{ nodeId: a, address: "a:1", voter: true }],
+    cluster: { bound: new Map([[a, "one"]]), begun: true },
+  };
+  const bytes = Buffer.from(encodeConfiguration(configuration));
+  expect([byteOfType("cluster"), bytes.toString("hex")]).toEqual([5, golden["cluster entry"]]);
+  expect(decodeConfiguration(bytes)).toEqual(configuration);
+});
+
+test("an identity of version 4 has these bytes", async () => {
+  const identity = {
+    clusterId: "c",
+    nodeId: nodeId("a"),
+    incarnation: "one",
+    epoch: "",
+    begun: true,
+    peers: {},
+    firstMembers: { a: "a:1" },
+    firstList: "a",
+  };
+  const disk = new MemoryFileSystem();
+  await writeIdentity(disk, "/data", identity);
+  expect(Buffer.from(disk.bytes("/data/identity.json")).toString("hex")).toBe(golden["identity, version 4"]);
+  expect(await readIdentity(disk, "/data")).toEqual(identity);
 });

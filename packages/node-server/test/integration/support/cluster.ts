@@ -11,7 +11,7 @@ import type { ClusterAnswer } from "../../../src/contract/answers.ts";
 import { createTokenIssuer, type TokenIssuer } from "../../support/token-issuer.ts";
 import { freePorts } from "@quorumbook/test-support";
 
-const MAIN = fileURLToPath(new URL("../../../src/main.ts", import.meta.url));
+export const PRESENT_PROGRAM = fileURLToPath(new URL("../../../src/main.ts", import.meta.url));
 const END_WITH_PARENT = new URL("end-with-parent.ts", import.meta.url).href;
 
 export interface Reply {
@@ -36,6 +36,8 @@ export class NodeProcess {
   #child: ChildProcess | undefined;
   /** By how much the clock of the process is off, in milliseconds; from its next start on. */
   clockOffMs = 0;
+  /** The file that its next start runs. */
+  program = PRESENT_PROGRAM;
   output = "";
 
   constructor(nodeId: string, httpPort: number, env: Readonly<Record<string, string>>, issuer: TokenIssuer) {
@@ -49,7 +51,7 @@ export class NodeProcess {
     const wrong = `const now = Date.now; Date.now = () => now() + ${this.clockOffMs};`;
     const preload = ["--import", END_WITH_PARENT];
     if (this.clockOffMs !== 0) preload.push("--import", `data:text/javascript,${encodeURIComponent(wrong)}`);
-    const child = spawn(process.execPath, [...preload, "--conditions=@quorumbook/source", MAIN], {
+    const child = spawn(process.execPath, [...preload, "--conditions=@quorumbook/source", this.program], {
       env: { PATH: process.env["PATH"], NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...this.#env },
       stdio: ["pipe", "pipe", "pipe"],
     });
@@ -152,7 +154,10 @@ export class TestCluster {
   }
 
   /** @param more variables of every node */
-  static async start(more: Readonly<Record<string, string>> = {}): Promise<TestCluster> {
+  static async start(
+    more: Readonly<Record<string, string>> = {},
+    program = PRESENT_PROGRAM,
+  ): Promise<TestCluster> {
     const issuer = await createTokenIssuer();
     const keys = createServer((_request, response) => {
       response.setHeader("content-type", "application/json").end(issuer.jwks);
@@ -179,7 +184,10 @@ export class TestCluster {
       return new NodeProcess(nodeId, httpPort, env, issuer);
     });
     const cluster = new TestCluster(nodes, issuer, folder, keys, common);
-    for (const node of nodes) node.start();
+    for (const node of nodes) {
+      node.program = program;
+      node.start();
+    }
     await Promise.all(nodes.map((node) => node.ready()));
     return cluster;
   }

@@ -1,5 +1,12 @@
-import { type Configuration, isConfiguration, memberOf } from "../../core/configuration.ts";
+import {
+  type Configuration,
+  decodeConfiguration,
+  isConfiguration,
+  memberOf,
+  NO_MEMBERS,
+} from "../../core/configuration.ts";
 import type { RecoveredState } from "../../core/core-options.ts";
+import { runsOf } from "../../core/run-list.ts";
 import { checksum } from "../../encoding/checksum.ts";
 import { RaftError } from "../../errors.ts";
 import type { Identity } from "../../storage/identity.ts";
@@ -48,22 +55,24 @@ export function firstMembers(
   // A node that was started without `join` by mistake may still join.
   if (given.members.length === 0)
     return { configuration: given, areNew: ids.length > 0 && isUntouched(recovered) };
-  const same = ids.length === given.members.length && ids.every((id) => memberOf(given, id) !== undefined);
-  if (same) return { configuration: given, areNew: false };
+  if (hasIds(given, ids)) return { configuration: given, areNew: false };
+  const latest = latestInLog(recovered);
   const names = given.members.map(({ nodeId }) => nodeId).join(", ");
-  if (ids.length === 0 && !namesMembers(recovered)) {
+  if (ids.length === 0 && latest === undefined) {
     throw new RaftError(
       "RAFT_CONFIG_INVALID",
       `this node was begun to join a cluster, and is now given the members ${names}: start it as before`,
     );
   }
+  // A joiner is told the members by its log.
+  if (ids.length === 0) return { configuration: NO_MEMBERS, areNew: false };
   // Of a node that has promised nothing yet the list may be put right.
-  if (ids.length > 0 && isUntouched(recovered)) return { configuration: given, areNew: true };
+  if (isUntouched(recovered)) return { configuration: given, areNew: true };
   const members = addresses.map(([nodeId, address]) => {
     return { nodeId, address: memberOf(given, nodeId)?.address ?? address, voter: true };
   });
-  // Where the log names members the list may well be a later one, which a careful operator has written.
-  if (namesMembers(recovered)) return { configuration: { members }, areNew: false };
+  // If the members have changed since, the given list may be a later one, which is no mistake.
+  if (latest !== undefined && !hasIds(latest, ids)) return { configuration: { members }, areNew: false };
   const warning =
     `this node was begun with the members ${ids.join(", ")}, and goes by them, not by ${names}: the members of a running ` +
     "cluster are changed by addLearner, promote and removeMember";
@@ -74,8 +83,14 @@ function isUntouched({ snapshot, entries, hardState }: RecoveredState): boolean 
   return snapshot === undefined && entries.length === 0 && hardState.currentTerm === 0;
 }
 
-function namesMembers({ snapshot, entries }: RecoveredState): boolean {
-  if (snapshot !== undefined) return true;
-  for (const { type } of entries) if (isConfiguration(type)) return true;
-  return false;
+function hasIds(configuration: Configuration, ids: readonly NodeId[]): boolean {
+  return (
+    ids.length === configuration.members.length &&
+    ids.every((id) => memberOf(configuration, id) !== undefined)
+  );
+}
+
+function latestInLog({ snapshot, entries }: RecoveredState): Configuration | undefined {
+  const run = runsOf(entries).findLast(({ type }) => isConfiguration(type));
+  return run === undefined ? snapshot?.configuration : decodeConfiguration(run.dataAt(0));
 }

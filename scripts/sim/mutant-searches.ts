@@ -1,0 +1,61 @@
+import type { Focus, Mutant } from "@quorumbook/raft-store/testing";
+
+/** Where to look for a mutant. */
+export interface Search {
+  readonly focus?: Focus;
+  /** Tried first. A change of the engine or of the simulator may make it another run: then enter the seed that the search finds. */
+  readonly seed?: number;
+}
+
+/** Mutants without a row are found by seed 1 of an ordinary busy run. */
+export const SEARCHES: Partial<Readonly<Record<Mutant, Search>>> = {
+  "old-vote-counted": { focus: "elections", seed: 3 },
+  "vote-before-sync": { focus: "crashes" },
+  "conflict-drops-whole-run": { focus: "runs" },
+  "vote-given-twice": { focus: "elections" },
+  "refusal-counted": { focus: "elections" },
+  "vote-cleared-in-term": { focus: "elections" },
+  "old-append-taken": { focus: "elections", seed: 2 },
+  "no-log-matching-check": { focus: "conflicts" },
+  "ack-unverified-tail": { focus: "conflicts", seed: 4 },
+  "commit-unverified-tail": { focus: "conflicts", seed: 4 },
+  "stale-completion": { focus: "conflicts" },
+  "read-without-round": { focus: "conflicts" },
+  "read-without-own-commit": { focus: "conflicts", seed: 5 },
+  "read-in-old-round": { focus: "conflicts" },
+  "commit-older-term-by-counting": { focus: "conflicts" },
+  "snapshot-over-commit": { focus: "snapshots", seed: 2 },
+  "snapshot-keeps-conflict": { focus: "snapshots", seed: 3 },
+  "snapshot-drops-suffix": { focus: "lost-answers" },
+  "compact-before-snapshot": { focus: "compactions" },
+  "snapshot-not-isolated": { focus: "snapshots", seed: 3 },
+  "cut-configuration-kept": { focus: "members", seed: 2 },
+  "change-before-own-commit": { focus: "members", seed: 4 },
+  "two-changes-at-once": { focus: "members" },
+  "membership-unguarded": { focus: "members" },
+  "removed-leader-stays": { focus: "members" },
+  "unknown-caller-refused": { focus: "absences" },
+  "silent-voter-counted": { focus: "members" },
+  "promotion-unbound": { focus: "members" },
+  "lease-outlives-transfer": { focus: "leases", seed: 2 },
+  "lease-forgotten-on-restart": { focus: "leases" },
+  "lease-by-own-timeout": { focus: "leases" },
+  "incarnation-ignored": { focus: "disks" },
+  "damaged-file-dropped": { focus: "disks" },
+  "low-space-ignored": { focus: "disks" },
+  "followers-room-ignored": { focus: "disks" },
+  "vote-not-persisted": { seed: 5 },
+  "leader-counts-unsynced": { seed: 3 },
+  "truncate-on-shorter-append": { seed: 2 },
+  "vote-for-stale-log": { seed: 13 },
+  "forward-not-deduplicated": { seed: 2 },
+  "resubmit-too-early": { seed: 13 },
+  "no-sync": { seed: 2 },
+  "term-not-persisted": { seed: 2 },
+  "learner-counted": { seed: 6 },
+  "read-before-apply": { seed: 2 },
+  "time-goes-back": { seed: 4 },
+  "sync-error-ignored": { seed: 3 },
+  "first-list-ignored": { seed: 6 },
+  "leaders-digest-written": { seed: 11 },
+};

@@ -39,19 +39,19 @@ export interface RaftTuning {
    * §5.1.3). 0: its size does not matter.
    */
   readonly snapshotAfterShare?: number;
-  /** Of snapshots, at most, to all followers together, and as much of its own that a node writes: the log has room beside it. */
+  /** The highest rate at which a node sends snapshots to all followers together, and at which it writes its own. */
   readonly snapshotBytesPerSecond?: number;
-  /** What is kept of the log before a snapshot, so that a slow follower does not need the snapshot. */
+  /** Bytes of log kept before a snapshot, so that a slow follower does not need the snapshot. */
   readonly trailingLogBytes?: number;
   /** Size of a log file. */
   readonly segmentBytes?: number;
   /**
-   * With less than this free on the file system of the data, a leader refuses commands (`RAFT_LOW_SPACE`), and hands over
-   * to a voter that has more, if there is one; reads and elections go on. 0: it writes until the disk is full, which ends
-   * the node.
+   * With less than this free on the file system of the data, a leader refuses commands (`RAFT_LOW_SPACE`), and hands
+   * over to a voter that has more, if there is one; reads and elections continue. 0: it writes until the disk is full,
+   * which ends the node.
    */
   readonly lowSpaceBytes?: number;
-  /** How long submit, readBarrier and appliedAtLeast wait unless told. */
+  /** The default time-out of submit, readBarrier and appliedAtLeast. */
   readonly timeoutMs?: number;
   /**
    * Whether a leader that a majority has answered lately answers reads without asking them again. Off by default, as it
@@ -65,8 +65,8 @@ export interface RaftTuning {
    */
   readonly maxClockDriftPpm?: number;
   /**
-   * How far what this node stamps may be from the middle one of the voters' wall clocks, in milliseconds; 0: it stamps
-   * what its own clock shows, be it years off. See driver/cluster-time.ts.
+   * How far this node's time stamps may be from the median of the voters' clocks, in milliseconds. With 0 it uses its
+   * own clock. See driver/cluster-time.ts.
    */
   readonly clockSkewMsMax?: number;
   /** Replicas compare a digest of the machine at every multiple of this log index, if the machine has one; at least 2. */
@@ -122,7 +122,7 @@ export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
     }
   }
   const { tickMs, heartbeatMs, electionTimeoutMs } = resolved;
-  if (heartbeatMs < tickMs) throw new RaftError("RAFT_CONFIG_INVALID", "heartbeatMs is shorter than a tick");
+  if (heartbeatMs < tickMs) throw new RaftError("RAFT_CONFIG_INVALID", "heartbeatMs must be at least tickMs");
   if (electionTimeoutMs < 3 * heartbeatMs) {
     throw new RaftError("RAFT_CONFIG_INVALID", "electionTimeoutMs must be at least three times heartbeatMs");
   }
@@ -143,10 +143,10 @@ export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
   return resolved;
 }
 
-/** Reckoned for each command that is in flight, besides its bytes. */
+/** Counted for each command that is in flight, besides its bytes. */
 export const COMMAND_OVERHEAD_BYTES = 256;
 
-/** What is longer could never be in flight, however often it is submitted. */
+/** A longer command could never be in flight. */
 export function longestCommand({ commandBytesMax, inFlightBytesMax }: ResolvedTuning): number {
   return Math.min(commandBytesMax, inFlightBytesMax - COMMAND_OVERHEAD_BYTES);
 }

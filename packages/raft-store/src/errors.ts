@@ -29,7 +29,7 @@ const RETRY = {
   RAFT_STORAGE_FAILED: "no",
   /** The machine threw while it made a snapshot (the log grows meanwhile), or `apply` returned a promise (the node stops). */
   RAFT_MACHINE_FAILED: "no",
-  /** The data on disk is not what was written; the node will not start (or go on) with it. */
+  /** The data on disk are damaged. The node does not run with them. */
   RAFT_STORAGE_CORRUPT: "no",
   /** The options, or the data directory, do not fit this cluster. */
   RAFT_CONFIG_INVALID: "no",
@@ -39,7 +39,7 @@ const RETRY = {
   RAFT_MEMBERSHIP_INVALID: "no",
   /** The log holds what this program does not know, or is at a version of the machine that it cannot be. */
   RAFT_UPGRADE_REQUIRED: "no",
-  /** Not every member has told the leader that its program knows the version of the machine that is asked for. */
+  /** Some member has not confirmed that its program supports the requested machine version. */
   RAFT_VERSION_UNSUPPORTED: "safe",
   /** This replica's state differs from the majority's, or no state has a majority; the node has stopped. */
   RAFT_STATE_DIVERGED: "no",
@@ -47,7 +47,7 @@ const RETRY = {
   RAFT_NOT_CAUGHT_UP: "safe",
   /** Leadership is being handed over. */
   RAFT_TRANSFERRING: "safe",
-  /** The member asked to lead did not take over in time; whoever leads goes on. */
+  /** The chosen member did not take over in time. */
   RAFT_TRANSFER_FAILED: "safe",
 } as const satisfies Record<string, Retry>;
 
@@ -70,9 +70,7 @@ export class RaftError extends Error {
   }
 }
 
-/**
- * A fact the safety argument rests on does not hold. Never caught to go on: the node stops rather than diverge.
- */
+/** A fact the safety argument rests on does not hold. Never caught to continue: the node stops rather than diverge. */
 export class RaftInvariantError extends Error {
   override readonly name = "RaftInvariantError";
 }

@@ -24,5 +24,8 @@ export function resolveMachineVersions(
 /** @throws RaftError `RAFT_CONFIG_INVALID` unless it is a whole number from 1 on */
 export function checkedVersion(version: number): number {
   if (Number.isSafeInteger(version) && version >= 1 && version <= VERSION_MAX) return version;
-  throw new RaftError("RAFT_CONFIG_INVALID", `${version} is no version of a machine`);
+  throw new RaftError(
+    "RAFT_CONFIG_INVALID",
+    `a machine version must be a whole number from 1 to ${VERSION_MAX}, not ${version}`,
+  );
 }

@@ -7,7 +7,7 @@ import type { CommandCodec } from "./state-machine.ts";
  */
 const LEVELS_MAX = 1000;
 
-/** What the store uses unless it is given a codec: whatever JSON can say, and maps, sets, dates and bytes. */
+/** The default codec: JSON values, maps, sets, dates and bytes. */
 export function messagePack<Command>(): CommandCodec<Command> {
   return {
     encode: (command) => {

@@ -10,7 +10,7 @@ import type { LogIndex, NodeId } from "./units.ts";
 
 export interface RaftNodeOptions {
   readonly nodeId: NodeId;
-  /** Where the members listen, as this start was told; for a node that joins, whom it may be reached by. */
+  /** The members' addresses from the options. */
   readonly addresses: ReadonlyMap<NodeId, string>;
   readonly runtime: Runtime;
   readonly fileSystem: FileSystem;
@@ -29,7 +29,7 @@ export interface NodeStatus extends CoreStatus {
   readonly ready: boolean;
   readonly waitsFor: readonly NodeId[];
   readonly machineVersion: number;
-  /** Messages that were passed over because a newer program sent them. */
+  /** Messages that were skipped because a newer program sent them. */
   readonly unknownMessages: number;
   readonly clockOffsetMs: number;
   readonly members: readonly (MemberStatus & { readonly reachable: boolean; readonly lagMs?: number })[];

@@ -36,12 +36,12 @@ import type { LogIndex, NodeId, UnixMillis } from "./units.ts";
 
 export type { NodeMachine } from "./driver/commands/replica.ts";
 
-/** Ticks between attempts at what was refused or may be lost: reads without an answer, commands without an outcome. */
+/** Ticks between retries of unanswered reads and commands. */
 const RETRY_TICKS = 5;
 const READY_RETRY_MS = 1000;
 /** A new cluster warns about missing members after this many election time-outs. */
 const WAITING_TIMEOUTS = 20;
-/** Of a change of members that the leader makes by itself. */
+/** The request id of a membership change that the leader makes by itself. */
 const NOBODY_ASKED = 0;
 
 /**
@@ -219,15 +219,15 @@ export class RaftNode {
     await this.#readers.appliedAtLeast(index, this.#nowMs() + timeoutMs);
   }
 
-  /** Has the leader see to it, whoever that is; resolves with the index of the configuration, or 0 for a transfer. */
-  administer(wish: AdministrationRequest, timeoutMs: number): Promise<LogIndex> {
+  /** Sends the request to the leader. Resolves with the index of the configuration, or 0 for a transfer. */
+  administer(operation: AdministrationRequest, timeoutMs: number): Promise<LogIndex> {
     if (this.#stopped) return Promise.reject(this.#stoppedError());
-    return this.#administration.ask(wish, this.#nowMs() + timeoutMs);
+    return this.#administration.ask(operation, this.#nowMs() + timeoutMs);
   }
 
   /** Resolves, once it is durable, with the index of a snapshot of at least what is applied now. */
   async takeSnapshot(): Promise<LogIndex> {
-    // Who asks may have made room just now.
+    // The caller may have just made room.
     await this.#compaction.space.look();
     if (this.#stopped) throw this.#stoppedError();
     return this.#compaction.request();
@@ -249,7 +249,7 @@ export class RaftNode {
         lagMs: this.#lag.lagMs(now, member.matchIndex, status.lastIndex),
       }),
     }));
-    // Whoever is no member is not sent what is committed, and so not ready to show it.
+    // A non-member receives no entries, so it is not ready.
     const ready = this.#ready && this.#membership.isListed;
     const { appliedIndex, machineVersion } = this.#replica;
     const unknownMessages = this.#frames.unknown;
@@ -294,7 +294,7 @@ export class RaftNode {
   }
 
   #step(input: Input): void {
-    this.#loop.give(input);
+    this.#loop.push(input);
   }
 
   #perform(effects: Effects, input: Input): void {
@@ -345,7 +345,7 @@ export class RaftNode {
     else if (message.type === "SnapshotAck") this.#snapshots.onAck(from, message);
     else if (message.type === "Administer") this.#administration.onRequest(from, message);
     else if (message.type === "AdministerReply") this.#administration.onReply(message);
-    else if (message.type === "ClockReport") this.#stamps.heard(from, message.wallMs);
+    else if (message.type === "ClockReport") this.#stamps.receiveReport(from, message.wallMs);
     else this.#step({ type: "message", from, sender, message, now: this.#stamps.now, ...this.#leaseClock() });
   }
 
@@ -383,7 +383,7 @@ export class RaftNode {
     this.#flushSoon();
   }
 
-  /** What is done once, some ticks after the start. */
+  /** Tasks that run once, some ticks after the start. */
   #afterStart(): void {
     const { promisedTicksAtStart, electionTicks } = this.#coreOptions;
     if (this.#ticks === promisedTicksAtStart) {
@@ -425,7 +425,7 @@ export class RaftNode {
   }
 
   #dismiss(): void {
-    // What is known to be committed is still applied here, and answered.
+    // Committed entries are still applied and answered.
     if (!this.#membership.isRemoved || this.#replica.appliedIndex < this.#core.status().commitIndex) return;
     this.#submissions.failAll(outsideError());
     this.#readers.failAll(outsideError());
@@ -463,8 +463,8 @@ export class RaftNode {
     if (this.#stopped) return;
     this.#neighbours.noteReachable(nodeId, reachable);
     if (!reachable) this.#step({ type: "unreachable", nodeId });
-    // Before anything else, so that a candidate knows the clock of whoever votes for it.
-    else this.#stamps.tell(nodeId);
+    // Sent first, so that a candidate knows the clocks of its voters.
+    else this.#stamps.sendReport(nodeId);
     this.#listeners.emit({ type: "reachable", nodeId, reachable });
   }
 
@@ -551,5 +551,5 @@ export class RaftNode {
 }
 
 function outsideError(): RaftError {
-  return new RaftError("RAFT_NO_LEADER", "this node is no member of the cluster");
+  return new RaftError("RAFT_NO_LEADER", "this node is not a member of the cluster: use another node");
 }

@@ -9,9 +9,9 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   /** A directory of this node's own. Made if it is not there. */
   readonly dataDir: string;
   /**
-   * The first members of the cluster and where they listen, `host:port`; the same ids on each of them, this one included. Who
-   * the members are is changed by `addLearner`, `promote` and `removeMember` alone. Addresses may change from start to start:
-   * this node listens at its own, says so to the others, and tries the rest where the log names no better.
+   * The first members of the cluster and where they listen, `host:port`; the same ids on each of them, this one
+   * included. Only `addLearner`, `promote` and `removeMember` change the members. Addresses may change from start to
+   * start: this node listens at its own, says so to the others, and tries the rest where the log names no better.
    */
   readonly members: Readonly<Record<string, string>>;
   /**

@@ -30,7 +30,7 @@ export interface SubmitResult<Result> {
   readonly result: Result;
 }
 
-/** Who submitted a command that was taken in: exactly one of the two is called, once. What they throw stops the node. */
+/** The callbacks of a command: exactly one of the two is called, once. What they throw stops the node. */
 export interface Submitter<Result> {
   /** The command is committed, and was applied on this node just now. */
   applied(where: Omit<SubmitResult<Result>, "result">, result: Result): void;
@@ -178,7 +178,7 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * As `submit`, with callbacks in the place of a promise: for who has thousands of commands under way, or makes a promise of
+   * As `submit`, with callbacks instead of a promise: for who has thousands of commands under way, or makes a promise of
    * his own. `applied` is called in the turn in which the command is; `failed` may be before this returns.
    *
    * @throws RangeError if the command is too long, TypeError if the codec cannot read what it writes of it, and whatever the
@@ -235,8 +235,8 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Takes a member out, be it the leader. From any node; resolves once that is committed. The member's process goes on,
-   * not `ready` any more, until somebody ends it; its id must not be used again for other data.
+   * Removes a member, which may be the leader. From any node; resolves once that is committed. Its process keeps running
+   * but is not `ready`. Its id must not be used for another data directory.
    *
    * @throws RaftError as `addLearner`
    */
@@ -248,8 +248,8 @@ export class RaftStore<Command, Result> {
    * Has another voter lead: the one named, or the one with the most of the log. From any node; resolves once the old
    * leader follows it. Asked for the one that leads, it does nothing.
    *
-   * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if it is no voter; `RAFT_TRANSFER_FAILED` if it did not take over within an
-   *   election time-out; `RAFT_TRANSFERRING`; as `addLearner` otherwise
+   * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if it is not a voter; `RAFT_TRANSFER_FAILED` if it did not take over
+   *   within an election time-out; `RAFT_TRANSFERRING`; as `addLearner` otherwise
    */
   async transferLeadership(member?: string, options: WaitOptions = {}): Promise<void> {
     const to = member === undefined ? {} : { to: memberId(member) };
@@ -286,8 +286,8 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Uses these certificates for every connection made from now on: for renewing them before they expire. Connections that
-   * are open go on.
+   * Uses these certificates for every connection made from now on: for renewing them before they expire. Open
+   * connections stay.
    *
    * @throws RaftError `RAFT_CONFIG_INVALID` if they are not this node's, or the store was opened without `tls`; those in
    *   use stay
@@ -335,8 +335,8 @@ export class RaftStore<Command, Result> {
     };
   }
 
-  #administer(wish: AdministrationRequest, { timeoutMs }: WaitOptions): Promise<LogIndex> {
-    return this.#node.administer(wish, timeoutMs ?? this.#timeoutMs);
+  #administer(operation: AdministrationRequest, { timeoutMs }: WaitOptions): Promise<LogIndex> {
+    return this.#node.administer(operation, timeoutMs ?? this.#timeoutMs);
   }
 
   /** Calls the listener with every event from now on; the result ends that. */
@@ -345,8 +345,8 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Stops taking commands, lets those in flight finish, and leaves; with `transfer`, hands leadership on first. Whoever
-   * closes it once more waits for the same end.
+   * Stops taking commands, lets those in flight finish, and leaves; with `transfer`, hands leadership on first. Further
+   * calls return the same promise.
    */
   close(options: { readonly transfer?: boolean } = {}): Promise<void> {
     this.#closed ??= this.#close(options);

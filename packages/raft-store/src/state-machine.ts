@@ -13,7 +13,7 @@ export interface AppliedEntry<Command> {
 
 /** Committed commands that follow one another in the log and were taken at the same moment. Theirs is what `AppliedEntry` says. */
 export interface AppliedRun<Command> {
-  /** Of the first; each of the others has the next one. */
+  /** The index of the first command. The others follow without gaps. */
   readonly index: LogIndex;
   readonly term: Term;
   readonly at: UnixMillis;
@@ -33,9 +33,9 @@ export interface StateMachine<Command, Result> {
   /** Called once per entry, in order. After a restart, entries behind the last snapshot come again, to a restored machine. */
   apply(entry: AppliedEntry<Command>): Result;
   /**
-   * In the place of `apply`, for a machine that is quicker with many commands at a time: applies all of them, in order, and
+   * Instead of `apply`, for a machine that is quicker with many commands at a time: applies all of them, in order, and
    * returns a result for each. Where one list ends and the next begins differs between replicas, and after a restart, so
-   * that nothing may depend on it. Whoever submitted the commands is told when the whole list is applied.
+   * that nothing may depend on it. Callers receive their results when the whole list is applied.
    */
   applyRun?(run: AppliedRun<Command>): readonly Result[];
   /**
@@ -44,13 +44,13 @@ export interface StateMachine<Command, Result> {
    * that has `applyRun`.
    */
   expect?(commands: readonly Command[]): void;
-  /** The state as of now, cheaply; `encode` may be read while `apply` goes on and must not show what it changes. */
+  /** The state as of now, cheaply; `encode` may be read while `apply` continues and must not show what it changes. */
   snapshot(): SnapshotView;
   /** Takes the state that the chunks hold, in place of the one it has. The chunks are cut as `encode` pleased or otherwise. */
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
   /**
-   * The machine is this version from here on: what `apply` gets next is of it. Called at the place of the log where it
-   * was switched, and before a snapshot of a later version than the first is restored.
+   * Later commands are applied with this version. Called at the place of the log where it was switched, and before a
+   * snapshot of a later version than the first is restored.
    */
   onVersion?(version: number): void;
   /**
@@ -73,8 +73,8 @@ export interface CommandCodec<Command> {
   /** The command again. Bytes that it cannot read stop the node: throw. */
   decode(bytes: Uint8Array): Command;
   /**
-   * Whoever submits has made sure already that `decode` reads what `encode` writes. Otherwise the store decodes each command once
-   * before it may go into the log.
+   * Set it if the caller has already checked that `decode` reads each encoded command. Otherwise the store decodes each
+   * command once before it may go into the log.
    */
   readonly checked?: boolean;
 }

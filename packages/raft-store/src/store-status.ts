@@ -15,11 +15,11 @@ export interface StoreStatus {
   readonly ready: boolean;
   /** With `begin: "all"`: the first members that this node does not reach, while the new cluster waits for them. */
   readonly waitsFor: readonly NodeId[];
-  /** Which version of the machine is in force behind `appliedIndex`. */
+  /** Which version of the machine is in force after `appliedIndex`. */
   readonly machineVersion: number;
-  /** Messages that were passed over because a newer program sent them. */
+  /** Messages that were skipped because a newer program sent them. */
   readonly unknownMessages: number;
-  /** With `clockSkewMsMax`: this node's wall clock minus the middle one of the voters'. */
+  /** With `clockSkewMsMax`: this node's wall clock minus the median of the voters'. */
   readonly clockOffsetMs: number;
   readonly members: readonly StoreMember[];
 }

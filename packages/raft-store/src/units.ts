@@ -10,7 +10,7 @@ export type Term = Brand<number, "Term">;
 /** Position in the Raft log. The first entry is 1; 0 means "before the first". */
 export type LogIndex = Brand<number, "LogIndex">;
 
-/** Name of a member, unique for ever within its cluster: a name whose data is lost is never used again. */
+/** Name of a member, unique forever within its cluster: a name whose data is lost is never used again. */
 export type NodeId = Brand<string, "NodeId">;
 
 /** Milliseconds since 1970-01-01T00:00Z. */

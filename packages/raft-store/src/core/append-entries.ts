@@ -64,7 +64,7 @@ export function acknowledgeDurable(state: RaftState): void {
   if (durable > state.acknowledgedIndex) acknowledge(state, state.leader, state.verifiedIndex);
 }
 
-/** §5.3: everything up to `verified` is the leader's; we vouch for as much of it as is on disk. */
+/** §5.3: the log equals the leader's up to `verified`. Only the durable part is acknowledged. */
 export function acknowledge(state: RaftState, to: NodeId, verified: LogIndex): void {
   const matchIndex = Math.min(verified, state.out.durableIndex) as LogIndex;
   state.acknowledgedIndex = Math.max(state.acknowledgedIndex, matchIndex) as LogIndex;

@@ -1,4 +1,4 @@
-// Who belongs to the cluster: an immutable list of members, kept as entries of the log (§6, thesis §4.1).
+// The members of the cluster: an immutable list, kept as entries of the log (§6, thesis §4.1).
 import { RaftError } from "../errors.ts";
 import { nodeId, type NodeId } from "../units.ts";
 import type { EntryType } from "./entry.ts";

@@ -15,7 +15,7 @@ export interface CoreOptions {
   /** Whether a new cluster takes commands only after all first members have met. */
   readonly beginsWithAll?: boolean;
   readonly random: Random;
-  /** Ticks without a leader before campaigning: drawn anew from [electionTicks, 2 × electionTicks) (§5.2). */
+  /** Ticks without a leader before campaigning: drawn again from [electionTicks, 2 × electionTicks) (§5.2). */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
   /**

@@ -46,8 +46,8 @@ export type Input =
   /** The stream to `to` ended: the follower has the whole snapshot at `index`, or it does not. */
   | { readonly type: "snapshotSent"; readonly to: NodeId; readonly index: LogIndex; readonly ok: boolean }
   /**
-   * The driver has made this snapshot durable; the log up to `compactThrough` may be forgotten. What is behind `readableAfter`, if
-   * that is given, stays on the disk for followers: `Effects.entriesNeeded` asks for it.
+   * The driver has made this snapshot durable; the log up to `compactThrough` may be forgotten. Entries after
+   * `readableAfter` stay on the disk for followers: `Effects.entriesNeeded` asks for them.
    */
   | {
       readonly type: "snapshotTaken";
@@ -184,7 +184,7 @@ export type CoreEvent =
       readonly index: LogIndex;
       readonly digests: ReadonlyMap<NodeId, Uint8Array>;
     }
-  /** A follower refuses what it had acknowledged to this leader: it lost part of its log. Told once. */
+  /** A follower refuses what it had acknowledged to this leader: it lost part of its log. Reported once. */
   | { readonly type: "LogRegressed"; readonly nodeId: NodeId; readonly matchIndex: LogIndex }
   | {
       readonly type: "TransferEnded";

@@ -25,9 +25,9 @@ export function campaign(state: RaftState): void {
 }
 
 /**
- * The leader's process has gone, by all appearances: there is no need to wait for the time-out to say so. All who are
- * left notice at the same moment, so they take turns, in the order of their ids, each at a moment drawn within its own:
- * by then the one before has been elected, or cannot be. A word of the leader ends it.
+ * The leader's process seems to have ended, so the followers need not wait for the time-out. All who are left notice at
+ * the same moment, so they take turns, in the order of their ids, each at a moment drawn within its own: by then the one
+ * before has been elected, or cannot be. A message from the leader cancels the campaign.
  *
  * Appearances may deceive, as where only the connections broke. PreVote keeps that harmless: a leader that lives is not
  * deposed, as a majority of voters still hears it and refuses. Without PreVote the time-out has to do.
@@ -75,7 +75,7 @@ export function countOwnVote(state: RaftState): void {
  */
 export function protectsLeader(state: RaftState, message: PreVote | RequestVote): boolean {
   if (message.type === "RequestVote" && message.transfer) return false;
-  // A candidate of an earlier term is told of ours; in our own, too, the vote may be promised.
+  // A candidate of an earlier term must learn our term. In our own term the vote may be promised.
   if (message.term < state.currentTerm) return false;
   if (isPromised(state)) return true;
   return (
@@ -94,7 +94,7 @@ export function handlePreVote(state: RaftState, from: NodeId, message: PreVote):
     message.term >= state.currentTerm &&
     couldVote &&
     state.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
-  // A refusal names our own term: a server that is behind must learn of it, or it would campaign for ever.
+  // A refusal names our own term: a server that is behind must learn of it, or it would campaign forever.
   const term = granted ? message.term : state.currentTerm;
   state.out.message(from, { type: "PreVoteReply", term, granted });
 }

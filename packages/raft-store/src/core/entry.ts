@@ -1,4 +1,4 @@
-// What the log is made of, and the durable state beside it (Figure 2, "Persistent state on all servers").
+// What the log is made of, and the durable state next to it (Figure 2, "Persistent state on all servers").
 import type { LogIndex, NodeId, Term, UnixMillis } from "../units.ts";
 import type { Configuration } from "./configuration.ts";
 import type { Run } from "./run.ts";
@@ -66,7 +66,7 @@ export interface SnapshotMeta extends LogPosition {
   readonly machineVersion?: number;
 }
 
-/** Bytes an entry is reckoned as, besides its data, wherever a bound is in bytes. */
+/** Bytes an entry is counted as, besides its data, wherever a bound is in bytes. */
 export const ENTRY_OVERHEAD_BYTES = 48;
 
 /** What `entry` counts for toward a bound in bytes. */

@@ -1,6 +1,7 @@
-// A disk that is nearly full. The leader takes no more commands while there is still room for what keeps a cluster alive:
-// votes, the no-op of a new leader, memberships, snapshots (which free space). A follower goes on taking what the leader
-// sends: its copy may be the one that makes a majority, and only a leader can say no before anything is appended.
+// A disk that is nearly full. The leader takes no more commands while there is still room for what keeps a cluster
+// alive: votes, the no-op of a new leader, memberships, snapshots (which free space). A follower continues taking what
+// the leader sends: its copy may be the one that makes a majority, and only a leader can say no before anything is
+// appended.
 import { mostCaughtUp } from "./membership.ts";
 import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";

@@ -1,5 +1,5 @@
-// The version of the state machine as the log carries it: in a `version` entry, and in the first entry of a log, which says
-// what the machine begins with. What each node was told of that by its own options could differ.
+// The version of the state machine as the log carries it: in a `version` entry, and in the first entry of a log, which
+// says what the machine begins with. The nodes' own options could differ.
 import { RaftError } from "../errors.ts";
 
 /** What a new cluster's machine is, unless its owner says otherwise. */

@@ -21,7 +21,7 @@ export function changeMembership(
   input: Extract<Input, { type: "changeMembership" }>,
 ): void {
   const { id, change, now } = input;
-  // What makes no sense is told before what could be waited for: a voter cannot be promoted, however far it lags.
+  // An invalid change is reported before a temporary obstacle.
   const next = changed(state.configuration, change);
   const refusal =
     refusalOf(state, change) ??
@@ -36,10 +36,7 @@ export function changeMembership(
   state.out.membership({ id, outcome: "appended", index, term });
 }
 
-/**
- * Lets go, once a configuration is committed, of members it left out; a leader among them has done its last duty
- * (thesis §4.2.2).
- */
+/** Stops replicating to members whose removal is committed. A removed leader steps down (thesis §4.2.2). */
 export function dropRemovedMembers(state: RaftState): void {
   if (state.role !== "leader") return;
   const { committedConfiguration, configuration: latestConfiguration } = state;
@@ -88,14 +85,13 @@ function lagOf(state: RaftState, change: MembershipChange): RefusedReason | unde
   if (change.type !== "promote") return undefined;
   const learner = state.progress.get(change.nodeId);
   const match = learner?.answers === true ? learner.matchIndex : 0;
-  // A voter that has nothing yet would stop commits until it has everything (thesis §4.2.1); one that is silent, or
-  // was never heard of, may not be there at all, be the log ever so short.
+  // A voter without entries would stop commits until it has caught up (thesis §4.2.1). A silent learner may not exist.
   return match === 0 || match + CAUGHT_UP_ENTRIES < state.log.lastIndex ? "not-caught-up" : undefined;
 }
 
 /**
- * A change counts once appended: were those that are there no majority of the voters after it, it could neither be committed nor
- * followed by one that undoes it. Who has not answered this leader may be the old one, whose end brought the election.
+ * A change counts once appended: were those that are there no majority of the voters after it, it could neither be
+ * committed nor followed by one that undoes it. A voter that has not answered may be the dead previous leader.
  */
 function deadlockOf(state: RaftState, next: Configuration): RefusedReason | undefined {
   const all = voters(next);

@@ -1,6 +1,5 @@
-// What the cores of a cluster say to one another: Figure 2's RPCs, requests and replies, and the thesis's
-// extensions. The transport vouches for the sender, so a message does not name it (`leaderId`, `candidateId`
-// of the paper are the `from` it is delivered with).
+// What the cores of a cluster say to one another: Figure 2's RPCs, requests and replies, and the thesis's extensions.
+// The transport identifies the sender, so `from` replaces the paper's `leaderId` and `candidateId`.
 import type { LogIndex, Term } from "../units.ts";
 import type { EntryList } from "./entry.ts";
 
@@ -36,7 +35,7 @@ export interface RequestVoteReply {
   readonly granted: boolean;
 }
 
-/** §5.3. With no entries it is the heartbeat, and carries the commit index and read rounds all the same. */
+/** §5.3. With no entries it is the heartbeat, and carries the commit index and read rounds anyway. */
 export interface AppendEntries {
   readonly type: "AppendEntries";
   readonly term: Term;

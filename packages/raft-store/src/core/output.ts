@@ -68,7 +68,7 @@ export class Output {
     this.#forget(before);
   }
 
-  /** The log is replaced by the snapshot; of the old log, only what was committed stays spoken for. */
+  /** The snapshot replaces the log. Only committed entries of the old log still count as durable. */
   snapshot(snapshot: SnapshotMeta, committed: LogIndex): void {
     this.#snapshot = snapshot;
     this.#forget(committed);
@@ -125,7 +125,7 @@ export class Output {
     this.#held = [];
     for (const held of waiting) {
       if (held.after > opId) this.#held.push(held);
-      // What was to be said in a term that is over need not be said any more. A PreVote names a term to come.
+      // Messages of a past term are dropped. A PreVote names a term to come.
       else if (held.envelope.message.term >= term) this.#released.push(held.envelope);
     }
   }

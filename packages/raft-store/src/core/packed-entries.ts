@@ -18,7 +18,7 @@ const COLUMNS = 6;
 
 const PAGE_ENTRIES = 1024;
 const PAGE_BYTES = 256 << 10;
-/** More than a log has between two snapshots with the tuning as it comes; what one grew to once is not held for ever. */
+/** Enough for the log between two snapshots with the default tuning. Further pages are freed. */
 const SPARE_PAGES_MAX = 512;
 
 /** Some entries that follow one another. */
@@ -169,7 +169,7 @@ export class PackedEntries extends RunList {
     }
   }
 
-  /** Of an entry that is there. */
+  /** The entry must exist. */
   termAt(index: LogIndex): Term {
     return this.#pageOf(index).termAt(index);
   }
@@ -203,7 +203,7 @@ export class PackedEntries extends RunList {
     return bytes;
   }
 
-  /** Lets go of what is up to `through`. */
+  /** Drops the entries up to `through`. */
   drop(through: number): void {
     const count = Math.min(this.length, through - this.#first + 1);
     if (count <= 0) return;
@@ -214,7 +214,7 @@ export class PackedEntries extends RunList {
     this.#keepSpare(gone);
   }
 
-  /** Lets go of the entry at `index` and all behind it. */
+  /** Drops the entries from `index` on. */
   truncateFrom(index: LogIndex): void {
     const left = Math.max(0, index - this.#first);
     if (left >= this.length) return;

@@ -82,7 +82,7 @@ export class Progress {
   becomeReplicate(): void {
     this.state = "replicate";
     this.nextIndex = (this.matchIndex + 1) as LogIndex;
-    // What was sent with refused probes cannot be relied upon to have been taken.
+    // The follower may have ignored the commit index in refused probes.
     this.sentCommit = 0 as LogIndex;
     this.#clearInflight();
   }
@@ -118,8 +118,8 @@ export class Progress {
   }
 
   /**
-   * The follower refused an append behind `rejectedIndex`; the logs can agree at `mayAgreeAt` at best. Nothing follows from
-   * the refusal of something older than what is known by now.
+   * The follower refused an append after `rejectedIndex`; the logs can agree at `mayAgreeAt` at best. Nothing follows
+   * from the refusal of something older than what is known by now.
    */
   reject(rejectedIndex: LogIndex, mayAgreeAt: LogIndex): void {
     if (this.state === "snapshot" || rejectedIndex <= this.matchIndex) return;

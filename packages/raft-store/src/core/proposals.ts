@@ -39,9 +39,9 @@ interface Command<Owner> extends Pending<Owner> {
  *    ignores it.
  * 2. Terms never decrease along the log. So once this node applies an entry of a term above t, every committed entry
  *    with term t lies before that one, and this node has seen them all.
- * 3. Hence: it sees its own (session, seq) applied — committed. It applies an entry of a higher term without having
- *    seen its own — dropped for good, and it may be sent again, under a new number, without being applied twice.
- *    It applies neither before the deadline — the outcome is unknown.
+ * 3. Hence: it sees its own (session, seq) applied — committed. It applies an entry of a higher term without having seen
+ *    its own — dropped permanently, and it may be sent again, under a new number, without being applied twice. It
+ *    applies neither before the deadline — the outcome is unknown.
  *
  * A new leader's `noop` is an entry of a higher term, so case 3 comes to an end wherever a majority is alive. Within
  * term t the same number may be sent again: the leader of t remembers what it has seen in t, refused or taken.
@@ -183,7 +183,7 @@ export class ProposalTracker<Owner> {
     else this.#sent.delete(command.seq);
     command.state = "settled";
     this.#size -= 1;
-    // Without a leader nothing is taken from there: what was given up must not pile up.
+    // Without a leader the list is never emptied, so abandoned commands must not pile up in it.
     if (this.#waiting.length > 2 * this.#waitingCount + GIVEN_UP_MAX)
       this.#waiting = this.#waiting.filter(({ state }) => state === "waiting");
   }

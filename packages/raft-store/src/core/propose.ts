@@ -111,8 +111,8 @@ function gapAfter(proposals: readonly Proposal[], from: number): number {
 }
 
 /**
- * Those not seen before in this term. What is refused counts as seen too: a copy of it that comes later must not
- * be taken after its sender was told that nothing was appended.
+ * Those not seen before in this term. Refused proposals count as seen: a later copy must not be appended after its
+ * sender has received the refusal.
  */
 function unseen(
   state: RaftState,

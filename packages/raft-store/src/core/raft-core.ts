@@ -104,7 +104,7 @@ export class RaftCore {
     return state.out.finish(state.currentTerm, state.log.lastIndex, state.ticks, committed, restore);
   }
 
-  /** Who leads as far as this node knows. */
+  /** The leader, if this node knows one. */
   get leader(): NodeId | null {
     return this.#state.leader;
   }
@@ -167,8 +167,8 @@ export class RaftCore {
   }
 
   /**
-   * The configuration in force behind `index`: what a snapshot there names. Before the latest snapshot nothing is
-   * known any more, nor needed: the answer there is that snapshot's.
+   * The configuration in force after `index`: what a snapshot there names. Before the latest snapshot nothing is known
+   * any more, nor needed: the answer there is that snapshot's.
    */
   configurationAt(index: LogIndex): PlacedConfiguration {
     const oldest = this.#state.snapshot?.index ?? (0 as LogIndex);

@@ -29,7 +29,7 @@ export class RaftLog implements LogView {
   #runs: Run[] = [];
   /** The index of the last packed entry; the base's if none is packed. */
   #packedThrough: number;
-  /** What the last entry is in; the base if there is none. */
+  /** The run of the last entry, or the base if the log is empty. */
   #last: Last;
 
   /** @param entries that follow `base`; packed ones are the log's own from now on */
@@ -90,7 +90,7 @@ export class RaftLog implements LogView {
     return new EntryRuns(found);
   }
 
-  /** The same entries; what is packed, as a node's whole log is at its start, is copied when it is read. */
+  /** Like `slice`, but packed entries are copied only when they are read. At a start, the whole log is packed. */
   read(from: LogIndex, through: LogIndex): EntryList {
     return from > this.#packedThrough ? this.slice(from, through) : new LogRange(this, from, through);
   }
@@ -138,7 +138,7 @@ export class RaftLog implements LogView {
   }
 
   /**
-   * What is applied, or about to be, is hardly ever read again, and is kept as bytes from now on.
+   * Stores committed entries as bytes, because they are rarely read again.
    *
    * @param through an index that is committed
    */
@@ -155,7 +155,7 @@ export class RaftLog implements LogView {
     this.#runs.splice(0, whole);
   }
 
-  /** Forgets the entry at `index` and all behind it, be it in the midst of a run. */
+  /** Drops the entries from `index` on, even inside a run. */
   truncateFrom(index: LogIndex): void {
     assertInvariant(index > this.#base.index, "truncation of compacted entries", {
       index,
@@ -175,14 +175,14 @@ export class RaftLog implements LogView {
     if (through <= this.#base.index) return;
     const term = this.termAt(through);
     assertInvariant(term !== undefined, "compaction beyond the log", { through, last: this.lastIndex });
-    // What is behind it in the same run stays.
+    // Later entries of the same run stay.
     this.pack(through);
     this.#packed.drop(through);
     this.#base = { index: through, term };
     if (through === this.lastIndex) this.#last = this.#findLast();
   }
 
-  /** Starts anew behind a snapshot. */
+  /** Empties the log, which continues after a snapshot. */
   reset(base: LogPosition): void {
     this.#base = { index: base.index, term: base.term };
     this.#packed.drop(Number.POSITIVE_INFINITY);

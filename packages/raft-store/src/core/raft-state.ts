@@ -1,5 +1,5 @@
-// Everything a node knows, in one place: Figure 2's state, persistent and volatile, and what the extensions add.
-// The rules that change it are functions in the files beside this one, one file a topic.
+// Everything a node knows, in one place: Figure 2's state, persistent and volatile, and what the extensions add. The
+// rules that change it are functions in the files next to this one, one file a topic.
 import { assertInvariant } from "../errors.ts";
 import { type LogIndex, type NodeId, type Term, logIndex, term as checkedTerm } from "../units.ts";
 import { bindsOther, type Configuration, decodeConfiguration, isVoter, voters } from "./configuration.ts";
@@ -27,7 +27,7 @@ export interface LeaderRead {
   readonly asker: ReadAsker;
 }
 
-/** Who wants a read point: this process, or a follower's process. */
+/** The process that wants a read point: this one, or a follower's. */
 export type ReadAsker =
   | { readonly type: "local"; readonly id: number }
   | { readonly type: "remote"; readonly from: NodeId; readonly session: number; readonly request: number };
@@ -63,7 +63,7 @@ export class RaftState {
   /** The tick at which to campaign because the leader's process has gone; undefined while it is there. */
   campaignAt: number | undefined;
 
-  /** The tick until which a leader's lease may rest on this node's vote, be it that of another term by now. */
+  /** The tick until which this node's vote is promised, in any term. */
   promisedUntil: number;
 
   // Candidates.
@@ -125,7 +125,7 @@ export class RaftState {
       }
     }
     this.out.durableIndex = this.log.lastIndex;
-    // Drawn at start as at every change of role, lest nodes that start together campaign together.
+    // Random, so that nodes that start together do not campaign together.
     this.electionTimeout = options.electionTicks + below(options.random, options.electionTicks);
     // An earlier process may have promised its vote just before it ended.
     const ownTicks = options.leaseMs === undefined ? 0 : options.electionTicks;
@@ -172,7 +172,7 @@ export class RaftState {
     return this.log.ofType("command").next().done !== true;
   }
 
-  /** The configuration in force behind `index`, which is at or after the latest snapshot. */
+  /** The configuration in force after `index`, which is at or after the latest snapshot. */
   configurationAt(index: LogIndex): PlacedConfiguration {
     const placed = this.configurations.findLast((candidate) => candidate.index <= index);
     assertInvariant(placed !== undefined, "a configuration is known for every index", { index });

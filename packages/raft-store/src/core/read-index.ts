@@ -11,7 +11,7 @@ export function askReadIndex(state: RaftState, id: number): void {
   if (state.role === "leader") return enqueue(state, { type: "local", id });
   if (state.leader === null) return state.out.read({ id, outcome: "refused" });
   const request = state.nextReadRequest++;
-  // The question or its answer may be lost; after an election time-out it is worth asking anew.
+  // The question or its answer may be lost; after an election time-out it is worth asking again.
   state.forwardedReads.set(request, { id, expiresAt: state.ticks + state.options.electionTicks });
   state.out.message(state.leader, {
     type: "ReadIndex",
@@ -21,7 +21,7 @@ export function askReadIndex(state: RaftState, id: number): void {
   });
 }
 
-/** A follower asks. Whoever does not lead stays silent: the follower will find out, and ask again. */
+/** A follower asks. Only a leader answers. Otherwise the follower times out and asks again. */
 export function handleReadIndex(state: RaftState, from: NodeId, message: ReadIndex): void {
   if (state.role !== "leader") return;
   enqueue(state, { type: "remote", from, session: message.session, request: message.request });

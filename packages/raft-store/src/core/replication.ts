@@ -63,7 +63,7 @@ export function handleSnapshotSent(state: RaftState, to: NodeId, index: LogIndex
   if (progress === undefined || progress.state !== "snapshot") return;
   progress.pendingSnapshot = ok ? index : (0 as LogIndex);
   progress.becomeProbe();
-  // A stream that failed is not begun anew at once: the follower has to show that it is there.
+  // After a failed stream, the follower must answer before another one starts.
   if (!ok) progress.active = false;
 }
 
@@ -81,7 +81,7 @@ export function handleEntriesRead(state: RaftState, input: Extract<Input, { type
   progress.forgotten = { index, term };
 }
 
-/** The log is about to forget what is up to `through`: what heartbeats name of it is remembered. */
+/** Remembers the positions that heartbeats need, before the log is compacted up to `through`. */
 export function rememberPositions({ log, progress }: RaftState, through: LogIndex): void {
   for (const each of progress.values()) {
     const index = (each.nextIndex - 1) as LogIndex;
@@ -90,7 +90,7 @@ export function rememberPositions({ log, progress }: RaftState, through: LogInde
   }
 }
 
-/** What was on its way may be lost: find out where the follower is before sending more. */
+/** Messages may have been lost: probe the follower before sending more. */
 export function handleUnreachable(state: RaftState, follower: NodeId): void {
   const progress = state.progress.get(follower);
   if (progress?.state === "replicate") progress.becomeProbe();
@@ -169,7 +169,7 @@ function askStorage(state: RaftState, follower: NodeId, progress: Progress): voi
 }
 
 function sendEmpty(state: RaftState, follower: NodeId, progress: Progress): void {
-  // Where the logs agree is not known for certain in every state; that they agree on nothing (0, 0) always is.
+  // If the matching position is unknown, (0, 0) always matches.
   const behindNext = (progress.nextIndex - 1) as LogIndex;
   const { forgotten } = progress;
   const term = forgotten?.index === behindNext ? forgotten.term : state.log.termAt(behindNext);

@@ -21,7 +21,7 @@ export function becomeFollower(state: RaftState, term: Term, leader: NodeId | nu
   state.leader = leader;
 }
 
-/** Thesis §9.6: asks first, so that a server cut off from the others does not raise its term for ever. */
+/** Thesis §9.6: asks first, so that a server cut off from the others does not raise its term forever. */
 export function becomePreCandidate(state: RaftState): void {
   leaveRole(state);
   state.role = "pre-candidate";
@@ -101,7 +101,7 @@ function issueHardState(state: RaftState): void {
   state.out.hardState({ currentTerm: state.currentTerm, votedFor: state.votedFor });
 }
 
-/** Whatever belonged to the old role ends here; everybody who waits for it is told. */
+/** Clears the state of the old role, and refuses the reads that wait for it. */
 function leaveRole(state: RaftState): void {
   state.electionElapsed = 0;
   state.heartbeatElapsed = 0;

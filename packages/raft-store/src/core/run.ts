@@ -79,7 +79,7 @@ export class Run implements RunHead {
     return this.#view(0, this.length);
   }
 
-  /** Of the entry at a place. */
+  /** The data of the entry at a place. */
   dataAt(place: number): Uint8Array {
     return this.#view(place, place + 1);
   }

@@ -31,7 +31,7 @@ export class SeqRing<T> {
     while (this.#oldest < this.#next && this.#slots[this.#place(this.#oldest)] === undefined) this.#oldest++;
   }
 
-  /** Oldest first; what is deleted meanwhile may come or not. */
+  /** Oldest first. Items deleted during the iteration may or may not appear. */
   *values(): IterableIterator<T> {
     for (let seq = this.#oldest; seq < this.#next; seq++) {
       const item = this.get(seq);

@@ -12,7 +12,7 @@ export function beginTransfer(state: RaftState, wanted: NodeId | undefined): voi
     state.out.event({ type: "TransferEnded", to: to ?? state.nodeId, reason: "impossible" });
     return;
   }
-  // Without a deadline a target that never comes would stop all writes for good.
+  // Without a deadline a target that never comes would stop all writes permanently.
   state.transfer = { to, expiresAt: state.ticks + state.options.electionTicks, sent: false };
 }
 
@@ -26,7 +26,7 @@ export function advanceTransfer(state: RaftState): void {
   state.out.message(transfer.to, { type: "TimeoutNow", term: state.currentTerm });
 }
 
-/** It did not work out: writes go on here. */
+/** After a failed transfer, this leader takes writes again. */
 export function expireTransfer(state: RaftState): void {
   if (state.transfer === undefined || state.ticks < state.transfer.expiresAt) return;
   state.out.event({ type: "TransferEnded", to: state.transfer.to, reason: "expired" });

@@ -8,7 +8,7 @@ export type RaftEvent =
   | { readonly type: "role"; readonly role: Role; readonly term: Term }
   | { readonly type: "leader"; readonly leader: NodeId | null; readonly term: Term }
   | { readonly type: "membership"; readonly index: LogIndex; readonly members: readonly Member[] }
-  /** What was committed when the node started is applied: it may serve. Once. */
+  /** The node has applied all entries that were committed at its start. Once. */
   | { readonly type: "ready"; readonly index: LogIndex }
   | { readonly type: "reachable"; readonly nodeId: NodeId; readonly reachable: boolean }
   /** This node's machine was written to disk up to `index`. */
@@ -19,11 +19,19 @@ export type RaftEvent =
   | { readonly type: "persisted"; readonly ms: number }
   /** For an operator to read. */
   | { readonly type: "warning"; readonly message: string }
-  /** The node has stopped and will not go on. The process should end. */
+  /** The node has stopped permanently. The process should end. */
   | { readonly type: "fatal"; readonly error: Error };
 
 /** Is called with each event, in order, within the step that caused it; it must not throw. */
 export type RaftListener = (event: RaftEvent) => void;
+
+const REASONS = {
+  "stale-term": "its sender does not lead any more",
+  "behind-commit": "this node is already further",
+  done: "has ended: this node has stepped down",
+  expired: "has timed out: this node still leads",
+  impossible: "is not possible: it needs another voter that answers",
+};
 
 /** The core's events in the owner's words. */
 export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>): RaftEvent {
@@ -37,8 +45,15 @@ export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>):
     case "LogRegressed":
       return { type: "warning", message: regressedText(event.nodeId, event.matchIndex) };
     case "SnapshotRefused":
+      return {
+        type: "warning",
+        message: `the snapshot at entry ${event.index} is ignored: ${REASONS[event.reason]}`,
+      };
     case "TransferEnded":
-      return { type: "warning", message: `${event.type}: ${JSON.stringify(event)}` };
+      return {
+        type: "warning",
+        message: `the transfer of leadership to ${event.to} ${REASONS[event.reason]}`,
+      };
     default:
       return event satisfies never;
   }

@@ -2,8 +2,8 @@ import type { Effects, Input } from "../core/effects.ts";
 import type { RaftCore } from "../core/raft-core.ts";
 
 /**
- * Gives the core one input after another, and carries out what each asks for before the next is given: an input that comes
- * up in the course of that has to wait its turn. An error, of the core or in carrying out, ends the loop for good.
+ * Gives the core one input after another, and carries out what each asks for before the next is given: an input that
+ * comes up in the course of that has to wait its turn. Any error ends the loop permanently.
  */
 export class StepLoop {
   readonly #core: RaftCore;
@@ -23,7 +23,7 @@ export class StepLoop {
     this.#onFailed = onFailed;
   }
 
-  give(input: Input): void {
+  push(input: Input): void {
     this.#inputs.push(input);
     if (this.#stepping) return;
     this.#stepping = true;

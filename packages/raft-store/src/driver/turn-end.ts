@@ -1,9 +1,8 @@
 import type { Scheduler } from "../runtime.ts";
 
 /**
- * What is done once at the end of a turn of the event loop, for all that came in during it: first `flush`, and then, in the
- * order in which they were given, the callbacks that are to follow it, and last those that nobody else waits for. What
- * `flush` itself gives to `endOfTurn` is done before this turn ends, not a turn later.
+ * Work at the end of a turn of the event loop: first `flush`, then the `endOfTurn` callbacks in order, then the `last`
+ * ones. What `flush` itself gives to `endOfTurn` is done before this turn ends, not a turn later.
  */
 export class TurnEnd implements Pick<Scheduler, "endOfTurn"> {
   readonly #scheduler: Scheduler;

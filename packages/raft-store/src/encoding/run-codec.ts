@@ -37,7 +37,7 @@ export function writeRun(into: Uint8Array, at: number, run: Run): number {
 /**
  * Reads the run at `at`; the next one is `encodedRunBytes` further on. Its data are a view of `from`.
  *
- * @throws RangeError if it does not fit into `from`, or is none; UnknownEntryError if a newer program may have written it
+ * @throws RangeError if the run is cut or malformed; UnknownEntryError if a newer program may have written it
  */
 export function readRun(from: Uint8Array, at: number): Run {
   const length = readU32(from, at + COUNT_OFFSET);

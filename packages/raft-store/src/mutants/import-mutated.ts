@@ -7,7 +7,7 @@ import { type Mutant, type Replacement, replacementsOf } from "./mutants.ts";
 const QUERY = "?mutants=";
 
 let hooked = false;
-/** What was imported with mutants so far. */
+/** The sets of mutants that have been loaded. */
 const mutatedModules = new Set<string>();
 
 /**

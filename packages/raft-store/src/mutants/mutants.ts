@@ -183,7 +183,7 @@ const found = {
   "change-before-own-commit": [["core/raft-state", "this.commitIndex >= this.termStart &&", ""]],
   /** A membership change does not wait for the one before it (thesis §4.1). */
   "two-changes-at-once": [["core/raft-state", "&& this.latestConfiguration.index <= this.commitIndex", ""]],
-  /** A leader goes on though its removal is committed (thesis §4.2.2). */
+  /** A leader continues though its removal is committed (thesis §4.2.2). */
   "removed-leader-stays": [["core/membership", "if (state.promotable) return;", "return;"]],
   /** A log that contradicts a received snapshot is kept (Figure 13, rule 7). */
   "snapshot-keeps-conflict": [
@@ -237,7 +237,7 @@ const found = {
   "session-reused": [["driver/core-setup", "session: sessionOf(runtime),", "session: 1,"]],
   /** The leader's clock is passed on as it is, back and forth. */
   "time-goes-back": [["core/propose", "Math.max(now, state.log.lastAt ?? state.snapshot?.at ?? 0)", "(now)"]],
-  /** A node whose disk was lost is let in under its old name. */
+  /** A node whose disk was lost is admitted under its old name. */
   "incarnation-ignored": [
     ["raft-node", "admit: (peer) => this.#neighbours.admit(peer),", "admit: async () => undefined,"],
     ["core/raft-core", "isImpostor(state, from, sender, message)", "false"],
@@ -342,11 +342,11 @@ const scripted = {
   "forgotten-log-counted": [["core/replication", "progress.regress(mayAgreeAt);", ""]],
   /** The first record that cannot be read is taken for the end of the log, wherever it is. */
   "torn-tail-trusted": [["storage/segment", "if (offset < mustReach) {", "if (false) {"]],
-  /** Nothing beside the log is asked where it ended. */
+  /** Nothing next to the log is asked where it ended. */
   "mark-ignored": [
     ["storage/segment-recovery", "await DurableMark.read(fileSystem, directory);", "undefined;"],
   ],
-  /** A follower is sent entries that were cut off and written anew since. */
+  /** A follower is sent entries that were cut off and written again since. */
   "cut-entry-read": [
     [
       "storage/segment-log",

@@ -9,8 +9,8 @@ export interface OpenedBackup extends StoredSnapshot {
 }
 
 /**
- * What is in a backup, without making a node of it. It is verified as `data` is read: a backup is whole and undamaged only
- * once that has come to its end.
+ * Reads a backup without creating a node. It is verified as `data` is read: a backup is whole and undamaged only once
+ * that has come to its end.
  *
  * @param source the bytes that `RaftStore.backup` gave: a read stream of the file, say
  * @throws RaftError `RAFT_STORAGE_CORRUPT`, with the offset; also from `data`

@@ -14,15 +14,14 @@ export interface LoggedEntry {
   readonly at: UnixMillis;
   /** A leader's first entry in its term, a command, or a configuration (JSON). */
   readonly type: Entry["type"];
-  /** Of a command, what the codec made of it. */
+  /** For a command: its encoded bytes. */
   readonly data: Uint8Array;
 }
 
 /**
- * The entries that a node's log holds, in order, from `from` on: what follows the snapshot, and what is kept before it for
- * slow followers; none of a log that the node would drop for its snapshot. Writes nothing. The node must not run, or the
- * directory be a copy of a running one's. Needs as much memory as the log, since its end may take back what its beginning
- * says.
+ * The entries of a node's log from `from` on, including those kept before the snapshot. Empty if the snapshot supersedes
+ * the log. Writes nothing. The node must not run, or the directory be a copy of a running one's. Needs as much memory as
+ * the log, since its end may take back what its beginning says.
  *
  * @throws RaftError `RAFT_STORAGE_CORRUPT`, with file and offset, before any entry if the log is damaged anywhere;
  *   Error of the file system if there is no log

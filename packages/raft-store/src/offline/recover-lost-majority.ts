@@ -11,7 +11,7 @@ import { lockData, OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 
 /** Which data directory is to lead alone, and the consent to what is lost by that. */
 export interface RecoverLostMajorityOptions {
-  /** Of the survivor, whose process must not run. */
+  /** The survivor's directory. Its process must not run. */
   readonly dataDir: string;
   /** The survivor. */
   readonly nodeId: string;
@@ -20,7 +20,7 @@ export interface RecoverLostMajorityOptions {
    * with an empty directory and `join: true`.
    */
   readonly members: Readonly<Record<string, string>>;
-  /** Must be true: what only the lost members had on their disks is gone, though it may have been acknowledged. */
+  /** Must be true: commands that only the lost members had are gone, even acknowledged ones. */
   readonly acceptDataLoss: boolean;
 }
 
@@ -40,14 +40,14 @@ export interface ForcedConfiguration {
  * their data.
  *
  * A configuration entry is appended to the survivor's log in a new term, as if it led in that term, and its identity is
- * given a new epoch. Whatever the survivor had in its log, committed or not, becomes committed; what it had not is lost.
- * Another epoch means that the lost members are refused if they come back after all, and refuse the survivor. They may
- * return with an empty directory and `join: true`, under their old names or others.
+ * given a new epoch. All entries of the survivor become committed. All others are lost. Another epoch means that the
+ * lost members are refused if they come back after all, and refuse the survivor. They may return with an empty directory
+ * and `join: true`, under their old names or others.
  *
  * A crash in between leaves a survivor that nobody talks to and that does not lead: run it again.
  *
- * @throws RaftError `RAFT_CONFIG_INVALID` if `acceptDataLoss` is not true, the directory has no data, is another node's or
- *   in use, or the members are no cluster; `RAFT_STORAGE_CORRUPT`
+ * @throws RaftError `RAFT_CONFIG_INVALID` without `acceptDataLoss`, for invalid members, or for a directory that is
+ *   empty, in use or another node's; `RAFT_STORAGE_CORRUPT`
  */
 export async function recoverLostMajority(
   options: RecoverLostMajorityOptions,

@@ -17,9 +17,9 @@ import { lockData, OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 export interface RestoreBackupOptions {
   /** The bytes that `backup()` gave: a read stream of the file, say. */
   readonly source: AsyncIterable<Uint8Array>;
-  /** Of the node to be made. Must be missing or empty. */
+  /** The new node's directory. Must be missing or empty. */
   readonly dataDir: string;
-  /** Of the new cluster: another than the backup's. */
+  /** The new cluster's id. It must differ from the backup's. */
   readonly clusterId: string;
   /** All first members of the new cluster and their addresses, the same on each of them. */
   readonly members: Readonly<Record<string, string>>;
@@ -29,7 +29,7 @@ export interface RestoreBackupOptions {
 
 /** What a member was made from. */
 export interface RestoredBackup {
-  /** The last entry of the old cluster whose effects are in the backup. The new log goes on behind it. */
+  /** The last entry of the old cluster whose effects are in the backup. The new log continues after it. */
   readonly index: LogIndex;
   readonly term: Term;
   /** The cluster it was taken of. */
@@ -47,8 +47,7 @@ export interface RestoredBackup {
  * an epoch drawn from the backup's bytes, the cluster id and the members, so that neither a node of the old cluster,
  * nor an empty one, nor one made from another backup can get in.
  *
- * Nothing in the directory is valid before the last step, the writing of its identity; what is left behind by a crash is
- * refused by `RaftStore.open` and by this function, and has to be removed by hand.
+ * The identity is written last. After a crash the directory is invalid, and you must empty it.
  *
  * @throws RaftError `RAFT_CONFIG_INVALID` if the directory is not empty or the options make no cluster, or one that is the
  *   backup's own; `RAFT_STORAGE_CORRUPT`, with the offset, if the backup is damaged or not whole: the directory is then
@@ -111,7 +110,7 @@ async function refuseUnlessEmpty({ fileSystem }: OfflineWorld, dataDir: string):
     if (name === SNAPSHOTS && (await fileSystem.list(`${dataDir}/${SNAPSHOTS}`)).length === 0) continue;
     throw new RaftError(
       "RAFT_CONFIG_INVALID",
-      `${dataDir} is not empty (it holds ${name}): a backup is restored into a directory of its own`,
+      `${dataDir} is not empty (it holds ${name}): restore the backup into an empty directory`,
     );
   }
 }
@@ -120,11 +119,14 @@ function refuseItself(from: string, clusterId: string): void {
   if (from !== clusterId) return;
   throw new RaftError(
     "RAFT_CONFIG_INVALID",
-    `the backup is of cluster ${clusterId} itself: give the new cluster an id of its own`,
+    `the backup is of cluster ${clusterId} itself: give the new cluster another id`,
   );
 }
 
-/** The machine's state is the old cluster's, the members are the new one's. The index goes on: machines may have kept it. */
+/**
+ * The machine's state is the old cluster's, the members are the new one's. The index continues: machines may have kept
+ * it.
+ */
 function forNewCluster(meta: SnapshotMeta, configuration: Configuration): SnapshotMeta {
   return { ...meta, configuration, configurationIndex: logIndex(0) };
 }

@@ -12,14 +12,14 @@ import { OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 export interface DataDirReport {
   /** A node would open it. */
   readonly sound: boolean;
-  /** Of each part (identity, snapshot, log) the first place that is not as it was written. */
+  /** The first damaged place in each part: identity, snapshot and log. */
   readonly damage: readonly { readonly file: string; readonly offset: number; readonly what: string }[];
   /** What to do, in a sentence or two. */
   readonly advice: string;
   readonly files: readonly { readonly path: string; readonly bytes: number }[];
   readonly identity?: Pick<Identity, "clusterId" | "nodeId" | "incarnation" | "epoch">;
   readonly snapshot?: SnapshotMeta;
-  /** Of the log; missing if it is damaged. */
+  /** Read from the log; missing if that is damaged. */
   readonly log?: {
     readonly records: number;
     readonly entries: number;
@@ -33,8 +33,8 @@ export interface DataDirReport {
 
 /**
  * Reads everything in a node's data directory and checks it, as the node would at its start and more: all of a snapshot,
- * not its head alone. Writes nothing. The node must not run, or the directory be a copy; that of a running node changes
- * while it is read. Needs as much memory as the log.
+ * not its head alone. Writes nothing. Use it on a stopped node or on a copy: a running node changes its files. Needs as
+ * much memory as the log.
  *
  * @throws Error of the file system if the directory cannot be read
  */
@@ -73,7 +73,7 @@ export async function verifyDataDir(
     damage.push(new StorageDamage(`${dataDir}/${LOG}`, 0, "the log is missing"));
   const isCut = log !== undefined && log.base.index > (snapshot?.index ?? 0);
   if (isCut && damage.length === 0) {
-    const what = `the log begins behind entry ${log.base.index}, the snapshot ends at ${snapshot?.index ?? 0}`;
+    const what = `the log begins after entry ${log.base.index}, the snapshot ends at ${snapshot?.index ?? 0}`;
     damage.push(new StorageDamage(`${dataDir}/${SNAPSHOTS}`, 0, what));
   }
   // However far a log goes that the node would drop.

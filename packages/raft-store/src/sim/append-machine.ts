@@ -1,6 +1,6 @@
 // The machine that the simulated cluster replicates: a list of names, each in it once however often it is sent, and
-// around it, if a run is about another machine, that one. Small, and enough: what was applied, in what order and at
-// which index is all that a history can be held against.
+// around it, if a run is about another machine, that one. That is enough to check a history: it shows each applied
+// command with its index.
 import type { Entry } from "../core/entry.ts";
 import type { Run } from "../core/run.ts";
 import { EntryRuns } from "../core/run-list.ts";
@@ -31,7 +31,7 @@ export interface AppendMachineOptions {
   readonly ballastBytes?: number;
   /** What a flipped bit adds to the digest at this moment. */
   readonly damage?: () => string;
-  /** Told after each apply and restore: the index, and a hash of all that led there. */
+  /** Called after each apply and restore, with the index and a hash of the state. */
   readonly reached?: (index: number, state: number) => void;
 }
 

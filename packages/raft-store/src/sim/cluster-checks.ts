@@ -20,7 +20,7 @@ export interface CheckedProcess {
 interface Known extends CheckedProcess {
   ledTerm: number;
   lowSpace: boolean;
-  /** Who has answered it in the term that it leads, and whether that member has room. */
+  /** The members that have answered it in the term that it leads, and whether each has room. */
   readonly hasRoom: Map<string, boolean>;
 }
 

@@ -56,7 +56,7 @@ export class ClusterLog {
   /**
    * State Machine Safety (§5.4.3): no two nodes apply different entries at one index; each in order.
    *
-   * @param currentTerm the node's; of the first to know it is committed, the term of the leader that committed it
+   * @param currentTerm the node's term. The first node to report an entry is the leader that committed it
    */
   applied(node: string, index: number, term: number, fingerprint: string, currentTerm: number): void {
     const known = this.#applied[index - 1];
@@ -119,7 +119,7 @@ export class ClusterLog {
       throw new AgreementViolation(`${node} is in another state than others after ${index}`);
   }
 
-  /** §5.2: whoever leads a term was given the votes of a majority, in that term. */
+  /** §5.2: a leader has received the votes of a majority in its term. */
   elected(node: string, term: number, voters: readonly string[]): void {
     const given = this.#given.get(term);
     const votes = voters.filter((voter) => voter === node || given?.get(voter) === node).length;

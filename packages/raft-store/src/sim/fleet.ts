@@ -12,7 +12,7 @@ export class Fleet {
   readonly #build: (id: NodeId, addresses: ReadonlyMap<NodeId, string>) => SimNode;
   #built = 0;
 
-  /** @param build makes a machine that is told where those in service listen: a founder first, then some that join */
+  /** @param build makes a machine, given the addresses of those in service */
   constructor(founders: number, build: (id: NodeId, addresses: ReadonlyMap<NodeId, string>) => SimNode) {
     this.#build = build;
     for (let i = 0; i < founders; i++) this.nodes.push(build(this.#nextId(), new Map()));
@@ -42,7 +42,7 @@ export class Fleet {
     return node;
   }
 
-  /** Out of service for good. */
+  /** Out of service permanently. */
   retire(node: SimNode): void {
     node.kill({ powerLoss: false, silently: false });
     node.beyondRepair = true;
@@ -50,7 +50,7 @@ export class Fleet {
     if (at !== -1) this.nodes.splice(at, 1);
   }
 
-  /** The members that the present leader's configuration names and whose data is not lost: who has to serve. */
+  /** The nodes that must serve: the leader's members whose data are not lost. */
   get required(): SimNode[] {
     const members = this.leader?.process?.raft.status().members ?? [];
     return this.nodes.filter((node) => !node.lost && members.some(({ nodeId: id }) => id === node.id));

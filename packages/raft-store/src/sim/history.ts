@@ -6,7 +6,7 @@
 export interface OpenOperation {
   readonly kind: "write" | "read";
   readonly name: string;
-  /** The highest index that anybody had been told of when this operation began. */
+  /** The highest acknowledged index when this operation began. */
   readonly floor: number;
 }
 

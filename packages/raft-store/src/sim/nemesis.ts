@@ -211,7 +211,7 @@ export class Nemesis {
     away.start();
   }
 
-  /** Whoever moves a machine tells it where the others are: else two that have both moved could not find each other. */
+  /** Moved machines are given all addresses. Otherwise two moved machines could not find each other. */
   #move(nodes: readonly SimNode[]): void {
     for (const node of nodes) {
       node.kill({ powerLoss: false, silently: false });

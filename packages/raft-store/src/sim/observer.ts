@@ -71,10 +71,10 @@ export class Observer {
   }
 
   /**
-   * A process has started and recovered: what storage had vouched for must be there.
+   * A process has recovered its data: all completed writes must be there.
    *
-   * @param rotten a bit of its disk was flipped. The last write of a log that is damaged cannot be told from one that a
-   *   crash cut short; nothing else may be missing.
+   * @param rotten a bit of its disk was flipped. A damaged last write looks like an interrupted one. Nothing else may be
+   *   missing.
    * @returns false if that last write is
    */
   recovered(node: string, core: RaftCore, rotten: boolean): boolean {
@@ -162,7 +162,7 @@ export class Observer {
     }
   }
 
-  /** What is acknowledged to a leader is what that leader holds there, for as long as it leads and so keeps its log. */
+  /** An acknowledged entry equals the leader's entry, as long as that node leads. */
   #checkAcknowledged(node: string, to: string, core: RaftCore, term: number, matchIndex: number): void {
     const leader = this.#watched.get(to);
     if (leader === undefined || leader.ledTerm !== term || matchIndex < leader.base) return;

@@ -1,5 +1,4 @@
-// Whoever runs the cluster: changes its members and hands over leadership while all else goes wrong, and replaces a
-// machine that lost its data by a new one under a new id, as the documentation asks.
+// The simulated operator changes members, transfers leadership, and replaces machines that lost their data.
 import { isVoter, memberOf } from "../core/configuration.ts";
 import { majority } from "../core/quorum.ts";
 import type { Random } from "../core/random.ts";
@@ -46,7 +45,7 @@ export class Operator {
     if (this.#busy || this.#joins >= JOINS_MAX || this.#fleet.full) return false;
     if (this.#fleet.nodes.some((node) => node.lost)) return false;
     if (!this.#fleet.nodes.every((node) => node === victim || this.#recognises(node, victim))) return false;
-    // What is under way may take away a majority by itself.
+    // A pending change may cost the majority by itself.
     const leader = this.#fleet.leader?.process?.raft;
     if (leader === undefined || !leader.core.hasBegun || changesMembers(leader.core)) return false;
     const { members } = leader.status();
@@ -88,20 +87,20 @@ export class Operator {
 
   async #swap(victim: SimNode, other: SimNode): Promise<void> {
     if (this.#fleet.nodes.some((node) => node.lost)) return;
-    // Whoever thinks it leads is asked itself, as the leader of an earlier term may be.
+    // Every node that thinks it leads is asked, including deposed leaders.
     const asked = this.#fleet.nodes.filter((node) => node.leads);
     const any = this.#someNode();
     if (any !== undefined && chance(this.#random, 0.3)) asked.push(any);
-    const wishes = asked.flatMap((node) => {
+    const operations = asked.flatMap((node) => {
       const member = node.process?.raft.status().members.find(({ nodeId }) => nodeId === victim.id);
       if (member === undefined) return [];
       const type = member.voter ? "demote" : "promote";
-      const wish = this.#ask(node, { type, nodeId: victim.id });
+      const operation = this.#ask(node, { type, nodeId: victim.id });
       return chance(this.#random, 0.3)
-        ? [wish, this.#ask(node, { type: "demote", nodeId: other.id })]
-        : [wish];
+        ? [operation, this.#ask(node, { type: "demote", nodeId: other.id })]
+        : [operation];
     });
-    await Promise.all(wishes);
+    await Promise.all(operations);
   }
 
   async transfer(to: SimNode): Promise<void> {
@@ -109,7 +108,7 @@ export class Operator {
     if (through !== undefined) await this.#ask(through, { type: "transfer", to: to.id });
   }
 
-  /** Takes a member out, lets its process go on for a while, and lets it in again with the data it has. */
+  /** Takes a member out, lets its process continue for a while, and lets it in again with the data it has. */
   async removeAndReturn(victim: SimNode): Promise<void> {
     await this.#alone(async () => {
       if (this.#fleet.nodes.some((node) => node.lost)) return;
@@ -150,30 +149,33 @@ export class Operator {
   }
 
   /** Asks until it is so, as the answers allow. */
-  async #insist(wish: AdministrationRequest): Promise<boolean> {
+  async #insist(operation: AdministrationRequest): Promise<boolean> {
     while (!this.#stopped) {
       const through = this.#someNode();
-      const how = through === undefined ? "nobody" : await this.#ask(through, wish);
+      const how = through === undefined ? "nobody" : await this.#ask(through, operation);
       // An earlier attempt that was left without an answer may be why there is nothing left to change.
-      if (how === "done" || (how === "RAFT_MEMBERSHIP_INVALID" && this.#holds(wish))) return true;
+      if (how === "done" || (how === "RAFT_MEMBERSHIP_INVALID" && this.#holds(operation))) return true;
       await this.#wait(between(this.#random, 50, 400));
     }
     return false;
   }
 
-  /** Whether the leader's members are as wished. */
-  #holds(wish: AdministrationRequest): boolean {
+  /** Whether the leader's members match the request. */
+  #holds(operation: AdministrationRequest): boolean {
     const members = this.#fleet.leader?.process?.raft.status().members;
-    if (members === undefined || wish.type === "transfer" || wish.type === "raise-version") return false;
-    const member = members.find(({ nodeId }) => nodeId === wish.nodeId);
-    if (wish.type === "remove") return member === undefined;
-    return wish.type === "add-learner" ? member !== undefined : member?.voter === (wish.type === "promote");
+    if (members === undefined || operation.type === "transfer" || operation.type === "raise-version")
+      return false;
+    const member = members.find(({ nodeId }) => nodeId === operation.nodeId);
+    if (operation.type === "remove") return member === undefined;
+    return operation.type === "add-learner"
+      ? member !== undefined
+      : member?.voter === (operation.type === "promote");
   }
 
-  async #ask(node: SimNode, wish: AdministrationRequest): Promise<string> {
+  async #ask(node: SimNode, operation: AdministrationRequest): Promise<string> {
     const { process } = node;
     if (process === undefined) return "nobody";
-    const asked = process.raft.administer(wish, PATIENCE_MS).then(
+    const asked = process.raft.administer(operation, PATIENCE_MS).then(
       () => "done",
       (error: unknown) => {
         if (error instanceof RaftError) return error.code;
@@ -181,8 +183,8 @@ export class Operator {
       },
     );
     const how = await Promise.race([asked, process.ended.then(() => "ended")]);
-    this.#trace.note(this.#time.now, "wish", wish.type, how);
-    this.#trace.tally(how === "done" ? `${wish.type} done` : `${wish.type} refused`);
+    this.#trace.note(this.#time.now, "wish", operation.type, how);
+    this.#trace.tally(how === "done" ? `${operation.type} done` : `${operation.type} refused`);
     return how;
   }
 

@@ -24,7 +24,7 @@ export type FaultClass = Trouble | (typeof LASTING)[number];
 /** Everything that can go wrong in a run, by name. */
 export const FAULT_CLASSES: readonly FaultClass[] = [...TROUBLES, ...LASTING];
 
-/** What is to be otherwise than the seed would have it. */
+/** Changes to the plan that the seed draws. */
 export interface PlanChange {
   readonly without?: readonly FaultClass[];
   /** How long the troubles last, in virtual milliseconds. */

@@ -12,7 +12,7 @@ export const TROUBLES = [
   "kill",
   /** The machine loses its power. */
   "power-loss",
-  /** The process stands still for a while, and goes on. */
+  /** The process stands still for a while, and continues. */
   "pause",
   /** Closed in order, leadership handed over, and started again. */
   "graceful-restart",

@@ -41,7 +41,7 @@ export async function recover(world: RecoveryWorld): Promise<readonly SimProcess
     if (quorumLost(fleet)) return [];
     throw new LivenessViolation("no leader that all members follow, long after all is healed");
   }
-  // A change of members that was asked for before may still be committed: whoever is removed by it need not serve.
+  // A pending removal may still be committed. The removed member need not serve.
   const unserved = new Set(fleet.required);
   for (const node of fleet.required) {
     workload
@@ -62,10 +62,7 @@ export async function recover(world: RecoveryWorld): Promise<readonly SimProcess
   return processesOf(fleet.required);
 }
 
-/**
- * Starts what is down, as a sync that was begun before may still have failed; ends what is no member, as the
- * documentation asks, once that is committed.
- */
+/** Restarts stopped nodes, because a pending sync may still fail. Retires nodes whose removal is committed. */
 function lookAfter(fleet: Fleet): void {
   for (const node of fleet.nodes) node.start();
   const status = fleet.leader?.process?.raft.status();
@@ -95,7 +92,7 @@ function equal(required: readonly SimNode[]): boolean {
   return new Set(processesOf(required).map(({ machine }) => machine.image)).size === 1;
 }
 
-/** By some configuration that may be in force, those that still have their data are no majority. */
+/** By some configuration that may be in force, those that still have their data are not a majority. */
 function quorumLost(fleet: Fleet): boolean {
   const alive = new Map(fleet.nodes.filter((node) => !node.lost).map((node) => [node.id, node]));
   return processesOf([...alive.values()]).some(({ raft }) => {

@@ -1,5 +1,4 @@
-// A disk that keeps its word and not a bit more: what was not synced may be gone, in part or whole, after a
-// crash; names are as volatile as bytes; and it can be told to fail.
+// A disk that keeps only synced data and names over a crash. It can also be made to fail.
 import { below, type Random } from "../core/random.ts";
 import type { DirectoryLock, File, FileSystem } from "../storage/file-system.ts";
 import { between, chance, pick } from "./chance.ts";
@@ -23,7 +22,7 @@ export interface DiskFaults {
   spaceBytes: number;
   /** How likely a sector under way when the power goes is written in part. */
   tearProbability: number;
-  /** How likely a sector that was written and not synced is there after a crash; drawn anew for each crash. */
+  /** How likely a sector that was written and not synced is there after a crash; drawn again for each crash. */
   survivalChoices: readonly number[];
 }
 
@@ -120,8 +119,8 @@ export class SimDisk {
   }
 
   /**
-   * The machine lost its power: of what was not synced an arbitrary part is left. A mere end of the process
-   * (`kill -9`) leaves everything, since the kernel lives on: then this is not to be called.
+   * The power fails: an arbitrary part of the unsynced data is left. A mere end of the process (`kill -9`) leaves
+   * everything, since the kernel lives on: then this is not to be called.
    */
   losePower(): void {
     const survival =

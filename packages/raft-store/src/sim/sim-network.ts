@@ -17,12 +17,12 @@ export interface LinkFaults {
   slowMs: number;
   lossProbability: number;
   /**
-   * A frame arrives twice, or after later ones. A transport promises that neither happens; the core must bear
-   * both all the same, so a run may ask for them.
+   * A frame arrives twice, or after later ones. A transport promises that neither happens; the core must bear both
+   * anyway, so a run may ask for them.
    */
   duplicateProbability: number;
   reorderProbability: number;
-  /** A frame that arrives seconds later, be its connection broken by then and another made. */
+  /** A frame arrives seconds later, even over a new connection. */
   lateProbability: number;
 }
 
@@ -116,14 +116,14 @@ export class SimNetwork {
     const endpoint = this.#endpoints.get(nodeId);
     if (endpoint === undefined) return;
     this.#endpoints.delete(nodeId);
-    // A dead process answers no greeting: what waits for one is over.
+    // Greetings with a dead process end.
     for (const pair of this.#connecting.keys()) {
       if (pair.split("|").includes(nodeId)) this.#connecting.delete(pair);
     }
     for (const [pair, connection] of this.#connections) {
       if (!connection.ends.includes(endpoint)) continue;
       if (silently) {
-        // No word from the dead machine: the other end finds out when it tries to connect anew.
+        // The other end notices only after a time-out.
         connection.open = false;
         this.#connections.delete(pair);
         const other = otherEnd(connection, nodeId);
@@ -156,7 +156,7 @@ export class SimNetwork {
     return this.#cut.has(`${from}>${to}`);
   }
 
-  /** Breaks the connection between two nodes, losing what is under way. It is made anew soon after. */
+  /** Breaks the connection between two nodes, losing what is under way. It is made again soon after. */
   reset(a: NodeId, b: NodeId): void {
     const pair = pairOf(a, b);
     const connection = this.#connections.get(pair);
@@ -226,7 +226,7 @@ export class SimNetwork {
     this.#time.after(between(this.#random, this.faults.latencyMsMin, 2 * this.faults.latencyMsMax), () => {
       if (this.#connecting.get(pair) !== attempt) return again();
       const other = this.#endpoints.get(to);
-      // Both dial, and whoever is dialled dials back: it is enough that one finds the other.
+      // A dialled node dials back, so it is enough that one finds the other.
       const reachable = !this.#cut.has(`${me}>${to}`) && !this.#cut.has(`${to}>${me}`);
       if (!reachable || other === undefined || this.#endpoints.get(me) !== from) return again();
       if (!finds(from, other) && !finds(other, from)) return again();
@@ -241,7 +241,7 @@ export class SimNetwork {
           other.runtime.deliver(0, () => other.handler.onConnected(me));
           return undefined;
         },
-        // Whoever could not answer, for want of a disk, closes the connection.
+        // A node whose disk has failed closes the connection.
         again,
       );
     });

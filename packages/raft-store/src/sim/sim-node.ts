@@ -31,7 +31,7 @@ export interface SimNodeOptions {
   readonly bootstrap: Configuration;
   /** A machine that joins later. */
   readonly joins: boolean;
-  /** Where the members listen, as it is told at its start. */
+  /** The members' addresses in its options. */
   readonly addresses: ReadonlyMap<NodeId, string>;
   readonly plan: Plan;
   readonly time: VirtualTime;
@@ -58,7 +58,7 @@ export class SimNode {
   lost = false;
   /** It is not to be started again. */
   beyondRepair = false;
-  /** It is away for longer, and not to be started before it is let go. */
+  /** It must not be started until this is cleared. */
   held = false;
   /** Its next start has a list of first members that lacks one of them. */
   hasWrongList = false;
@@ -89,7 +89,7 @@ export class SimNode {
     return this.#process;
   }
 
-  /** Something runs here, be it only on its way up. */
+  /** Whether a process runs or is starting. */
   get running(): boolean {
     return this.#runtime !== undefined;
   }
@@ -104,7 +104,7 @@ export class SimNode {
     this.#moves += 1;
   }
 
-  /** Is told at its next start where the members listen now. */
+  /** Sets the addresses for its next start. */
   tell(addresses: ReadonlyMap<NodeId, string>): void {
     this.#addresses = addresses;
   }
@@ -129,7 +129,7 @@ export class SimNode {
     });
   }
 
-  /** Ends the process between two events, without a word. */
+  /** Kills the process between two events. */
   kill(how: { readonly powerLoss: boolean; readonly silently: boolean }): void {
     if (this.#runtime === undefined) return;
     const { network, disk, time, trace } = this.options;

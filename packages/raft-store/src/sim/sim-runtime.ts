@@ -15,8 +15,8 @@ export interface MachineClock {
 export const WORLD_EPOCH_MS = Date.UTC(2024, 0, 1);
 
 /**
- * The runtime of one process. After `kill` none of its callbacks runs any more; while it is paused they wait, and
- * run in their order when it goes on, late, as those of a stopped process do.
+ * The runtime of one process. After `kill` none of its callbacks runs any more; while it is paused they wait, and run in
+ * their order when it continues, late, as those of a stopped process do.
  */
 export class SimRuntime implements Runtime {
   readonly clock: Clock;
@@ -54,7 +54,7 @@ export class SimRuntime implements Runtime {
     return this.#alive;
   }
 
-  /** The process is gone, at once and without a word. */
+  /** Ends the process at once. */
   kill(): void {
     this.#alive = false;
   }
@@ -64,7 +64,7 @@ export class SimRuntime implements Runtime {
     this.#pausedUntil = Math.max(this.#pausedUntil, this.#time.now + durationMs);
   }
 
-  /** Runs `callback` in this process, now or when it goes on; never if it is dead by then. */
+  /** Runs `callback` in this process, now or when it continues; never if it is dead by then. */
   deliver(delayMs: number, callback: () => void): Timer {
     return this.#schedule(delayMs, callback);
   }

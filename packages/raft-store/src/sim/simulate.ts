@@ -41,9 +41,9 @@ export interface SimReport {
   readonly events: number;
   /** Virtual time that passed. */
   readonly virtualMs: number;
-  /** Writes that clients were told of. */
+  /** Acknowledged writes. */
   readonly acknowledged: number;
-  /** What happened how often: troubles, an operator's wishes, what came of them. */
+  /** What happened how often: troubles, an operator's requests, what came of them. */
   readonly tallies: Readonly<Record<string, number>>;
   readonly failure?: {
     readonly message: string;

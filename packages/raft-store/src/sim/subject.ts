@@ -1,4 +1,4 @@
-// A state machine of somebody else, in place of the simulator's own: what it takes to have it simulated.
+// Lets the simulator run a user's state machine instead of its own.
 import type { Entry } from "../core/entry.ts";
 import { below, type Random } from "../core/random.ts";
 import type { AppliedEntry, CommandCodec, SnapshotView, StateMachine } from "../state-machine.ts";
@@ -20,7 +20,7 @@ export interface Draw {
 export interface Subject<Command, Result> {
   /** A new machine in its first state; one for each process of a run. */
   machine(): StateMachine<Command, Result>;
-  /** What a client wishes next. */
+  /** Draws a client's next command. */
   command(draw: Draw): Command;
   /** As it is given to `RaftStore.open`. */
   readonly codec: CommandCodec<Command>;

@@ -1,10 +1,10 @@
-// What the simulator knows of one machine: what its log was last seen to hold, and what its disk has vouched for.
+// What the simulator knows of one machine: what its log was last seen to hold, and what its disk has confirmed.
 import type { PersistOp } from "../core/effects.ts";
 import type { RaftCore } from "../core/raft-core.ts";
 import { logIndex } from "../units.ts";
 import { AgreementViolation } from "./cluster-log.ts";
 
-/** What is known of one machine, over all its processes. */
+/** The record of one machine, over all its processes. */
 export interface Watched {
   /** The same, of the disk it had before it was wiped. */
   readonly before?: Watched;
@@ -12,12 +12,12 @@ export interface Watched {
   seen: number[];
   /** Where its log begins: what was seen before that may be of a log that a snapshot has replaced. */
   base: number;
-  /** Terms by index that storage has vouched for; with `snapshot` covering what is before. */
+  /** Terms by index that storage has confirmed; with `snapshot` covering what is before. */
   durable: number[];
   durableSnapshot: number;
   /** Issued and not completed. */
   pending: PersistOp[];
-  /** Term and vote that storage has vouched for. */
+  /** Term and vote that storage has confirmed. */
   term: number;
   votedFor: string | null;
   /** The highest term that it has spoken in. */
@@ -45,7 +45,7 @@ export function newWatched(): Watched {
   };
 }
 
-/** Whether storage has vouched for an entry, on this disk or an earlier one. */
+/** Whether storage has confirmed an entry, on this disk or an earlier one. */
 export function held(watched: Watched | undefined, index: number, term: number): boolean {
   if (watched === undefined) return false;
   return (
@@ -109,7 +109,7 @@ export function checkRecovered(node: string, watched: Watched, core: RaftCore): 
   }
 }
 
-/** What is missing was in the last write that completed, and in no other. */
+/** Whether only the last completed write is missing. */
 export function onlyLastWriteMissing(watched: Watched, core: RaftCore): boolean {
   const { log } = core;
   const { snapshotIndex, currentTerm } = core.view();

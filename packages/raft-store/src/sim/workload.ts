@@ -1,5 +1,4 @@
-// Clients: each does one thing after another at any node, tries again as the errors allow, and writes down what it
-// was told.
+// Clients send operations to random nodes, retry as the errors allow, and record the answers.
 import type { LogPosition } from "../core/entry.ts";
 import { below, type Random } from "../core/random.ts";
 import { RaftError } from "../errors.ts";
@@ -139,7 +138,7 @@ export class Workload {
     return orEnd(process, async () => {
       try {
         const { entry, result } = await submit(process, data, between(this.#random, 50, 2000));
-        // What comes back is what was sent.
+        // The answer must belong to the submitted command.
         if (this.#observer.committedAt(new TextDecoder().decode(data)) !== entry.index)
           throw new Error(`${name} was answered with another's entry`);
         return { type: "done", index: result as number };

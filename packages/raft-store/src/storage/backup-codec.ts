@@ -80,10 +80,10 @@ export class BackupDecoder {
 
 function decodeHead(bytes: Buffer): BackupHead {
   const [frame] = new FrameReader(HEAD_BYTES_MAX).push(bytes);
-  if (frame?.kind !== KIND) throw new Error("this is no backup");
+  if (frame?.kind !== KIND) throw new Error("the file is not a backup");
   const head = JSON.parse(asBuffer(frame.body).toString("utf8")) as Record<string, unknown>;
   const { format, version, clusterId, nodeId } = head;
-  if (format !== FORMAT) throw new Error("this is no backup");
+  if (format !== FORMAT) throw new Error("the file is not a backup");
   if (version !== VERSION)
     throw new Error(`version ${String(version)} of the format is not known to this program`);
   return { clusterId: String(clusterId), nodeId: String(nodeId) };

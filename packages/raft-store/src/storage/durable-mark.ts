@@ -2,7 +2,7 @@ import { readU64, writeU64 } from "../encoding/bytes.ts";
 import { checksum } from "../encoding/checksum.ts";
 import type { File, FileSystem } from "./file-system.ts";
 
-/** Up to where the log was on the disk, told beside it: the segment that was written to, and where its records ended. */
+/** The durable end of the log: the last segment, and the end of its records. */
 export interface Mark {
   readonly sequence: number;
   readonly end: number;
@@ -15,13 +15,13 @@ const VERSION = 1;
 const RECORD_BYTES = 24;
 
 /**
- * Vouches for the log's last write. In the log itself only a later write can: without one, a record that lost a bit looks
+ * Confirms the log's last write. In the log itself only a later write can: without one, a record that lost a bit looks
  * like one that a crash cut short, and a newest segment that was deleted as if it had never been. So a write that is
  * durable is noted in a second file within some milliseconds, unless another follows it.
  *
- * The note is not synced, as that would cost as much as the write itself: it outlives the process, and the machine if the
- * kernel had the time to write it out; a new segment's is. A note is never ahead of the log. One that is behind, lost or
- * damaged vouches for less, and is no error.
+ * The note is not synced, as that would cost as much as the write itself: it outlives the process, and the machine if
+ * the kernel had the time to write it out; a new segment's is. A note is never ahead of the log. A mark that is old,
+ * lost or damaged confirms less, which is not an error.
  *
  * Two slots in turn, little-endian: CRC-32 of the rest (4), version (4), sequence (8), end (8).
  */
@@ -67,7 +67,7 @@ export class DurableMark {
     this.#waiting = mark;
   }
 
-  /** Writes soon what was noted, and only the latest if it is asked to faster than it can. */
+  /** Writes the latest noted position soon. */
   settle(): void {
     if (this.#waiting !== undefined) this.#writing ??= this.#drain();
   }

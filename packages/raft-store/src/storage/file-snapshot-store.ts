@@ -7,7 +7,7 @@ import type { SnapshotReceiver, SnapshotSource, SnapshotStore, StagedSnapshot } 
 import { StorageDamage } from "./storage-damage.ts";
 
 const READ_BYTES = 256 << 10;
-/** Data written between syncs: keeps one sync, and so the wait of the log's beside it, short. */
+/** Bytes between syncs. A short sync delays the log's own syncs less. */
 const SYNC_EVERY_BYTES = 4 << 20;
 const TEMPORARY = ".tmp";
 
@@ -103,7 +103,7 @@ export class FileSnapshotStore implements SnapshotStore {
     await Promise.all(this.#removals);
   }
 
-  /** Beside whatever else is done: a file of some hundred megabytes takes its time, and what is left of it harms nobody. */
+  /** Runs in the background: removing a large file is slow, and a leftover does no harm. */
   #remove(name: string): void {
     const removal = this.#fileSystem
       .remove(this.#path(name))
@@ -140,7 +140,7 @@ export class FileSnapshotStore implements SnapshotStore {
         decodeAt(this.#path(name), decoder, () => decoder.push(bytes));
         if (decoder.meta !== undefined) return decoder.meta;
       }
-      throw new StorageDamage(this.#path(name), decoder.offset, "the snapshot has no whole head");
+      throw new StorageDamage(this.#path(name), decoder.offset, "the snapshot's header is incomplete");
     } finally {
       await file.close();
     }
@@ -251,7 +251,7 @@ function decodeAt<T>(path: string, decoder: SnapshotDecoder, step: () => T): T {
   }
 }
 
-const OTHER_HEAD = "the snapshot's head is of another snapshot";
+const OTHER_HEAD = "the snapshot's header does not match its file name";
 const NAME = /^\d{16}-\d{16}\.snapshot$/;
 
 /** The last entry that the snapshot of this name holds. */

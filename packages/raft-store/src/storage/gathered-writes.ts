@@ -1,7 +1,7 @@
 import type { File } from "./file-system.ts";
 
 const GATHERED_BYTES = 64 << 10;
-/** Keeps one sync, and so the wait of the log's beside it, short. */
+/** A short sync delays the log's own syncs less. */
 const SYNC_EVERY_BYTES = 4 << 20;
 
 /**

@@ -5,8 +5,8 @@ import type { FileSystem } from "./file-system.ts";
 import { StorageDamage } from "./storage-damage.ts";
 
 /**
- * Whose data a directory holds. A directory that was lost and made anew has another incarnation, by which the others
- * recognise that this node no longer has what it acknowledged, and must not vote as if it had.
+ * Whose data a directory holds. A new directory has a new incarnation. That shows the others that the node has lost what
+ * it acknowledged.
  */
 export interface Identity {
   readonly clusterId: string;
@@ -46,7 +46,7 @@ export async function readIdentity(fileSystem: FileSystem, directory: string): P
     await file.read(bytes, 0);
     return decodeIdentity(bytes);
   } catch (cause) {
-    const what = `this is no identity of a node: ${(cause as Error).message}`;
+    const what = `the node's identity cannot be read: ${(cause as Error).message}`;
     throw new StorageDamage(path, 0, what, { cause });
   } finally {
     await file.close();

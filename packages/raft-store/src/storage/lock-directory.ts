@@ -48,9 +48,9 @@ function lockedDatabase(directory: string): DatabaseSync {
     if (!existsSync(`${directory}/${LOCK_NAME}`))
       writeFileSync(`${directory}/${LOCK_NAME}`, "", { mode: 0o600 });
     database = new DatabaseSync(`${directory}/${LOCK_NAME}`);
-    // Of a file that it may not write SQLite gives a lock that others can have as well.
+    // On a read-only file SQLite takes only a shared lock.
     accessSync(`${directory}/${LOCK_NAME}`, constants.W_OK);
-    // Nothing is ever written to it; a journal on the disk would be made all the same.
+    // Nothing is ever written to it; a journal on the disk would be made anyway.
     database.exec("pragma journal_mode = memory; begin exclusive");
     return database;
   } catch (cause) {

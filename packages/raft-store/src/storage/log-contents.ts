@@ -79,7 +79,10 @@ export class LogContents {
     return this.#entries.slice(index - this.base.index - 1);
   }
 
-  /** The entries behind `after` up to `through`, as far as `bytesMax` reaches and at least one; undefined if there are none. */
+  /**
+   * The entries after `after` up to `through`, as far as `bytesMax` reaches and at least one; undefined if there are
+   * none.
+   */
   part(after: LogIndex, through: number, bytesMax: number): LogPart | undefined {
     const last = Math.min(through, this.last.index);
     if (after < this.base.index || after >= last) return undefined;

@@ -4,7 +4,7 @@ import type { LogIndex } from "../units.ts";
 /** One change of the durable log and its hard state, made in the order of the fields. */
 export interface LogWrite {
   readonly hardState?: HardState | undefined;
-  /** Forget every entry; the log goes on after this position (an installed snapshot's end, §7). */
+  /** Forget every entry; the log continues after this position (an installed snapshot's end, §7). */
   readonly reset?: LogPosition | undefined;
   /** Delete every entry from this index on. */
   readonly truncateFrom?: LogIndex | undefined;
@@ -43,13 +43,13 @@ export interface LogStorage {
   /** The previous release will not open this log again: later appends may use the newest format. */
   upgradeFormat?(): void;
   /**
-   * No append is under way: whatever vouches for the last one, where a further one would have done so, may be written now.
-   * Neither waited for nor promised to be durable; a failure is the next append's.
+   * The log is idle, so the mark that confirms the last append may be written. Neither waited for nor promised to be
+   * durable; a failure is the next append's.
    */
   settle(): void;
   /**
-   * The entries behind `after`, all of which are durable and will not be cut off, as far as `bytesMax` reaches; undefined if the
-   * first of them is not there any more. May overlap `append` and `compact`.
+   * The entries after `after`, all of which are durable and will not be cut off, as far as `bytesMax` reaches; undefined
+   * if the first of them is not there any more. May overlap `append` and `compact`.
    */
   read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined>;
   /** Allows entries up to `through` to be forgotten; some may be kept. A snapshot holds what they led to. */

@@ -17,7 +17,7 @@ export class MemoryLog implements LogStorage {
   }
 
   settle(): void {
-    // There is nothing to vouch for.
+    // There is nothing to confirm.
   }
 
   async read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined> {

@@ -20,19 +20,19 @@ import { logIndex, nodeId, term, unixMillis } from "../units.ts";
  * | 14 | 2 | 0 |
  * | 16 | … | body |
  *
- * The body of entries is their count (4 bytes) and they themselves, as in entry-codec.ts: all that one write brings is one
- * record with one checksum, where one for each took an eighth of a busy follower's time. A hard state's is the term (8) and
- * the id voted for, empty for none; those of truncate and reset are the position after which the log goes on.
+ * The body of entries is their count (4 bytes) and they themselves, as in entry-codec.ts: all that one write brings is
+ * one record with one checksum, where one for each took an eighth of a busy follower's time. A hard state holds the term
+ * (8) and the id voted for, if any. Truncate and reset hold the position after which the log continues.
  *
- * Version 3 has runs in the place of entries: their count (4 bytes) and they themselves, as in run-codec.ts. They are on the
+ * Version 3 has runs instead of entries: their count (4 bytes) and they themselves, as in run-codec.ts. They are on the
  * disk whole or not at all, as a write's entries are; a `truncate` may cut one.
  *
  * Version 1 had a record for each entry, which is read and no longer written: index, term, at, session, seq (8 bytes each)
  * and its data.
  *
- * The checksum's beginning ties a record to its place: bytes left behind by another use of the disk, or written to
- * the wrong place, are not taken for a record. The durable mark tells a write that a crash cut short, behind which
- * nothing can say "what was before me is on the disk", from damage to what had been on the disk.
+ * The checksum's beginning ties a record to its place: bytes left behind by another use of the disk, or written to the
+ * wrong place, are not taken for a record. The durable mark distinguishes an interrupted write, which no later record
+ * confirms, from damage to durable data.
  */
 export type LogRecord =
   /** At least one, each following the one before. */
@@ -45,7 +45,7 @@ export type LogRecord =
 
 export const RECORD_HEADER_BYTES = 16;
 export const RECORD_ALIGNMENT = 8;
-/** Of the durable mark. */
+/** The durable mark. */
 export const DURABLE_OFFSET = 8;
 const ENTRIES_OFFSET = RECORD_HEADER_BYTES + 4;
 
@@ -104,10 +104,10 @@ function unpaddedBytes(record: LogRecord): number {
 
 /** The entries of some records, by their indexes. */
 export interface HeldEntries {
-  /** Of those that are not cut off again: none if `last` is less. */
+  /** The range of entries that were not truncated; empty if `last` is less. */
   readonly first: number;
   readonly last: number;
-  /** Of all. */
+  /** The highest index, including truncated entries. */
   readonly highest: number;
 }
 

@@ -71,7 +71,7 @@ export class SegmentLog implements LogStorage {
   #upgrades = false;
   /** Begins every segment, so that the ones before it can be removed. */
   #hardState: LogRecord = { kind: "hard-state", hardState: { currentTerm: term(0), votedFor: null } };
-  /** Of the write under way, there being one at a time: memory that is used again needs no pages from the kernel. */
+  /** Reused for every write, which saves page faults. */
   #buffer = Buffer.alloc(WRITE_BYTES_FIRST);
   #compacting: Promise<void> = Promise.resolve();
   #closed: Promise<void> | undefined;
@@ -128,18 +128,17 @@ export class SegmentLog implements LogStorage {
       if (entries.length > 0) repeated.push({ kind: this.#entriesAs, entries });
     }
     const sequence = (segments.at(-1)?.sequence ?? 0) + 1;
-    // What is repeated no longer counts where it was: it may be in the kernel's cache alone, and lost later.
+    // The original of a repeated record does not count: it may be in the kernel's cache only.
     const start = first?.after ?? contents.last;
     return await this.#beginSegment(sequence, settledEnd, start, repeated);
   }
 
-  /** Puts a segment with the same records in the place of the last one. */
+  /** Puts a segment with the same records instead of the last one. */
   async #replaceLast(
     { sequence, previousEnd, start }: SegmentHeader,
     records: readonly LogRecord[],
   ): Promise<OpenSegment> {
-    // Until the new one is named, and after, the mark vouches for no more than that there is a segment of that number:
-    // in the new one the records may end sooner.
+    // The mark confirms only that this segment exists, because the new file's records may end earlier.
     const mark = { sequence, end: SEGMENT_HEADER_BYTES };
     await (await DurableMark.create(this.#fileSystem, this.#directory, mark)).close();
     // The latest hard state stands at the head of every segment.
@@ -186,7 +185,7 @@ export class SegmentLog implements LogStorage {
     const place = segments.findLastIndex(({ held }) => held.first <= after + 1 && after + 1 <= held.last);
     const segment = segments[place];
     if (segment === undefined) return undefined;
-    // What was cut off and written anew is in two segments: the newer counts.
+    // Entries that were truncated and written again are in two segments: the newer one counts.
     const newer = segments.slice(place + 1).filter(({ held }) => held.first <= held.last);
     const through = Math.min(segment.held.last, ...newer.map(({ held }) => held.first - 1));
     return await this.#reader.read(segment, after, through, bytesMax);

@@ -22,7 +22,10 @@ export class SegmentReader {
     this.#directory = directory;
   }
 
-  /** The entries behind `after`, up to `through` at most; undefined if the segment has been removed. @throws RaftError `RAFT_STORAGE_CORRUPT` */
+  /**
+   * The entries after `after`, up to `through` at most; undefined if the segment has been removed. @throws RaftError
+   * `RAFT_STORAGE_CORRUPT`
+   */
   read(
     { sequence, end }: Segment,
     after: LogIndex,

@@ -45,7 +45,7 @@ export async function recoverSegments(fileSystem: FileSystem, directory: string)
   const sequences = (await fileSystem.list(directory)).flatMap((name) => sequenceOf(name) ?? []);
   const mark = await DurableMark.read(fileSystem, directory);
   if (mark !== undefined && mark.sequence > (sequences.at(-1) ?? 0)) {
-    throw corrupt(`${directory}/${segmentName(mark.sequence)}`, 0, "the segment, the last one, is missing");
+    throw corrupt(`${directory}/${segmentName(mark.sequence)}`, 0, "the last segment is missing");
   }
   const headers: SegmentHeader[] = [];
   for (const [i, sequence] of sequences.entries()) {

@@ -110,9 +110,8 @@ export interface SegmentContents {
  *
  * @param known.end where they end, as the next segment tells; undefined for the last segment, whose last write may
  *   have been cut short
- * @param known.durable up to where they were on the disk at least, as the mark beside the log tells
- * @throws RaftError `RAFT_STORAGE_CORRUPT`, with the file and the offset, if something that had been on the disk
- *   is not what was written
+ * @param known.durable up to where they were on the disk at least, as the mark next to the log tells
+ * @throws RaftError `RAFT_STORAGE_CORRUPT`, with file and offset, if durable data are damaged
  */
 export function readSegment(
   bytes: Buffer,
@@ -121,7 +120,7 @@ export function readSegment(
   path: string,
 ): SegmentContents {
   if (bytes.length < header.fileBytes)
-    throw corrupt(path, bytes.length, `the file ends here, and was made ${header.fileBytes} bytes long`);
+    throw corrupt(path, bytes.length, `the file ends here, but should have ${header.fileBytes} bytes`);
   const offsets: number[] = [];
   const lengths: number[] = [];
   let settled = 0;
@@ -144,7 +143,7 @@ export function readSegment(
   const mustReach =
     known.end ?? Math.max(durable, known.durable ?? 0, markBehind(bytes, header.salt, offset));
   if (offset < mustReach) {
-    throw corrupt(path, offset, `no valid record, though the file was on the disk up to ${mustReach}`);
+    throw corrupt(path, offset, `no valid record, although the file was written up to ${mustReach}`);
   }
   return { offsets, lengths, settled, settledEnd };
 }
@@ -154,13 +153,13 @@ export function readRecord(bytes: Buffer, offset: number, length: number, path: 
   try {
     return decodeRecord(bytes, offset, length);
   } catch (cause) {
-    throw corrupt(path, offset, "a record that cannot be understood", cause);
+    throw corrupt(path, offset, "the record cannot be read", cause);
   }
 }
 
 /**
- * The largest durable mark of the whole records behind `from`, or `from` where none is larger. What a crash leaves of a last
- * write is only ever marked with the beginning of that write.
+ * The largest durable mark of the whole records after `from`, or `from` where none is larger. What a crash leaves of a
+ * last write is only ever marked with the beginning of that write.
  */
 function markBehind(bytes: Buffer, salt: number, from: number): number {
   let largest = from;

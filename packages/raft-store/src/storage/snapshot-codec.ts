@@ -106,13 +106,13 @@ export class SnapshotDecoder {
   /** @throws RaftError `RAFT_STORAGE_CORRUPT` unless everything up to the end was seen */
   finish(): SnapshotMeta {
     if (this.#meta === undefined || !this.#ended || this.#frames.pendingBytes > 0) {
-      throw new RaftError("RAFT_STORAGE_CORRUPT", "a snapshot is not whole");
+      throw new RaftError("RAFT_STORAGE_CORRUPT", "the snapshot is incomplete");
     }
     return this.#meta;
   }
 
   #take({ kind, body }: Frame): Uint8Array[] {
-    if (this.#ended) throw new Error("it goes on behind its end");
+    if (this.#ended) throw new Error("unexpected data after its end");
     if ((this.#meta === undefined) !== (kind === Kind.head))
       throw new Error(`a frame of kind ${kind} is out of place`);
     switch (kind) {
@@ -126,7 +126,7 @@ export class SnapshotDecoder {
       case Kind.end: {
         const end = asBuffer(body);
         if (end.length !== 12 || readU64(end, 0) !== this.#dataBytes || end.readUInt32LE(8) !== this.#crc) {
-          throw new Error("its end does not agree with its data");
+          throw new Error("its final checksum does not match its data");
         }
         this.#ended = true;
         return [];

@@ -3,8 +3,8 @@ import type { SnapshotMeta } from "../core/entry.ts";
 /**
  * Keeps the latest snapshot of the machine (§7), one at a time, whole or not at all.
  *
- * For the caller: of `publish`, at most one runs at a time. Any rejection but `RAFT_STORAGE_CORRUPT` of received
- * bytes, or of `stage` for want of room, is final, as with the log.
+ * For the caller: only one `publish` may run at a time. Any rejection but `RAFT_STORAGE_CORRUPT` of received bytes, or
+ * of `stage` for want of room, is final, as with the log.
  *
  * For the implementer: publishing is atomic (write aside → sync → rename → sync the directory), and what was
  * published before is removed only afterwards, without anybody waiting for it. Nothing is held in memory whole.
@@ -24,8 +24,8 @@ export interface SnapshotStore {
    */
   read(): AsyncIterable<Uint8Array>;
   /**
-   * Writes a snapshot aside; durable on return, but not yet the latest: `publish` makes it so. Of one that fails nothing is
-   * left, and the next may be tried.
+   * Writes a snapshot aside; durable on return, but not yet the latest: `publish` makes it so. A failed attempt leaves
+   * nothing behind, and may be repeated.
    */
   stage(meta: SnapshotMeta, chunks: AsyncIterable<Uint8Array>): Promise<StagedSnapshot>;
   /** Begins to receive the bytes of a peer's snapshot, forgetting what an earlier receiver has. */
@@ -46,7 +46,7 @@ export interface StagedSnapshot {
 }
 
 export interface SnapshotReceiver {
-  /** Bytes taken so far: where the sender should go on. */
+  /** Bytes taken so far: where the sender should continue. */
   readonly received: number;
   /** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are damaged; the receiver can only be aborted then */
   write(bytes: Uint8Array): Promise<void>;

@@ -32,7 +32,7 @@ export class SpareFile {
   /** The file, all zeros, on the disk, and every write to it durable when it resolves; the next `prepare` makes another. */
   async take(): Promise<File> {
     this.prepare();
-    // The disk may have been full for a moment, long ago. Nothing that was written then counts: the file begins anew.
+    // The disk may have been full for a moment, long ago. Nothing that was written then counts: the file begins again.
     const file = await (this.#making as Promise<File>).catch(() => this.#make());
     this.#making = undefined;
     return file;

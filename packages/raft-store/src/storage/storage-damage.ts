@@ -2,10 +2,10 @@ import { RaftError } from "../errors.ts";
 
 /** What to do about it: the same, wherever the damage is. */
 export const DAMAGE_ADVICE =
-  "Nothing was changed. Do not delete parts of it: if a majority of the other members is well, remove this member and " +
+  "Nothing was changed. Do not delete parts of it: if a majority of the members is healthy, remove this member and " +
   "let a new one join with an empty directory; if not, restore a backup into a new cluster.";
 
-/** What is on the disk is not what was written: `RAFT_STORAGE_CORRUPT`, with the place. */
+/** Damaged data on the disk: `RAFT_STORAGE_CORRUPT`, with file and offset. */
 export class StorageDamage extends RaftError {
   /** Path of the file, or of the directory if a file is missing from it. */
   readonly file: string;

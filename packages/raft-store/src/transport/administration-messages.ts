@@ -26,21 +26,21 @@ export type AdministrationOutcome =
   | "unknown"
   | "unsupported";
 
-/** Hands an operator's wish to the leader. */
+/** Hands an operator's request to the leader. */
 export interface Administer {
   readonly type: "Administer";
   /** The asking process and its number for the question, so that an answer to an earlier process is not taken. */
   readonly session: number;
   readonly request: number;
-  readonly wish: AdministrationRequest;
+  readonly operation: AdministrationRequest;
 }
 
-/** Comes once, when it is known how the wish ended; never, if whoever was asked ended before. */
+/** Sent once, when the outcome is known; never, if the leader's process ends first. */
 export interface AdministerReply {
   readonly type: "AdministerReply";
   readonly session: number;
   readonly request: number;
   readonly outcome: AdministrationOutcome;
-  /** Of the committed configuration; 0 otherwise. */
+  /** The index of the committed configuration; 0 otherwise. */
   readonly index: LogIndex;
 }

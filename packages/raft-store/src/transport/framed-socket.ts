@@ -12,11 +12,11 @@ export const GREETING_FRAME_BYTES_MAX = 4 << 10;
 export interface FramedSocketHandler {
   /** Every frame but pings and pongs. If it throws, the socket is destroyed with that reason. */
   onFrame(frame: Frame): void;
-  /** Once, when the socket is gone, whoever closed it. */
+  /** Called once, when the socket is closed by either side. */
   onClosed(reason: string): void;
 }
 
-/** Quarters of the longest silence that must pass without a word, however far the clock has jumped. */
+/** Quarters of the longest silence that must pass silently, however far the clock has jumped. */
 const QUIET_WATCHES_MAX = 4;
 /**
  * A frame that takes longer than the longest silence has to grow by so much in each quarter of it. A damaged length would
@@ -83,7 +83,7 @@ export class FramedSocket {
     return this.#socket.writableLength;
   }
 
-  /** Leaves at once, and not when this turn is over: whoever gets it works on meanwhile. */
+  /** Sends at once, so that the receiver can work during the rest of this turn. */
   send(kind: FrameKind, body: readonly Uint8Array[]): void {
     if (this.#closed) return;
     const chunks = [headerOf(kind, body), ...body];
@@ -138,7 +138,7 @@ export class FramedSocket {
         return;
       }
       if (this.#frameStandsStill()) {
-        this.close("malformed: a frame does not come to its end");
+        this.close("malformed: a frame stays incomplete");
         return;
       }
       this.#quietWatches = silentMs < this.#silenceMsMax / 4 ? 0 : this.#quietWatches + 1;
@@ -158,7 +158,7 @@ export class FramedSocket {
   }
 }
 
-/** Of messages, whose bodies go to several peers as the same object: the checksum is the work of a header. */
+/** Cached by body: a message to several peers needs its checksum only once. */
 const messageHeaders = new WeakMap<readonly Uint8Array[], Uint8Array>();
 
 function headerOf(kind: FrameKind, body: readonly Uint8Array[]): Uint8Array {

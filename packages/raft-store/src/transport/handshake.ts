@@ -1,9 +1,9 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 
 /**
- * What is said before a connection carries messages: `hello` by the node that dials, `welcome` by the one that
- * listens, `proof` by the first, `ready` by the second. Either side may say `refusal` instead, and closes. The bodies
- * are JSON: they are few, small, and read by people when something is wrong.
+ * The greeting that opens a connection: the dialler sends `hello` and `proof`, the listener `welcome` and `ready`.
+ * Either side may say `refusal` instead, and closes. The bodies are JSON: they are few, small, and read by people when
+ * something is wrong.
  *
  * With a shared secret each side shows that it knows it by a keyed hash over both nonces and both identities. This
  * keeps out strangers and strays, not somebody who can alter the traffic: for that the link itself must be secured.
@@ -71,7 +71,7 @@ export function encodeHandshake(handshake: Handshake): Uint8Array {
   return Buffer.from(JSON.stringify({ protocol: "quorumbook-raft", ...handshake }), "utf8");
 }
 
-/** @throws Error if the bytes are no handshake; the message says what was wrong. */
+/** @throws Error if the bytes are not a handshake; the message says what was wrong. */
 export function decodeHandshake(bytes: Uint8Array): Handshake {
   const value: unknown = JSON.parse(
     Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("utf8"),
@@ -157,19 +157,19 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 function textIn(value: Record<string, unknown>, key: string): string {
   const text = value[key];
   if (typeof text !== "string" || text.length > 1024)
-    throw new Error(`the handshake's ${key} is no short text`);
+    throw new Error(`the handshake's ${key} must be text of at most 1024 characters`);
   return text;
 }
 
 function numberIn(value: Record<string, unknown>, key: string): number {
   const number = value[key];
-  if (typeof number !== "number") throw new Error(`the handshake's ${key} is no number`);
+  if (typeof number !== "number") throw new Error(`the handshake's ${key} must be a number`);
   return number;
 }
 
 function partyIn(value: Record<string, unknown>, key: string): Party {
   const party = value[key];
-  if (!isRecord(party)) throw new Error(`the handshake's ${key} is no party`);
+  if (!isRecord(party)) throw new Error(`the handshake's ${key} must be an object`);
   const epoch = party["epoch"] === null ? null : textIn(party, "epoch");
   return {
     nodeId: textIn(party, "nodeId"),

@@ -123,8 +123,8 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
       break;
     case "Administer":
       w.u64s(message.session, message.request);
-      w.u8(WISHES.indexOf(message.wish.type));
-      for (const text of wishTexts(message.wish)) w.bytes(Buffer.from(text));
+      w.u8(REQUEST_TYPES.indexOf(message.operation.type));
+      for (const text of requestTexts(message.operation)) w.bytes(Buffer.from(text));
       break;
     case "AdministerReply":
       w.u64s(message.session, message.request);
@@ -159,7 +159,7 @@ function writeAppendHead(w: WireWriter, message: AppendEntries): void {
 }
 
 const ACK_STATES: readonly SnapshotAck["state"][] = ["receiving", "received", "failed"];
-const WISHES: readonly AdministrationRequest["type"][] = [
+const REQUEST_TYPES: readonly AdministrationRequest["type"][] = [
   "add-learner",
   "promote",
   "demote",
@@ -182,13 +182,13 @@ const OUTCOMES: readonly AdministrationOutcome[] = [
 ];
 
 /** Id and address, empty where there is none: a transfer may leave the choice to the leader. */
-function wishTexts(wish: AdministrationRequest): readonly [string, string] {
-  if (wish.type === "transfer") return [wish.to ?? "", ""];
-  if (wish.type === "raise-version") return [String(wish.version), ""];
-  return [wish.nodeId, wish.type === "add-learner" ? wish.address : ""];
+function requestTexts(operation: AdministrationRequest): readonly [string, string] {
+  if (operation.type === "transfer") return [operation.to ?? "", ""];
+  if (operation.type === "raise-version") return [String(operation.version), ""];
+  return [operation.nodeId, operation.type === "add-learner" ? operation.address : ""];
 }
 
-function wishOf(type: AdministrationRequest["type"], id: string, address: string): AdministrationRequest {
+function requestOf(type: AdministrationRequest["type"], id: string, address: string): AdministrationRequest {
   if (type === "transfer") return id === "" ? { type } : { type, to: nodeId(id) };
   if (type === "raise-version") return { type, version: machineVersion(id) };
   return type === "add-learner" ? { type, nodeId: nodeId(id), address } : { type, nodeId: nodeId(id) };
@@ -203,7 +203,7 @@ function machineVersion(text: string): number {
  * Reads one message. The data in it are views of `bytes`.
  *
  * @throws UnknownMessageError, UnknownEntryError if a newer program may have written it; RangeError or another TypeError
- *   if the bytes are no message at all
+ *   if the bytes are not a message at all
  */
 export function decodeMessage(bytes: Uint8Array): WireMessage {
   const r = new WireReader(asBuffer(bytes));
@@ -297,7 +297,7 @@ function readMessage(r: WireReader): WireMessage {
         type: "Administer",
         session: r.u64(),
         request: r.u64(),
-        wish: wishOf(r.oneOf(WISHES), r.text(), r.text()),
+        operation: requestOf(r.oneOf(REQUEST_TYPES), r.text(), r.text()),
       };
     case TYPE.AdministerReply:
       return {
@@ -344,7 +344,7 @@ function sizeOf(message: WireMessage): number {
   } else if (message.type === "ForwardRejected") {
     size += message.seqs.length * 8;
   } else if (message.type === "Administer") {
-    for (const text of wishTexts(message.wish)) size += 4 + Buffer.byteLength(text);
+    for (const text of requestTexts(message.operation)) size += 4 + Buffer.byteLength(text);
   }
   return size;
 }

@@ -66,7 +66,7 @@ export class OutgoingConnection {
     return this.#ready;
   }
 
-  /** Of the protocol, as the last greeting agreed. */
+  /** The protocol version of the last greeting. */
   get version(): number {
     return this.#version;
   }
@@ -150,13 +150,13 @@ export class OutgoingConnection {
       const next = this.#addresses.indexOf(this.#address) + 1;
       this.#address = this.#addresses[next % this.#addresses.length] as string;
     }
-    // Jitter keeps the members of a cluster that was started at once from dialling in step for ever.
+    // Jitter keeps the members of a cluster that was started at once from dialling in step forever.
     const jitter = 0.75 + (this.#runtime.random.uint32() / 0x1_0000_0000) * 0.5;
     this.#redial = this.#runtime.scheduler.after(this.#redialMs * jitter, () => this.#dial());
     this.#redialMs = Math.min(this.#redialMs * 2, this.#options.redialMsMax);
   }
 
-  /** A peer that is not there is no news; one that cannot show who it is should be looked at. */
+  /** An absent peer is normal. A certificate error needs a warning. */
   #onTlsError(error: Error): void {
     if (!("syscall" in error)) this.#warn(`no TLS connection to ${this.#peer}: ${error.message}`);
   }

@@ -5,7 +5,7 @@ export interface SnapshotChunk {
   readonly type: "SnapshotChunk";
   /** The sender leads in this term. */
   readonly term: Term;
-  /** Which attempt this is of the sender's. A new one begins with a chunk without data, to be told where to go on. */
+  /** Which attempt this is of the sender's. Each attempt begins with an empty chunk, which asks where to resume. */
   readonly stream: number;
   /** The snapshot: with its sender and its length these name one file, whose bytes never change. */
   readonly snapshotIndex: LogIndex;
@@ -17,7 +17,7 @@ export interface SnapshotChunk {
   readonly data: Uint8Array;
 }
 
-/** Answers each chunk, and tells the sender where to go on. */
+/** Answers each chunk, and tells the sender where to continue. */
 export interface SnapshotAck {
   readonly type: "SnapshotAck";
   readonly term: Term;

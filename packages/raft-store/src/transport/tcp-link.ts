@@ -8,7 +8,10 @@ import { type GreetingPlaces, originOf } from "./greeting-places.ts";
 /** A node's certificate and key, and who issues its peers': PEM, as text or bytes. */
 export interface TlsCredentials {
   readonly key: string | Buffer;
-  /** Of this node, whose id must be among its subject alternative names (DNS); good for servers and clients. */
+  /**
+   * This node's certificate, valid for servers and clients. Its subject alternative names (DNS) must include the node
+   * id.
+   */
   readonly cert: string | Buffer;
   /** Issuers of the members' certificates, and of nobody else's. */
   readonly ca: string | Buffer;
@@ -17,7 +20,7 @@ export interface TlsCredentials {
 export interface LinkHandler {
   /** @param certifies whether the other end has shown a certificate for that id, or none is needed */
   onSocket(socket: Socket, certifies: (id: string) => boolean): void;
-  /** Whoever it was did not get as far as a socket. */
+  /** A TLS handshake has failed. */
   onRefused(reason: string): void;
 }
 
@@ -42,7 +45,7 @@ export class TcpLink {
     return this.#credentials !== undefined;
   }
 
-  /** Uses these for every connection made from now on; those that are open go on. @throws as the constructor */
+  /** Uses these for every connection made from now on; those that are open continue. @throws as the constructor */
   reload(credentials: TlsCredentials): void {
     if (this.#credentials === undefined)
       throw new RaftError("RAFT_CONFIG_INVALID", "the transport was started without TLS");
@@ -126,6 +129,6 @@ function checked(credentials: TlsCredentials, nodeId: string): TlsCredentials {
   if (names.includes(nodeId)) return { key, cert, ca };
   throw new RaftError(
     "RAFT_CONFIG_INVALID",
-    `the certificate is for ${names.join(", ") || "nobody"}, not for node ${nodeId}: its subject alternative names must hold that`,
+    `the certificate is for ${names.join(", ") || "nobody"}, not for node ${nodeId}: add the node id to its subject alternative names`,
   );
 }

@@ -56,7 +56,7 @@ export function parseAddress(address: string): { host: string; port: number } {
   const host = address.slice(0, colon).replace(/^\[(.*)\]$/u, "$1");
   const port = Number(address.slice(colon + 1));
   if (colon <= 0 || !Number.isInteger(port) || port < 0 || port > 65535) {
-    throw new TypeError(`${JSON.stringify(address)} is no address: it must read host:port`);
+    throw new TypeError(`${JSON.stringify(address)} is not an address: write host:port`);
   }
   return { host, port };
 }

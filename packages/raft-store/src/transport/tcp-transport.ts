@@ -37,7 +37,7 @@ export class TcpTransport implements Transport {
   readonly #places = new GreetingPlaces();
   #server: Server | undefined;
   #handler: TransportHandler | undefined;
-  /** Drawn at each start, so that a copy of this node can be told from it. */
+  /** Random at each start, which distinguishes this node from a clone. */
   readonly #process = randomBytes(12).toString("base64url");
   #peers: ReadonlyMap<NodeId, readonly string[]> = new Map();
   #lastRefusal = "";
@@ -114,7 +114,7 @@ export class TcpTransport implements Transport {
     if (server?.listening === true) await new Promise<void>((resolve) => void server.close(() => resolve()));
   }
 
-  /** Dials the peers and whoever has dialled this node; lets go of all others. */
+  /** Dials the peers and all connected callers, and closes other connections. */
   #dialPeers(): void {
     const handler = this.#handler;
     if (handler === undefined) return;
@@ -170,7 +170,7 @@ export class TcpTransport implements Transport {
     if (await this.#isCopy(peer)) {
       return (
         `two processes run as node ${peer.nodeId}, with the same data: ` +
-        `the second, at ${peer.address}, is refused; end it, and give it an id and a directory of its own`
+        `the second, at ${peer.address}, is refused; end it, and give it a new id and an empty directory`
       );
     }
     return this.#handler === undefined ? "this node is closing" : this.#handler.admit(peer);
@@ -224,7 +224,7 @@ export class TcpTransport implements Transport {
         if (reason.startsWith("malformed")) this.#handler?.onWarning(`${who}: ${reason}`);
       },
     });
-    // However much it talks: a stranger that does not introduce itself must not keep its place for ever.
+    // A caller must finish its greeting in time, even if it keeps sending.
     const deadline = this.#runtime.scheduler.after(silenceMsMax, () => {
       if (peer === undefined) framed.close("malformed: no greeting in time");
     });
@@ -238,7 +238,7 @@ export class TcpTransport implements Transport {
     // The peer dials again only when it has given up its earlier connection, whatever that looks like from here.
     const before = this.#incoming.get(nodeId);
     this.#incoming.set(nodeId, caller);
-    before?.socket.close("the peer has dialled anew");
+    before?.socket.close("the peer has dialled again");
     this.#dialPeers();
     // A peer that has just reached us is there to be dialled: no need to sit out the wait.
     this.#outgoing.get(nodeId)?.dialNow();

@@ -1,10 +1,10 @@
 import type { Sender } from "../core/effects.ts";
 import type { NodeId } from "../units.ts";
 
-/** Who a peer says it is, in the handshake that opens every connection. */
+/** A peer's identity, as its greeting states it. */
 export interface PeerIdentity {
   readonly nodeId: NodeId;
-  /** Drawn when the peer's data directory was made; a directory lost and made anew has another one. */
+  /** Drawn when the peer's data directory was made; a directory lost and made again has another one. */
   readonly incarnation: string;
   /** The history of the cluster that its data belong to (storage/identity.ts); absent means the first. */
   readonly epoch?: string | null;
@@ -25,8 +25,8 @@ export interface Transport {
   /** Begins to accept and to connect. Resolves once peers can connect to this node. */
   start(handler: TransportHandler): Promise<void>;
   /**
-   * The peers to keep connections to, by id, and the addresses where each may listen, the likeliest first; the node itself is
-   * left out. Whoever else connects to this node is connected to as well, for as long as it stays.
+   * The peers to keep connections to, by id, and the addresses where each may listen, the likeliest first; the node
+   * itself is left out. Other callers are dialled back while they stay connected.
    */
   setPeers(peers: ReadonlyMap<NodeId, readonly string[]>): void;
   /** Where a node listens, as it says itself: this one, or a peer that is connected there. */

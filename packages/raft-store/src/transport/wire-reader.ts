@@ -26,7 +26,8 @@ export class WireReader {
 
   oneOf<T>(values: readonly T[]): T {
     const which = this.u8();
-    if (which >= values.length) throw new RangeError(`${which} is none of ${values.length} values`);
+    if (which >= values.length)
+      throw new RangeError(`${which} is not one of the ${values.length} allowed values`);
     return values[which] as T;
   }
 
@@ -90,6 +91,6 @@ export class WireReader {
   }
 
   end(): void {
-    if (this.#at !== this.#from.length) throw new RangeError("a message goes on behind its end");
+    if (this.#at !== this.#from.length) throw new RangeError("a message has unexpected data after its end");
   }
 }

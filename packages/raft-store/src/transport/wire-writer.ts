@@ -52,7 +52,7 @@ export class WireWriter {
   }
 
   done(): Uint8Array {
-    assertInvariant(this.#at <= this.#into.length, "a message fits what was reckoned for it", {
+    assertInvariant(this.#at <= this.#into.length, "a message fits its calculated size", {
       bytes: this.#at,
       reckoned: this.#into.length,
     });

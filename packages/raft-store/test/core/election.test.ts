@@ -14,7 +14,7 @@ test("a follower that hears from no leader for an election time-out starts an el
   expect(group.core("b").status()).toMatchObject({ role: "follower", term: 1, leader: "a" });
 });
 
-test("election time-outs are drawn anew from [T, 2T), so that split votes are rare (§5.2)", () => {
+test("election time-outs are drawn again from [T, 2T), so that split votes are rare (§5.2)", () => {
   const ticksUntilCandidate = (seed: number): number => {
     const group = new CoreGroup({ seed });
     for (let n = 1; ; n++) {
@@ -256,7 +256,7 @@ test("leadership moves to a caught-up follower on request, without an election t
   expect(group.commands("b")).toEqual(["command 1"]);
 });
 
-test("a transfer to a member that does not come is given up, and writes go on (thesis §3.10)", () => {
+test("a transfer to a member that does not come is given up, and writes continue (thesis §3.10)", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.isolate("b");
@@ -298,7 +298,7 @@ test("the next in turn replaces it where the first has too short a log", () => {
 test.each([
   ["b", 1],
   ["c", 1 + 2 * LOST_LEADER_TICKS],
-])("voters take turns at that, lest they split the votes: %s from tick %i on", (id, first) => {
+])("voters campaign in turn, so that votes are not split: %s from tick %i on", (id, first) => {
   const drawn = Array.from({ length: 100 }, (_, seed) => {
     const group = new CoreGroup({ seed });
     group.elect("a");
@@ -323,7 +323,7 @@ test("a leader that has only lost a connection is not deposed: the others hear i
   for (const id of ["a", "b", "c"]) expect(group.core(id).status()).toMatchObject({ term: 1, leader: "a" });
 });
 
-test("a word of the leader takes back that it had gone", () => {
+test("a message from the leader cancels an early campaign", () => {
   const group = new CoreGroup();
   group.elect("a");
   seesGone(group, "b", "a");

@@ -62,7 +62,7 @@ test("a command sent in another term than the leader's is ignored, as its sender
   expect(group.commands(leader)).toEqual([]);
 });
 
-test("what is refused is never taken later in that term, though a copy may come", () => {
+test("a refused command is not taken later in that term, even if a copy arrives", () => {
   const group = new CoreGroup({ uncommittedBytesMax: 60 });
   group.elect("a");
   group.loses = ({ message }) => message.type === "AppendEntriesReply";

@@ -46,7 +46,7 @@ test("the lease counts from when a round was sent, not from when it was answered
   expect(answeredAtOnce(group, 200)).toBe(false);
 });
 
-test("without an answer there is no lease, and one answer of four is none either", () => {
+test("a lease needs the answers of a majority", () => {
   const group = leased({ ids: ["a", "b", "c", "d", "e"] });
   group.loses = ({ from, message }) => message.type === "AppendEntriesReply" && from !== "b";
   round(group, 50);
@@ -87,7 +87,7 @@ test("a leader that has asked another to campaign never trusts its lease again i
   expect(answeredAtOnce(afterTransfer(await mutatedGroup("lease-outlives-transfer")), 1001)).toBe(true);
 });
 
-/** Whether b, started anew a moment after it answered the leader, would have c lead. */
+/** Whether b, started again a moment after it answered the leader, would have c lead. */
 function restartedVoterElects(Group = CoreGroup): boolean {
   const group = leased({}, Group);
   group.crash("b");
@@ -132,7 +132,7 @@ test.each([9, 10])(
   },
 );
 
-test("a voter that was started anew gives no vote in the term that it was in either", () => {
+test("a voter that was started again gives no vote in the term that it was in either", () => {
   const group = leased();
   group.crash("b");
   group.restart("b");

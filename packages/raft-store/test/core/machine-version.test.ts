@@ -40,7 +40,7 @@ test("the first entry of a log says what the machine begins with, and no later o
   expect(second?.data).toHaveLength(0);
 });
 
-test("it is not raised while a member, be it a learner, has not said that it knows the version", () => {
+test("it is not raised until every member, learners included, supports the version", () => {
   for (const old of ["c", "d"]) {
     const group = upgradedBut([old], { learners: ["d"] });
     group.elect("a");

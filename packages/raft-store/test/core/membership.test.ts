@@ -58,7 +58,7 @@ test("a configuration whose entry is cut off is undone (§6)", () => {
   ).toEqual(["a", "b", "c"]);
 });
 
-test("a learner that was never heard of gets no vote, be the log ever so short", () => {
+test("a learner that has never answered is not promoted, however short the log is", () => {
   const group = new CoreGroup();
   group.elect("a");
   change(group, "a", { type: "add-learner", nodeId: D, address: "d:1" });
@@ -134,7 +134,7 @@ test("leadership is not handed to a member that has died, though it has as much 
   expect(group.leader).toBe("c");
 });
 
-test("who has a vote, or is no member, is not told to catch up", () => {
+test("promoting a voter or a non-member is invalid, not a matter of catching up", () => {
   const group = new CoreGroup();
   group.elect("a");
   for (const id of ["a", "b", "nobody"]) {
@@ -210,7 +210,7 @@ test("a server that lost sight of what is committed campaigns, though its latest
     type: "config",
     data: encodeConfiguration(configuration(members)),
   });
-  // It joined a cluster: of its own it knows nobody, and after its restart nothing is known to be committed.
+  // It joined a cluster, so it has no first members, and after its restart it knows of no commit.
   const core = new RaftCore(
     {
       nodeId: nodeId("d"),

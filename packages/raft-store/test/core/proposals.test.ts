@@ -40,7 +40,7 @@ test("another process's entry with the same number settles nothing", () => {
   expect(tracker.size).toBe(1);
 });
 
-test("an entry of a higher term, and none of its own before, means dropped: it waits to be sent anew", () => {
+test("an entry of a higher term, and none of its own before, means dropped: it waits to be sent again", () => {
   const { tracker, seq } = sentIn(3);
   tracker.applied(entry(9, 3));
   expect(tracker.hasWaiting).toBe(false);
@@ -108,7 +108,7 @@ test("settledBelow is the oldest number that may be sent again", () => {
   expect(tracker.settledBelow).toBe((second?.seq ?? 0) + 1);
 });
 
-test("what was given up while it waited is not proposed, however many there were", () => {
+test("abandoned commands are not proposed, however many there were", () => {
   const tracker = new ProposalTracker<number>(SESSION);
   const pending = Array.from({ length: 1000 }, (_, i) => tracker.add(data, i));
   for (const each of pending.slice(0, 999)) tracker.abandon(each);

@@ -87,7 +87,7 @@ test("a packed log reads as one that is not, whatever is appended, packed, cut o
   expect(base.index).toBeGreaterThan(1000);
 });
 
-test("packed entries let go of the memory that they came in", () => {
+test("packed entries do not keep their original buffers", () => {
   const log = new RaftLog({ index: logIndex(0), term: term(0) }, []);
   const frame = new Uint8Array(1 << 20);
   log.append(entries(1, 64).map((each) => ({ ...each, data: frame.subarray(each.index, each.index + 9) })));

@@ -239,7 +239,7 @@ test("a follower that diverged for thousands of entries is found in one probe fo
   expect(refusals).toBeLessThanOrEqual(6);
 });
 
-test("appends are pipelined up to the bounds on what is under way, and go on as answers come in", () => {
+test("appends are pipelined up to the bounds on what is under way, and continue as answers come in", () => {
   const group = new CoreGroup({ inflightMessagesMax: 3 });
   group.elect("a");
   group.mail = [];

@@ -56,7 +56,7 @@ test("the log behind a snapshot is needed from when a follower was sent it until
   expect(group.node("a").snapshotsNeeded).toEqual(["b"]);
 });
 
-test("a stream that broke off is begun again once the follower shows that it lives", () => {
+test("a stream that broke off is started again once the follower shows that it lives", () => {
   const { group } = leaderAhead();
   group.heal();
   group.run(2);
@@ -219,7 +219,7 @@ test("an append that reaches back into what is compacted counts as matched up to
   expect(group.mail[0]?.message).toMatchObject({ success: true, matchIndex: 3 });
 });
 
-test("a node that starts from a snapshot goes on behind it", () => {
+test("a node that starts from a snapshot continues behind it", () => {
   const { group, snapshot } = leaderAhead();
   const { disk } = group.node("a");
   disk.snapshot = snapshot;

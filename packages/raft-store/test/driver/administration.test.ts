@@ -51,7 +51,7 @@ test("a change that a snapshot came over has an unknown end", async () => {
   await expect(asked).rejects.toMatchObject({ code: "RAFT_OUTCOME_UNKNOWN" });
 });
 
-test("a follower hands a wish to the leader, anew if that did not lead or was not reached, and once only", async () => {
+test("a follower forwards a request to the leader once, and again only if it did not reach a leader", async () => {
   const { it, host, sent } = administration(null);
   const asked = it.ask(promote, 100);
   it.pump();
@@ -72,9 +72,9 @@ test("a follower hands a wish to the leader, anew if that did not lead or was no
   expect(await asked).toBe(9);
 });
 
-test("whoever does not lead says so", () => {
+test("a node that does not lead says so", () => {
   const { it, sent } = administration(B);
-  it.onRequest(B, { type: "Administer", session: 1, request: 2, wish: promote });
+  it.onRequest(B, { type: "Administer", session: 1, request: 2, operation: promote });
   expect(sent).toEqual([
     {
       to: "b",

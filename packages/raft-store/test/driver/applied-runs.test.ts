@@ -94,7 +94,7 @@ test("commands of one term and time are one list, and each is answered", () => {
   expect(said).toEqual(["2: c2 0", "3: c3 1", "4: c4 2"]);
 });
 
-test("what is no command, another time, another term, and a digest end a list", () => {
+test("a list ends at an entry that is not a command, at another time or term, and at a digest", () => {
   const machine = new Lists();
   const { apply, said } = replica(machine, 8);
   const digest = { index: logIndex(8), digest: Buffer.from("6") };

@@ -79,7 +79,7 @@ describe("the apply queue", () => {
     applies.entries(entries(1, 1), "at-once");
     expect(expected).toEqual([]);
     applies.entries(entries(2, 200), "at-once");
-    // The first slice has ended in the midst of what was announced.
+    // The first slice has ended inside what was announced.
     const appliedSoFar = log.filter((each) => each !== "|").length;
     expect(appliedSoFar).toBeLessThan(200);
     expect(expected.flat().at(-1)).toBeGreaterThanOrEqual(appliedSoFar);
@@ -88,7 +88,7 @@ describe("the apply queue", () => {
     expect(Math.max(...expected.map(({ length }) => length))).toBeLessThanOrEqual(64);
   });
 
-  test("gives other work its turn after a few milliseconds, and goes on afterwards", async () => {
+  test("gives other work its turn after a few milliseconds, and continues afterwards", async () => {
     const { queue: applies, log, runtime } = queue(0.1);
     applies.entries(entries(1, 200), "at-once");
     expect(log.filter((each) => each !== "|").length).toBeLessThan(200);

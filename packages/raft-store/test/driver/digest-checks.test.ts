@@ -21,7 +21,7 @@ test("a digest is taken at the multiples, and at no other index", () => {
   expect(taken).toBe(2);
 });
 
-test("a replica that was at the same index what the leader was goes on; one that differs stops", () => {
+test("a replica with the logged digest continues; one that differs stops", () => {
   const checks = applied(25, (index) => `at${index}`);
   checks.check(said(10, "at10"));
   checks.check(said(20, "at20"));
@@ -30,7 +30,7 @@ test("a replica that was at the same index what the leader was goes on; one that
   );
 });
 
-test("what this replica took no digest of cannot be held against it", () => {
+test("what this replica took no digest of cannot be compared with it", () => {
   const checks = applied(25, () => "x");
   checks.check(said(30, "y"));
   checks.restored();

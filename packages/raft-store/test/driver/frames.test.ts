@@ -18,7 +18,7 @@ function frames() {
   return { it, messages, warnings, failures };
 }
 
-test("messages of a newer program are counted and passed over, and said once", () => {
+test("messages of a newer program are counted and skipped, and said once", () => {
   const { it, messages, warnings, failures } = frames();
   it.take(B, Buffer.of(200, 1));
   it.take(B, Buffer.of(201));

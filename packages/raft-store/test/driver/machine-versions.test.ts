@@ -33,7 +33,7 @@ test("a version that the program cannot be stops the node, and says which progra
   expect(late.current).toBe(3);
 });
 
-test("versions out of order, or none, are no configuration", () => {
+test("invalid or unordered versions are refused", () => {
   expect(resolveMachineVersions(undefined)).toEqual({ min: 1, max: 1, initial: 1 });
   for (const given of [
     { min: 2, max: 1 },

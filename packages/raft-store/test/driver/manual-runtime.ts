@@ -23,7 +23,7 @@ export class ManualRuntime implements Runtime {
     },
   };
 
-  /** Runs what was put off to the end of the turn, and lets promises go on. */
+  /** Runs what was put off to the end of the turn, and lets promises continue. */
   async endTurn(): Promise<void> {
     for (const callback of this.#turn.splice(0)) callback();
     await new Promise<void>((resolve) => {

@@ -57,7 +57,7 @@ function sentAfter(messages: readonly WireMessage[]): WireMessage[] {
 }
 
 describe("the messages of a turn to one member", () => {
-  test("an append that the next goes on from becomes part of it, with the later commit index and round", () => {
+  test("consecutive appends are merged, with the later commit index and round", () => {
     const later = append(3, 5, { leaderCommit: logIndex(2), round: 7 });
     expect(sentAfter([append(1, 2), later])).toEqual([
       { ...later, ...append(1, 5), leaderCommit: 2, round: 7 },
@@ -86,7 +86,7 @@ describe("the messages of a turn to one member", () => {
     expect(sentAfter(long)).toEqual(long);
   });
 
-  test("of acknowledgements the last is sent; a refusal, and what another term said, stand for themselves", () => {
+  test("only the last acknowledgement of a term is sent; refusals are all sent", () => {
     expect(sentAfter([reply(3), reply(5), reply(5, { round: 2 })])).toEqual([reply(5, { round: 2 })]);
     const refusal = reply(0, { success: false, rejectedIndex: logIndex(9) });
     expect(sentAfter([reply(3), refusal, reply(4)])).toEqual([reply(3), refusal, reply(4)]);

@@ -21,7 +21,7 @@ test("a member may listen where the configuration says, or where the options of 
   ]);
 });
 
-test("whoever the options name is dialled, be it no member here: it may lead by a newer list", () => {
+test("a node in the options is dialled even if it is not a member: it may lead a newer configuration", () => {
   expect([...peersOf([{ nodeId: a, address: "a:1" }], new Map([[b, "b:1"]]))]).toEqual([
     [b, ["b:1"]],
     [a, ["a:1"]],

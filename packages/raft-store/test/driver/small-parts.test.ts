@@ -93,7 +93,7 @@ describe("the tuning", () => {
   test("takes the defaults for what is not given, and refuses what cannot work", () => {
     expect(resolveTuning({ heartbeatMs: 100 })).toMatchObject({ heartbeatMs: 100, tickMs: 10 });
     expect(() => resolveTuning({ tickMs: 0 })).toThrow("tickMs must be a positive number");
-    expect(() => resolveTuning({ tickMs: 200 })).toThrow("heartbeatMs is shorter than a tick");
+    expect(() => resolveTuning({ tickMs: 200 })).toThrow("heartbeatMs must be at least tickMs");
     expect(() => resolveTuning({ electionTimeoutMs: 100 })).toThrow("at least three times heartbeatMs");
   });
 });

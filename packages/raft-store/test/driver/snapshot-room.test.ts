@@ -8,7 +8,7 @@ function roomOn(space: { snapshotBytesMax: number }) {
   return { runtime, said, room: new SnapshotRoom(space, runtime.clock, () => said.push("no room")) };
 }
 
-test("a snapshot has room where one as large as the latest has, beside what the log needs", () => {
+test("a snapshot has room where one as large as the latest has, next to what the log needs", () => {
   const space = { snapshotBytesMax: 100 };
   const { room, said } = roomOn(space);
   expect(room.has(100, false)).toBe(true);

@@ -106,7 +106,7 @@ describe("a snapshot's stream", () => {
     expect(Buffer.concat(await Array.fromAsync(target.read())).toString()).toBe(STATE);
   });
 
-  test("goes on after a chunk was lost", async () => {
+  test("continues after a chunk was lost", async () => {
     const { runtime, received } = await stream((chunk, count) => (count === 2 ? undefined : chunk));
     await runtime.endTurn();
     while (received.length === 0) {
@@ -235,7 +235,7 @@ describe("a snapshot on a long way", () => {
     expect(waitedMsMax).toBeLessThan(250);
   });
 
-  test("goes on when many answers come at once", async () => {
+  test("continues when many answers come at once", async () => {
     const { tookMs } = await overLink(16_000_000, {
       roundTripMs: 2,
       bytesPerMs: 30_000,
@@ -318,7 +318,7 @@ class Follower {
 }
 
 describe("a snapshot whose stream was broken off", () => {
-  test("goes on where it was when the same leader sends it again, in another stream or another life", async () => {
+  test("continues where it was when the same leader sends it again, in another stream or another life", async () => {
     const target = await storeWith(undefined);
     const at = new Follower(target);
     const source = await storeWith(STATE);
@@ -334,7 +334,7 @@ describe("a snapshot whose stream was broken off", () => {
     expect(Buffer.concat(await Array.fromAsync(target.read())).toString()).toBe(STATE);
   });
 
-  test("begins anew with another leader, whose bytes may differ, and what the old one still says is not taken", async () => {
+  test("begins again with another leader, whose bytes may differ, and what the old one still says is not taken", async () => {
     const target = await storeWith(undefined);
     const at = new Follower(target);
     await at.stream(leader, await storeWith(STATE), { chunks: 1 });
@@ -354,7 +354,7 @@ describe("a snapshot whose stream was broken off", () => {
     expect(Buffer.concat(await Array.fromAsync(target.read())).toString()).toBe(theirs);
   });
 
-  test("arrives whole though the leader takes another snapshot meanwhile, which begins anew", async () => {
+  test("arrives whole though the leader takes another snapshot meanwhile, which begins again", async () => {
     const target = await storeWith(undefined);
     const at = new Follower(target);
     const source = await storeWith(STATE);
@@ -414,7 +414,7 @@ class BusyFileSystem extends MemoryFileSystem {
 }
 
 describe("the files of a snapshot's stream", () => {
-  test("one that is sent is closed when its last read has ended, and what that says then is nobody's failure", async () => {
+  test("a sent file is closed after its last read, and an error of that read is ignored", async () => {
     const runtime = new ManualRuntime();
     const happened: string[] = [];
     let endRead = (): void => undefined;
@@ -491,7 +491,7 @@ describe("the files of a snapshot's stream", () => {
     at.inbox.reached(logIndex(10));
     await at.settle();
     expect([disk.openFiles, disk.files.size]).toEqual([0, 0]);
-    // Who sends it all the same is told that it has arrived.
+    // If it is sent anyway, the follower reports it as received.
     await at.stream(leader, await storeWith(STATE), { term: 4 });
     await at.settle();
     expect([at.ended, disk.openFiles]).toEqual([[true], 0]);

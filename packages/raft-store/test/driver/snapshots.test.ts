@@ -57,7 +57,7 @@ async function snapshotsOn(disk: MemoryFileSystem) {
   return { snapshots, take, runtime, heard, sent };
 }
 
-test("a snapshot for which there is no room leaves nothing behind, and the node goes on", async () => {
+test("a snapshot for which there is no room leaves nothing behind, and the node continues", async () => {
   const disk = new MemoryFileSystem();
   const { snapshots, take } = await snapshotsOn(disk);
   disk.onWrite = () => {
@@ -79,13 +79,13 @@ test("a disk that fails otherwise ends the node", async () => {
   expect(await take(5)).toBe("failed: i/o error");
 });
 
-test("a machine that fails to say what it holds is told from a disk that fails, and the node goes on", async () => {
+test("a failing machine is not reported as a failing disk, and the node continues", async () => {
   const disk = new MemoryFileSystem();
   const { take } = await snapshotsOn(disk);
   const heard = await take(5, 3, (megabyte) => {
     if (megabyte === 1) throw new TypeError("no such field");
   });
-  expect(heard).toBe("the machine failed to give a snapshot of itself: no such field");
+  expect(heard).toBe("the machine failed to make a snapshot: no such field");
   expect([...disk.files.keys()]).toEqual([]);
   expect(await take(6)).toBe("taken 6");
 });

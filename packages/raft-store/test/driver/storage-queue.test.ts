@@ -121,7 +121,7 @@ describe("the storage queue", () => {
     runtime.advance(4);
     queue.persist(op(2), undefined);
     await runtime.endTurn();
-    // The write that is under way vouches for the one before it.
+    // The write that is under way confirms the one before it.
     runtime.advance(20);
     expect(settledAfter).toEqual([]);
     appends[1]?.finish();
@@ -134,7 +134,7 @@ describe("the storage queue", () => {
     expect(settledAfter).toEqual([2]);
   });
 
-  test("leaves it to each write to vouch for the one before, as long as they follow within milliseconds", async () => {
+  test("leaves it to each write to confirm the one before, as long as they follow within milliseconds", async () => {
     const { log, appends, settledAfter } = heldLog();
     const { runtime, queue } = queueOver(log);
     for (let write = 0; write < 10; write++) {

@@ -4,7 +4,7 @@ import type { Random } from "../../src/core/random.ts";
 import { chance } from "../../src/sim/chance.ts";
 import { damaged } from "./mutations.ts";
 
-/** Of the pieces that pass through: few enough for a leader to be elected now and then. */
+/** The share of damaged pieces: small enough that a leader is sometimes elected. */
 const DAMAGED_PART = 0.004;
 
 /** Ways from one node to another, each a relay that damages some of what goes through it. */

@@ -15,7 +15,7 @@ const FAULTS_A_DISK = 40;
 /**
  * One disk after another, each the work of a node with a history of its own; on copies of it, one fault at a time.
  *
- * @throws Error naming the try if something was lost without a word, or was refused without file, offset and advice
+ * @throws Error naming the try if something was lost silently, or was refused without file, offset and advice
  */
 export async function fuzzFiles(seed: number, tries: number): Promise<Verdicts> {
   const verdicts = { recovered: 0, refused: 0 };
@@ -76,7 +76,7 @@ async function drawDisk(random: Random, segmentBytes: number): Promise<MemoryFil
     }
     log.settle();
     if (life < lives - 1 || chance(random, 0.5)) await log.close();
-    // What goes on behind the log's back comes to rest.
+    // Waits for the log's background work.
     await new Promise((resolve) => void setImmediate(resolve));
   }
   return disk.clone();

@@ -1,4 +1,4 @@
-// Bytes that a node may be sent by anybody, or by a network that damages them: held against the reader of frames, the
+// Bytes that a node may be sent by anybody, or by a network that damages them: compared with the reader of frames, the
 // greeting and the codec of messages, without sockets and therefore by the million.
 import assert from "node:assert/strict";
 import { below, type Random, seededRandom } from "../../src/core/random.ts";
@@ -25,7 +25,7 @@ export interface WireTally {
   tries: number;
   /** The stream was given up at its first wrong frame. */
   refused: number;
-  /** Frames with a right checksum that are no message. */
+  /** Frames with a right checksum that are not a message. */
   undecodable: number;
   /** Frames that reached the codec and were what somebody had sent. */
   delivered: number;
@@ -121,7 +121,7 @@ function fuzzForged(random: Random, tally: WireTally): void {
 const SELF = { clusterId: "c", nodeId: nodeId("a"), incarnation: "i-a", epoch: null, secret: "s" };
 const PEER = { ...SELF, nodeId: nodeId("b"), incarnation: "i-b" };
 
-/** Somebody without the secret, or whose words were altered on the way, is not let in, on either side. */
+/** Somebody without the secret, or whose words were altered on the way, is not admitted, on either side. */
 async function fuzzGreeting(random: Random, tally: WireTally): Promise<void> {
   const listener = greetAsListener(SELF, {
     certifies: () => true,

@@ -38,8 +38,8 @@ function writing(old: StoreCluster, from: number): { stop(): Promise<number[]> }
   };
 }
 
-describe("a backup taken while writing goes on", () => {
-  test("makes a new cluster of three, whose members agree and go on, and let nobody else in", async () => {
+describe("a backup taken while writing continues", () => {
+  test("makes a new cluster of three, whose members agree and continue, and let nobody else in", async () => {
     const old = await cluster(["a", "b", "c"]);
     await old.startAll();
     await old.write(1, 200);

@@ -65,7 +65,7 @@ describe("three processes", () => {
     expect(await audit(cluster, writers)).toEqual(NOTHING_AMISS);
   });
 
-  test("go on without a leader that is stopped, which follows once it is let go on", async () => {
+  test("continue without a paused leader, which follows when it resumes", async () => {
     cluster = await Cluster.start();
     const writers = new Writers(cluster, 12, 100);
     await writers.progress(200);

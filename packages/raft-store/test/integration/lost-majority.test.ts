@@ -39,7 +39,7 @@ describe("the survivor of a lost majority", () => {
     expect(survivor.status().members.map((member) => member.nodeId)).toEqual(["a"]);
     expect(survivor.status().commitIndex).toBeGreaterThan(forced.index);
 
-    // One that was lost is there again: it is no member, even when it is made one it is of another history.
+    // A lost member returns. It belongs to another history, even if it is added again.
     const lost = await cluster.start("b");
     await survivor.addLearner("b", cluster.members["b"] as string);
     await until(async () =>

@@ -76,7 +76,7 @@ async function insist<T>(act: () => Promise<T>, code: string): Promise<T> {
 }
 
 describe("an operator", () => {
-  test("replaces the leader by a new member, asking any node, while writes go on", async () => {
+  test("replaces the leader by a new member, asking any node, while writes continue", async () => {
     const { leader, followers } = await startAll();
     const [first, second] = followers as [Store, Store];
     let id = 0;
@@ -109,7 +109,7 @@ describe("an operator", () => {
     await until(async () => (leader.status().ready ? undefined : true));
   });
 
-  test("has callers of a node that was removed told at once, not after their time-out", async () => {
+  test("sees the callers of a removed node refused at once, not after their time-out", async () => {
     const { leader, followers } = await startAll();
     const [removed] = followers as [Store, Store];
     let longestMs = 0;

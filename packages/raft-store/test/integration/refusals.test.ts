@@ -68,7 +68,7 @@ test("a command that could never be in flight is too long, and not called safe t
   expect((await only.submit("x".repeat(9_700))).result).toBe(1);
 });
 
-test("a machine that cannot be written is named as the fault, and the node goes on", async () => {
+test("a machine that cannot be written is named as the fault, and the node continues", async () => {
   class Unwritable extends Counter {
     override snapshot(): never {
       throw new TypeError("a field is missing");

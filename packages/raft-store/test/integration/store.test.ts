@@ -183,7 +183,7 @@ describe("a store", () => {
       if (event.type === "warning") warnings.push(event.message);
     });
     const wiped = await start("c");
-    await until(async () => (warnings.some((each) => each.includes("must join anew")) ? true : undefined));
+    await until(async () => (warnings.some((each) => each.includes("must join again")) ? true : undefined));
     expect((await (open.get("b") as Store).submit({ id: 2, pad: "" })).result).toBe(2);
     expect(wiped.status()).toMatchObject({ ready: false, leader: null, lastIndex: 0 });
   });

@@ -109,7 +109,7 @@ describe("the TCP transport", () => {
     expect(one.transport.send(nodeId("nobody"), text("x"))).toBe(false);
   });
 
-  test("connects anew when the peer comes back", async () => {
+  test("connects again when the peer comes back", async () => {
     const { one, other, addresses } = await pair();
     await connected(one, other);
     await other.transport.close();
@@ -123,7 +123,7 @@ describe("the TCP transport", () => {
     expect(again.frames).toEqual(["a: hello again"]);
   });
 
-  test("dials whoever has dialled it, where that listens, and lets go when it leaves", async () => {
+  test("dials a caller back at its address, until the caller leaves", async () => {
     const one = await end(a, await freeAddress());
     const other = await end(b, await freeAddress());
     one.transport.setPeers(new Map([[b, [other.transport.address()]]]));
@@ -213,7 +213,7 @@ describe("the TCP transport", () => {
     expect(one.warnings[1]).toMatch(/^127\.0\.0\.1: .*no greeting in time/);
   });
 
-  test("closes on a peer whose frames are no messages, which may then try again", async () => {
+  test("closes on a peer whose frames are not messages, which may then try again", async () => {
     const { one, other } = await pair();
     await connected(one, other);
     one.transport.send(b, text("nonsense"));
@@ -241,7 +241,7 @@ describe("the TCP transport", () => {
     await until(async () => (dialled >= 2 ? true : undefined));
     expect(one.connected.size).toBe(0);
     await stranger(one.transport.address(), () => {
-      // It is closed on all the same.
+      // The connection is closed anyway.
     });
     silent.close();
   });
@@ -283,7 +283,7 @@ describe("the TCP transport", () => {
       return other.frames.length > 0 ? true : undefined;
     });
     expect(other.frames[0]).toBe("a: heard");
-    expect(other.warnings).toContain("a: malformed: a frame does not come to its end");
+    expect(other.warnings).toContain("a: malformed: a frame stays incomplete");
     await one.transport.close();
     relay.close();
   });

@@ -75,7 +75,7 @@ const connected = (...ends: readonly End[]): Promise<true> =>
   until(async () => (ends.every((end) => end.connected === 1) ? true : undefined));
 
 describe("nodes with certificates", () => {
-  test("talk, and whoever speaks plainly to them is refused", async () => {
+  test("connect, and refuse a caller without TLS", async () => {
     const authority = new Authority();
     const { one, other } = await pair([authority.issue("a"), authority.issue("b", "localhost")]);
     await connected(one, other);
@@ -144,7 +144,7 @@ describe("nodes with certificates", () => {
     await closed;
   });
 
-  test("take new certificates without a restart, old connections go on, and one that is not theirs is refused", async () => {
+  test("take new certificates without a restart, old connections continue, and one that is not theirs is refused", async () => {
     const before = new Authority("before");
     const after = new Authority("after");
     const both = before.certificate + after.certificate;
@@ -158,7 +158,7 @@ describe("nodes with certificates", () => {
     one.transport.reloadTls({ ...after.issue("a"), ca: after.certificate });
     one.transport.send(b, [Buffer.from("still here")]);
     await until(async () => (other.frames.length > 0 ? true : undefined));
-    // From now on only those of the new authority are let in.
+    // From now on only those of the new authority are admitted.
     await other.transport.close();
     const old = new End(b, addresses.get(b) as string, { ...before.issue("b"), ca: both });
     await old.start();

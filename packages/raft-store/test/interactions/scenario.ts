@@ -1,4 +1,4 @@
-// Plays a script against the pure core and writes its transcript. The language is in README.md beside this file.
+// Plays a script against the pure core and writes its transcript. The language is in README.md next to this file.
 import type { Effects, Input, MembershipChange } from "../../src/core/effects.ts";
 import { RaftInvariantError } from "../../src/errors.ts";
 import type { Mutant } from "../../src/mutants/mutants.ts";
@@ -36,7 +36,7 @@ export function killsOf(script: string): Mutant[] {
   return named.split(", ").filter((name) => name !== "") as Mutant[];
 }
 
-/** A group whose every step is told. */
+/** A group that records every step. */
 class ToldGroup extends CoreGroup {
   quiet = false;
   told: string[] = [];

@@ -42,7 +42,7 @@ export async function nodeDisk(end: "closed" | "killed" = "closed"): Promise<Mem
   await log.append([{ hardState: { currentTerm: term(3), votedFor: nodeId("c") }, entries: [] }]);
   log.settle();
   if (end === "closed") await log.close();
-  // What goes on behind the log's back comes to rest.
+  // Waits for the log's background work.
   await new Promise((resolve) => void setImmediate(resolve));
   return disk.clone();
 }

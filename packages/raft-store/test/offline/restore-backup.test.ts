@@ -112,7 +112,7 @@ describe("a backup", () => {
     }
   });
 
-  test("cut short at any byte, or with more behind its end, is refused", async () => {
+  test("cut short at any byte, or with more after its end, is refused", async () => {
     const bytes = await backup();
     for (let length = 0; length < bytes.length; length++) {
       const disk = new MemoryFileSystem();
@@ -126,7 +126,7 @@ describe("a backup", () => {
     });
   });
 
-  test("is restored neither over data, nor as its own cluster, nor for a node that is no member", async () => {
+  test("is restored neither over data, nor as its own cluster, nor for a node that is not a member", async () => {
     const bytes = await backup();
     const disk = new MemoryFileSystem();
     await restore(disk, bytes);

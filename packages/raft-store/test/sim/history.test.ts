@@ -49,7 +49,7 @@ test("a write that took effect twice is doubled", () => {
   ).toThrow("took effect at 1 and at 2");
 });
 
-test("a write refused for good and applied all the same is reported", () => {
+test("a write refused permanently and applied anyway is reported", () => {
   const history = new History();
   history.refuse(history.begin("write", "w1"));
   expect(() => history.checkAgainst([[1, "w1"]])).toThrow("refused, but applied");

@@ -18,7 +18,7 @@ class ObservedGroup extends CoreGroup {
   }
 }
 
-test("an acknowledgement to a leader of the past is not held against the log that it has as a follower", () => {
+test("an acknowledgement to a leader of the past is not compared with the log that it has as a follower", () => {
   const group = new ObservedGroup({ ids: ["a", "b", "c", "d", "e"] });
   for (const id of group.nodes.keys()) group.observer.recovered(id, group.core(id), false);
   group.elect("a");
@@ -44,7 +44,7 @@ test("an acknowledgement to a leader of the past is not held against the log tha
   expect(group.observer.violation).toBeUndefined();
 });
 
-test("an acknowledgement is not held against a log of the leader's that a snapshot has replaced", () => {
+test("an acknowledgement is not compared with a log of the leader's that a snapshot has replaced", () => {
   const group = new ObservedGroup({ ids: ["a", "b", "c"], learners: ["d"] });
   for (const id of group.nodes.keys()) group.observer.recovered(id, group.core(id), false);
   const cutOff = (...ids: string[]): void => {

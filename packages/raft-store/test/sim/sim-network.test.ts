@@ -73,7 +73,7 @@ test("a dead process is noticed by its peers, and hears nothing any more", async
   expect(a.transport.send(B, [Uint8Array.of(2)])).toBe(false);
 });
 
-test("a broken connection loses what is under way and is made anew", async () => {
+test("a broken connection loses what is under way and is made again", async () => {
   const { network, a, b, run } = await pair({ latencyMsMin: 5, latencyMsMax: 6 });
   a.transport.send(B, [Uint8Array.of(1)]);
   network.reset(A, B);

@@ -123,7 +123,7 @@ describe("a snapshot store", () => {
     }
   });
 
-  test("refuses what a peer sends damaged, in part, or with more behind its end", async () => {
+  test("refuses what a peer sends damaged, in part, or with more after its end", async () => {
     const sender = await storeIn(new MemoryFileSystem());
     await publish(sender, 10, "some state");
     const bytes = await bytesOf((await sender.openSource()) as SnapshotSource);

@@ -71,7 +71,7 @@ describe("a data directory", () => {
     const first = await open(disk);
     await first.log.append([{ reset: { index: 10 as never, term: 1 as never }, entries: entries(11, 12) }]);
     await first.log.close();
-    await expect(open(disk)).rejects.toThrow("the log begins behind entry 10, the snapshot ends at 0");
+    await expect(open(disk)).rejects.toThrow("the log begins after entry 10, the snapshot ends at 0");
   });
 
   test("with a snapshot that the log does not reach drops the log, as the installation had begun to", async () => {
@@ -117,7 +117,7 @@ describe("the first members", () => {
     await vote(disk);
     const { bootstrap, warning } = await open(disk, { bootstrap: five });
     expect(bootstrap.members).toEqual(five.members.slice(0, 3));
-    expect(warning).toMatch(/begun with the members a, b, c,.*not by a, b, c, d, e:.*addLearner/);
+    expect(warning).toMatch(/created with the members a, b, c,.*not by a, b, c, d, e:.*addLearner/);
     expect((await open(disk)).warning).toBeUndefined();
   });
 
@@ -158,7 +158,7 @@ describe("the first members", () => {
   test("are nobody to a node that joins, which may not begin to vote because it is started otherwise", async () => {
     const disk = new MemoryFileSystem();
     await (await open(disk, { bootstrap: NO_MEMBERS })).log.close();
-    await expect(open(disk)).rejects.toThrow("begun to join a cluster");
+    await expect(open(disk)).rejects.toThrow("created to join a cluster");
     expect((await open(disk, { bootstrap: NO_MEMBERS })).bootstrap).toEqual(NO_MEMBERS);
   });
 
@@ -187,7 +187,7 @@ describe("a peer", () => {
     expect(await new Admission(disk, "/data", found).admit(peer, members)).toBeUndefined();
   });
 
-  test("that is being remembered when the node closes is on the disk then, and nobody is let in after it", async () => {
+  test("that is being remembered when the node closes is on the disk then, and nobody is admitted after it", async () => {
     const disk = new MemoryFileSystem();
     const admission = new Admission(disk, "/data", identity);
     const admitted = admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members);
@@ -203,12 +203,12 @@ describe("a peer", () => {
     const admission = new Admission(disk, "/data", identity);
     await admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members);
     expect(await admission.admit({ nodeId: nodeId("b"), incarnation: "three" }, members)).toMatch(
-      /must join anew/,
+      /must join again/,
     );
     expect(await admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members)).toBeUndefined();
   });
 
-  test("that is no member yet is let in, and remembered once it is one", async () => {
+  test("that is not a member yet is admitted, and remembered once it is one", async () => {
     const disk = new MemoryFileSystem();
     const admission = new Admission(disk, "/data", identity);
     const joiner = { nodeId: nodeId("d"), incarnation: "four" };
@@ -217,7 +217,7 @@ describe("a peer", () => {
     const more = configuration([...members.members, { nodeId: nodeId("d"), address: "d:1", voter: true }]);
     await admission.membersChanged(more);
     expect((await readIdentity(disk, "/data"))?.peers).toEqual({ d: "four" });
-    expect(await admission.admit({ ...joiner, incarnation: "five" }, more)).toMatch(/must join anew/);
+    expect(await admission.admit({ ...joiner, incarnation: "five" }, more)).toMatch(/must join again/);
   });
 
   test("is refused by a committed binding, even if it was never met, but not by an uncommitted one", async () => {
@@ -250,7 +250,7 @@ describe("a peer", () => {
     expect(await restored.admit({ ...peer, epoch: "restored" }, members)).toBeUndefined();
   });
 
-  test("that is the first one met by a node that joins gives it its history, for good", async () => {
+  test("that is the first one met by a node that joins gives it its history, permanently", async () => {
     const disk = new MemoryFileSystem();
     const joining = new Admission(disk, "/data", { ...identity, epoch: null });
     expect(

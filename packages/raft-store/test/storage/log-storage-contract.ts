@@ -76,7 +76,7 @@ export function testLogStorage(name: string, place: () => LogPlace): void {
       expect(plain((await reopened(at)).entries)).toEqual(plain(entries(1, 2, { term: 3 })));
     });
 
-    test("a reset forgets all entries, and the log goes on behind it", async () => {
+    test("a reset forgets all entries, and the log continues behind it", async () => {
       const at = place();
       await filled(at, async (log) => {
         await log.append([{ entries: entries(1, 5) }]);
@@ -125,7 +125,7 @@ export function testLogStorage(name: string, place: () => LogPlace): void {
       });
     });
 
-    test("it goes on where it was after any number of restarts", async () => {
+    test("it continues where it was after any number of restarts", async () => {
       const at = place();
       for (let i = 1; i <= 8; i++) {
         await filled(at, async (log) => {

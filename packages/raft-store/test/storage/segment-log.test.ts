@@ -80,12 +80,12 @@ async function diskWith(
   await log.append([{ entries: last }]);
   log.settle();
   await turns();
-  // What vouches for a write is written after it: a crash that cut the write cannot have left it.
+  // The mark is written after the write, so an interrupted write has none.
   disk.files.set("/log/mark", { bytes: mark });
   return { disk, path, lastAt, end: endOf(disk.bytes(path)) };
 }
 
-/** Lets what goes on behind the log's back come to rest. */
+/** Waits for the log's background work. */
 const turns = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
 /** The offset behind the last byte that is not 0, where the next record goes. */
@@ -172,7 +172,7 @@ describe("a segment log after a crash", () => {
     expect(plain((await openIn(disk)).entries)).toEqual(plain([...kept, next]));
   });
 
-  test("in the midst of a recovery finds what there was before it", async () => {
+  test("inside a recovery finds what there was before it", async () => {
     const { disk } = await diskWith(SETTLED, LAST);
     const before = plain((await openIn(disk.clone())).entries);
     // The new segment is a spare file until its content is durable; its name is the last step.
@@ -210,7 +210,7 @@ describe("damage to what had been on the disk", () => {
     expect(refused).toBeGreaterThan(lastAt * 0.8);
   });
 
-  test("in a write that another followed at once is refused, though no mark vouches for either", async () => {
+  test("in a write that another followed at once is refused, though no mark confirms either", async () => {
     const disk = new MemoryFileSystem();
     const log = logIn(disk);
     await log.open();
@@ -294,7 +294,7 @@ describe.each([2, 3])("a segment of version %i, written before there were runs",
   }
   const WRITTEN = [...entries(1, 4), entry(5, { data: "anew" })];
 
-  test("is read, and the log goes on so that the program which read entries reads it", async () => {
+  test("is read, and the log continues in a format that the previous release reads", async () => {
     const disk = await oldDisk();
     const log = logIn(disk);
     const found = await log.open();

@@ -44,7 +44,7 @@ export interface DiskFilled {
   readonly audit: Audit;
 }
 
-/** The disk of the leader, or of a follower, fills under load; the others go on; with room again it comes back. */
+/** The disk of the leader, or of a follower, fills under load; the others continue; with room again it comes back. */
 export async function fillDisk(whose: "leader" | "follower"): Promise<DiskFilled> {
   return await onSmallDisks({}, async (cluster, writers) => {
     const leader = await cluster.leader();
@@ -61,7 +61,7 @@ export async function fillDisk(whose: "leader" | "follower"): Promise<DiskFilled
   });
 }
 
-/** With `lowSpaceBytes` a leader that has less hands over, and lives on; nobody's write is lost or refused for good. */
+/** With `lowSpaceBytes` a leader that has less hands over, and lives on; nobody's write is lost or refused permanently. */
 export async function runLow(): Promise<Omit<DiskFilled, "exit"> & { readonly tookOver: boolean }> {
   return await onSmallDisks({ lowSpaceBytes: RESERVE_BYTES }, async (cluster, writers) => {
     const before = await cluster.leader();

@@ -1,5 +1,5 @@
-// `npm run torture`: real processes, real sockets, real disks, and no mercy. Exit code 0 only if nothing was lost, nothing
-// was applied twice, and the cluster went on after every blow.
+// `npm run torture`: real processes, real sockets, real disks, and no mercy. Exit code 0 only if nothing was lost,
+// nothing was applied twice, and the cluster continued after every blow.
 import { parseArgs } from "node:util";
 import { DEFAULT_TUNING } from "../../src/config.ts";
 import { type Audit, NOTHING_AMISS } from "../integration/audit.ts";

@@ -1,5 +1,5 @@
-// Three processes on loopback under load, and what is done to them: kill -9, SIGSTOP, all at once. After each blow the
-// writers have to get on; at the end every ledger is held against what they were told.
+// Three processes on loopback under load, and what is done to them: kill -9, SIGSTOP, all at once. Writes must continue
+// after each fault. At the end every ledger is compared with the acknowledgements.
 import { type Audit, audit } from "../integration/audit.ts";
 import { Cluster } from "../integration/cluster.ts";
 import { Writers } from "../integration/writers.ts";
@@ -22,14 +22,14 @@ const PAD_BYTES = 100;
 /** Writes between a blow and the return of whom it hit, and between that and the next blow. */
 const WRITES_AFTER_BLOW = 200;
 const WRITES_BEFORE_BLOW = 300;
-/** Far beyond any time-out: from here on it counts as an outage for good. */
+/** Far beyond any time-out: from here on it counts as an outage permanently. */
 const STUCK_MS = 60_000;
 const STOPPED_MS = 5_000;
 
 export interface Torment {
   readonly acknowledged: number;
   readonly unknown: number;
-  /** For each kind of blow: for how long nobody's write was acknowledged around it, in milliseconds. */
+  /** For each kind of fault: the longest time without an acknowledged write, in milliseconds. */
   readonly outagesMs: ReadonlyMap<Blow, readonly number[]>;
   readonly audit: Audit;
 }
@@ -70,7 +70,7 @@ export async function torment(forMs: number, tell: (line: string) => void): Prom
   }
 }
 
-/** Deals the blow, sees that writes go on, and brings back whom it hit. Returns how long no write was acknowledged. */
+/** Causes the fault, checks that writes continue, and restores the node. Returns how long no write was acknowledged. */
 async function strike(cluster: Cluster, writers: Writers, blow: Blow): Promise<number> {
   const ids = [...cluster.nodes.keys()];
   const leader = await cluster.leader();

@@ -126,7 +126,7 @@ describe("two nodes that greet", () => {
     expect(await called.take(hello)).toMatchObject({ refusal: "a hello is out of place" });
   });
 
-  test("refuse what is no handshake", async () => {
+  test("refuse what is not a handshake", async () => {
     const called = greetAsListener(self("b"), {
       certifies: () => true,
       admit: async () => undefined,

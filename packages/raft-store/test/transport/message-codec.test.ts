@@ -98,16 +98,16 @@ const MESSAGES: readonly (readonly [WireMessage, string])[] = [
       type: "Administer",
       session: 5,
       request: 8,
-      wish: { type: "add-learner", nodeId: nodeId("d"), address: "h:1" },
+      operation: { type: "add-learner", nodeId: nodeId("d"), address: "h:1" },
     },
     "0e 0500000000000000 0800000000000000 00 01000000 64 03000000 683a31",
   ],
   [
-    { type: "Administer", session: 5, request: 8, wish: { type: "transfer" } },
+    { type: "Administer", session: 5, request: 8, operation: { type: "transfer" } },
     "0e 0500000000000000 0800000000000000 04 00000000 00000000",
   ],
   [
-    { type: "Administer", session: 5, request: 8, wish: { type: "raise-version", version: 12 } },
+    { type: "Administer", session: 5, request: 8, operation: { type: "raise-version", version: 12 } },
     "0e 0500000000000000 0800000000000000 05 02000000 3132 00000000",
   ],
   [
@@ -164,14 +164,14 @@ describe("the codec of messages", () => {
     expect(comparable(decodeMessage(bytes))).toEqual(comparable(report));
   });
 
-  test("refuses a message that is cut anywhere, or goes on behind its end", () => {
+  test("refuses a message that is cut anywhere, or continues after its end", () => {
     for (const [message] of MESSAGES) {
-      // The data of a snapshot's chunk go on to the end of the frame, whose length the frame vouches for.
+      // The data of a snapshot's chunk continue to the end of the frame, whose length the frame confirms.
       if (message.type === "SnapshotChunk") continue;
       const bytes = Buffer.concat(encodeMessage(message));
       for (let end = 0; end < bytes.length; end++)
         expect(() => decodeMessage(bytes.subarray(0, end))).toThrow();
-      expect(() => decodeMessage(Buffer.concat([bytes, Buffer.of(0)]))).toThrow("behind its end");
+      expect(() => decodeMessage(Buffer.concat([bytes, Buffer.of(0)]))).toThrow("after its end");
     }
   });
 

@@ -14,7 +14,7 @@ const TURN_MS = 4;
 const BETWEEN_LOOKS_MAX = { entries: 16, lists: 64 } as const;
 /** Entries in one slice, however quick they are. */
 const SLICE_ENTRIES_MAX = 4096;
-/** A turn whose slices took less than this in all is not told from the next one, which would cost it more. */
+/** Less time than this is carried over to the next turn, because resetting it would cost more. */
 const SPENT_MS_MIN = 0.5;
 
 type Work =
@@ -30,9 +30,9 @@ type Work =
   | { readonly type: "restore"; readonly meta: SnapshotMeta; ready: boolean };
 
 /**
- * A leader applies at once: who waits for the results submits again, and that travels with the commit index. Anybody else
- * applies last in the turn, behind what it sends and writes: its disk is at work meanwhile on the entries that the leader
- * waits for, which came with these.
+ * A leader applies at once, so that its callers' next commands travel with the commit index. Anybody else applies last
+ * in the turn, behind what it sends and writes: its disk is at work meanwhile on the entries that the leader waits for,
+ * which came with these.
  */
 export type ApplyWhen = "at-once" | "last";
 
@@ -176,7 +176,7 @@ export class ApplyQueue {
     });
   }
 
-  /** Reads the next ones: so many for a machine that takes lists, and for another all that it is to be told of. */
+  /** Reads the next entries: `list` of them for a machine that takes lists, otherwise one batch for `expect`. */
   #read(work: Extract<Work, { type: "entries" }>, list: number): void {
     const { entries, next } = work;
     const count = this.#takes === "lists" ? list : ENTRIES_EXPECTED;

@@ -2,8 +2,8 @@ import type { Entry } from "../../core/entry.ts";
 import type { CommandCodec } from "../../state-machine.ts";
 
 /**
- * Commands of entries that are about to be applied, decoded before their turn so that the machine can be told of them.
- * What is committed at an index stays what it is, so that nothing here is ever out of date.
+ * Commands that are decoded early, for the machine's `expect`. Committed entries never change, so these are never out of
+ * date.
  */
 export class CommandsAhead<Command> {
   readonly #codec: CommandCodec<Command>;
@@ -14,10 +14,7 @@ export class CommandsAhead<Command> {
     this.#codec = codec;
   }
 
-  /**
-   * The commands of these entries, which follow one another, as far as they can be read: what cannot stops the node when
-   * its turn comes, and not before what stands in front of it was applied.
-   */
+  /** Decodes consecutive entries up to the first unreadable one. That one stops the node only when it is applied. */
   decode(entries: readonly Entry[]): readonly Command[] {
     this.#first = entries[0]?.index ?? 0;
     this.#commands = [];
@@ -35,7 +32,7 @@ export class CommandsAhead<Command> {
   /** The command of an entry whose turn has come: the very object that was decoded before, if it was. */
   take({ index, data }: Entry): Command {
     const ahead = index - this.#first;
-    // Of a machine without `expect`, and of what no list was made of, nothing is here.
+    // Empty if the machine has no `expect`, or the entry was not announced.
     if (ahead >= 0 && ahead < this.#commands.length) return this.#commands[ahead] as Command;
     return this.#codec.decode(data);
   }

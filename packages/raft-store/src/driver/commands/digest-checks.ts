@@ -17,7 +17,7 @@ export class DigestChecks {
     this.#digestNow = digestNow;
   }
 
-  /** How many entries behind `index` lead to the next digest: nothing further may be applied before it is taken. */
+  /** How many entries after `index` lead to the next digest: nothing further may be applied before it is taken. */
   entriesUntilDue(index: LogIndex): number {
     return this.#everyEntries - (index % this.#everyEntries);
   }
@@ -33,7 +33,7 @@ export class DigestChecks {
     return taken;
   }
 
-  /** The machine was put in another state: what was noted before has nothing to do with how it came there. */
+  /** A snapshot has replaced the state, so earlier digests do not apply. */
   restored(): void {
     this.#kept = [];
   }

@@ -12,8 +12,8 @@ interface Reader {
 }
 
 /**
- * The callers of `readBarrier` and `appliedAtLeast`. Barriers of one turn share one question to the leader. A reader never
- * joins a question that was asked before it came: the answer would only vouch for what was acknowledged before that.
+ * The callers of `readBarrier` and `appliedAtLeast`. Barriers of one turn share one question to the leader. A reader
+ * never joins an earlier request, whose answer could miss later writes.
  */
 export class Readers {
   readonly #deadlines = new Deadlines<Reader>();

@@ -58,7 +58,7 @@ export class Replica {
   readonly #digests: DigestChecks | undefined;
   #position: Position = { index: logIndex(0), term: term(0), at: unixMillis(0) };
   #snapshotBytes = 0;
-  /** Of what the log has to grow by, how much is enough this time. */
+  /** The share of the configured log growth that triggers the next snapshot. */
   #enough = 1;
   #restoring = false;
   #stopped = false;
@@ -97,22 +97,22 @@ export class Replica {
     return this.#position.index;
   }
 
-  /** Which version of the machine is in force behind `appliedIndex`. */
+  /** Which version of the machine is in force after `appliedIndex`. */
   get machineVersion(): number {
     return this.#version.current;
   }
 
-  /** Of the latest snapshot, as it was read or written; 0 where there was none. */
+  /** The size of the latest snapshot; 0 without one. */
   get snapshotBytes(): number {
     return this.#snapshotBytes;
   }
 
-  /** Of all that was applied since the start. */
+  /** Bytes applied since the start. */
   get appliedBytes(): number {
     return this.#trail.bytes;
   }
 
-  /** Of what was applied since the last snapshot was begun. */
+  /** Bytes applied since the last snapshot began. */
   get bytesSinceSnapshot(): number {
     return this.#trail.bytesSinceSnapshot;
   }
@@ -153,8 +153,7 @@ export class Replica {
 
   snapshotBegun(): void {
     this.#trail.snapshotBegun();
-    // Members apply the same, and would for ever write their snapshots at the same time: clients wait less for one that does
-    // while the others do not.
+    // Without randomness all members would write snapshots at the same time, and clients would wait longer.
     this.#enough = 1 - below(this.#random, 1000) / 4000;
   }
 
@@ -223,7 +222,7 @@ export class Replica {
         this.#digests?.check(entry.data);
         return undefined;
       case "noop":
-        // Of a log that began before it said so, the option is all there is.
+        // A log of the previous release names no version, so the option applies.
         if (entry.data.length > 0 && this.#version.begun(entry.data)) {
           this.#machine.onVersion?.(this.#version.current);
         }

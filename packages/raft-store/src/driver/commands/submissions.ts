@@ -6,7 +6,7 @@ import type { Run, RunHead } from "../../core/run.ts";
 import { RaftError } from "../../errors.ts";
 import type { Term, UnixMillis } from "../../units.ts";
 
-/** Who submitted a command: exactly one of the two is called, once. */
+/** The callbacks of a command: exactly one of the two is called, once. */
 export interface Submitter {
   applied(where: RunHead, result: unknown): void;
   failed(error: RaftError): void;
@@ -27,10 +27,10 @@ export class Submissions {
   readonly #inFlightBytesMax: number;
   readonly #onThrown: (error: unknown) => void;
   #bytes = 0;
-  /** Nobody's deadline is before this. */
+  /** No deadline is earlier than this. */
   #earliestMs = Number.POSITIVE_INFINITY;
 
-  /** @param onThrown is given what a submitter throws that is told of its failure; the others are told all the same */
+  /** @param onThrown receives errors thrown by a `failed` callback; the other callbacks still run */
   constructor(session: number, inFlightBytesMax: number, onThrown: (error: unknown) => void) {
     this.#tracker = new ProposalTracker(session);
     this.#inFlightBytesMax = inFlightBytesMax;
@@ -55,7 +55,9 @@ export class Submissions {
   add(data: Uint8Array, deadlineMs: number, submitter: Submitter): void {
     const bytes = data.length + COMMAND_OVERHEAD_BYTES;
     if (this.#bytes + bytes > this.#inFlightBytesMax) {
-      submitter.failed(new RaftError("RAFT_OVERLOADED", `${this.#bytes} bytes of commands are in flight`));
+      submitter.failed(
+        new RaftError("RAFT_OVERLOADED", `${this.#bytes} bytes of commands are in flight: try again later`),
+      );
       return;
     }
     this.#tracker.add(data, { submitter, bytes, deadlineMs });
@@ -69,7 +71,7 @@ export class Submissions {
     return { type: "propose", proposals, settledBelow: this.#tracker.settledBelow, now };
   }
 
-  /** What was sent in `term` by tick `sentBy` and may be lost, as one input; undefined if there is nothing. */
+  /** Commands sent in `term` by tick `sentBy`, which may be lost, as one input; undefined if there are none. */
   repeat(term: Term, sentBy: number, tick: number, now: UnixMillis): Input | undefined {
     const proposals = this.#tracker.takeResends(term, sentBy, tick);
     if (proposals.length === 0) return undefined;
@@ -87,7 +89,7 @@ export class Submissions {
 
   /** The same for commands that it took together. */
   appliedRun(run: Run, results: readonly unknown[]): void {
-    // Of another proposer's, one tells as much as all.
+    // For another proposer's run only the term matters, so its first entry is enough.
     const count = run.session === this.#tracker.session ? run.length : 1;
     for (let place = 0; place < count; place++)
       this.#settle(this.#tracker.applied(run.headAt(place)), results[place]);
@@ -97,7 +99,7 @@ export class Submissions {
     for (const settlement of this.#tracker.restored(last)) this.#settle(settlement, undefined);
   }
 
-  /** Fails whoever has waited too long. */
+  /** Fails the commands whose deadline has passed. */
   expire(nowMs: number, leaderKnown: boolean): void {
     // Looked through only when somebody may be due: with one time-out for all, once in that time.
     if (nowMs < this.#earliestMs) return;
@@ -153,7 +155,10 @@ export class Submissions {
 
 function refusedBy(reason: RefusedReason): RaftError {
   if (reason === "low-space")
-    return new RaftError("RAFT_LOW_SPACE", "the leader's disk is nearly full: it takes no more commands");
+    return new RaftError(
+      "RAFT_LOW_SPACE",
+      "the disk of the leader or of a majority is nearly full: make room",
+    );
   return new RaftError("RAFT_OVERLOADED", "the leader has too many bytes that are not committed");
 }
 

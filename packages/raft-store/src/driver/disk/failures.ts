@@ -2,7 +2,7 @@ import { RaftError, RaftInvariantError } from "../../errors.ts";
 import type { UnknownEntryError } from "../../encoding/entry-codec.ts";
 import type { NodeId } from "../../units.ts";
 
-/** What a rejection of the disk's is to the node's owner; what is known more precisely stays as it is. */
+/** Wraps an error of the file system. Errors of this package stay as they are. */
 export function asStorageError(error: unknown, directory: string): unknown {
   if (error instanceof RaftError || error instanceof RaftInvariantError) return error;
   const { message } = error as Error;

@@ -25,7 +25,7 @@ export interface DataDirectory {
   readonly promisedMs: number;
   /** The members before any that `recovered` names. */
   readonly bootstrap: Configuration;
-  /** What the operator has to be told of the settings. */
+  /** A warning about the options. */
   readonly warning?: string;
 }
 
@@ -51,8 +51,7 @@ export interface DataDirectoryOptions {
 export async function openDataDirectory(options: DataDirectoryOptions): Promise<DataDirectory> {
   const { fileSystem, directory, random } = options;
   const identity = await openIdentity(options);
-  // A process that died while writing it may have left a name that only the kernel's cache holds; without it, all
-  // that this process is about to write would be nobody's.
+  // An earlier process may have died before the identity's name was durable. Data without an identity cannot be opened.
   await fileSystem.syncDirectory(directory);
   const snapshots = new FileSnapshotStore(fileSystem, `${directory}/snapshots`);
   const log = new SegmentLog({
@@ -143,7 +142,7 @@ async function reconcile(
     throw new StorageDamage(
       `${directory}/snapshots`,
       0,
-      `the log begins behind entry ${base.index}, the snapshot ends at ${snapshot?.index ?? 0}`,
+      `the log begins after entry ${base.index}, the snapshot ends at ${snapshot?.index ?? 0}`,
     );
   }
   if (snapshot === undefined || !isSuperseded(recovered, snapshot)) return recovered;

@@ -6,8 +6,8 @@ import type { LogStorage, LogWrite } from "../../storage/log-storage.ts";
 import type { StagedSnapshot } from "../../storage/snapshot-store.ts";
 
 /**
- * What vouches for a write waits until nothing has followed for so long, twice that at most: under load another write follows,
- * which vouches for it, and a second one for each would cost as many hand-overs to the disk's thread again.
+ * The durable mark is written after this much idle time, twice that at most. Under load each write confirms the one
+ * before it.
  */
 const SETTLE_AFTER_MS = 5;
 /** Bytes of entries in one write. Bounds the time until the first of them is durable. */
@@ -100,7 +100,7 @@ export class StorageQueue {
     this.#settling = true;
     this.#timers.after(SETTLE_AFTER_MS, () => {
       this.#settling = false;
-      // While it writes, the write under way vouches for the one before, and its end comes here again.
+      // A running write confirms the one before it, and calls this again when it ends.
       if (this.#running || this.#failed) return;
       if (this.#wroteSince) this.#settleSoon();
       else this.#log.settle();
@@ -134,8 +134,8 @@ export class StorageQueue {
 }
 
 /**
- * The snapshot is published before the log is told. A crash in between leaves a snapshot that is ahead of the log, which
- * recovery resolves as the log's write would have.
+ * The snapshot is published before the log is reset. A crash in between leaves a snapshot that is ahead of the log,
+ * which recovery resolves as the log's write would have.
  */
 async function install(staged: StagedSnapshot | undefined): Promise<void> {
   assertInvariant(staged !== undefined, "an installation has no staged snapshot");

@@ -23,9 +23,9 @@ export interface AdministrationHost {
   send(to: NodeId, message: Administer | AdministerReply): boolean;
 }
 
-/** A wish of this process. */
+/** A request of this process. */
 interface Question {
-  readonly wish: AdministrationRequest;
+  readonly operation: AdministrationRequest;
   readonly ticket: number;
   /** Somebody has it and may act on it. */
   sent: boolean;
@@ -39,7 +39,7 @@ type Answer = (outcome: AdministrationOutcome, index?: LogIndex) => void;
 
 /** What each outcome is to the caller. */
 const ERRORS: Readonly<Record<Exclude<AdministrationOutcome, "done">, readonly [RaftErrorCode, string]>> = {
-  "not-leader": ["RAFT_NOT_LEADER", "whoever was asked does not lead"],
+  "not-leader": ["RAFT_NOT_LEADER", "the request did not reach the leader: try again"],
   "in-progress": [
     "RAFT_CONFIG_IN_PROGRESS",
     "another change is under way, or the leader has committed nothing in its term yet",
@@ -58,14 +58,14 @@ const ERRORS: Readonly<Record<Exclude<AdministrationOutcome, "done">, readonly [
   superseded: ["RAFT_NOT_LEADER", "the leader was replaced before the change was committed: it was dropped"],
   unsupported: [
     "RAFT_VERSION_UNSUPPORTED",
-    "a member has not told the leader that its program knows this version of the machine",
+    "a member is down or does not support this version: start or upgrade it first",
   ],
   unknown: ["RAFT_OUTCOME_UNKNOWN", "whether the change took effect is not known"],
 };
 
 /**
- * An operator's wishes, on their way from any node to the leader and to their end there: a membership change ends when
- * its entry, or another in its place, is committed; a transfer when somebody leads.
+ * Carries operators' requests from any node to the leader. A membership change ends when its index is committed, a
+ * transfer when a node leads.
  */
 export class Administration {
   readonly #host: AdministrationHost;
@@ -83,11 +83,11 @@ export class Administration {
   }
 
   /** Resolves with the index of the committed configuration, or 0 for a transfer. */
-  ask(wish: AdministrationRequest, deadlineMs: number): Promise<LogIndex> {
+  ask(operation: AdministrationRequest, deadlineMs: number): Promise<LogIndex> {
     const asked = new Promise<LogIndex>((resolve, reject) => {
       const request = this.#nextRequest++;
       const ticket = this.#deadlines.add(request, deadlineMs);
-      this.#questions.set(request, { wish, ticket, sent: false, resolve, reject });
+      this.#questions.set(request, { operation, ticket, sent: false, resolve, reject });
     });
     this.pump();
     return asked;
@@ -101,21 +101,21 @@ export class Administration {
       if (question.sent) continue;
       question.sent = true;
       if (leader === this.#host.nodeId) {
-        this.#lead(question.wish, (outcome, index) => this.#settle(request, outcome, index));
+        this.#lead(question.operation, (outcome, index) => this.#settle(request, outcome, index));
       } else {
         const { session } = this.#host;
         question.sent = this.#host.send(leader, {
           type: "Administer",
           session,
           request,
-          wish: question.wish,
+          operation: question.operation,
         });
       }
     }
   }
 
-  onRequest(from: NodeId, { session, request, wish }: Administer): void {
-    this.#lead(wish, (outcome, index = logIndex(0)) => {
+  onRequest(from: NodeId, { session, request, operation }: Administer): void {
+    this.#lead(operation, (outcome, index = logIndex(0)) => {
       this.#host.send(from, { type: "AdministerReply", session, request, outcome, index });
     });
   }
@@ -165,7 +165,7 @@ export class Administration {
     }
   }
 
-  /** Rejects whoever has waited too long. */
+  /** Rejects the requests whose deadline has passed. */
   expire(nowMs: number, leaderKnown: boolean): void {
     for (const request of this.#deadlines.expire(nowMs)) {
       const question = this.#questions.get(request);
@@ -184,15 +184,15 @@ export class Administration {
     this.#questions.clear();
   }
 
-  #lead(wish: AdministrationRequest, answer: Answer): void {
+  #lead(operation: AdministrationRequest, answer: Answer): void {
     if (!this.#host.leads()) return answer("not-leader");
-    if (wish.type === "transfer") return this.#hand(wish.to, answer);
+    if (operation.type === "transfer") return this.#hand(operation.to, answer);
     const id = this.#nextChange++;
     this.#proposed.set(id, answer);
     const now = this.#host.wallNow();
-    if (wish.type === "raise-version")
-      return this.#host.step({ type: "raiseVersion", id, version: wish.version, now });
-    return this.#host.step({ type: "changeMembership", id, change: wish, now });
+    if (operation.type === "raise-version")
+      return this.#host.step({ type: "raiseVersion", id, version: operation.version, now });
+    return this.#host.step({ type: "changeMembership", id, change: operation, now });
   }
 
   #hand(to: NodeId | undefined, answer: Answer): void {

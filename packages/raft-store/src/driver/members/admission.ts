@@ -9,8 +9,8 @@ import type { NodeId } from "../../units.ts";
  * voter has lost its disk, and could vote against what it had acknowledged. A voter's incarnation is the one that a committed
  * cluster entry binds; before the first cluster entry, it is the first one met.
  *
- * Who is no member is let in all the same: the configuration here may be an old one, and the caller the leader of a newer
- * (thesis §4.1). Nothing rests on it, as votes and copies are counted by the counter's own configuration.
+ * Non-members are admitted: this node's configuration may be old, and the caller may lead a newer one (thesis §4.1).
+ * Nothing rests on it, as votes and copies are counted by the counter's own configuration.
  */
 export class Admission {
   readonly #fileSystem: FileSystem;
@@ -39,8 +39,8 @@ export class Admission {
     const known = this.#known(peer.nodeId);
     if (known !== undefined && known !== peer.incarnation) {
       return (
-        `${peer.nodeId} comes with other data than before (incarnation ${peer.incarnation}, known as ${known}): ` +
-        "a member whose data is lost must join anew under another id"
+        `${peer.nodeId} has another data directory than before (incarnation ${peer.incarnation}, known as ${known}): ` +
+        "a member whose data is lost must join again with a new id"
       );
     }
     this.#met.set(peer.nodeId, peer.incarnation);
@@ -89,7 +89,7 @@ export class Admission {
   /** Lets nobody in any more. On return nothing is written: the directory may be another process's. */
   async close(): Promise<void> {
     this.#closed = true;
-    // Whoever was to be let in is told of a failure.
+    // The caller of `admit` receives the error.
     await this.#writing.catch(() => undefined);
   }
 
@@ -109,7 +109,7 @@ export class Admission {
     if (epoch === null || theirs === null || epoch === theirs) return undefined;
     return (
       `${peer.nodeId} belongs to another history of the cluster (epoch ${named(theirs)}, here ${named(epoch)}): ` +
-      "one of the two was restored from a backup or forced on without a majority, and they must not be mixed"
+      "one of the two was restored from a backup or recovered without a majority. Stop the node of the older history"
     );
   }
 }

@@ -32,7 +32,7 @@ export interface FirstMembers {
   readonly configuration: Configuration;
   /** They take the place of those that the identity has. */
   readonly areNew: boolean;
-  /** What the operator has to be told. */
+  /** A warning about the given list. */
   readonly warning?: string;
 }
 
@@ -41,7 +41,7 @@ export interface FirstMembers {
  * Were they those that it is given now, an operator could change the members with no entry for it, and nodes restarted one after
  * another would go by two lists, whose majorities need not meet.
  *
- * @param given no members: the node joins, and waits to be told by whoever leads
+ * @param given empty for a node that joins
  * @throws RaftError `RAFT_CONFIG_INVALID` if a node that was begun to join is given members, though nobody let it in
  */
 export function firstMembers(
@@ -61,12 +61,12 @@ export function firstMembers(
   if (ids.length === 0 && latest === undefined) {
     throw new RaftError(
       "RAFT_CONFIG_INVALID",
-      `this node was begun to join a cluster, and is now given the members ${names}: start it as before`,
+      `this node was created to join a cluster, but is now started as a first member of ${names}: set join again`,
     );
   }
-  // A joiner is told the members by its log.
+  // A joiner reads the members from its log.
   if (ids.length === 0) return { configuration: NO_MEMBERS, areNew: false };
-  // Of a node that has promised nothing yet the list may be put right.
+  // The list may be corrected until the node has a term or an entry.
   if (isUntouched(recovered)) return { configuration: given, areNew: true };
   const members = addresses.map(([nodeId, address]) => {
     return { nodeId, address: memberOf(given, nodeId)?.address ?? address, voter: true };
@@ -74,7 +74,7 @@ export function firstMembers(
   // If the members have changed since, the given list may be a later one, which is no mistake.
   if (latest !== undefined && !hasIds(latest, ids)) return { configuration: { members }, areNew: false };
   const warning =
-    `this node was begun with the members ${ids.join(", ")}, and goes by them, not by ${names}: the members of a running ` +
+    `this node was created with the members ${ids.join(", ")}, and goes by them, not by ${names}: the members of a running ` +
     "cluster are changed by addLearner, promote and removeMember";
   return { configuration: { members }, areNew: false, warning };
 }

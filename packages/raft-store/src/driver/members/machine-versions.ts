@@ -36,7 +36,7 @@ export class MachineVersion {
     return isOther;
   }
 
-  /** A `version` entry is applied. True if the machine is another now; a switch to what it is already is none. */
+  /** A `version` entry is applied. Returns whether the version has changed. */
   switched(data: Uint8Array): boolean {
     const version = decodeMachineVersion(data);
     if (version <= this.#current) return false;
@@ -45,7 +45,7 @@ export class MachineVersion {
     return true;
   }
 
-  /** @throws RaftError `RAFT_UPGRADE_REQUIRED` unless this program can be the machine that the log asks for */
+  /** @throws RaftError `RAFT_UPGRADE_REQUIRED` unless this program supports the log's version */
   check(): void {
     const { min, max } = this.#supported;
     if (this.#current >= min && this.#current <= max) return;

@@ -15,7 +15,7 @@ export interface NeighboursOptions {
   readonly fileSystem: FileSystem;
   readonly directory: string;
   readonly identity: Identity;
-  /** Where the members listen, as this start was told. */
+  /** The members' addresses from the options. */
   readonly addresses: ReadonlyMap<NodeId, string>;
   /** For how many ticks a member must be reached at another address until that is written into the log. */
   readonly moveTicks: number;
@@ -25,7 +25,7 @@ export interface NeighboursOptions {
   readonly failed: (error: unknown) => void;
 }
 
-/** The other nodes as the network has them: whom to keep connections to, whom to let in, who is there. */
+/** The other nodes on the network: which to dial, which to admit, and which are reachable. */
 export class Neighbours {
   readonly #options: NeighboursOptions;
   readonly #admission: Admission;

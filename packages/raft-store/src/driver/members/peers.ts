@@ -6,9 +6,8 @@ interface Member {
 }
 
 /**
- * Whom to keep connections to, and where they may listen: the members, and whoever the options of this start name, as the
- * configuration here may lack the one that leads. An address is a hint: where nobody answers, or somebody else does, the
- * next is tried.
+ * The nodes to dial, with their addresses: the members, and all nodes in the options, because an old configuration may
+ * lack the leader. An address is a hint: where nobody answers, or somebody else does, the next is tried.
  *
  * @param members of the configuration in force
  * @param named the addresses that this start was given

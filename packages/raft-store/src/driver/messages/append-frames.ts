@@ -21,7 +21,7 @@ export class AppendFrames {
     return frame;
   }
 
-  /** Lets go of the last frame's memory. */
+  /** Frees the last frame. */
   forget(): void {
     this.#last = undefined;
   }

@@ -11,7 +11,7 @@ export interface FramesHandler {
   failed(error: unknown): void;
 }
 
-/** Frames as messages. A newer program may say what this one does not know yet: it is passed over, and counted. */
+/** Frames as messages. A newer program may say what this one does not know yet: it is skipped, and counted. */
 export class Frames {
   readonly #handler: FramesHandler;
   #unknown = 0;
@@ -20,12 +20,12 @@ export class Frames {
     this.#handler = handler;
   }
 
-  /** Messages that were passed over. */
+  /** Messages that were skipped. */
   get unknown(): number {
     return this.#unknown;
   }
 
-  /** @throws RangeError or TypeError if the bytes are no message of any program: the connection is to be closed */
+  /** @throws RangeError or TypeError if the bytes are not a message; close the connection then */
   take(from: NodeId, frame: Uint8Array, sender?: Sender): void {
     let message: WireMessage;
     try {

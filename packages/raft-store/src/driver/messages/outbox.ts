@@ -7,9 +7,9 @@ import type { NodeId } from "../../units.ts";
 const JOINED_BYTES_MAX = 256 << 10;
 
 /**
- * Messages of one turn, in order for each member. What a later message says as well is not said twice: an append that the
- * next one goes on from becomes part of it, and of acknowledgements the last one counts. So a commit index travels with
- * the entries that the same turn brings, and a burst of small appends costs one frame.
+ * Messages of one turn, in order for each member. Consecutive appends are merged, and only the last acknowledgement is
+ * sent. So a commit index travels with the entries that the same turn brings, and a burst of small appends costs one
+ * frame.
  */
 export class Outbox {
   readonly #waiting = new Map<NodeId, WireMessage[]>();
@@ -45,8 +45,8 @@ function join(earlier: WireMessage, later: WireMessage): WireMessage | undefined
 }
 
 function joinAppends(earlier: AppendEntries, later: AppendEntries): AppendEntries | undefined {
-  const goesOn = later.prevLogIndex === earlier.prevLogIndex + earlier.entries.length;
-  if (earlier.term !== later.term || !goesOn) return undefined;
+  const continues = later.prevLogIndex === earlier.prevLogIndex + earlier.entries.length;
+  if (earlier.term !== later.term || !continues) return undefined;
   if (earlier.entries.length === 0) return later;
   const { prevLogIndex, prevLogTerm, entries } = earlier;
   if (later.entries.length === 0) return { ...later, prevLogIndex, prevLogTerm, entries };
@@ -59,7 +59,7 @@ function joinAppends(earlier: AppendEntries, later: AppendEntries): AppendEntrie
   };
 }
 
-/** Of a term an acknowledgement says all that an earlier one did; a refusal stands for itself. */
+/** An acknowledgement replaces an earlier one of the same term. Refusals are never replaced. */
 function supersedes(later: AppendEntriesReply, earlier: AppendEntriesReply): boolean {
   return (
     later.success &&

@@ -10,8 +10,8 @@ export interface Backup {
   /** Length of `data`. */
   readonly bytes: number;
   /**
-   * Checksummed throughout, so that whoever reads it anywhere can tell whether it is whole. Holds a file open until it is
-   * read to its end, or its iterator returned. Goes on as it began when a later snapshot is taken.
+   * Checksums let any reader verify it. Holds a file open until it is read to its end, or its iterator returned. A later
+   * snapshot does not affect it.
    */
   readonly data: AsyncIterableIterator<Uint8Array>;
 }

@@ -7,7 +7,7 @@ const PIECE_BYTES = 256 << 10;
  * Reads a snapshot to its end, and closes it.
  *
  * @param pause is given the length of each piece, and may take its time
- * @throws RaftError `RAFT_STORAGE_CORRUPT` if it is not what was written
+ * @throws RaftError `RAFT_STORAGE_CORRUPT` if it is damaged
  */
 export async function checkSnapshot(
   source: SnapshotSource,

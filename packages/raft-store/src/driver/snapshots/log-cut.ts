@@ -6,8 +6,8 @@ export class LogCut {
   #before = 0 as LogIndex;
 
   /**
-   * What followers have still to fetch stays until the next snapshot, so that one which has just been sent a snapshot is not
-   * sent the next as well. Who needs it even then is slower than the log grows, and is better off with a snapshot.
+   * What followers have still to fetch stays until the next snapshot, so that one which has just been sent a snapshot is
+   * not sent the next as well. A follower that still needs it then is too slow for the log, and receives a snapshot.
    *
    * @param mayGo    the machine's snapshot covers it, and more than the bytes to keep lie behind it
    * @param fetched  every follower that answers has the log up to here

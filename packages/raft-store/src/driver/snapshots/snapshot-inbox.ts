@@ -6,7 +6,10 @@ import type { LogIndex, NodeId, Term } from "../../units.ts";
 import { isNoSpace } from "../disk/failures.ts";
 import type { SnapshotRoom } from "./snapshot-room.ts";
 
-/** Chunks that wait to be written, at most: twice what a sender has under way. What is beyond it will come again. */
+/**
+ * Chunks that wait to be written, at most: twice what a sender has under way. Further chunks are dropped, and the sender
+ * repeats them.
+ */
 const WAITING_MAX = 32;
 
 export interface SnapshotInboxHandler {
@@ -18,8 +21,8 @@ export interface SnapshotInboxHandler {
 }
 
 /**
- * Receives a leader's snapshot, one at a time; another takes the place of one that is not whole. What was received stays
- * when the connection breaks or the leader gives up: a later stream of the same file goes on behind it.
+ * Receives a leader's snapshot, one at a time; another takes the place of one that is not whole. Received bytes are kept
+ * when a stream breaks, so that a later stream of the same file can resume.
  */
 export class SnapshotInbox {
   readonly #snapshots: SnapshotStore;
@@ -56,7 +59,7 @@ export class SnapshotInbox {
     return this.#staged?.snapshot;
   }
 
-  /** Resolves when the chunk was written, or passed over. */
+  /** Resolves when the chunk was written, or skipped. */
   async take(from: NodeId, chunk: SnapshotChunk): Promise<void> {
     if (this.#waiting < WAITING_MAX) await this.#next(() => this.#take(from, chunk));
   }
@@ -73,7 +76,7 @@ export class SnapshotInbox {
     return this.#work;
   }
 
-  /** This node has got as far by other ways: what there is of a snapshot up to there is of no use any more. */
+  /** This node has applied the log up to `index`: a partial snapshot that ends earlier is dropped. */
   reached(index: LogIndex): void {
     this.#reached = index;
     if (this.#waiting > 0 || this.#current === undefined) return;
@@ -122,17 +125,17 @@ export class SnapshotInbox {
   /** What takes the bytes of this chunk's snapshot; undefined if the disk has no room for them. */
   async #receiverOf(from: NodeId, chunk: SnapshotChunk): Promise<SnapshotReceiver | undefined> {
     const current = this.#current;
-    const goesOn = current !== undefined && current.from === from && sameFile(current.chunk, chunk);
-    if (!goesOn) {
+    const continues = current !== undefined && current.from === from && sameFile(current.chunk, chunk);
+    if (!continues) {
       await this.#drop();
-      // Of the same name as what is received next.
+      // The discarded file has the same name as the next one.
       await this.#discarding;
     }
-    if (!this.#room.has(chunk.bytes - (goesOn ? current.receiver.received : 0), false)) {
+    if (!this.#room.has(chunk.bytes - (continues ? current.receiver.received : 0), false)) {
       await this.#drop();
       return undefined;
     }
-    const receiver = goesOn ? current.receiver : await this.#snapshots.receive();
+    const receiver = continues ? current.receiver : await this.#snapshots.receive();
     this.#current = { from, chunk, receiver };
     return receiver;
   }
@@ -171,7 +174,7 @@ export class SnapshotInbox {
   }
 }
 
-/** Of one sender these name a file; its checksum over all would find a mistake. */
+/** For one sender these fields identify a file. The final checksum would detect a mix-up. */
 function sameFile(one: SnapshotChunk, other: SnapshotChunk): boolean {
   return (
     one.snapshotIndex === other.snapshotIndex &&

@@ -7,7 +7,7 @@ interface Waiter {
   readonly reject: (error: RaftError) => void;
 }
 
-/** Who has asked for a snapshot, and of what at least. */
+/** Callers that wait for a snapshot, each with the least index that it needs. */
 export class SnapshotRequests {
   #waiters: Waiter[] = [];
 

@@ -1,12 +1,12 @@
 import type { Clock } from "../../runtime.ts";
 import type { SpaceWatch } from "../disk/space-watch.ts";
 
-/** After one that was given up, the next is begun this much later: each may write hundreds of megabytes in vain. */
+/** The pause after a failed snapshot: each attempt may write hundreds of megabytes. */
 const AGAIN_MS = 60_000;
 
 /**
- * Whether a snapshot may be written, be it this node's own or a leader's. It can wait, and the log cannot: what a snapshot took of
- * the last bytes of a disk, the next command would miss.
+ * Decides whether the disk has room for a snapshot, this node's or the leader's. The log has priority, because a
+ * snapshot can wait.
  */
 export class SnapshotRoom {
   readonly #space: Pick<SpaceWatch, "snapshotBytesMax">;
@@ -17,7 +17,7 @@ export class SnapshotRoom {
   /** The state is larger than this, as one that ran out of room has shown. */
   #bytesMin = 0;
 
-  /** @param warn is called when there is no room, and not again before there was */
+  /** @param warn called once each time room runs out */
   constructor(
     space: Pick<SpaceWatch, "snapshotBytesMax">,
     clock: Pick<Clock, "monotonicMs">,
@@ -29,7 +29,7 @@ export class SnapshotRoom {
   }
 
   /**
-   * @param bytes    that it will take, or as many as the latest took: both lie beside one another for a while
+   * @param bytes its expected size; the latest snapshot stays on the disk meanwhile
    * @param isWanted somebody has asked for it, who may have made room
    */
   has(bytes: number, isWanted: boolean): boolean {

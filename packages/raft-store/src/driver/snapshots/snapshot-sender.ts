@@ -6,7 +6,7 @@ import type { Pacer } from "./pacer.ts";
 import { StreamWindow } from "./stream-window.ts";
 
 const CHUNK_BYTES = 256 << 10;
-/** What is under way is taken for lost when nothing was heard for this long … */
+/** Chunks count as lost after this much silence … */
 const SILENCE_MS = 1000;
 /** … and the follower after as many times in a row. */
 const SILENCES_MAX = 10;
@@ -15,7 +15,7 @@ const REFUSED_MS = 1000;
 
 export interface SnapshotSenderHandler {
   send(to: NodeId, chunk: SnapshotChunk): void;
-  /** The follower will not have this snapshot: what arrives is damaged, or it has no room. `ended` follows in a while. */
+  /** The follower refuses the snapshot: it arrived damaged, or there is no room. `ended` follows in a while. */
   refused(to: NodeId): void;
   /** Called once. */
   ended(to: NodeId, index: LogIndex, ok: boolean): void;
@@ -93,16 +93,16 @@ export class SnapshotSender {
     this.#listen();
     if (state === "received") this.#end(true);
     else if (state === "failed") this.#refused();
-    // Of an earlier attempt: the answer to the question is behind it.
-    else if (stream === this.#stream) this.#goOn(received);
+    // Answers to an earlier attempt are ignored.
+    else if (stream === this.#stream) this.#resume(received);
   }
 
-  /** Gives up without a word to anybody but the handler. */
+  /** Ends the stream. Only the handler is notified. */
   cancel(): void {
     this.#end(false);
   }
 
-  #goOn(received: number): void {
+  #resume(received: number): void {
     if (this.#next === undefined) {
       this.#next = received;
     } else {
@@ -129,7 +129,7 @@ export class SnapshotSender {
   }
 
   async #sendMore(): Promise<void> {
-    // Several answers may come in one turn: what the first finds nothing to do for, the last may.
+    // Several answers may come in one turn, and only the last may free the window.
     if (this.#busy || this.#due() === undefined) return;
     this.#busy = true;
     for (let from = this.#due(); from !== undefined; from = this.#due()) {

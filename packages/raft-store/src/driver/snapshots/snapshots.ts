@@ -14,7 +14,7 @@ import { SnapshotSender } from "./snapshot-sender.ts";
 import { Pacer } from "./pacer.ts";
 import type { StorageQueue } from "../disk/storage-queue.ts";
 
-/** What is encoded of a snapshot in one go: some tenths of a millisecond of work. */
+/** Bytes of a snapshot encoded at once: some tenths of a millisecond of work. */
 const PIECE_BYTES = 64 << 10;
 
 export interface SnapshotsHandler {
@@ -26,9 +26,9 @@ export interface SnapshotsHandler {
   taken(meta: SnapshotMeta): void;
   /** There was no room for this node's own snapshot, which is larger than so many bytes; nothing is left of it. */
   lackedRoom(bytes: number): void;
-  /** The machine threw in the place of its state: there is no snapshot, and nothing is left of what there was. */
+  /** The machine threw while it made the snapshot. The partial file is removed. */
   machineFailed(error: RaftError): void;
-  /** The latest snapshot has lost what was written: another should take its place. */
+  /** The latest snapshot is damaged and should be replaced. */
   damaged(error: RaftError): void;
   /** The installation of this snapshot is durable. */
   installed(meta: SnapshotMeta): void;
@@ -38,7 +38,7 @@ export interface SnapshotsHandler {
 
 class RoomYielded extends Error {}
 
-/** All that a node does with snapshots: takes its own, sends the latest to whoever needs it, receives a leader's. */
+/** Writes this node's snapshots, sends the latest to followers, and receives the leader's. */
 export class Snapshots {
   readonly #store: SnapshotStore;
   readonly #storage: StorageQueue;
@@ -54,11 +54,11 @@ export class Snapshots {
   readonly #installing = new Map<number, SnapshotMeta>();
   #streams = 0;
   #checking = false;
-  /** Of the snapshot that was found to be whole last. */
+  /** The index of the snapshot that was verified last. */
   #soundIndex: LogIndex | undefined;
   #taking: Promise<void> | undefined;
   #yielding = false;
-  /** Of this node's own snapshot, the one that is being written or was last. */
+  /** Bytes written of this node's current or last snapshot. */
   #written = 0;
   #stopped = false;
 
@@ -271,7 +271,7 @@ async function* stateOf(view: SnapshotView): AsyncIterable<Uint8Array> {
 
 function machineFailed(cause: unknown): RaftError {
   const why = cause instanceof Error ? cause.message : String(cause);
-  return new RaftError("RAFT_MACHINE_FAILED", `the machine failed to give a snapshot of itself: ${why}`, {
+  return new RaftError("RAFT_MACHINE_FAILED", `the machine failed to make a snapshot: ${why}`, {
     cause,
   });
 }

@@ -1,20 +1,20 @@
 /** Chunks that are under way at once, at most: as much of ours a slow follower holds in memory. */
 const CHUNKS_MAX = 16;
-/** How much longer than the quickest chunk all others may take: what they waited for, the log waited for as well. */
+/** The queueing delay that chunks may cause. Log entries wait in the same queue. */
 const QUEUE_MS = 50;
 /** A link that carries a whole round in this time is wide: the window grows fourfold. */
 const WIDE_MS = 80;
 
 /**
- * How many chunks of a snapshot may be under way. Twice as many with each round of them, until they wait for one another somewhere
- * on their way, be it a narrow link or a busy disk: there the log's entries and heartbeats would have to wait behind them. That one
- * of a round was slow says little, as processes pause; that all were does.
+ * How many chunks of a snapshot may be under way. The window grows each round until chunks queue at a narrow link or a
+ * busy disk, where they would delay entries and heartbeats. One slow chunk may be a pause of a process; a queue slows
+ * the whole round.
  */
 export class StreamWindow {
   #chunks = 1;
   #chunksMax = CHUNKS_MAX;
   #quickestMs = Number.POSITIVE_INFINITY;
-  /** Of this round. */
+  /** Chunks of this round without an answer. */
   #unanswered = 1;
   #quickestOfRoundMs = Number.POSITIVE_INFINITY;
 
@@ -33,7 +33,7 @@ export class StreamWindow {
     this.#begin(allWaited ? this.#chunks >> 1 : growth * this.#chunks);
   }
 
-  /** A chunk was lost or passed over. An older program takes one at a time. */
+  /** A chunk was lost or skipped. An older program takes one at a time. */
   lost(): void {
     this.#chunksMax = Math.max(1, this.#chunks >> 1);
     this.#begin(1);

@@ -10,10 +10,9 @@ interface Heard {
 }
 
 /**
- * The time that this node stamps: its own clock, as long as that is within a bound of the middle one of the clocks of all
- * voters that it hears of, its own among them; otherwise the bound. So one clock that is wrong, be it by years, moves the
- * log's time by the bound at most, whoever leads. Of two clocks that differ the earlier one is taken for right: time that
- * was stamped cannot be taken back.
+ * The time that this node stamps: its own clock, as long as that is within a bound of the median of the clocks of all
+ * voters that it hears of, its own among them; otherwise the bound. So one wrong clock, even the leader's, moves the
+ * log's time by the bound at most. With two clocks the earlier one counts, because a time stamp cannot be taken back.
  */
 export class ClusterTime {
   readonly #skewMsMax: number;
@@ -31,7 +30,7 @@ export class ClusterTime {
 
   /**
    * @param ownMs the own wall clock
-   * @param voters others that vote; whoever does not has no say in the time
+   * @param voters the other voters; learners' clocks do not count
    * @returns what to stamp now
    */
   now(ownMs: number, monotonicMs: number, voters: Iterable<NodeId>): number {
@@ -40,7 +39,7 @@ export class ClusterTime {
     return Math.floor(ownMs - off + Math.sign(off) * this.#skewMsMax);
   }
 
-  /** The own clock minus the middle one; 0 where nobody else is heard of, or there is no bound. */
+  /** This clock minus the median; 0 without reports or without a bound. */
   offsetMs(ownMs: number, monotonicMs: number, voters: Iterable<NodeId>): number {
     if (this.#skewMsMax === 0) return 0;
     const clocks = [ownMs];

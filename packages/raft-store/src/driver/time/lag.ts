@@ -13,7 +13,7 @@ export class Lag {
     if (this.#samples.length > SAMPLES_MAX) this.#samples.shift();
   }
 
-  /** Milliseconds since the log first held an entry behind `matchIndex`, to a tenth of a second; 0 if it holds none. */
+  /** Milliseconds since the log first held an entry after `matchIndex`, to a tenth of a second; 0 if it holds none. */
   lagMs(atMs: number, matchIndex: number, lastIndex: number): number {
     if (matchIndex >= lastIndex) return 0;
     const missing = this.#samples.find((sample) => sample.lastIndex > matchIndex);

@@ -3,7 +3,7 @@ import type { WireMessage } from "../../transport/message-codec.ts";
 import { type NodeId, type UnixMillis, unixMillis } from "../../units.ts";
 import { ClusterTime } from "./cluster-time.ts";
 
-/** How often the others are told what this clock shows. */
+/** How often this node reports its clock. */
 const REPORT_MS = 1000;
 /** How often it is looked at who is right: every message is given the time. */
 const CHECK_MS = 100;
@@ -54,12 +54,12 @@ export class StampClock {
     return this.#time.offsetMs(this.#clock.wallMs(), this.#clock.monotonicMs(), this.#handler.voters());
   }
 
-  heard(from: NodeId, wallMs: number): void {
+  receiveReport(from: NodeId, wallMs: number): void {
     this.#time.heard(from, wallMs, this.#clock.monotonicMs());
   }
 
   /** Tells one member what this clock shows. */
-  tell(to: NodeId): void {
+  sendReport(to: NodeId): void {
     if (this.#skewMsMax > 0) this.#handler.send(to, this.#report());
   }
 
@@ -68,13 +68,13 @@ export class StampClock {
     const nowMs = this.#clock.monotonicMs();
     if (this.#skewMsMax === 0 || nowMs - this.#reportedMs < REPORT_MS) return;
     this.#reportedMs = nowMs;
-    for (const member of this.#handler.reachable()) this.tell(member);
+    for (const member of this.#handler.reachable()) this.sendReport(member);
     const offsetMs = this.offsetMs;
     const isOff = Math.abs(offsetMs) > this.#skewMsMax;
     if (isOff && !this.#isOff) {
       const which = offsetMs > 0 ? "ahead of" : "behind";
       this.#handler.warn(
-        `this clock is ${Math.abs(Math.round(offsetMs))} ms ${which} the others': theirs is stamped`,
+        `this clock is ${Math.abs(Math.round(offsetMs))} ms ${which} the others': entries get their time. Correct this clock`,
       );
     }
     this.#isOff = isOff;

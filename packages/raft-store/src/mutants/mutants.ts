@@ -296,6 +296,10 @@ const found = {
   "lease-forgotten-on-restart": [
     ["core/raft-state", "Math.max(ownTicks, options.promisedTicksAtStart ?? 0)", "0"],
   ],
+  /** A restarted node waits for its present time-out, and not for the longer one that it has promised. */
+  "promise-shortened-by-restart": [["core/raft-state", "options.promisedTicksAtStart ?? 0", "0"]],
+  /** A node campaigns before its promise ends. */
+  "own-vote-not-promised": [["core/tick", "if (isPromised(state)) return;", ""]],
   /** A leader calculates its lease from its own time-out, and not from the voters' promises. */
   "lease-by-own-timeout": [["core/lease", "reply.promisedMs", "promisedMs(state)"]],
   /** A leader takes commands although its disk is nearly full. */
@@ -334,10 +338,6 @@ const scripted = {
       "latest.cluster?.bound.get(peer.nodeId) ?? this.#known(peer.nodeId)",
     ],
   ],
-  /** A restarted node waits for its present time-out, and not for the longer one that it has promised. */
-  "promise-shortened-by-restart": [["core/raft-state", "options.promisedTicksAtStart ?? 0", "0"]],
-  /** A node campaigns before its promise ends. */
-  "own-vote-not-promised": [["core/tick", "if (isPromised(state)) return;", ""]],
   /** What a follower acknowledged counts on, though its disk has forgotten it. */
   "forgotten-log-counted": [["core/replication", "progress.regress(mayAgreeAt);", ""]],
   /** The first record that cannot be read is taken for the end of the log, wherever it is. */

@@ -39,6 +39,7 @@ export type Focus =
   | "absences"
   | "members"
   | "leases"
+  | "restarts"
   | "disks";
 
 export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
@@ -123,7 +124,7 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
     aimAtLeader: 0.6,
     weights: only("membership", "isolate", "remove-after-election", "replace-while-away"),
   },
-  /** Leases rest on members with different time-outs, which restart. */
+  /** Leases rest on members with different time-outs. */
   leases: {
     ...IDLE,
     tickMs: 40,
@@ -132,6 +133,8 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
     link: UNRELIABLE,
     weights: only("cut-link", "deaf", "isolate", "move", "transfer"),
   },
+  /** All members restart with other time-outs while their promises last. */
+  restarts: { ...IDLE, calmMs: 700, leaseReads: true, mixed: true, preVote: true, weights: only("move-all") },
   /** Disks are lost, damaged and short of room. */
   disks: { ...IDLE, thinkMs: 60, aimAtLeader: 0, weights: only("wipe", "rot", "disk-low", "older-disk") },
 };

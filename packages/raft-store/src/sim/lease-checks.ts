@@ -17,13 +17,14 @@ export class LeaseChecks {
   stepped(core: RaftCore, input: Input, effects: Effects, trueMs: number): void {
     if (input.type === "readIndex" && effects.reads.some(({ outcome }) => outcome === "ready"))
       this.#checkRead(core, input.monotonicMs ?? 0);
-    if (input.type !== "message") return;
-    if (input.message.type === "AppendEntriesReply")
+    // A completed write releases messages that were decided earlier.
+    if (input.type === "persisted") return;
+    if (input.type === "message" && input.message.type === "AppendEntriesReply")
       this.#longestHeardMs = Math.max(this.#longestHeardMs, input.message.promisedMs);
     for (const { message } of effects.send) {
-      if (message.type === "AppendEntriesReply" && message.success)
+      if (input.type === "message" && message.type === "AppendEntriesReply" && message.success)
         this.#promisedUntilMs = Math.max(this.#promisedUntilMs, trueMs + message.promisedMs);
-      if (message.type === "PreVoteReply" && message.granted)
+      if (message.type === "PreVote" || (message.type === "PreVoteReply" && message.granted))
         check(trueMs >= this.#promisedUntilMs, `${this.#node} offers its vote before its promise ends`);
     }
   }

@@ -1,13 +1,32 @@
 // What an admin watches and changes in the console, against the real system.
-import type { Route } from "playwright-core";
+import type { Game } from "@quorumbook/client";
+import type { Page, Route } from "playwright-core";
 import { expect, test } from "vitest";
-import { becomeRich, bet, register, signIn } from "./support/browser.ts";
+import { becomeRich, bet, createGame, register, signIn } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
 const { open, newGame } = suite;
 
-test("the ticker tells each bet, of one account or from a size on, and voids one", async () => {
+/** Bets on the game's own page. @returns the number of the bet */
+async function place(page: Page, gameId: number, outcome: string, stake: string): Promise<number> {
+  await page.goto(`/games/${gameId}`);
+  await page.getByTestId("balance").getByText(/\d/).waitFor();
+  await bet(page, gameId, outcome, stake);
+  const placed = await page
+    .getByTestId(`slip-${gameId}:${outcome}`)
+    .getByText(/Bet \d+ placed/)
+    .textContent();
+  return Number(/Bet (\d+)/.exec(placed ?? "")?.[1]);
+}
+
+/** Stakes the cap of the second outcome. Without the earlier bets, the game then costs more than its margin. */
+async function betTheMost(page: Page, gameId: number): Promise<void> {
+  const { outcomes } = await suite.call<Game>("GET", `/api/games/${gameId}?consistency=linearizable`);
+  await place(page, gameId, "opt2", ((outcomes[1]?.cap ?? 0) / 100).toFixed(2));
+}
+
+test("the ticker shows each bet, filters by customer and stake, and voids a bet", async () => {
   const [anna, bert] = await Promise.all([open(), open()]);
   const [, bertName] = await Promise.all([register(anna), register(bert)]);
   const gameId = await newGame(["Yes", "No"]);
@@ -15,14 +34,13 @@ test("the ticker tells each bet, of one account or from a size on, and voids one
   const ticker = admin.getByTestId("ticker");
   const lines = ticker.locator("li");
   await admin.goto("/admin");
-  await ticker.getByText("No such bet since this page was opened.").waitFor();
+  await ticker.getByText("New bets appear here.").waitFor();
 
-  await bet(anna, gameId, "opt1", "4");
+  await place(anna, gameId, "opt1", "4");
   await ticker.getByText("4.00").waitFor();
   await ticker.getByLabel("From").fill("5");
-  await bet(bert, gameId, "opt2", "3");
-  await bert.getByText(/Bet \d+ placed/).waitFor();
-  await bet(anna, gameId, "opt2", "6");
+  await place(bert, gameId, "opt2", "3");
+  await place(anna, gameId, "opt2", "6");
   await ticker.getByText("6.00").waitFor();
   expect(await lines.count()).toBe(1);
 
@@ -33,77 +51,58 @@ test("the ticker tells each bet, of one account or from a size on, and voids one
   await ticker.getByLabel("By").fill(bertName.toUpperCase());
   await ticker.getByLabel("By").press("Enter");
   await eventually(() => ticker.getByText("There is no account").count()).toBe(0);
-  await anna.getByTestId(`slip-${gameId}:opt1`).getByRole("button", { name: "Done" }).click();
-  await bert.getByTestId(`slip-${gameId}:opt2`).getByRole("button", { name: "Done" }).click();
-  await bet(anna, gameId, "opt1", "7");
-  await anna
-    .getByTestId(`slip-${gameId}:opt1`)
-    .getByText(/Bet \d+ placed/)
-    .waitFor();
-  await bet(bert, gameId, "opt2", "8");
+  await place(anna, gameId, "opt1", "7");
+  await place(bert, gameId, "opt2", "8");
   await ticker.getByText("8.00").waitFor();
   expect(await lines.count()).toBe(1);
 
   // The line stays where it is for as long as somebody is about to press something in it.
   await ticker.getByRole("button", { name: /^Void: Bet/ }).hover();
-  await bert.getByTestId(`slip-${gameId}:opt2`).getByRole("button", { name: "Done" }).click();
-  await bet(bert, gameId, "opt1", "9");
-  await ticker.getByText("1 new bet waits until you have left these lines.").waitFor();
+  await place(bert, gameId, "opt1", "9");
+  await ticker.getByText("1 new bet waits while you point at this list.").waitFor();
   expect(await lines.count()).toBe(1);
   await ticker.getByRole("button", { name: /^Void: Bet/ }).click();
   const dialog = admin.getByRole("dialog");
-  const facts = await dialog.getByTestId("void-bet-facts").textContent();
-  for (const fact of ["Stake8.00", "OutcomeNo", "GameMatch 1", "Account"]) expect(facts).toContain(fact);
+  for (const fact of ["Stake8.00", "OutcomeNo", "GameMatch 1", bertName]) {
+    await eventually(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
+  }
   await dialog.getByLabel("Reason").fill("a typing error of ours");
   await dialog.getByRole("button", { name: "Void this bet" }).click();
   await eventually(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
   await bert.getByText(/is void: 8\.00 returned/).waitFor();
   await eventually(() => bert.getByTestId("balance").textContent()).toBe("88.00");
-  await admin.getByRole("heading", { name: "Admin" }).click();
+  await admin.getByRole("heading", { name: "Trading desk" }).click();
   await eventually(() => lines.count()).toBe(2);
   await admin.goto("/admin/audit");
   await eventually(() => admin.getByTestId("audit").textContent()).toContain("a typing error of ours");
 });
 
-test("a single bet is voided by its number", async () => {
+test("a single bet is found on its game's page or by its number, and voided", async () => {
   const anna = await open();
-  await register(anna);
+  const name = await register(anna);
   const { admin } = suite;
-  const otherId = await newGame(["Yes", "No"], "Another match");
-  const gameId = await newGame(["Yes", "No"]);
-  await bet(anna, gameId, "opt1", "50");
-  const first = await anna.getByText(/Bet \d+ placed/).textContent();
-  await anna.goto("/");
-  await bet(anna, gameId, "opt2", "40");
-  await anna.getByText(/Bet \d+ placed/).waitFor();
-  const id = /\d+/.exec(first ?? "")?.[0] ?? "";
-  const ask = async (number: string): Promise<void> => {
-    await admin.getByTestId("void-bet").getByText("Void a single bet").click();
-    await admin.getByLabel("Number of the bet").fill(number);
-    await admin.getByTestId("void-bet").getByRole("button", { name: "Void" }).click();
-  };
+  const gameId = await createGame(admin, "Snow in May", ["Yes", "No"]);
+  const id = await place(anna, gameId, "opt1", "50");
+  await place(anna, gameId, "opt2", "40");
+  await admin.getByTestId("admin-games").getByRole("link", { name: "Snow in May" }).click();
+  await admin
+    .getByTestId("game-bets")
+    .getByRole("link", { name: `Bet ${id}` })
+    .click();
+  await admin.getByRole("button", { name: "Void or correct" }).click();
   const dialog = admin.getByRole("dialog");
-  // The console has seen it, and knows that it is not on the game whose page this is.
-  await admin.getByTestId(`ticker-${id}`).waitFor();
-  await admin.getByRole("link", { name: "Another match" }).first().click();
-  await admin.waitForURL(`**/admin/games/${otherId}`);
-  await ask(id);
-  await admin.getByText(`Bet ${id} is on another game: Match`).waitFor();
-  expect(await dialog.count()).toBe(0);
-
-  await admin.goto(`/admin/games/${gameId}`);
-  await ask(id);
-  await dialog.getByText(/This page has not seen the bet/).waitFor();
   await dialog.getByLabel("Reason").fill("price error");
   await dialog.getByRole("button", { name: "Void this bet" }).click();
   await anna.getByText(/is void: 50\.00 returned/).waitFor();
-  await dialog.waitFor({ state: "detached" });
-  // A second time there is nothing left to void, and the dialogue says so.
-  await admin.getByLabel("Number of the bet").fill("999999");
-  await admin.getByTestId("void-bet").getByRole("button", { name: "Void" }).click();
-  await dialog.getByLabel("Reason").fill("no such bet");
-  await dialog.getByRole("button", { name: "Void this bet" }).click();
-  await eventually(() => dialog.getByRole("alert").textContent()).toBe("There is no bet of this number.");
+  await admin.getByText("We cancelled this bet.").waitFor();
+  expect(await admin.getByRole("button", { name: "Void or correct" }).count()).toBe(0);
+  await admin.getByLabel("Name or number of a bet").fill("99999999");
+  await admin.getByText("No customer and no bet matches “99999999”.").waitFor();
+  await admin.goto("/admin/audit");
+  await admin
+    .getByRole("row", { name: "Voided a bet" })
+    .getByText(`Bet ${id} · ${name} · Snow in May`)
+    .waitFor();
 });
 
 test("a bet that covers another is voided only once the admin says that the margin may be exceeded", async () => {
@@ -113,16 +112,8 @@ test("a bet that covers another is voided only once the admin says that the marg
   await becomeRich(anna);
   const gameId = await newGame(["Swift", "Thunder", "Comet"]);
   await admin.goto("/admin");
-  await anna.goto(`/games/${gameId}`);
-  await bet(anna, gameId, "opt1", "200");
-  const placed = await anna.getByText(/Bet \d+ placed/).textContent();
-  const id = Number(/\d+/.exec(placed ?? "")?.[0]);
-  const second = anna.getByTestId(`slip-${gameId}:opt2`);
-  await anna.getByTestId(`outcome-${gameId}-opt2`).click();
-  // As much as the stake on the first covers, so that without it the game costs more than its margin.
-  await second.getByRole("button", { name: "Max" }).click();
-  await second.getByRole("button", { name: /^Place bet/ }).click();
-  await second.getByText(/Bet \d+ placed/).waitFor();
+  const id = await place(anna, gameId, "opt1", "200");
+  await betTheMost(anna, gameId);
 
   const dialog = admin.getByRole("dialog");
   const confirm = dialog.getByRole("button", { name: "Void this bet" });
@@ -130,7 +121,7 @@ test("a bet that covers another is voided only once the admin says that the marg
   await dialog.getByLabel("Reason").fill("placed after the start");
   await confirm.click();
   await dialog.getByText(/the house could lose more on the game than its margin/).waitFor();
-  const force = dialog.getByLabel(/Void it all the same/);
+  const force = dialog.getByLabel(/Do it anyway/);
   expect(await confirm.isDisabled()).toBe(true);
   // Nothing was done, and a tick that is taken back does nothing either.
   await force.check();
@@ -155,7 +146,7 @@ test("a bet that covers another is voided only once the admin says that the marg
   await eventually(() => admin.getByTestId("audit").textContent()).toContain("placed after the start");
 });
 
-test("the ticker offers to void open bets alone: not what was withdrawn, sold or settled", async () => {
+test("the ticker offers no void for withdrawn, sold or settled bets", async () => {
   const [anna, deputy] = await Promise.all([open(), open()]);
   await Promise.all([
     register(anna),
@@ -170,9 +161,7 @@ test("the ticker offers to void open bets alone: not what was withdrawn, sold or
     ["opt2", "11"],
     ["opt3", "12"],
   ] as const) {
-    await bet(anna, gameId, outcome, stake);
-    const placed = anna.getByTestId(`slip-${gameId}:${outcome}`).getByText(/Bet \d+ placed/);
-    ids.push(Number(/\d+/.exec((await placed.textContent()) ?? "")?.[0]));
+    ids.push(await place(anna, gameId, outcome, stake));
   }
   const [withdrawn, sold, left] = ids.map((id) => admin.getByTestId(`ticker-${id}`));
   const offers = () =>
@@ -193,10 +182,8 @@ test("the ticker offers to void open bets alone: not what was withdrawn, sold or
 
   const dialog = deputy.getByRole("dialog");
   await deputy.goto(`/admin/games/${gameId}`);
-  const panel = deputy.getByTestId("withdraw-outcome");
-  await panel.getByText("Withdraw an outcome").click();
-  await panel.getByLabel("Outcome").selectOption("Swift");
-  await panel.getByRole("button", { name: "Withdraw", exact: true }).click();
+  await deputy.getByRole("button", { name: "Withdraw an outcome" }).click();
+  await dialog.locator("[name=outcome]").selectOption("Swift");
   await dialog.getByLabel("Reason").fill("lame");
   await dialog.getByRole("button", { name: "Withdraw this outcome" }).click();
   await dialog.waitFor({ state: "detached" });
@@ -217,7 +204,6 @@ test("the ticker offers to void open bets alone: not what was withdrawn, sold or
     .waitFor();
   await deputy.getByRole("button", { name: "Settle", exact: true }).click();
   await dialog.getByLabel("Thunder").check();
-  await dialog.getByRole("button", { name: "Preview" }).click();
   await dialog.getByRole("button", { name: "Settle now" }).click();
   await eventually(() => left?.textContent()).toContain("Settled");
   expect(await offers()).toBe(0);
@@ -227,7 +213,7 @@ test("the ticker offers to void open bets alone: not what was withdrawn, sold or
     .waitFor();
 });
 
-test("after a dialogue the keyboard is where it was, or at what took that place", async () => {
+test("after a dialog the focus returns to its button, or to the one that replaced it", async () => {
   const { admin } = suite;
   const gameId = await newGame(["Yes", "No"]);
   await admin.goto(`/admin/games/${gameId}`);
@@ -252,35 +238,33 @@ test("after a dialogue the keyboard is where it was, or at what took that place"
   await dialog.getByRole("button", { name: "Close betting" }).click();
   await dialog.waitFor({ state: "detached" });
   await admin.getByRole("button", { name: "Settle", exact: true }).click();
+  const confirm = dialog.getByRole("button", { name: "Settle now" });
+  const [previewed, settled] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   await dialog.getByLabel("Yes").check();
-  let previews = 0;
-  let answer: () => void = () => undefined;
-  const answered = new Promise<void>((resolve) => {
-    answer = resolve;
+  await dialog.getByTestId("settle-preview").getByText("Yes").waitFor();
+  // The preview of one result never stands for another.
+  await admin.route(`**/${gameId}/settle/preview`, (route) => previewed.promise.then(() => route.fallback()));
+  await dialog.getByLabel("No", { exact: true }).check();
+  expect(await dialog.getByTestId("settle-preview").count()).toBe(0);
+  expect(await confirm.isDisabled()).toBe(true);
+  previewed.resolve();
+  await dialog.getByTestId("settle-preview").getByText("No", { exact: true }).waitFor();
+
+  const keys = new Set<string | undefined>();
+  await admin.route(`**/${gameId}/settle`, (route) => {
+    keys.add(route.request().headers()["idempotency-key"]);
+    return settled.promise.then(() => route.fallback());
   });
-  await admin.route("**/settle/preview", async (route) => {
-    previews += 1;
-    await answered;
-    return route.fallback();
-  });
-  await dialog.getByRole("button", { name: "Preview" }).focus();
+  await confirm.press("Enter");
+  await eventually(() => confirm.getAttribute("aria-disabled")).toBe("true");
   await admin.keyboard.press("Enter");
-  await eventually(() => dialog.getByRole("button", { name: "Preview" }).getAttribute("aria-disabled")).toBe(
-    "true",
-  );
-  await admin.keyboard.press("Enter");
-  // Nor is another result picked meanwhile: what comes is the preview of this one.
-  await dialog.getByLabel("No", { exact: true }).click();
-  await dialog.getByRole("button", { name: "Nothing decided" }).click();
-  expect(await dialog.getByLabel("Yes").isChecked()).toBe(true);
-  await dialog.getByRole("button", { name: "Preview" }).focus();
-  answer();
-  await dialog.getByTestId("settle-preview").waitFor();
-  await eventually(focused).toBe("Settle now");
-  expect(previews).toBe(1);
+  expect(await focused()).toBe("Settle now");
+  settled.resolve();
+  await eventually(focused).toBe("Correct the result");
+  expect(keys.size).toBe(1);
 });
 
-test("a reading that fails leaves the figures where they are, and is repeated by itself", async () => {
+test("a failed request keeps the old figures and is repeated", async () => {
   const anna = await open();
   await register(anna);
   const { admin } = suite;
@@ -292,9 +276,8 @@ test("a reading that fails leaves the figures where they are, and is repeated by
   const fail = (route: Route) =>
     route.fulfill({ status: 500, contentType: "application/problem+json", body: problem });
   await admin.route("**/api/admin/**", fail);
-  await anna.goto(`/games/${gameId}`);
-  await bet(anna, gameId, "opt1", "4");
-  await admin.getByText("The disk is full.").waitFor();
+  await place(anna, gameId, "opt1", "4");
+  await admin.getByText("The disk is full.").first().waitFor();
   expect(await table.isVisible()).toBe(true);
   await admin.unroute("**/api/admin/**", fail);
   // Nothing else moves the game meanwhile.
@@ -302,11 +285,10 @@ test("a reading that fails leaves the figures where they are, and is repeated by
   await eventually(() => table.textContent()).toContain("4.00");
 
   await admin.route("**/api/admin/book", fail);
-  await admin.goto("/admin");
+  await admin.goto("/admin/house");
   const house = admin.getByTestId("book").locator("dd").first();
   await eventually(() => house.textContent()).toBe("…");
-  await anna.getByRole("button", { name: "Done" }).click();
-  await bet(anna, gameId, "opt2", "5");
+  await place(anna, gameId, "opt2", "5");
   await eventually(() => house.textContent()).toMatch(/\d/);
   await admin.unroute("**/api/admin/book", fail);
 });
@@ -316,8 +298,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   await register(anna);
   const { admin } = suite;
   const gameId = await newGame(["Yes", "No"]);
-  await bet(anna, gameId, "opt1", "20");
-  await anna.getByText(/Bet \d+ placed/).waitFor();
+  await place(anna, gameId, "opt1", "20");
   const taken = Number(
     /at ([\d.]+) returns/.exec((await anna.getByTestId(`slip-${gameId}:opt1`).textContent()) ?? "")?.[1],
   );
@@ -351,7 +332,7 @@ test("what if: a bet, a void and other terms are worked out before anything is d
   await whatIf.getByText("The worst case would be 0.00").waitFor();
 
   // The ladder has the game, and follows what is bet.
-  await admin.goto("/admin");
+  await admin.goto("/admin/house");
   const ladder = admin.getByTestId("ladder");
   await ladder.locator("canvas").waitFor();
   await ladder.getByText("As a table").click();
@@ -369,29 +350,20 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await becomeRich(anna);
   const gameId = await newGame(["Swift", "Thunder", "Comet"]);
   await guest.goto(`/games/${gameId}`);
-  await anna.goto(`/games/${gameId}`);
-  await bet(anna, gameId, "opt1", "200");
-  await anna.getByText(/Bet \d+ placed/).waitFor();
-  const second = anna.getByTestId(`slip-${gameId}:opt2`);
-  await anna.getByTestId(`outcome-${gameId}-opt2`).click();
-  // As much as the stake on the first covers, so that without it the game costs more than its margin.
-  await second.getByRole("button", { name: "Max" }).click();
-  await second.getByRole("button", { name: /^Place bet/ }).click();
-  await second.getByText(/Bet \d+ placed/).waitFor();
+  await place(anna, gameId, "opt1", "200");
+  await betTheMost(anna, gameId);
 
   await admin.goto(`/admin/games/${gameId}`);
-  const panel = admin.getByTestId("withdraw-outcome");
+  const withdraw = admin.getByRole("button", { name: "Withdraw an outcome" });
   const dialog = admin.getByRole("dialog");
-  await panel.getByText("Withdraw an outcome").click();
-  await panel.getByLabel("Outcome").selectOption("Swift");
-  await panel.getByRole("button", { name: "Withdraw", exact: true }).click();
-  await dialog.getByText("Withdraw Swift?").waitFor();
+  await withdraw.click();
+  await dialog.locator("[name=outcome]").selectOption("Swift");
   await dialog.getByLabel("Reason").fill("lame this morning");
   const confirm = dialog.getByRole("button", { name: "Withdraw this outcome" });
   await confirm.click();
   await dialog.getByText(/the house could lose more on the game than its margin/).waitFor();
   expect(await confirm.isDisabled()).toBe(true);
-  await dialog.getByLabel(/Withdraw it all the same/).check();
+  await dialog.getByLabel(/Do it anyway/).check();
   await confirm.click();
   await dialog.waitFor({ state: "detached" });
 
@@ -405,7 +377,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await guest.getByTestId(`outcome-${gameId}-opt1`).getByText("Withdrawn").waitFor();
   await anna.getByText(/is void: 200\.00 returned/).waitFor();
   // Two are left, of which none can go.
-  await eventually(() => panel.count()).toBe(0);
+  await eventually(() => withdraw.count()).toBe(0);
   await eventually(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");
 
   await admin.getByRole("button", { name: "Close betting" }).click();
@@ -419,12 +391,12 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await eventually(() => admin.getByTestId("audit").textContent()).toContain("Withdrew an outcome");
 });
 
-test("a suspension tells its reason to everybody, a dead heat its winners, and a push that all went back", async () => {
+test("everybody sees the reason of a suspension, the winners of a dead heat, and a push", async () => {
   const [anna, guest] = await Promise.all([open(), open()]);
   await register(anna);
   const { admin } = suite;
   const gameId = await newGame(["Home", "Draw", "Away"]);
-  await bet(anna, gameId, "opt1", "10");
+  await place(anna, gameId, "opt1", "10");
   const slip = anna.getByTestId(`slip-${gameId}:opt1`);
   await slip.getByText(/Bet \d+ placed/).waitFor();
   const returns = Number(/returns ([\d.]+)/.exec((await slip.textContent()) ?? "")?.[1]);
@@ -440,16 +412,15 @@ test("a suspension tells its reason to everybody, a dead heat its winners, and a
     await dialog.getByLabel("Reason").fill("<b>goal</b> under review");
     await dialog.getByRole("button", { name: "Suspend" }).click();
   });
-  await guest.getByText("Betting is suspended: <b>goal</b> under review").waitFor();
+  await guest.getByText("Suspended: <b>goal</b> under review").waitFor();
   await act("Close betting", () => dialog.getByRole("button", { name: "Close betting" }).click());
-  await eventually(() => guest.getByText("Betting is suspended").count()).toBe(0);
+  await eventually(() => guest.getByText("Suspended").count()).toBe(0);
 
   await act("Settle", async () => {
     await dialog.getByRole("button", { name: "Dead heat" }).click();
     await dialog.getByLabel("Home").check();
-    expect(await dialog.getByRole("button", { name: "Preview" }).isDisabled()).toBe(true);
+    expect(await dialog.getByRole("button", { name: "Settle now" }).isDisabled()).toBe(true);
     await dialog.getByLabel("Draw").check();
-    await dialog.getByRole("button", { name: "Preview" }).click();
     await dialog.getByTestId("settle-preview").waitFor();
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
@@ -457,8 +428,9 @@ test("a suspension tells its reason to everybody, a dead heat its winners, and a
   const half = (90 + Math.floor((returns * 100) / 2) / 100).toFixed(2);
   await eventually(() => anna.getByTestId("balance").textContent()).toBe(half);
 
-  await act("Settle anew", async () => {
+  await act("Correct the result", async () => {
     await dialog.getByRole("button", { name: "Nothing decided" }).click();
+    await dialog.getByTestId("settle-preview").getByText("Stakes go back").waitFor();
     await dialog.getByLabel("Reason").fill("race annulled");
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });

@@ -1,11 +1,12 @@
 // What an operator does on the cluster page, against the real system: members, leadership, figures.
 import { expect, test } from "vitest";
+import { inAllLooks } from "./support/axe.ts";
 import { bet, register } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
 
-test("each node's card tells how it is doing, and commits are charted without anybody asking", async () => {
+test("the nodes' figures and the chart of commits update without a request", async () => {
   const { admin } = suite;
   const asked: string[] = [];
   await admin.goto("/cluster");
@@ -18,13 +19,16 @@ test("each node's card tells how it is doing, and commits are charted without an
   await admin.getByTestId("commits").locator("canvas").waitFor();
   asked.length = 0;
   await anna.goto(`/games/${gameId}`);
+  const applied = async () =>
+    Number(/Applied(\d+)/.exec((await admin.getByTestId("node-node2").textContent()) ?? "")?.[1]);
+  const before = await applied();
   await bet(anna, gameId, "opt1", "2");
   await eventually(() => admin.getByTestId("commits").textContent()).toMatch(
     /p50 [\d.]+ ms, p99 [\d.]+ ms of \d+/,
   );
+  await eventually(applied).toBeGreaterThan(before);
   for (const node of ["node1", "node2", "node3"]) {
     const card = admin.getByTestId(`node-${node}`);
-    const text = (await card.textContent()) ?? "";
     for (const word of [
       "Lag",
       "Waiting for commit",
@@ -34,7 +38,7 @@ test("each node's card tells how it is doing, and commits are charted without an
       "0.1.0",
       "State hash",
     ]) {
-      expect(text).toContain(word);
+      await eventually(() => card.textContent()).toContain(word);
     }
   }
   // All that moved meanwhile was pushed.
@@ -50,7 +54,6 @@ test("a state hash that the others have is green", async () => {
   const { admin } = suite;
   await admin.goto("/cluster");
   await eventually(async () => {
-    await admin.getByRole("button", { name: "Refresh" }).click();
     const classes = await admin
       .locator("[data-testid^=digest-]")
       .evaluateAll((cells) => cells.map((cell) => cell.className));
@@ -69,7 +72,7 @@ test("leadership goes to the node whose button is pressed", async () => {
   await card.getByRole("button", { name: "Make leader" }).click();
   await admin.getByText(`Leadership goes to ${name}.`).waitFor();
   await eventually(() => card.locator(".badge").textContent()).toBe("leader");
-  // Who leads is handed nothing; the one that led before can be.
+  // The leader has no such button.
   expect(await card.getByRole("button", { name: "Make leader" }).count()).toBe(0);
 });
 
@@ -83,6 +86,7 @@ test("a node is added without a vote, and taken out again, after asking", async 
   const card = admin.getByTestId("node-node9");
   await card.waitFor();
   expect(await card.textContent()).toContain("Unreachable");
+  expect(await inAllLooks(admin)).toEqual([]);
 
   await card.getByRole("button", { name: "Take out" }).click();
   await admin.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
@@ -96,6 +100,17 @@ test("a node is added without a vote, and taken out again, after asking", async 
   await eventually(() => card.count()).toBe(0);
 });
 
+test("a node that has joined shows its figures, and agrees with the others", async () => {
+  const { admin } = suite;
+  await admin.goto("/cluster");
+  await admin.getByTestId("node-node1").waitFor();
+  await suite.system.cluster("join", "--voter");
+  await eventually(() => admin.getByTestId("node-node4").textContent()).toMatch(
+    /Committed\d+Applied\d+.*0\.1\.0/,
+  );
+  await admin.getByText("All nodes agree").waitFor();
+});
+
 test("a bettor sees the cluster, and neither buttons nor figures", async () => {
   const anna = await suite.open("/", { viewport: { width: 390, height: 844 } });
   await register(anna);
@@ -104,6 +119,7 @@ test("a bettor sees the cluster, and neither buttons nor figures", async () => {
   await card.waitFor();
   expect(await card.getByRole("button").count()).toBe(0);
   expect(await card.textContent()).not.toContain("WebSockets");
+  expect(await anna.getByTestId("as-of").textContent()).toMatch(/as of \d\d:\d\d:\d\d/);
   const overflow = await anna.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   expect(overflow).toBeLessThanOrEqual(0);
 });

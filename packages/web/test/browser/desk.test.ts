@@ -1,0 +1,416 @@
+// A match day from an empty book, as traders and support run it. The tests follow one another on the same matches.
+import { readFile } from "node:fs/promises";
+import type { BetPlaced, Fixture, FixtureDetail, Game, Page as Listed, User } from "@quorumbook/client";
+import type { Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { inAllLooks } from "./support/axe.ts";
+import { PASSWORD, register, signIn } from "./support/browser.ts";
+import { importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
+import { type Call, callAs } from "./support/rest.ts";
+import { eventually, startSuite } from "./support/suite.ts";
+
+vi.stubEnv("QUORUMBOOK_SECOND_PERSON", "bankroll");
+afterAll(() => vi.unstubAllEnvs());
+
+const suite = startSuite();
+const { call } = suite;
+const CURRENT = "consistency=linearizable";
+let page: Page;
+let dialog: Locator;
+let tom: Call;
+
+beforeAll(async () => {
+  page = suite.admin;
+  dialog = page.getByRole("dialog");
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const browser = await page.context().newCDPSession(page);
+  await browser.send("Emulation.setTimezoneOverride", { timezoneId: noonZone() });
+  tom = (await newUser("tom")).call;
+});
+
+async function newUser(username: string): Promise<{ id: string; call: Call }> {
+  const credentials = { username, password: PASSWORD };
+  const { user } = await call<{ user: User }>("POST", "/api/auth/register", credentials);
+  return { id: user.id, call: callAs(suite.system.origin, credentials) };
+}
+
+async function marketsOf(name: string): Promise<readonly [Game, Game, ...Game[]]> {
+  const { items } = await call<Listed<Fixture>>("GET", `/api/fixtures?q=${name}&${CURRENT}`);
+  return (await call<FixtureDetail>("GET", `/api/fixtures/${items[0]?.id}`)).games as [Game, Game];
+}
+
+async function stake(who: Call, gameId: number, outcome: string, amount: number) {
+  const order = { gameId, outcome, stake: amount, odds: 1.01, accept: "any" };
+  return (await who<BetPlaced>("POST", "/api/bets", order)).bet;
+}
+
+const balanceOf = async (who: Call) =>
+  (await who<{ balance: number }>("GET", `/api/balance?${CURRENT}`)).balance;
+const row = (name: string) => page.getByTestId("sheet").locator("tr", { hasText: name });
+const press = (name: string, within: Page | Locator = page) =>
+  within.getByRole("button", { name, exact: true }).click();
+
+async function confirm(name: string, reason?: string): Promise<void> {
+  if (reason !== undefined) await dialog.getByLabel("Reason").fill(reason);
+  await press(name, dialog);
+  await dialog.waitFor({ state: "detached" });
+}
+
+async function expectAccessible(shown = page): Promise<void> {
+  expect.soft(await inAllLooks(shown)).toEqual([]);
+}
+
+async function exported(): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent("download"), press("Export as CSV")]);
+  return await readFile(await file.path(), "utf8");
+}
+
+test("pasted rows become matches after a preview that names what is wrong", async () => {
+  await page.goto("/admin");
+  await page.getByText("There are no matches yet.").waitFor();
+  await press("Import matches");
+  await press("Start from an example");
+  await dialog.getByText("✓ New").waitFor();
+
+  const table = [
+    "ref;competition;home;away;startsAt;inPlay;type;line;odds",
+    `a;Bundesliga;Köln;Mainz;${inHours(-1)};true;1x2;;2,5 3,4 2,8`,
+    "a;;;;;;total;2,5;1,9 1,9",
+    `b;Bundesliga;Bremen;<b>Bochum</b>;${inHours(2)};;1x2;;1,8 3,75 4,5`,
+    `c;Bundesliga;Freiburg;Augsburg;${inHours(24)};;1x2;;1,67 4,5 9`,
+    `d;Bundesliga;Kiel;Hamburg;${inHours(2)};;1x2;;1,57 4,2`,
+  ].join("\n");
+  await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "evens"));
+  await dialog.getByText(/row 4.*odds/i).waitFor();
+  await dialog.getByLabel("Paste rows").fill(table);
+  await dialog.getByRole("row", { name: /Kiel.*3 prices/ }).waitFor();
+  await dialog.getByRole("row", { name: /Freiburg.*win for sure/ }).waitFor();
+  await expectAccessible();
+  expect((await call<Listed<Fixture>>("GET", `/api/fixtures?${CURRENT}`)).items).toEqual([]);
+  await confirm("Import 3 matches, leave out 1");
+  await row("Bremen – <b>Bochum</b>").waitFor();
+
+  await press("Import matches");
+  await dialog
+    .getByLabel("CSV file")
+    .setInputFiles({ name: "day.csv", mimeType: "text/csv", buffer: Buffer.from(`\uFEFF${table}`) });
+  await dialog.getByRole("row", { name: /Köln.*Unchanged/ }).waitFor();
+  await confirm("Cancel");
+});
+
+test("the sheet shows matches that others import, by day and by name", async () => {
+  await importMatches(call, [matchOf("Arsenal", "Chelsea", { startsAt: inHours(-30), inPlay: true })]);
+  const sides = async () =>
+    (await page.getByTestId("sheet").locator("th a").allTextContents()).map((name) => name.split(" ")[0]);
+  await press("To settle 2");
+  await eventually(sides).toEqual(["Arsenal", "Köln"]);
+  await press("Today");
+  await eventually(sides).toEqual(["Arsenal", "Köln", "Bremen"]);
+  await page.getByLabel("Find any match").fill("augsburg frei");
+  await eventually(sides).toEqual(["Freiburg"]);
+  await page.getByLabel("Find any match").fill("");
+  await press("All days");
+  await eventually(sides).toHaveLength(4);
+});
+
+test("prices change by keys alone, and a sure win or another trader's change needs a second Enter", async () => {
+  const [[arsenal], [koeln]] = [await marketsOf("arsenal"), await marketsOf("mainz")];
+  const prices = async () => (await marketsOf("mainz"))[0].outcomes.map(({ odds }) => odds);
+  const keys = async (...pressed: string[]): Promise<void> => {
+    for (const key of pressed) await page.keyboard.press(key);
+  };
+  await stake(tom, arsenal.id, "opt1", 1_000);
+  await row("Arsenal").locator(".worst").getByText("-9.50").waitFor();
+
+  await page.getByTestId(`price-${arsenal.id}-opt1`).click();
+  await keys("ArrowDown", "2", ",", "2", "ArrowRight", "+", "Enter");
+  await eventually(prices).toEqual([2.2, 3.5, 2.8]);
+  await eventually(() => page.locator(".drafted").count()).toBe(0);
+  await keys("3", "5", "Enter");
+  await page.getByText("a bettor can win for sure").waitFor();
+  await keys("Escape", "-");
+  await call("PUT", `/api/games/${koeln.id}/prices`, { odds: [2.1, 3.3, 3] });
+  await keys("Enter");
+  await page.getByText("somebody else has changed").waitFor();
+  await page.getByText("3.30 → 3.40").waitFor();
+  expect(await prices()).toEqual([2.1, 3.3, 3]);
+  await keys("Enter");
+  await eventually(prices).toEqual([2.1, 3.4, 3]);
+});
+
+test("one, some or all matches stop, and one press resumes only what Suspend all stopped", async () => {
+  const stopped = () => page.locator(".all-stopped").allTextContents();
+  await page.getByLabel("Suspend for").selectOption("Goal");
+  for (const name of ["Bremen", "Köln"]) await row(name).getByRole("checkbox").check();
+  await press("Suspend 2 ticked");
+  await eventually(stopped).toEqual(["Suspended: Goal", "Suspended: Goal"]);
+  await press("Resume", row("Bremen"));
+  await eventually(stopped).toHaveLength(1);
+  await expectAccessible();
+
+  const gameId = await suite.newGame();
+  const status = async () => (await call<Game>("GET", `/api/games/${gameId}?${CURRENT}`)).status;
+  await page.reload();
+  await row("Bremen").getByRole("textbox").first().press("!");
+  await confirm("Suspend", "Feed down");
+  await eventually(stopped).toHaveLength(4);
+  expect(await status()).toBe("suspended");
+
+  // Another trader takes one match over.
+  const [{ fixtureId }] = await marketsOf("freiburg");
+  await call("POST", `/api/fixtures/${fixtureId}/resume`, {});
+  await call("POST", `/api/fixtures/${fixtureId}/suspend`, { reason: "Snow" });
+  await page.reload();
+  await page.getByText("Suspended: Snow").waitFor();
+  await press("Resume the 4 that you stopped");
+  await eventually(stopped).toEqual(["Suspended: Goal", "Suspended: Snow"]);
+  await eventually(status).toBe("open");
+});
+
+test("two presses and a score settle eleven markets, and a late bet renews the preview", async () => {
+  const markets = await marketsOf("arsenal");
+  await press("Result", row("Arsenal"));
+  await dialog.getByLabel("Full time").fill("2:0");
+  await dialog.getByRole("alert").getByText(/half/i).waitFor();
+  await dialog.getByLabel("Half-time").fill("1-0");
+  await dialog.getByText("Over 2.25 (half lost), Under 2.25 (half won)").waitFor();
+  await stake(tom, markets[2]?.id ?? 0, "opt1", 1_000);
+  await press("Settle 11 markets, pay 19.50", dialog);
+  await dialog.getByRole("row", { name: "Total 2.25 Changed" }).waitFor();
+  await expectAccessible();
+  await confirm("Settle 11 markets, pay 24.50");
+  await eventually(() => balanceOf(tom)).toBe(10_450);
+});
+
+test("three presses lead from a name to a sentence for the caller, and two from a bet's number", async () => {
+  await page.getByRole("link", { name: "Customers", exact: true }).click();
+  await page.getByLabel("Name or number").fill("TO");
+  await page.getByTestId("hits").getByText("tom").click();
+  await page.getByTestId("customer-bets").getByText("Over 2.25").click();
+  await page.getByText("Half of your bet on Over 2.25 lost. We returned the other half, 5.00.").waitFor();
+  await expectAccessible();
+  expect(await exported()).toMatch(/,stake,1,\d+,-10\.00,90\.00\r\n/);
+
+  await page.getByLabel("Name or number").fill("1");
+  await page.keyboard.press("Enter");
+  await page.getByText("Your bet on Arsenal won. We paid 19.50 into your account.").waitFor();
+});
+
+test("support corrects the odds of a bet, and sets a customer's terms", async () => {
+  await press("Void or correct");
+  await dialog.getByLabel("Correct odds").fill("2,5");
+  await expectAccessible();
+  await confirm("Take it again at 2.50", "agreed by phone");
+  await page.getByText("Your stake is now on bet 3.").waitFor();
+  expect(await balanceOf(tom)).toBe(11_000);
+
+  await press("Change terms");
+  await dialog.getByLabel("Largest stake").fill("15");
+  await confirm("Save", "wins too often");
+  await page.getByTestId("customer-terms").getByText("15.00").waitFor();
+  await expect(stake(tom, (await marketsOf("bremen"))[0].id, "opt1", 1_501)).rejects.toThrow(
+    "stake_above_cap",
+  );
+});
+
+test("a corrected result has a preview, and a second admin approves the write-off of its debt", async () => {
+  const [ida, second] = [await newUser("ida"), await newUser("deputy")];
+  const [match] = await importMatches(call, [
+    matchOf("Leeds", "Hull", { startsAt: inHours(-2), inPlay: true }),
+  ]);
+  await stake(ida.call, match.gameIds[0], "opt1", 10_000);
+  await call("POST", `/api/fixtures/${match.fixtureId}/facts`, {
+    facts: { state: "final", score: [1, 0], halfTime: [0, 0] },
+  });
+  await eventually(() => balanceOf(ida.call)).toBe(19_500);
+  await ida.call("POST", "/api/withdrawals", { amount: 5_000 });
+  await page.goto("/admin");
+  await press("Correct", row("Leeds"));
+  await dialog.getByLabel("Full time").fill("0-1");
+  await dialog.getByRole("row", { name: /^Result Leeds Hull 0.00 \+100.00/ }).waitFor();
+  await confirm("Correct 6 markets, pay 0.00", "sides swapped");
+  await page.getByRole("link", { name: "House" }).click();
+  await eventually(() => page.getByTestId("book").textContent()).toContain("debts50.00");
+
+  await page.goto(`/admin/customers/${second.id}`);
+  await press("Change access");
+  await dialog.getByLabel("Role").selectOption("Admin");
+  await confirm("Save");
+  await page.goto(`/admin/customers/${ida.id}`);
+  await press("Write off the debt");
+  await dialog.getByLabel("Reason").fill("our mistake");
+  await press("Write off 50.00");
+  const link = await dialog.getByLabel("Send this link").inputValue();
+  expect(await balanceOf(ida.call)).toBe(-5_000);
+  const deputy = await suite.open();
+  await signIn(deputy, "deputy", PASSWORD);
+  await deputy.goto(link);
+  await deputy.getByRole("link", { name: "ida" }).waitFor();
+  await expectAccessible(deputy);
+  await press("Approve and carry out", deputy);
+  await eventually(() => balanceOf(ida.call)).toBe(0);
+});
+
+test("a race loses a runner with a deduction, and its places settle all markets", async () => {
+  const { call: eve } = await newUser("eve");
+  const [race] = await importMatches(call, [
+    {
+      ref: "race",
+      competition: "Ascot",
+      name: "Gold Cup",
+      participants: ["Swift", "Thunder", "Comet", "Breeze"],
+      startsAt: inHours(-1),
+      inPlay: true,
+      markets: [
+        { type: "outright", pricing: { odds: [4, 9, 2, 4.5], margin: 50_000 } },
+        { type: "outright", line: 2, pricing: { odds: [1.8, 3, 1.2, 2], margin: 50_000 } },
+      ],
+    },
+  ]);
+  for (const gameId of race.gameIds) await stake(eve, gameId, "opt2", 1_000);
+  await page.goto(`/admin/matches/${race.fixtureId}`);
+  await press("Withdraw an outcome");
+  await dialog.locator("[name=outcome]").selectOption("Swift");
+  await confirm("Withdraw this outcome", "lame");
+  await eventually(() => page.getByText("Withdrawn, 25% deduction").count()).toBe(2);
+  await expectAccessible();
+
+  await press("Result");
+  await dialog.getByLabel("Thunder").fill("1");
+  await dialog.getByLabel("Comet").fill("1");
+  await dialog.getByText("Thunder (1/2), Comet (1/2)").waitFor();
+  // Half of 70.00 for the win, and 25.00 for the place.
+  await confirm("Settle 2 markets, pay 60.00");
+  await eventually(() => balanceOf(eve)).toBe(14_000);
+});
+
+test("late bets are voided, and a postponed match opens with its new start", async () => {
+  const [{ id, fixtureId }] = await marketsOf("bremen");
+  await stake(tom, id, "opt1", 700);
+  const local = (hours: number) =>
+    new Date(inHours(hours)).toLocaleString("sv", { timeZone: noonZone() }).replace(" ", "T").slice(0, 16);
+  await page.goto(`/admin/matches/${fixtureId}`);
+  await press("Void late bets");
+  await dialog.getByLabel("Placed from").fill(local(-0.5));
+  await confirm("Void these bets", "Köln spielt später");
+  await page.getByText("1 bet voided, 7.00 returned.").waitFor();
+
+  await press("Result");
+  await dialog.getByLabel("How it ended").selectOption("Postponed");
+  await confirm("Postpone; bets stand for 48 hours");
+  await page.getByTestId(`desk-market-${id}`).getByText("Closed").waitFor();
+  await press("Change the start");
+  await dialog.getByLabel("Start", { exact: true }).fill(local(26));
+  await confirm("Save");
+  await page.getByTestId(`desk-market-${id}`).getByText("Open").waitFor();
+});
+
+test("a closed market is reopened, and a mistaken void is undone with grades by hand", async () => {
+  const [{ id }] = await marketsOf("bremen");
+  await call("POST", `/api/games/${id}/close`, {});
+  await page.goto(`/admin/games/${id}`);
+  await press("Reopen");
+  await confirm("Reopen", "closed by mistake");
+  await stake(tom, id, "opt3", 1_000);
+  await page.getByTestId("what-if").getByLabel("Stake").fill("1");
+  await page.getByText("It would pay 1.80.").waitFor();
+  await expectAccessible();
+  await press("Void");
+  await confirm("Void", "wrong market");
+  await press("Undo the void");
+  await press("Grades", dialog);
+  await dialog.getByLabel("Bochum").selectOption("1/2");
+  await dialog.getByTestId("settle-preview").getByText("22.50").waitFor();
+  await confirm("Settle now", "the void was a mistake");
+  await eventually(() => balanceOf(tom)).toBe(12_250);
+});
+
+test("a program's key is shown once, and ended", async () => {
+  await page.goto("/admin/keys");
+  await press("Create a key");
+  await dialog.getByLabel("Name", { exact: true }).fill("Reports");
+  await dialog.locator("[name=scope]").selectOption("Read only");
+  await confirm("Create a key");
+  const headers = { authorization: `Bearer ${await page.getByLabel("Copy the key").inputValue()}` };
+  const status = async () => (await fetch(`${suite.system.origin}/api/admin/book`, { headers })).status;
+  await eventually(status).toBe(200);
+  await expectAccessible();
+  await press("End");
+  await confirm("End");
+  await page.getByText("There are no keys.").waitFor();
+  await page.getByRole("link", { name: "Access log" }).click();
+  await page.getByRole("row", { name: /Key ended.*chief/ }).waitFor();
+  await expectAccessible();
+});
+
+test("a passkey or a recovery code completes a sign-in, and a user ends another session", async () => {
+  // A passkey cannot belong to an IP address.
+  const byName = { baseURL: suite.system.origin.replace("127.0.0.1", "localhost") };
+  const [phone, laptop] = [await suite.open("/", byName), await suite.open("/", byName)];
+  const device = await phone.context().newCDPSession(phone);
+  await device.send("WebAuthn.enable");
+  await device.send("WebAuthn.addVirtualAuthenticator", {
+    options: { protocol: "ctap2", transport: "internal", hasUserVerification: true, isUserVerified: true },
+  });
+  const name = await register(phone);
+  await phone.goto("/account");
+  await phone.getByText("Passkeys").click();
+  await press("Add a passkey", phone);
+  await phone.getByLabel("Name of the passkey").fill("My phone");
+  await phone.getByLabel("Your password").fill(PASSWORD);
+  await phone.keyboard.press("Enter");
+  const [code = ""] = (await phone.getByTestId("recovery-codes").innerText()).split("\n");
+  await Promise.all([phone.waitForResponse("**/logout"), press("Sign out", phone)]);
+  await Promise.all([signIn(phone, name, PASSWORD), press("Use my passkey", phone)]);
+
+  const useCodes = async (): Promise<void> => {
+    await laptop.getByLabel("Recovery code").fill(code.replace(/\w/g, "a"));
+    await press("Use this code", laptop);
+    await laptop.getByText("This recovery code is wrong").waitFor();
+    await laptop.getByLabel("Recovery code").fill(code);
+    await press("Use this code", laptop);
+  };
+  await Promise.all([signIn(laptop, name, PASSWORD), useCodes()]);
+
+  await phone.goto("/account");
+  for (const part of ["Passkeys", "Where you are signed in"]) await phone.getByText(part).click();
+  await phone.getByTestId("sessions").waitFor();
+  await expectAccessible(phone);
+  await press("End session", phone);
+  await phone.getByText("has ended").waitFor();
+  await laptop.goto("/account");
+  await laptop.getByLabel("User name").waitFor();
+});
+
+test("new rules apply to the next customer", async () => {
+  await page.goto("/admin/house");
+  await press("Change the rules");
+  await dialog.getByLabel("Welcome gift").fill("25");
+  await confirm("Save", "smaller gift");
+  await page.getByTestId("rules").getByText("25.00").waitFor();
+  expect(await balanceOf((await newUser("newcomer")).call)).toBe(2_500);
+  await expectAccessible();
+  await page.getByRole("link", { name: "Other games" }).click();
+  await page.getByText("New game").click();
+  await page.getByTestId("admin-games").waitFor();
+  await expectAccessible();
+});
+
+test("the exported audit log has every entry, and a mark for UTF-8", async () => {
+  await page.goto("/admin/audit");
+  await page.getByTestId("audit").waitFor();
+  await expectAccessible();
+  await importMatches(
+    call,
+    Array.from({ length: 80 }, (_, at) => matchOf(`Side ${at}`, "Guests", { markets: [] })),
+  );
+  const { items } = await call<Listed<unknown>>("GET", "/api/admin/audit?limit=200");
+  expect(items.length).toBeGreaterThan(100);
+  await eventually(async () => (await exported()).trimEnd().split("\r\n")).toHaveLength(items.length + 1);
+  expect(await exported()).toMatch(/^\uFEFFindex,at,.*Köln spielt später.*openBook/s);
+});
+
+test("no page threw, broke its content policy or asked another origin", () => {
+  const byName = `asked ${suite.system.origin.replace("127.0.0.1", "localhost")}/`;
+  expect(suite.faults().filter((fault) => !fault.startsWith(byName))).toEqual([]);
+});

@@ -15,7 +15,7 @@ import { voidBets } from "./bets/void-bets.ts";
 import { delayOf, holdBet } from "./bets/waiting-bets.ts";
 import type { Command, Entry, PlaceBet } from "./commands.ts";
 import { revealSeed } from "./draws/reveal-seed.ts";
-import { invariant } from "./errors.ts";
+import { InvariantError } from "./errors.ts";
 import type { BookEvent } from "./events.ts";
 import { expire } from "./expire.ts";
 import { changeFixture } from "./fixtures/change-fixture.ts";
@@ -61,7 +61,7 @@ export function apply(
   at: UnixMillis,
   version = 1,
 ): Applied {
-  invariant(index > state.index, () => `entry ${index} comes after entry ${state.index}`);
+  if (!(index > state.index)) throw new InvariantError(`entry ${index} comes after entry ${state.index}`);
   state.index = index;
   state.at = trusted<UnixMillis>(Math.max(at, state.at));
   if (version > state.version) state.raise(version);

@@ -20,8 +20,10 @@ const SHARD_ROOM = 1.1;
  * all that are not sought are passed over without a look at their rows, each of which lies in memory that no cache holds.
  */
 const WORDS = 2;
+const LINE_WORDS = 16;
 const UPPER_VALUE: number = SHARDS - 1;
 const UPPER_SCALE = 0x1_0000_0000;
+const TAG_SHARE = SHARDS / UPPER_SCALE;
 
 /** Tells whether a value with the sought hash is the one that is sought. */
 export interface Match {
@@ -85,18 +87,26 @@ export class HashIndex {
   /** Reads where the hash would be, so that it is near when it is sought. */
   touch(hash: number): number {
     const places = this.#shards[shardOf(hash)];
-    return places === undefined ? 0 : (places[homeOf(tagOf(hash, 0), homesOf(places))] as number);
+    if (places === undefined) return 0;
+    // An insertion shifts the rest of its run, which often reaches into the next cache lines.
+    const home = homeOf(tagOf(hash, 0), homesOf(places));
+    const last = places.length - 1;
+    return (
+      (places[home] as number) ^
+      (places[Math.min(last, home + LINE_WORDS)] as number) ^
+      (places[Math.min(last, home + 2 * LINE_WORDS)] as number)
+    );
   }
 
   /** @param value 1 … 2^42 − 1, not yet in the index; 0 is an empty place */
   insert(hash: number, value: number): void {
     const shard = shardOf(hash);
-    let places = (this.#shards[shard] ??= emptyShard(SHARD_HOMES_MIN));
-    const used = this.#used[shard] as number;
-    if (used + 1 > homesOf(places) * USED_MAX) places = grown(places);
-    while (!put(places, value, tagOf(hash, value))) places = grown(places);
-    this.#shards[shard] = places;
-    this.#used[shard] = used + 1;
+    const places = (this.#shards[shard] ??= emptyShard(SHARD_HOMES_MIN));
+    const used = (this.#used[shard] as number) + 1;
+    this.#used[shard] = used;
+    const end = put(places, value, tagOf(hash, value));
+    // The last place must stay empty, because it ends every search.
+    if (end === places.length || used > homesOf(places) * USED_MAX) this.#shards[shard] = grown(places);
   }
 
   /** Takes the value out; those that it displaced move back, so that no tombstones pile up. */
@@ -124,7 +134,7 @@ function emptyShard(homes: number): Uint32Array {
 }
 
 function homesOf(places: Uint32Array): number {
-  const count = places.length / WORDS;
+  const count = places.length >>> 1;
   return Math.max(count - SPILL_MAX, count >>> 1);
 }
 
@@ -146,17 +156,19 @@ function grown(places: Uint32Array): Uint32Array {
   }
 }
 
-/** @returns false where the run would come to the end: the last place stays empty */
-function put(places: Uint32Array, value: number, tag: number): boolean {
+/** Inserts in the order of the tags, and shifts the rest of the run by one place. @returns where the run now ends */
+function put(places: Uint32Array, value: number, tag: number): number {
   let place = homeOf(tag, homesOf(places));
   while (!isEmpty(places, place) && (places[place + 1] as number) <= tag) place += WORDS;
-  let end = place;
-  while (!isEmpty(places, end)) end += WORDS;
-  if (end + WORDS === places.length) return false;
-  for (let at = end; at > place; at--) places[at + 1] = places[at - 1] as number;
-  places[place] = value;
-  places[place + 1] = tag;
-  return true;
+  for (let low = value | 0, high = tag | 0; (low | high) !== 0; place += WORDS) {
+    const nextLow = (places[place] as number) | 0;
+    const nextHigh = (places[place + 1] as number) | 0;
+    places[place] = low;
+    places[place + 1] = high;
+    low = nextLow;
+    high = nextHigh;
+  }
+  return place;
 }
 
 function isEmpty(places: Uint32Array, place: number): boolean {
@@ -174,5 +186,5 @@ function tagOf(hash: number, value: number): number {
 
 /** The part of the shard that the rest of the hash is of all that it can be, so that a shard may have any length. */
 function homeOf(tag: number, homes: number): number {
-  return Math.floor(((tag & ~UPPER_VALUE) >>> 0) * (homes / UPPER_SCALE)) * WORDS;
+  return (((tag >>> SHARD_BITS) * (homes * TAG_SHARE)) | 0) * WORDS;
 }

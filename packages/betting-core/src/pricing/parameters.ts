@@ -59,7 +59,7 @@ export function roomOf({ text, totalStaked }: Market): number {
 
 /** Odds of that profit per unit of stake (ten-thousandths), rounded down to the tick; 0 where that is not offered. */
 export function oddsOnTick(profit: number, tick: number): number {
-  const shown = Math.min(ODDS_MAX, ODDS_SCALE + profit - (profit % tick));
+  const shown = Math.min(ODDS_MAX, ODDS_SCALE + Math.trunc(profit / tick) * tick);
   return shown < ODDS_SCALE + tick ? 0 : shown;
 }
 

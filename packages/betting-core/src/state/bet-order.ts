@@ -30,17 +30,17 @@ export class BetOrder {
     this.#bets = bets;
   }
 
-  /** Takes in the newest bet of a game. */
-  add(game: number, bet: number): void {
+  /** Takes in the newest bet of a game. @returns its place */
+  add(game: number, bet: number): number {
     const places = this.#games[game];
     if (places === undefined) {
       while (this.#games.length < game) this.#games.push(undefined);
       this.#games[game] = { bets: 1, lastBet: bet, milestones: [bet] };
-      return;
+      return 1;
     }
     if ((places.bets & (STRIDE - 1)) === 0) places.milestones.push(bet);
-    places.bets++;
     places.lastBet = bet;
+    return ++places.bets;
   }
 
   /** How many bets a game has, those that were voided alone included. */

@@ -58,9 +58,8 @@ export class BettorSums {
   }
 
   /** A game at fixed odds has one bet more. O(1), amortized. */
-  add({ text, staked, result }: GameRecord): void {
+  add({ text, staked, result }: GameRecord, count: number): void {
     const { betsMin, betsPerStep } = this.limits;
-    const count = this.#order.countOf(text.id);
     // There is a result already where a snapshot is restored.
     if (count >= betsMin && count % betsPerStep === 0 && result === null)
       this.#step(text.id, staked.length, count);

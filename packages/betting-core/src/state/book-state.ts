@@ -200,10 +200,10 @@ export class BookState {
 
   /** Takes a bet that has its row into what is derived from the bets. @returns its place among the bets of its game */
   indexBet(game: GameRecord, bet: number, position: number, stake: number, promise: number): number {
-    this.order.add(game.text.id, bet);
+    const place = this.order.add(game.text.id, bet);
     if (!this.departures.has(bet)) this.#sum(game, position, stake, promise, 1);
-    if (!strategyOf(game).pool) this.bettorSums.add(game);
-    return this.order.countOf(game.text.id);
+    if (!strategyOf(game).pool) this.bettorSums.add(game, place);
+    return place;
   }
 
   /** Takes a bet that is about to leave its game out again; its place among the bets of its game it keeps. */

@@ -2,12 +2,13 @@
 // a single bet, what a dead heat pays at fixed odds, where each payout is rounded down by itself. Derived from the bets:
 // not part of snapshots or digest.
 
+import { ObjectColumn } from "../columns/object-column.ts";
 import { promisedOn, standingOn } from "../games/standing.ts";
 import type { GameRecord } from "./game-record.ts";
 
 export class DeadHeats {
   /** By game: of each outcome, by each number of winners from two on, the sum of what is left over; then the same for halves. */
-  readonly #games = new Map<number, Float64Array>();
+  readonly #games = new ObjectColumn<Float64Array>();
 
   /**
    * Takes in a bet of a game at fixed odds, or out where it is about to leave. O(outcomes).

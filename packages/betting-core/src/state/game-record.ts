@@ -122,6 +122,8 @@ export interface GameRecord {
   /** max(0, greatest liability − total staked): part of the book's exposure until settled or voided. */
   worstCase: number;
   lastBet: number;
+  /** A bit for each outcome whose hash is missing from the digest since a bet changed it; see games-table.ts. */
+  unhashed: number;
   desk: Desk | null;
   quotes: QuoteHistory | null;
 }
@@ -183,6 +185,7 @@ export function emptyGame(text: GameText, generation: number): GameRecord {
     prices: null,
     worstCase: 0,
     lastBet: 0,
+    unhashed: 0,
     desk: null,
     quotes: null,
   };

@@ -37,18 +37,15 @@ export class GamesTable {
   readonly #records = new ObjectColumn<GameRecord>();
   readonly #hasher: Hasher;
   readonly #sum = new DigestSum();
-  /**
-   * What bets have changed since the digest was read is not in the sum, for hundreds of them may fall on a game before
-   * it is read again. By game, a bit for each outcome; the game's own row is out with them.
-   */
-  readonly #unhashed = new Map<number, number>();
+  /** Games that took bets since the digest was read. They are hashed at the next read, not after each bet. */
+  readonly #unhashed = new Set<number>();
 
   constructor(hasher: Hasher) {
     this.#hasher = hasher;
   }
 
   get digest(): DigestSum {
-    for (const id of this.#unhashed.keys()) this.#hashAgain(id);
+    for (const id of this.#unhashed) this.#hashAgain(id);
     return this.#sum;
   }
 
@@ -116,6 +113,7 @@ export class GamesTable {
     this.#unhashed.clear();
     for (let id = 1; id <= this.count; id++) {
       const game = this.#records.get(id) as GameRecord;
+      game.unhashed = 0;
       this.#sum.add(hashGameText(this.#hasher, game.text));
       this.#hashes(game, (hash) => this.#sum.add(hash));
     }
@@ -123,25 +121,24 @@ export class GamesTable {
 
   /** Takes what a bet on an outcome changes out of the sum, before it is changed. */
   #unhash(game: GameRecord, position: number): void {
-    const { id } = game.text;
-    const positions = this.#unhashed.get(id) ?? 0;
+    const positions = game.unhashed;
     const bit = 1 << position;
     if ((positions & bit) !== 0) return;
     if (positions === 0) this.#sum.remove(hashGame(this.#hasher, game));
+    this.#unhashed.add(game.text.id);
     this.#sum.remove(hashOutcome(this.#hasher, game, position));
-    this.#unhashed.set(id, positions | bit);
+    game.unhashed = positions | bit;
   }
 
   /** Puts back into the sum what `#unhash` took out. */
   #hashAgain(id: number): void {
-    const positions = this.#unhashed.get(id);
-    if (positions === undefined) return;
+    if (!this.#unhashed.delete(id)) return;
     const game = this.#records.get(id) as GameRecord;
     this.#sum.add(hashGame(this.#hasher, game));
     for (let position = 0; position < game.staked.length; position++) {
-      if ((positions & (1 << position)) !== 0) this.#sum.add(hashOutcome(this.#hasher, game, position));
+      if ((game.unhashed & (1 << position)) !== 0) this.#sum.add(hashOutcome(this.#hasher, game, position));
     }
-    this.#unhashed.delete(id);
+    game.unhashed = 0;
   }
 
   #watch(id: number): void {

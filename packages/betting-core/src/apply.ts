@@ -1,4 +1,4 @@
-// One command: found to be a repeat, or decided, carried out and recorded.
+// Applies commands: answers a repeat, or decides the command and records its outcome.
 
 import { deposit } from "./accounts/deposit.ts";
 import { openAccount, openAccountFor } from "./accounts/open-account.ts";
@@ -8,7 +8,7 @@ import { withdraw } from "./accounts/withdraw.ts";
 import { writeOff } from "./accounts/write-off.ts";
 import { cashOut } from "./bets/cash-out.ts";
 import { decideBet } from "./bets/decide-bet.ts";
-import { NumberedBet, numberedOf, wordsOf } from "./bets/numbered-bet.ts";
+import { NumberedBet, numberedOf, plainBetOf } from "./bets/numbered-bet.ts";
 import { AcceptedBet, placeBet } from "./bets/place-bet.ts";
 import { voidBet } from "./bets/void-bet.ts";
 import { voidBets } from "./bets/void-bets.ts";
@@ -42,7 +42,7 @@ import type { Rejection } from "./rejections.ts";
 import { hashRequest } from "./requests/hash-request.ts";
 import { replayOf } from "./requests/replay-outcome.ts";
 import { DAY, HOUR, KEPT, type Lifetime } from "./requests/requests-table.ts";
-import { goOn } from "./settlements/write-rows.ts";
+import { writeDueRows } from "./settlements/write-rows.ts";
 import type { BookState } from "./state/book-state.ts";
 import { COMMAND, RESULT } from "./state/codes.ts";
 import { type GameId, type LogIndex, trusted, type UnixMillis } from "./units.ts";
@@ -50,10 +50,7 @@ import { versionNeeded } from "./version-needed.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
 
-/**
- * A command, in words or a bet in numbers. Whoever wants all that came of it to stay true reads it before the next one, see
- * {@link AcceptedBet}.
- */
+/** Applies one command. Read the events of a bet before the next command: see {@link AcceptedBet}. */
 export function apply(
   state: BookState,
   command: Command | NumberedBet,
@@ -68,17 +65,17 @@ export function apply(
   const applied = command.type === "placeBet" ? applyBet(state, command) : applyOther(state, command);
   state.latestCommand = command;
   state.latestApplied = applied;
-  // Every accepted entry does some of what settlements left to be done; one that is refused leaves the book alone.
+  // Every accepted entry writes some pending settlement rows. A refused entry changes nothing.
   const { settlements } = state;
   if (!settlements.isEmpty && !applied.replayed && applied.outcome.status === "accepted")
-    goOn(state, settlements.take(state.at, command.type === "expire"));
+    writeDueRows(state, settlements.take(state.at, command.type === "expire"));
   return applied;
 }
 
-/** So many waits for memory overlap as far as a processor can, and what they fetch is still near when its turn comes. */
+/** How many bets are prefetched at once: enough to overlap cache misses, few enough to stay in the cache. */
 const WINDOW = 64;
 
-/** @param told of each right after it, when its events are those of the moment */
+/** @param told called after each command, while its events are current */
 export function applyAll(
   state: BookState,
   commands: readonly (Command | NumberedBet)[],
@@ -87,7 +84,7 @@ export function applyAll(
 ): Applied[] {
   const all: Applied[] = [];
   while (all.length < commands.length) {
-    for (const command of lookAhead(state, commands.slice(all.length, all.length + WINDOW))) {
+    for (const command of prefetch(state, commands.slice(all.length, all.length + WINDOW))) {
       const place = all.length;
       const applied = apply(state, command, trusted<LogIndex>(index + place), at, version);
       all.push(applied);
@@ -100,8 +97,8 @@ export function applyAll(
 const hashes = new Int32Array(WINDOW);
 const rows = new Float64Array(WINDOW);
 
-/** Puts bets in numbers, and reads where they will look, so that they need not wait for it one by one. */
-function lookAhead(
+/** Numbers the bets, and prefetches their index slots and accounts. */
+function prefetch(
   state: BookState,
   commands: readonly (Command | NumberedBet)[],
 ): readonly (Command | NumberedBet)[] {
@@ -114,7 +111,7 @@ function lookAhead(
     rows[count++] = bet.account;
     return bet;
   });
-  // A loop of its own, and short, so that as many waits overlap as can. Reads must have a use, or the engine leaves them out.
+  // A short, separate loop lets the cache misses overlap. The result is stored so that the engine keeps the reads.
   for (let at = 0; at < count; at++) {
     state.ahead ^= requests.touch(hashes[at] as number) ^ accounts.balance.get(rows[at] as number);
   }
@@ -123,20 +120,20 @@ function lookAhead(
 
 function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
   const { requests, index, at } = state;
-  // The account may have been opened since the bet was put in numbers.
+  // The account may have been opened since the bet was numbered.
   const isReady = command instanceof NumberedBet && command.account > 0;
-  const bet = isReady ? command : numberedOf(state, wordsOf(state, command));
-  if (bet.account > state.accounts.count) return refused(state, invalid("account", "is not there"));
+  const bet = isReady ? command : numberedOf(state, plainBetOf(state, command));
+  if (bet.account > state.accounts.count) return refused(state, invalid("account", "does not exist"));
   if (bet.hasKey) {
     const slot = requests.find(bet.low, bet.high, bet.fingerprint, at);
-    if (slot !== 0) return replayOf(state, slot, wordsOf(state, bet));
+    if (slot !== 0) return replayOf(state, slot, plainBetOf(state, bet));
   }
   const taken = decideBet(state, bet, at);
   if ("code" in taken) {
     if (bet.hasKey) requests.record(HOUR, COMMAND.placeBet, 0, RESULT[taken.code], index, at);
     return refused(state, taken);
   }
-  const account = bet.account === 0 ? openAccountFor(state, wordsOf(state, bet).actor) : bet.account;
+  const account = bet.account === 0 ? openAccountFor(state, plainBetOf(state, bet).actor) : bet.account;
   const delayMs = delayOf(state, taken.game, at);
   if (delayMs > 0) return holdBet(state, account, bet, delayMs);
   return new AcceptedBet(state, placeBet(state, account, bet, taken));
@@ -157,20 +154,20 @@ function applyOther(state: BookState, command: Exclude<Command, PlaceBet>): Appl
   state.reference = 0;
   const outcome = decide(state, command);
   const accepted = outcome.status === "accepted";
-  if (accepted) remember(state, command, outcome);
-  // What is invalid is not remembered, as where it is refused before the log: it can be put right, and sent again.
+  if (accepted) addToHistory(state, command, outcome);
+  // An invalid request is not recorded, so the client can correct it and use the same key.
   if (request !== undefined && (accepted || outcome.rejection.code !== "invalid_request")) {
     const result = accepted ? RESULT.accepted : RESULT[outcome.rejection.code];
     const lifetime = accepted ? lifetimeOf(command) : HOUR;
-    // A tick takes the requests of waiting bets in hand.
+    // Deciding waiting bets has changed the current request.
     if (command.type === "expire") requests.find(request.low, request.high, request.fingerprint, at);
     requests.record(lifetime, COMMAND[command.type], state.reference, result, index, at);
   }
   return { outcome, replayed: false, commandIndex: index, events: orderEvents(state.events) };
 }
 
-/** Adds what changed the book to the history. Bets are there already: their leaves are made of their rows. */
-function remember(state: BookState, command: Command, outcome: AcceptedOutcome): void {
+/** Adds a command that changed the book to the history. Bets need no call: their leaves come from their rows. */
+function addToHistory(state: BookState, command: Command, outcome: AcceptedOutcome): void {
   if ("changed" in outcome && !outcome.changed) return;
   // A feed must not fill the memory, and each bet has its odds in its own leaf.
   if (outcome.type === "setPrices" || (outcome.type === "putFixture" && outcome.result === "same")) return;
@@ -195,9 +192,9 @@ function decide(state: BookState, command: Exclude<Command, PlaceBet>): Accepted
     case "closeGame":
       return changeStatus(state, command);
     case "settleGame":
-      return chosenFor(state, command.gameId) ?? settleGame(state, command);
+      return refuseIfDrawn(state, command.gameId) ?? settleGame(state, command);
     case "resettleGame":
-      return chosenFor(state, command.gameId) ?? resettleGame(state, command);
+      return refuseIfDrawn(state, command.gameId) ?? resettleGame(state, command);
     case "voidGame":
       return voidGame(state, command);
     case "setLimits":
@@ -207,7 +204,7 @@ function decide(state: BookState, command: Exclude<Command, PlaceBet>): Accepted
     case "voidBet":
       return voidBet(state, command);
     case "withdrawOutcome":
-      return chosenFor(state, command.gameId) ?? withdrawOutcome(state, command);
+      return refuseIfDrawn(state, command.gameId) ?? withdrawOutcome(state, command);
     case "cashOut":
       return cashOut(state, command);
     case "revealSeed":
@@ -215,7 +212,7 @@ function decide(state: BookState, command: Exclude<Command, PlaceBet>): Accepted
     case "expire":
       return expire(state);
     case "rescheduleGame":
-      return chosenFor(state, command.gameId) ?? rescheduleGame(state, command);
+      return refuseIfDrawn(state, command.gameId) ?? rescheduleGame(state, command);
     case "putFixture":
       return putFixture(state, command);
     case "changeFixture":
@@ -240,11 +237,11 @@ function decide(state: BookState, command: Exclude<Command, PlaceBet>): Accepted
 }
 
 /** Nobody may choose the result of a game that is drawn. */
-function chosenFor(state: BookState, gameId: GameId): RejectedOutcome | undefined {
+function refuseIfDrawn(state: BookState, gameId: GameId): RejectedOutcome | undefined {
   return state.draws.get(gameId) === undefined ? undefined : rejected({ code: "drawn_game" });
 }
 
-/** What made a ledger row of its own is remembered as long as that is. */
+/** A request that made its own ledger row is kept permanently. */
 function lifetimeOf(command: Command): Lifetime {
   const { type } = command;
   if (type === "setPrices" && command.validMs !== undefined) return HOUR;

@@ -43,9 +43,9 @@ import type {
 
 /** Rules and money of a book that is opened without a log. A replicated book is opened by `openBook` instead. */
 export interface BookConfig {
-  /** House money; where it is given the book is open from the start. */
+  /** The house's starting money. */
   readonly openingBankroll: MinorUnits;
-  /** What the house gives to a new account, even from nothing. Default 10_000. */
+  /** The gift for a new account, paid even if the house has no money. Default 10_000. */
   readonly welcomeBalance?: MinorUnits;
   /** Refuse pricing with a known sure win for bettors. Default false: such a game carries a warning. */
   readonly refuseUnsafePricing?: boolean;
@@ -53,11 +53,11 @@ export interface BookConfig {
   readonly rules?: RulesChange;
 }
 
-/** What a book needs of its process. Nothing that it says depends on it. */
+/** Options of one process. They affect no outcome, view or digest. */
 export interface BookOptions {
   /**
-   * Four random words, for a book that takes commands from strangers: who knows them could choose keys and names that
-   * are slow to find. Default: ones that everybody knows.
+   * Four random words for the hash indexes. Anyone who knows them can craft keys that collide, so set them if the book
+   * takes untrusted commands. The default is public.
    */
   readonly secret?: Uint32Array;
 }
@@ -117,7 +117,7 @@ export interface DigestParts {
 /** What a bet would do. Nothing has changed. */
 export interface BetPreview {
   readonly outcome: AcceptedOutcome<"placeBet"> | RejectedOutcome;
-  /** The game's exposure after the bet; as it is where the bet would be refused; null without the game. */
+  /** The game's exposure after the bet; unchanged if the bet would be refused; null for an unknown game. */
   readonly exposure: ExposureView | null;
   /** The game after the bet, likewise. */
   readonly game: GameView | null;
@@ -126,11 +126,11 @@ export interface BetPreview {
 /** What a bet can be sold for. */
 export interface CashOutQuote {
   readonly price: MinorUnits;
-  /** Of the game: the price holds until it changes. */
+  /** The game's version. The price holds until it changes. */
   readonly version: number;
 }
 
-/** That a bet is in the history. */
+/** The proof that a bet is in the history. */
 export interface BetProof {
   /** Bytes that say what was agreed. */
   readonly leaf: Uint8Array;
@@ -141,24 +141,23 @@ export interface BetProof {
 }
 
 /**
- * A Merkle tree (RFC 6962) with one leaf for each command that changed the book, in order: what receipts and
- * audits are made of.
- * It is hashed when it is asked for, about 3 µs a leaf, so that commands do not wait for it; `hash` does it by slices.
+ * A Merkle tree (RFC 6962) with one leaf for each command that changed the book. Receipts and audits use it. Leaves are
+ * hashed on demand, at about 3 µs each; `hash` does that in slices.
  */
 export interface History {
   /** Commands that changed the book so far. */
   readonly size: number;
   /** Place of the first leaf with a secret part. Undefined until the command `saltHistory`. */
   readonly saltedFrom: number | undefined;
-  /** Hashes up to so many leaves more. @returns how many still wait */
+  /** Hashes up to `leavesMax` more leaves. @returns how many are left */
   hash(leavesMax: number): number;
   /** Root of the tree of the first `size` leaves (default: of all), 32 bytes. */
   root(size?: number): Uint8Array;
-  /** Place of the leaf of a bet that is there. */
+  /** The leaf index of an existing bet. */
   leafIndexOf(id: BetId): number;
-  /** Undefined where there is no such bet, or where it is not among the first `size` leaves. */
+  /** Undefined if there is no such bet, or where it is not among the first `size` leaves. */
   proveBet(id: BetId, size?: number): BetProof | undefined;
-  /** That the tree of `from` leaves (at least one) is the beginning of the tree of `to`. */
+  /** Proves that the tree of `from` leaves (at least one) is a prefix of the tree of `to` leaves. */
   proveConsistency(from: number, to?: number): readonly Uint8Array[];
   /** Whether that proof has the hash of a single leaf without a secret part, which reveals its owner. */
   exposesLeaf(from: number, to: number): boolean;
@@ -169,7 +168,7 @@ export interface BookSnapshot {
   readonly index: LogIndex;
   readonly at: UnixMillis;
   readonly digest: string;
-  /** Bytes of `restoreBook`: versioned and checksummed chunks of at most 64 KiB, made as they are taken. */
+  /** The input of `restoreBook`: versioned, checksummed chunks of at most 64 KiB, made on demand. */
   encode(): AsyncGenerator<Uint8Array, void, undefined>;
 }
 
@@ -179,9 +178,8 @@ export interface BookSnapshot {
  */
 export interface Book {
   /**
-   * Accepts the command, or refuses it with a typed reason and changes nothing but the idempotency record.
-   * Total over what the codec decodes. Throws `InvariantError` where the book contradicts itself, and then it
-   * must not be used any more.
+   * Accepts the command, or refuses it with a typed reason. A refusal changes only the idempotency record. Every
+   * command that the codec decodes gets an answer. After an `InvariantError` the book must not be used.
    *
    * @param command what is asked, by whom
    * @param entry   the log entry that carries it; `index` must grow
@@ -191,12 +189,12 @@ export interface Book {
   apply(command: Command, entry: Entry): Applied;
 
   /**
-   * Applies a list of commands as `apply` would one by one, in less time. What came of a bet is made of the book when it is
-   * read: its `outcome` is the same at any time, its `events` are to be read in `told`, before the next command.
+   * Applies a list of commands, faster than single calls of `apply`. The `outcome` of a bet stays valid; read its
+   * `events` in `told`, before the next command.
    *
-   * @param commands those of users, and bets in numbers (see `numbered`)
-   * @param entry    of the first; each next one has the next index and the same time
-   * @param told     called right after each command
+   * @param commands plain commands and numbered bets (see `numbered`)
+   * @param entry the entry of the first command; the others get the next indexes and the same time
+   * @param told called after each command
    */
   applyAll(
     commands: readonly (Command | NumberedBet)[],
@@ -205,12 +203,12 @@ export interface Book {
   ): readonly Applied[];
 
   /**
-   * The bet in numbers, for a log: whoever submits it looks up the account and hashes the key, and no replica has to again.
-   * The command itself where the book is at version 1, or does not know the account or the outcome.
+   * Looks up the account and hashes the key once, so that no replica has to. Returns the command unchanged at version
+   * 1, or for an unknown account or outcome.
    */
   numbered(command: CommandOf<"placeBet">): CommandOf<"placeBet"> | NumberedBet;
 
-  /** Says which commands will be applied next. Changes nothing: `applyAll` looks ahead by itself. */
+  /** Does nothing: `applyAll` prefetches by itself. */
   expect(commands: readonly Command[]): void;
 
   /** Log index of the last applied entry; 0 before the first. */
@@ -222,12 +220,9 @@ export interface Book {
   /** Highest sequence given out so far; 0 before the first. */
   readonly seq: Sequence;
 
-  /**
-   * Sixteen hexadecimal digits over all state, kept up to date with each change: to read it is to hash the games that
-   * were bet on since it was read last, and no more.
-   */
+  /** Sixteen hexadecimal digits over all state. A read hashes only the games that took bets since the last read. */
   digest(): string;
-  /** What `digest` is made of, part by part: where two books differ. */
+  /** The parts of `digest`, which show where two books differ. */
   digestParts(): DigestParts;
 
   /** The Merkle tree over everything that changed the book. */
@@ -236,33 +231,32 @@ export interface Book {
   /** O(pages), copies nothing; pages are copied when a later command first writes to them. */
   snapshot(): BookSnapshot;
 
-  /** Whether an `expire` at that time would change anything worth an entry: close a game, write what settlements owe, drop records. O(1). */
+  /** Whether an `expire` at that time has work to do, such as closing a game or deciding a waiting bet. Amortized O(1). */
   tickDue(at: UnixMillis): boolean;
 
   /**
-   * What settlements were to one user, as it was right after their entries, at any time since: each of its bets that was
-   * settled, oldest first, then its balance. One list a settlement, empty where it had no part in it. O(ledger rows of
-   * the user since the first bet on the games), however large the games are.
+   * One user's events for each settlement: the settled bets, oldest first, then the balance after the entry. The answer
+   * is the same at any later time. O(the user's ledger rows since the first bet on these games).
    *
    * @param settlements events of this book, in the order in which they happened
    */
   settledFor(id: UserId, settlements: readonly BetsSettled[]): (BetSettled | BalanceChanged)[][];
-  /** The same, but undefined where the user has more bets than `betsMax` in them: three microseconds each is long for many. */
+  /** The same, but undefined if the user has more than `betsMax` bets in them. Each bet takes about 3 µs. */
   settledFor(
     id: UserId,
     settlements: readonly BetsSettled[],
     betsMax: number,
   ): (BetSettled | BalanceChanged)[][] | undefined;
 
-  /** Whether there is such an account: for who need not know what is on it. */
+  /** Whether the user has an account. Cheaper than `account`. */
   hasAccount(id: UserId): boolean;
-  /** Undefined where there is no such account. */
+  /** Undefined if there is no such account. */
   account(id: UserId): AccountView | undefined;
-  /** Undefined where there is no such game. */
+  /** Undefined if there is no such game. */
   game(id: GameId): GameView | undefined;
   /** Newest first. */
   games(query?: GamesQuery): Page<GameView>;
-  /** Undefined where there is no such bet. */
+  /** Undefined if there is no such bet. */
   bet(id: BetId): BetDetailView | undefined;
   /** The bet as it was when it was accepted: open, without payout. */
   betAsPlaced(id: BetId): BetView | undefined;
@@ -278,15 +272,14 @@ export interface Book {
   totals(): TotalsView;
   /** The house's own ledger, newest first. */
   houseStatement(query?: PageQuery): Page<HouseMovementView>;
-  /** What the house stands to win or lose on a game; undefined where there is none. */
+  /** What the house stands to win or lose on a game; undefined if there is none. */
   exposure(id: GameId): ExposureView | undefined;
-  /** Undefined where there is no such game or outcome, or where it is settled or voided. */
+  /** Undefined if there is no such game or outcome, or where it is settled or voided. */
   settlePreview(id: GameId, verdict: Verdict): SettlePreviewView | undefined;
   /**
-   * Looks at so many of the game's bets at most, so that `settlePreview` need not look at them: in a game of a million
-   * they take some 20 ms.
+   * Does the work of a preview in slices of `betsMax` bets, so that a large game does not block the process.
    *
-   * @returns whether the preview is at hand: all bets were looked at, or there is nothing to preview
+   * @returns true when the work is done, or if there is nothing to preview
    */
   prepareSettlePreview(id: GameId, verdict: Verdict, betsMax: number): boolean;
   /** What settling a game without a result, or resettling one with a result, would pay; or why it is refused. */
@@ -295,11 +288,11 @@ export interface Book {
     id: GameId,
     verdict: Verdict,
   ): SettlePreviewView | Rejection;
-  /** By its id or by its `ref`. Undefined where there is none. */
+  /** By its id or by its `ref`. Undefined if there is none. */
   fixture(id: number | string): FixtureView | undefined;
   /** Earliest start first. */
   fixtures(query?: FixturesQuery): Page<FixtureView>;
-  /** Undefined where there is no such fixture. */
+  /** Undefined if there is no such fixture. */
   fixtureExposure(id: number): FixtureExposureView | undefined;
   /** What these commands would answer, one after another, at that time. New ids are those that they would get now. */
   previewFixtures(commands: readonly CommandOf<"putFixture">[], at?: UnixMillis): Outcome<"putFixture">[];
@@ -315,15 +308,12 @@ export interface Book {
   waitingBets(id: UserId): (WaitingBetView & { readonly key?: string })[];
   /** Actions of admins and of the system, newest first. */
   audit(query?: PageQuery): Page<AuditView>;
-  /** Undefined where there is no such game, or where its result is not drawn. */
+  /** Undefined if there is no such game, or where its result is not drawn. */
   draw(id: GameId): DrawView | undefined;
   /** Oldest first, at most 1000 points, first and last kept; from log index `since` on, inclusive. A game with more than 4096 bets shows evenly spaced samples. */
   oddsHistory(id: GameId, since?: LogIndex): readonly OddsPoint[] | undefined;
-  /**
-   * What the user's bet can be sold for at that time (default: now, as the log knows it), or why it cannot. Its payout
-   * less the stakes of bets on all other outcomes that would pay as much, at the odds of the moment.
-   */
+  /** The price of the user's bet at that time (default: log time), or why it cannot be sold. */
   cashOutPrice(id: BetId, userId: UserId, at?: UnixMillis): CashOutQuote | Rejection;
-  /** What the bet would do at that time (default: now, as the log knows it). */
+  /** What the bet would do at that time (default: log time). */
   preview(command: CommandOf<"placeBet">, at?: UnixMillis): BetPreview;
 }

@@ -9,7 +9,7 @@ import type { BetId, GameId, LogIndex, MinorUnits, Odds, UnixMillis, UserId } fr
 export interface Entry {
   /** Position in the log. Must grow from one `apply` to the next. */
   readonly index: LogIndex;
-  /** Stamped by the leader. Where it lies before an earlier entry's, the earlier one's counts. */
+  /** Stamped by the leader. The book never lets its time go back. */
   readonly at: UnixMillis;
   /**
    * Version of the book that applies it, 1 or 2: raised at one place of the log, the same for every replica, and never
@@ -46,9 +46,9 @@ export interface Pricing {
   readonly margin: MinorUnits;
   /** Odds are multiples of this many ten-thousandths: 100 shows two decimals. Divides 10_000. */
   readonly tick: number;
-  /** Opening chances in basis points, one an outcome, summing to 10_000. Without it all are alike. */
+  /** Opening chances in basis points, one for each outcome, summing to 10_000. Without it all are alike. */
   readonly prior?: readonly number[];
-  /** The current odds of a `quoted` game, 0 where not offered. Such a game has 0 as virtual stake and commission. */
+  /** The current odds of a `quoted` game, 0 if not offered. Such a game has 0 as virtual stake and commission. */
   readonly odds?: readonly number[];
   /** The chance that stakes go back, 0 … 9_999 basis points. It lowers the price of a cash-out. */
   readonly pushBp?: number;
@@ -81,7 +81,7 @@ export interface CustomerTerms {
   readonly shareBp?: number;
 }
 
-/** Strategies that a game can ask for. What the book cannot price it refuses with `invalid_request`. */
+/** The pricing strategies that a game can have. */
 export type PricingStrategyName = "ratio/pre" | "ratio/post" | "cpmm" | "lmsr" | "tote" | "quoted";
 
 /** Amounts a day (24 h), a week (7 days) and a month (30 days) of log time, each window rolling. */
@@ -97,7 +97,7 @@ export interface Limits {
   readonly deposit: LimitWindows;
   /** Stakes. */
   readonly stake: LimitWindows;
-  /** Stakes less what came back of them; an open bet counts as lost until it is settled. */
+  /** Stakes less payouts and refunds. An open bet counts as lost until it is settled. */
   readonly loss: LimitWindows;
   /** Until then neither bets nor deposits. */
   readonly excludedUntil?: UnixMillis;
@@ -163,7 +163,7 @@ export interface Draw {
   readonly revealBy: UnixMillis;
 }
 
-/** Opens a commitment of a closed game's draw. Anybody may who knows the seed; the last one draws and settles. */
+/** Reveals a seed of a closed game's draw. Anyone who knows the seed may send it. The last seed settles the game. */
 export interface RevealSeed extends Envelope {
   readonly type: "revealSeed";
   readonly gameId: GameId;
@@ -174,7 +174,7 @@ export interface RevealSeed extends Envelope {
 export interface PlaceBet extends Envelope {
   readonly type: "placeBet";
   readonly gameId: GameId;
-  /** Key of the outcome; text that is no key is refused as `unknown_outcome`. */
+  /** Key of the outcome. An invalid key is refused as `unknown_outcome`. */
   readonly outcome: string;
   readonly stake: MinorUnits;
   /** The odds that the bettor saw. */
@@ -187,7 +187,7 @@ export interface PlaceBet extends Envelope {
 export interface SuspendGame extends Envelope {
   readonly type: "suspendGame";
   readonly gameId: GameId;
-  /** Told to everybody for as long as the game is suspended. */
+  /** Shown publicly while the game is suspended. */
   readonly reason?: string;
 }
 
@@ -204,9 +204,8 @@ export interface CloseGame extends Envelope {
 }
 
 /**
- * What came out of a game: one outcome won; several did (a dead heat, in which each bet on one of them gets its part of
- * what was agreed); or nothing was decided and all stakes go back (a push: unlike a void it is a result, and another
- * one may replace it). `grades` gives each outcome its own result.
+ * The result of a game: one `winner`, several `winners`, a `push` that returns all stakes, or one grade for each
+ * outcome. More winners than places are a dead heat.
  */
 export type Verdict =
   | { readonly winner: string; readonly winners?: never; readonly push?: never; readonly grades?: never }
@@ -256,7 +255,7 @@ export interface VoidBet extends Envelope {
   readonly type: "voidBet";
   readonly betId: BetId;
   readonly reason: string;
-  /** Also where the game may then cost the house more than its margin. */
+  /** Proceeds even if the game may then cost the house more than its margin. */
   readonly force?: boolean;
   /** Takes the stake again at these odds, as a new bet. */
   readonly odds?: Odds;
@@ -268,7 +267,7 @@ export interface WithdrawOutcome extends Envelope {
   readonly gameId: GameId;
   readonly outcome: string;
   readonly reason: string;
-  /** Also where the game may then cost the house more than its margin. */
+  /** Proceeds even if the game may then cost the house more than its margin. */
   readonly force?: boolean;
   /** Percent taken off the winnings of earlier bets: a multiple of 5 up to 90, or by the odds of the outcome. */
   readonly deduction?: number | "rule4";
@@ -284,7 +283,7 @@ export interface CashOut extends Envelope {
   readonly accept: AcceptPolicy;
 }
 
-/** Replaces the actor's limits as a whole: what is tighter at once, what is looser after 24 h. */
+/** Replaces the actor's limits as a whole. Tighter limits hold at once, looser ones after 24 hours. */
 export interface SetLimits extends Envelope {
   readonly type: "setLimits";
   readonly limits: Limits;
@@ -346,7 +345,7 @@ export interface RecordFacts extends Envelope {
 export interface SetPrices extends Envelope {
   readonly type: "setPrices";
   readonly gameId: GameId;
-  /** One an outcome, 0 where it is not offered. */
+  /** One for each outcome, 0 if it is not offered. */
   readonly odds: readonly number[];
   /** Without new prices in that time the game is suspended. */
   readonly validMs?: number;
@@ -371,7 +370,7 @@ export interface VoidBets extends Envelope {
   readonly from: UnixMillis;
   readonly until?: UnixMillis;
   readonly reason: string;
-  /** Also where the game may then cost the house more than its margin. */
+  /** Proceeds even if the game may then cost the house more than its margin. */
   readonly force?: boolean;
 }
 
@@ -402,7 +401,7 @@ export interface SaltHistory extends Envelope {
   readonly secret: string;
 }
 
-/** All that can be asked of the book. */
+/** Every command of the book. */
 export type Command =
   | OpenBook
   | OpenAccount

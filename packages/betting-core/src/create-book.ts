@@ -127,7 +127,7 @@ export function createBook(config?: BookConfig, { secret }: BookOptions = {}): B
 /**
  * The book that `snapshot().encode()` wrote. The bytes may come cut in any way.
  *
- * @throws CodecError where the bytes are damaged, missing, out of order, or of an unknown version
+ * @throws CodecError if the bytes are damaged, missing, out of order, or of an unknown version
  */
 export async function restoreBook(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,

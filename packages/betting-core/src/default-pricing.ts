@@ -1,9 +1,9 @@
-// The pricing of a game that asks for nothing special.
+// The default pricing and rules.
 
 import type { Pricing, Rules } from "./commands.ts";
 import { BASIS_POINTS, type MinorUnits, trusted } from "./units.ts";
 
-/** 100.00 of virtual stake an outcome, 50 % commission, at most 50.00 lost, odds of two decimals. */
+/** The default of version 1: virtual stake 100.00, commission 50 %, margin 50.00, odds with two decimals. */
 export const DEFAULT_PRICING: Pricing = {
   strategy: "ratio/pre",
   virtualStake: trusted<MinorUnits>(10_000),

@@ -1,9 +1,9 @@
-// What the book throws. Refusals are values (see rejections.ts); these are broken promises.
+// The errors that the book throws. Refusals are values: see rejections.ts.
 
 /** What was wrong with bytes that should have been a command, a snapshot or a record. */
 export type CodecErrorCode = "CODEC_MALFORMED" | "CODEC_VERSION" | "CODEC_CHECKSUM" | "CODEC_TRUNCATED";
 
-/** Bytes that are not what they claim to be. Nothing was changed. */
+/** The bytes are invalid. Nothing was changed. */
 export class CodecError extends Error {
   readonly code: CodecErrorCode;
 

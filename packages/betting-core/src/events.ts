@@ -1,13 +1,12 @@
-// What happened, for those who tell others: past tense, tagged, cheap to make. All events of one `apply` have
-// that entry's log index and time: first what happened to the game, then to bets, then one `balanceChanged` a user,
-// and `bookChanged` last. A settlement tells of a game's bets as one: `book.settledFor` gives each user its own part.
+// The events of an entry share its log index and time. Games come first, then bets, then one `balanceChanged` a user,
+// and `bookChanged` last. One event covers all bets of a settlement; `book.settledFor` gives each user's part.
 
 import type { Rejection } from "./rejections.ts";
 import type { Settlement } from "./settlements/settlement.ts";
 import type { BetId, GameId, MinorUnits, Odds, OutcomeKey, Sequence, UserId } from "./units.ts";
 import type { BetView, GameStatus, ResultKeys, WaitingBetView } from "./views.ts";
 
-/** A game is there, with its first odds. */
+/** A game was created. */
 export interface GameCreated {
   readonly type: "gameCreated";
   readonly gameId: GameId;
@@ -19,7 +18,7 @@ export interface OddsChanged {
   readonly type: "oddsChanged";
   readonly gameId: GameId;
   readonly version: number;
-  /** 0 where the outcome is not offered. */
+  /** 0 if the outcome is not offered. */
   readonly odds: readonly Odds[];
   readonly caps: readonly MinorUnits[];
   readonly staked: readonly MinorUnits[];
@@ -34,16 +33,16 @@ export interface GameStatusChanged {
   readonly gameId: GameId;
   readonly version: number;
   readonly status: GameStatus;
-  /** Why a game was suspended, where that was said. */
+  /** The reason of a suspension, if one was given. */
   readonly reason?: string;
 }
 
-/** A game was settled, settled anew, or voided. */
+/** A game was settled or resettled. */
 export interface GameSettled extends ResultKeys {
   readonly type: "gameSettled";
   readonly gameId: GameId;
   readonly version: number;
-  /** True where an earlier result was replaced. */
+  /** True if an earlier result was replaced. */
   readonly resettled: boolean;
 }
 
@@ -89,22 +88,16 @@ export interface FixtureChanged {
   readonly fixtureId: number;
 }
 
-/**
- * All bets of the game were won, lost, voided, or settled anew. What that is to a user is made when it is asked for:
- * see `book.settledFor`.
- */
+/** The bets of a game were settled, resettled or voided. `book.settledFor` gives one user's events. */
 export interface BetsSettled {
   readonly type: "betsSettled";
   readonly gameId: GameId;
   readonly cause: BalanceCause;
-  /** The book's own note of what was decided. Plain data, good as long as the book lives. */
+  /** The book's record of the settlement. It is plain data and stays valid. */
   readonly settlement: Settlement;
 }
 
-/**
- * The bet was won, lost, voided, or settled anew: part of a {@link BetsSettled}, and then as it was right after it; or
- * an event of its own where a bet was voided alone, or cashed out.
- */
+/** One bet was settled, voided or cashed out: alone, or as part of a {@link BetsSettled}. */
 export interface BetSettled {
   readonly type: "betSettled";
   readonly userId: UserId;
@@ -132,7 +125,7 @@ export interface BalanceChanged {
   readonly cause: BalanceCause;
 }
 
-/** What concerns the house alone has changed. */
+/** The house's money or exposure has changed. */
 export interface BookChanged {
   readonly type: "bookChanged";
   readonly house: MinorUnits;
@@ -142,7 +135,7 @@ export interface BookChanged {
   readonly debts?: MinorUnits;
 }
 
-/** Everything that the book tells, in the order in which it happened. */
+/** Every event of the book. */
 export type BookEvent =
   | GameCreated
   | OddsChanged

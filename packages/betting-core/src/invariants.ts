@@ -1,5 +1,5 @@
-// What must always hold of a book, as code. The cheap checks may run after every command in production; the full
-// one reads every row and is for tests, simulations and a node that has just restored a snapshot.
+// The invariants of a book. The cheap checks may run after every command. The full check reads every row, and is for
+// tests, simulations and restores.
 
 import type { Book } from "./book.ts";
 import { partsHex, rehash } from "./digest/book-digest.ts";
@@ -11,7 +11,7 @@ import { paidUnder } from "./games/settlement.ts";
 import { heldStakes, isWithdrawn, keptOf } from "./games/standing.ts";
 import { recomputedRun } from "./history/tree.ts";
 import { fateOf } from "./queries/bet-view.ts";
-import { houseAtFirst } from "./queries/house-statement.ts";
+import { openingHouseMoney } from "./queries/house-statement.ts";
 import { slackOn, worstCaseOf } from "./risk.ts";
 import { type ComingRow, comingRows } from "./settlements/coming-rows.ts";
 import { accountNow } from "./settlements/unwritten-rows.ts";
@@ -50,7 +50,7 @@ export function checkExposure(book: Book, id: GameId): void {
 }
 
 /**
- * Everything at once, from nothing but the rows: sums, chains, prices, digests. O(rows).
+ * Checks sums, chains, prices and digests against the rows. O(rows).
  *
  * @throws InvariantError naming what does not hold
  */
@@ -83,7 +83,7 @@ export function checkBook(book: Book): void {
   checkHistory(state);
   checkFixtures(state);
   const { counters } = state;
-  same(houseAtFirst(state), 0, "the house's money before its first movement");
+  same(openingHouseMoney(state), 0, "the house's money before its first movement");
   same(counters.escrow, escrow, "escrow");
   same(counters.exposure, exposure, "exposure");
   same(counters.openGames, openGames, "open games");
@@ -171,7 +171,7 @@ function checkFixtures(state: BookState): void {
   }
 }
 
-/** What is kept of the tree is what its leaves give. */
+/** The stored roots match their leaves. */
 function checkHistory(state: BookState): void {
   const { history } = state;
   for (let run = 1; run <= history.runCount; run++) {
@@ -250,7 +250,7 @@ interface BetSums {
   readonly betCounts: number[];
   /** By position, then by how many outcomes share a dead heat: what it pays. */
   readonly heats: number[][];
-  /** What cash-outs are of these. */
+  /** The stakes of sold bets and their hedges. */
   readonly sold: number[];
   promised: number;
 }
@@ -330,10 +330,10 @@ function checkGame(state: BookState, game: GameRecord, sums: BetSums): void {
   checkBettorSums(state, game);
   checkSlack(state, game);
   const kept = pricesOf(game);
-  const anew = pricesOf(copyGame(game, game.generation));
+  const fresh = pricesOf(copyGame(game, game.generation));
   for (const position of sums.staked.keys()) {
-    same(kept.odds[position], anew.odds[position], `odds of outcome ${position} of game ${id}`);
-    same(kept.caps[position], anew.caps[position], `cap of outcome ${position} of game ${id}`);
+    same(kept.odds[position], fresh.odds[position], `odds of outcome ${position} of game ${id}`);
+    same(kept.caps[position], fresh.caps[position], `cap of outcome ${position} of game ${id}`);
   }
 }
 

@@ -5,9 +5,8 @@
 import { AMOUNT_MAX, type MinorUnits, ODDS_SCALE, type Odds, trusted } from "./units.ts";
 
 /**
- * All deposits there ever were, all house money, and what the house may owe for welcomes. Together they stay
- * below 2^53 by 2e15, which is room for what results may cost, so no balance or total can lose a cent; and as each has
- * a share of its own, deposits never keep the house from adding money.
+ * Limits for all deposits, all house money, and the house's debt from welcome gifts. Together they stay 2e15 below
+ * 2^53, so every total is exact. They are separate, so deposits never stop the house from adding money.
  */
 export const DEPOSITS_MAX = 4_000_000_000_000_000;
 export const BANKROLL_MAX = 2_000_000_000_000_000;

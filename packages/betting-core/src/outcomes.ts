@@ -1,4 +1,4 @@
-// What `apply` answers: accepted with what the asker must know, or rejected with a reason.
+// The answers of `apply`: accepted, rejected or waiting.
 
 import type { CommandType, CustomerTerms } from "./commands.ts";
 import type { BookEvent } from "./events.ts";
@@ -14,7 +14,7 @@ interface Booked {
 
 interface GameChanged {
   readonly gameId: GameId;
-  /** False where the game already was as asked. */
+  /** False if the game already was as asked. */
   readonly changed: boolean;
 }
 
@@ -23,11 +23,11 @@ interface FixtureOutcome {
   readonly changed: boolean;
 }
 
-/** What an accepted command of each type tells. */
+/** The fields of an accepted outcome, by type of command. */
 export interface AcceptedFacts {
-  /** `changed` is false where the book was open already. */
+  /** `changed` is false if the book was open already. */
   readonly openBook: { readonly changed: boolean };
-  /** `changed` is false where the account was open already. */
+  /** `changed` is false if the account was open already. */
   readonly openAccount: Booked & { readonly changed: boolean };
   readonly deposit: Booked;
   readonly withdraw: Booked;
@@ -40,13 +40,13 @@ export interface AcceptedFacts {
   readonly settleGame: GameChanged & SettlementView;
   readonly resettleGame: GameChanged & SettlementView;
   readonly voidGame: GameChanged;
-  /** `changed` is false where the same limits were set, or asked for, before. */
+  /** `changed` is false if the same limits were set, or asked for, before. */
   readonly setLimits: { readonly limits: LimitsView; readonly changed: boolean };
   readonly addBankroll: { readonly house: MinorUnits };
   readonly revealSeed: GameChanged;
-  /** `changed` is false where it was voided before. */
+  /** `changed` is false if it was voided before. */
   readonly voidBet: { readonly betId: BetId; readonly changed: boolean; readonly replacedBy?: BetId };
-  /** `changed` is false where it was withdrawn before. */
+  /** `changed` is false if it was withdrawn before. */
   readonly withdrawOutcome: GameChanged;
   readonly cashOut: Booked & { readonly betId: BetId; readonly price: MinorUnits };
   readonly expire: { readonly closedGames: number; readonly droppedRequests: number };
@@ -59,7 +59,7 @@ export interface AcceptedFacts {
   };
   readonly changeFixture: FixtureOutcome;
   readonly recordFacts: FixtureOutcome & GradingView;
-  /** `changed` is false where the odds were the same. */
+  /** `changed` is false if the odds were the same. */
   readonly setPrices: GameChanged;
   readonly rescheduleGame: GameChanged;
   readonly voidBets: GameChanged & { readonly voided: number; readonly refunded: MinorUnits };
@@ -87,7 +87,7 @@ export interface WaitingOutcome {
   readonly waiting: WaitingBetView;
 }
 
-/** What became of a command: the same whenever it is repeated. */
+/** The outcome of a command. A repeat gets the same one. */
 export type Outcome<Type extends CommandType = CommandType> =
   | AcceptedOutcome<Type>
   | RejectedOutcome

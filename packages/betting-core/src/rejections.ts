@@ -56,14 +56,14 @@ export type Rejection =
   | { readonly code: "outcome_withdrawn"; readonly outcome: string }
   /** The bet does not stand any more. */
   | { readonly code: "bet_closed"; readonly betStatus: BetStatus }
-  /** There is no price for the bet: in a pool, or where some other outcome does not take the bet that it stands for. */
+  /** The bet has no price: in a pool, with several places, while bets wait, or if its hedge would be refused. */
   | { readonly code: "no_cash_out" }
   | { readonly code: "price_changed"; readonly currentPrice: MinorUnits | null }
-  /** Some outcome would then cost the house that much more than it bears: see risk.ts. */
+  /** The game could then lose `excess` more than it may: see risk.ts. */
   | { readonly code: "margin_exceeded"; readonly excess: MinorUnits }
   /** The result of the game comes from its draw. */
   | { readonly code: "drawn_game" }
-  /** No commitment of the game is of that seed. */
+  /** The seed matches no commitment of the game. */
   | { readonly code: "unknown_seed" }
   /** The time to reveal seeds has passed; the next tick voids the game. */
   | { readonly code: "reveal_too_late"; readonly revealBy: UnixMillis }

@@ -13,10 +13,7 @@ export function slackOf(totalStaked: number, margin: number, liability: number):
   return totalStaked + margin - liability;
 }
 
-/**
- * What a void may leave to be lost without force. A market maker itself loses no more than its virtual stake, so beyond
- * that it would have promised others what no odds of its own make good.
- */
+/** The most that a game may lose after a void without force. For a market maker, its virtual stake bounds that too. */
 export function bearableLossOf({ strategy, margin, virtualStake }: Pricing): number {
   return strategy === "cpmm" || strategy === "lmsr" ? Math.min(margin, virtualStake) : margin;
 }

@@ -57,7 +57,7 @@ export function minorUnits(value: number): MinorUnits {
 }
 
 /**
- * Odds as a bettor may send them; whether a game offers such odds is for the book to say.
+ * Odds as a bettor may send them; the book tests whether a game offers them.
  *
  * @param value integer ten-thousandths, 1 … {@link ODDS_MAX}
  * @throws RangeError for anything else
@@ -140,7 +140,7 @@ export function outcomePosition(key: string): number {
 export const OUTCOMES_MIN = 2;
 /** A bet costs O(outcomes); 32 keeps that small, and a k-way race fits. */
 export const OUTCOMES_MAX = 32;
-/** Those that games have, made once: every bet and every view of a game names some. */
+/** All valid keys, made once. */
 const OUTCOME_KEYS = Array.from({ length: OUTCOMES_MAX }, (_, position) => `opt${position + 1}` as const);
 
 type Branded = MinorUnits | Odds | UnixMillis | LogIndex | Sequence | UserId | GameId | BetId;

@@ -34,13 +34,13 @@ export type TransactionCause =
 /** An account, as its owner sees it. */
 export interface AccountView {
   readonly userId: UserId;
-  /** Below zero only after a resettle; then it takes no bet or withdrawal until it is not. */
+  /** Below zero only after a correction. Bets and withdrawals are refused then. */
   readonly balance: MinorUnits;
   /** The balance without the part of the welcome gift that must still be staked; at least 0. */
   readonly withdrawable: MinorUnits;
   /** Sum of the stakes of open bets. */
   readonly openStake: MinorUnits;
-  /** Of the last change of balance or open stake. */
+  /** The sequence of the last change of balance or open stake. */
   readonly seq: Sequence;
   readonly openedAt: UnixMillis;
   /** Log index of the entry that opened it. */
@@ -51,11 +51,11 @@ export interface AccountView {
 export interface OutcomeView {
   readonly key: OutcomeKey;
   readonly label: string;
-  /** Null where it is not offered; the last odds where the game is not open. */
+  /** Null if it is not offered; the last odds where the game is not open. */
   readonly odds: Odds | null;
-  /** Largest stake that would be taken now; 0 where nothing is. */
+  /** Largest stake that would be taken now; 0 if nothing is. */
   readonly cap: MinorUnits;
-  /** A bet that was cashed out counts with those that its price stands for, on each other outcome. */
+  /** Includes sold bets and their hedges. */
   readonly staked: MinorUnits;
   /** It cannot win any more, and bets on it are void. */
   readonly withdrawn?: true;
@@ -63,10 +63,10 @@ export interface OutcomeView {
   readonly deduction?: number;
 }
 
-/** What came out of a settled game: one of these, or none where there is no result. */
+/** The result of a settled game. All fields are absent without a result. */
 export interface ResultKeys {
   readonly winner?: OutcomeKey;
-  /** Of a dead heat: two or more. */
+  /** Two or more outcomes that won, wholly or in part. */
   readonly winners?: readonly OutcomeKey[];
   /** Nothing was decided, and all stakes went back. */
   readonly push?: true;
@@ -81,13 +81,13 @@ export interface GameView extends ResultKeys {
   readonly category: Category;
   readonly status: GameStatus;
   readonly outcomes: readonly OutcomeView[];
-  /** One more with each accepted bet and each change of status; 1 at creation. */
+  /** Starts at 1, and grows with each bet and each change of status, prices or times. */
   readonly version: number;
   readonly totalStaked: MinorUnits;
   readonly pricing: Pricing;
   readonly startsAt?: UnixMillis;
   readonly closesAt?: UnixMillis;
-  /** Why it is suspended, where that was said. */
+  /** The reason of a suspension, if one was given. */
   readonly reason?: string;
   readonly createdAt: UnixMillis;
   readonly closedAt?: UnixMillis;
@@ -281,9 +281,9 @@ export interface ExposureView {
 export interface SettlementView {
   /** Winning bets. */
   readonly winners: number;
-  /** To them, stakes included. */
+  /** Paid to all bets, stakes included. */
   readonly paid: MinorUnits;
-  /** What was staked − paid, now and by cash-outs before. */
+  /** All stakes, less `paid` and earlier cash-outs. */
   readonly bookResult: MinorUnits;
 }
 
@@ -350,8 +350,8 @@ export interface HouseMovementView {
   readonly index: LogIndex;
   readonly at: UnixMillis;
   /**
-   * `bankroll` came in, `welcome` went to a new account; `margin` into or out of a game's escrow; `result` is what a
-   * settled game left of its escrow, `adjustment` what settling it anew changed of that.
+   * `bankroll`: money was added. `welcome`: a gift. `margin`: to or from a game's escrow. `result`: the rest of a
+   * settled game's escrow. `adjustment`: a correction or a write-off.
    */
   readonly cause: "bankroll" | "welcome" | "margin" | "result" | "adjustment";
   /** Signed: what the house gained. */
@@ -367,13 +367,13 @@ export interface HouseMovementView {
 export interface OddsPoint {
   readonly index: LogIndex;
   readonly at: UnixMillis;
-  /** One an outcome, null where it was not offered. */
+  /** One for each outcome, null if it was not offered. */
   readonly odds: readonly (Odds | null)[];
 }
 
-/** A page of a list, newest first. It may end early, even empty, where very many rows in turn are none that was asked for. */
+/** A page of a list. It may be short or empty if a filter skips very many rows; follow `nextCursor`. */
 export interface Page<Item> {
   readonly items: readonly Item[];
-  /** To be given back for the next page; stable under writes; null at the end. */
+  /** Pass it as `cursor` for the next page. Null at the end. */
   readonly nextCursor: number | null;
 }

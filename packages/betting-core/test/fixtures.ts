@@ -104,7 +104,7 @@ export function bet(overrides: Partial<CommandOf<"placeBet">> = {}): CommandOf<"
   };
 }
 
-/** Lets settlements be written so many bets an accepted entry, and so many a tick; games of a few bets count as large. */
+/** Sets how many bets an entry and a tick settle. Games of a few bets count as large. */
 export function paced(book: Book, entry: number, tick: number = entry): Book {
   const state = stateOf.get(book);
   if (state === undefined) throw new Error("not a book of this library");
@@ -135,7 +135,7 @@ export function inNumbers(book: Book): Book {
   return numbered;
 }
 
-/** What came of a command as plain data, as it is now. */
+/** Copies the result of a command into plain data. */
 export function whole({ outcome, replayed, commandIndex, events }: Applied): Applied {
   if (outcome.status !== "accepted" || outcome.type !== "placeBet") {
     return { outcome, replayed, commandIndex, events };
@@ -144,7 +144,7 @@ export function whole({ outcome, replayed, commandIndex, events }: Applied): App
   return { outcome: { status, type, bet, balance, seq }, replayed, commandIndex, events };
 }
 
-/** An event of an entry, or of what it was to one user. */
+/** An event of an entry, or one user's event of a settlement. */
 export type Told = BookEvent | BetSettled;
 
 /** Events with those of every user in the place of a settlement: each bet, then each balance. */

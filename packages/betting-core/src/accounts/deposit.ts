@@ -20,8 +20,8 @@ export function deposit(state: BookState, command: Deposit): Outcome<"deposit"> 
   const seq = state.post(account, CAUSE.deposit, 0, amount, 0);
   state.counters.deposits += amount;
   state.reference = seq;
-  state.tellBalance(account, "deposit");
-  if (existing === 0) state.tellBook();
+  state.emitBalance(account, "deposit");
+  if (existing === 0) state.emitBook();
   return {
     status: "accepted",
     type: "deposit",

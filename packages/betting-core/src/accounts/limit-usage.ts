@@ -1,6 +1,5 @@
-// How much of their limits users have used up: sums over windows that slide along the ledger. Derived from the
-// ledger and not part of the digest. A user may post thousands of rows a minute; to add them all up for each bet
-// anew would let one user's limits slow the book down for everybody.
+// Sliding sums over the ledger that say how much of a limit a user has used. Summing a busy user's rows for each bet
+// would slow the whole book. Derived from the ledger: not part of the digest.
 
 import { betStatusOf } from "../queries/bet-view.ts";
 import type { LimitKind, LimitWindow } from "../rejections.ts";
@@ -11,13 +10,10 @@ import { BET, CAUSE } from "../state/codes.ts";
 import type { LedgerTable } from "../state/ledger-table.ts";
 import { LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 
-/** Rows that have left every window and are still held, before they are let go. */
+/** Rows that have left all windows are dropped in batches of this size. */
 const STALE_MAX = 1_024;
 
-/**
- * Sums over the rows from `head` on. Big integers: over a month they may pass 2^53, and must not depend on the order
- * in which a replica came to add them up.
- */
+/** Sums of the rows from `head` on. They are big integers, because a month may pass 2^53 and all replicas must agree. */
 interface Sums extends Record<LimitKind, bigint> {
   head: number;
   /** The stakes of void bets, as of the time when the audit log had `audited` rows. Every void adds a row there. */
@@ -25,7 +21,7 @@ interface Sums extends Record<LimitKind, bigint> {
   audited: number;
 }
 
-/** What came back of stakes, at a log time. */
+/** A payout or refund, with its log time. */
 export interface Gain {
   readonly at: number;
   readonly amount: number;
@@ -34,9 +30,9 @@ export interface Gain {
 interface Usage {
   /** Ledger rows that count for some limit, oldest first. */
   rows: number[];
-  /** What rows brought that stood for others, which were not written yet and are not looked at again. */
-  readonly lumps: Map<number, number>;
-  /** Newest ledger row of the account that was looked at. */
+  /** The amounts of summary rows. The rows that they cover are not counted again. */
+  readonly summaries: Map<number, number>;
+  /** The newest ledger row that was counted. */
   last: number;
   readonly windows: Readonly<Record<LimitWindow, Sums>>;
 }
@@ -57,11 +53,11 @@ export class LimitUsage {
   }
 
   /**
-   * Amortized O(1): each ledger row comes into a window once and leaves it once.
+   * Amortized O(1): each ledger row enters a window once and leaves it once.
    *
-   * @param at log time, which must not go back from one call to the next
-   * @param owed what settlements have brought that the account was not credited with yet
-   * @returns what counts for the limit in the window that ends at `at`, not below 0
+   * @param at log time; it must never go back
+   * @param owed gains from settlements that are not credited yet
+   * @returns the usage in the window that ends at `at`, at least 0
    */
   used(
     account: number,
@@ -73,7 +69,7 @@ export class LimitUsage {
     let usage = this.#byAccount.get(account);
     if (usage === undefined) {
       const windows = { day: noSums(), week: noSums(), month: noSums() };
-      usage = { rows: [], lumps: new Map(), last: 0, windows };
+      usage = { rows: [], summaries: new Map(), last: 0, windows };
       this.#byAccount.set(account, usage);
     }
     this.#takeNew(usage, account, at);
@@ -109,9 +105,9 @@ export class LimitUsage {
     const fresh: number[] = [];
     for (let row = newest; row !== usage.last && row !== 0; row = previous.get(row)) {
       if (times.get(row) <= oldest) break;
-      const lump = this.#settlements.standsForOthers(account, row);
-      if (lump) usage.lumps.set(row, this.#ledger.amountOf(row));
-      if (lump || counts(cause.get(row))) fresh.push(row);
+      const isSummary = this.#settlements.isSummaryRow(account, row);
+      if (isSummary) usage.summaries.set(row, this.#ledger.amountOf(row));
+      if (isSummary || counts(cause.get(row))) fresh.push(row);
     }
     usage.last = newest;
     for (const row of fresh.reverse()) {
@@ -129,7 +125,7 @@ export class LimitUsage {
         if (this.#ledger.at.get(row) > after) break;
         this.#count(usage, window, row, -1n);
         sums.head++;
-        if (window === "month") usage.lumps.delete(row);
+        if (window === "month") usage.summaries.delete(row);
       }
     }
     const stale = windows.month.head;
@@ -138,11 +134,11 @@ export class LimitUsage {
     for (const window of LIMIT_WINDOWS) windows[window].head -= stale;
   }
 
-  #count({ windows, lumps }: Usage, window: LimitWindow, row: number, sign: 1n | -1n): void {
+  #count({ windows, summaries }: Usage, window: LimitWindow, row: number, sign: 1n | -1n): void {
     const sums = windows[window];
     const cause = this.#ledger.cause.get(row);
     // Signed as the user sees it: a stake is below 0, and so is a win that a resettlement takes back.
-    const gained = sign * BigInt(lumps.get(row) ?? this.#ledger.amountOf(row));
+    const gained = sign * BigInt(summaries.get(row) ?? this.#ledger.amountOf(row));
     if (cause === CAUSE.deposit) {
       sums.deposit += gained;
       return;

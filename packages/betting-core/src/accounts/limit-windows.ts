@@ -3,7 +3,7 @@
 import type { LimitWindow } from "../rejections.ts";
 
 export const DAY_MS = 86_400_000;
-/** From the shortest: where several are reached, the first one is told. */
+/** Shortest first. A refusal names the first window whose limit is reached. */
 export const LIMIT_WINDOWS: readonly LimitWindow[] = ["day", "week", "month"];
 export const WINDOW_MS: Readonly<Record<LimitWindow, number>> = {
   day: DAY_MS,

@@ -12,9 +12,9 @@ import { owedTo } from "../settlements/unwritten-rows.ts";
 import { type Gain, LimitUsage } from "./limit-usage.ts";
 import { DAY_MS, LIMIT_WINDOWS } from "./limit-windows.ts";
 
-/** Once half of what the book can hold was deposited, one account may deposit so much of the rest in a day. */
+/** Once deposits fill half of the book's capacity, one account may deposit this share of the rest in a day. */
 const DAILY_SHARE = 1 / 10_000;
-/** Rows of an account that are looked at before its sums are kept. */
+/** An account with more rows than this in a day gets sliding sums. */
 const LOOKS_MAX = 16;
 const RECENT_MS = 60_000;
 
@@ -29,7 +29,7 @@ export function limitsAt(record: LimitsRecord | undefined, at: number): LimitsRe
   return { current: { ...pending.limits, ...(excludedUntil === undefined ? {} : { excludedUntil }) } };
 }
 
-/** Until when the account is excluded, or undefined where it is not. */
+/** Until when the account is excluded, or undefined if it is not. */
 export function exclusionOf(state: BookState, account: number, at: number): UnixMillis | undefined {
   const record = state.accounts.limits.get(account);
   if (record === undefined) return undefined;
@@ -54,7 +54,7 @@ export function depositLimitReached(
     : { code: "limit_reached", limit: "deposit", window: "day", remaining: trusted<MinorUnits>(remaining) };
 }
 
-/** Sums are kept only for those who have many rows in a day: for everybody who deposits they would take much memory. */
+/** Only busy accounts get sliding sums, to save memory. */
 function depositedInADay({ accounts, ledger, limitUsage, at }: BookState, account: number): number {
   let deposited = 0;
   let row = account === 0 ? 0 : accounts.lastPosting.get(account);

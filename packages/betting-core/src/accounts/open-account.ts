@@ -12,11 +12,11 @@ import { STAKE_FIRST } from "./locked-gifts.ts";
 export function openAccount(state: BookState, command: OpenAccount): AcceptedOutcome<"openAccount"> {
   const existing = state.accounts.find(command.actor);
   const account = existing === 0 ? openAccountFor(state, command.actor) : existing;
-  // What the answer tells is rebuilt from a ledger row when it is repeated: the row must be there.
+  // A repeat rebuilds its answer from the newest ledger row, so that row must be written.
   if (!state.settlements.isEmpty) credit(state, account);
   if (existing === 0) {
-    state.tellBalance(account, "welcome");
-    state.tellBook();
+    state.emitBalance(account, "welcome");
+    state.emitBook();
   }
   const seq = state.accounts.lastPosting.get(account);
   state.reference = seq;
@@ -29,23 +29,21 @@ export function openAccount(state: BookState, command: OpenAccount): AcceptedOut
   };
 }
 
-/** The balance of a user, or what it would be with the account that the command in hand would open. */
+/** The user's balance, or the welcome gift if the account is not open yet. */
 export function balanceOrWelcome(state: BookState, account: number): number {
   return account === 0 ? welcomeNow(state) : state.balanceOf(account);
 }
 
 /**
- * Every user is promised the same welcome, so the house pays it even from nothing: it is then below zero, and opens no
- * game until there is house money again. Only where its debt would pass what numbers have room for is there none.
+ * The house pays the gift even if that takes it below zero; it then opens no games. The gift stops only at
+ * `WELCOME_DEBT_MAX`, which keeps sums exact.
  */
 function welcomeNow({ counters }: BookState): number {
   const { house, welcomeBalance } = counters;
   return house - welcomeBalance < -WELCOME_DEBT_MAX ? 0 : welcomeBalance;
 }
 
-/**
- * @returns the account's row; its events are the caller's, who may change it further
- */
+/** The caller emits the events. @returns the account's row */
 export function openAccountFor(state: BookState, user: UserId): number {
   const welcome = welcomeNow(state);
   const account = state.accounts.open(user);
@@ -61,7 +59,7 @@ export function openAccountFor(state: BookState, user: UserId): number {
   return account;
 }
 
-/** The user's account, opened now where there is none. */
+/** The user's account. Opens it if needed. */
 export function accountOf(state: BookState, user: UserId): number {
   const account = state.accounts.find(user);
   return account === 0 ? openAccountFor(state, user) : account;

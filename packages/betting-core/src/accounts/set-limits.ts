@@ -1,5 +1,5 @@
-// Replaces a user's limits: what is tighter holds at once, what is looser after a day's cooling-off. Self-exclusion
-// is never shortened. What changes nothing leaves nothing behind, however often it is asked for.
+// Replaces a user's limits. Tighter limits hold at once, looser ones after 24 hours. Self-exclusion is never shortened.
+// A request that changes nothing stores nothing.
 
 import type { Limits, LimitWindows, SetLimits } from "../commands.ts";
 import type { AcceptedOutcome } from "../outcomes.ts";
@@ -12,7 +12,7 @@ import { DAY_MS, LIMIT_WINDOWS } from "./limit-windows.ts";
 import { laterOf, limitsAt } from "./limits.ts";
 import { accountOf } from "./open-account.ts";
 
-/** What the request's record refers to where nothing was changed. */
+/** The reference of a request that changed nothing. */
 export const UNCHANGED = 1;
 const LIMIT_KINDS: readonly LimitKind[] = ["deposit", "stake", "loss"];
 
@@ -20,8 +20,8 @@ export function setLimits(state: BookState, command: SetLimits): AcceptedOutcome
   const existing = state.accounts.find(command.actor);
   const account = accountOf(state, command.actor);
   if (existing === 0) {
-    state.tellBalance(account, "welcome");
-    state.tellBook();
+    state.emitBalance(account, "welcome");
+    state.emitBook();
   }
   const before = limitsAt(state.accounts.limits.get(account), state.at);
   const after = replaced(before, canonical(command.limits), state.at);
@@ -53,7 +53,7 @@ function replaced(before: LimitsRecord, asked: Limits, at: number): LimitsRecord
   };
   if (LIMIT_KINDS.every((kind) => sameWindows(current[kind], asked[kind]))) return { current };
   const limits: Limits = { deposit: asked.deposit, stake: asked.stake, loss: asked.loss, ...exclusion };
-  // Asking again for what is pending already does not begin the day anew.
+  // Repeating a pending request does not restart the 24 hours.
   const pending = before.pending;
   const again =
     pending !== undefined && LIMIT_KINDS.every((kind) => sameWindows(pending.limits[kind], limits[kind]));

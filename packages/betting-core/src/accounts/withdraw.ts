@@ -1,4 +1,4 @@
-// Pays money out of an account. Exclusion never stops it: what is a user's own stays within reach.
+// Pays money out of an account. Self-exclusion never blocks a withdrawal.
 
 import type { Withdraw } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
@@ -17,8 +17,8 @@ export function withdraw(state: BookState, command: Withdraw): Outcome<"withdraw
   const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
   state.counters.withdrawals += amount;
   state.reference = seq;
-  state.tellBalance(account, "withdrawal");
-  if (existing === 0) state.tellBook();
+  state.emitBalance(account, "withdrawal");
+  if (existing === 0) state.emitBook();
   return {
     status: "accepted",
     type: "withdraw",
@@ -27,7 +27,7 @@ export function withdraw(state: BookState, command: Withdraw): Outcome<"withdraw
   };
 }
 
-/** @param account 0 for the one that the command in hand would open */
+/** @param account 0 for the one that the current command would open */
 export function withdrawableOf(state: BookState, account: number): MinorUnits {
   if (account === 0 && state.rules?.welcome.stakeFirst === true) return trusted(0);
   const locked = account === 0 ? 0 : state.gifts.lockedOf(state, account);

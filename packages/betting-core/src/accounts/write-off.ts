@@ -25,8 +25,8 @@ export function writeOff(state: BookState, { actor, userId, reason }: WriteOff):
       before: { balance, house },
       after: { balance: 0, house: counters.house },
     });
-    state.tellBalance(account, "adjustment");
-    state.tellBook();
+    state.emitBalance(account, "adjustment");
+    state.emitBook();
   }
   state.reference = accounts.lastPosting.get(account);
   return writtenOff(state, state.reference, state.index);

@@ -1,5 +1,5 @@
-// Sells a bet back to the house. The bet and those that its price stands for stay in the game's sums: odds, caps and
-// exposure are as if its owner had made them. O(outcomes²).
+// Sells a bet back to the house. The bet and its hedge stay in the game's sums, as if its owner had placed the hedge.
+// O(outcomes²).
 
 import type { CashOut } from "../commands.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
@@ -48,8 +48,8 @@ export function cashOut(state: BookState, command: CashOut): Outcome<"cashOut"> 
     betId,
     bet: betView(state, betId),
   });
-  state.tellBalance(account, "settlement");
-  state.tellBook();
+  state.emitBalance(account, "settlement");
+  state.emitBook();
   return {
     status: "accepted",
     type: "cashOut",
@@ -80,7 +80,7 @@ export function cashOutOffer(state: BookState, bet: number, user: UserId, at: nu
   return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
 }
 
-/** Puts the bets that a price stands for into a game's sums, and notes that all of them are sold. */
+/** Adds a hedge to the game's sums, and marks it and its bet as sold. */
 export function addHedge(state: BookState, game: GameRecord, bet: number, hedge: readonly number[]): void {
   const own = state.bets.outcome.get(bet);
   const stake = state.bets.stake.get(bet);
@@ -89,7 +89,7 @@ export function addHedge(state: BookState, game: GameRecord, bet: number, hedge:
   for (const [position, added] of hedge.entries()) {
     game.staked[position] = (game.staked[position] as number) + added;
     game.totalStaked += added;
-    // The bet's own promise is there already. One that was withdrawn pays nobody, but as much is taken off all.
+    // The bet's own outcome has the payout already. Withdrawn outcomes get it too, because `promised` counts for all.
     if (position !== own) game.liabilities[position] = (game.liabilities[position] as number) + payout;
   }
   game.cashedOut = {

@@ -11,13 +11,13 @@ import { slackOn } from "../risk.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../units.ts";
-import { type NumberedBet, wordsOf } from "./numbered-bet.ts";
+import { type NumberedBet, plainBetOf } from "./numbered-bet.ts";
 
 /** A bet that the book takes. */
 export interface BetTaken {
   readonly game: GameRecord;
   readonly odds: Odds;
-  /** What the house owes if the outcome wins: the payout, or the stake alone where a pool decides on the rest. */
+  /** What the house owes if the outcome wins: the payout, or in a pool the stake. */
   readonly promise: number;
 }
 
@@ -26,7 +26,7 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   const game = state.games.get(gameId);
   if (game === undefined) return { code: "game_not_found", gameId };
   if (position < 0 || position >= game.staked.length) {
-    return { code: "unknown_outcome", outcome: wordsOf(state, bet).outcome };
+    return { code: "unknown_outcome", outcome: plainBetOf(state, bet).outcome };
   }
   const gameStatus = statusAt(game, at);
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
@@ -35,10 +35,10 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
   const strategy = strategyOf(game);
   const { odds: shown, cap: wholeCap } = priceOf(game, strategy, position);
-  if (shown === 0) return { code: "outcome_not_offered", outcome: wordsOf(state, bet).outcome };
+  if (shown === 0) return { code: "outcome_not_offered", outcome: plainBetOf(state, bet).outcome };
   const { tick } = pricing;
   if (bet.odds % tick !== 0 || bet.odds < ODDS_SCALE + tick) return { code: "invalid_odds", tick };
-  // The lock is on what this stake gets, not on what a smaller one would: nobody is filled at odds he did not take.
+  // The odds lock tests the odds of this whole stake, so a bet never gets odds that the bettor did not accept.
   const odds = trusted<Odds>(oddsFor(game, strategy, position, stake, shown));
   if (!takes(bet, odds)) {
     return { code: "odds_changed", currentOdds: odds === 0 ? null : odds, version: game.version };
@@ -50,7 +50,7 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   if (stake > cap) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const promise = strategy.pool ? stake : payout;
   const slack = slackOn(game, position, pricing.margin);
-  // The cap is this very test, solved for the stake by the strategy; that one errs must not cost the house a unit.
+  // The cap already implies this test. It is repeated so that a bug in a strategy cannot break the margin.
   if (promise - stake > slack) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const reached = betLimitReached(state, account, stake, at);
   if (reached !== undefined) return reached;

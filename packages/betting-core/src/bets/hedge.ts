@@ -1,10 +1,8 @@
-// What the book pays for a bet before its game is decided: its payout, less the stakes of bets on all other outcomes that
-// would pay as much. With these the bettor gets the payout whatever happens, so that it can be paid at once, and the
-// stakes be taken off.
+// The price of a cash-out is the bet's payout less the cost of its hedge. The hedge is a bet on each other outcome that
+// pays the same amount, so the payout is certain and can be paid now.
 //
-// Because a price is nothing but bets at the odds of the moment, each of which the book would take, no strategy gives
-// away more by cash-outs than by bets: whatever somebody wins by bets and cash-outs he wins by bets alone. A price by the
-// bet's own odds would be another matter: the bet has made them shorter itself, and so would be sold with a profit.
+// The book would accept each hedge bet at the current odds. So a cash-out wins nothing that plain bets could not win.
+// Pricing by the bet's own odds would be unsafe: the bet shortens them, and could be sold at a profit at once.
 
 import { oddsFor, positionsLeft, priceOf, strategyOf } from "../games/market-prices.ts";
 import { liabilityOf } from "../games/payout-rule.ts";
@@ -24,7 +22,7 @@ export interface Hedge {
   readonly stakes: readonly number[];
 }
 
-/** Undefined where there is no price: in a pool, with several places, where an outcome does not take its bet, or where nothing would be left. */
+/** Undefined in a pool, with several places, if a hedge bet would be refused, or if the price would be 0. */
 export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge | undefined {
   const { bets } = state;
   const strategy = strategyOf(game);
@@ -51,12 +49,11 @@ export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge 
   const last = stakes.findLastIndex((needed) => needed > 0);
   stakes[last] = (stakes[last] as number) + cut;
   price -= cut;
-  // The risk test knows results only. That stakes go back is none of them: cash-outs that gained more than the margin in
-  // all could then not be paid for.
+  // The risk test does not cover refunds. If all stakes go back, the margin must cover the gains of all cash-outs.
   return margin + keptOf(game) + stake - price < 0 ? undefined : { price, stakes };
 }
 
-/** The smallest stake that pays so much, as far as payouts rise with stakes; undefined where the cap pays less. */
+/** The smallest stake that gives this payout; undefined if the cap pays less. */
 function stakeFor(
   market: GameRecord,
   strategy: PricingStrategy,

@@ -1,4 +1,4 @@
-// A bet in numbers: whoever submits it has looked up the account and hashed the key, once for all replicas.
+// A numbered bet: the submitting node has looked up the account and hashed the key, once for all replicas.
 
 import { ByteReader } from "../codec/byte-reader.ts";
 import { KEY_MAX, POLICIES } from "../codec/command-body.ts";
@@ -10,13 +10,13 @@ import { type GameId, type MinorUnits, type Odds, outcomeKey, outcomePosition, t
 /** Where the key begins in the bytes of a bet; see codec/bet-codec.ts. */
 export const KEY_AT = 37;
 
-/** Good for every replica of the book that made it, at any later entry. */
+/** Valid on every replica of the book that made it, at any later entry. */
 export class NumberedBet {
   readonly type = "placeBet";
-  /** Row of the account; 0 where the bet is to open it. */
+  /** Row of the account; 0 if the user has none yet. */
   readonly account: number;
   readonly gameId: GameId;
-  /** Of the outcome; -1 where the command names none. */
+  /** Position of the outcome; -1 for an invalid key. */
   readonly position: number;
   readonly stake: MinorUnits;
   readonly odds: Odds;
@@ -25,11 +25,11 @@ export class NumberedBet {
   /** 0 for none. */
   readonly minOdds: number;
   readonly hasKey: boolean;
-  /** See `hashRequest`; all 0 where there is no key. */
+  /** See `hashRequest`; all 0 if there is no key. */
   readonly low: number;
   readonly high: number;
   readonly fingerprint: number;
-  /** What it was made of. */
+  /** The command or the bytes that it came from. */
   readonly source: PlaceBet | Uint8Array;
 
   constructor(
@@ -60,7 +60,7 @@ export class NumberedBet {
     this.source = source;
   }
 
-  /** The key as it was given, for those who tell the bettor. */
+  /** The idempotency key, decoded on demand. */
   get key(): string | undefined {
     if ("type" in this.source) return this.source.key;
     return this.hasKey ? new ByteReader(this.source.subarray(KEY_AT)).text(KEY_MAX) : undefined;
@@ -92,8 +92,8 @@ export function numberedOf({ accounts, hasher }: BookState, command: PlaceBet): 
   );
 }
 
-/** The bet in words again. */
-export function wordsOf(state: BookState, bet: PlaceBet | NumberedBet): PlaceBet {
+/** The bet as a plain command. */
+export function plainBetOf(state: BookState, bet: PlaceBet | NumberedBet): PlaceBet {
   if (!(bet instanceof NumberedBet)) return bet;
   return "type" in bet.source ? bet.source : commandOf(state, bet);
 }

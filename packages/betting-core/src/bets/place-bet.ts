@@ -27,7 +27,7 @@ export function placeBet(
   return id;
 }
 
-/** What came of a bet that was accepted, and its outcome: made of its row, for whoever asks. */
+/** The result of an accepted bet. Its fields are read from the bet's row on demand. */
 export class AcceptedBet implements Applied<"placeBet">, AcceptedOutcome<"placeBet"> {
   readonly #state: BookState;
   readonly #bet: number;
@@ -69,7 +69,7 @@ export class AcceptedBet implements Applied<"placeBet">, AcceptedOutcome<"placeB
     return trusted<Sequence>(this.#state.bets.posting.get(this.#bet));
   }
 
-  /** Those of odds and of the house are as of now: to be read before the next command. */
+  /** Read them before the next command: odds and balances are the current ones. */
   get events(): readonly BookEvent[] {
     const state = this.#state;
     const { bet, balance, seq } = this;
@@ -81,7 +81,7 @@ export class AcceptedBet implements Applied<"placeBet">, AcceptedOutcome<"placeB
     ];
   }
 
-  /** Plain data, good at any time. */
+  /** A copy as plain data, which stays valid. */
   whole(): Applied<"placeBet"> {
     const { status, type, bet, balance, seq, replayed, commandIndex, events } = this;
     return { outcome: { status, type, bet, balance, seq }, replayed, commandIndex, events };

@@ -109,13 +109,13 @@ export function voidAll(
     refund(state, changed, account, bet);
     state.unindexBet(changed, bet);
     departures.append({ bet, game: id, index, at, forced: beyondMargin > 0, ...rare });
-    tellSettled(state, bet);
+    emitSettled(state, bet);
     if (odds !== undefined) takeAgain(state, changed, bet, odds);
-    state.tellBalance(account, late === true ? "adjustment" : "refund");
+    state.emitBalance(account, late === true ? "adjustment" : "refund");
   }
   state.exposeGame(changed);
   state.events.push(oddsChanged(changed));
-  state.tellBook();
+  state.emitBook();
   state.reference = 1;
   const after = { refunded: stakesOf(state, bets), ...overridden(excess, beyondMargin) };
   return late === true
@@ -155,10 +155,10 @@ function takeAgain(state: BookState, game: GameRecord, voided: number, odds: Odd
   state.post(account, closingCause(terms), id, paid, 0 - stake);
   state.counters.escrow -= stake;
   state.counters.house += stake - paid;
-  tellSettled(state, id);
+  emitSettled(state, id);
 }
 
-function tellSettled(state: BookState, id: number): void {
+function emitSettled(state: BookState, id: number): void {
   const bet = betView(state, id);
   state.events.push({ type: "betSettled", userId: bet.userId, betId: bet.id, bet });
 }

@@ -1,4 +1,4 @@
-// A bet in numbers as bytes: all of one length, but for the key at the end, which only those who tell the bettor read.
+// The bytes of a numbered bet. All fields have a fixed length, except the key at the end.
 //
 //   0 version 2   1 type of `placeBet`   2 policy, and 4 where there is a key   3 position of the outcome   4 account
 //   8 game   12 stake, 5 bytes   17 odds   21 least odds   25 hash of the request, 12 bytes   37 key, as in other commands
@@ -20,7 +20,7 @@ const POOL_BYTES = 16_384;
 let pool = new ArrayBuffer(POOL_BYTES);
 let poolUsed = 0;
 
-/** Whether the bytes can carry this bet. A bet that no game takes may be outside of them: it goes into the log in words. */
+/** Whether this layout can carry the bet. If not, the bet goes into the log as a plain command. */
 export function fitsInNumbers(bet: Omit<NumberedBet, "type" | "source" | "key">): boolean {
   const { accept, position, account, gameId, stake, odds, minOdds } = bet;
   return (
@@ -108,14 +108,14 @@ export function decodeBet(bytes: Uint8Array): NumberedBet {
     bytes,
   );
   if (bytes[1] !== COMMAND.placeBet || !fitsInNumbers(bet)) {
-    throw new CodecError("CODEC_MALFORMED", "not a bet in numbers");
+    throw new CodecError("CODEC_MALFORMED", "a numbered bet has a field out of range");
   }
   if (hasKey) checkKey(bytes);
   else if (bytes.length > KEY_AT) throw new CodecError("CODEC_MALFORMED", "bytes are left over");
   return bet;
 }
 
-/** Nearly all keys are of a byte a letter: those are not read until somebody asks. */
+/** Validates the key. ASCII keys, the usual case, are not decoded for that. */
 function checkKey(bytes: Uint8Array): void {
   let isShort = bytes[KEY_AT] === bytes.length - KEY_AT - 1 && bytes.length <= KEY_AT + 1 + KEY_MAX;
   for (let at = KEY_AT; isShort && at < bytes.length; at++) isShort = (bytes[at] as number) < 0x80;

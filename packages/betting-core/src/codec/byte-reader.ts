@@ -2,15 +2,12 @@
 
 import { CodecError } from "../errors.ts";
 
-/** Text is made in runs of so many units: one by one would make a rope of strings, all at once overflow the stack. */
+/** Text is built in runs: single units would make a string rope, and all at once would overflow the stack. */
 const RUN_UNITS = 1_024;
 
-/** Names and keys are no longer. */
+/** The longest name or key. */
 const SHORT_UNITS = 128;
-/**
- * For each length a list that is used again and again: a bet has three short texts, and a new list for each was two
- * thirds of the memory that reading it took.
- */
+/** One reusable list for each length. New lists would be two thirds of the allocations for reading a bet. */
 const shortLists: readonly number[][] = Array.from({ length: SHORT_UNITS + 1 }, (_, length) =>
   Array.from({ length }, () => 0),
 );
@@ -85,7 +82,7 @@ export class ByteReader {
   /** @returns a byte from 0 to count − 1 */
   choice(count: number): number {
     const value = this.byte();
-    if (value >= count) this.#malformed(`${value} is none of ${count} choices`);
+    if (value >= count) this.#malformed(`choice ${value} must be below ${count}`);
     return value;
   }
 
@@ -101,7 +98,7 @@ export class ByteReader {
       this.#malformed(`${this.#bytes.length - this.#at} bytes are left over`);
   }
 
-  /** The usual case at once: so many units of a byte each. Moves on only where it is one. */
+  /** The fast path for short ASCII text. For other text it returns undefined and does not advance. */
   #ascii(length: number): string | undefined {
     const units = shortLists[length];
     if (units === undefined || this.#at + length > this.#bytes.length) return undefined;

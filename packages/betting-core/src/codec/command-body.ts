@@ -38,7 +38,7 @@ import { LABEL_MAX, REASON_MAX, WORD_MAX } from "./layout.ts";
 import { NEW_BODIES, NEW_FIELDS, NEW_FIELDS_MARK, type NewType, STRATEGIES } from "./version-2-layouts.ts";
 
 export const KEY_MAX = 64;
-/** More than a draw may have: what is too many is for the book to say. */
+/** More than a draw allows, so that the book can give the refusal. */
 const PARTIES_MAX = 32;
 
 const CATEGORIES: readonly Category[] = ["real", "virtual"];
@@ -181,7 +181,7 @@ function readOldBody(from: ByteReader, type: OldType, envelope: Envelope): Comma
         ...present("startsAt", time(from.optional())),
         ...present("closesAt", time(from.optional())),
         pricing: readPricing(from),
-        // Came later: commands without a draw end here, as they always did.
+        // A command without a draw ends here.
         ...(endsOldBody(from) ? {} : { draw: readDraw(from) }),
       };
     case "voidBet":
@@ -276,10 +276,10 @@ function readPricing(from: ByteReader): Pricing {
   return prior.length === 0 ? pricing : { ...pricing, prior };
 }
 
-/** What is not one winner came later, and stands at the end: how many have won, 0 for a push, and which. */
+/** A dead heat or a push is appended: the number of winners (0 for a push), then their keys. */
 function writeVerdict(to: ByteWriter, { winner, winners = [], push, grades }: Verdict): void {
   if (winner !== undefined || grades !== undefined) return;
-  if (push !== true && winners.length === 0) throw new RangeError("a dead heat has winners");
+  if (push !== true && winners.length === 0) throw new RangeError("winners must not be empty");
   to.byte(push === true ? 0 : winners.length);
   for (const key of winners) to.text(key);
 }
@@ -287,7 +287,7 @@ function writeVerdict(to: ByteWriter, { winner, winners = [], push, grades }: Ve
 function readVerdict(from: ByteReader, winner: string): Verdict {
   if (endsOldBody(from)) return { winner };
   const winners = readList(from, () => from.text(WORD_MAX));
-  if (winner !== "") throw new CodecError("CODEC_MALFORMED", "one winner, and others");
+  if (winner !== "") throw new CodecError("CODEC_MALFORMED", "a verdict has both winner and winners");
   return winners.length === 0 ? { push: true } : { winners };
 }
 

@@ -61,7 +61,7 @@ export function decodeCommand(bytes: Uint8Array): Command {
   return command;
 }
 
-/** The same for all that a log may hold: also a bet in numbers. */
+/** Like {@link decodeCommand}, but also reads numbered bets. */
 export function decodeLogged(bytes: Uint8Array): Command | NumberedBet {
   return bytes[0] === NUMBERED_VERSION ? decodeBet(bytes) : decodeCommand(bytes);
 }

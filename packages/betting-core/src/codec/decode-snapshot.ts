@@ -1,4 +1,4 @@
-// Chunks of a snapshot back into a book's state.
+// Restores a book's state from the chunks of a snapshot.
 
 import type { DigestParts } from "../book.ts";
 import type { CustomerTerms } from "../commands.ts";
@@ -35,7 +35,7 @@ export async function readSnapshot(
   for await (const { version, section, payload } of decodeChunks(source)) {
     if (parts !== undefined) throw new CodecError("CODEC_MALFORMED", "chunks follow the end of the snapshot");
     if ((header === undefined) !== (section === SECTION.header)) {
-      throw new CodecError("CODEC_MALFORMED", "a snapshot begins with its one header");
+      throw new CodecError("CODEC_MALFORMED", "a snapshot must have exactly one header, at its start");
     }
     switch (section) {
       case SECTION.header:
@@ -47,7 +47,8 @@ export async function readSnapshot(
       case SECTION.page: {
         const from = new ByteReader(payload);
         const column = tables[from.byte()]?.columns[from.byte()];
-        if (column === undefined) throw new CodecError("CODEC_MALFORMED", "a page of no known column");
+        if (column === undefined)
+          throw new CodecError("CODEC_MALFORMED", "a page belongs to an unknown column");
         const page = from.byte() + from.byte() * 0x100 + from.byte() * 0x1_0000 + from.byte() * 0x100_0000;
         column.restorePage(page, from.rest());
         break;
@@ -64,7 +65,7 @@ export async function readSnapshot(
     }
   }
   if (header === undefined || parts === undefined || batch.length > 0) {
-    throw new CodecError("CODEC_TRUNCATED", "the snapshot is not whole");
+    throw new CodecError("CODEC_TRUNCATED", "the snapshot is incomplete");
   }
   finishTables();
   finish(state, header);
@@ -109,11 +110,11 @@ function restoreRow(state: BookState, section: number, text: string, accounts: n
       state.audit.restore(JSON.parse(text) as AuditView);
       return accounts;
     default:
-      throw new CodecError("CODEC_MALFORMED", `a chunk of section ${section}`);
+      throw new CodecError("CODEC_MALFORMED", `a chunk has the unknown section ${section}`);
   }
 }
 
-/** What the tables must know before their pages come. */
+/** Sets the counters that the tables need before their pages are read. */
 function begin(state: BookState, header: SnapshotHeader, version: number): void {
   if (version > SNAPSHOT_VERSION_FIRST) state.raise(2);
   state.index = trusted<LogIndex>(header.index);
@@ -137,7 +138,7 @@ function finish(state: BookState, header: SnapshotHeader): void {
   state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
   for (let bet = 1; bet <= bets.count; bet++) {
     const game = state.games.get(bets.game.get(bet));
-    if (game === undefined) throw new CodecError("CODEC_MALFORMED", `bet ${bet} is on no game`);
+    if (game === undefined) throw new CodecError("CODEC_MALFORMED", `bet ${bet} belongs to an unknown game`);
     const stake = bets.stake.get(bet);
     state.indexBet(game, bet, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)));
   }
@@ -151,7 +152,7 @@ function check(state: BookState, header: SnapshotHeader, claimed: DigestParts, a
   const whole =
     state.games.count === games && state.audit.count === audit && state.departures.count === voids;
   if (accounts !== header.rows.accounts || !whole) {
-    throw new CodecError("CODEC_MALFORMED", "the snapshot has other rows than its header says");
+    throw new CodecError("CODEC_MALFORMED", "the row counts of the snapshot differ from its header");
   }
   rehash(state);
   const found = partsHex(state);

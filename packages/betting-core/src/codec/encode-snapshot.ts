@@ -109,7 +109,7 @@ async function* encode(
   yield encodeChunk(version, number++, SECTION.end, writer.text(JSON.stringify(parts)).take());
 }
 
-/** A run of texts, each with a byte that says whether its chunk ends here or the text goes on in the next one. */
+/** Encodes the rows of a list in batches, and cuts those into payloads. */
 function* payloadsOf({ count, row }: FrozenList, writer: ByteWriter): Generator<Uint8Array> {
   for (let at = 1; at <= count; at++) {
     const text = row(at);

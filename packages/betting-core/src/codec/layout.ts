@@ -12,7 +12,7 @@ export interface Layout<Value> {
 export const LABEL_MAX = 400;
 export const REASON_MAX = 2000;
 export const WORD_MAX = 200;
-/** Longer than any list that the book takes: what is too long is for the book to say. */
+/** Longer than any list that the book takes: the book gives the refusal. */
 const LIST_MAX = 0xffff;
 
 /** 0 … 2^53 − 1. */

@@ -9,7 +9,7 @@ import { Hasher } from "../digest/hasher.ts";
 import { CodecError } from "../errors.ts";
 import { TAG } from "../state/tags.ts";
 
-/** Of a book at version 2, and of one at version 1. Versions 7 and 8 are 9 without what came since, and read as that. */
+/** A book at version 2 writes format 10, one at version 1 format 9. Formats 7 and 8 are subsets of 9. */
 export const SNAPSHOT_VERSION = 10;
 export const SNAPSHOT_VERSION_FIRST = 9;
 const SNAPSHOT_VERSION_OLDEST = 7;
@@ -55,10 +55,7 @@ export function encodeChunk(
   return bytes;
 }
 
-/**
- * Finds the chunks in a stream of bytes, however it was cut on its way. Their payloads are views of it, good until the next
- * is asked for.
- */
+/** Finds the chunks in a stream of bytes, however it is split. A payload is valid until the next one is read. */
 export async function* decodeChunks(
   source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<Chunk> {
@@ -72,13 +69,13 @@ export async function* decodeChunks(
       yield decodeChunk(pending.subarray(0, end), number++);
       pending = pending.subarray(end);
     }
-    // The source may fill its buffer anew. (The slice of a Buffer would be another view of it.)
+    // The source may reuse its buffer, so copy the rest. `Buffer.slice` would not copy.
     if (pending.length > 0) pending = new Uint8Array(pending);
   }
   if (pending.length > 0) throw new CodecError("CODEC_TRUNCATED", `the snapshot ends inside chunk ${number}`);
 }
 
-/** Length of the payload that the pending bytes begin with; undefined where the header is not yet whole. */
+/** Length of the payload that the pending bytes begin with; undefined if the header is not yet whole. */
 function lengthOf(pending: Uint8Array): number | undefined {
   if (pending.length < HEADER_BYTES) return undefined;
   const view = new DataView(pending.buffer, pending.byteOffset, pending.byteLength);
@@ -110,7 +107,7 @@ function decodeChunk(bytes: Uint8Array, expected: number): Chunk {
 
 const hasher = new Hasher();
 
-/** To be read before the next is asked for. */
+/** The result is valid until the next call. */
 function checksumOf(bytes: Uint8Array): Pick<Hasher, "low" | "high"> {
   return hasher.start(TAG.chunk).bytes(bytes).finish();
 }

@@ -22,7 +22,7 @@ export interface SnapshotHeader {
     readonly voids: number;
   };
   readonly settlements: readonly StoredSettlement[];
-  /** Log time up to which they were given their turns; not there where nothing is pending, or before version 9. */
+  /** Log time of the last write of settlement rows. Absent if none are pending, and before format 9. */
   readonly settledUpTo?: number;
   /** First row and the one after the last: kept, a day, an hour. */
   readonly requests: readonly (readonly [number, number])[];
@@ -49,7 +49,7 @@ export function headerOf(state: BookState): SnapshotHeader {
     settlements: settlements.stored(),
     ...(settlements.isEmpty ? {} : { settledUpTo: settlements.since }),
     requests: [
-      // Up to version 9 those of bets are rows like others.
+      // Up to format 9, the requests of bets are rows of this table too.
       [0, state.version === 1 ? requests.keptCount : requests.kept.next],
       [requests.day.first, requests.day.next],
       [requests.hour.first, requests.hour.next],

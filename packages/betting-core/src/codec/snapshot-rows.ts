@@ -5,7 +5,7 @@ import { type DrawRecord, drawText } from "../state/draws-table.ts";
 import { emptyGame, type GameRecord } from "../state/game-record.ts";
 
 type Derived = "generation" | "prices" | "worstCase" | "unhashed";
-/** What most games do not have is left out; so are fields that versions before did not know. */
+/** These fields are left out when empty, as older formats lack them. */
 type Rare = "reason" | "cashedOut" | "withdrawn" | "desk" | "quotes";
 type StoredGame = Omit<GameRecord, Derived | Rare> & Partial<Pick<GameRecord, Rare>>;
 

@@ -1,5 +1,5 @@
-// The tables as snapshots up to version 9 have them: a bet is a row in three, with a column for each field. A book at
-// version 1 writes them, so that programs which know no other can read them; every book reads them.
+// The tables of snapshot formats 7 to 9, which spread a bet over three tables. A book at version 1 writes them so that
+// older programs can read its snapshots. Every book reads them.
 
 import { FixedColumn } from "../columns/fixed-column.ts";
 import { IntegerColumn, type PackedPage } from "../columns/integer-column.ts";
@@ -14,7 +14,7 @@ import { pagesUpTo, type StoredColumn, type Table, tablesOf } from "../state/tab
 
 type OldColumn = FixedColumn | IntegerColumn;
 type Make = () => OldColumn;
-/** The value of a row, or undefined where it was never written; rows are asked for in ascending order. */
+/** The value of a row, or undefined if it was never written; rows are asked for in ascending order. */
 type Read = (row: number) => number | undefined;
 
 const integer: Make = () => new IntegerColumn();
@@ -23,11 +23,11 @@ const hash: Make = () => new FixedColumn(Int32Array);
 
 export interface Version9Tables {
   readonly tables: readonly Table[];
-  /** Once all pages are restored. */
+  /** Call it after all pages are restored. */
   readonly finish: () => void;
 }
 
-/** @param state whose counts of rows are known already where it is restored */
+/** @param state for a restore, its row counts must be set already */
 export function version9Tables(state: BookState): Version9Tables {
   const [accounts, , , , ...others] = tablesOf(state) as [Table, ...Table[]];
   const old = new RequestRows(state.hasher, false);
@@ -117,7 +117,7 @@ function keptTable({ bets, requests }: BookState, old: RequestRows): Table {
       const { next } = kept;
       let bet = 0;
       let other = 0;
-      // Each has made a ledger row, and they are in the order of these.
+      // Merges both kinds of requests in the order of their ledger rows.
       return () => {
         do bet++;
         while (bet <= bets.count && !bets.isKeyed(bet));
@@ -142,7 +142,7 @@ function keptTable({ bets, requests }: BookState, old: RequestRows): Table {
   };
 }
 
-/** Gives restored records to their bets, and to the table of the others. */
+/** Moves restored request records into the rows of their bets, or into the table of kept requests. */
 function spread({ bets, requests: { kept } }: BookState, old: RequestRows): void {
   const count = kept.next;
   kept.next = 0;
@@ -155,9 +155,9 @@ function spread({ bets, requests: { kept } }: BookState, old: RequestRows): void
 }
 
 /**
- * A column that is none any more: packed from where its values are now, and given back to there.
+ * A column that exists only in snapshots. It is packed from the current tables, and restored into them.
  *
- * @param end the row behind the last
+ * @param end the row after the last
  */
 function split(
   make: Make,

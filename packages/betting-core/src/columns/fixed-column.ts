@@ -1,5 +1,5 @@
-// Values of one width in copy-on-write pages. A table whose rows are met in no order keeps all fields of a row side by
-// side in one column: each in a column of its own would be a wait for memory of its own.
+// Fixed-width values in copy-on-write pages. A table with random access keeps the fields of a row side by side in one
+// column, so that a row costs one cache miss.
 
 import { type Column, PAGE_MASK, PAGE_ROWS, pageOf } from "./page.ts";
 
@@ -17,7 +17,7 @@ export class FixedColumn<Page extends Values = Values> implements Column {
     this.#make = make;
   }
 
-  /** 0 where it was never set. */
+  /** 0 if it was never set. */
   get(row: number): number {
     const page = this.#pages[pageOf(row)];
     return page === undefined ? 0 : (page[row & PAGE_MASK] as number);
@@ -27,7 +27,7 @@ export class FixedColumn<Page extends Values = Values> implements Column {
     this.writable(row)[row & PAGE_MASK] = value;
   }
 
-  /** One of so many fields that each row has side by side, as a column of its own. */
+  /** A view of one field, for rows of `fields` values each. */
   field(fields: number, place: number): Pick<FixedColumn, "get" | "set"> {
     return {
       get: (row) => this.get(row * fields + place),

@@ -1,23 +1,23 @@
-// Finds rows by a hash of 32 bits: open addressing in shards, derived from the rows and never stored. The hashes must be
-// ones that nobody can choose: see scatter.ts.
+// Finds rows by a 32-bit hash, with open addressing in shards. Derived from the rows and never stored. Users must not
+// be able to choose the hashes: see scatter.ts.
 
 /** Many small tables: each grows by itself, so that no insertion stops the book for more than some microseconds. */
 const SHARD_BITS = 10;
 const SHARDS = 1 << SHARD_BITS;
 const SHARD_HOMES_MIN = 8;
-/** Places behind the last home, at most: a run that would need more of them makes its shard grow. */
+/** Spare places after the last home. A run that fills them makes the shard grow. */
 const SPILL_MAX = 64;
 
-/** A shard grows by a fifth when nine tenths are used. It is moved in one go from beginning to end, so that costs little. */
+/** A shard grows by a fifth when it is 90 % full. Growing is one sequential copy. */
 const GROWTH = 6 / 5;
 const USED_MAX = 9 / 10;
-/** A shard that is made to measure has this much room for more. */
+/** Headroom of a shard that is built in bulk. */
 const SHARD_ROOM = 1.1;
 
 /**
- * A place is two words: 32 bits of the value, and a tag. That is what the shard does not say of the hash, then ten more
- * bits of the value. Places are in the order of their hashes, so that a search ends at the first greater one, and nearly
- * all that are not sought are passed over without a look at their rows, each of which lies in memory that no cache holds.
+ * A place is two words: the lower 32 bits of the value, and a tag. The tag holds the lower 22 bits of the hash and the
+ * upper 10 bits of the value. Places are sorted by hash, so a search stops at the first greater one and seldom reads a
+ * row.
  */
 const WORDS = 2;
 const LINE_WORDS = 16;
@@ -25,7 +25,7 @@ const UPPER_VALUE: number = SHARDS - 1;
 const UPPER_SCALE = 0x1_0000_0000;
 const TAG_SHARE = SHARDS / UPPER_SCALE;
 
-/** Tells whether a value with the sought hash is the one that is sought. */
+/** Checks a value whose hash matches. */
 export interface Match {
   matches(value: number): boolean;
 }
@@ -37,10 +37,7 @@ export class HashIndex {
   readonly #shards: (Uint32Array | undefined)[] = Array.from({ length: SHARDS });
   readonly #used = new Uint32Array(SHARDS);
 
-  /**
-   * The index of many values at once, shard by shard: each is made to measure and filled while it is in the cache.
-   * Inserting ten million one by one would wait for memory at every one of them.
-   */
+  /** Builds the index shard by shard, so that each is filled while it is in the cache. */
   static of(list: Listing): HashIndex {
     const index = new HashIndex();
     const ends = new Uint32Array(SHARDS + 1);
@@ -84,7 +81,7 @@ export class HashIndex {
     }
   }
 
-  /** Reads where the hash would be, so that it is near when it is sought. */
+  /** Prefetches the places of a hash. */
   touch(hash: number): number {
     const places = this.#shards[shardOf(hash)];
     if (places === undefined) return 0;
@@ -138,7 +135,7 @@ function homesOf(places: Uint32Array): number {
   return Math.max(count - SPILL_MAX, count >>> 1);
 }
 
-/** The same in a larger shard, of which no run comes to the end. */
+/** Copies the entries into a larger shard whose last place stays empty. */
 function grown(places: Uint32Array): Uint32Array {
   for (let homes = homesOf(places); ; ) {
     homes = Math.ceil(homes * GROWTH);
@@ -184,7 +181,7 @@ function tagOf(hash: number, value: number): number {
   return ((hash << SHARD_BITS) | (value / UPPER_SCALE)) >>> 0;
 }
 
-/** The part of the shard that the rest of the hash is of all that it can be, so that a shard may have any length. */
+/** Scales the hash to the number of homes, so that a shard can have any length. */
 function homeOf(tag: number, homes: number): number {
   return (((tag >>> SHARD_BITS) * (homes * TAG_SHARE)) | 0) * WORDS;
 }

@@ -5,14 +5,14 @@ import { type Column, type FrozenPage, PAGE_MASK, PAGE_ROWS, pageOf } from "./pa
 
 type Values = Uint16Array<ArrayBuffer> | Uint32Array<ArrayBuffer> | Float64Array<ArrayBuffer>;
 
-/** Values are kept as what they are above `base`. Base and width also lie in front of them, for a snapshot. */
+/** Values are stored as offsets from `base`. The buffer starts with base and width, for snapshots. */
 export interface PackedPage extends FrozenPage {
   readonly buffer: ArrayBuffer;
   readonly values: Values;
   readonly base: number;
-  /** Most that a value may be above `base`. */
+  /** The largest offset that fits. */
   readonly room: number;
-  /** Snapshots taken when the page was made: with an older one, a snapshot may still read it. */
+  /** The snapshot generation of the page. A snapshot may still read a page of an older one. */
   readonly generation: number;
 }
 
@@ -21,9 +21,8 @@ const ROOM = { 2: 0xffff, 4: 0xffff_ffff, 8: Number.POSITIVE_INFINITY } as const
 type Width = keyof typeof ROOM;
 
 /**
- * For columns of which neighbours are alike, or mostly small: times, log indices, row numbers, money. A page begins
- * with two bytes a row from its first value on, and is packed anew where a value does not fit: at most four times, so
- * that setting is O(1) amortized over the page's rows. Only what is written is defined: a row never set has any value.
+ * For values that are small or close together: times, log indexes, row numbers, money. A page starts with two bytes a
+ * row and is repacked when a value does not fit, at most four times. A row that was never set has an arbitrary value.
  */
 export class IntegerColumn implements Column {
   #pages: (PackedPage | undefined)[] = [];
@@ -66,14 +65,14 @@ export class IntegerColumn implements Column {
       !Number.isSafeInteger(base) ||
       bytes.length > HEADER_BYTES + PAGE_ROWS * width
     ) {
-      throw new CodecError("CODEC_MALFORMED", `a page of width ${width} and ${bytes.length} bytes`);
+      throw new CodecError("CODEC_MALFORMED", `invalid page of width ${width} and ${bytes.length} bytes`);
     }
     const buffer = new ArrayBuffer(HEADER_BYTES + PAGE_ROWS * width);
     new Uint8Array(buffer).set(bytes);
     this.#pages[page] = pageOn(buffer, this.#generation);
   }
 
-  /** A page that no snapshot reads, the first time that a row in it is written. */
+  /** Creates or copies a page before the first write to it. */
   #own(row: number, page: PackedPage | undefined, value: number): PackedPage {
     // Rows may be skipped: a list with a hole of a thousand pages would become a slow dictionary.
     while (this.#pages.length < pageOf(row)) this.#pages.push(undefined);
@@ -85,7 +84,7 @@ export class IntegerColumn implements Column {
     return own;
   }
 
-  /** An empty page. Where the one before was packed anew from 0, this one most likely would be too, and begins so. */
+  /** An empty page. If the page before needed base 0, this one starts with it too. */
   #begin(before: PackedPage | undefined, value: number): PackedPage {
     if (before?.base === 0 && value >= 0 && value <= before.room) {
       if (before.room === ROOM[2]) return emptyPage(2, 0, this.#generation);
@@ -94,7 +93,7 @@ export class IntegerColumn implements Column {
     return emptyPage(value < 0 ? 8 : 2, Math.max(0, value), this.#generation);
   }
 
-  /** Makes the value fit: from a base of 0 where that does, else in the next width that does. */
+  /** Makes the value fit: with base 0 if that is enough, else with a wider page. */
   #repack(row: number, page: PackedPage, value: number): PackedPage {
     let min = value;
     let max = value;

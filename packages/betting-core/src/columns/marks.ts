@@ -1,6 +1,6 @@
-// Which of the numbers 1, 2, 3 … are marked, and how many are up to each: a fifth of a byte a number. Only ever grows.
+// An append-only bit set that counts the marks up to any number. It takes a fifth of a byte a number.
 
-/** Numbers in a page: what is counted within it fits 16 bits. */
+/** A page is small enough that its counts fit 16 bits. */
 const PAGE_BITS = 15;
 const PAGE_MASK = (1 << PAGE_BITS) - 1;
 const PAGE_WORDS = 1 << (PAGE_BITS - 5);
@@ -17,7 +17,7 @@ export class Marks {
   /** How many are marked. */
   count = 0;
   readonly #pages: Page[] = [];
-  /** Words that are there: what lies behind them is not marked. */
+  /** Words in use. Numbers beyond them are not marked. */
   #words = 0;
 
   /** @param number greater than all that are marked */
@@ -35,7 +35,7 @@ export class Marks {
     return (((bits[(number & PAGE_MASK) >>> 5] as number) >>> (number & 31)) & 1) === 1;
   }
 
-  /** How many are marked up to this one, itself included: its place among them, where it is marked. */
+  /** The number of marks up to and including this number. */
   upTo(number: number): number {
     if (number >= this.#words * 32) return this.count;
     const { before, bits, counts } = this.#pageOf(number);

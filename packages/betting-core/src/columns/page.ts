@@ -5,19 +5,19 @@
 export const PAGE_ROWS = 4096;
 export const PAGE_MASK: number = PAGE_ROWS - 1;
 
-/** Rows have 40 bits, which no shift takes. */
+/** Divides, because row numbers have 40 bits and a shift takes only 32. */
 export function pageOf(row: number): number {
   return (row / PAGE_ROWS) >>> 0;
 }
 
-/** A page as a snapshot keeps it: its buffer, whole, is what is written. */
+/** A page of a snapshot. Its whole buffer is written. */
 export interface FrozenPage {
   readonly buffer: ArrayBufferLike;
 }
 
 /** A column that can be frozen, written out page by page and read back. */
 export interface Column {
-  /** The pages as they are now; later writes copy a page first. Undefined where a page was dropped. */
+  /** The pages as they are now; later writes copy a page first. Undefined if a page was dropped. */
   freeze(): readonly (FrozenPage | undefined)[];
   page(page: number): FrozenPage | undefined;
   /** Puts back the first bytes of a page; the rest is 0. */

@@ -1,22 +1,20 @@
-// Turns the hashes that all replicas share into ones that only this process knows, to look things up by. Bettors choose
-// what is hashed: one who finds a hundred thousand keys whose places in an index lie together makes one long run of
-// them, and every node wait at each further one.
+// Mixes the hashes that all replicas share with a secret of this process. Otherwise a bettor could craft many keys that
+// collide in an index, and slow down every node.
 
-/** For books that no stranger writes to. */
+/** The default, for books with trusted input. */
 const KNOWN = Uint32Array.of(0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344);
 
 export class Scatter {
   readonly #factors: Int32Array;
 
-  /** @param secret four random words. Other replicas have others: nothing that a book says may depend on them */
+  /** @param secret four random words. Each replica has its own, so no outcome may depend on them */
   constructor(secret: Uint32Array = KNOWN) {
     this.#factors = Int32Array.from(secret, (word) => word | 1);
   }
 
   /**
-   * Multiplies by odd numbers that nobody can know (multiply-shift, Dietzfelbinger et al. 1997): whichever hashes
-   * somebody chooses, the upper bits of what comes out agree hardly more often than by chance. The first hash is
-   * multiplied once more, or some of its bits could be cancelled by the second one.
+   * Multiply-shift hashing with secret odd factors (Dietzfelbinger et al. 1997): chosen inputs collide hardly more
+   * often than random ones. The first hash gets an extra round, so that the second cannot cancel its bits.
    *
    * @returns signed, 32 bits
    */

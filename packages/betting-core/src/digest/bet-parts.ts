@@ -1,5 +1,5 @@
-// The digest of version 1 knows a bet as three rows in three tables: the bet, the stake in the ledger, the request. Old and
-// new programs compare it while a cluster is upgraded. It ends when the book is raised to version 2.
+// The digest of version 1 hashes a bet as three rows: bet, stake and request. Old and new programs compare it during an
+// upgrade. A book at version 2 does not keep it.
 
 import type { BetsTable } from "../state/bets-table.ts";
 import { CAUSE, COMMAND } from "../state/codes.ts";

@@ -22,7 +22,7 @@ function partsOf(state: BookState): Readonly<Record<keyof DigestParts, DigestSum
   };
 }
 
-/** Makes all sums anew, from nothing but the rows. O(rows): for restoring and for checks. */
+/** Recomputes all digests from the rows, for restores and checks. O(rows). */
 export function rehash(state: BookState): void {
   state.accounts.rehash();
   state.games.rehash();

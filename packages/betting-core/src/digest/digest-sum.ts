@@ -1,6 +1,5 @@
-// The digest of a table: the sum of its rows' hashes. Adding and taking away a row is O(1) and the order of rows
-// does not matter, so it can be kept up to date with each change, and reading it costs nothing; or, for rows that change with
-// every bet, be brought up to date when it is read.
+// The digest of a table is the sum of its rows' hashes. Adding or removing a row is O(1), and their order does not
+// matter.
 
 import { type Hasher, hex32 } from "./hasher.ts";
 
@@ -9,13 +8,13 @@ export class DigestSum {
   low = 0;
   high = 0;
 
-  /** @param row finished hash of a row that is now there */
+  /** @param row the finished hash of a new row */
   add(row: Hasher): void {
     this.low = (this.low + row.low) | 0;
     this.high = (this.high + row.high) | 0;
   }
 
-  /** @param row finished hash of a row that is no longer there, or no longer so */
+  /** @param row the finished hash of a row before it is changed or removed */
   remove(row: Hasher): void {
     this.low = (this.low - row.low) | 0;
     this.high = (this.high - row.high) | 0;

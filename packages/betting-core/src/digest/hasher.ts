@@ -38,7 +38,7 @@ export class Hasher {
     return this.finish();
   }
 
-  /** A row that is words already, and its number, as `start` and `word` would hash them. */
+  /** Hashes a row's number and words, with the same result as `start`, `integer` and `word`. */
   row(tag: number, number: number, words: Int32Array, from: number, count: number): this {
     let { low, high } = this.start(tag).integer(number);
     for (let at = from; at < from + count; at++) {

@@ -21,7 +21,7 @@ const DOMAIN = "quorumbook draw 1\n";
 const NUMBER_BYTES = 8;
 const WORD_VALUES = 0x1_0000_0000;
 
-/** How a result comes about. */
+/** The steps of a draw. */
 export interface DrawSteps {
   /** Everything mixed into one hash. */
   readonly key: Uint8Array;
@@ -29,7 +29,7 @@ export interface DrawSteps {
   readonly total: number;
   /** 0 … total − 1. */
   readonly number: number;
-  /** Of the outcome into whose share the number falls. */
+  /** Position of the outcome whose share contains the number. */
   readonly position: number;
 }
 

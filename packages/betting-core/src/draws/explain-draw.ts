@@ -11,10 +11,10 @@ export interface DrawExplanation {
     readonly commitment: string;
     /** Null until it is revealed. */
     readonly seed: string | null;
-    /** SHA-256 of the seed, which is to be the commitment; null where there is no seed of 32 bytes. */
+    /** SHA-256 of the seed, which is to be the commitment; null if there is no seed of 32 bytes. */
     readonly hash: string | null;
   }[];
-  /** What the result is drawn with, and the number that it gives; null where the draw cannot be repeated. */
+  /** What the result is drawn with, and the number that it gives; null if the draw cannot be repeated. */
   readonly mixed: { readonly key: string; readonly total: number; readonly number: number } | null;
 }
 

@@ -1,11 +1,11 @@
-// Betting on a game has ended: what the history is at this moment becomes part of its draw.
+// Records the history's root in a game's draw when betting ends.
 
 import { toHex } from "../hash/hex.ts";
 import { bytesOf } from "../hash/sha256.ts";
 import { hashHistory, historyRoot, historySize } from "../history/tree.ts";
 import type { BookState } from "../state/book-state.ts";
 
-/** Hashes what a node has not hashed yet: some milliseconds at most where it hashes behind its commands. */
+/** Hashes the leaves that are still open. A node hashes in the background, so this takes milliseconds at most. */
 export function noteClosing(state: BookState, gameId: number): void {
   const draw = state.draws.get(gameId);
   if (draw === undefined) return;

@@ -1,9 +1,9 @@
-// A new game's draw: whether it is in order, and its record.
+// Validates and stores the draw of a new game.
 
 import type { CreateGame, Draw } from "../commands.ts";
 import type { BookState } from "../state/book-state.ts";
 
-/** The house and at least one other: a seed that the house alone knows is no draw. */
+/** The house and at least one other party, or the house could choose the result. */
 const PARTIES_MIN = 2;
 const PARTIES_MAX = 4;
 const COMMITMENT = /^[0-9a-f]{64}$/;
@@ -25,8 +25,7 @@ export function faultOf(
   if (new Set(commitments).size < commitments.length) {
     return { path: "draw.commitments", message: "must differ" };
   }
-  // Its seed may be public: who opens a game with it knows what the party will show, or has shown, and closes betting
-  // when the result suits.
+  // The seed of an earlier draw may be public. The house could then close betting when the result suits it.
   if (commitments.some((commitment) => draws.hasCommitment(commitment))) {
     return { path: "draw.commitments", message: "must be new: an earlier draw has one of them" };
   }

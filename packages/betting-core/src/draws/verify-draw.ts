@@ -10,9 +10,9 @@ export interface DrawClaim {
   readonly gameId: number;
   /** SHA-256 of each seed: in the game's first entry. */
   readonly commitments: readonly string[];
-  /** Null where it was not revealed. */
+  /** Null if it was not revealed. */
   readonly seeds: readonly (string | null)[];
-  /** One an outcome: basis points of the prior, or 1 each. */
+  /** One for each outcome: basis points of the prior, or 1 each. */
   readonly weights: readonly number[];
   /** The history when betting ended. Null until then. */
   readonly closing: { readonly size: number; readonly root: string } | null;
@@ -27,8 +27,8 @@ export type DrawVerdict =
     };
 
 /**
- * Repeats the draw. Compare `winner` with the game's; that `closing` is part of the house's signed history shows
- * `verifyConsistency` with any checkpoint, and that the commitments were there before the first bet, the game's entry.
+ * Repeats the draw. Compare `winner` with the game's. Use `verifyConsistency` with a checkpoint to show that `closing`
+ * is part of the signed history. The game's entry shows that the commitments came before the first bet.
  *
  * @example
  * const verdict = verifyDraw(await (await fetch("/api/games/7/draw")).json());

@@ -19,7 +19,11 @@ const TRANSITIONS: Readonly<
   closeGame: { from: ["open", "suspended"], to: "closed" },
 };
 
-/** A game that already is as asked is left alone, and that is no error. @param by which `STOP` asks */
+/**
+ * A game that already has the status is not an error.
+ *
+ * @param by the `STOP` of the side that asks
+ */
 export function changeStatus<Type extends StatusCommand["type"]>(
   state: BookState,
   command: StatusCommand & { readonly type: Type },

@@ -33,7 +33,7 @@ export function createGame(state: BookState, command: CreateGame): Outcome<"crea
   if (command.draw !== undefined) openDraw(state, gameId, command.draw);
   state.reference = gameId;
   state.note("createGame", { actor: command.actor, gameId, after: { status: "open", margin } });
-  state.tellBook();
+  state.emitBook();
   return { status: "accepted", type: "createGame", gameId };
 }
 

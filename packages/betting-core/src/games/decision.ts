@@ -1,4 +1,4 @@
-// A verdict in the keys that people use, and the decision that the book settles by.
+// Turns verdicts into the decisions that the book stores, and decisions into views.
 
 import type { Verdict } from "../commands.ts";
 import { type Grade, tieGrade } from "../markets/grade.ts";

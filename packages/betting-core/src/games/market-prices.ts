@@ -11,7 +11,7 @@ export function strategyOf(game: GameRecord): PricingStrategy {
   return strategyNamed(game.text.pricing.strategy);
 }
 
-/** Odds and caps by position. Made when somebody asks, and kept until the game's sums change. O(outcomes). */
+/** Odds and caps by position. Computed on demand and cached until the game changes. O(outcomes). */
 export function pricesOf(game: GameRecord): Prices {
   game.prices ??= priced(game, strategyOf(game));
   return game.prices;
@@ -30,7 +30,7 @@ function priced(game: GameRecord, strategy: PricingStrategy): Prices {
 const oneOdds: number[] = Array.from({ length: OUTCOMES_MAX }, () => 0);
 const oneCap: number[] = oneOdds.slice();
 
-/** Odds and cap of one outcome, whatever was known of them; 0 where it is withdrawn. */
+/** Computes odds and cap of one outcome, without the cache. Both are 0 for a withdrawn outcome. */
 export function priceOf(
   game: GameRecord,
   strategy: PricingStrategy,
@@ -45,7 +45,7 @@ export function priceOf(
   return { odds: oneOdds[place] as number, cap: oneCap[place] };
 }
 
-/** Odds that a stake as a whole gets on an outcome that is offered; 0 where there are none for such a stake. */
+/** The odds for a whole stake on an offered outcome; 0 if the stake is too large to get any. */
 export function oddsFor(
   game: GameRecord,
   strategy: PricingStrategy,
@@ -58,7 +58,7 @@ export function oddsFor(
   return strategy.oddsFor(marketOf(game, left), left.indexOf(position), stake, shown);
 }
 
-/** Prices what is left of a game's outcomes as if there had been no others. */
+/** Prices the remaining outcomes as a game of their own. */
 function priceRest(game: GameRecord, strategy: PricingStrategy, odds: number[], caps: number[]): void {
   const left = positionsLeft(game);
   const ownOdds = left.map(() => 0);
@@ -82,8 +82,8 @@ function marketOf({ text, staked, liabilities, totalStaked }: GameRecord, left: 
   const virtual = of(text.virtual);
   const ownStaked = of(staked);
   const ownTotal = ownStaked.reduce((sum, stakes) => sum + stakes, 0);
-  // What cash-outs staked on outcomes that were withdrawn later belongs to no outcome that is left. Taken off the stakes
-  // and off each promise, it leaves what the house would gain on each as it is.
+  // Hedge stakes on withdrawn outcomes belong to no remaining outcome. Subtracting them from the total and from each
+  // liability keeps the house's result on each outcome the same.
   const elsewhere = totalStaked - ownTotal;
   return {
     text: {

@@ -1,4 +1,4 @@
-// The event of a game whose odds have changed: also where it is not open.
+// Builds the `oddsChanged` event of a game in any status.
 
 import type { OddsChanged } from "../events.ts";
 import type { GameRecord } from "../state/game-record.ts";

@@ -1,5 +1,5 @@
-// What a result makes of a bet: the one place that knows. A bet at fixed odds is paid what was agreed; one in a pool, its
-// share of it at the close. Nothing of it is kept with the bet, so that a result marks a million bets at once.
+// What a result pays to a bet: the agreed payout under its grade, or its share of a pool. The bet's row stores none of
+// this, so one result settles a million bets at once.
 
 import { DEDUCTION_MAX } from "../markets/deduction.ts";
 import { afterDeduction, type Grade, paidFor, statusOfGrade } from "../markets/grade.ts";
@@ -12,7 +12,7 @@ import { type BetFate, type GameResult, type Ruling, winnersOf } from "../state/
 import { type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../units.ts";
 import { strategyOf } from "./market-prices.ts";
 
-/** What the house owes for a bet if its outcome wins, whatever comes: the sum of it is the outcome's liability. */
+/** What a bet adds to its outcome's liability when it is placed. */
 export function promiseOf(game: GameRecord, stake: number, odds: number): number {
   return strategyOf(game).pool ? stake : agreedPayout(stake, odds);
 }
@@ -49,7 +49,7 @@ export function gradeUnder(ruling: Ruling, position: number): Grade {
   return ruling.winners.includes(position) ? `1/${ruling.winners.length}` : "lost";
 }
 
-/** Code of the status that a result of the game, or what else became of it, gives to a bet on an outcome. */
+/** The status code of a bet with this fate. */
 export function statusUnder(game: GameRecord, fate: BetFate | null, position: number): number {
   switch (fate?.type) {
     case undefined:
@@ -74,7 +74,7 @@ export function statusUnder(game: GameRecord, fate: BetFate | null, position: nu
   }
 }
 
-/** What a result of the game, or what else became of it, makes of the bets on one outcome. */
+/** How the bets on one outcome are paid. */
 export type Terms = {
   /** Code of their status. */
   readonly status: number;
@@ -102,7 +102,7 @@ export function termsUnder(game: GameRecord, fate: BetFate | null, position: num
     : { status, pays: "graded", grade, game };
 }
 
-/** What a bet gets under such terms, stake included; 0 where it is open or lost. */
+/** What a bet gets under such terms, stake included; 0 if it is open or lost. */
 export function paidUnderTerms(state: BookState, terms: Terms, bet: number): number {
   const stake = state.bets.stake.get(bet);
   const odds = state.bets.odds.get(bet);
@@ -125,18 +125,18 @@ export function paidUnderTerms(state: BookState, terms: Terms, bet: number): num
   }
 }
 
-/** What a result of the game, or what else became of it, pays to a bet, stake included; 0 where it is open or lost. */
+/** What a bet with this fate gets, stake included; 0 if it is open or lost. */
 export function payoutUnder(state: BookState, game: GameRecord, fate: BetFate | null, bet: number): number {
   return paidUnderTerms(state, termsUnder(game, fate, state.bets.outcome.get(bet)), bet);
 }
 
-/** Whether a result gives all stakes back. A pool that nobody has won has no one to share it. */
+/** Whether a result returns all stakes. A pool does so if no bet is on a winner. */
 export function isRefunded(game: GameRecord, result: GameResult): boolean {
   if (result.type === "void" || result.type === "push") return true;
   return strategyOf(game).pool && winnersOf(result).every((winner) => game.staked[winner] === 0);
 }
 
-/** What all bets together are paid at most if that outcome has won; of a pool, before each payout is rounded down. */
+/** The most that all bets get if this outcome wins. For a pool it is the sum before rounding. */
 export function liabilityIf(game: GameRecord, winner: number): number {
   if (!strategyOf(game).pool) return game.liabilities[winner] as number;
   if (isRefunded(game, { type: "winner", winner })) return game.totalStaked;

@@ -1,5 +1,5 @@
-// Replaces the result of a settled game: payouts of the old one are taken back and those of the new one made,
-// both kept in the ledger as adjustments. The one thing that may take a balance below zero. O(outcomes).
+// Replaces the result of a game. Old payouts are taken back and new ones made, both as adjustments. This may take a
+// balance below zero.
 
 import type { ResettleGame } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
@@ -34,7 +34,7 @@ export function resettleGame(state: BookState, command: ResettleGame): Outcome<"
     before: { ...(undoesVoid ? { status: "voided" } : {}), ...resultFacts(replaced), paid: reversed },
     after: { ...resultFacts(result), paid: settlement.paid },
   });
-  state.tellBook();
+  state.emitBook();
   state.reference = 1;
   return { status: "accepted", type, gameId, changed: true, ...settlement };
 }

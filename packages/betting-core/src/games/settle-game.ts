@@ -1,4 +1,4 @@
-// Settles a closed game: every winning bet is paid once, what is left of the escrow goes to the house. O(outcomes).
+// Settles a closed game. Each winning bet is paid once, and the rest of the escrow goes to the house.
 
 import type { SettleGame } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
@@ -33,7 +33,7 @@ export function settleGame(state: BookState, command: SettleGame): Outcome<"sett
     before: { status: "closed" },
     after: { status: "settled", ...resultFacts(result), paid },
   });
-  state.tellBook();
+  state.emitBook();
   state.reference = 1;
   return { status: "accepted", type, gameId, changed: true, ...settlement };
 }

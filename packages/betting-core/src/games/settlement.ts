@@ -33,7 +33,7 @@ export function settlementOf(state: BookState, game: GameRecord, decision: GameR
   };
 }
 
-/** What all bets of a game that stand get under a ruling. */
+/** What the standing bets of a game get under a ruling. */
 export function paidUnder(state: BookState, game: GameRecord, result: Ruling | null): number {
   if (result === null) return 0;
   if (result.type === "withdrawn") return standingOn(game, result.outcome);
@@ -45,7 +45,7 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
   return sums.reduce((sum, each) => sum + each, 0);
 }
 
-/** What a grade pays on an outcome, in O(1). Undefined where only the bets tell: parts such as 2/3, ties after a deduction. */
+/** What a grade pays on an outcome, in O(1). Undefined if only the bets tell: parts such as 2/3, ties after a deduction. */
 function paidBySums(
   { deadHeats }: BookState,
   game: GameRecord,

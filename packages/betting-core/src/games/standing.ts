@@ -1,5 +1,5 @@
-// What of a game's sums is of bets that still stand, and what the house holds for it. A bet that was cashed out stays in
-// the sums with the bets that its price stands for; one that was voided, or whose outcome was withdrawn, does not.
+// The sums of a game's standing bets. A sold bet stays in the game's sums with its hedge; a void or withdrawn one does
+// not.
 
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
@@ -19,17 +19,17 @@ export function promisedOn({ liabilities, cashedOut }: GameRecord, position: num
   return (liabilities[position] as number) - (cashedOut?.promised ?? 0);
 }
 
-/** Stakes of all bets that stand: what goes back where nothing is decided. */
+/** The stakes of all standing bets, which a void or a push returns. */
 export function standingStakes({ totalStaked, cashedOut }: GameRecord): number {
   return totalStaked - stakesOf(cashedOut);
 }
 
-/** What escrow holds of the game's stakes: those that stand, and what cash-outs left of the others. */
+/** The stakes in escrow: all stakes, less the prices of cash-outs. */
 export function heldStakes({ totalStaked, cashedOut }: GameRecord): number {
   return totalStaked - (cashedOut?.promised ?? 0);
 }
 
-/** What the house keeps of bets that were cashed out if all others get their stakes back; below 0 where it paid more. */
+/** Stakes of sold bets less their prices: the house's result if all other stakes go back. */
 export function keptOf({ cashedOut }: GameRecord): number {
   return stakesOf(cashedOut) - (cashedOut?.promised ?? 0);
 }

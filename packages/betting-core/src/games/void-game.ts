@@ -1,5 +1,4 @@
-// Voids a game: it never stood. All stakes go back, and the margin to the house, with what cash-outs have left of it.
-// O(outcomes).
+// Voids a game. All stakes go back, and the rest of the escrow goes to the house. O(outcomes).
 
 import type { VoidGame } from "../commands.ts";
 import type { Outcome } from "../outcomes.ts";
@@ -37,7 +36,7 @@ export function voidGame(state: BookState, command: VoidGame): Outcome<"voidGame
     before: { status: before },
     after: { status: "voided" },
   });
-  state.tellBook();
+  state.emitBook();
   state.reference = 1;
   return { status: "accepted", type, gameId, changed: true };
 }

@@ -1,6 +1,5 @@
-// Takes an outcome out of a game: a runner that does not start. Bets on it are void and what is left is priced as if it
-// had never been there. Its stakes stood against the other outcomes, so without them the game may cost the house more
-// than its margin; then it is refused, unless it is forced. O(outcomes); a deduction looks at each bet of the game.
+// Withdraws an outcome, such as a runner that does not start. Bets on it are void. Their stakes covered payouts on
+// other outcomes, so the margin is tested again. O(outcomes); a deduction reads each bet of the game.
 
 import type { WithdrawOutcome } from "../commands.ts";
 import { DEDUCTION_MAX, isDeduction, rule4Deduction } from "../markets/deduction.ts";
@@ -71,7 +70,7 @@ export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Out
       ...overridden(excess, beyondMargin),
     },
   });
-  state.tellBook();
+  state.emitBook();
   state.reference = 1;
   return { status: "accepted", type, gameId, changed: true };
 }
@@ -143,7 +142,7 @@ function tooWideFor(game: GameRecord): number {
   return Math.max(0, text.pricing.margin - safeMarginOf(text.pricing, opening));
 }
 
-/** Takes the bets on an outcome that stand out of a game's sums, and the outcome out of its market. */
+/** Marks an outcome as withdrawn, and takes its standing bets out of the game's sums. */
 export function takeOutcomeOut(game: GameRecord, withdrawal: Withdrawal): void {
   const { outcome } = withdrawal;
   const refunded = standingOn(game, outcome);

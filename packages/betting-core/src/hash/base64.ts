@@ -1,4 +1,4 @@
-// Base64 with padding (RFC 4648 §4), in exactly one form: what decodes is what would have been encoded.
+// Base64 with padding (RFC 4648 §4). Only the canonical form is decoded.
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 

@@ -1,6 +1,5 @@
-// SHA-256 (FIPS 180-4), written out here because the book imports nothing and must hash while it applies: the
-// platforms' own is either asynchronous or not there. For public data only: it does not hide what it hashes from
-// whoever can measure its time.
+// SHA-256 (FIPS 180-4). The book imports nothing and must hash synchronously, also in a browser. This code is not
+// hardened against timing attacks.
 
 /** A hash in words, most significant first. */
 export type HashWords = Int32Array;
@@ -21,12 +20,12 @@ const ROUND = Int32Array.from([
   0xc67178f2,
 ]);
 
-/** Of the square roots of the first eight. */
+/** The same for the square roots of the first eight primes. */
 const INITIAL = Int32Array.from([
   0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19,
 ]);
 
-/** Used by one computation at a time: nothing here waits for anything. */
+/** Shared scratch space. That is safe because all functions here are synchronous. */
 const schedule = new Int32Array(64);
 let padded = new Uint8Array(4 * BLOCK_BYTES);
 
@@ -113,7 +112,7 @@ export function wordsOf(bytes: Uint8Array): HashWords {
   return words;
 }
 
-/** One block, whose sixteen words are in the schedule, into the state. */
+/** Compresses the block in the first sixteen words of the schedule into the state. */
 function compress(state: HashWords): void {
   for (let at = 16; at < 64; at++) {
     const early = schedule[at - 15] as number;

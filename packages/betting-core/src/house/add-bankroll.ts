@@ -21,6 +21,6 @@ export function addBankroll(state: BookState, command: AddBankroll): Outcome<"ad
     before: { house: before },
     after: { house: counters.house },
   });
-  state.tellBook();
+  state.emitBook();
   return { status: "accepted", type: "addBankroll", house: trusted<MinorUnits>(counters.house) };
 }

@@ -23,7 +23,7 @@ export function openBook(state: BookState, command: OpenBook): Outcome<"openBook
     adoptRules(state, changedRules({ ...DEFAULT_RULES, welcome }, command.rules));
   }
   counters.refuseUnsafePricing = command.refuseUnsafePricing;
-  // House money may have been added before the book was opened: it counts on.
+  // House money that was added before the opening still counts.
   const bankroll = Math.min(command.openingBankroll, BANKROLL_MAX - counters.openingBankroll);
   counters.house += bankroll;
   counters.openingBankroll += bankroll;
@@ -31,7 +31,7 @@ export function openBook(state: BookState, command: OpenBook): Outcome<"openBook
     actor: command.actor,
     after: { openingBankroll: counters.openingBankroll, welcomeBalance: counters.welcomeBalance },
   });
-  state.tellBook();
+  state.emitBook();
   state.reference = 1;
   return { status: "accepted", type: "openBook", changed: true };
 }

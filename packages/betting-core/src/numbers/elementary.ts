@@ -1,7 +1,6 @@
-// exp, ln and their kin from + − × ÷ alone. IEEE 754 makes those exact to the last bit in every engine, and says
-// nothing of Math.exp and Math.log, whose last bits differ between engines and between versions of one. Replicas must
-// not differ, so whatever a bet's price depends on is computed here. Relative errors are below 1e-15; a house that
-// multiplies by `SAFELY_BELOW` rounds them all its own way.
+// exp and ln from + − × ÷ alone, which IEEE 754 defines to the last bit. Math.exp and Math.log differ between engines,
+// so replicas could disagree on a price. Relative errors are below 1e-15; multiplying by `SAFELY_BELOW` turns them in
+// the house's favour.
 
 /** 1 − 2^-40: far more than all rounding errors of a price together, far less than a minor unit of any payout. */
 export const SAFELY_BELOW = 1 - 1 / 1_099_511_627_776;
@@ -11,7 +10,7 @@ const LN2_HIGH = 0.6931471803691238;
 const LN2_LOW = 1.9082149292705877e-10;
 const LN2 = 0.6931471805599453;
 const SQRT2 = 1.4142135623730951;
-/** Beyond it e^x is no double; e^-x is nothing that a price could tell from 0. */
+/** Beyond this, e^x nears overflow and e^-x counts as 0. */
 const EXPONENT_MAX = 700;
 
 /** e^x. Infinity above 700, 0 below −700. */
@@ -64,7 +63,7 @@ export function ln(x: number): number {
 export function log1p(x: number): number {
   const whole = 1 + x;
   if (whole === Number.POSITIVE_INFINITY) return whole;
-  // What 1 + x lost of x is put back by the derivative.
+  // The derivative corrects the rounding error of 1 + x.
   return ln(whole) + (x - (whole - 1)) / whole;
 }
 

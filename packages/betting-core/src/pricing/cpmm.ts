@@ -1,7 +1,6 @@
-// A market maker of constant product: it holds a reserve of claims on each outcome, sells a claim on all of them for
-// the stake, and buys back all but the bettor's, so that the product of the reserves never falls. What the house
-// gains if an outcome wins is what its reserve has grown by; all of them together cannot shrink, so no set of bets
-// wins for sure, and no single loss exceeds the reserve at the start. Exact integers throughout.
+// A constant-product market maker, in exact integers. It holds a reserve of claims on each outcome. A stake adds to all
+// reserves, and the payout comes out of one, so that their product never falls. So no set of bets wins for sure, and no
+// loss exceeds the opening reserve.
 
 import { payoutOf } from "../money.ts";
 import { SAFELY_BELOW } from "../numbers/elementary.ts";
@@ -19,8 +18,8 @@ export const cpmm: PricingStrategy = {
     return faultOf(pricing, outcomes, 1);
   },
 
-  // A price is as one over the reserve: the least likely outcome has the greatest reserve, and that is the most that
-  // the house can lose.
+  // A price is inversely proportional to its reserve. The least likely outcome has the greatest reserve, which bounds
+  // the house's loss.
   open({ virtualStake, prior }, outcomes) {
     if (prior === undefined) return Array.from({ length: outcomes }, () => virtualStake);
     const least = Math.min(...prior);
@@ -55,10 +54,8 @@ export const cpmm: PricingStrategy = {
 };
 
 /**
- * What the house would gain on each outcome, opening reserve included. Bets never lower the product of the reserves; a
- * void may, because what others were promised on the strength of its stake is promised still. All reserves are then
- * filled up by the same amount, to the product that they opened with: the payouts promised alone set the odds, as if they
- * had been bought without that stake.
+ * The house's gain on each outcome, plus its opening reserve. A void can lower the product of the reserves. All are
+ * then raised by the same amount until they have their opening product, so the promised payouts alone set the odds.
  */
 function reservesOf({ text, liabilities, totalStaked }: Market): number[] {
   const { virtual } = text;
@@ -67,7 +64,7 @@ function reservesOf({ text, liabilities, totalStaked }: Market): number[] {
   });
   if (isWhole(reserves, virtual, 0)) return reserves;
   let short = 0;
-  // Fills each of them up to what it opened with.
+  // This amount restores every reserve to at least its opening value.
   let enough = Math.max(...virtual.map((opening, position) => opening - (reserves[position] as number)));
   while (enough - short > 1) {
     const middle = Math.floor((short + enough) / 2);
@@ -77,7 +74,7 @@ function reservesOf({ text, liabilities, totalStaked }: Market): number[] {
   return reserves.map((reserve) => Math.min(POOL_MAX, reserve + enough));
 }
 
-/** Whether the reserves, so much added to each, have the product of the opening ones. By × and ÷ alone: alike everywhere. */
+/** Whether the raised reserves reach the opening product. Uses only × and ÷, so all machines agree. */
 function isWhole(reserves: readonly number[], opening: readonly number[], added: number): boolean {
   let product = 1;
   for (let position = 0; position < reserves.length; position++) {
@@ -88,7 +85,7 @@ function isWhole(reserves: readonly number[], opening: readonly number[], added:
   return product >= SAFELY_BELOW;
 }
 
-/** What the stake takes out of its outcome's reserve beside itself, in ten-thousandths of minor units. */
+/** The profit that a stake takes out of its outcome's reserve, in ten-thousandths of minor units. */
 function gainOf(reserves: readonly number[], position: number, stake: number): number {
   // At most 9e11 · 1e4. Each other reserve grows by the stake, and this one shrinks in proportion, rounded up.
   const before = (reserves[position] as number) * ODDS_SCALE;

@@ -13,7 +13,7 @@ import { largestStake } from "./largest-stake.ts";
 import { faultOf, oddsOnTick, roomOf, SMALLEST_STAKE } from "./parameters.ts";
 import type { Market, PricingStrategy } from "./strategy.ts";
 
-/** Beyond e^600 to one the odds have long been the longest that there are; the sum stays a number. */
+/** Keeps the sum finite. The odds reach their maximum long before e^600. */
 const EXPONENT_MAX = 600;
 
 export const lmsr: PricingStrategy = {

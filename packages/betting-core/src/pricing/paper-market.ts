@@ -1,5 +1,4 @@
-// A game on paper: stakes, promises, odds and caps, without a book, users or money. What a strategy does to a line can
-// be tried on it at the price of the arithmetic alone.
+// A simulated game with stakes, odds and caps, but without a book or users. Use it to try a strategy.
 
 import type { Pricing } from "../commands.ts";
 import { payoutOf } from "../money.ts";
@@ -13,7 +12,7 @@ export class PaperMarket implements Market {
   readonly text: Market["text"];
   readonly staked: number[];
   readonly liabilities: number[];
-  /** What the smallest stake gets; 0 where the outcome is not offered. */
+  /** What the smallest stake gets; 0 if the outcome is not offered. */
   readonly odds: number[];
   readonly caps: number[];
   totalStaked = 0;
@@ -39,7 +38,7 @@ export class PaperMarket implements Market {
   }
 
   /**
-   * A market that holds so much, on whatever terms: what other terms or other bets would mean.
+   * A market with the given stakes and liabilities, under any pricing.
    *
    * @param positions what was staked on each outcome that is left, and what is promised if it wins; minor units
    */
@@ -58,7 +57,7 @@ export class PaperMarket implements Market {
     return market;
   }
 
-  /** The same market, to try something on. */
+  /** An independent copy. */
   copy(): PaperMarket {
     const positions = this.staked.map((staked, position) => ({
       staked,
@@ -67,14 +66,14 @@ export class PaperMarket implements Market {
     return PaperMarket.holding(this.text.pricing, positions, this.withdrawn);
   }
 
-  /** What the stake would get now; 0 where it would not be taken. */
+  /** What the stake would get now; 0 if it would not be taken. */
   oddsFor(position: number, stake: number): number {
     const shown = this.odds[position] as number;
     if (shown === 0 || stake < 1 || stake > (this.caps[position] as number)) return 0;
     return this.strategy.oddsFor(this, position, stake, shown);
   }
 
-  /** Places the bet. @returns its payout, 0 where it is not taken */
+  /** Places the bet. @returns its payout, 0 if it is not taken */
   bet(position: number, stake: number): number {
     const odds = this.oddsFor(position, stake);
     if (odds === 0) return 0;

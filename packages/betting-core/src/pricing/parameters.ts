@@ -1,4 +1,4 @@
-// What all strategies ask of their parameters, and the opening stakes that most of them share.
+// Validation and formulas that the strategies share.
 
 import type { Pricing } from "../commands.ts";
 import { AMOUNT_MAX, BASIS_POINTS, ODDS_MAX, ODDS_SCALE } from "../units.ts";
@@ -10,7 +10,7 @@ import type { Market, PricingFault } from "./strategy.ts";
  */
 export const POOL_MAX = 900_000_000_000;
 
-/** What the odds shown are for, where a stake moves its own price. */
+/** The stake that the shown odds are for, if a stake moves its own price. */
 export const SMALLEST_STAKE = 1;
 
 export function faultOf(pricing: Pricing, outcomes: number, chanceMin = 0): PricingFault | undefined {
@@ -57,7 +57,7 @@ export function roomOf({ text, totalStaked }: Market): number {
   return Math.max(0, Math.min(AMOUNT_MAX, POOL_MAX - text.totalVirtual - totalStaked));
 }
 
-/** Odds of that profit per unit of stake (ten-thousandths), rounded down to the tick; 0 where that is not offered. */
+/** Odds of that profit per unit of stake (ten-thousandths), rounded down to the tick; 0 if that is not offered. */
 export function oddsOnTick(profit: number, tick: number): number {
   const shown = Math.min(ODDS_MAX, ODDS_SCALE + Math.trunc(profit / tick) * tick);
   return shown < ODDS_SCALE + tick ? 0 : shown;

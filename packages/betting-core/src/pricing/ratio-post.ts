@@ -32,7 +32,7 @@ export const ratioPost: PricingStrategy = {
       const slack = caps[position] as number;
       // Odds of at least 1 + tick remain for a stake up to prize / tick − own.
       const offered = Math.floor(prize / tick) - own;
-      // Where odds are cut to the longest that there are, the profit is smaller than the formula's.
+      // If the odds are cut to their maximum, the profit is smaller than the formula's.
       const risked = Math.max(capByFormula(slack, own, prize), capOf(slack, trusted<Odds>(ODDS_MAX)));
       caps[position] = Math.max(0, Math.min(room, offered, risked));
     }

@@ -1,4 +1,4 @@
-// Which strategies this book can price. A strategy joins by its own file and a line here.
+// The pricing strategies by name. A new one needs its own file and a line here.
 
 import type { PricingStrategyName } from "../commands.ts";
 import { cpmm } from "./cpmm.ts";

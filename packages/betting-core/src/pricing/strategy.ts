@@ -37,7 +37,7 @@ export interface PricingStrategy {
   /**
    * Prices outcomes from one position up to another: one call a bet, and the loop inside knows whose formula it runs.
    *
-   * @param odds filled with what the smallest stake, one minor unit, gets: in ten-thousandths on the tick; 0 where not offered
+   * @param odds filled with what the smallest stake, one minor unit, gets: in ten-thousandths on the tick; 0 if not offered
    * @param caps comes with the slack of each outcome, and leaves with the largest stake that is taken: whose profit,
    *   before it is rounded down to the tick, is within the slack, and that the strategy has odds for
    */
@@ -45,7 +45,7 @@ export interface PricingStrategy {
   /**
    * Odds that a stake as a whole gets, in ten-thousandths on the tick: those shown, or less where the stake moves the
    * price. Hardly ever more for a larger stake (cpmm: by
-   * rounding, one part in ten thousand of a minor unit an outcome). 0 where the strategy has none for such a stake.
+   * rounding, one part in ten thousand of a minor unit an outcome). 0 if the strategy has none for such a stake.
    *
    * @param shown the outcome's odds as `price` gave them, not 0
    */

@@ -1,6 +1,6 @@
-// Which parameters are known to let bettors win for sure, and how they would do it. The ratio formulas are not the
-// gradient of a cost, so the price of a set of bets depends on their order; a margin that is wide against the opening
-// stakes lets one walk round. Market makers with a cost function (cpmm, lmsr) and pools have no such walk.
+// Finds pricing that is known to let bettors win for sure, with an example. Under the ratio formulas the cost of a set
+// of bets depends on their order, and a wide margin lets a bettor exploit that. Pools and market makers with a cost
+// function (cpmm, lmsr) are safe.
 
 import type { Pricing } from "../commands.ts";
 import { isArbitrage } from "../markets/arbitrage.ts";
@@ -12,7 +12,7 @@ import { PaperMarket } from "./paper-market.ts";
 /** Bets from an empty book, in this order, that win together whatever happens. */
 export interface SureWin {
   readonly bets: readonly SureWinLeg[];
-  /** On all of them. */
+  /** The sum of all stakes. */
   readonly staked: MinorUnits;
   /** What comes back less what was staked, in the worst case. */
   readonly profit: MinorUnits;
@@ -33,7 +33,7 @@ export interface SureWinLeg {
 export interface UnsafePricing {
   /** The widest margin that is not known to be unsafe, the other parameters being what they are. */
   readonly marginMax: MinorUnits;
-  /** Undefined where rounding to the tick eats up what small bets would win. */
+  /** Undefined if rounding to the tick eats up what small bets would win. */
   readonly example: SureWin | undefined;
 }
 
@@ -54,7 +54,7 @@ export function isUnsafe(pricing: Pricing, opening: readonly number[], places = 
  *
  * @param pricing parameters that a book would take
  * @param withdrawn positions of outcomes that cannot win any more
- * @returns undefined where no sure win is known
+ * @returns undefined if no sure win is known
  * @example
  * explainUnsafePricing({ ...DEFAULT_PRICING, commissionBp: 500 }, 2)?.example?.profit
  */
@@ -69,7 +69,7 @@ export function explainUnsafePricing(
   return { marginMax: trusted<MinorUnits>(marginMax), example: findSureWin(empty) };
 }
 
-/** The widest margin not known to be unsafe; Infinity where none is. */
+/** The widest margin not known to be unsafe; Infinity if none is. */
 export function safeMarginOf(pricing: Pricing, opening: readonly number[]): number {
   switch (pricing.strategy) {
     case "ratio/pre":
@@ -125,13 +125,13 @@ function safeRatioAfter(commissionBp: number): number {
   return (kept * low) / 2;
 }
 
-/** So many sizes of the last leg before the hedges are tried. */
+/** How many sizes of the last leg are tried. */
 const SIZES = 16;
 /** Legs at the cap, round the outcomes, that are tried before that one. */
 const LEADS_MAX = 9;
 /** Bets that make up a leg where it is split. */
 const SLICES = 128;
-/** Splitting is tried for so many outcomes at most: it takes long, and shows best with two. */
+/** Splitting is slow, so it is tried only up to this many outcomes. */
 const SPLIT_OUTCOMES_MAX = 3;
 
 /**
@@ -187,14 +187,14 @@ function walk(market: PaperMarket, lead: number, size: number, slices: number): 
   return { bets: legs, staked: trusted<MinorUnits>(staked), profit: trusted<MinorUnits>(profit) };
 }
 
-/** From a twenty-fifth of the virtual stake to seventeen of it: by products alone, so alike on every machine. */
+/** From 1/25 to 17 times the virtual stake. Uses only multiplication, so all machines agree. */
 function splitStake({ virtualStake }: Pricing, size: number): number {
   let stake = virtualStake / 25;
   for (let step = 1; step < size; step++) stake *= 1.5;
   return Math.floor(stake);
 }
 
-/** The least stake that, so many times, pays so much; the cap where none does. */
+/** The least stake that gives the payout when placed `times` times; the cap if none does. */
 function stakeThatPays(market: PaperMarket, position: number, payout: number, times: number): number {
   const cap = market.caps[position] as number;
   if (times === 1) {

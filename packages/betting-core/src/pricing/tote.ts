@@ -1,6 +1,5 @@
-// Pari-mutuel: the winners share what was staked, less the commission. The dividend is known when betting has closed;
-// until then the odds shown are what it would be if the opening stakes were part of the pool, and bind nobody. A
-// winner gets his stake back at least, and so the house never pays more than was staked: it risks nothing.
+// Pari-mutuel: the winners share all stakes, less the commission. The dividend is known at the close. Until then the
+// odds are estimates that count the opening stakes too. A winner gets at least the stake, and the house risks nothing.
 
 import { BASIS_POINTS, ODDS_MAX, ODDS_SCALE } from "../units.ts";
 import { faultOf, oddsOnTick, roomOf, splitByPrior } from "./parameters.ts";
@@ -34,7 +33,7 @@ export const tote: PricingStrategy = {
 /**
  * What a stake on a winner pays if betting ends like this, in ten-thousandths: rounded down to the tick (the breakage is
  * the house's), at least the stake. In a dead heat the winners get their stakes back first, and what is left is divided
- * evenly among those outcomes that somebody backed. 0 where nobody backed this one.
+ * evenly among those outcomes that somebody backed. 0 if nobody backed this one.
  *
  * @param winners positions of all that have won
  */

@@ -45,15 +45,15 @@ export function accountView(state: BookState, userId: UserId): AccountView | und
 interface BetRows {
   readonly newest: number;
   previous(row: number): number;
-  /** 0 where the row has none. */
+  /** 0 if the row has none. */
   betAt(row: number): number;
   /** A cursor of somebody else's list must not lead into this one. */
   has(row: number): boolean;
 }
 
 /**
- * Follows the user's ledger or the game's bets; without either, all bets. A first page of a user's open bets is looked
- * for no further than their stakes are accounted for.
+ * Follows the user's ledger, the game's bets, or all bets. The first page of open bets stops once it has found the
+ * user's whole open stake.
  */
 export function betsPage(state: BookState, query: BetsQuery): Page<BetDetailView> {
   const { bets } = state;
@@ -81,7 +81,7 @@ export function betsPage(state: BookState, query: BetsQuery): Page<BetDetailView
   );
 }
 
-/** All that happened to an account: who pays in a thousand times between two bets must not make a page take longer. */
+/** Every ledger row counts as a step, so a thousand deposits between two bets cannot make a page slow. */
 function ledgerRows({ accounts, ledger }: BookState, account: number): BetRows {
   const newest = accounts.lastPosting.get(account);
   return {
@@ -101,7 +101,7 @@ function betRows({ bets }: BookState, game: GameRecord | undefined): BetRows {
   };
 }
 
-/** The ledger's rows with those that are still to be written. Which are which may change from page to page. */
+/** A page of the user's statement, including rows that are not written yet. */
 export function transactionsPage(state: BookState, userId: UserId, query: PageQuery): Page<TransactionView> {
   const { ledger, accounts } = state;
   const account = accounts.find(userId);

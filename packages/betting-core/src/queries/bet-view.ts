@@ -66,7 +66,7 @@ export function betDetailView(state: BookState, bet: number): BetDetailView {
   };
 }
 
-/** The bet as a result of its game, or what else became of it, makes it. */
+/** The bet as it is under this fate. */
 export function betViewUnder(state: BookState, bet: number, fate: BetFate | null): BetView {
   const placed = betViewAsPlaced(state, bet);
   if (fate === null) return placed;

@@ -125,7 +125,7 @@ export function previewResult(
   };
 }
 
-/** Whether the preview is at hand: true where there is none. */
+/** @returns true when the preview is ready, or if there is nothing to preview */
 export function prepareSettlePreview(
   state: BookState,
   game: GameRecord,

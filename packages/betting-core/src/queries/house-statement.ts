@@ -1,5 +1,5 @@
-// The house's own ledger. It is not stored: each movement of house money is the other side of one that is, a user's
-// welcome or an override in the audit log, and walking both back from the house's money of now gives the statement.
+// The house's statement is not stored. It is derived from welcome gifts and the audit log, by walking back from the
+// house's current money.
 
 import type { PageQuery } from "../book.ts";
 import { heldStakes, keptOf } from "../games/standing.ts";
@@ -10,11 +10,11 @@ import { type GameId, type LogIndex, type MinorUnits, trusted, type UnixMillis }
 import type { AuditView, HouseMovementView, Page } from "../views.ts";
 import { pageOf } from "./paging.ts";
 
-/** First page O(items) and the overrides between them; each further one walks there from the newest. */
+/** Every page walks back from the newest movement. */
 export function houseStatement(state: BookState, query: PageQuery): Page<HouseMovementView> {
   const walk = new HouseWalk(state);
-  // An entry moves house money once at most, so that its index names the movement; a book may be opened before its
-  // first entry, and rows begin with 1.
+  // An entry moves house money at most once, so its index names the movement. Rows are index + 1, because a book may be
+  // opened at index 0.
   return pageOf(
     query,
     walk.row,
@@ -28,7 +28,7 @@ export function houseStatement(state: BookState, query: PageQuery): Page<HouseMo
 }
 
 /** The house's money before its first movement: 0 in a sound book. O(accounts and overrides). */
-export function houseAtFirst(state: BookState): number {
+export function openingHouseMoney(state: BookState): number {
   const walk = new HouseWalk(state);
   while (walk.row > 0) walk.goBack();
   return walk.house;
@@ -38,9 +38,9 @@ type Movement = Pick<HouseMovementView, "cause" | "amount" | "fixtureId" | "game
 
 class HouseWalk {
   movement: HouseMovementView | undefined;
-  /** Of the movement in hand; 0 at the end. */
+  /** Row of the current movement; 0 at the end. */
   row = 0;
-  /** The house's money before the movement in hand. */
+  /** The house's money before the current movement. */
   house: number;
 
   readonly #state: BookState;
@@ -55,7 +55,7 @@ class HouseWalk {
     this.goBack();
   }
 
-  /** To the movement before. @returns its row */
+  /** Steps to the previous movement. @returns its row */
   goBack(): number {
     const { audit, accounts, ledger } = this.#state;
     let override: Movement | undefined;
@@ -98,7 +98,7 @@ class HouseWalk {
   }
 }
 
-/** What an override moved of the house's money; undefined where it moved none. */
+/** The house money that an audited action moved, if any. */
 function movementOf(state: BookState, record: AuditView): Movement | undefined {
   const { action, before, after, gameId } = record;
   const of = gameId === undefined ? {} : { gameId };

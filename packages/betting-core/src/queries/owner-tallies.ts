@@ -1,5 +1,5 @@
-// How many users a result would pay: counted bet by bet, in slices where one wants, and kept, so that the next preview
-// looks at new bets only. Not state: each replica counts when it is asked.
+// Counts the users that a result would pay, in slices. Counts are cached, so the next preview reads only new bets. Not
+// part of the replicated state.
 
 import { gradeUnder, isRefunded, statusUnder } from "../games/payout-rule.ts";
 import { isWithdrawn } from "../games/standing.ts";
@@ -8,12 +8,12 @@ import { BET } from "../state/codes.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import type { Decision } from "../state/game-result.ts";
 
-/** Previews of so many games and decisions are kept; each holds a bit for every account. */
+/** How many counts are cached. Each holds a bit for every account. */
 const TALLIES_MAX = 16;
 
 interface Tally {
   readonly refunded: boolean;
-  /** How many departures and withdrawals the game had when the count began: whoever left may have been counted. */
+  /** Departures and withdrawals when the count began. A new one restarts the count. */
   readonly voided: number;
   /** A bit for each account that was met. */
   seen: Uint8Array;
@@ -28,7 +28,7 @@ export class OwnerTallies {
   readonly #tallies = new Map<string, Tally>();
 
   /**
-   * Counts on towards the users that are paid by that decision.
+   * Continues the count of the users that this decision pays.
    *
    * @param betsMax bets to look at, at most
    * @returns how many they are, or undefined while there are bets left to look at
@@ -49,7 +49,7 @@ export class OwnerTallies {
 
   #tallyOf({ departures }: BookState, game: GameRecord, decision: Decision): Tally {
     const name = `${game.text.id} ${JSON.stringify(decision)}`;
-    // A pool of which nobody backed the winner pays everybody, until somebody does.
+    // A pool without a bet on the winner refunds everybody. A new bet can change that.
     const refunded = isRefunded(game, decision);
     const voided = departures.ofGame(game.text.id).length + game.withdrawn.length;
     let tally = this.#tallies.get(name);

@@ -1,15 +1,12 @@
-// Pages of lists that run from the newest row to the oldest. A cursor is the number of the last row given, or looked
-// at: rows are only ever added at the newer end, so it stays good under writes.
+// Pages of lists. A cursor is the last row that was returned or read. New rows come only at the newer end, so a cursor
+// stays valid.
 
 import type { PageQuery } from "../book.ts";
 import type { Page } from "../views.ts";
 
 export const PAGE_LIMIT_DEFAULT = 50;
 export const PAGE_LIMIT_MAX = 200;
-/**
- * Rows that are looked at for one page: a few milliseconds, for which a node does nothing else. Where so many are left
- * out, the page ends before it is full, and the next one goes on from there.
- */
+/** The most rows that one page reads, which takes a few milliseconds. If a filter skips that many, the page ends early. */
 export const ROWS_PER_PAGE_MAX = 10_000;
 
 /**

@@ -1,4 +1,4 @@
-// An account's ledger from the newest row backwards, with the rows that are still to be written where they will be.
+// An account's ledger, newest first, including rows that are not written yet.
 
 import { type ComingRow, comingRows } from "../settlements/coming-rows.ts";
 import type { PendingSettlement } from "../settlements/pending-settlements.ts";
@@ -6,7 +6,7 @@ import { lastRowOf, placeOfRow } from "../settlements/settlement.ts";
 import { accountNow } from "../settlements/unwritten-rows.ts";
 import type { BookState } from "../state/book-state.ts";
 
-/** Good until the next entry. */
+/** Valid until the next entry. */
 export class Statement {
   /** Written or not; 0 for none. */
   readonly newest: number;
@@ -22,7 +22,7 @@ export class Statement {
     this.newest = accountNow(state, account).seq;
   }
 
-  /** The row as it will be, where it is not written yet or stands for rows that are not. */
+  /** The final form of an unwritten row or a summary row. */
   coming(row: number): ComingRow | undefined {
     const { settlements } = this.#state;
     const settlement = settlements.list.find((each) => row > each.base && row <= lastRowOf(each));
@@ -49,7 +49,7 @@ export class Statement {
     );
   }
 
-  /** Whether the row is written and stands for itself. */
+  /** Whether the row is written and is not a summary row. */
   #isWhole({ credited }: PendingSettlement, row: number): boolean {
     return this.#state.ledger.has(row) && credited.get(this.#account) !== row;
   }

@@ -1,6 +1,6 @@
-// A request as 96 bits: 64 of who asks under which key, to find it by, and 32 of both with what is asked, to tell a repeat
-// from a misuse. Two keys that share the 64 bits (one chance in 370 000 among ten million keys) do not share the rest: the
-// second one is refused as a conflict, never taken for the first.
+// Hashes a request to 96 bits. 64 bits of actor and key find its record. 32 more include the body, and tell a repeat
+// from a conflict. If two keys share the 64 bits (1 in 370 000 among ten million keys), the second is refused as a
+// conflict.
 
 import { encodeBody } from "../codec/command-body.ts";
 import type { Command } from "../commands.ts";
@@ -23,7 +23,7 @@ export function hashRequest(hasher: Hasher, command: Command, key: string): Requ
   return { low, high, fingerprint };
 }
 
-/** A misuse of a key passes as a repeat once in four thousand million times, the type of the command aside. */
+/** Another body of the same command type passes as a repeat with a chance of 1 in 2^32. */
 function hashBody(hasher: Hasher, command: Command): number {
   // A bet is hashed from its fields: encoding it first would double the cost of the busiest command.
   if (command.type !== "placeBet") {
@@ -38,6 +38,6 @@ function hashBody(hasher: Hasher, command: Command): number {
   values[4] = command.accept === "exact" ? 0 : command.accept === "better" ? 1 : 2;
   values[5] = command.minOdds ?? 0;
   const { low } = hasher.numbers(TAG.fingerprint, 6);
-  // Text that is no key has no position, but is part of the body all the same.
+  // An invalid outcome key has no position, so its text is hashed.
   return position >= 0 ? low : hasher.start(low).text(command.outcome).finish().low;
 }

@@ -1,4 +1,4 @@
-// A refusal that is repeated: the code is the first one's, the facts are those of now.
+// Rebuilds a refusal for a repeat. The code is the first one's; the details are current.
 
 import { betLimitReached, depositLimitReached, exclusionOf } from "../accounts/limits.ts";
 import { balanceOrWelcome } from "../accounts/open-account.ts";
@@ -197,7 +197,7 @@ function openCap(game: GameRecord | undefined, position: number): number {
   return game === undefined || game.status !== "open" ? 0 : (pricesOf(game).caps[position] ?? 0);
 }
 
-/** The limit as it is reached now, or, where it no longer is, that it would allow the amount. */
+/** The limit that is reached now. If none is, `remaining` is the amount itself. */
 function limitAgain(state: BookState, command: Command): RejectionOf<"limit_reached"> {
   const account = state.accounts.find(command.actor);
   const code = "limit_reached";

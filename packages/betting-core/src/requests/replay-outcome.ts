@@ -1,4 +1,4 @@
-// The first outcome of a key again: rebuilt from what it made, so that a record needs no stored answer.
+// Rebuilds the first outcome of a key from the book, so that no answer has to be stored.
 
 import { UNCHANGED } from "../accounts/set-limits.ts";
 import { termsIn } from "../accounts/terms.ts";
@@ -26,13 +26,13 @@ import { type GameId, type LogIndex, type MinorUnits, type Sequence, trusted } f
 import { refusalAgain } from "./refusal-again.ts";
 import type { Slot } from "./requests-table.ts";
 
-/** @param slot the record of the request in hand */
+/** @param slot the record of the current request */
 export function replayOf(state: BookState, slot: Slot, command: Command): Applied {
   const { requests } = state;
   const { kind, reference, expires, result, ...record } = requests.recordOf(slot);
   const sameBody = kind === COMMAND[command.type] && record.fingerprint === requests.fingerprint;
   const posting = sameBody && !expires ? postingOf(state, command, reference) : 0;
-  // Two users' keys share one hash once in an age; a bet or ledger row knows whose it is, so none is shown to another.
+  // The keys of two users can collide. Check the owner, so that no user sees another's bet or ledger row.
   const isOwn = posting === 0 || state.accounts.nameOf(state.ledger.account.get(posting)) === command.actor;
   if (!sameBody || !isOwn) {
     return {

@@ -1,5 +1,5 @@
-// Request records of one lifetime, oldest first: typed rows that are appended at one end and dropped at the other. Bets
-// have none here: theirs is in their own row.
+// A queue of request records with one lifetime, oldest first. The record of an accepted bet is in the bet's row
+// instead.
 
 import { FixedColumn } from "../columns/fixed-column.ts";
 import { IntegerColumn } from "../columns/integer-column.ts";
@@ -10,7 +10,7 @@ import { TAG } from "../state/tags.ts";
 /** Row numbers wrap here, so that they fit a slot of the index beside two bits of lifetime. */
 export const REQUEST_ROWS = 0x4000_0000;
 const ROW_MASK = REQUEST_ROWS - 1;
-/** `kind` of a row whose key was used anew after its time. */
+/** The `kind` of a row that was replaced by a newer record. */
 export const DEAD = 255;
 
 /** 15 to 17 bytes a row; 20 to 34 where the row itself must know its log index, time and result. */
@@ -23,7 +23,7 @@ export class RequestRows {
   readonly reference = new IntegerColumn();
   /** Type of the command. */
   readonly kind = new FixedColumn(Uint8Array);
-  /** The next three only where rows expire: what is kept has a ledger row that knows. */
+  /** The next three are for rows that expire. Kept rows get them from their ledger row. */
   readonly result = new FixedColumn(Uint8Array);
   readonly index = new IntegerColumn();
   readonly at = new IntegerColumn();

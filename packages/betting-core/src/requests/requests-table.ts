@@ -9,9 +9,9 @@ import type { BetsTable } from "../state/bets-table.ts";
 import { COMMAND, RESULT } from "../state/codes.ts";
 import { DEAD, RequestRows } from "./request-rows.ts";
 
-/** A bet that was accepted: kept as long as that is. */
+/** An accepted bet: kept permanently. */
 const BET = 0;
-/** Accepted, and made another ledger row: kept as long as that is. */
+/** An accepted command with its own ledger row: kept permanently. */
 export const KEPT = 1;
 /** Accepted otherwise: a day of log time. */
 export const DAY = 2;
@@ -36,7 +36,7 @@ export interface RequestRecord {
   readonly fingerprint: number;
   readonly reference: number;
   readonly expires: boolean;
-  /** The next two only of those that expire: others have a ledger row that knows. */
+  /** The next two are set only for records that expire. */
   readonly result: number;
   readonly index: number;
 }
@@ -50,12 +50,12 @@ export class RequestsTable implements Match {
   readonly #byLifetime: readonly RequestRows[];
   #index = new HashIndex();
   readonly #scatter: Scatter;
-  /** The request in hand: 64 bits to find its key by, signed; 32 more with its body: a repeat has the same, a misuse not. */
+  /** The hash of the current request: see hash-request.ts. */
   low = 0;
   high = 0;
   fingerprint = 0;
   #scattered = 0;
-  /** The record that `find` came upon, also where it no longer counts. */
+  /** The record that `find` found, even if it has expired. */
   #found = 0;
 
   constructor(hasher: Hasher, scatter: Scatter, bets: BetsTable) {
@@ -67,12 +67,12 @@ export class RequestsTable implements Match {
     this.#byLifetime = [this.kept, this.kept, this.day, this.hour];
   }
 
-  /** How many keys are remembered for good. */
+  /** How many keys are kept permanently. */
   get keptCount(): number {
     return this.#bets.keyed + this.kept.size;
   }
 
-  /** Takes a request in hand. @returns its record, or 0 where there is none that still counts at that time */
+  /** Makes this the current request. @returns its record, or 0 if there is none or it has expired */
   find(low: number, high: number, fingerprint: number, at: number): Slot {
     this.low = low;
     this.high = high;
@@ -87,7 +87,7 @@ export class RequestsTable implements Match {
     return at < times.get(rowOf(slot)) + (LIFETIME_MS[lifetime] as number) ? slot : 0;
   }
 
-  /** Part of `find`: of the scattered hash, two may be alike. */
+  /** Part of `find`: compares all 64 bits, because index hashes can collide. */
   matches(slot: Slot): boolean {
     const row = rowOf(slot);
     if ((slot & 3) === BET) {
@@ -98,12 +98,12 @@ export class RequestsTable implements Match {
     return rows.hash0.get(row) === this.low && rows.hash1.get(row) === this.high;
   }
 
-  /** What a request is found by in this process. */
+  /** The index hash of a request in this process. */
   scattered(low: number, high: number): number {
     return this.#scatter.of(low, high);
   }
 
-  /** Reads where a request would be, so that it is near when it is sought. */
+  /** Prefetches the index slot of a request. */
   touch(scattered: number): number {
     return this.#index.touch(scattered);
   }
@@ -127,13 +127,13 @@ export class RequestsTable implements Match {
     };
   }
 
-  /** Makes the bet that the request in hand has placed its record. */
+  /** Records that the current request placed this bet. */
   recordBet(bet: number): void {
     if (this.#found !== 0) this.#forget(this.#found);
     this.#index.insert(this.#scattered, bet * 4 + BET);
   }
 
-  /** Records the outcome of the request in hand, for which `find` gave 0 just before. */
+  /** Records the outcome of the current request, and replaces its earlier record. */
   record(
     lifetime: Lifetime,
     kind: number,
@@ -195,7 +195,7 @@ export class RequestsTable implements Match {
     return rows.size > 0 && rows.at.get(rows.first) + LIFETIME_MS[lifetime] <= at;
   }
 
-  /** The row stays where it is until its turn comes, but counts no more. */
+  /** Marks the row as dead. It is dropped when it reaches the front of its queue. */
   #forget(slot: Slot): void {
     const rows = this.#byLifetime[slot & 3] as RequestRows;
     const row = rowOf(slot);

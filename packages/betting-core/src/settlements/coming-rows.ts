@@ -1,5 +1,5 @@
-// An account's ledger rows as they will be once a pending settlement is written: from the newest backwards, each made when
-// it is asked for, since a user may have a hundred thousand of them and a page of a statement shows some fifty.
+// An account's ledger rows as a pending settlement will write them, newest first. They are made on demand, because a
+// page shows few of them.
 
 import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../state/codes.ts";
@@ -17,10 +17,9 @@ export interface ComingRow {
 }
 
 /**
- * The account's rows of all bets that had no turn yet in that settlement, newest first: those that are owed to it, or that
- * it was credited with, and then the written one that stands for the others.
+ * The account's rows for the settlement's unprocessed bets, newest first, including its summary row.
  *
- * @param upTo the newest bet to look at; what others bring is summed up
+ * @param upTo the newest bet to yield rows for
  */
 export function* comingRows(
   state: BookState,
@@ -54,7 +53,7 @@ export function* comingRows(
   if (held !== undefined) yield { ...held, previous: limits.previous };
 }
 
-/** The account's balance after the last row of a settlement, and the row before the first that had no turn. */
+/** The account's balance after the settlement, and its last row before the unprocessed ones. */
 function limitsOf(
   state: BookState,
   account: number,
@@ -65,7 +64,7 @@ function limitsOf(
   if (end !== undefined) return { balance: ledger.balance.get(end), previous: ledger.previous.get(end) };
   const { owed, balance } = accountNow(state, account);
   const at = owed.findIndex((each) => each.settlement === settlement);
-  // Of those that come later nothing is written yet.
+  // Later settlements have written nothing for this account yet.
   const later = owed.slice(at + 1).reduce((sum, { gain }) => sum + gain, 0);
   const previous = Math.max(accounts.lastPosting.get(account), owed[at - 1]?.last.row ?? 0);
   return { balance: balance - later, previous };

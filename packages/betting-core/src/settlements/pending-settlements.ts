@@ -18,7 +18,7 @@ import {
 
 /** As a snapshot has it. */
 export interface StoredSettlement extends Settlement {
-  /** So many of the game's bets, from the oldest on, have had their turn. */
+  /** How many of the game's bets are processed, oldest first. */
   readonly done: number;
 }
 
@@ -26,16 +26,13 @@ export interface PendingSettlement extends Settlement {
   done: number;
   /** What it does to bets, by position. */
   readonly effects: readonly (Effect | undefined)[];
-  /**
-   * Accounts that were credited with all of it before its turn came to their bets: the last of their rows, which is
-   * written, and stands for those before it that are not. Follows from the ledger.
-   */
+  /** The summary row of each account that was credited early: see write-rows.ts. Derived from the ledger. */
   readonly credited: Map<number, number>;
-  /** Of a large game: ready before it, or swept once it is the oldest that is pending. */
+  /** Sums by account, for a large game. */
   sums: SettlementSums | undefined;
 }
 
-/** What a pending settlement owes to an account that was not credited with it: its rows from the cursor on, as one. */
+/** The sum of the rows that a pending settlement still owes to an account. */
 export interface Owed {
   readonly settlement: PendingSettlement;
   readonly gain: number;
@@ -44,7 +41,7 @@ export interface Owed {
   readonly last: OwedRow;
 }
 
-/** An account as it is once all that is pending is written. */
+/** An account, including all pending settlements. */
 export interface AccountNow {
   readonly balance: number;
   readonly openStake: number;
@@ -52,11 +49,11 @@ export interface AccountNow {
   readonly seq: number;
   /** Oldest settlement first. */
   readonly owed: readonly Owed[];
-  /** Its newest ledger row when it was looked at: what is owed is that of then. */
+  /** Its newest written row when `owed` was computed. */
   readonly written: number;
 }
 
-/** The entry in hand, as far as the pace depends on it. */
+/** What the pace needs to know about the current entry. */
 export interface Step {
   readonly isTick: boolean;
   /** Whether it settled something. */
@@ -66,21 +63,21 @@ export interface Step {
 }
 
 /**
- * An entry that settles gives so many bets their rows, and most games are done with that; so does a tick at least, as log
- * time stands still where a leader's clock is behind the one before it.
+ * A settling entry processes at least this many bets, which finishes most games. A tick does too, because log time
+ * stands still while a new leader's clock is behind.
  */
 const BETS_AT_ONCE = 256;
-/** Each accepted entry as many for each millisecond of log time that has passed: about a twentieth of a core's time. */
+/** Bets processed for each millisecond of log time: about 5 % of a core. */
 const BETS_PER_MS = 128;
-/** In one entry at most, in milliseconds about two: after an idle time, or where entries are rare. */
+/** The most for one entry: about 2 ms of work. */
 const BETS_PER_ENTRY_MAX = 4_096;
 
-/** In smaller games a user's bets are found soon enough, and the sums take twenty bytes an account of the book. */
+/** Smaller games need no sums, which take memory for every account of the book. */
 const SWEPT_BETS_MIN = 65_536;
-/** Some 0.3 milliseconds: a log that is behind applies many entries in one turn. */
+/** About 0.3 ms. It is small because a replica that catches up applies many entries in one turn. */
 const SWEPT_BETS_PER_ENTRY = 4_096;
 
-/** How many bets the entry gives their rows. Part of the rules that all replicas share. */
+/** How many bets the entry processes. All replicas must use the same rule. */
 function paceOf({ settles, isTick, elapsedMs }: Step): number {
   const least = settles || isTick ? BETS_AT_ONCE : 0;
   return Math.min(BETS_PER_ENTRY_MAX, Math.max(least, BETS_PER_MS * elapsedMs));
@@ -88,16 +85,16 @@ function paceOf({ settles, isTick, elapsedMs }: Step): number {
 
 export class PendingSettlements {
   readonly list: PendingSettlement[] = [];
-  /** Accounts that were asked for while something was pending. Nothing that is written makes their totals wrong. */
+  /** A cache of accounts while settlements are pending. Writing rows does not change their totals. */
   readonly known = new Map<number, AccountNow>();
-  /** A game of so many bets is swept where it has no sums, so many an entry; only tests change it. */
+  /** Which games are swept, and how fast. Only tests change it. */
   sweeps: { readonly betsMin: number; readonly betsPerEntry: number } = {
     betsMin: SWEPT_BETS_MIN,
     betsPerEntry: SWEPT_BETS_PER_ENTRY,
   };
   /** Only tests change it. */
   pace: (step: Step) => number = paceOf;
-  /** Log time up to which bets were given their turns; 0 while nothing is pending. */
+  /** Log time when bets were last processed; 0 while nothing is pending. */
   #since = 0;
   #settles = false;
 
@@ -120,7 +117,7 @@ export class PendingSettlements {
     this.known.clear();
   }
 
-  /** How many bets the entry in hand is to give their turns. */
+  /** How many bets the current entry must process. */
   take(at: UnixMillis, isTick: boolean): number {
     const count = this.pace({ isTick, settles: this.#settles, elapsedMs: at - this.#since });
     this.#settles = false;
@@ -128,7 +125,7 @@ export class PendingSettlements {
     return count;
   }
 
-  /** The oldest one is written. */
+  /** Removes the oldest settlement once it is written. */
   finishFirst(): void {
     this.list.shift();
     if (!this.isEmpty) return;
@@ -136,8 +133,8 @@ export class PendingSettlements {
     this.#since = 0;
   }
 
-  /** Whether the row stands for others of its account that are not written yet. */
-  standsForOthers(account: number, row: number): boolean {
+  /** Whether this is a summary row. */
+  isSummaryRow(account: number, row: number): boolean {
     return this.list.some(({ credited }) => credited.get(account) === row);
   }
 
@@ -147,14 +144,14 @@ export class PendingSettlements {
 
   /**
    * @param state its games and ledger
-   * @param since 0 where the snapshot does not say
+   * @param since 0 if the snapshot does not say
    */
   restore(state: BookState, list: readonly StoredSettlement[], since: number): void {
     const { ledger } = state;
     this.#since = since;
     for (const stored of list) {
       const credited = new Map<number, number>();
-      // Behind the cursor rows are written for accounts alone that were credited; the last one found is the account's last.
+      // Rows beyond the cursor are summary rows of accounts that were credited early.
       for (let row = firstRowOf(stored, stored.done + 1); row <= lastRowOf(stored); row++) {
         if (ledger.has(row)) credited.set(ledger.account.get(row), row);
       }

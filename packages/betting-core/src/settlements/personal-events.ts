@@ -1,4 +1,4 @@
-// What a settlement was to one user: the same whenever it is asked for, before its rows are written and long after.
+// One user's events of a settlement. They are the same before and after its rows are written.
 
 import type { BalanceChanged, BetSettled } from "../events.ts";
 import { betViewUnder } from "../queries/bet-view.ts";
@@ -15,7 +15,7 @@ import { owedTo } from "./unwritten-rows.ts";
  * @param settlements oldest first
  * @param betsMax    of the user in all of them
  * @returns one list a settlement: each bet of the user that it settled, oldest first, then the balance after the whole
- * entry; empty where the user had none; undefined where the user's bets are more than `betsMax`. O(ledger rows of
+ * entry; empty where the user had none; undefined if the user's bets are more than `betsMax`. O(ledger rows of
  * the user since the games' first bets)
  */
 export function settledFor(
@@ -70,7 +70,7 @@ class BalanceHistory {
   readonly #state: BookState;
   /** What is still to be written, oldest first. */
   readonly #owed: Owed[];
-  /** By rows that stand for others: what of the open stake those others release. */
+  /** By summary row: the open stake that its unwritten rows release. */
   readonly #released = new Map<number, number>();
   #row: number;
   #balance: number;

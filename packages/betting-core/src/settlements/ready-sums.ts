@@ -1,5 +1,5 @@
-// What a settlement brings to each account, by sums that were there before it: of an outcome that wins what was agreed, of
-// one that is void the stakes. Settlements of one game share its sums, as each closes the bets on other outcomes.
+// What a settlement pays to each account, from sums that were kept while bets came in. Settlements of one game can
+// share the sums, because each closes other outcomes.
 
 import { invariant } from "../errors.ts";
 import type { GameSums } from "../state/bettor-sums.ts";
@@ -11,10 +11,7 @@ import { covers, type Effect, type Settlement } from "./settlement.ts";
 export class ReadySums implements SettlementSums {
   readonly #sums: GameSums;
 
-  /**
-   * Undefined where the game has no sums, as it has none for a resettlement; or where they do not tell, as what each bet
-   * gets in a dead heat is rounded by itself.
-   */
+  /** Undefined if the game has no sums, as in a resettlement, or if each payout is rounded by itself, as in a dead heat. */
   static for(
     { bettorSums }: BookState,
     { game }: Settlement,
@@ -28,7 +25,7 @@ export class ReadySums implements SettlementSums {
     this.#sums = sums;
   }
 
-  /** O(outcomes), but for the way from the account's newest bet on the game to the newest that the settlement closes. */
+  /** O(outcomes), plus the search for the account's newest bet that the settlement closes. */
   of(state: BookState, settlement: PendingSettlement, account: number): Brought {
     let gain = 0;
     let released = 0;
@@ -53,14 +50,14 @@ export class ReadySums implements SettlementSums {
   }
 }
 
-/** Whether the sums tell what it pays to all of an account's bets together. */
+/** Whether the sums give the exact payout under this effect. */
 function isSummed(effect: Effect | undefined): boolean {
   if (effect === undefined) return true;
   const { pays } = effect.after;
   return pays === "nothing" || pays === "stake" || pays === "agreed";
 }
 
-/** The newest bet of an account that the settlement closes, of which it has some: that bet, or an older one. */
+/** The account's newest bet that the settlement closes. There must be one. */
 function newestClosed(state: BookState, settlement: PendingSettlement, newest: number): number {
   const { bets } = state;
   const closes = (bet: number): boolean =>

@@ -1,5 +1,4 @@
-// Rules on all bets of a game at once, by its result or by the withdrawal of an outcome: readers see it whole from this
-// entry on, rows are written later.
+// Settles all bets of a game, or of a withdrawn outcome. Readers see the result at once; ledger rows are written later.
 
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
@@ -8,12 +7,11 @@ import { type GameId, trusted } from "../units.ts";
 import { balanceCauseOf, lastRowOf, type Settlement } from "./settlement.ts";
 
 /**
- * Reserves ledger rows for each bet and counts what is owed as the users' money. The other side (house or escrow) is
- * the caller's, as is the game's record. O(outcomes).
+ * Reserves ledger rows and counts the gain as the users' money. The caller updates the game and the house or escrow.
+ * O(outcomes).
  *
- * @param game   its bets and sums, as they were until this entry
  * @param before the result that is replaced
- * @param gain   what all users together gain
+ * @param gain what all users together gain
  */
 export function settleBets(
   state: BookState,

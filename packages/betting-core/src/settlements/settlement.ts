@@ -15,10 +15,10 @@ export interface Settlement {
   /** Log index and time of the entry. */
   readonly index: LogIndex;
   readonly at: UnixMillis;
-  /** Null where the bets were open until then. */
+  /** Null if the bets were open until then. */
   readonly before: Ruling | null;
   readonly after: Ruling;
-  /** Rows base + 1, base + 2, … are reserved: a bet's next to each other, from the game's oldest bet on. */
+  /** Rows from base + 1 on are reserved, in the order of the game's bets. */
   readonly base: number;
   readonly bets: number;
 }
@@ -28,7 +28,7 @@ export interface OwedRow {
   readonly row: number;
   readonly bet: number;
   readonly cause: number;
-  /** What the account gains; below 0 where something is taken back. */
+  /** What the account gains; below 0 if something is taken back. */
   readonly gain: number;
   /** How much leaves the account's open stake. */
   readonly released: number;
@@ -42,7 +42,7 @@ export function balanceCauseOf({ before, after }: Settlement): BalanceCause {
     : "refund";
 }
 
-/** Rows for each bet: one that closes it, or what was paid taken back and what is now paid. */
+/** A settlement needs one row a bet. A correction needs two: the reversal and the new payout. */
 function rowsPerBet({ before }: Settlement): number {
   return before === null ? 1 : 2;
 }
@@ -73,7 +73,7 @@ export interface Effect {
   readonly cause: number;
 }
 
-/** By position; undefined where it does nothing to the bets. Stays true whatever happens later. O(outcomes). */
+/** By position; undefined if it does nothing to the bets. Stays true whatever happens later. O(outcomes). */
 export function effectsOf(state: BookState, { game: id, before, after }: Settlement): (Effect | undefined)[] {
   const game = state.games.get(id) as GameRecord;
   return game.staked.map((_, position) => {
@@ -95,7 +95,7 @@ export function covers({ bets, departures }: BookState, { index }: Settlement, b
   return bets.index.get(bet) <= index && !(departures.has(bet) && departures.of(bet).index < index);
 }
 
-/** What all rows of a bet together bring; undefined where it gets none. */
+/** The sum of a bet's rows; undefined if it gets none. */
 export function gainOf(state: BookState, { before, after }: Effect, bet: number): number | undefined {
   const given = paidUnderTerms(state, after, bet);
   if (before.status === BET.open) return given;
@@ -105,8 +105,7 @@ export function gainOf(state: BookState, { before, after }: Effect, bet: number)
 }
 
 /**
- * The rows of a bet, in order; what is not needed of those reserved stays empty. None where the settlement does nothing to
- * the bet.
+ * The rows of a bet, in order. Reserved rows that are not needed stay empty.
  *
  * @param effects of the settlement
  * @param row     first of those reserved for the bet

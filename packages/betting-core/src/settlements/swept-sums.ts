@@ -1,6 +1,5 @@
-// What a settlement brings to each account where no sums were ready, added up along the game's bets, where they lie next to
-// each other in memory: a tenth of what it costs to find each user's own along the user's ledger. Derived from the bets,
-// and thrown away with the settlement: not part of snapshots or digest.
+// Sums a settlement by account in one pass over the game's bets. That costs a tenth of walking each user's ledger.
+// Derived from the bets: not part of snapshots or digest.
 
 import type { BookState } from "../state/book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
@@ -13,7 +12,7 @@ export class SweptSums implements SettlementSums {
   readonly #released: Float64Array;
   /** The account's newest bet that gets a row; 0 for none. */
   readonly #newest: Float64Array;
-  /** The bets in this place and behind it are in the sums, but for those that had their turn. */
+  /** The unprocessed bets from this place on are in the sums. */
   #from: number;
 
   /** @param accounts how many there are: those that are opened later have no bet in it */
@@ -32,7 +31,7 @@ export class SweptSums implements SettlementSums {
     return { gain: this.#gain[account] as number, released: this.#released[account] as number, newest };
   }
 
-  /** From the newest bet backwards, up to those that had their turn. */
+  /** Goes from the newest bet back to the processed ones. */
   sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void {
     const end = Math.max(settlement.done + 1, this.#from - betsMax);
     while (this.#from > end) {

@@ -1,4 +1,4 @@
-// The ledger rows that pending settlements owe to one account: what every reader adds to what is written.
+// What pending settlements owe to one account. Every reader adds it to the written rows.
 
 import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../state/codes.ts";
@@ -6,10 +6,10 @@ import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.
 import type { Brought } from "./settlement-sums.ts";
 import { covers, firstRowOf, gainOf, lastRowOf, type OwedRow, owedRows } from "./settlement.ts";
 
-/** Of an account that need not be looked at. */
+/** Marks an account that no pending settlement affects. */
 const NOTHING: readonly Owed[] = [];
 
-/** The account with all that is owed to it. O(its ledger rows since the games' first bets that had no turn), once; O(1) of large games. */
+/** The account with all that it is owed. The first call walks its ledger, unless the settlements have sums. */
 export function accountNow(state: BookState, account: number): AccountNow {
   const { accounts, settlements } = state;
   const written = accounts.lastPosting.get(account);
@@ -49,7 +49,7 @@ function look(state: BookState, account: number, written: number): AccountNow {
   return { balance, openStake, seq, owed, written };
 }
 
-/** What each settlement brings to the account by the bets that had no turn. O(1) where there are sums. */
+/** What each settlement owes for the account's unprocessed bets. O(1) if it has sums. */
 function broughtBy(
   state: BookState,
   account: number,
@@ -68,7 +68,7 @@ function broughtBy(
   return brought;
 }
 
-/** What is found of a settlement on the way back along the account's ledger, from the oldest bet that had no turn on. */
+/** The running sums of one settlement during the walk along an account's ledger. */
 interface Walk extends Brought {
   readonly settlement: PendingSettlement;
   readonly from: number;
@@ -77,7 +77,7 @@ interface Walk extends Brought {
   newest: number;
 }
 
-/** A user may have a hundred thousand bets: nothing is made for each. */
+/** Allocates nothing for each bet, because a user may have a hundred thousand. */
 function walkBack(state: BookState, account: number, walks: readonly Walk[]): void {
   const { accounts, bets, ledger } = state;
   const oldest = Math.min(...walks.map(({ from }) => bets.posting.get(from)));

@@ -1,6 +1,5 @@
-// Writes the ledger rows that settlements reserved: along a game's bets, as entries give them their turns. An account that
-// something else happens to does not wait for that, nor is all of it written at once: it is credited with all that is
-// owed to it by its last row, and the others are filled in behind it when their turn comes.
+// Writes the ledger rows that settlements reserved, some with each entry. An account that is used meanwhile is credited
+// early: its last row is written at once as a summary row, with the whole amount. Its other rows are filled in later.
 
 import type { BookState } from "../state/book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
@@ -8,11 +7,11 @@ import { firstRowOf, type OwedRow, owedRows } from "./settlement.ts";
 import { SweptSums } from "./swept-sums.ts";
 import { owedTo } from "./unwritten-rows.ts";
 
-/** Gives the next bets their turn, oldest settlement and oldest bet first. @param count of bets at most */
-export function goOn(state: BookState, count: number): void {
+/** Processes up to `count` bets, oldest settlement and oldest bet first. */
+export function writeDueRows(state: BookState, count: number): void {
   const { settlements, order } = state;
   let left = count;
-  sweepOn(state);
+  sweepNextSlice(state);
   for (let first = settlements.list[0]; first !== undefined && left > 0; first = settlements.list[0]) {
     const end = Math.min(first.bets, first.done + left);
     left -= end - first.done;
@@ -21,7 +20,7 @@ export function goOn(state: BookState, count: number): void {
       const bet = order.betAt(first.game, place);
       const account = state.ownerOf(bet);
       const credited = first.credited.get(account);
-      // Nobody asks what is owed to an account that was credited.
+      // The sums of a credited account are not read again.
       if (credited === undefined) first.sums?.turn(state, first, place, bet, account);
       for (const owed of owedRows(state, first, first.effects, bet, firstRowOf(first, place))) {
         if (credited === undefined) write(state, first, owed, account);
@@ -32,8 +31,8 @@ export function goOn(state: BookState, count: number): void {
   }
 }
 
-/** Adds up a little more of what the oldest settlement brings to each account. */
-function sweepOn(state: BookState): void {
+/** Adds the next slice of bets to the sums of the oldest settlement. */
+function sweepNextSlice(state: BookState): void {
   const { list, sweeps } = state.settlements;
   const [first] = list;
   if (first === undefined || first.bets < sweeps.betsMin) return;
@@ -42,8 +41,8 @@ function sweepOn(state: BookState): void {
 }
 
 /**
- * Credits an account with all that is owed to it, so that it can be posted to: one row a settlement, the account's last.
- * Until those before it are written its amount is that of all of them.
+ * Credits an account with all that it is owed, by one summary row for each settlement. Call it before posting to the
+ * account.
  */
 export function credit(state: BookState, account: number): void {
   for (const { settlement, gain, released, last } of owedTo(state, account)) {
@@ -64,7 +63,7 @@ function write(state: BookState, settlement: PendingSettlement, owed: OwedRow, a
   counters.owed -= gain;
 }
 
-/** Writes a row of an account that was credited with it, between the newest one written before and the last one. */
+/** Writes a row of a credited account, and links it in before the summary row. */
 function fillIn(
   { ledger }: BookState,
   { at, index }: PendingSettlement,

@@ -22,7 +22,7 @@ const FIELDS = 4;
 
 /** 32 bytes a row, the name, and its place in the index of names. */
 export class AccountsTable {
-  /** The next four: whoever bets next is anybody, and all four are looked at. */
+  /** Holds the next four fields side by side, so that a bet costs one cache miss. */
   readonly records = new FixedColumn(Float64Array);
   readonly balance = this.records.field(FIELDS, 0);
   readonly openStake = this.records.field(FIELDS, 1);
@@ -32,9 +32,9 @@ export class AccountsTable {
   readonly opening = this.records.field(FIELDS, 3);
   readonly names = new ObjectColumn<UserId>();
   readonly limits = new ObjectColumn<LimitsRecord>();
-  /** Of names and limits. */
+  /** The digest of names and limits. */
   readonly texts = new DigestSum();
-  /** Balances and open stakes, each times a number of its account's own: changed by as much as they are. */
+  /** The digest of balances and open stakes: a weighted sum, which is cheap to update. */
   readonly weighed = new DigestSum();
   /** Hashes of the rows, which the digest of version 1 has in the place of `weighed`. */
   hashed: DigestSum | undefined = new DigestSum();
@@ -94,7 +94,7 @@ export class AccountsTable {
     this.hashed?.add(this.#hash(row));
   }
 
-  /** The same by how much each changes. @returns the balance */
+  /** Like `update`, with differences. @returns the new balance */
   move(row: number, amount: number, openStake: number, posting: number): number {
     const page = this.records.readable(row * FIELDS);
     const at = (row * FIELDS) & PAGE_MASK;
@@ -123,7 +123,7 @@ export class AccountsTable {
     }
   }
 
-  /** @param balance by how much it has changed, as has the open stake */
+  /** Both amounts are differences. */
   #weigh(row: number, balance: number, openStake: number): void {
     const { weighed } = this;
     const weight = Math.imul(row, 0x9e3779b1) | 1;

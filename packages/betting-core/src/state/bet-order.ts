@@ -1,10 +1,9 @@
-// A bet's place among the bets of its game, and the bet in a place. Bets of a game are chained from the newest to the
-// oldest; every so many of them are kept in a list besides, so that both ways are short. Derived from the bets: not
-// part of snapshots or digest.
+// Maps between a bet and its place in its game. The bets of a game are chained, newest first; a list of milestones
+// keeps both look-ups short. Derived from the bets: not part of snapshots or digest.
 
 import type { BetsTable } from "./bets-table.ts";
 
-/** Bets from one milestone to the next: a quarter of a byte a bet, and at most so many steps along the chain. */
+/** Bets between two milestones. This costs a quarter of a byte a bet. */
 const STRIDE_BITS = 5;
 const STRIDE: number = 1 << STRIDE_BITS;
 
@@ -18,7 +17,7 @@ interface Places {
 export class BetOrder {
   readonly #bets: BetsTable;
   readonly #games: (Places | undefined)[] = [];
-  /** The stretch that was looked at last: its game, its number, how many bets it held, and those. */
+  /** The cached stretch of bets: its game, number and length. */
   #game = 0;
   #stretch = 0;
   #length = 0;
@@ -62,7 +61,7 @@ export class BetOrder {
   /** @returns 1 for the oldest bet of the game */
   placeOf(game: number, bet: number): number {
     if (!this.#isHeld(game, bet)) this.#look(game, this.#stretchOf(game, bet));
-    // Whoever asks for many bets asks in their order.
+    // Callers mostly ask in ascending order, so the search continues from the last hit.
     if ((this.#held[this.#at] as number) > bet) this.#at = 0;
     while (this.#held[this.#at] !== bet) this.#at++;
     return (this.#stretch << STRIDE_BITS) + this.#at + 1;
@@ -89,7 +88,7 @@ export class BetOrder {
     return low;
   }
 
-  /** Holds a stretch of a game's bets, oldest first. */
+  /** Loads a stretch of a game's bets into the cache, oldest first. */
   #look(game: number, stretch: number): void {
     const { bets, lastBet, milestones } = this.#games[game] as Places;
     const length = Math.min(STRIDE, bets - (stretch << STRIDE_BITS));

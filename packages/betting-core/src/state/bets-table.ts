@@ -1,5 +1,5 @@
-// Bets, one row of 64 bytes each. A row is also the ledger row of its stake and the record of its request, and is never
-// changed: what became of a bet is said by its game's result.
+// Bets, one row of 64 bytes each. The row is also the ledger row of the stake and the record of the request. It never
+// changes: a bet's status follows from its game's result.
 //
 //   word 0 account   1 game   2 odds   3 stake   4 balance after   5 log time   6 ledger row   7 the account's row before
 //   8 the game's bet before   9 log index   10 to 12 hash of the request
@@ -24,9 +24,9 @@ export interface Field {
   get(row: number): number;
 }
 
-/** One that may be set. */
+/** A field that a restore can set. */
 export interface RestoredField extends Field {
-  /** Of a row whose field is empty: part of restoring a snapshot that had it in a column of its own. */
+  /** The field must still be 0. Used to restore snapshots up to format 9. */
   set(row: number, value: number): void;
 }
 
@@ -55,7 +55,7 @@ export class BetsTable {
     },
   };
   readonly digest = new DigestSum();
-  /** What the digest of version 1 has in the place of this one. */
+  /** The digest of version 1. */
   parts: BetParts | undefined;
   /** Newest row; rows are 1 … count. */
   count = 0;
@@ -69,7 +69,7 @@ export class BetsTable {
     this.parts = new BetParts(hasher);
   }
 
-  /** @param request undefined where it has no key */
+  /** @param request undefined if it has no key */
   append(
     account: number,
     game: number,
@@ -110,7 +110,7 @@ export class BetsTable {
     return bet;
   }
 
-  /** Part of appending, and of restoring a snapshot that had it elsewhere. */
+  /** Stores the hash of the bet's request. */
   setRequest(bet: number, { low, high, fingerprint }: RequestHash): void {
     const words = this.rows.writable(bet * BET_WORDS);
     const row = (bet * BET_WORDS) & PAGE_MASK;
@@ -146,7 +146,7 @@ export class BetsTable {
     return (this.#word(bet, 15) & KEYED) !== 0;
   }
 
-  /** Of a bet that came with a key. */
+  /** The bet must have a key. */
   requestOf(bet: number): RequestHash {
     return { low: this.#word(bet, 10), high: this.#word(bet, 11), fingerprint: this.#word(bet, 12) };
   }
@@ -178,7 +178,7 @@ export class BetsTable {
   }
 }
 
-/** A number that has a word of the row, and if need be some bits of another one. */
+/** A field that takes one word of the row, and optionally upper bits in another. */
 class BetField implements RestoredField {
   readonly #rows: FixedColumn<Int32Array>;
   readonly #word: number;

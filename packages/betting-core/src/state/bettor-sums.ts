@@ -1,7 +1,5 @@
-// What each account has standing on each outcome of a large game: its stakes, and what was agreed to be paid for them.
-// Kept while bets come in, so that when the game has a result nobody looks at an account's bets, which may be thousands, to
-// say what the result brings it. Only of games at fixed odds whose bettors have many bets each: where they have few,
-// there is little to look at. Derived from the bets: not part of snapshots or digest.
+// Stakes and agreed payouts by account and outcome, so that a result need not read an account's bets. Kept only for
+// large games at fixed odds whose bettors have many bets each. Derived from the bets: not part of snapshots or digest.
 
 import { payoutOf } from "../money.ts";
 import { type MinorUnits, type Odds, trusted } from "../units.ts";
@@ -14,17 +12,17 @@ import type { LedgerTable } from "./ledger-table.ts";
 export interface BettorSumsLimits {
   /** A game with fewer bets has no sums. */
   readonly betsMin: number;
-  /** Nor has one whose bettors are so many that their sums would be more numbers than this for each bet. */
+  /** The sums are dropped if they need more numbers than this for each bet. */
   readonly numbersPerBetMax: number;
-  /** New bets are taken in so many at a time: a loop over them costs a third of what it would to take in each by itself. */
+  /** New bets are added in batches of this size, which costs a third of adding them singly. */
   readonly betsPerStep: number;
-  /** And with them as many of those of before the sums were begun, until all are in. */
+  /** Each batch also adds this many older bets, until all are in. */
   readonly sweptPerStep: number;
 }
 
 const LIMITS: BettorSumsLimits = {
   betsMin: 65_536,
-  // Four bytes a bet, eight with the room that grows ahead; with three outcomes, fourteen bets a bettor.
+  // Four bytes a bet, or eight with headroom. With three outcomes a bettor needs 14 bets on average.
   numbersPerBetMax: 0.5,
   // One stretch of the order of bets.
   betsPerStep: 32,
@@ -37,7 +35,7 @@ const ACCOUNTS_MIN = 64;
 
 interface Watched {
   sums: GameSums | undefined;
-  /** With so many bets it is looked at again whether bettors have many each. */
+  /** The number of bets at which sums are tried again. */
   again: number;
 }
 
@@ -57,10 +55,10 @@ export class BettorSums {
     this.#departures = departures;
   }
 
-  /** A game at fixed odds has one bet more. O(1), amortized. */
+  /** Call it after each bet on a game at fixed odds. Amortized O(1). */
   add({ text, staked, result }: GameRecord, count: number): void {
     const { betsMin, betsPerStep } = this.limits;
-    // There is a result already where a snapshot is restored.
+    // During a restore the game may have a result already.
     if (count >= betsMin && count % betsPerStep === 0 && result === null)
       this.#step(text.id, staked.length, count);
   }
@@ -71,7 +69,7 @@ export class BettorSums {
     if (sums !== undefined && bet >= sums.firstBet && bet <= sums.lastBet) this.take(sums, bet, -1);
   }
 
-  /** Of a game whose bets are all in its sums. */
+  /** The game's sums, if they cover all its bets. */
   of(game: number): GameSums | undefined {
     const sums = this.#games.get(game)?.sums;
     if (sums?.from !== 1) return undefined;
@@ -79,7 +77,7 @@ export class BettorSums {
     return sums;
   }
 
-  /** The game has a result, and no bet joins or leaves it any more: whoever has its sums may keep them. */
+  /** Stops updating the sums of a game that has a result. Its settlement keeps them. */
   forget(game: number): void {
     this.#games.delete(game);
   }
@@ -132,9 +130,9 @@ export class BettorSums {
   }
 }
 
-/** Of one game, by account. */
+/** The sums of one game, by account. */
 export class GameSums {
-  /** The bets in these places are in the sums, both ends included, and those between. */
+  /** The sums cover the places `from` to `to`, inclusive. */
   from: number;
   to: number;
   /** The bets in these places. */

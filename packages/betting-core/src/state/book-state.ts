@@ -60,7 +60,7 @@ export interface Counters {
   escrow: number;
   /** Sum over all accounts, with what is owed to them. */
   balances: number;
-  /** What settlements bring to users whose accounts were not credited with it yet. */
+  /** Gains from settlements that are not credited to accounts yet. */
   owed: number;
   openingBankroll: number;
   deposits: number;
@@ -72,7 +72,7 @@ export interface Counters {
 }
 
 export class BookState {
-  /** Of the rules, of the digest and of snapshots: raised at one entry of the log. */
+  /** The version of rules, digest and snapshots. A log entry raises it. */
   version = 1;
   readonly hasher = new Hasher();
   readonly accounts: AccountsTable;
@@ -120,17 +120,17 @@ export class BookState {
     exposure: 0,
     openGames: 0,
   };
-  /** Log index and time of the entry in hand, or the last one. */
+  /** Log index and time of the current entry, or the last one. */
   index: LogIndex = trusted<LogIndex>(0);
   at: UnixMillis = trusted<UnixMillis>(0);
-  /** Events of the entry in hand. */
+  /** Events of the current entry. */
   events: BookEvent[] = [];
-  /** Held for the engine: it throws away fast code for bets when a collection finds none of them alive. */
+  /** Keeps one object of each shape alive. Otherwise a garbage collection discards the optimized code for bets. */
   latestCommand: unknown;
   latestApplied: unknown;
-  /** What was read ahead: of no meaning. */
+  /** Receives prefetched values, which have no meaning. */
   ahead = 0;
-  /** What the idempotency record of the command in hand is to refer to. */
+  /** The reference for the idempotency record of the current command. */
   reference = 0;
 
   constructor(secret?: Uint32Array) {
@@ -140,7 +140,7 @@ export class BookState {
     this.limitUsage = new LimitUsage(this);
   }
 
-  /** Makes the book another version from here on. O(1): what the digest of version 2 is made of was kept already. */
+  /** Raises the version. O(1), because the digest of version 2 is always kept. */
   raise(version: number): void {
     this.version = version;
     this.bets.parts = undefined;
@@ -148,7 +148,7 @@ export class BookState {
   }
 
   /**
-   * Writes one ledger row and moves the account with it. The other side (house or escrow) is the caller's.
+   * Writes one ledger row and updates the account. The caller books the other side, house or escrow.
    *
    * @param amount signed: what the user gains
    * @param openStakeChange signed
@@ -166,8 +166,7 @@ export class BookState {
   }
 
   /**
-   * Writes the row of a bet, which is the ledger row of its stake and its request's record as well. The other side of the
-   * money and the game's sums are the caller's.
+   * Writes the row of a bet and updates the account. The caller updates escrow and the game's sums.
    *
    * @param lastBet the game's bet before
    * @returns the row
@@ -198,7 +197,7 @@ export class BookState {
     return id;
   }
 
-  /** Takes a bet that has its row into what is derived from the bets. @returns its place among the bets of its game */
+  /** Adds a written bet to the derived indexes. @returns its place in its game */
   indexBet(game: GameRecord, bet: number, position: number, stake: number, promise: number): number {
     const place = this.order.add(game.text.id, bet);
     if (!this.departures.has(bet)) this.#sum(game, position, stake, promise, 1);
@@ -206,7 +205,7 @@ export class BookState {
     return place;
   }
 
-  /** Takes a bet that is about to leave its game out again; its place among the bets of its game it keeps. */
+  /** Removes a bet from the derived sums before it leaves its game. It keeps its place. */
   unindexBet(game: GameRecord, bet: number): void {
     const stake = this.bets.stake.get(bet);
     const promise = promiseOf(game, stake, this.bets.odds.get(bet));
@@ -214,7 +213,7 @@ export class BookState {
     this.bettorSums.remove(game, bet);
   }
 
-  /** Keeps what tells how the payouts of all bets together are rounded. */
+  /** Updates the remainders that give the exact sum of rounded payouts. */
   #sum(game: GameRecord, position: number, stake: number, promise: number, sign: 1 | -1): void {
     const { id, pricing } = game.text;
     if (!strategyOf(game).pool) this.deadHeats.take(game, position, stake, promise, sign);
@@ -222,8 +221,8 @@ export class BookState {
   }
 
   /**
-   * Whether the book takes no more bets and deposits. Half of its ledger's rows, and of the keys that it remembers for
-   * good, is for what must always be possible: to settle what was bet, and to pay out.
+   * Whether the book refuses bets and deposits. Half of its ledger rows and permanent keys are reserved for settlements
+   * and withdrawals.
    */
   get isFull(): boolean {
     const { version, ledger, requests } = this;
@@ -259,8 +258,8 @@ export class BookState {
     return 0;
   }
 
-  /** Tells what an account has after the whole entry that wrote to it: called once an account an entry. */
-  tellBalance(account: number, cause: BalanceCause): void {
+  /** Emits the account's balance. */
+  emitBalance(account: number, cause: BalanceCause): void {
     this.events.push(this.balanceChanged(account, cause));
   }
 
@@ -276,7 +275,7 @@ export class BookState {
     };
   }
 
-  tellBook(): void {
+  emitBook(): void {
     this.events.push(this.bookChanged());
   }
 
@@ -289,7 +288,7 @@ export class BookState {
     ) as BookChanged;
   }
 
-  /** Writes down what an admin or the system did. */
+  /** Appends to the audit log. */
   note(action: AuditAction, facts: Omit<AuditView, "index" | "at" | "action">): void {
     this.audit.append({ index: this.index, at: this.at, action, ...facts });
   }

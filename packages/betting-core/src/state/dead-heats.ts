@@ -1,17 +1,16 @@
-// What is left over when agreed payouts are divided by how many have won: what tells, to the cent and without looking at
-// a single bet, what a dead heat pays at fixed odds, where each payout is rounded down by itself. Derived from the bets:
-// not part of snapshots or digest.
+// Sums of remainders. They give the exact total of a dead heat or of halves, where each payout is rounded down, without
+// reading a bet. Derived from the bets: not part of snapshots or digest.
 
 import { ObjectColumn } from "../columns/object-column.ts";
 import { promisedOn, standingOn } from "../games/standing.ts";
 import type { GameRecord } from "./game-record.ts";
 
 export class DeadHeats {
-  /** By game: of each outcome, by each number of winners from two on, the sum of what is left over; then the same for halves. */
+  /** By game and outcome: the remainders for 2 … outcomes winners, then for half lost and half won. */
   readonly #games = new ObjectColumn<Float64Array>();
 
   /**
-   * Takes in a bet of a game at fixed odds, or out where it is about to leave. O(outcomes).
+   * Adds or removes a bet of a game at fixed odds. O(outcomes).
    *
    * @param sign 1 or -1
    */
@@ -24,7 +23,7 @@ export class DeadHeats {
     }
     let at = placeOf(outcomes, position, 2);
     for (let divisor = 2; divisor <= outcomes; divisor++, at++) {
-      // Not by %, which takes ten times as long where numbers pass 32 bits.
+      // The operator % takes ten times as long beyond 32 bits.
       sums[at] = (sums[at] as number) + sign * (payout - divisor * Math.floor(payout / divisor));
     }
     sums[at] = (sums[at] as number) + sign * (stake & 1);

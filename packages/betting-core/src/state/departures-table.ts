@@ -13,7 +13,7 @@ export interface DepartureRecord {
   readonly at: number;
   /** Whether the game's margin was overridden by it. */
   readonly forced: boolean;
-  /** Absent where it was voided: then it is in none of the game's sums. */
+  /** Absent for a void bet, which is in none of the game's sums. */
   readonly cashOut?: CashOutRecord;
   /** It was voided after the result. */
   readonly late?: true;
@@ -24,7 +24,7 @@ export interface DepartureRecord {
 /** What a bet was cashed out for; see bets/hedge.ts. */
 export interface CashOutRecord {
   readonly price: number;
-  /** Stakes of the bets that the price stands for, by position. */
+  /** The stakes of the hedge, by position. */
   readonly hedge: readonly number[];
 }
 
@@ -34,7 +34,7 @@ export class DeparturesTable {
   /** Newest row; rows are 1 … count. */
   count = 0;
 
-  /** By bet, and by game oldest first: follow from the records. */
+  /** Indexes of the records: by bet, and by game, oldest first. */
   readonly #byBet = new Map<number, DepartureRecord>();
   readonly #byGame = new Map<number, DepartureRecord[]>();
   readonly #byReplacement = new Map<number, number>();
@@ -62,7 +62,7 @@ export class DeparturesTable {
     return this.count > 0 && this.#byBet.has(bet);
   }
 
-  /** Of a bet that left. */
+  /** The bet must have left its game. */
   of(bet: number): DepartureRecord {
     return this.#byBet.get(bet) as DepartureRecord;
   }

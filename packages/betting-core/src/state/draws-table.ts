@@ -45,7 +45,7 @@ export class DrawsTable {
     this.digest.add(this.#hash(record));
   }
 
-  /** Takes a record whose digest is known. */
+  /** Stores a record without updating the digest. */
   restore(record: DrawRecord): void {
     this.records.set(record.game, record);
     for (const commitment of record.commitments) this.#commitments.add(commitment);

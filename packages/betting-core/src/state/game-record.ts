@@ -26,12 +26,9 @@ export interface GameText {
   readonly createdIndex: number;
 }
 
-/**
- * A bet that is cashed out stays in its game's sums together with the bets that its price stands for: with these it
- * pays the same whatever happens, which is why it need not wait. Replaced as a whole, never changed in place.
- */
+/** The part of a game's sums that belongs to sold bets and their hedges. Replaced as a whole, never changed in place. */
 export interface CashedOut {
-  /** Stakes by position: of the bets, and of those that their prices stand for. */
+  /** Stakes of sold bets and hedges, by position. */
   readonly staked: readonly number[];
   /** What they pay, whatever happens: part of each outcome's liability. */
   readonly promised: number;
@@ -85,22 +82,19 @@ export interface QuoteHistory {
 
 /** By position. */
 export interface Prices {
-  /** Ten-thousandths on the tick, 0 where not offered. */
+  /** Ten-thousandths on the tick, 0 if not offered. */
   readonly odds: readonly number[];
-  /** As if the game were open; views show 0 where it is not. */
+  /** As if the game were open; views show 0 if it is not. */
   readonly caps: readonly number[];
 }
 
-/**
- * What bets and admins change. Changed in place while the book alone holds it; a snapshot makes the next change
- * copy it first (see games-table.ts).
- */
+/** The changing state of a game. After a snapshot, the next change copies it first (see games-table.ts). */
 export interface GameRecord {
   text: GameText;
   /** Snapshot generation in which this copy was made: an older one may be read by a snapshot. */
   readonly generation: number;
   status: GameStatus;
-  /** Why it is suspended, where that was said. */
+  /** The reason of a suspension, if one was given. */
   reason: string | null;
   version: number;
   /** Null until it is settled or voided. */
@@ -108,16 +102,16 @@ export interface GameRecord {
   closedAt: number;
   settledAt: number;
   staked: number[];
-  /** Sums of what is promised by position, whatever comes: payouts agreed, or a pool's stakes. */
+  /** By position: the agreed payouts after deductions, or a pool's stakes. */
   liabilities: number[];
   /** Bets by position. */
   betCounts: number[];
   totalStaked: number;
-  /** What bets that were cashed out are in the sums above; null while there are none. */
+  /** The part of the sums above that was cashed out; null if none was. */
   cashedOut: CashedOut | null;
   /** Outcomes that cannot win any more, oldest withdrawal first. Replaced as a whole. */
   withdrawn: readonly Withdrawal[];
-  /** Null until somebody asks, see `pricesOf`. Replaced as a whole, because events carry them. */
+  /** The cache of `pricesOf`. Replaced as a whole, because events share its arrays. */
   prices: Prices | null;
   /** max(0, greatest liability − total staked): part of the book's exposure until settled or voided. */
   worstCase: number;
@@ -214,7 +208,6 @@ export function hashGame(hasher: Hasher, game: GameRecord): Hasher {
   return hasher.numbers(TAG.game, 6);
 }
 
-/** Of a game that has one. */
 export function hashReason(hasher: Hasher, { text, reason }: GameRecord): Hasher {
   return hasher
     .start(TAG.gameReason)
@@ -223,7 +216,6 @@ export function hashReason(hasher: Hasher, { text, reason }: GameRecord): Hasher
     .finish();
 }
 
-/** Of a game that has some. */
 export function hashCashedOut(hasher: Hasher, { text, cashedOut }: GameRecord): Hasher {
   hasher
     .start(TAG.gameCashedOut)
@@ -233,7 +225,6 @@ export function hashCashedOut(hasher: Hasher, { text, cashedOut }: GameRecord): 
   return hasher.finish();
 }
 
-/** Of a game that has some. */
 export function hashWithdrawn(hasher: Hasher, { text, withdrawn }: GameRecord): Hasher {
   hasher.start(TAG.gameWithdrawn).word(text.id);
   for (const { outcome, index, at, forced, deduction } of withdrawn) {
@@ -247,7 +238,7 @@ export function hashWithdrawn(hasher: Hasher, { text, withdrawn }: GameRecord): 
   return hasher.finish();
 }
 
-/** Of a game that has one. Old points of its odds count by their number only, so that a price costs O(outcomes). */
+/** Old points of its odds count by their number only, so that a price costs O(outcomes). */
 export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Desk): Hasher {
   const { fixture, kind, places, stop, stoppedIndex, byFacts, priceVersion, validUntil } = desk;
   hasher.start(TAG.gameDesk).word(text.id).word(fixture).word(places).word(stop).integer(stoppedIndex);

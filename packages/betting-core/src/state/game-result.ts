@@ -1,4 +1,4 @@
-// The result of a game. What it makes of a bet is said by games/payout-rule.ts.
+// The result of a game. games/payout-rule.ts says what it pays.
 
 import { Hasher } from "../digest/hasher.ts";
 import { type Grade, statusOfGrade } from "../markets/grade.ts";
@@ -43,7 +43,7 @@ const CODE: Readonly<Record<Ruling["type"], number>> = {
   withdrawn: 5,
   graded: 6,
 };
-/** Codes and positions stay below; a dead heat's outcomes are bits above. */
+/** Codes and positions are below this; a dead heat's winners are the bits above it. */
 const BITS_ABOVE = 512;
 const hasher = new Hasher();
 

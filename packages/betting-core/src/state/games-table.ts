@@ -49,7 +49,7 @@ export class GamesTable {
     return this.#sum;
   }
 
-  /** For reading. Undefined where there is no such game. */
+  /** For reading. Undefined if there is no such game. */
   get(id: number): GameRecord | undefined {
     return id >= 1 && id <= this.count ? this.#records.get(id) : undefined;
   }
@@ -119,7 +119,7 @@ export class GamesTable {
     }
   }
 
-  /** Takes what a bet on an outcome changes out of the sum, before it is changed. */
+  /** Removes the hashes that a bet is about to change from the digest. */
   #unhash(game: GameRecord, position: number): void {
     const positions = game.unhashed;
     const bit = 1 << position;
@@ -153,7 +153,7 @@ export class GamesTable {
     for (let position = 0; position < game.staked.length; position++) {
       visit(hashOutcome(hasher, game, position));
     }
-    // What most games do not have; without it, digests are those of versions that did not know it.
+    // These count only when present, so that other games keep their old digests.
     if (game.reason !== null) visit(hashReason(hasher, game));
     if (game.cashedOut !== null) visit(hashCashedOut(hasher, game));
     if (game.withdrawn.length > 0) visit(hashWithdrawn(hasher, game));

@@ -1,5 +1,5 @@
-// The history: a Merkle tree (RFC 6962) with one leaf for each command that changed the book. The leaf of a bet is made of what
-// the book keeps of the bet for ever, so it is not kept a second time; of all other commands the leaf's hash is.
+// The history: a Merkle tree (RFC 6962) with one leaf for each command that changed the book. The leaf of a bet is made
+// from its row. For other commands the leaf's hash is stored.
 
 import { HashColumn } from "../columns/hash-column.ts";
 import { IntegerColumn } from "../columns/integer-column.ts";
@@ -9,16 +9,16 @@ import { HASH_WORDS, hashPair, type HashWords } from "../hash/sha256.ts";
 import { TAG } from "./tags.ts";
 
 /**
- * Hashes of runs of so many leaves are kept, and those of twice, four times as many. What lies within a run is hashed
- * anew for each proof: a quarter of a byte a bet for a proof in a third of a millisecond.
+ * Roots are stored for runs of this many leaves, and for all levels above. A proof hashes one run again, in about 0.3
+ * ms.
  */
 export const RUN_LEAVES = 256;
 /** First byte of what is hashed for a node (RFC 6962 §2.1). */
 export const NODE_PREFIX = 1;
 
-/** 32 bytes and a few for a command that is no bet, a quarter of a byte for a bet. */
+/** Takes a quarter of a byte for a bet, and about 34 bytes for another command. */
 export class HistoryTable {
-  /** Bets that were there before: with the row's number it gives the place of the leaf. */
+  /** The number of earlier bets. With the row's number it gives the leaf index. */
   readonly betsBefore = new IntegerColumn();
   readonly hash = new HashColumn();
   /** Roots of whole runs, in order: how far the hashing has come. Not part of the digest, for it may lag. */
@@ -31,7 +31,7 @@ export class HistoryTable {
 
   /** Level 0 is `runs`; each next one has the roots of twice as many leaves. Follows from the runs. */
   readonly #levels: HashColumn[] = [this.runs];
-  /** Leaf hashes of the run that is not whole. */
+  /** Leaf hashes of the incomplete last run. */
   readonly #tail: HashWords[] = [];
   #runCount = 0;
   readonly #hasher: Hasher;
@@ -49,7 +49,7 @@ export class HistoryTable {
     return this.#runCount * RUN_LEAVES + this.#tail.length;
   }
 
-  /** A command that changed the book and is no bet. */
+  /** Adds the leaf of a command other than a bet. */
   append(betsBefore: number, leafHash: HashWords): void {
     const row = ++this.count;
     this.betsBefore.set(row, betsBefore);

@@ -1,7 +1,6 @@
-// The ledger: one row for each movement of a user's money, and for each bet that was settled. The row's number is its
-// sequence. The row of a stake is part of its bet, and read there; all others lie in columns of their own, where those
-// of stakes take no place. A settlement reserves rows that are written later, in any order; a bet to which it does
-// nothing leaves its row empty for good.
+// The ledger: one row for each movement of a user's money and for each settled bet. A row's number is its sequence.
+// Stakes are read from the rows of their bets; all other rows are stored here. A settlement reserves rows and writes
+// them later; those that it does not need stay empty.
 
 import { FixedColumn } from "../columns/fixed-column.ts";
 import { IntegerColumn } from "../columns/integer-column.ts";
@@ -19,7 +18,7 @@ export type LedgerFields = Readonly<
 
 /** 15 bytes a row at best, 45 at worst, and none for a stake. A row that was written is never changed. */
 export class LedgerTable implements LedgerFields {
-  /** Of rows that are no stakes, by their place among those. */
+  /** The rows other than stakes, without gaps. */
   readonly columns = {
     account: new FixedColumn(Uint32Array),
     cause: new FixedColumn(Uint8Array),
@@ -31,7 +30,7 @@ export class LedgerTable implements LedgerFields {
   };
   /** Which rows are stakes, in the order of their bets. */
   readonly stakes = new Marks();
-  /** 0 where the row is not written. */
+  /** 0 if the row is not written. */
   readonly account: Field;
   readonly cause: Field;
   /** The bet that moved the money, or was lost; 0 for deposits and the like. */
@@ -42,7 +41,7 @@ export class LedgerTable implements LedgerFields {
   readonly previous: Field;
   readonly at: Field;
   readonly index: Field;
-  /** Of rows that are no stakes: those are in their bets' digest. */
+  /** Without stakes, which count in the digest of the bets. */
   readonly digest = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
@@ -64,7 +63,7 @@ export class LedgerTable implements LedgerFields {
     } = this.joined(this.columns));
   }
 
-  /** Fields of all rows, where those of rows that are no stakes come from the columns given. */
+  /** Joins the stakes with the given columns into fields of all rows. */
   joined(columns: LedgerFields): LedgerFields {
     const { stakes } = this;
     const bets = this.#bets;
@@ -85,7 +84,7 @@ export class LedgerTable implements LedgerFields {
     };
   }
 
-  /** Gives out the row of the next bet's stake, which the bet is to write. */
+  /** Allocates the row of the next bet's stake. */
   appendStake(): number {
     this.stakes.add(++this.count);
     return this.count;
@@ -95,7 +94,7 @@ export class LedgerTable implements LedgerFields {
     this.write(++this.count, written);
   }
 
-  /** Gives out so many rows, which are to be written later. */
+  /** Allocates rows that are written later. */
   reserve(rows: number): void {
     this.count += rows;
   }
@@ -119,12 +118,12 @@ export class LedgerTable implements LedgerFields {
     this.digest.add(this.#hash(row, written));
   }
 
-  /** Puts a row that was written behind another one of its account. */
+  /** Changes which row comes before a written row. */
   setPrevious(row: number, previous: number): void {
     this.columns.previous.set(row - this.stakes.upTo(row), previous);
   }
 
-  /** Signed: what the user gained. What the balance was before is in the account's row before. */
+  /** What the user gained: the difference to the balance of the account's previous row. */
   amountOf(row: number): number {
     const previous = this.previous.get(row);
     return this.balance.get(row) - (previous === 0 ? 0 : this.balance.get(previous));
@@ -144,7 +143,7 @@ export class LedgerTable implements LedgerFields {
     }
   }
 
-  /** Takes what is in the row, which whoever writes it has at hand: to read it back would take longer than to hash it. */
+  /** Takes the values as an argument, because reading them back costs more than hashing them. */
   #hash(row: number, written: Omit<LedgerRow, "previous">): Hasher {
     const { values } = this.#hasher;
     values[0] = row;

@@ -37,7 +37,7 @@ export class NameIndex implements Match {
     this.#rows.insert(this.#hashOf(name), row);
   }
 
-  /** Of this index alone: other replicas have another one for the name. */
+  /** The hash is private to this process. */
   #hashOf(name: UserId): number {
     const { low, high } = this.#hasher.start(TAG.accountName).text(name).finish();
     return this.#scatter.of(low, high);

@@ -1,13 +1,12 @@
-// How many stakes on an outcome leave which rest when divided by a number: what tells, to the cent and without looking at a
-// single bet, how much a pool pays when each payout is rounded down by itself. Derived from the bets: not part of
-// snapshots or digest.
+// Counts the stakes on an outcome by their remainder. That gives the exact total of a pool, where each payout is
+// rounded down, without reading a bet. Derived from the bets: not part of snapshots or digest.
 
 export class StakeResidues {
-  /** By game, then by position: how many stakes left each rest. */
+  /** By game and position: how many stakes have each remainder. */
   readonly #games = new Map<number, (Uint32Array | undefined)[]>();
 
   /**
-   * Takes a stake in, or out where its bet is about to leave.
+   * Adds or removes a stake.
    *
    * @param modulus the same for all stakes of a game
    * @param sign    1 or -1

@@ -7,7 +7,7 @@ import { BET_WORDS } from "./bets-table.ts";
 
 /** A column as a snapshot has it. */
 export interface StoredColumn {
-  /** Its pages as they are now, to be asked for in ascending order, each to be read before the next. */
+  /** The current pages. Read them in ascending order; each is valid until the next. */
   freeze(): (page: number) => FrozenPage | undefined;
   restorePage(page: number, bytes: Uint8Array): void;
 }

@@ -1,5 +1,5 @@
-// Bytes and digests that must never change: other versions have them in their logs, snapshots and heads. A change of
-// a format gets a new version and a golden file of its own; these stay.
+// Bytes and digests that must never change, because released programs store and compare them. A new format gets a new
+// version and its own golden file.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -187,11 +187,7 @@ const GAME: Command = {
   pricing: DEFAULT_PRICING,
 };
 
-/**
- * What came with version 8: a suspended game with its reason, a push, a dead heat that is being written, as is the
- * withdrawal of an outcome, and a bet that was cashed out. With version 9: the owner of two bets of that dead heat was
- * credited with both, while the row of one is written.
- */
+/** Covers format 8 (a reason, a push, a cash-out, a pending dead heat and withdrawal) and format 9 (a summary row). */
 const NEWEST_LIFE: readonly Command[] = [
   ...LIFE.slice(0, 1),
   GAME,
@@ -250,7 +246,7 @@ test("commands have the bytes of version 1, and those bytes are still understood
   expect(golden.commands.map((bytes) => decodeCommand(unhex(bytes)))).toEqual(LIFE);
 });
 
-test("what came later has kept its bytes as well", () => {
+test("commands that were added later keep their bytes too", () => {
   for (const [command, bytes] of LATER) {
     expect(hex(encodeCommand(command))).toBe(bytes);
     expect(decodeCommand(unhex(bytes))).toEqual(command);
@@ -278,7 +274,7 @@ test.each([
   async (_, life, kept) => {
     const book = lived(life, life === NEWEST_LIFE ? 0 : undefined);
     const chunks = await collect(book.snapshot().encode());
-    // Compared as one: what differs in hundreds of pages says nothing to a reader.
+    // Compared as one value, because a diff of hundreds of pages is unreadable.
     expect([book.digest(), chunks.map(hex).join("\n") === kept.snapshot.join("\n")]).toEqual([
       kept.digest,
       true,
@@ -301,7 +297,7 @@ test.each([
   expect(restored.digest()).toBe(digest);
 });
 
-test("a settlement that version 8 began is gone on with, and ends as it always has", async () => {
+test("a settlement from a snapshot of version 8 continues, and ends with the same digest", async () => {
   const restored = paced(await restoreBook(version8.newest.snapshot.map(unhex)), 0, 1);
   const now = lived(NEWEST_LIFE, 0);
   for (const book of [restored, paced(now, 0, 1)]) {

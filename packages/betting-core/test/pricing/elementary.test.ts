@@ -1,4 +1,4 @@
-// exp and ln of our own: near the true values, and the same bits for ever.
+// Our exp and ln are close to the true values, and their bits never change.
 
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
@@ -36,7 +36,7 @@ test("they are within 1e-15 of the engine's", () => {
   }
 });
 
-test("where the engine's end, they end", () => {
+test("they handle the ends of their ranges", () => {
   expect([exp(0), expm1(0), ln(1), log1p(0)]).toEqual([1, 0, 0, 0]);
   expect([exp(701), exp(-701), ln(Infinity), log1p(Infinity)]).toEqual([Infinity, 0, Infinity, Infinity]);
   expect(expm1(-Infinity)).toBe(-1);

@@ -101,7 +101,7 @@ describe.each(STRATEGIES)("%s", (strategy) => {
       };
       const market = new PaperMarket(pricing, outcomes);
       const mirror = new PaperMarket(turned, outcomes);
-      // One bet: after several, the order of lmsr's and cpmm's roundings may show in the last digit. It may in a cap.
+      // Only one bet: after several, the order of roundings in lmsr and cpmm may change the last digit.
       const position = random.below(outcomes);
       const turnedTo = outcomes - 1 - position;
       const drawn = stakeFor(market, position, random);
@@ -116,7 +116,9 @@ describe.each(STRATEGIES)("%s", (strategy) => {
     }
   });
 
-  test("ten times the money is ten times the payout, but for rounding", { timeout: PATIENCE_MS }, () => {
+  test("ten times the money gives ten times the payout, except for rounding", {
+    timeout: PATIENCE_MS,
+  }, () => {
     const random = new Random(6);
     for (let number = 0; number < MARKETS; number++) {
       const outcomes = 2 + random.below(3);
@@ -153,13 +155,13 @@ describe.each(["cpmm", "lmsr"] as const)("%s", (strategy) => {
         const position = random.below(3) === 0 ? random.below(outcomes) : 0;
         market.bet(position, stakeFor(market, position, random));
         const worst = Math.max(...market.liabilities) - market.totalStaked;
-        // A depth of less than a minor unit is one; nobody opens a market so thin.
+        // The depth is at least one minor unit; real markets are never that thin.
         if (worst > Math.max(drawn.virtualStake, 32)) fail(market, `loses ${worst}`);
       }
     }
   });
 
-  test("splitting a stake pays no more than the whole, but for rounding to the tick", {
+  test("splitting a stake pays no more than the whole, except for rounding to the tick", {
     timeout: PATIENCE_MS,
   }, () => {
     const random = new Random(10);
@@ -178,7 +180,7 @@ describe.each(["cpmm", "lmsr"] as const)("%s", (strategy) => {
   });
 });
 
-test("the worst loss that a random bettor finds is that which the papers give", () => {
+test("the worst loss that a random bettor finds matches the published bound", () => {
   // One-sided betting on one of n: the bound is b · ln n for lmsr, the reserve for cpmm.
   for (const [strategy, outcomes] of [
     ["lmsr", 2],
@@ -207,7 +209,7 @@ test("the same 100 at evens pays what the design says", () => {
   expect(at("lmsr", 100_000)).toBe(19_351);
 });
 
-/** Random books, some bets old. */
+/** Random books with a few bets. */
 function everyMarket(
   strategy: Pricing["strategy"],
   count: number,

@@ -1,4 +1,4 @@
-// The row of a bet, and what finds it: numbers of 40 bits and more come back as they went in.
+// The row of a bet and its indexes keep numbers of 40 bits and more.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -73,7 +73,7 @@ test("every field of a bet's row is what was written, whatever the others are", 
   );
 });
 
-test("an index finds values of 42 bits, alike in their lower ones", () => {
+test("an index tells apart 42-bit values with equal lower bits", () => {
   const index = new HashIndex();
   const values = [1, 2 ** 32, 2 ** 32 + 1, 2 ** 41 + 1, 2 ** 42 - 1];
   for (const value of values) index.insert(-5, value);
@@ -82,7 +82,7 @@ test("an index finds values of 42 bits, alike in their lower ones", () => {
   expect(index.find(-5, { matches: () => true })).toBe(0);
 });
 
-test("marks say of every number whether it is one of them, and how many came before", () => {
+test("marks know whether a number is marked, and how many marks come before it", () => {
   const steps = fc.array(fc.oneof(fc.integer({ min: 1, max: 40 }), fc.constantFrom(32_768, 70_000)), {
     maxLength: 80,
   });
@@ -103,7 +103,7 @@ test("marks say of every number whether it is one of them, and how many came bef
   );
 });
 
-test("a bet in numbers of an account that is not there is refused", () => {
+test("a numbered bet of an unknown account is refused", () => {
   const book = createBook({ openingBankroll: minorUnits(1_000_000) });
   const entry = (index: number) => ({ index: logIndex(index), at: unixMillis(START), version: 2 });
   book.apply(createGame(), entry(1));

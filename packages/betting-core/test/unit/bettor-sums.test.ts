@@ -1,5 +1,4 @@
-// What each account has standing in a large game, added up before the game has a result: whoever bets, leaves or is told
-// what it is owed, it is what the bets give one by one, and they are not looked at.
+// The sums by account of a large game always equal the sums of its bets, and spare a settlement from reading them.
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -48,7 +47,7 @@ function settle(bench: Bench, winner = "opt1"): void {
   bench.accept({ type: "settleGame", actor: ADMIN, gameId: gameId(1), winner });
 }
 
-/** Of which bets the odds are looked at: whoever asks what a bet is paid must. */
+/** Records whose odds are read. Computing a bet's payout always reads them. */
 function looksAtOdds({ bets }: BookState): number[] {
   const looked: number[] = [];
   const get = bets.odds.get.bind(bets.odds);
@@ -60,7 +59,7 @@ function looksAtOdds({ bets }: BookState): number[] {
 }
 
 describe("the sums of a large game's bettors", () => {
-  test("are what the bets give one by one, whoever leaves, at each step until all is written", () => {
+  test("match the bets at every step, through voids, cash-outs and settlement", () => {
     const step = fc.record({
       user: fc.constantFrom(...USERS),
       outcome: fc.integer({ min: 1, max: 3 }),
@@ -138,7 +137,7 @@ describe("the sums of a large game's bettors", () => {
     expect(ready).toBeGreaterThan(20);
   });
 
-  test("say what a result brings to a bettor without a look at any bet but the newest", () => {
+  test("give a bettor's payout by reading only the newest bet", () => {
     const bench = bookOf(LIMITS);
     const [ann, ben] = USERS;
     for (let number = 0; number < 30; number++) {
@@ -171,7 +170,7 @@ describe("the sums of a large game's bettors", () => {
     checkBook(bench.book);
   });
 
-  test("name the bet that a withdrawal owes its row for, whatever else its bettor has bet on since", () => {
+  test("find the bet that a withdrawal refunds, also after later bets", () => {
     const bench = bookOf(LIMITS);
     const [ann = ADMIN] = USERS;
     for (const outcome of ["opt3", "opt1", "opt3", "opt2"])
@@ -191,7 +190,7 @@ describe("the sums of a large game's bettors", () => {
     checkBook(bench.book);
   });
 
-  test("that contradict the bets are a broken invariant, and no search without an end", () => {
+  test("throw an invariant error if they contradict the bets", () => {
     const bench = bookOf(LIMITS);
     const [ann = ADMIN, ben = ADMIN] = USERS;
     bench.accept(bet({ actor: ann }));
@@ -204,7 +203,7 @@ describe("the sums of a large game's bettors", () => {
     expect(() => bench.apply({ type: "deposit", actor: ann, amount: amount(5) })).toThrow(InvariantError);
   });
 
-  test("are let go where bettors have few bets each, and begun again when the game is twice as large", () => {
+  test("are dropped if bettors have few bets each, and tried again at twice the size", () => {
     const bench = bookOf({ betsMin: 4, numbersPerBetMax: 1, betsPerStep: 1, sweptPerStep: 2 });
     const { bettorSums } = internals(bench.book);
     for (let number = 1; number <= 4; number++) bench.accept(bet({ actor: userId(`user-${number}`) }));
@@ -218,7 +217,7 @@ describe("the sums of a large game's bettors", () => {
     expect(bettorSums.of(1)).toBeUndefined();
   });
 
-  test("are there again in a book that was restored, but for games with a result", async () => {
+  test("are rebuilt by a restore, except for games with a result", async () => {
     const bench = bookOf({ ...LIMITS, betsMin: Number.POSITIVE_INFINITY });
     const actors = USERS.concat(Array.from({ length: 100 }, (_, number) => userId(`user-${number}`)));
     // More than a game of that many bets needs until its first ones are swept.

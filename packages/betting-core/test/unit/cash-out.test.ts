@@ -1,4 +1,4 @@
-// A bet sold back: for what, when not, and what it leaves behind.
+// Cash-outs: their price, their refusals and their effects.
 
 import { describe, expect, test } from "vitest";
 import {
@@ -33,7 +33,7 @@ function opened(price: Parameters<Bench["game"]>[0] = {}): { bench: Bench; id: B
 }
 
 describe("the price", () => {
-  test("is the payout less what bets on all other outcomes that pay as much would take", () => {
+  test("is the payout less the cost of the hedge", () => {
     const { bench, id } = opened();
     // 1000 at 1.95 pay 1950; the other outcome is at 1 + 11000/10000 · 0.95 = 2.04: 956 pay 1950.
     expect(bench.book.bet(id)?.potentialPayout).toBe(1_950);
@@ -63,7 +63,7 @@ describe("the price", () => {
     );
   });
 
-  test("is there for the owner of an open bet in an open game of fixed odds, and for nobody else", () => {
+  test("is offered only to the owner of an open bet in an open game at fixed odds", () => {
     const { bench, id } = opened({ closesAt: unixMillis(START + HOUR) });
     bench.refuse(sell(id, { actor: BOB }), "bet_not_found");
     bench.refuse(sell((id + 1) as BetId), "bet_not_found");
@@ -153,7 +153,7 @@ describe("a bet that was sold", () => {
         }
         expect(one.bench.book.bet(one.id)?.payout).toBe(payout - staked);
         const games = [one, other].map(({ bench }) => bench.book.game(gameId(1)));
-        // What rounding left of a payout the house keeps at once: a cap may be that little larger.
+        // The house keeps the rounding of a payout at once, so a cap may be slightly larger.
         const shown = games.map((game) => game?.outcomes.map(({ odds: now, staked: on }) => [now, on]));
         if (strategy !== "lmsr" && strategy !== "cpmm") expect(shown[0]).toEqual(shown[1]);
         const results = [one, other].map(({ bench }) =>

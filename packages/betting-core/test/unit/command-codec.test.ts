@@ -61,7 +61,7 @@ describe("decoding", () => {
     expect(codeOf(Uint8Array.of(2, ...bytes.slice(1)))).toBe("CODEC_VERSION");
   });
 
-  test("refuses every cut", () => {
+  test("refuses truncated bytes", () => {
     for (let end = 0; end < bytes.length; end++) expect(codeOf(bytes.slice(0, end))).toBe("CODEC_TRUNCATED");
   });
 
@@ -69,13 +69,13 @@ describe("decoding", () => {
     expect(codeOf(Uint8Array.of(...bytes, 0))).toBe("CODEC_MALFORMED");
   });
 
-  test("refuses a number written longer than need be, so that there is one encoding only", () => {
+  test("refuses a number with superfluous bytes", () => {
     const body = bytes.slice(0, -2);
     expect(decodeCommand(Uint8Array.of(...body, 0x05))).toMatchObject({ amount: 5 });
     expect(codeOf(Uint8Array.of(...body, 0x85, 0x00))).toBe("CODEC_MALFORMED");
   });
 
-  test("refuses amounts of nothing and above the largest", () => {
+  test("refuses amounts of 0 and above the maximum", () => {
     const body = bytes.slice(0, -2);
     expect(codeOf(Uint8Array.of(...body, 0))).toBe("CODEC_MALFORMED");
     expect(codeOf(Uint8Array.of(...body, ...Array.from({ length: 7 }, () => 0xff), 0x0f))).toBe(
@@ -95,7 +95,7 @@ describe("decoding", () => {
     });
   });
 
-  test("turns no garbage into anything but a CodecError, and what it takes is canonical", () => {
+  test("throws only CodecError on garbage, and accepts only canonical bytes", () => {
     const garbage = fc.oneof(
       fc.uint8Array({ maxLength: 60 }),
       fc
@@ -115,7 +115,7 @@ describe("decoding", () => {
   });
 });
 
-/** Code of the CodecError, undefined where the bytes are a command; anything else that is thrown fails the test. */
+/** Code of the CodecError, undefined if the bytes are a command; anything else that is thrown fails the test. */
 function codeOf(candidate: Uint8Array): string | undefined {
   try {
     decodeCommand(candidate);

@@ -1,4 +1,4 @@
-// What a dead heat pays at fixed odds: each payout rounded down by itself, in a game whose bets are not looked at.
+// The total of a dead heat at fixed odds is exact without reading the bets.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { ADMIN, ALICE, Bench, bet, betsOn, paced } from "../fixtures.ts";
 
 const BETS_MIN = 4;
 
-test("is what the bets give one by one, whoever has left, with few bets and with many", async () => {
+test("the total equals the sum of the rounded payouts, also after bets have left", async () => {
   const step = fc.record({
     outcome: fc.integer({ min: 1, max: 4 }),
     stake: fc.integer({ min: 10, max: 500 }),

@@ -56,7 +56,7 @@ test("the last seed to be shown draws the result and settles the game, and anybo
   const draw = JSON.parse(JSON.stringify(drawOf(bench, id))) as DrawView;
   expect(verifyDraw(draw)).toEqual({ valid: true, winner: game?.winner });
   expect(draw.seeds).toEqual([HOUSE, OTHER]);
-  // What was mixed in is the beginning of the history that goes on.
+  // The root in the draw is a prefix of the later history.
   const { history } = bench.book;
   const now = { size: history.size, root: history.root() };
   const path = history.proveConsistency(size);
@@ -64,7 +64,7 @@ test("the last seed to be shown draws the result and settles the game, and anybo
   checkBook(bench.book);
 });
 
-test("no bet is voided once the game is closed: who knows the result then could take the winning one out", () => {
+test("no bet can be voided once a drawn game is closed", () => {
   const bench = new Bench();
   const id = opened(bench);
   const place = (): CommandOf<"voidBet"> => {
@@ -95,7 +95,7 @@ test("a draw is explained step by step, as far as it can be repeated", () => {
   expect(mixed?.total).toBe(3);
   // Even chances: the number is the position.
   expect(draw.winner).toBe(`opt${(mixed?.number ?? -1) + 1}`);
-  // The formula of docs/draws.md, put together anew.
+  // The formula of docs/draws.md, put together again.
   const { size, root } = draw.closing ?? { size: 0, root: "" };
   const numbers = [id, size].map((value) => value.toString(16).padStart(16, "0"));
   const domain = toHex(Uint8Array.from("quorumbook draw 1\n", (letter) => letter.charCodeAt(0)));
@@ -276,7 +276,7 @@ test("a million numbers drawn are spread as evenly as chance would have it, for 
     }
     const expected = draws / below;
     const chiSquare = counts.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
-    // Passed by chance 9 999 times in 10 000; the keys are fixed, so it does not come and go.
+    // A fair draw passes 9 999 times in 10 000. The keys are fixed, so the test is not flaky.
     expect(chiSquare, `${below} outcomes`).toBeLessThan(bound);
   }
 }, 120_000);

@@ -1,11 +1,11 @@
-// The index of rows by their hash against a plain Map, and against who chooses what is hashed.
+// Tests the hash index against a Map, and against crafted hashes.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { HashIndex, type Match } from "../../src/columns/hash-index.ts";
 import { Scatter } from "../../src/columns/scatter.ts";
 
-test("finds what was put in and not taken out, through every collision, displacement and growth, and so does an index made at once", () => {
+test("finds exactly the values it holds, through collisions, removals, growth and bulk building", () => {
   // Few different hashes: all in one shard, many with the same home, some of them at its end.
   const hash = fc.oneof(fc.integer({ min: 0, max: 6 }), fc.integer({ min: 0x3f_fff9, max: 0x3f_ffff }));
   const deed = fc.tuple(fc.constantFrom("insert" as const, "insert" as const, "remove" as const), hash);
@@ -38,7 +38,7 @@ test("finds what was put in and not taken out, through every collision, displace
   );
 });
 
-test("hashes that somebody chose to lie together are found as fast as others, also in an index made at once", () => {
+test("crafted hashes are found as fast as others, also in an index built in bulk", () => {
   const count = 200_000;
   const scatter = new Scatter();
   const began = performance.now();
@@ -59,7 +59,7 @@ test("hashes that somebody chose to lie together are found as fast as others, al
   expect(performance.now() - began).toBeLessThan(5_000);
 });
 
-test("which hashes lie together is another matter for each secret", () => {
+test("each secret makes other hashes collide", () => {
   const shardsOf = (secret: Uint32Array): number[] => {
     const scatter = new Scatter(secret);
     return Array.from({ length: 1_000 }, (_, hash) => scatter.of(0, hash) >>> 22);

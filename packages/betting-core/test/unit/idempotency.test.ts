@@ -5,7 +5,7 @@ import { amount, checkBook, type Command, gameId, odds, unixMillis } from "../..
 import { ADMIN, ALICE, Bench, BOB, bet, createGame, DAY, HOUR } from "../fixtures.ts";
 
 describe("a repeated bet", () => {
-  test("is answered with the first bet, balance, sequence and index, and tells nobody", () => {
+  test("gets the first bet, balance, sequence and index, and emits no events", () => {
     const bench = new Bench();
     bench.game();
     const asked = bet({ key: "bet-0001" });
@@ -102,11 +102,11 @@ describe("a refusal", () => {
       status: "rejected",
       rejection: { code: "insufficient_balance", balance: 60_000 },
     });
-    const anew = bench.apply(asked);
-    expect(anew).toMatchObject({ replayed: false, commandIndex: 4, outcome: { status: "accepted" } });
+    const fresh = bench.apply(asked);
+    expect(fresh).toMatchObject({ replayed: false, commandIndex: 4, outcome: { status: "accepted" } });
   });
 
-  test("that is decided anew after its hour is remembered anew, and the old record goes without harm", () => {
+  test("is decided and recorded again after its hour", () => {
     const bench = new Bench();
     const asked = { type: "withdraw", actor: ALICE, amount: amount(20_000), key: "key-0001" } as const;
     bench.refuse(asked, "insufficient_balance");
@@ -120,8 +120,8 @@ describe("a refusal", () => {
   });
 });
 
-describe("a malformed request that only the book could tell", () => {
-  test("leaves no trace under its key: put right, it is taken", () => {
+describe("an invalid request that only the book can detect", () => {
+  test("can be corrected and sent under the same key", () => {
     const bench = new Bench();
     const asked = { ...createGame(), key: "game-001" };
     const before = bench.book.digest();
@@ -170,7 +170,7 @@ test("dropping old records is due only when it is worth an entry, and is done by
   expect(at(10 * HOUR)).toBe(false);
 });
 
-test("a tick that drops the record of its own key, past its time, is recorded anew and once", () => {
+test("a tick that drops the expired record of its own key is recorded once", () => {
   const bench = new Bench();
   const tick = { type: "expire", actor: ADMIN, key: "tick-0001" } as const;
   bench.accept(tick);

@@ -1,4 +1,4 @@
-// The checker must see what it is there to see: each kind of damage is done to a sound book and must be found.
+// Damages a sound book in each way, and expects the checker to find it.
 
 import { expect, test } from "vitest";
 import {
@@ -75,7 +75,7 @@ for (const [what, damage] of Object.entries(DAMAGE)) {
   });
 }
 
-test("the cheap checks find what they are for", () => {
+test("the cheap checks find their kinds of damage", () => {
   const { bench, state, game } = sound();
   checkConservation(bench.book);
   checkExposure(bench.book, gameId(1));

@@ -178,7 +178,7 @@ describe("status", () => {
     });
   }
 
-  test("a no-op changes neither version nor digest, and tells nobody", () => {
+  test("a no-op changes neither version nor digest, and emits no events", () => {
     const bench = new Bench();
     bench.game();
     bench.accept(suspend);
@@ -202,7 +202,7 @@ function betOn(): Bench {
 }
 
 describe("settling", () => {
-  test("pays the winners, tells everybody once, and leaves no escrow", () => {
+  test("pays the winners, notifies each user once, and leaves no escrow", () => {
     const bench = betOn();
     bench.accept(close);
     const preview = bench.book.settlePreview(gameId(1), { winner: "opt2" });
@@ -238,7 +238,7 @@ describe("settling", () => {
     checkBook(bench.book);
   });
 
-  test("who only lost gets a new sequence, but no row in the ledger shown", () => {
+  test("a user who only lost gets a new sequence, but no line in the statement", () => {
     const bench = betOn();
     bench.accept(close);
     bench.accept(settle("opt2"));
@@ -295,7 +295,7 @@ describe("resettling", () => {
     checkBook(bench.book);
   });
 
-  test("may leave a balance below zero, which then takes no bet or withdrawal until it is not", () => {
+  test("may leave a negative balance, which blocks bets and withdrawals", () => {
     const bench = betOn();
     bench.accept(close);
     bench.accept(settle("opt2"));

@@ -1,4 +1,4 @@
-// The sliding sums under the limits: the same as adding up the ledger each time, without doing so.
+// The sliding sums of limits equal the sums of the ledger.
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -32,8 +32,8 @@ function addedUp(state: BookState, account: number, kind: (typeof KINDS)[number]
   return Math.max(0, used);
 }
 
-describe("what is used of a limit", () => {
-  test("is what the ledger's rows in the window add up to, whenever and however often it is asked", () => {
+describe("the usage of a limit", () => {
+  test("always equals the sum of the ledger rows in the window", () => {
     const step = fc.record({
       account: fc.integer({ min: 1, max: 2 }),
       cause: fc.constantFrom(...CAUSES),
@@ -52,8 +52,8 @@ describe("what is used of a limit", () => {
             for (const window of LIMIT_WINDOWS) {
               const expected = addedUp(state, account, kind, state.at - WINDOW_MS[window]);
               expect(state.limitUsage.used(account, kind, window, state.at)).toBe(expected);
-              const anew = new LimitUsage(state);
-              expect(anew.used(account, kind, window, state.at)).toBe(expected);
+              const fresh = new LimitUsage(state);
+              expect(fresh.used(account, kind, window, state.at)).toBe(expected);
             }
           }
         }
@@ -62,7 +62,7 @@ describe("what is used of a limit", () => {
     );
   });
 
-  test("is found by a few looks at each row of the ledger, however often it is asked", () => {
+  test("reads each ledger row only a few times", () => {
     const state = bookWith(["ann"]);
     let looks = 0;
     const { previous } = state.ledger;

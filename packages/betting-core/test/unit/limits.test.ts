@@ -41,7 +41,7 @@ describe("a deposit limit", () => {
     bench.accept(deposit(600));
   });
 
-  test("the lowest of several windows holds, and the shortest reached one is told", () => {
+  test("the lowest of several limits holds, and the refusal names the shortest window", () => {
     const bench = new Bench();
     set(bench, { deposit: { day: minorUnits(1_000), week: minorUnits(1_500), month: minorUnits(1_500) } });
     bench.accept(deposit(1_000));
@@ -100,7 +100,7 @@ describe("changing limits", () => {
     expect(bench.book.limits(ALICE)).toEqual({ deposit: { day: 100 }, stake: {}, loss: {} });
   });
 
-  test("taking a limit away is loosening; asking twice does not begin the day anew", () => {
+  test("removing a limit waits 24 hours, and asking twice does not restart them", () => {
     const bench = new Bench();
     set(bench, { stake: day(1_000) });
     set(bench, {});
@@ -114,7 +114,7 @@ describe("changing limits", () => {
     expect(bench.book.limits(ALICE).pending?.at).toBe(bench.now + DAY);
   });
 
-  test("each change is in the audit with before and after, and what changes nothing is not", () => {
+  test("the audit log has each change with before and after, and no request that changed nothing", () => {
     const bench = new Bench();
     set(bench, { stake: day(1_000) });
     const [record, ...others] = bench.book.audit().items;
@@ -160,7 +160,7 @@ describe("self-exclusion", () => {
 
 test("the fuller the book, the less one account may deposit in a day", () => {
   const bench = new Bench();
-  // Half of what a book can hold is taken from anybody.
+  // Deposits are unlimited up to half of the book's capacity.
   for (let number = 0; number < 20_000; number++) bench.accept({ ...deposit(AMOUNT_MAX), actor: BOB });
   bench.refuse({ ...deposit(AMOUNT_MAX), actor: BOB }, "limit_reached");
   bench.accept(deposit(AMOUNT_MAX));

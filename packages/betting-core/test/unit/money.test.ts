@@ -34,6 +34,6 @@ test("a cap is the largest stake whose profit is within the slack: one more is n
   );
 });
 
-test("no slack below zero takes any stake", () => {
+test("a negative slack gives a cap of 0", () => {
   expect(capOf(-1, odds(20_000))).toBe(0);
 });

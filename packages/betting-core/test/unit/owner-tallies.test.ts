@@ -46,7 +46,7 @@ test("the users of a preview are those of the bets, however they were counted", 
   );
 });
 
-test("a preview is at hand after as many bets as the game has, or where there is nothing to preview", () => {
+test("a preview is ready after reading each bet once, or if there is nothing to preview", () => {
   const bench = new Bench();
   const id = bench.game();
   for (let user = 0; user < 5; user++)

@@ -85,7 +85,7 @@ describe("pages", () => {
     expect(book.transactions(ALICE, { cursor: book.account(BOB)?.seq ?? 1 }).items).toEqual([]);
   });
 
-  test("one page looks at so many rows at most, and the next one goes on where it ended", () => {
+  test("a page reads a limited number of rows, and the next page continues there", () => {
     const bench = new Bench();
     bench.game();
     bench.game();

@@ -1,4 +1,4 @@
-// Settlements of games with more bets than one entry writes: whole at once, written in slices.
+// Large settlements are visible at once, and written in slices.
 
 import { describe, expect, test } from "vitest";
 import {
@@ -72,7 +72,7 @@ const pendingOf = ({ book }: Bench): number =>
   (stateOf.get(book)?.settlements.list ?? []).reduce((sum, { bets, done }) => sum + bets - done, 0);
 
 describe("a settlement of many bets", () => {
-  test("is whole at its own entry, and stays so until its last row is written", () => {
+  test("is fully visible from its own entry on", () => {
     const bench = closedGame(0, 40);
     const event = settle(bench);
     const whole = everything(bench);
@@ -110,7 +110,7 @@ describe("a settlement of many bets", () => {
     expect(pendingOf(bench)).toBe(after - 7);
   });
 
-  test("is credited by one row to an account that something else happens to; the others follow in their turn", () => {
+  test("credits an active account by one summary row, and writes the other rows later", () => {
     const bench = closedGame(0, 30);
     const event = settle(bench);
     const state = stateOf.get(bench.book) as BookState;
@@ -145,7 +145,7 @@ describe("a settlement of many bets", () => {
     expect(rows()).toBe(had + 1 + (told[0]?.length ?? 0) - 1);
   });
 
-  test("goes on by log time, whether entries are many or few, and no more than some thousand bets an entry", () => {
+  test("advances by log time, with a limit for each entry", () => {
     const bench = new Bench(
       createBook({ openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(1_000_000) }),
     );
@@ -209,7 +209,7 @@ describe("a settlement of many bets", () => {
     expect(bench.book.digest()).toBe(atOnce.book.digest());
   });
 
-  test("gives who only lost a sequence of its own, below that of any bet placed after it", () => {
+  test("gives a user who only lost a sequence below that of any later bet", () => {
     const bench = new Bench(paced(new Bench().book, 0));
     bench.game();
     bench.game();
@@ -234,7 +234,7 @@ describe("a settlement of many bets", () => {
     expect(bench.book.settledFor(userId("nobody"), [event])).toEqual([[]]);
   });
 
-  test("is made bet by bet for no user who has more than one wants", () => {
+  test("gives no single events for a user with more than betsMax bets", () => {
     const bench = closedGame(0, 40);
     const event = settle(bench);
     const [user] = USERS as [UserId];
@@ -244,7 +244,7 @@ describe("a settlement of many bets", () => {
     expect(bench.book.settledFor(userId("nobody"), [event], 0)).toEqual([[]]);
   });
 
-  test("goes on from a snapshot taken in its middle, whose rows and pages are not all there", async () => {
+  test("continues from a snapshot taken halfway", async () => {
     const bench = closedGame(0, 60);
     settle(bench);
     for (;;) {

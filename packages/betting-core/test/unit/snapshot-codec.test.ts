@@ -145,7 +145,7 @@ describe("bytes of a snapshot", () => {
     expect(copy.games().items).toEqual(book.games().items);
   });
 
-  test("may come through one buffer that is filled anew each time", async () => {
+  test("may come through one buffer that is filled again each time", async () => {
     const { book } = withLongestTexts();
     const bytes = joined(await collect(book.snapshot().encode()));
     function* refilled(size: number): Generator<Uint8Array> {

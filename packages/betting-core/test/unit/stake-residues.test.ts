@@ -24,7 +24,7 @@ test("the sum of the shares is what the stakes give one by one", () => {
   );
 });
 
-test("of an outcome that nobody backed there are none", () => {
+test("an outcome without bets has no shares", () => {
   const residues = new StakeResidues();
   expect(residues.sumOfShares(1, 0, 0, 12_000, 100)).toBe(0);
   residues.take(1, 1, 50, 100, 1);

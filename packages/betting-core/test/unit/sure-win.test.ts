@@ -22,7 +22,7 @@ test("past the threshold, a bet on one side and then on the other wins whatever 
   expect(Math.min(first.potentialPayout, second.potentialPayout)).toBeGreaterThan(staked);
 });
 
-test("what an outcome's withdrawal leaves is looked at anew, and refused where unsafe pricing is", () => {
+test("a withdrawal that makes the pricing unsafe gives a warning or a refusal", () => {
   const book = createBook({ openingBankroll: minorUnits(1_000_000), refuseUnsafePricing: true });
   const bench = new Bench(book);
   const price = { commissionBp: 500, margin: minorUnits(769), prior: [5_000, 4_900, 100] };

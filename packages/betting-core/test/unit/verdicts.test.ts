@@ -1,4 +1,4 @@
-// What may come out of a game beside one winner: a dead heat, or nothing at all. And why a game is suspended.
+// Dead heats, pushes, and the reason of a suspension.
 
 import { describe, expect, test } from "vitest";
 import {
@@ -69,7 +69,7 @@ describe("a dead heat", () => {
     checkBook(bench.book);
   });
 
-  test("said in another order is the same result, with others it is not, and none of them twice", () => {
+  test("ignores the order of its winners, and refuses a winner named twice", () => {
     const { bench, id } = threeWay();
     bench.refuse(settle(id, { winners: ["opt1", "opt1"] }), "invalid_request");
     bench.refuse(settle(id, { winners: [] as string[] }), "invalid_request");
@@ -180,7 +180,7 @@ describe("a push", () => {
 });
 
 describe("a suspension", () => {
-  test("tells its reason for as long as it lasts", () => {
+  test("shows its reason while it lasts", () => {
     const { bench, id } = threeWay();
     const suspend = { type: "suspendGame", actor: ADMIN, gameId: id, reason: "a streaker" } as const;
     const { events } = bench.apply(suspend);

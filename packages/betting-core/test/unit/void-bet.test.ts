@@ -1,4 +1,4 @@
-// One bet is taken back as if it had never been, unless others were taken on the strength of its stake.
+// Voiding one bet, and the margin test that may refuse it.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -74,7 +74,7 @@ test("a bet that is voided leaves money, odds, caps and exposure as if it had ne
   }
 });
 
-test("its owner is told of the bet and of the balance, and everybody of the odds", () => {
+test("a void emits the bet, the balance and the new odds", () => {
   const bench = new Bench();
   const game = bench.game();
   const id = placed(bench, game, "opt1", 1_000);
@@ -89,7 +89,7 @@ test("its owner is told of the bet and of the balance, and everybody of the odds
   expect(events[2]).toMatchObject({ userId: ALICE, balance: 10_000, openStake: 0, cause: "refund" });
 });
 
-test("where others were taken on the strength of its stake it is refused, in every strategy that promises", () => {
+test("a void is refused if its stake covers other payouts, in every strategy with fixed odds", () => {
   for (const strategy of STRATEGIES.filter((each) => each !== "tote")) {
     const { bench, game, first } = leaning(strategy);
     const digest = bench.book.digestParts();
@@ -98,7 +98,7 @@ test("where others were taken on the strength of its stake it is refused, in eve
     expect({ ...bench.book.digestParts(), requests: "" }).toEqual({ ...digest, requests: "" });
     const exposure = bench.book.exposure(game);
     expect(exposure?.worstCase).toBeLessThanOrEqual(5_000);
-    // By force it goes, and then the house stands to lose just that much more.
+    // With force it is voided, and the house may lose exactly that much more.
     bench.accept<"voidBet">(voidBet(first, true));
     expect(bench.book.exposure(game)?.worstCase).toBe(5_000 + excess);
     expect(bench.book.audit({ limit: 1 }).items[0]).toMatchObject({
@@ -139,7 +139,7 @@ test("a market maker bears no more by a void than by bets, however wide the marg
   }
 });
 
-test("where the margin was overridden before, only what makes it worse needs force again", () => {
+test("after a forced void, only a void that adds to the excess needs force", () => {
   const { bench, game, first } = leaning("ratio/pre");
   const against = placed(bench, game, "opt1", 1_000);
   const further = placed(bench, game, "opt2", 100, BOB);
@@ -156,7 +156,7 @@ test("where the margin was overridden before, only what makes it worse needs for
   checkBook(bench.book);
 });
 
-test("it is paid nothing more when the game is settled, settled anew or voided, and stays void", () => {
+test("it is paid nothing more when the game is settled, settled again or voided, and stays void", () => {
   for (const strategy of STRATEGIES) {
     const bench = new Bench();
     const game = bench.game({ price: { strategy, commissionBp: 500 } });
@@ -187,7 +187,7 @@ test("it is paid nothing more when the game is settled, settled anew or voided, 
   }
 });
 
-test("it is voided once, while its game has no result, and only where there is one", () => {
+test("only an existing bet can be voided, once, and at version 1 only before the result", () => {
   const bench = new Bench();
   const game = bench.game();
   const id = placed(bench, game, "opt1", 700);
@@ -299,7 +299,7 @@ test("a key gives the first outcome again, also after the game is settled", () =
   expect(bench.book.account(ALICE)?.balance).toBe(WELCOME);
 });
 
-test("a settlement says nothing of it, to its owner or in its rows", () => {
+test("a settlement has no event and no row for a void bet", () => {
   const bench = new Bench();
   const game = bench.game();
   const id = placed(bench, game, "opt1", 700);

@@ -104,7 +104,7 @@ describe("an outcome that is withdrawn", () => {
     checkBook(bench.book);
   });
 
-  test("leaves two others, and none of a drawn game goes", () => {
+  test("must leave two others, and cannot be in a drawn game", () => {
     const { bench } = opened();
     bench.accept(withdraw("opt3"));
     bench.refuse(withdraw("opt2"), "invalid_request");
@@ -211,7 +211,7 @@ test("bets that were sold before stay sold, and what was staked for them on the 
   checkBook(bench.book);
 });
 
-test("the line is replayed as it was, with what was sold and withdrawn on the way", () => {
+test("the odds history includes cash-outs and withdrawals", () => {
   const { bench, id } = opened();
   const seen: unknown[] = [];
   const look = (): void => {

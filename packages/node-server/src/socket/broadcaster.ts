@@ -106,7 +106,6 @@ export class Broadcaster implements MachineListener {
   }
 
   #broadcastEntry({ index, command, applied }: AppliedEntry): void {
-    let odds: OddsChanged | undefined;
     for (const event of applied.events) {
       switch (event.type) {
         case "gameCreated": {
@@ -115,9 +114,6 @@ export class Broadcaster implements MachineListener {
           break;
         }
         case "oddsChanged":
-          odds = event;
-          this.#addPublic({ index, event });
-          break;
         case "gameSuspended":
         case "gameResumed":
         case "gameClosed":
@@ -137,8 +133,7 @@ export class Broadcaster implements MachineListener {
             event,
             // A tick or an admin's correction places bets too. Their keys are not the bettor's.
             requestId: command.type === "placeBet" ? command.key : event.key,
-            // The odds after a bet come before the bet itself in an entry's events.
-            odds: odds?.gameId === event.bet.gameId ? odds : undefined,
+            odds: oddsAfter(applied.events, event.bet.gameId),
           });
           break;
         case "betsSettled":
@@ -291,4 +286,11 @@ export class Broadcaster implements MachineListener {
     this.#betsTimer?.();
     this.#clusterTimer?.();
   }
+}
+
+/** The odds of a game at the end of an entry. A tick can take bets on many games. */
+function oddsAfter(events: readonly BookEvent[], gameId: number): OddsChanged | undefined {
+  return events.findLast(
+    (event): event is OddsChanged => event.type === "oddsChanged" && event.gameId === gameId,
+  );
 }

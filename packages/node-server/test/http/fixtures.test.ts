@@ -196,8 +196,6 @@ describe("facts", () => {
     const { path } = await day.open();
     await day.admin("POST", `${path}/facts`, { facts: { state: "postponed" } });
     node.advance(50 * HOUR);
-    await expect
-      .poll(async () => (await node.get(path)).body["state"], { timeout: 10_000 })
-      .toBe("abandoned");
+    await expect.poll(async () => (await node.get(path)).body["state"]).toBe("abandoned");
   });
 });

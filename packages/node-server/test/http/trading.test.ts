@@ -119,9 +119,7 @@ describe("prices", () => {
       pricesValidUntil: day.time(1_000),
     });
     node.advance(1_001);
-    await expect
-      .poll(async () => (await node.get(url)).body["reason"], { timeout: 10_000 })
-      .toBe("Prices are out of date");
+    await expect.poll(async () => (await node.get(url)).body["reason"]).toBe("Prices are out of date");
   });
 });
 
@@ -136,7 +134,7 @@ describe("a bet in play", () => {
       expect([status, body, headers["retry-after"]]).toEqual([202, { waiting }, "5"]);
     }
     node.advance(5_000);
-    await expect.poll(send, { timeout: 10_000 }).toMatchObject({ status: 201, body: { balance: 9_000 } });
+    await expect.poll(send).toMatchObject({ status: 201, body: { balance: 9_000 } });
   });
 });
 

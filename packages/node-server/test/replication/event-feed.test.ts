@@ -117,7 +117,7 @@ function live(book: Book, commands: readonly Command[], feed: EventFeed) {
     const index = logIndex(at + 1);
     const { events } = book.apply(command, { index, at: unixMillis(at) });
     const publicItems = events.flatMap((event) => {
-      return "gameId" in event && event.type !== "betsSettled" ? [{ index, event }] : [];
+      return "version" in event ? [{ index, event }] : [];
     });
     const personalItems = events.flatMap((event): PersonalItem[] => {
       if (event.type === "betPlaced") {
@@ -134,8 +134,8 @@ function live(book: Book, commands: readonly Command[], feed: EventFeed) {
 
 /** Whether no later change of the game's odds is among the items. */
 function isNewest({ index, event }: PublicItem, _: number, items: readonly PublicItem[]): boolean {
+  if (event.type !== "oddsChanged") return true;
   const { type, gameId: game } = event;
-  if (type !== "oddsChanged") return true;
   return !items.some((item) => item.index > index && item.event.type === type && item.event.gameId === game);
 }
 

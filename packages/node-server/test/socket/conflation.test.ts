@@ -70,7 +70,7 @@ describe("conflation", () => {
         const indexes = sent.map(({ item }) => item.index);
         expect(indexes).toEqual([...indexes].sort((a, b) => a - b));
         for (const [game, index] of newest) {
-          const ofGame = sent.filter(({ item }) => item.event.gameId === game);
+          const ofGame = sent.filter(({ item }) => "gameId" in item.event && item.event.gameId === game);
           expect(ofGame.at(-1)?.item.index).toBe(index);
           for (const { at } of ofGame) {
             const second = ofGame.filter((other) => other.at >= at && other.at < at + 1_000);

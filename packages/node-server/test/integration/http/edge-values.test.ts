@@ -76,7 +76,7 @@ it.each<[string, string, object]>([
   ["PUT", "/api/admin/rules", { welcome: { amount: 1 }, shareBp: 1, stakeMin: 1, pricing: formula, reason }],
 ])("%s %s takes or refuses every extreme value", async (method, pattern, usual) => {
   const statuses = new Set<number>();
-  for (const variant of variants(usual)) {
+  for (const variant of [usual, ...variants(usual)]) {
     const body =
       pattern === "/api/fixtures" ? { fixtures: [{ ref: freshKey(), ...(variant as object) }] } : variant;
     const { status, text } = await day.admin(method, await urlOf(pattern), body);

@@ -69,11 +69,14 @@ describe("the WebSocket", () => {
     await day.pass(5_000);
     await client.settled();
     expect(client.of("betConfirmed", "betRejected", "balanceChanged")).toMatchObject([
+      { cause: "welcome" },
       { requestId: bets[0]!.requestId, game: { id: result } },
       { requestId: bets[1]!.requestId, game: { id: total } },
       { requestId: bets[2]!.requestId, code: "insufficient_balance" },
       { type: "balanceChanged", balance: 2_000, openStake: 8_000 },
     ]);
+    // A replay must show the odds of that time, not these.
+    for (const gameId of [result, total]) await day.admin("POST", `/api/games/${gameId}/suspend`);
     await expectReplay(PERSONAL);
     await bob.expectReplay(PERSONAL);
   });

@@ -86,7 +86,7 @@ describe("the leader's duties", () => {
     expect(await perform()).toBe(false);
   });
 
-  it("go on until all that a settlement owes is written, and then stop", async () => {
+  it("continue until all rows of a settlement are written", async () => {
     await perform();
     await openGame(START + MINUTE);
     const gameId = machine.book.games().items[0]?.id;

@@ -26,7 +26,7 @@ export const SEARCHES: Partial<Readonly<Record<Mutant, Search>>> = {
   "commit-older-term-by-counting": { focus: "conflicts" },
   "snapshot-over-commit": { focus: "snapshots", seed: 2 },
   "snapshot-keeps-conflict": { focus: "snapshots", seed: 3 },
-  "snapshot-drops-suffix": { focus: "lost-answers" },
+  "snapshot-drops-suffix": { focus: "lost-answers", seed: 2 },
   "compact-before-snapshot": { focus: "compactions", seed: 2 },
   "snapshot-not-isolated": { focus: "snapshots", seed: 3 },
   "cut-configuration-kept": { focus: "members", seed: 2 },

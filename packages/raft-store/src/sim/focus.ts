@@ -98,20 +98,18 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
   /** A follower is sent a snapshot of entries that it has, because its answers were lost. */
   "lost-answers": {
     ...IDLE,
-    thinkMs: 150,
+    clients: 3,
+    thinkMs: 100,
     togetherMax: 3,
     readProbability: 0,
-    calmMs: 40,
+    calmMs: 60,
     aimAtLeader: 0,
-    snapshotAfterBytes: 1 << 20,
+    snapshotAfterBytes: 50,
     trailingLogBytes: 1,
     pipelineMessagesMax: 64,
     appendBytesMax: 1 << 20,
-    weights: new Map([
-      ["snapshot", 12],
-      ["mute", 1],
-      ["move", 2],
-    ]),
+    link: { ...HEALTHY_LINK, latencyMsMin: 10, latencyMsMax: 50 },
+    weights: only("reset"),
   },
   /** Members return to a cluster of nodes that they do not know. */
   absences: { ...IDLE, aimAtLeader: 1, weights: only("replace-while-away") },

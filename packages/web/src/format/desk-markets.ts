@@ -43,6 +43,12 @@ export function gradesText({ outcomes }: Pick<Game, "outcomes">, grades: readonl
   return parts.join(", ") || desk.nobody;
 }
 
+/** The full-time market of that type whose first price is nearest to evens. */
+export function mainLine(markets: readonly Game[], type: Game["type"]): Game | undefined {
+  const lean = ({ outcomes }: Game): number => Math.abs(1 / (outcomes[0]?.odds ?? 1) - 0.5);
+  return markets.filter((game) => game.type === type && !game.period).sort((a, b) => lean(a) - lean(b))[0];
+}
+
 export function isUndecided({ status }: Pick<Game, "status">): boolean {
   return status !== "settled" && status !== "voided";
 }

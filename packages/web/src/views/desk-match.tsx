@@ -73,12 +73,15 @@ function Market({ game }: { game: LiveGame }) {
         <h2>
           <a href={`/admin/games/${game.id}`}>{marketTitle(game)}</a>
         </h2>
-        <span class="quiet">{game.grades ? gradesText(game, game.grades) : formatPercent(book)}</span>
+        <span class={book < 1 && isUndecided(game) ? "trouble" : "quiet"}>
+          {game.grades ? gradesText(game, game.grades) : formatPercent(book)}
+        </span>
         <StatusBadge status={game.status} />
         <StatusButton game={game} />
       </div>
       <Table
         testId="market-outcomes"
+        isNarrow
         rows={game.outcomes}
         keyOf={({ key }) => key}
         columns={[

@@ -15,6 +15,7 @@ afterAll(() => vi.unstubAllEnvs());
 const suite = startSuite();
 const { call } = suite;
 const CURRENT = "consistency=linearizable";
+const ZONE = noonZone();
 let page: Page;
 let dialog: Locator;
 let tom: Call;
@@ -24,7 +25,7 @@ beforeAll(async () => {
   dialog = page.getByRole("dialog");
   await page.setViewportSize({ width: 1440, height: 900 });
   const browser = await page.context().newCDPSession(page);
-  await browser.send("Emulation.setTimezoneOverride", { timezoneId: noonZone() });
+  await browser.send("Emulation.setTimezoneOverride", { timezoneId: ZONE });
   tom = (await newUser("tom")).call;
 });
 
@@ -57,6 +58,10 @@ async function confirm(name: string, reason?: string): Promise<void> {
 }
 
 async function expectAccessible(shown = page): Promise<void> {
+  // A notice covers other things for some seconds, which would make the result depend on time.
+  await shown
+    .getByRole("button", { name: "Dismiss", includeHidden: true })
+    .evaluateAll((buttons: HTMLElement[]) => buttons.map((button) => button.click()));
   expect.soft(await inAllLooks(shown)).toEqual([]);
 }
 
@@ -288,7 +293,7 @@ test("late bets are voided, and a postponed match opens with its new start", asy
   const [{ id, fixtureId }] = await marketsOf("bremen");
   await stake(tom, id, "opt1", 700);
   const local = (hours: number) =>
-    new Date(inHours(hours)).toLocaleString("sv", { timeZone: noonZone() }).replace(" ", "T").slice(0, 16);
+    new Date(inHours(hours)).toLocaleString("sv", { timeZone: ZONE }).replace(" ", "T").slice(0, 16);
   await page.goto(`/admin/matches/${fixtureId}`);
   await press("Void late bets");
   await dialog.getByLabel("Placed from").fill(local(-0.5));

@@ -86,6 +86,9 @@ test("a node is added without a vote, and taken out again, after asking", async 
   const card = admin.getByTestId("node-node9");
   await card.waitFor();
   expect(await card.textContent()).toContain("Unreachable");
+  await admin.reload();
+  await admin.getByText("Add a node").click();
+  await card.waitFor();
   expect(await inAllLooks(admin)).toEqual([]);
 
   await card.getByRole("button", { name: "Take out" }).click();

@@ -12,12 +12,20 @@ export interface TableProps<Row> {
   readonly columns: readonly Column<Row>[];
   readonly keyOf: (row: Row) => string | number;
   readonly testId: string;
+  /** Its columns fit a phone, so it stays a table there. */
+  readonly isNarrow?: boolean;
 }
 
 /** A table whose rows become cards on a phone. */
-export function Table<Row>({ columns, rows, keyOf, testId }: TableProps<Row> & { rows: readonly Row[] }) {
+export function Table<Row>({
+  columns,
+  rows,
+  keyOf,
+  testId,
+  isNarrow,
+}: TableProps<Row> & { rows: readonly Row[] }) {
   return (
-    <table class="plain stacked records" data-testid={testId}>
+    <table class={isNarrow ? "plain records compact" : "plain records stacked"} data-testid={testId}>
       <thead>
         <tr>
           {columns.map(({ name, kind }) => (

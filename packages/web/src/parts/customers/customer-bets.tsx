@@ -88,7 +88,9 @@ function BetLine({
           <small>{formatTime(bet.placedAt)}</small>
         </span>
         <span class={`badge bet-${bet.status}`}>
-          {isWaiting ? words.awaitsResult : strings.betStatus[bet.status]}
+          {isWaiting
+            ? words.awaitsResult
+            : (strings.desk.grades[bet.grade ?? ""] ?? strings.betStatus[bet.status])}
         </span>
       </summary>
       {isOpen && <BetStory bet={bet} owner={owner} />}

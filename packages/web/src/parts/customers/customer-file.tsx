@@ -112,6 +112,7 @@ function Statement({ customer: { userId, seq } }: { customer: Customer }) {
     >
       <PagedTable
         testId="customer-statement"
+        isNarrow
         read={pagesOf(10)}
         inputs={[seq]}
         keyOf={(row) => row.seq}

@@ -154,6 +154,7 @@ function Preview({ preview, outdated }: { preview: FactsPreview; outdated: Facts
     <>
       <Table
         testId="result-preview"
+        isNarrow
         rows={preview.markets}
         keyOf={(row) => row.gameId}
         columns={[
@@ -166,7 +167,7 @@ function Preview({ preview, outdated }: { preview: FactsPreview; outdated: Facts
               </>
             ),
           },
-          { name: words.wins, cell: (row) => <Winners row={row} /> },
+          { name: words.wins, kind: "wide", cell: (row) => <Winners row={row} /> },
           { name: words.pays, kind: "number", cell: (row) => row.change !== "open" && formatMoney(row.paid) },
           {
             name: columns.house,

@@ -1,13 +1,14 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
+import { useMemo } from "preact/hooks";
 import { fixtures, games } from "../../client.ts";
-import { lineText } from "../../format/desk-markets.ts";
+import { lineText, mainLine } from "../../format/desk-markets.ts";
 import { strings } from "../../strings/staff.ts";
 import { Signed } from "../staff/panel.tsx";
 import { hasResult, hasStarted, MatchState } from "./match-state.tsx";
 import { PriceInput, PriceLine } from "./price-input.tsx";
 import { StopButton } from "./stops.tsx";
 
-/** The sheet shows the first full-time market of each of these types. A match's own page has all markets. */
+/** The sheet shows one market of each of these types. A match's own page has all markets. */
 const TYPES = ["1x2", "total", "handicap", "bothScore"] as const;
 const words = strings.desk;
 
@@ -63,7 +64,11 @@ function Row({ match, ticked, reason, onTick, onResult }: SheetProps & { match: 
   const { id } = match;
   const fixture = fixtures.find(id) ?? match;
   const isTicked = ticked.includes(id);
-  const shown = TYPES.map((type) => match.games?.find((game) => game.type === type && !game.period)?.id);
+  // Chosen once: a cell must not turn into another line while a trader types.
+  const shown = useMemo(
+    () => TYPES.map((type) => mainLine(match.games ?? [], type)?.id),
+    [match.gameIds.length],
+  );
   return (
     <tr data-testid={`desk-match-${id}`}>
       <td class="tick">

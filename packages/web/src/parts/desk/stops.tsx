@@ -12,6 +12,7 @@ import { Field } from "../controls/field.tsx";
 import { isTyping } from "../controls/use-shortcuts.ts";
 import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
 import { marketsOf } from "./match-state.tsx";
+import { StopToggle } from "./stop-toggle.tsx";
 
 const storage = new SafeStorage(() => localStorage);
 const words = strings.desk;
@@ -42,18 +43,7 @@ export function StopButton({ fixture, reason }: { fixture: Fixture; reason: stri
   const markets = marketsOf(fixture);
   const action = markets.some(takesBets) ? "suspend" : "resume";
   if (action === "resume" && !markets.some(({ status }) => status === "suspended")) return null;
-  return (
-    <button
-      type="button"
-      class="button small"
-      onClick={(event) => {
-        // The second half of a double click would resume what the first has suspended.
-        if (event.detail <= 1) void changeMatches([fixture.id], action, reason);
-      }}
-    >
-      {strings.admin[action]}
-    </button>
-  );
+  return <StopToggle action={action} onPress={() => void changeMatches([fixture.id], action, reason)} />;
 }
 
 /** The reason that bettors see for the next suspensions. */

@@ -4,6 +4,7 @@ import { commands, games, notices } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
+import { StopToggle } from "../desk/stop-toggle.tsx";
 import { ActionDialog } from "../staff/action-dialog.tsx";
 import { SettleDialog } from "./settle-dialog.tsx";
 
@@ -96,9 +97,5 @@ export function StatusButton({ game }: { game: LiveGame }) {
     if (answer.ok) games.put(answer.value);
     else notices.show("bad", problemText(answer.problem));
   };
-  return (
-    <button type="button" class="button small" onClick={(event) => event.detail <= 1 && void change()}>
-      {words[action]}
-    </button>
-  );
+  return <StopToggle action={action} onPress={() => void change()} />;
 }

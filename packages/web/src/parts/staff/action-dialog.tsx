@@ -58,21 +58,25 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
       <form class={props.isWide ? "form action roomy" : "form action"} onSubmit={onSubmit} onInput={onInput}>
         {props.hint && <p class="quiet">{props.hint}</p>}
         {props.children}
-        {reason !== "none" && <Field name="reason" label={strings.reason} required={reason === "required"} />}
-        <Trouble of={trouble} />
-        {mustForce && (
-          <label class="choice">
-            <input type="checkbox" name="force" />
-            <span>{strings.admin.force}</span>
-          </label>
-        )}
-        <DialogButtons
-          kind={props.isDangerous ? "danger" : "primary"}
-          action={props.action}
-          isBusy={isBusy}
-          disabled={props.disabled === true || (mustForce && !force)}
-          onClose={onClose}
-        />
+        <div class="stack action-foot">
+          {reason !== "none" && (
+            <Field name="reason" label={strings.reason} required={reason === "required"} />
+          )}
+          <Trouble of={trouble} />
+          {mustForce && (
+            <label class="choice">
+              <input type="checkbox" name="force" />
+              <span>{strings.admin.force}</span>
+            </label>
+          )}
+          <DialogButtons
+            kind={props.isDangerous ? "danger" : "primary"}
+            action={props.action}
+            isBusy={isBusy}
+            disabled={props.disabled === true || (mustForce && !force)}
+            onClose={onClose}
+          />
+        </div>
       </form>
     </Dialog>
   );

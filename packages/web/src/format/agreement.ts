@@ -1,11 +1,11 @@
 import type { ClusterNode } from "@quorumbook/client";
 
 export interface Agreement {
-  /** The newest entry at which more than one node tells a hash of its book. */
+  /** The newest entry for which at least two nodes report a hash. */
   readonly index: number;
   /** Whether these hashes are the same. */
   readonly same: boolean;
-  /** So many nodes were compared; the others are out of reach, or tell of another entry. */
+  /** How many nodes were compared. The others are unreachable or report another entry. */
   readonly compared: number;
 }
 

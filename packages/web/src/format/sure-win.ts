@@ -4,7 +4,7 @@ import { strings } from "../strings/staff.ts";
 import { formatMoney } from "./money.ts";
 
 /**
- * @param unsafe as the exposure has it, and as `explainUnsafePricing` gives it
+ * @param unsafe from the exposure, or from `explainUnsafePricing`
  * @param labels of the outcomes, in order
  */
 export function sureWinText(

@@ -1,5 +1,5 @@
-// What a change would mean for the house, before anybody makes it. Odds and caps are the book's own formulas, from a line
-// on paper that holds what the real one holds.
+// Calculates what a change would mean for the house. Odds and caps come from the book's own formulas,
+// applied to a copy of the market.
 import {
   type Pricing,
   PaperMarket,
@@ -19,11 +19,11 @@ export interface Position {
   readonly result: number;
 }
 
-/** Something that may be done, in the figures of a form. */
+/** A change to try out. */
 export type Change =
-  /** Somebody bets so much, at the odds of that stake. */
+  /** A new bet, at the odds that this stake would get. */
   | { readonly type: "bet"; readonly key: string; readonly stake: number }
-  /** A bet of so much, taken at those odds, is void. */
+  /** A bet with this stake and these odds is voided. */
   | { readonly type: "voidBet"; readonly key: string; readonly stake: number; readonly odds: number }
   | { readonly type: "margin"; readonly margin: number }
   /** Basis points. */
@@ -43,7 +43,7 @@ export interface Outlook {
   readonly payout?: number;
 }
 
-/** @returns null for a bet that the book would not take, or that cannot be among those it holds */
+/** @returns null if the book would refuse the bet, or cannot hold the bet that is to be voided */
 export function outlookOf(pricing: Pricing, positions: readonly Position[], change: Change): Outlook | null {
   switch (change.type) {
     case "bet": {

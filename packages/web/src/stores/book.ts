@@ -1,4 +1,4 @@
-// The house's side of the book, for admins: what was read or pushed last.
+// The house's latest figures, for admins.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { Book } from "@quorumbook/client";
 

@@ -1,4 +1,4 @@
-// The cluster as last told, and the elections that this page has seen.
+// The latest state of the cluster, and the elections that this page has seen.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { Cluster, ClusterFigures } from "@quorumbook/client";
 
@@ -47,7 +47,7 @@ export class ClusterStore {
     this.#commits.value = [...this.#commits.peek(), { at, p50, p99, count }].slice(-POINTS_MAX);
   }
 
-  /** Another user, who may be no operator. */
+  /** Call it when the user changes: the next one may not be an operator. */
   clearFigures(): void {
     this.#figures.value = null;
     this.#commits.value = [];
@@ -55,7 +55,7 @@ export class ClusterStore {
 
   put(cluster: Cluster, at: number): void {
     const before = this.#cluster.peek();
-    // Nodes tell what they know; one that is behind may still name an older term.
+    // A node that is behind may report an older term.
     if (before && cluster.term < before.term) return;
     this.#cluster.value = cluster;
     this.#asOf.value = at;

@@ -1,8 +1,8 @@
-// A demonstration as its supervisor tells it, twice a second; only operators of a system that was started as one have it.
+// The state of a demonstration. Its supervisor sends it to operators twice a second.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { DemoAction, DemoState } from "@quorumbook/client";
 
-/** Latencies of the last second, as they were told. */
+/** Latencies of the last second. */
 export interface LatencyPoint {
   /** Local milliseconds. */
   readonly at: number;
@@ -34,7 +34,7 @@ export class DemoStore {
     this.#ports = ports;
   }
 
-  /** Follows the demonstration, if there is one, until told to stop. A stream that breaks is taken up again. */
+  /** Follows the demonstration, if there is one, until it is stopped. Reconnects after a break. */
   async follow(signal: AbortSignal): Promise<void> {
     const first = await this.#ask("GET", "", signal);
     if (!first?.ok) return;
@@ -45,7 +45,7 @@ export class DemoStore {
     }
   }
 
-  /** @returns what now holds, or what went wrong, in the supervisor's words */
+  /** @returns the supervisor's message about the result */
   async act(nodeId: string, action: DemoAction): Promise<{ ok: boolean; text: string }> {
     const answer = await this.#ask("POST", `/nodes/${encodeURIComponent(nodeId)}/${action}`);
     const said = (await answer?.json().catch(() => ({}))) as
@@ -54,13 +54,13 @@ export class DemoStore {
     return { ok: answer?.ok ?? false, text: said?.message ?? said?.detail ?? "" };
   }
 
-  /** @returns whether it did */
+  /** @returns whether it succeeded */
   async setLoad(running: boolean): Promise<boolean> {
     const answer = await this.#ask("POST", `/load/${running ? "start" : "stop"}`);
     return answer?.ok ?? false;
   }
 
-  /** Another user, who may be no operator. */
+  /** Call it when the user changes: the next one may not be an operator. */
   clear(): void {
     this.#state.value = null;
     this.#latencies.value = [];
@@ -73,7 +73,7 @@ export class DemoStore {
     try {
       return await this.#ports.fetch(PATH + path, { method, headers, ...(signal && { signal }) });
     } catch {
-      // Cut off or given up: that there is no answer is what there is to say.
+      // The connection failed or was aborted. The caller handles the missing answer.
       return undefined;
     }
   }

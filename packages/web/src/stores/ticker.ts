@@ -1,4 +1,4 @@
-// Bets as the server tells them to an admin who watches: the newest, for the ticker.
+// The latest bets, for the admins' ticker.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { TakenBet } from "@quorumbook/client";
 
@@ -11,20 +11,20 @@ export class TickerStore {
   readonly #bets = signal<readonly TakenBet[]>([]);
   readonly #left = signal(0);
   readonly #waiting = signal(0);
-  /** What came while the lines were held, newest first. */
+  /** Bets that arrived while the list was held, newest first. */
   #held: readonly TakenBet[] = [];
   #isHeld = false;
   /** Newest first. */
   readonly bets: ReadonlySignal<readonly TakenBet[]> = this.#bets;
-  /** Bets of the last message that it had no room for: more come in than anybody reads. */
+  /** How many bets did not fit into the last message. */
   readonly left: ReadonlySignal<number> = this.#left;
-  /** Bets that were taken since the lines are held. */
+  /** How many bets have arrived since the list was held. */
   readonly waiting: ReadonlySignal<number> = this.#waiting;
 
   /**
    * @param bets  as they were taken, the oldest first
    * @param left  how many more there were
-   * @param ended what became of bets of this or earlier times
+   * @param ended bets that were voided or sold since the last message
    */
   add(bets: readonly TakenBet[], left: number, ended: readonly Ended[] = []): void {
     if (this.#isHeld) {
@@ -35,7 +35,7 @@ export class TickerStore {
     for (const bet of ended) this.replace(bet);
   }
 
-  /** Whether new bets wait, so that the line that somebody aims at stays where it is. */
+  /** Holds new bets back, so that the list does not move under the pointer. */
   hold(isHeld: boolean): void {
     this.#isHeld = isHeld;
     if (isHeld || this.#waiting.peek() === 0) return;
@@ -49,7 +49,7 @@ export class TickerStore {
     return this.#bets.peek().find((bet) => bet.id === id);
   }
 
-  /** Another user, or another filter. */
+  /** Call it when the user or the filter changes. */
   clear(): void {
     this.#bets.value = [];
     this.#left.value = 0;
@@ -57,7 +57,7 @@ export class TickerStore {
     this.#waiting.value = 0;
   }
 
-  /** A bet that ended meanwhile shows so. */
+  /** Updates the status of a bet that has ended. */
   replace(ended: Ended): void {
     const withEnd = (bet: TakenBet): TakenBet =>
       bet.id === ended.id ? { ...bet, status: ended.status } : bet;

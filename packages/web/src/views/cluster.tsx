@@ -66,7 +66,7 @@ export function ClusterPage() {
   );
 }
 
-/** Has the servers push their figures for as long as the page is open. */
+/** Subscribes to the figures while the page is open. */
 function useFigures(isOperator: boolean): void {
   useEffect(() => {
     if (!isOperator) return undefined;
@@ -77,7 +77,7 @@ function useFigures(isOperator: boolean): void {
 
 const NOTHING: ReadonlySet<string> = new Set();
 
-/** What operators may ask of the nodes: cluster operations differ between installations. */
+/** The routes that the nodes offer. Cluster operations differ between installations. */
 function useOffered(isOperator: boolean): ReadonlySet<string> {
   const [offered, setOffered] = useState(NOTHING);
   useEffect(() => {
@@ -129,7 +129,7 @@ function Nodes(props: { known: Cluster; isOperator: boolean; mayChange: boolean 
 
 interface NodeCardProps {
   readonly node: ClusterNode;
-  /** For operators alone. */
+  /** Only for operators. */
   readonly figures: NodeFigures | undefined;
   readonly agreement: Agreement | null;
   readonly known: Cluster;

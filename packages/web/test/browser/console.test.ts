@@ -56,7 +56,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await ticker.getByText("8.00").waitFor();
   expect(await lines.count()).toBe(1);
 
-  // The line stays where it is for as long as somebody is about to press something in it.
+  // The list does not move while the pointer is on it.
   await ticker.getByRole("button", { name: /^Void: Bet/ }).hover();
   await place(bert, gameId, "opt1", "9");
   await ticker.getByText("1 new bet waits while you point at this list.").waitFor();
@@ -123,7 +123,7 @@ test("a bet that covers another is voided only once the admin says that the marg
   await dialog.getByText(/the house could lose more on the game than its margin/).waitFor();
   const force = dialog.getByLabel(/Do it anyway/);
   expect(await confirm.isDisabled()).toBe(true);
-  // Nothing was done, and a tick that is taken back does nothing either.
+  // Nothing has happened yet, and clearing the tick disables the button again.
   await force.check();
   await force.uncheck();
   expect(await confirm.isDisabled()).toBe(true);
@@ -228,12 +228,12 @@ test("after a dialog the focus returns to its button, or to the one that replace
   await admin.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
   await eventually(focused).toBe("Void");
-  // Suspend goes away with what it does; Resume stands in its place.
+  // Resume replaces Suspend, and gets its focus.
   await admin.getByRole("button", { name: "Suspend" }).press("Enter");
   await dialog.getByRole("button", { name: "Suspend" }).press("Enter");
   await dialog.waitFor({ state: "detached" });
   await eventually(focused).toBe("Resume");
-  // A button that waits for its answer keeps the keyboard, and does its work once.
+  // A busy button keeps the focus, and sends once.
   await admin.getByRole("button", { name: "Close betting" }).click();
   await dialog.getByRole("button", { name: "Close betting" }).click();
   await dialog.waitFor({ state: "detached" });
@@ -376,7 +376,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await guest.reload();
   await guest.getByTestId(`outcome-${gameId}-opt1`).getByText("Withdrawn").waitFor();
   await anna.getByText(/is void: 200\.00 returned/).waitFor();
-  // Two are left, of which none can go.
+  // The last two outcomes cannot be withdrawn.
   await eventually(() => withdraw.count()).toBe(0);
   await eventually(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");
 

@@ -35,7 +35,7 @@ describe("a demonstration", () => {
 
     await eventually(() => figure("checked")).toBeGreaterThan(before);
     expect([await figure("lost"), await figure("doubled")]).toEqual([0, 0]);
-    // Whatever had no answer while a node was down has one now.
+    // Every bet that had no answer while a node was down has one now.
     await eventually(async () => {
       const text = (await operator.getByTestId("demo-unknown").textContent()) ?? "";
       const [unknown, resolved] = text.split(" → ");
@@ -44,7 +44,7 @@ describe("a demonstration", () => {
     await operator.getByRole("button", { name: "Stop the bettors" }).click();
     await operator.getByRole("button", { name: "Start the bettors" }).waitFor();
 
-    // Whoever uses the page next sees nothing of it.
+    // The next user of the page does not see the demonstration.
     await operator.getByRole("link", { name: "Account" }).first().click();
     await operator.getByRole("button", { name: "Sign out", exact: true }).click();
     await operator.getByRole("link", { name: "Sign in" }).first().waitFor();
@@ -55,7 +55,7 @@ describe("a demonstration", () => {
     expect(await card.textContent()).not.toContain("WebSockets");
   });
 
-  test("is nobody's but operators'", async () => {
+  test("is only for operators", async () => {
     const anna = await suite.open();
     await register(anna);
     await anna.goto("/cluster");

@@ -41,7 +41,7 @@ test("the nodes' figures and the chart of commits update without a request", asy
       await eventually(() => card.textContent()).toContain(word);
     }
   }
-  // All that moved meanwhile was pushed.
+  // The stream brought all changes.
   expect(asked.filter((path) => !path.endsWith("/refresh"))).toEqual([]);
   await admin.getByRole("button", { name: "Take snapshot" }).click();
   await eventually(async () => {

@@ -3,7 +3,7 @@ import { agreementOf } from "../../src/format/agreement.ts";
 
 const node = (index: number, value: string, reachable = true) => ({ reachable, digest: { index, value } });
 
-test("nodes are compared at the newest entry that more than one tells of, and counted", () => {
+test("nodes are compared at the newest entry that at least two report", () => {
   const all = [node(20, "b"), node(20, "b"), node(20, "b")];
   expect(agreementOf(all)).toEqual({ index: 20, same: true, compared: 3 });
   const behind = [node(20, "b"), node(20, "b"), node(10, "a")];
@@ -11,12 +11,12 @@ test("nodes are compared at the newest entry that more than one tells of, and co
   expect(agreementOf([node(20, "b"), node(20, "x"), node(10, "a")])).toMatchObject({ same: false });
 });
 
-test("a node that is out of reach agrees with nobody", () => {
+test("an unreachable node is not compared", () => {
   expect(agreementOf([node(20, "b"), node(20, "b"), node(20, "b", false)])).toMatchObject({ compared: 2 });
   expect(agreementOf([node(20, "b"), node(20, "b", false), { reachable: false, digest: null }])).toBeNull();
 });
 
-test("where no two tell of the same entry, or of none at all, nothing is said", () => {
+test("there is no comparison unless two nodes report the same entry", () => {
   expect(agreementOf([node(20, "b"), node(10, "a")])).toBeNull();
   expect(agreementOf([node(0, ""), node(0, "")])).toBeNull();
 });

@@ -5,7 +5,7 @@ import { outlookOf, type Position } from "../../src/format/what-if.ts";
 
 const PRICING: Pricing = { ...DEFAULT_PRICING, virtualStake: minorUnits(10_000), margin: minorUnits(5_000) };
 
-/** A line with some bets in it, and its positions as an exposure tells them. */
+/** A market with some bets, and its positions as in an exposure. */
 function lineWith(bets: readonly (readonly [at: number, stake: number])[]) {
   const market = new PaperMarket(PRICING, 3);
   const taken = bets.flatMap(([at, stake]) => {
@@ -25,7 +25,7 @@ function positionsOf(market: PaperMarket): Position[] {
 
 const someBets = fc.array(fc.tuple(fc.nat(2), fc.integer({ min: 10, max: 2_000 })), { maxLength: 12 });
 
-describe("what a change would mean", () => {
+describe("the outlook", () => {
   it("of a bet is what the line shows after that bet", () => {
     fc.assert(
       fc.property(someBets, fc.nat(2), fc.integer({ min: 10, max: 2_000 }), (bets, at, stake) => {
@@ -79,7 +79,7 @@ describe("what a change would mean", () => {
     );
   });
 
-  it("of a void may pass the margin, where the others' promises rested on that stake", () => {
+  it("of a void can exceed the margin if that stake covered other bets", () => {
     const { market } = lineWith([[0, 2_000]]);
     const { taken, positions } = lineWith([
       [0, 2_000],

@@ -3,7 +3,7 @@ import { BookStore } from "../../src/stores/book.ts";
 
 const figures = (index: number) => ({ index, house: 1000 - index, escrow: index, exposure: index });
 
-test("the house's figures begin with whatever comes first, and nothing older replaces them", () => {
+test("older figures of the house never replace newer ones", () => {
   const book = new BookStore();
   book.put(figures(7));
   expect(book.book.value).toEqual(figures(7));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ClusterStore } from "../../src/stores/cluster.ts";
 
-test("another user keeps what everybody may know of the cluster, and nothing of the operators' figures", () => {
+test("a change of user clears the operators' figures and keeps the public ones", () => {
   const store = new ClusterStore();
   store.put({ leader: "node1", term: 3, nodes: [] }, 1);
   store.putFigures({ nodes: [], commitMs: { p50: 1, p99: 2, count: 3 } }, 2);

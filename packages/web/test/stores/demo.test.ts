@@ -3,7 +3,7 @@ import { DemoStore } from "../../src/stores/demo.ts";
 
 const STATE = { nodes: [], load: { running: true, latencyMs: { p50: 1, p99: 2 }, acceptedPerSecond: 3 } };
 
-test("a demonstration that was followed is forgotten with its operator", async () => {
+test("a change of user clears the demonstration", async () => {
   const leaving = new AbortController();
   const store = new DemoStore({
     fetch: async () => new Response(`${JSON.stringify(STATE)}\n`),

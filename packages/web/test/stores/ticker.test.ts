@@ -17,7 +17,7 @@ const bet = (id: number): TakenBet => ({
 });
 const idsOf = (ticker: TickerStore) => ticker.bets.value.map(({ id }) => id);
 
-test("lines that are held stay where they are, and what came meanwhile is counted and shown afterwards", () => {
+test("a held list does not move; new bets are counted, and shown afterwards", () => {
   const ticker = new TickerStore();
   ticker.add([bet(1), bet(2)], 0);
   ticker.hold(true);
@@ -30,7 +30,7 @@ test("lines that are held stay where they are, and what came meanwhile is counte
   expect(ticker.waiting.value).toBe(0);
 });
 
-test("what became of a bet shows at once on a line that is held, and later on one that waits", () => {
+test("a new status reaches both shown and waiting bets", () => {
   const ticker = new TickerStore();
   ticker.add([bet(1)], 0);
   ticker.hold(true);
@@ -44,7 +44,7 @@ test("what became of a bet shows at once on a line that is held, and later on on
   expect(ticker.bets.value.map(({ status }) => status)).toEqual(["cashedOut", "void"]);
 });
 
-test("another filter begins with nothing, also of what waited", () => {
+test("a new filter clears shown and waiting bets", () => {
   const ticker = new TickerStore();
   ticker.hold(true);
   ticker.add([bet(1)], 0);

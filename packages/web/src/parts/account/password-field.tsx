@@ -4,7 +4,7 @@ import { strings } from "../../strings.ts";
 
 const STEPS: Record<Strength, number> = { tooShort: 0, weak: 1, fair: 2, good: 3 };
 
-/** A field for a password that can be made readable; for a new one, with how hard it is to guess. */
+/** A password field with a button to show the text. A new password gets a strength meter. */
 export function PasswordField(props: {
   name: string;
   label: string;
@@ -14,7 +14,7 @@ export function PasswordField(props: {
   const shown = useSignal(false);
   const typed = useSignal("");
   const words = strings.password;
-  // Preact's types want a field that is of one kind for good.
+  // Preact's types need a constant input type.
   const kind = (shown.value ? "text" : "password") as "password";
   const strength = strengthOf(typed.value);
   return (

@@ -1,5 +1,5 @@
-// Bars with their names, drawn by the chart library in its own chunk: side by side where their names fit under them,
-// else below each other, so that however many there are each name stands straight beside its bar.
+// A bar chart, loaded with the chart library. Bars are vertical if their names fit below them.
+// Otherwise they are horizontal, with each name next to its bar.
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
 import { formatMoney } from "../../format/money.ts";
@@ -8,20 +8,20 @@ import { shorten } from "../../format/shorten.ts";
 const HEIGHT = 240;
 const VALUE_LABEL_WIDTH = 84;
 const BAR_WIDTH_MAX = 64;
-/** A name under a bar takes so much room at least, and each of its characters so much of that. */
+/** The least width of a name below a bar, and the width of one character. */
 const NAME = { width: 120, character: 7 } as const;
-/** A bar below others takes so much room; its name is beside it, on a narrow screen not more of it than fits. */
+/** The height of a horizontal bar. A narrow screen shortens its name. */
 const ROW = { height: 30, names: 222, most: 28, narrow: 460, namesNarrow: 112, mostNarrow: 14 } as const;
 const AXIS_HEIGHT = 40;
 
 export interface BarsChart {
-  /** Minor units, one a name. @param limit a line across all bars, where there is one */
+  /** Values are minor units, one for each name. @param limit draws a line across all bars */
   show(names: readonly string[], values: readonly number[], limit?: number): void;
   destroy(): void;
 }
 
 interface Shape {
-  /** Whether the bars lie below each other. */
+  /** Whether the bars are horizontal. */
   readonly isLying: boolean;
   readonly isNarrow: boolean;
   readonly height: number;
@@ -33,7 +33,7 @@ function shapeFor(width: number, bars: number): Shape {
   return { isLying, isNarrow: width < ROW.narrow, height };
 }
 
-/** What the bars and the line mean is said beside them, in words. */
+/** The chart has no legend: the text next to it explains the bars and the line. */
 export function drawBars(target: HTMLElement): BarsChart {
   let chart: uPlot | undefined;
   let shape: Shape | undefined;
@@ -102,12 +102,12 @@ function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly stri
     scales: {
       x: {
         time: false,
-        // Lying bars begin at the top.
+        // Horizontal bars begin at the top.
         ori: isLying ? 1 : 0,
         dir: isLying ? -1 : 1,
         range: (_chart, _min, max) => [0.4, Math.max(1, max) + 0.6],
       },
-      // Zero is always in sight: bars stand on it.
+      // The axis always includes zero.
       y: {
         ori: isLying ? 0 : 1,
         range: (_chart, low, high) => {

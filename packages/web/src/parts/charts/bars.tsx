@@ -3,12 +3,12 @@ import type { BarsChart } from "./bars-chart.ts";
 
 export interface BarsProps {
   readonly names: readonly string[];
-  /** Minor units, one a name. */
+  /** Minor units, one for each name. */
   readonly values: readonly number[];
   readonly limit?: number;
 }
 
-/** A picture of figures that stand beside it as text. The chart library comes with the first of them. */
+/** A chart of figures that the page also shows as text. The first chart loads the library. */
 export function Bars({ names, values, limit }: BarsProps) {
   const box = useRef<HTMLDivElement>(null);
   const chart = useRef<BarsChart | null>(null);

@@ -4,7 +4,7 @@ import { formatTenths } from "../../format/number.ts";
 import { strings } from "../../strings/staff.ts";
 import { useLines } from "./use-lines.ts";
 
-/** How long bets took from sending to the answer that a majority has them, over the last two minutes. */
+/** The time from sending a bet to its answer, over the last two minutes. */
 export function LatencyChart() {
   const box = useRef<HTMLDivElement>(null);
   const points = demo.latencies.value;

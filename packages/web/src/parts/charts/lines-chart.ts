@@ -1,4 +1,4 @@
-// Lines over time that go on growing, drawn by the chart library in its own chunk.
+// A line chart over time, loaded with the chart library.
 import uPlot from "uplot";
 import "uplot/dist/uPlot.min.css";
 import { formatClock } from "../../format/time.ts";

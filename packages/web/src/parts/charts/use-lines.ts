@@ -4,10 +4,10 @@ import { useEffect } from "preact/hooks";
 import type { LinesChart } from "./lines-chart.ts";
 
 /**
- * Draws lines into a box and keeps them current. The chart library comes with the first of them.
+ * Draws lines into a box and keeps them current. The first chart loads the library.
  *
  * @param isThere whether the box is on the page yet
- * @param read    times in ms and the lines' values; what signals it reads is drawn anew when they change
+ * @param read    returns times in ms and the lines' values; the chart follows the signals that it reads
  */
 export function useLines(
   box: RefObject<HTMLDivElement | null>,

@@ -17,7 +17,7 @@ export function useDemo(isOperator: boolean): void {
   }, [isOperator]);
 }
 
-/** Live counters of the bettors who bet meanwhile; there only where the system was started as a demonstration. */
+/** Live counters of the simulated bettors. Shown only if the system was started with `--demo`. */
 export function DemoPanel() {
   const state = demo.state.value;
   const busy = useSignal(false);
@@ -85,7 +85,7 @@ const ALLOWED: Record<DemoNode["state"], readonly DemoAction[]> = {
   down: ["restart"],
 };
 
-/** Buttons that break a node and mend it. */
+/** Buttons that kill, pause, resume and restart a node. */
 export function DemoActions({ nodeId }: { nodeId: string }) {
   const busy = useSignal(false);
   const node = demo.state.value?.nodes.find(({ name }) => name === nodeId);

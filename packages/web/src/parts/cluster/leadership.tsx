@@ -3,7 +3,7 @@ import { formatClock } from "../../format/time.ts";
 import type { Election } from "../../stores/cluster.ts";
 import { strings } from "../../strings/staff.ts";
 
-/** Percent of the band, however wide it is. */
+/** Widths are percentages of the band. */
 const WIDTH = 100;
 const HEIGHT = 28;
 const COLOURS = 6;
@@ -11,12 +11,12 @@ const COLOURS = 6;
 const NAME_WIDTH_MIN = 20;
 const percent = (share: number): string => `${share.toFixed(3)}%`;
 
-/** Who has led since the page was opened, as a band of time; without a leader it is broken. The list says the same. */
+/** A timeline of the leaders since the page was opened. The list below it has the same facts. */
 export function Leadership() {
   const seen = cluster.elections.value.toReversed();
   const [first] = seen;
   if (!first) return null;
-  // The clock ticks once a second, and the band grows with it; elections have the reader's own time.
+  // The clock's tick redraws the band every second. Elections are in the browser's time.
   void serverClock.now.value;
   const now = Math.max(Date.now(), (seen.at(-1)?.at ?? 0) + 1);
   const scale = WIDTH / Math.max(1, now - first.at);

@@ -5,7 +5,7 @@ import { formText } from "../../format/form-text.ts";
 import { problemText, strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
 
-/** What operators may do with a member: hand it the lead, give it a vote, take it out. */
+/** Buttons that make a member the leader, give it a vote, or remove it. */
 export function MemberActions({ node, leads }: { node: ClusterNode; leads: boolean }) {
   const asking = useSignal(false);
   const words = strings.cluster;
@@ -61,7 +61,7 @@ export function MemberActions({ node, leads }: { node: ClusterNode; leads: boole
   );
 }
 
-/** A node that was started to join is added here, without a vote at first. */
+/** Adds a node as a learner. */
 export function AddLearnerForm() {
   const trouble = useSignal("");
   const words = strings.cluster;

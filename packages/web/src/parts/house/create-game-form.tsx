@@ -42,7 +42,7 @@ export function CreateGameForm() {
       return;
     }
     busy.value = true;
-    // The same form again, after a lost answer, is a repeat and makes no second game.
+    // After a lost answer, the same form uses the same key and creates no second game.
     const decision = await intentions.carryOut(`game ${JSON.stringify(game)}`, (key) =>
       commands.createGame(game, key),
     );
@@ -204,7 +204,7 @@ function readForm(form: FormData, outcomes: readonly string[]): NewGame | Fault 
   };
 }
 
-/** Two to four commitments and their deadline, nothing at all, or null for less than that. */
+/** Reads two to four commitments and their deadline. Null if they are incomplete. */
 function readDraw(commitments: string, revealBy: string): Pick<NewGame, "draw"> | null {
   if (commitments === "" && revealBy === "") return {};
   const hashes = commitments.toLowerCase().split(/[\s,;]+/);

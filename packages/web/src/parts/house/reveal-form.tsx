@@ -5,7 +5,7 @@ import { drawWords as words } from "../../strings/draws.ts";
 import { problemText } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
-/** For a party of the draw: its seed speaks for itself, so that any account may send it. */
+/** Reveals a party's seed. Any account may send it, because the commitment proves it. */
 export function RevealForm({ gameId, onRevealed }: { gameId: number; onRevealed: (draw: Draw) => void }) {
   const seed = useSignal("");
   const trouble = useSignal("");

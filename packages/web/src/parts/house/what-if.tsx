@@ -147,7 +147,7 @@ function Result({
   );
 }
 
-/** The change as filled in; null as long as it is not. */
+/** The change in the form; null while it is incomplete. */
 function changeOf(type: Kind, key: string, amountText: string, oddsText: string): Change | null {
   if (type === "voidGame") return { type };
   const amount = parseMoney(amountText);

@@ -44,11 +44,6 @@ export class TickerStore {
     this.#waiting.value = 0;
   }
 
-  /** The bet, if it is one of those that were told last. */
-  find(id: number): TakenBet | undefined {
-    return this.#bets.peek().find((bet) => bet.id === id);
-  }
-
   /** Call it when the user or the filter changes. */
   clear(): void {
     this.#bets.value = [];

@@ -48,7 +48,8 @@ describe("a demonstration", () => {
     await operator.getByRole("link", { name: "Account" }).first().click();
     await operator.getByRole("button", { name: "Sign out", exact: true }).click();
     await operator.getByRole("link", { name: "Sign in" }).first().waitFor();
-    await operator.getByRole("link", { name: "Cluster" }).first().click();
+    await operator.getByRole("link", { name: "Settings" }).click();
+    await operator.getByRole("link", { name: "Server status" }).click();
     const card = operator.getByTestId("node-node1");
     await card.waitFor();
     expect(await card.getByRole("button").count()).toBe(0);

@@ -2,9 +2,10 @@
 // checked at the end.
 // Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/replay-season/main.ts
 import { checkBook, minorUnits, restoreBook } from "@quorumbook/betting-core";
-import { readMatches, replay, seasonLog } from "./season.ts";
+import { readSeason } from "../season/read-season.ts";
+import { replay, seasonLog } from "./season.ts";
 
-const log = seasonLog(readMatches(), { commissionBp: 500, margin: minorUnits(5_000) });
+const log = seasonLog(readSeason(), { commissionBp: 500, margin: minorUnits(5_000) });
 const started = performance.now();
 const { book, result } = await replay(log);
 const seconds = (performance.now() - started) / 1_000;

@@ -1,5 +1,4 @@
 // A season as the book sees it: commands, made by a crowd that bets on what it believes.
-import { readFileSync } from "node:fs";
 import {
   amount,
   type Book,
@@ -15,41 +14,14 @@ import {
   unixMillis,
   userId,
 } from "@quorumbook/betting-core";
+import type { Match } from "../season/read-season.ts";
 
-const FOLDER = new URL("../season/", import.meta.url);
 const BETTORS = 200;
 const BETS_PER_MATCH = 60;
 const ADMIN = userId("admin");
 
-export interface Match {
-  readonly question: string;
-  readonly at: number;
-  /** Home, draw, away, in basis points. */
-  readonly prior: readonly number[];
-  readonly winner: "opt1" | "opt2" | "opt3";
-}
-
 /** A command and the log entry that carries it. */
 export type Logged = readonly [Command, Entry];
-
-export function readMatches(): Match[] {
-  const rows = (name: string): string[][] =>
-    readFileSync(new URL(name, FOLDER), "utf8")
-      .trim()
-      .split("\n")
-      .slice(1)
-      .map((line) => line.trim().split(","));
-  const priors = rows("premier-league-2023-24-prior.csv");
-  return rows("premier-league-2023-24.csv").map(([date = "", home, away, ...goals], number) => {
-    const [homeGoals = 0, awayGoals = 0] = goals.map(Number);
-    return {
-      question: `${home} v ${away}`,
-      at: Date.parse(`${date}T15:00:00Z`),
-      prior: (priors[number] ?? []).slice(3).map(Number),
-      winner: homeGoals === awayGoals ? "opt2" : homeGoals > awayGoals ? "opt1" : "opt3",
-    };
-  });
-}
 
 /**
  * The log of a season: every match is opened, bet on, closed and settled. The same in every run.
@@ -67,7 +39,8 @@ export function seasonLog(matches: readonly Match[], terms: Partial<Pricing>): L
   const add = (at: number, command: Command): void => {
     log.push([command, { index: logIndex(log.length + 1), at: unixMillis(at) }]);
   };
-  for (const [number, { question, at, prior, winner }] of matches.entries()) {
+  for (const [number, { date, home, away, prior, winner }] of matches.entries()) {
+    const at = Date.parse(`${date}T15:00:00Z`);
     const game = gameId(number + 1);
     const pricing = {
       ...DEFAULT_PRICING,
@@ -78,7 +51,7 @@ export function seasonLog(matches: readonly Match[], terms: Partial<Pricing>): L
     add(at - 86_400_000, {
       type: "createGame",
       actor: ADMIN,
-      question,
+      question: `${home} v ${away}`,
       category: "real",
       outcomes: ["Home", "Draw", "Away"],
       pricing: { ...pricing, prior },
@@ -126,7 +99,7 @@ export async function replay(
   let [bets, refused, staked, house, worstGame] = [0, 0, 0, 0, 0];
   for (const [number, [command, entry]] of log.entries()) {
     const { outcome } = book.apply(command, entry);
-    if (outcome.status === "rejected") refused++;
+    if (outcome.status !== "accepted") refused++;
     else if (outcome.type === "placeBet") {
       bets++;
       staked += outcome.bet.stake;

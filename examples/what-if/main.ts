@@ -2,11 +2,12 @@
 // same results, another strategy: only `pricing` of each game changes in the log.
 // Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/what-if/main.ts
 import type { Command, PricingStrategyName } from "@quorumbook/betting-core";
-import { type Logged, readMatches, replay, seasonLog } from "../replay-season/season.ts";
+import { type Logged, replay, seasonLog } from "../replay-season/season.ts";
+import { readSeason } from "../season/read-season.ts";
 
 const STRATEGIES: readonly PricingStrategyName[] = ["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"];
 
-const asPlayed = seasonLog(readMatches(), { commissionBp: 500 });
+const asPlayed = seasonLog(readSeason(), { commissionBp: 500 });
 const money = (minor: number): string => (minor / 100).toFixed(2).padStart(11);
 
 console.log("strategy    bets taken      staked   house won  % of staked  worst game");

@@ -4,7 +4,7 @@ import { until } from "@quorumbook/system/command";
 import type { Bettor } from "./bettor.ts";
 import { checkAccount, checkBook, checkDigests, type Findings } from "./checks.ts";
 import { eachOf } from "./each-of.ts";
-import type { Winners } from "./ledger.ts";
+import type { Results } from "./ledger.ts";
 import { readAtNode, readListAtNode } from "./read-at-node.ts";
 import type { Session } from "./session.ts";
 
@@ -24,7 +24,7 @@ export async function auditNodes(
   system: AuditedNodes,
   bettors: readonly Bettor[],
   admin: Session,
-  winners: Winners,
+  results: Results,
   findings: Findings,
   say: (line: string) => void,
 ): Promise<boolean> {
@@ -36,7 +36,7 @@ export async function auditNodes(
       const http = bettor.session.at(origin);
       const { balance } = await readAtNode<Balance>(http, "/api/balance", highest);
       const bets = await readListAtNode<BetListing>(http, "/api/bets", highest);
-      checkAccount(node, bettor, { balance, bets }, winners, findings);
+      checkAccount(node, bettor, { balance, bets }, results, findings);
     });
   }
   return compareDigests(system, findings);

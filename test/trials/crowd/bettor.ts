@@ -123,12 +123,9 @@ export class Bettor implements Ledger {
     return decided;
   }
 
-  /** Books the result of a game; payouts are free money again. */
-  settled(gameId: number, winner: string): void {
-    for (const { acceptance } of this.accepted) {
-      const { bet } = acceptance;
-      if (bet.gameId === gameId && bet.outcome === winner) this.#payouts += payoutOf(bet.stake, bet.odds);
-    }
+  /** Books what a settled bet paid: it can be staked again. */
+  credit(payout: number): void {
+    this.#payouts += payout;
   }
 
   async deposit(amount: number): Promise<void> {

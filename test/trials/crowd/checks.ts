@@ -1,5 +1,5 @@
 import type { Bet, BetOrder, Book } from "@quorumbook/client";
-import { balanceOf, type Ledger, oddsUnits, payoutOf, type Winners } from "./ledger.ts";
+import { balanceOf, fateOf, type Ledger, oddsUnits, type Results } from "./ledger.ts";
 
 /** What a node says about one bettor. */
 export interface NodeAccount {
@@ -33,7 +33,7 @@ export function checkAccount(
   node: string,
   ledger: Ledger,
   account: NodeAccount,
-  winners: Winners,
+  results: Results,
   findings: Findings,
 ): void {
   const where = `${node}, ${ledger.username}`;
@@ -56,7 +56,7 @@ export function checkAccount(
       findings.faults.push(`${where}: the acknowledged bet ${acceptance.bet.id} is not there`);
       continue;
     }
-    const difference = betDifference(acceptance.bet, bet, winners);
+    const difference = betDifference(acceptance.bet, bet, results);
     if (difference === undefined) continue;
     // A bet under another stake or other odds is not the one that was acknowledged.
     findings.lost += 1;
@@ -76,7 +76,7 @@ export function checkAccount(
         : "though nobody has asked for it";
     findings.faults.push(`${where}: bet ${extra.id} is there ${what}`);
   }
-  const wanted = balanceOf(ledger, winners);
+  const wanted = balanceOf(ledger, results);
   if (account.balance !== wanted) {
     findings.conserved = false;
     findings.faults.push(`${where}: the balance is ${account.balance}, the answers add up to ${wanted}`);
@@ -88,7 +88,7 @@ function requestIdentity({ gameId, stake }: Pick<BetOrder, "gameId" | "stake">):
 }
 
 /** How a bet at a node differs from what was acknowledged and what the result makes of it. */
-function betDifference(acknowledged: Bet, bet: Bet, winners: Winners): string | undefined {
+function betDifference(acknowledged: Bet, bet: Bet, results: Results): string | undefined {
   const { gameId, outcome, stake, odds, potentialPayout, index, placedAt } = acknowledged;
   if (bet.gameId !== gameId) return `game ${bet.gameId}, not ${gameId}`;
   if (bet.outcome !== outcome) return `outcome ${bet.outcome}, not ${outcome}`;
@@ -99,12 +99,8 @@ function betDifference(acknowledged: Bet, bet: Bet, winners: Winners): string | 
   }
   if (bet.index !== index) return `index ${bet.index}, not ${index}`;
   if (bet.placedAt !== placedAt) return `time ${bet.placedAt}, not ${placedAt}`;
-  const winner = winners.get(gameId);
-  if (winner === undefined) return bet.status === "open" ? undefined : `status ${bet.status}, not open`;
-  const won = winner === outcome;
-  const status = won ? "won" : "lost";
+  const { status, payout } = fateOf(acknowledged, results);
   if (bet.status !== status) return `status ${bet.status}, not ${status}`;
-  const payout = won ? payoutOf(stake, odds) : 0;
   return bet.payout === payout ? undefined : `payout ${bet.payout}, not ${payout}`;
 }
 

@@ -1,9 +1,19 @@
-import { type Game, type NewGame, newKey, type Settlement } from "@quorumbook/client";
+import {
+  type Answer,
+  type Facts,
+  type FactsPreview,
+  type FactsRecorded,
+  type FixtureDetail,
+  type Game,
+  type NewFixture,
+  type NewGame,
+  newKey,
+} from "@quorumbook/client";
 import { decide } from "./decide.ts";
 import type { Session } from "./session.ts";
 import type { Tally } from "./tally.ts";
 
-/** The admin's part: opens games, closes and settles them. */
+/** The admin's part: opens games, imports fixtures and settles them. */
 export class House {
   readonly session: Session;
   readonly #tally: Tally;
@@ -18,30 +28,43 @@ export class House {
     return this.#write<Game>("/api/games", game);
   }
 
-  closeGame(id: number): Promise<Game> {
-    return this.#write<Game>(`/api/games/${id}/close`, { reason: "kick-off" });
+  /** The fixtures with their markets, in the order given. */
+  async importFixtures(fixtures: readonly NewFixture[]): Promise<FixtureDetail[]> {
+    const { commands } = this.session.client;
+    const { items } = await this.#ask("an import", () => commands.importFixtures(fixtures));
+    this.#tally.accepted();
+    return Promise.all(
+      items.map((item) => {
+        const { fixtureId } = item;
+        if (fixtureId === undefined) throw new Error(`a fixture was refused: ${JSON.stringify(item)}`);
+        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(fixtureId));
+      }),
+    );
   }
 
-  settleGame(id: number, winner: string): Promise<Settlement> {
-    return this.#write<Settlement>(`/api/games/${id}/settle`, { winner });
-  }
-
-  /** The margin of a game in minor units: what the book may lose on it. */
-  async marginOf(id: number): Promise<number> {
-    const answer = await this.session.client.commands.exposure(id);
-    if (!answer.ok) throw new Error(`the exposure of game ${id}: ${answer.problem.code}`);
-    return answer.value.margin;
+  /** Suspends the fixture, so that the preview holds, and confirms the preview. */
+  async settleFixture(id: number, facts: Facts): Promise<{ preview: FactsPreview; recorded: FactsRecorded }> {
+    await this.#write(`/api/fixtures/${id}/suspend`, { reason: "Full time" });
+    const preview = await this.#ask(`the preview of fixture ${id}`, () =>
+      this.session.client.commands.previewFacts(id, facts),
+    );
+    const { previewHash } = preview;
+    return { preview, recorded: await this.#write(`/api/fixtures/${id}/facts`, { facts, previewHash }) };
   }
 
   async #write<Value>(path: string, body: object): Promise<Value> {
     const options = { body, key: newKey(), retries: 0 };
-    const send = () => this.session.client.http.post<Value>(path, options);
-    const decided = await decide(path, send, this.#tally);
+    const value = await this.#ask(`POST ${path}`, () => this.session.client.http.post<Value>(path, options));
+    this.#tally.accepted();
+    return value;
+  }
+
+  async #ask<Value>(what: string, send: () => Promise<Answer<Value>>): Promise<Value> {
+    const decided = await decide(what, send, this.#tally);
     if (decided.type === "refused") {
       const { code, facts } = decided.problem;
-      throw new Error(`POST ${path} was refused: ${code} ${JSON.stringify(facts)}`);
+      throw new Error(`${what} was refused: ${code} ${JSON.stringify(facts)}`);
     }
-    this.#tally.accepted();
     return decided.value;
   }
 }

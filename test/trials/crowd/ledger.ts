@@ -28,8 +28,10 @@ export interface AcceptedBet {
   readonly acceptance: Acceptance;
 }
 
-/** Which outcome won each settled game. */
-export type Winners = ReadonlyMap<number, string>;
+export type Grade = "won" | "lost" | "void" | "halfWon" | "halfLost";
+
+/** The grades of each settled game, one for each outcome. */
+export type Results = ReadonlyMap<number, readonly Grade[]>;
 
 /** Odds in ten-thousandths, the form in which they are compared and calculated with. */
 export function oddsUnits(odds: number): number {
@@ -41,14 +43,25 @@ export function payoutOf(stake: number, odds: number): number {
   return Number((BigInt(stake) * BigInt(oddsUnits(odds))) / 10_000n);
 }
 
+/** The status and the payout that a bet must have. */
+export function fateOf(
+  { gameId, outcome, stake, odds }: Bet,
+  results: Results,
+): Pick<Bet, "status" | "payout"> {
+  const grade = results.get(gameId)?.[Number(outcome.slice("opt".length)) - 1];
+  if (grade === undefined) return { status: "open", payout: null };
+  if (grade === "void") return { status: "void", payout: stake };
+  if (grade === "won") return { status: "won", payout: payoutOf(stake, odds) };
+  if (grade === "halfWon") return { status: "won", payout: Math.floor((stake + payoutOf(stake, odds)) / 2) };
+  return { status: "lost", payout: grade === "halfLost" ? Math.floor(stake / 2) : 0 };
+}
+
 /** The balance that the answers add up to: welcome + deposits − stakes + payouts. */
-export function balanceOf(ledger: Ledger, winners: Winners): number {
+export function balanceOf(ledger: Ledger, results: Results): number {
   let balance = ledger.welcome;
   for (const amount of ledger.deposits) balance += amount;
   for (const { acceptance } of ledger.accepted) {
-    const { stake, odds, gameId, outcome } = acceptance.bet;
-    balance -= stake;
-    if (winners.get(gameId) === outcome) balance += payoutOf(stake, odds);
+    balance += (fateOf(acceptance.bet, results).payout ?? 0) - acceptance.bet.stake;
   }
   return balance;
 }

@@ -1,10 +1,12 @@
 import { randomBytes } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import type { AdminCredentials } from "@quorumbook/system";
+import type { Match } from "../../../examples/season/read-season.ts";
 import { auditNodes } from "../crowd/audit.ts";
 import { Bettor } from "../crowd/bettor.ts";
 import { noFindings } from "../crowd/checks.ts";
 import { House } from "../crowd/house.ts";
-import { payoutOf } from "../crowd/ledger.ts";
+import { fateOf, type Grade } from "../crowd/ledger.ts";
 import { OddsBoard } from "../crowd/odds-board.ts";
 import { type Random, seededRandom } from "../crowd/random.ts";
 import { registerPeople } from "../crowd/register-people.ts";
@@ -12,13 +14,13 @@ import { Session } from "../crowd/session.ts";
 import { Tally } from "../crowd/tally.ts";
 import type { TrialSystem } from "../system/trial-system.ts";
 import { type Kill, Killer } from "./killer.ts";
-import { type OpenGame, playBets } from "./matchday.ts";
+import { type OpenFixture, playBets } from "./matchday.ts";
 import { reportSeason, type SeasonReport } from "./report.ts";
 import type { SeasonOptions } from "./season-command.ts";
-import { type Match, readSeason } from "./season-data.ts";
+import { fixtureOf, MARGIN, marketsOf } from "./season-markets.ts";
 
 const BETTORS = 200;
-const MATCHDAY_GAMES = 10;
+const MATCHES_A_DAY = 10;
 /** Both ways as often, and now and then a key is sent again, or used for another bet. */
 const HABITS = { overSocket: 50, replayed: 3, misused: 1 };
 /** What share of a matchday's bets is in before a kill, so that most of them feel it. */
@@ -32,6 +34,7 @@ const KILLS_WANTED_ON_NATS = { ...KILLS_WANTED, nats: 3 };
 /** Plays the whole season on a running system, and audits every node afterwards. */
 export async function playSeason(
   system: TrialSystem,
+  matches: readonly Match[],
   options: SeasonOptions,
   env: NodeJS.ProcessEnv,
   say: (line: string) => void,
@@ -39,7 +42,7 @@ export async function playSeason(
   const season = new Season(system, options, say);
   try {
     await season.gather(env);
-    return await season.play();
+    return await season.play(matches);
   } finally {
     await season.close();
   }
@@ -54,10 +57,11 @@ class Season {
   readonly #board: OddsBoard;
   readonly #killer: Killer;
   readonly #bettors: Bettor[] = [];
-  readonly #winners = new Map<number, string>();
+  readonly #results = new Map<number, readonly Grade[]>();
+  /** Part of each `ref`, so that one book can play the season more than once. */
+  readonly #runId = randomBytes(4).toString("hex");
   #house: House | undefined;
   #worstGameLoss = 0;
-  #margin = 0;
 
   constructor(system: TrialSystem, options: SeasonOptions, say: (line: string) => void) {
     this.#system = system;
@@ -82,16 +86,15 @@ class Season {
     await Promise.all(this.#bettors.map((bettor) => bettor.open()));
   }
 
-  async play(): Promise<SeasonReport> {
-    const matches = readSeason();
+  async play(matches: readonly Match[]): Promise<SeasonReport> {
     const began = performance.now();
     // A killed node stays down for a day, and comes back while the next one is played.
     let down: Kill | undefined;
     let comingBack: Promise<void> | undefined;
-    for (let day = 0; day * MATCHDAY_GAMES < matches.length; day += 1) {
+    for (let day = 0; day * MATCHES_A_DAY < matches.length; day += 1) {
       const role = this.#options.kill ? this.#killer.roleOn(day, this.#system.onNats) : undefined;
       if (role !== undefined) await comingBack;
-      const today = matches.slice(day * MATCHDAY_GAMES, (day + 1) * MATCHDAY_GAMES);
+      const today = matches.slice(day * MATCHES_A_DAY, (day + 1) * MATCHES_A_DAY);
       const kill = await this.#playDay(day, today, role);
       if (down !== undefined) {
         comingBack = this.#killer.bringBack(down);
@@ -119,23 +122,25 @@ class Season {
     const house = this.#houseOrThrow();
     const began = performance.now();
     const before = this.#tally.acknowledged;
-    const games = await Promise.all(
-      matches.map(async (match): Promise<OpenGame> => {
-        const { home, away, date, prior } = match;
-        const game = await house.openGame({
-          question: `${home} v ${away}, ${date}`,
-          category: "real",
-          outcomes: [home, "Draw", away],
-          pricing: { prior: [...prior] },
-        });
-        this.#board.learn(game);
-        return { id: game.id, match, accepted: 0, inFlight: 0, attempts: 0, usedStakes: new Map() };
+    const imported = await house.importFixtures(
+      matches.map((match, at) => fixtureOf(match, `season-${this.#runId}/${day + 1}/${at + 1}`)),
+    );
+    const fixtures = imported.map(
+      ({ id, gameIds }, at): OpenFixture => ({
+        id,
+        gameIds,
+        match: matches[at] as Match,
+        accepted: 0,
+        inFlight: 0,
+        attempts: 0,
+        usedStakes: new Map(),
       }),
     );
-    this.#board.follow(games.map(({ id }) => id));
-    const killAt = before + KILL_AFTER * games.length * this.#options.bets;
+    for (const game of imported.flatMap(({ games }) => games)) this.#board.learn(game);
+    this.#board.follow(fixtures.flatMap(({ gameIds }) => gameIds));
+    const killAt = before + KILL_AFTER * fixtures.length * this.#options.bets;
     let killing: Promise<Kill> | undefined;
-    await playBets(games, this.#options.bets, this.#bettors, this.#board, this.#random, () => {
+    await playBets(fixtures, this.#options.bets, this.#bettors, this.#board, this.#random, () => {
       if (role !== undefined && killing === undefined && this.#tally.acknowledged >= killAt) {
         killing = this.#killer.kill(role);
         // Its failure is met below; until then it is nobody's unhandled rejection.
@@ -143,44 +148,46 @@ class Season {
       }
     });
     const kill = await killing;
-    await Promise.all(games.map(({ id }) => house.closeGame(id)));
-    await Promise.all(games.map((game) => this.#settle(game, house)));
+    await Promise.all(fixtures.map((fixture) => this.#settle(fixture, house)));
     if (day % TELL_EVERY === 0 || day === 37) await this.#tellProgress(day, before, began);
     return kill;
   }
 
-  /** Settles by the real result, and checks the house's arithmetic where all bets are ours. */
-  async #settle({ id, match }: OpenGame, house: House): Promise<void> {
-    const margin = await house.marginOf(id);
-    const settled = await house.settleGame(id, match.winner);
-    this.#margin = Math.max(this.#margin, margin);
-    this.#worstGameLoss = Math.max(this.#worstGameLoss, -settled.bookResult);
-    if (-settled.bookResult > margin) {
-      this.#tally.faults.push(`game ${id} lost ${-settled.bookResult}, more than its margin of ${margin}`);
+  /** Enters the real score, and checks each market in the preview and in the answer. */
+  async #settle({ id, gameIds, match }: OpenFixture, house: House): Promise<void> {
+    const { preview, recorded } = await house.settleFixture(id, { state: "final", score: [...match.score] });
+    for (const [at, { grades }] of marketsOf(match).entries()) {
+      const gameId = gameIds[at] as number;
+      this.#results.set(gameId, grades);
+      const amounts = this.#payBettors(gameId);
+      // On a system that was already running, other people may have bet too.
+      const expected = { gameId, grades, ...(this.#system.own && amounts) };
+      for (const market of [preview.markets[at], recorded.markets[at]]) {
+        if (isDeepStrictEqual(market, { ...market, ...expected })) continue;
+        this.#tally.faults.push(
+          `a market was settled as ${JSON.stringify(market)}, not ${JSON.stringify(expected)}`,
+        );
+      }
+      const loss = -(recorded.markets[at]?.bookResult ?? 0);
+      this.#worstGameLoss = Math.max(this.#worstGameLoss, loss);
+      if (loss > MARGIN)
+        this.#tally.faults.push(`game ${gameId} lost ${loss}, more than its margin of ${MARGIN}`);
     }
-    this.#winners.set(id, match.winner);
-    let stakes = 0;
-    let paid = 0;
-    let winners = 0;
+  }
+
+  /** Books a result in the bettors' own ledgers. */
+  #payBettors(gameId: number): { paid: number; bookResult: number } {
+    const amounts = { paid: 0, bookResult: 0 };
     for (const bettor of this.#bettors) {
-      bettor.settled(id, match.winner);
-      for (const { acceptance } of bettor.accepted) {
-        const { gameId, stake, odds, outcome } = acceptance.bet;
-        if (gameId !== id) continue;
-        stakes += stake;
-        if (outcome !== match.winner) continue;
-        paid += payoutOf(stake, odds);
-        winners += 1;
+      for (const { request, acceptance } of bettor.accepted) {
+        if (request.gameId !== gameId) continue;
+        const payout = fateOf(acceptance.bet, this.#results).payout ?? 0;
+        bettor.credit(payout);
+        amounts.paid += payout;
+        amounts.bookResult += request.stake - payout;
       }
     }
-    if (!this.#system.own) return;
-    const agrees =
-      settled.paid === paid && settled.winners === winners && settled.bookResult === stakes - paid;
-    if (agrees) return;
-    this.#tally.faults.push(
-      `game ${id} was settled as ${JSON.stringify(settled)}; its bets make ${winners} winners, ${paid} paid, ` +
-        `${stakes - paid} for the house`,
-    );
+    return amounts;
   }
 
   async #audit(games: number, seconds: number): Promise<SeasonReport> {
@@ -190,7 +197,7 @@ class Season {
       this.#system,
       this.#bettors,
       session,
-      this.#winners,
+      this.#results,
       findings,
       this.#say,
     );
@@ -198,9 +205,10 @@ class Season {
       {
         seed: this.#options.seed,
         games,
+        markets: this.#results.size,
         seconds,
         worstGameLoss: this.#worstGameLoss,
-        margin: this.#margin,
+        margin: MARGIN,
         digestsEqual,
         kills: this.#killer.kills,
         wanted: this.#killsWanted(),

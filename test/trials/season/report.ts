@@ -6,7 +6,9 @@ import type { Tally } from "../crowd/tally.ts";
 
 /** The document of `npm run season -- --json`. */
 export interface SeasonReport {
+  /** Matches. */
   readonly games: number;
+  readonly markets: number;
   readonly acknowledged: number;
   readonly lost: number;
   readonly doubled: number;
@@ -39,7 +41,9 @@ export interface SeasonReport {
 
 export interface SeasonFacts {
   readonly seed: number;
+  /** Matches. */
   readonly games: number;
+  readonly markets: number;
   readonly seconds: number;
   readonly worstGameLoss: number;
   readonly margin: number;
@@ -83,6 +87,7 @@ export function reportSeason(facts: SeasonFacts, tally: Tally, findings: Finding
     worstGameLoss <= margin;
   return {
     games: facts.games,
+    markets: facts.markets,
     acknowledged: tally.acknowledged,
     lost,
     doubled,
@@ -117,7 +122,7 @@ export function reportTable(report: SeasonReport): string {
       .map(([name, count]) => `${name} ${count}`)
       .join(", ") || "none";
   const rows: [string, string][] = [
-    ["games settled", String(report.games)],
+    ["games settled", `${report.games} matches, ${report.markets} markets`],
     ["bets acknowledged", `${report.acknowledged} (${report.betsPerSecond}/s over ${report.seconds} s)`],
     ["answers to accepted", `${report.answeredBy.rest} REST, ${report.answeredBy.socket} WebSocket`],
     ["refusals", counts(report.refusals)],

@@ -1,16 +1,19 @@
-import { exitCodes, readOptions, SEED_MAX, wholeNumber } from "@quorumbook/system/command";
+import { InputError } from "@quorumbook/server-kit";
+import { CommandError, exitCodes, readOptions, SEED_MAX, wholeNumber } from "@quorumbook/system/command";
+import { type Match, readSeason } from "../../../examples/season/read-season.ts";
 import { onSystem } from "../system/on-system.ts";
 import { playSeason } from "./play-season.ts";
 import { reportTable } from "./report.ts";
 
-const HELP = `Replays the Premier League season 2023/24: 380 matches as three-way games, 200 bettors, real results.
+const HELP = `Replays the Premier League season 2023/24: 380 matches with five markets each, and 200 bettors.
+Each match is imported as a fixture and settled by its real score.
 
   npm run season                   against the running system, or one of its own if none runs
   npm run season -- --kill         kill -9 of the leader six times on the way, and of a follower twice
   npm run season -- --nginx        through nginx rather than the built-in gateway (a system of its own)
   npm run season -- --nats         on NATS servers rather than on raft-store (a system of its own); with --kill,
                                    the server that leads the stream dies as well, four times
-  npm run season -- --bets N       bets a game takes (110)
+  npm run season -- --bets N       bets a match takes (110)
   npm run season -- --seed S       another stream of bets (2024)
   npm run -s season -- --json      the report as one JSON document on standard output
 
@@ -30,6 +33,14 @@ export interface SeasonOptions {
 const DEFAULT_BETS = 110;
 const DEFAULT_SEED = 2024;
 
+function readMatches(): Match[] {
+  try {
+    return readSeason();
+  } catch (error) {
+    throw error instanceof InputError ? new CommandError(error.message) : error;
+  }
+}
+
 /** `npm run season`. The document goes to `out`, everything for people to `tell`. */
 export async function seasonCommand(
   argv: readonly string[],
@@ -47,10 +58,11 @@ export async function seasonCommand(
     bets: wholeNumber(given, "bets", DEFAULT_BETS, 1, 100_000),
     seed: wholeNumber(given, "seed", DEFAULT_SEED, 0, SEED_MAX),
   };
+  const matches = readMatches();
   const say = (line: string) => tell(`season: ${line}\n`);
   const ofStart = ["nginx", "nats"].filter((name) => given.has(name)).map((name) => `--${name}`);
   return onSystem(env, ofStart, say, async (system) => {
-    const report = await playSeason(system, options, env, say);
+    const report = await playSeason(system, matches, options, env, say);
     tell(reportTable(report));
     if (given.has("json")) out(`${JSON.stringify(report)}\n`);
     return report.passed;

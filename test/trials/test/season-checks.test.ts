@@ -8,11 +8,11 @@ import {
   noFindings,
   type Sums,
 } from "../crowd/checks.ts";
-import { acceptanceFaults, balanceOf, type Ledger, payoutOf } from "../crowd/ledger.ts";
+import { acceptanceFaults, balanceOf, type Ledger, payoutOf, type Results } from "../crowd/ledger.ts";
 import { Tally } from "../crowd/tally.ts";
 import { reportSeason, type SeasonFacts } from "../season/report.ts";
 
-const winners = new Map([[1, "opt1"]]);
+const results: Results = new Map([[1, ["won", "lost", "lost"]]]);
 
 function request(fields: Partial<BetOrder> = {}): BetOrder {
   return { gameId: 1, outcome: "opt1", stake: 500, odds: 1.85, ...fields };
@@ -37,7 +37,7 @@ function acknowledged(fields: Partial<Bet> = {}): Bet {
 }
 
 function settled(bet: Bet): Bet {
-  const won = winners.get(bet.gameId) === bet.outcome;
+  const won = bet.gameId === 1 && bet.outcome === "opt1";
   return { ...bet, status: won ? "won" : "lost", payout: won ? bet.potentialPayout : 0 };
 }
 
@@ -63,7 +63,7 @@ function story(): { ledger: Ledger; account: NodeAccount } {
 
 function check(ledger: Ledger, account: NodeAccount) {
   const findings = noFindings();
-  checkAccount("node1", ledger, account, winners, findings);
+  checkAccount("node1", ledger, account, results, findings);
   return findings;
 }
 
@@ -139,7 +139,7 @@ describe("the season's comparison of a bettor's books with a node's", () => {
 
   it("adds a balance up from answers alone", () => {
     const { ledger } = story();
-    expect(balanceOf(ledger, winners)).toBe(14_725);
+    expect(balanceOf(ledger, results)).toBe(14_725);
     expect(balanceOf(ledger, new Map())).toBe(13_800);
   });
 
@@ -205,6 +205,7 @@ describe("the season's verdict", () => {
   const facts: SeasonFacts = {
     seed: 1,
     games: 380,
+    markets: 1900,
     seconds: 10,
     worstGameLoss: 4_000,
     margin: 5_000,

@@ -35,6 +35,7 @@ export interface ModelBet {
   hedge: bigint[] | undefined;
   /** What it was sold for. */
   price: bigint;
+  placedAt: number;
 }
 
 export interface ModelGame {
@@ -77,6 +78,8 @@ export interface ModelAnswer {
 }
 
 export class ReferenceModel {
+  /** Both versions, but only the commands of version 1: `contract/naive-book.ts` has the others. */
+  version = 1;
   at = 0;
   house = 0n;
   bankroll = 0n;
@@ -263,18 +266,22 @@ export class ReferenceModel {
       }
       case "withdraw": {
         if (this.#balanceOrWelcome(command.actor) < BigInt(command.amount)) return "insufficient_balance";
+        const cash = this.bankroll + this.deposits() - this.withdrawals();
+        if (this.version > 1 && cash < command.amount) return "insufficient_balance";
         this.#open(command.actor);
         this.#move(command.actor, "withdrawal", -BigInt(command.amount));
         return "accepted";
       }
       case "createGame": {
-        const { strategy, prior } = command.pricing;
+        const pricing = command.pricing as Pricing;
+        const { strategy, prior } = pricing;
         const needsChance = strategy === "cpmm" || strategy === "lmsr";
         if (needsChance && prior !== undefined && prior.includes(0)) return "invalid_request";
         if (command.closesAt !== undefined && command.closesAt <= this.at) return "invalid_request";
         if (command.draw !== undefined && !this.#canDraw(command, command.draw)) return "invalid_request";
-        if (this.house < BigInt(command.pricing.margin)) return "house_underfunded";
-        this.house -= BigInt(command.pricing.margin);
+        if (this.house - (this.version === 1 ? 0n : this.#debts()) < BigInt(pricing.margin))
+          return "house_underfunded";
+        this.house -= BigInt(pricing.margin);
         this.games.push({
           id: this.games.length + 1,
           status: "open",
@@ -284,7 +291,7 @@ export class ReferenceModel {
           outcomes: command.outcomes.length,
           withdrawn: [],
           closesAt: command.closesAt,
-          pricing: command.pricing,
+          pricing,
           draw: command.draw,
           revealed: new Set(),
         });
@@ -354,6 +361,17 @@ export class ReferenceModel {
         }
         this.#voidLate();
         return "accepted";
+      case "putFixture":
+      case "changeFixture":
+      case "recordFacts":
+      case "setPrices":
+      case "rescheduleGame":
+      case "voidBets":
+      case "setTerms":
+      case "setRules":
+      case "writeOff":
+      case "saltHistory":
+        throw new Error(`The model lacks ${command.type}.`);
       default:
         return command satisfies never;
     }
@@ -365,9 +383,27 @@ export class ReferenceModel {
     if (bet.hedge !== undefined) return "bet_closed";
     if (bet.voided) return "accepted";
     const game = this.games[bet.game - 1] as ModelGame;
-    if (game.status === "settled" || game.status === "voided") return "wrong_status";
-    if (game.draw !== undefined && game.status === "closed") return "drawn_game";
-    return this.#takeOut(game, [bet], force);
+    const isSettled = game.status === "settled";
+    if (game.status === "voided" || (isSettled && (this.version === 1 || isPool(game.pricing))))
+      return "wrong_status";
+    if (game.draw !== undefined && (isSettled || game.status === "closed")) return "drawn_game";
+    return isSettled ? this.#voidSettled(game, bet, force) : this.#takeOut(game, [bet], force);
+  }
+
+  #voidSettled(game: ModelGame, bet: ModelBet, force: boolean): string {
+    const winners = game.winners ?? [];
+    const owed = bet.stake - this.payoutIf(game, bet, winners);
+    if (!force && owed > 0n && owed > this.#held(game) - this.paidIf(game, winners)) return "margin_exceeded";
+    bet.voided = true;
+    bet.status = "void";
+    game.version++;
+    this.house -= owed;
+    this.#move(bet.user, "adjustment", owed);
+    return "accepted";
+  }
+
+  #debts(): bigint {
+    return -total([...this.users].map((user) => this.balance(user)).filter((balance) => balance < 0n));
   }
 
   #withdraw(command: CommandOf<"withdrawOutcome">): string {
@@ -568,6 +604,7 @@ export class ReferenceModel {
       voided: false,
       hedge: undefined,
       price: 0n,
+      placedAt: this.at,
     });
     game.version++;
     return "accepted";
@@ -678,7 +715,11 @@ export class ReferenceModel {
         (each) =>
           each.user === user && each.at > this.at - WINDOWS[window] && causes[kind].includes(each.cause),
       );
-      const used = kind === "deposit" ? moved : -moved;
+      const returned = this.bets.filter(
+        (bet) => bet.user === user && bet.status === "void" && bet.placedAt > this.at - WINDOWS[window],
+      );
+      const freed = kind === "stake" && this.version > 1 ? total(returned.map((bet) => bet.stake)) : 0n;
+      const used = kind === "deposit" ? moved : -moved - freed;
       return (used > 0n ? used : 0n) + amount > BigInt(limit);
     });
   }

@@ -109,6 +109,8 @@ function rateOf(market: MarketLeft, outcome: number, stake: bigint): bigint {
       const dividend = min(((own + others) * kept) / own, ODDS_MAX);
       return dividend > SCALE ? dividend - SCALE : 0n;
     }
+    case "quoted":
+      throw new Error("Quoted odds have no formula.");
     default:
       return pricing.strategy satisfies never;
   }
@@ -132,6 +134,8 @@ function profitOf(market: MarketLeft, outcome: number, stake: bigint, odds: bigi
       return min(most, safely(gainOfScore(market, outcome, stake) * kept, SCALE));
     case "tote":
       return 0n;
+    case "quoted":
+      throw new Error("Quoted odds have no formula.");
     default:
       return pricing.strategy satisfies never;
   }

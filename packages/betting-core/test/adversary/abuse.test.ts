@@ -35,8 +35,8 @@ test.each(STRATEGIES)(
         accept: "any",
       });
       const { outcome, replayed } = bench.apply<"placeBet">(order);
-      if (outcome.status === "rejected") {
-        expect(outcome.rejection.code).toBe("idempotency_conflict");
+      if (outcome.status !== "accepted") {
+        expect(outcome).toMatchObject({ rejection: { code: "idempotency_conflict" } });
         continue;
       }
       expect(replayed).toBe(taken.has(key));

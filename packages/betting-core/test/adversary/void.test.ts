@@ -41,7 +41,7 @@ test.each([
     bench.accept(bet({ actor: BOB, gameId, outcome: outcomeKey(cover), stake: covering }));
     const stake = amount(random.magnitude(1e3, 1e7));
     const { outcome } = bench.apply<"placeBet">(bet({ gameId, outcome: "opt1", stake }));
-    if (outcome.status === "rejected" || !takesBack(bench, gameId, by)) continue;
+    if (outcome.status !== "accepted" || !takesBack(bench, gameId, by)) continue;
     const sums = bench.book.exposure(gameId)?.outcomes.slice(0, 2) ?? [];
     const market = PaperMarket.holding(pricing, sums);
     const hedges = Array.from({ length: 200 }, (_, step) =>

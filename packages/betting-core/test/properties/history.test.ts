@@ -27,7 +27,7 @@ function live(life: Parameters<typeof run>[0], book: Book = newBook()): Lived {
     life,
     {
       after: (_, { command, entry }, { outcome, replayed }) => {
-        if (outcome.status === "rejected" || replayed) return;
+        if (outcome.status !== "accepted" || replayed) return;
         if ("changed" in outcome && !outcome.changed) return;
         if (outcome.type === "placeBet") {
           places.push(leaves.length);

@@ -360,7 +360,7 @@ function isConflict({ outcome }: Applied): boolean {
 /** The part of an outcome that a repeat gives again to the letter; facts about the world around it may be newer. */
 function lasting(applied: Applied | undefined): unknown {
   const outcome = applied?.outcome;
-  if (outcome === undefined) return undefined;
+  if (outcome === undefined || outcome.status === "waiting") return outcome;
   if (outcome.status === "rejected") return outcome.rejection.code;
   if (outcome.type === "placeBet") return { bet: outcome.bet, balance: outcome.balance, seq: outcome.seq };
   if (outcome.type === "createGame") return outcome.gameId;

@@ -107,6 +107,7 @@ test("no deposit or bet passes a limit that was in force, no loosening comes ear
           met.accepted++;
           continue;
         }
+        if (outcome.status === "waiting") throw new Error("No game has a delay.");
         const { rejection } = outcome;
         if (rejection.code !== "excluded" && rejection.code !== "limit_reached") continue;
         met[rejection.code]++;

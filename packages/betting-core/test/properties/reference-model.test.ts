@@ -34,6 +34,7 @@ test.each(PACES)(
         const paces = paced(createBook({ openingBankroll: opening }), entryPace, tickPace);
         // Both ways in are the same path, and the model judges both.
         const book = entryPace === 1 ? inNumbers(paces) : paces;
+        model.version = entryPace === 1 ? 2 : 1;
         model.opened = true;
         model.closingOf = (id) => book.draw(gameId(id))?.closing ?? { size: 0, root: "" };
         model.house = BigInt(opening);
@@ -44,7 +45,7 @@ test.each(PACES)(
           {
             after: (_, { command, entry }, { outcome, commandIndex, replayed, events }) => {
               const said = model.apply(command, entry);
-              const code = outcome.status === "accepted" ? "accepted" : outcome.rejection.code;
+              const code = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
               for (const met of [code, `${command.type}: ${code}`]) codes.set(met, (codes.get(met) ?? 0) + 1);
               expect({ code, index: commandIndex, replayed }).toEqual(said);
               compare(book, model);

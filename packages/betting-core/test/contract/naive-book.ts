@@ -1,0 +1,261 @@
+// Version 2 of the book for quoted markets in play, written from the rules alone. It keeps no ledger: a balance is what
+// was paid in, plus the result of each bet as it stands now. It expects well-formed commands on things that exist.
+
+import {
+  type Command,
+  type CommandOf,
+  type CustomerTerms,
+  type Facts,
+  outcomePosition,
+  type Verdict,
+} from "../../src/index.ts";
+import { naiveGrades, naiveShare } from "./naive-grades.ts";
+import { max, min, type NaiveBet, NaiveMarket, stands, sum } from "./naive-market.ts";
+
+interface Account {
+  paidIn: bigint;
+  locked: bigint;
+  terms: CustomerTerms;
+}
+
+const ACCEPTED = "accepted";
+
+export class NaiveBook {
+  readonly markets: NaiveMarket[] = [];
+  readonly accounts = new Map<string, Account>();
+  readonly #fixtures: { readonly delayMs: number; facts?: Facts }[] = [];
+  readonly #gift: bigint;
+  #waiting: { slip: CommandOf<"placeBet">; decideAt: number; stops: number }[] = [];
+  #bankroll: bigint;
+  #now = 0;
+  #bets = 0;
+
+  constructor(bankroll: number, gift: number) {
+    this.#bankroll = BigInt(bankroll);
+    this.#gift = BigInt(gift);
+  }
+
+  balance(user: string): bigint {
+    const lost = this.markets.map((market) => market.kept(market.bets.filter((bet) => bet.user === user)));
+    return this.accounts.get(user)!.paidIn - sum(lost);
+  }
+
+  withdrawable(user: string): bigint {
+    return max(0n, this.balance(user) - this.accounts.get(user)!.locked);
+  }
+
+  house(): bigint {
+    return (
+      this.#bankroll +
+      sum(this.markets.map((market) => (market.grades === undefined ? -market.margin : market.kept())))
+    );
+  }
+
+  debts(): bigint {
+    return sum([...this.accounts.keys()].map((user) => max(0n, -this.balance(user))));
+  }
+
+  /** The code of the refusal, else `accepted` or `waiting`. */
+  apply(command: Command, now: number): string {
+    this.#now = now;
+    if ("gameId" in command) return this.#onMarket(command, this.markets[command.gameId - 1]!);
+    if ("betId" in command) {
+      const market = this.markets.find(({ bets }) => bets.some(({ id }) => id === command.betId));
+      const bet = market?.bets.find(({ id }) => id === command.betId);
+      if (market === undefined || bet === undefined) return "bet_not_found";
+      return command.type === "cashOut" ? this.#cashOut(market, bet) : this.#voidBet(command, market, bet);
+    }
+    if ("fixtureId" in command) {
+      const markets = this.markets.filter(({ fixtureId }) => fixtureId === command.fixtureId);
+      return command.type === "recordFacts"
+        ? this.#record(command, markets)
+        : changeFixture(command, markets);
+    }
+    if (command.type === "putFixture") return this.#putFixture(command);
+    return command.type === "expire" ? this.#tick() : this.#onAccount(command);
+  }
+
+  #onAccount(command: Command): string {
+    const user = "userId" in command ? command.userId : command.actor;
+    const account = this.accounts.get(user) ?? { paidIn: this.#gift, locked: this.#gift, terms: {} };
+    this.accounts.set(user, account);
+    if (command.type === "openAccount") this.#bankroll -= this.#gift;
+    if (command.type === "deposit") account.paidIn += BigInt(command.amount);
+    if (command.type === "setTerms") account.terms = command;
+    if (command.type === "withdraw") {
+      if (command.amount > this.withdrawable(user)) return "insufficient_balance";
+      account.paidIn -= BigInt(command.amount);
+    }
+    if (command.type === "writeOff") {
+      const debt = max(0n, -this.balance(user));
+      account.paidIn += debt;
+      this.#bankroll -= debt;
+    }
+    return ACCEPTED;
+  }
+
+  #putFixture({ markets, delayMs = 0 }: CommandOf<"putFixture">): string {
+    const opened = markets.map((kind) => new NaiveMarket(kind, this.#fixtures.length + 1));
+    if (sum(opened.map(({ margin }) => margin)) > this.house() - this.debts()) return "house_underfunded";
+    this.#fixtures.push({ delayMs });
+    this.markets.push(...opened);
+    return ACCEPTED;
+  }
+
+  #record({ fixtureId, facts }: CommandOf<"recordFacts">, markets: readonly NaiveMarket[]): string {
+    const fixture = this.#fixtures[fixtureId - 1]!;
+    if (facts.state === "halfTime" && (fixture.facts ?? facts).state !== "halfTime") return "wrong_status";
+    fixture.facts = facts;
+    for (const market of markets.filter(({ decidedByHand }) => !decidedByHand)) {
+      const grades = naiveGrades(market.kind, facts, market.odds.length);
+      if (grades !== undefined) market.settle(grades, false);
+    }
+    return ACCEPTED;
+  }
+
+  #onMarket(command: Command, market: NaiveMarket): string {
+    if (command.type === "placeBet")
+      return this.#place(command, market, this.#fixtures[market.fixtureId - 1]!.delayMs);
+    if (command.type === "withdrawOutcome") return withdrawOutcome(command, market);
+    if (command.type === "voidBets") return voidBets(command, market);
+    if (!STATUSES_FOR[command.type]?.includes(market.status)) return "wrong_status";
+    if (command.type === "setPrices") market.odds = command.odds;
+    if (command.type === "suspendGame") market.stop("suspended", true);
+    if (command.type === "closeGame" && market.grades === undefined) market.stop("closed", true);
+    if (command.type === "resumeGame" || (command.type === "rescheduleGame" && market.status === "closed"))
+      market.open();
+    if (command.type === "settleGame" || command.type === "resettleGame")
+      market.settle(gradesOf(command, market), true);
+    if (command.type === "voidGame") {
+      market.settle(gradesOf({ push: true }, market), true);
+      market.status = "voided";
+    }
+    return ACCEPTED;
+  }
+
+  #place(slip: CommandOf<"placeBet">, market: NaiveMarket, delayMs: number): string {
+    const account = this.accounts.get(slip.actor)!;
+    const position = outcomePosition(slip.outcome);
+    const [stake, odds] = [BigInt(slip.stake), BigInt(market.odds[position]!)];
+    const { stakeMax = Infinity, shareBp = 10_000 } = account.terms;
+    if (market.status !== "open") return "betting_closed";
+    if (odds === 0n) return "outcome_not_offered";
+    if (!{ exact: odds === BigInt(slip.odds), better: odds >= slip.odds, any: true }[slip.accept])
+      return "odds_changed";
+    if ((stake * odds) / 10_000n === stake) return "stake_too_small";
+    if (stake > stakeMax || stake > (market.cap(position) * BigInt(shareBp)) / 10_000n)
+      return "stake_above_cap";
+    if (stake > this.balance(slip.actor)) return "insufficient_balance";
+    if (delayMs > 0) {
+      this.#waiting.push({ slip, decideAt: this.#now + delayMs, stops: market.stops });
+      return "waiting";
+    }
+    market.bets = [
+      ...market.bets,
+      { id: ++this.#bets, user: slip.actor, position, stake, odds, placedAt: this.#now, deduction: 0n },
+    ];
+    account.locked = max(0n, account.locked - stake);
+    return ACCEPTED;
+  }
+
+  #tick(): string {
+    for (const { slip, decideAt, stops } of this.#waiting) {
+      const market = this.markets[slip.gameId - 1]!;
+      if (decideAt <= this.#now && stops === market.stops) this.#place(slip, market, 0);
+    }
+    this.#waiting = this.#waiting.filter(({ decideAt }) => decideAt > this.#now);
+    return ACCEPTED;
+  }
+
+  #cashOut(market: NaiveMarket, bet: NaiveBet): string {
+    if (market.paid(bet) !== undefined) return "bet_closed";
+    if (market.status !== "open") return "betting_closed";
+    const soldFor = market.cashOutPrice(bet);
+    if (soldFor === undefined || this.#fixtures[market.fixtureId - 1]!.delayMs > 0) return "no_cash_out";
+    market.bets = market.bets.with(market.bets.indexOf(bet), { ...bet, soldFor });
+    return ACCEPTED;
+  }
+
+  #voidBet({ odds, force }: CommandOf<"voidBet">, market: NaiveMarket, bet: NaiveBet): string {
+    if (bet.soldFor !== undefined) return "bet_closed";
+    if (bet.voided) return ACCEPTED;
+    if (market.status === "voided") return "wrong_status";
+    const bets = market.bets.with(market.bets.indexOf(bet), { ...bet, voided: true });
+    if (odds === undefined) return replaceBets(market, bets, force);
+    const again = { ...bet, id: this.#bets + 1, odds: BigInt(odds), placedAt: this.#now, deduction: 0n };
+    const answer = replaceBets(market, [...bets, again], force);
+    if (answer === ACCEPTED) this.#bets++;
+    return answer;
+  }
+}
+
+const STATUSES_FOR: Partial<Record<Command["type"], readonly string[]>> = {
+  setPrices: ["open", "suspended"],
+  suspendGame: ["open", "suspended"],
+  resumeGame: ["open", "suspended"],
+  closeGame: ["open", "suspended", "closed"],
+  rescheduleGame: ["open", "suspended", "closed"],
+  voidGame: ["open", "suspended", "closed", "voided"],
+  settleGame: ["closed"],
+  resettleGame: ["settled", "voided"],
+};
+
+function gradesOf(
+  { grades, push, winner, winners = [winner ?? ""] }: Verdict,
+  market: NaiveMarket,
+): readonly string[] {
+  if (push) return market.odds.map(() => "void");
+  return (
+    grades ??
+    market.odds.map((_, at) =>
+      winners.includes(`opt${at + 1}`) ? naiveShare(market.places, winners.length) : "lost",
+    )
+  );
+}
+
+function changeFixture({ to }: CommandOf<"changeFixture">, markets: readonly NaiveMarket[]): string {
+  for (const market of markets) {
+    if (to === "suspended" && market.status === "open") market.stop(to, false);
+    if (to === "open" && market.status === "suspended" && !market.stoppedByHand) market.open();
+  }
+  return ACCEPTED;
+}
+
+function voidBets({ from, until, force }: CommandOf<"voidBets">, market: NaiveMarket): string {
+  if (market.status === "voided") return "wrong_status";
+  const isHit = (bet: NaiveBet) => stands(bet) && bet.placedAt >= from && bet.placedAt < (until ?? Infinity);
+  if (!market.bets.some(isHit)) return ACCEPTED;
+  return replaceBets(
+    market,
+    market.bets.map((bet) => (isHit(bet) ? { ...bet, voided: true } : bet)),
+    force,
+  );
+}
+
+function withdrawOutcome(
+  { outcome, deduction = 0, force }: CommandOf<"withdrawOutcome">,
+  market: NaiveMarket,
+): string {
+  const position = outcomePosition(outcome);
+  if (market.grades !== undefined) return "wrong_status";
+  if (market.kind.type !== "outright" || market.running.length <= market.places + 1) return "invalid_request";
+  const bets = market.bets.map((bet): NaiveBet => {
+    if (!stands(bet)) return bet;
+    return bet.position === position
+      ? { ...bet, voided: true }
+      : { ...bet, deduction: min(90n, bet.deduction + BigInt(deduction)) };
+  });
+  const others = market.running.filter((other) => other !== position);
+  if (!force && market.exceedsMargin(bets, others)) return "margin_exceeded";
+  market.bets = bets;
+  market.withdrawn.add(position);
+  market.odds = market.odds.with(position, 0);
+  market.stop(market.status === "closed" ? "closed" : "suspended", true);
+  return ACCEPTED;
+}
+
+function replaceBets(market: NaiveMarket, bets: readonly NaiveBet[], force = false): string {
+  if (!force && market.exceedsMargin(bets)) return "margin_exceeded";
+  market.bets = bets;
+  return ACCEPTED;
+}

@@ -1,0 +1,83 @@
+// The betting rules once more, by other means than the book's grader: a quarter line is two bets, an abandoned match is
+// played on, and money is BigInt.
+
+import type { Facts, MarketKind } from "../../src/index.ts";
+
+type Score = readonly [number, number];
+
+/** Undefined while the market stays open. */
+export function naiveGrades(kind: MarketKind, facts: Facts, outcomes: number): string[] | undefined {
+  const each = (grade: (position: number) => string) =>
+    Array.from({ length: outcomes }, (_, position) => grade(position));
+  const under = (score: Score) => each((position) => byScore(kind, position, score, facts.halfTime ?? score));
+  if (kind.period === "firstHalf" && facts.halfTime !== undefined) return under(facts.halfTime);
+  const [home, away] = facts.score ?? [0, 0];
+  if (facts.state === "final") {
+    return kind.type === "outright"
+      ? each((position) => byOrder(kind, position, facts))
+      : under([home, away]);
+  }
+  if (facts.state !== "abandoned") return undefined;
+  if (kind.type === "outright") return each(() => "void");
+  const now = under([home, away]);
+  const playedOn = [under([home + 5000, away]), under([home, away + 5000]), under([home + 1, away + 1])];
+  // A total that is half won counts as decided, although one more goal would win all of it.
+  const isDecided =
+    playedOn.every((later) => later.join() === now.join()) || (kind.type === "total" && now[0] === "halfWon");
+  return isDecided ? now : each(() => "void");
+}
+
+function byScore(
+  { type, line: quarters = 0 }: MarketKind,
+  position: number,
+  [home, away]: Score,
+  half: Score,
+): string {
+  const line = quarters / 4;
+  const side = position === 0 ? 1 : -1;
+  const wonIf = (holds: boolean | undefined) => (holds === true ? "won" : "lost");
+  const results = (one: number, other: number) => [one > other, one === other, one < other];
+  if (type === "total") return asTwoBets(side * (home + away - line));
+  if (type === "handicap" || type === "drawNoBet") return asTwoBets(side * (home + line - away));
+  if (type === "doubleChance") return wonIf([home >= away, home !== away, home <= away][position]);
+  if (type === "bothScore") return wonIf([home * away > 0, home * away === 0][position]);
+  if (type === "halfFull")
+    return wonIf(results(...half)[Math.floor(position / 3)] && results(home, away)[position % 3]);
+  if (type !== "correctScore") return wonIf(results(home + line, away)[position]);
+  if (position === (line + 1) ** 2) return wonIf(home > line || away > line);
+  return wonIf(home === Math.floor(position / (line + 1)) && away === position % (line + 1));
+}
+
+function asTwoBets(lead: number): string {
+  const halves = Math.sign(Math.floor(lead * 2)) + Math.sign(Math.ceil(lead * 2));
+  return ["lost", "halfLost", "void", "halfWon", "won"][halves + 2]!;
+}
+
+function byOrder({ line = 4 }: MarketKind, position: number, { order = [] }: Facts): string {
+  const group = order.find((tied) => tied.includes(position + 1)) ?? [];
+  const placed = order
+    .flat()
+    .slice(0, line / 4)
+    .filter((number) => group.includes(number));
+  return naiveShare(placed.length, group.length);
+}
+
+export function naiveShare(places: number, tied: number): string {
+  if (places === 0) return "lost";
+  let denominator = 1;
+  while ((places * denominator) % tied !== 0) denominator++;
+  return denominator === 1 ? "won" : `${(places * denominator) / tied}/${denominator}`;
+}
+
+export function naivePaid(grade: string, stake: bigint, odds: bigint, deduction: bigint): bigint {
+  const payout = stake + (((stake * odds) / 10_000n - stake) * (100n - deduction)) / 100n;
+  const named: Record<string, bigint> = {
+    won: payout,
+    lost: 0n,
+    void: stake,
+    halfWon: (stake + payout) / 2n,
+    halfLost: stake / 2n,
+  };
+  const [numerator = "", denominator = ""] = grade.split("/");
+  return named[grade] ?? (payout * BigInt(numerator)) / BigInt(denominator);
+}

@@ -1,5 +1,4 @@
-// A season of 380 matches through the bare book, without servers: as a log of commands, cut by a snapshot halfway, and
-// checked at the end.
+// Plays a season of 380 matches on the book alone, without servers, and checks the result.
 // Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/replay-season/main.ts
 import { checkBook, minorUnits, restoreBook } from "@quorumbook/betting-core";
 import { readSeason } from "../season/read-season.ts";

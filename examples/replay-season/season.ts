@@ -1,4 +1,4 @@
-// A season as the book sees it: commands, made by a crowd that bets on what it believes.
+// A season as a log of commands. The bettors choose outcomes by their opening chances.
 import {
   amount,
   type Book,
@@ -80,9 +80,9 @@ export interface SeasonResult {
   readonly bets: number;
   readonly refused: number;
   readonly staked: number;
-  /** What the house won of the season's games. */
+  /** The house's result over the season. */
   readonly house: number;
-  /** The worst that it lost on one. */
+  /** The house's worst result on one game. */
   readonly worstGame: number;
 }
 
@@ -90,7 +90,7 @@ export function newBook(): Book {
   return createBook({ openingBankroll: minorUnits(1_000_000_000), welcomeBalance: minorUnits(1_000_000) });
 }
 
-/** Applies a log. @param after called with the book after each entry; may put another in its place */
+/** Applies a log. @param after called after each entry; may return another book to continue with */
 export async function replay(
   log: readonly Logged[],
   after: (book: Book, number: number) => Promise<Book> | Book = (book) => book,

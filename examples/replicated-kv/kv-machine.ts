@@ -1,6 +1,6 @@
 import type { AppliedEntry, SnapshotView, StateMachine } from "@quorumbook/raft-store";
 
-/** `client` and `seq` make a repetition of a command recognisable: whoever got no answer may send it again. */
+/** `client` and `seq` identify a command, so a client that got no answer can safely send it again. */
 export type KvCommand = { readonly client: string; readonly seq: number } & (
   | { readonly type: "put"; readonly key: string; readonly value: string }
   | { readonly type: "delete"; readonly key: string }
@@ -14,11 +14,11 @@ export type KvCommand = { readonly client: string; readonly seq: number } & (
 
 export interface KvResult {
   readonly done: boolean;
-  /** What was there before. */
+  /** The previous value. */
   readonly before: string | null;
 }
 
-/** Keys and values, and of each client the last command with its answer. Deterministic: it looks at nothing else. */
+/** Stores keys and values, and each client's last command with its answer. It is deterministic. */
 export class KvMachine implements StateMachine<KvCommand, KvResult> {
   #values = new Map<string, string>();
   #answered = new Map<string, { readonly seq: number; readonly result: KvResult }>();
@@ -35,7 +35,7 @@ export class KvMachine implements StateMachine<KvCommand, KvResult> {
     return result;
   }
 
-  /** Encoded at once, as the state is small. A large one would be copied here, and encoded while commands go on. */
+  /** Encodes at once, because the state is small. Copy a large state here, and encode it in the background. */
   snapshot(): SnapshotView {
     const state = JSON.stringify({ values: [...this.#values], answered: [...this.#answered] });
     return {

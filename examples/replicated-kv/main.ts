@@ -1,6 +1,6 @@
-// A replicated key-value store: writes on any node, linearizable reads, a client's own writes on another node, a write
-// that is sent twice, a restart from disk, and a member replaced. All nodes are in this process, over loopback TCP; in
-// earnest each would be a process on a machine of its own.
+// A replicated key-value store. It shows writes on any node, linearizable reads, reading your own writes, a repeated
+// write, a restart from disk, and replacing a member. Here all nodes share one process; in production each has its own
+// machine.
 // Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/replicated-kv/main.ts
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -34,13 +34,13 @@ await c.store.readBarrier();
 console.log(`linearizable on c: colour is ${c.machine.get("colour")}`);
 assert.equal(c.machine.get("colour"), "red");
 
-// A client takes the index of its write along, and sees at least that much wherever it reads; others ask nobody.
+// To read its own write on any node, a client passes the index of that write. Other reads are local.
 const { index } = await b.store.submit({ client: "x", seq: 2, type: "put", key: "size", value: "7" });
 await c.store.appliedAtLeast(index);
 console.log(`own write on c: size is ${c.machine.get("size")}`);
 assert.equal(c.machine.get("size"), "7");
 
-// A write whose outcome is unknown (RAFT_OUTCOME_UNKNOWN) is sent again as it was: the machine knows it by its number.
+// After RAFT_OUTCOME_UNKNOWN, send the same write again. The machine detects the repeat by its number.
 const once = {
   client: "x",
   seq: 3,
@@ -53,14 +53,14 @@ const [first, again] = [await submitSafely(b, once), await submitSafely(c, once)
 console.log(`sent twice: ${JSON.stringify(first)} and ${JSON.stringify(again)}`);
 assert.deepEqual(again, first);
 
-// All end, and start again from their directories.
+// Stop all nodes and restart them from their directories.
 await Promise.all([a, b, c].map(({ store }) => store.close()));
 [a, b, c] = await Promise.all([start("a", members), start("b", members), start("c", members)]);
 await b.store.readBarrier();
 console.log(`after a restart: size is ${b.machine.get("size")}`);
 assert.equal(b.machine.get("size"), "8");
 
-// d takes the place of a: it joins, catches up, gets a vote; then a is let go.
+// Replace a by d: d joins, catches up and becomes a voter; then a is removed.
 const newcomer = await freeAddress();
 const d = await start("d", { ...members, d: newcomer }, true);
 await b.store.addLearner("d", newcomer);
@@ -79,7 +79,7 @@ assert.equal(d.machine.get("size"), "8");
 await Promise.all([b, c, d].map(({ store }) => store.close()));
 await rm(directory, { recursive: true });
 
-/** Repeats what may be repeated: everything, as the machine recognises repetitions. */
+/** Retries a command. That is always safe, because the machine detects repeats. */
 async function submitSafely({ store }: Node, command: KvCommand): Promise<KvResult> {
   for (let attempt = 1; ; attempt++) {
     try {

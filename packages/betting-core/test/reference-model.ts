@@ -16,7 +16,7 @@ import {
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 const WINDOWS = { day: DAY, week: 7 * DAY, month: 30 * DAY };
-/** What makes a bet or a row of its own is remembered as long as that. */
+/** Keys of these commands never expire, because each creates a bet or a ledger row. */
 const KEPT: ReadonlySet<string> = new Set(["placeBet", "deposit", "withdraw", "cashOut"]);
 /** A hash that no preview has. */
 export const MADE_UP_PREVIEW = "0123456789abcdef";
@@ -29,9 +29,9 @@ export interface ModelBet {
   stake: bigint;
   odds: bigint;
   status: "open" | "won" | "lost" | "void" | "cashedOut";
-  /** By itself or with its outcome, and not with its game. */
+  /** Voided alone or by a withdrawal. False if the whole game was voided. */
   voided: boolean;
-  /** The bets that it was sold for, by outcome; undefined where it was not sold. */
+  /** The stakes of its cash-out's hedge, by outcome; undefined unless it was sold. */
   hedge: bigint[] | undefined;
   /** What it was sold for. */
   price: bigint;
@@ -42,7 +42,7 @@ export interface ModelGame {
   id: number;
   status: "open" | "suspended" | "closed" | "settled" | "voided";
   version: number;
-  /** With its last change of status. */
+  /** The reason of the last change of status. */
   reason: string | undefined;
   /** Once it is settled: several in a dead heat, none in a push. */
   winners: readonly number[] | undefined;
@@ -94,7 +94,7 @@ export class ReferenceModel {
     { current: ModelLimits; pending?: { limits: ModelLimits; at: number } }
   >();
   readonly #caps = new Map<string, bigint>();
-  /** What the history was when betting on a game ended: the book's word, checked elsewhere. */
+  /** The history when a game closed. It comes from the book, and other tests check it. */
   closingOf: (game: number) => { size: number; root: string } = () => ({ size: 0, root: "" });
   readonly #seeds = new Map<string, string>();
   readonly #previews = new Map<string, string>([[MADE_UP_PREVIEW, "nothing"]]);
@@ -235,7 +235,7 @@ export class ReferenceModel {
   }
 
   #capIn(market: ModelMarket, outcome: number): bigint {
-    // The one thing that is remembered, by all that it depends on: trying takes long.
+    // The model's only cache, keyed by all inputs: the search for a cap is slow.
     const sums = [...market.staked.map(String), ...market.promised.map(String)];
     const all = [market.pricing, ...sums, ...market.withdrawn, outcome];
     const known = JSON.stringify(all);
@@ -421,7 +421,7 @@ export class ReferenceModel {
     return answer;
   }
 
-  /** Voids bets, unless some outcome that is left then costs more above what the game may lose than it did. */
+  /** Voids bets, unless a remaining outcome would then exceed the allowed loss by more than before. */
   #takeOut(game: ModelGame, bets: readonly ModelBet[], force: boolean): string {
     const { strategy, margin, virtualStake } = game.pricing;
     const isMaker = strategy === "cpmm" || strategy === "lmsr";
@@ -463,7 +463,7 @@ export class ReferenceModel {
     return "accepted";
   }
 
-  /** What escrow has for the game: stakes that stand, what cash-outs left of theirs, and the margin. */
+  /** The game's escrow: standing stakes, stake minus price of sold bets, and the margin. */
   #held(game: ModelGame): bigint {
     const stands = total(this.#standing(game).map((bet) => bet.stake));
     const left = total(this.#sold(game).map((bet) => bet.stake - bet.price));
@@ -539,7 +539,7 @@ export class ReferenceModel {
     }
   }
 
-  /** A preview's hash is the book's own business; the model knows what it stood for when it was first seen. */
+  /** The model cannot compute a preview's hash, so it records the state in which it first saw each one. */
   #notePreview(command: Command): void {
     if (command.type !== "settleGame" || command.previewHash === undefined) return;
     if (this.#previews.has(command.previewHash)) return;
@@ -769,7 +769,7 @@ export class ReferenceModel {
     return this.#standing(game).filter((bet) => bet.outcome === outcome);
   }
 
-  /** Without those that left the game before it was over. */
+  /** The bets that were neither voided nor sold. */
   #standing(game: ModelGame): ModelBet[] {
     return this.bets.filter((bet) => bet.game === game.id && !bet.voided && bet.hedge === undefined);
   }
@@ -799,7 +799,7 @@ function promise(game: ModelGame, bet: ModelBet): bigint {
   return isPool(game.pricing) ? bet.stake : payout(bet);
 }
 
-/** What a bet that was sold, with the bets that it was sold for, staked on an outcome. */
+/** The stake of a sold bet, or of its hedge, on an outcome. */
 function stakeWithHedge(bet: ModelBet, outcome: number): bigint {
   return outcome === bet.outcome ? bet.stake : (bet.hedge?.[outcome] ?? 0n);
 }

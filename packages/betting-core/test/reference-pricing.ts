@@ -1,5 +1,4 @@
-// The pricing strategies again, in BigInt and without a look at how the book computes them: what a stake gets, and by
-// trying, the largest stake that is taken.
+// An independent implementation of the pricing strategies in BigInt: the odds of a stake, and the cap by search.
 
 import type { Pricing } from "../src/index.ts";
 
@@ -13,7 +12,7 @@ export interface ModelMarket {
   readonly staked: readonly bigint[];
   /** Payouts promised. */
   readonly promised: readonly bigint[];
-  /** Outcomes that cannot win any more: what is left is priced as if there were no others. */
+  /** Withdrawn outcomes. The others are priced as if these did not exist. */
   readonly withdrawn: readonly number[];
 }
 
@@ -156,7 +155,7 @@ function opening({ pricing, staked }: ModelMarket): bigint[] {
   });
 }
 
-/** cpmm: what leaves the reserve beside the stake, in ten-thousandths. */
+/** cpmm: the amount that leaves the reserve in addition to the stake, in ten-thousandths. */
 function gainOfProduct(market: MarketLeft, outcome: number, stake: bigint): bigint {
   const reserves = reservesOf(market);
   const before = (reserves[outcome] as bigint) * SCALE;
@@ -169,7 +168,7 @@ function gainOfProduct(market: MarketLeft, outcome: number, stake: bigint): bigi
   return before - left;
 }
 
-/** cpmm: where a void has left less than the opening product, all are filled up alike to reach it. */
+/** cpmm: if a void left less than the opening product, all reserves grow equally until they reach it. */
 function reservesOf({ opening, results }: MarketLeft): bigint[] {
   const reserves = opening.map((virtual, each) => virtual + (results[each] as bigint));
   const product = (values: readonly bigint[]): bigint => values.reduce((all, value) => all * value, 1n);
@@ -229,7 +228,7 @@ function fixedExp(x: bigint): bigint {
   return halvings >= 0n ? sum << halvings : sum >> -halvings;
 }
 
-/** For x ≥ 1: from a double's worth of digits, each step of Halley's triples them. */
+/** For x ≥ 1. Starts from a double; each step of Halley's method triples the correct digits. */
 function fixedLn(x: bigint): bigint {
   const shift = BigInt(x.toString(2).length) - BITS;
   const mantissa = shift > 0n ? x >> shift : x;

@@ -1,5 +1,5 @@
-// Random lives of a book. A life is a list of draws, plain data that fast-check can shrink; each becomes a command
-// only while it runs, because the interesting ones depend on the games, odds and caps of the moment.
+// Random scripts for a book. A script is plain data that fast-check can shrink. Each step becomes a command only when
+// it runs, because useful commands depend on the current games, odds and caps.
 
 import * as fc from "fast-check";
 import {
@@ -33,7 +33,7 @@ import { fromHex, toHex } from "../src/hash/hex.ts";
 import { sha256 } from "../src/hash/sha256.ts";
 import { ADMIN, DAY, HOUR, paced, START } from "./fixtures.ts";
 
-/** Secrets of those who take part in draws, by their commitments: so many that a draw seldom has one of another. */
+/** Seeds for drawn games, by commitment. There are enough that two games seldom share one. */
 const SEEDS = new Map(
   Array.from({ length: 200 }, (_, number) => {
     const seed = toHex(sha256(Uint8Array.of(number)));
@@ -42,7 +42,7 @@ const SEEDS = new Map(
 );
 const COMMITMENTS = [...SEEDS.keys()];
 const USERS = ["ann", "ben", "cyd", "dee"].map(userId);
-/** Draws of these name a game, or an outcome, that is not there. */
+/** These values name a game or an outcome that does not exist. */
 const NO_GAME = 30;
 const NO_OUTCOME = 40;
 
@@ -110,7 +110,7 @@ const draw = fc.record({
     { requiredKeys: ["deposit", "stake", "loss"] },
   ),
   which: fc.nat({ max: 1_000 }),
-  /** Most things follow at once; some after an hour or a day, some with a clock that was set back. */
+  /** Most steps follow at once; some after an hour or a day, and some after the clock was set back. */
   after: fc.oneof(
     { weight: 40, arbitrary: fc.constantFrom(0, 1, 250) },
     { weight: 1, arbitrary: fc.constantFrom(HOUR - 1, HOUR, DAY - 1, DAY, -5_000) },
@@ -119,7 +119,7 @@ const draw = fc.record({
 
 export type Draw = typeof draw extends fc.Arbitrary<infer Drawn> ? Drawn : never;
 
-/** Every life begins with some games to bet on. */
+/** Every script begins with some games to bet on. */
 export const script: fc.Arbitrary<readonly Draw[]> = fc
   .tuple(
     fc.array(draw, { minLength: 1, maxLength: 4 }),
@@ -140,12 +140,12 @@ export interface Hooks {
   after?(book: Book, applying: Applying, applied: Applied): void;
 }
 
-/** Settlements are written a bet an entry, so that most of a life happens while some are pending. */
+/** Writes one settled bet an entry, so that most commands run while a settlement is pending. */
 export function newBook(): Book {
   return paced(createBook({ openingBankroll: minorUnits(1_000_000) }), 1, 3);
 }
 
-/** Of another process than that of `newBook`: no answer may differ for it. */
+/** Differs from the secret of `newBook`, as in another process. No answer may depend on it. */
 const OTHER_SECRET = Uint32Array.of(0xa4093822, 0x299f31d0, 0x082efa98, 0xec4e6c89);
 
 /** A copy of such a book. */
@@ -153,7 +153,7 @@ export async function restored(chunks: Parameters<typeof restoreBook>[0]): Promi
   return paced(await restoreBook(chunks, { secret: OTHER_SECRET }), 1, 3);
 }
 
-/** Lives a life; the entries that came of it can be applied to another book. */
+/** Runs a script and returns its entries, which can be applied to another book. */
 export function run(life: readonly Draw[], hooks: Hooks = {}, book: Book = newBook()): Applying[] {
   const history: Applying[] = [];
   let now = START;
@@ -248,7 +248,7 @@ function commandOf(drawn: Draw, book: Book, history: readonly Applying[]): Comma
   }
 }
 
-/** Mostly a game on which the deed makes sense: an open one for a bet, one with bets on it for its next step. */
+/** Usually a game that suits the action: an open one for a bet, or one with bets for its next step. */
 function gameFor({ deed, game }: Draw, book: Book): GameId {
   const games = book.games({ limit: 200 }).items;
   if (game === NO_GAME || games.length === 0) return gameId(games.length + 1);
@@ -263,7 +263,7 @@ function gameFor({ deed, game }: Draw, book: Book): GameId {
   return (pool[game % pool.length] as GameView).id;
 }
 
-/** The next thing that would happen to the game in an orderly life. */
+/** The next command in a game's normal life cycle. */
 function advance(
   book: Book,
   game: GameView | undefined,
@@ -319,7 +319,7 @@ function gameOf(
   };
 }
 
-/** Any bet, one that is not there, or an open one on whose strength others were taken. */
+/** A random bet, a missing one, or an open one whose stake covers other bets. */
 function voidable({ which, money }: Draw, book: Book): BetId {
   const any = betId(1 + (which % (book.totals().bets + 2)));
   if (money % 3 === 0) return any;
@@ -331,7 +331,7 @@ function voidable({ which, money }: Draw, book: Book): BetId {
   return leant[which % Math.max(1, leant.length)]?.id ?? any;
 }
 
-/** Mostly an open bet by its owner, at the price of the moment or about it. */
+/** Usually the owner sells an open bet, at or near the current price. */
 function cashOutOf({ which, sent, accept, money, user }: Draw, book: Book): CommandOf<"cashOut"> {
   const open = book.bets({ status: "open", limit: 200 }).items;
   const bet = money % 7 === 0 ? undefined : open[which % Math.max(1, open.length)];
@@ -343,14 +343,14 @@ function cashOutOf({ which, sent, accept, money, user }: Draw, book: Book): Comm
   return { type: "cashOut", actor, betId: id, price: minorUnits(Math.max(1, current + off)), accept };
 }
 
-/** Mostly in order: two or three parties, an hour or a day after the game's closing time. */
+/** Usually valid: two or three parties, with a deadline an hour or a day after the game closes. */
 function drawOf(which: number, now: number): NonNullable<CommandOf<"createGame">["draw"]> {
   const parties = 1 + (which % 7 === 0 ? 0 : 1 + (which % 2));
   const commitments = Array.from({ length: parties }, (_, at) => commitmentOf(which + at));
   return { commitments, revealBy: unixMillis(Math.max(0, now + (which % 3 === 0 ? 2 * HOUR : DAY))) };
 }
 
-/** Mostly one of the draw's parties', else anybody's. */
+/** Usually a seed of this draw, otherwise any seed. */
 function seedFor({ which }: Draw, draw: DrawView | undefined): string {
   const { commitments = [] } = draw ?? {};
   return SEEDS.get(commitments[which % (commitments.length + 1)] ?? commitmentOf(which)) ?? "";
@@ -416,7 +416,7 @@ function pricings(): fc.Arbitrary<Partial<Pricing>> {
   );
 }
 
-/** What the stake would get, where a bettor of no other troubles would be taken. */
+/** The odds that this stake would get from a bettor without limits. */
 function oddsFor(
   book: Book,
   game: GameView | undefined,

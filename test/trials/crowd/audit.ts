@@ -19,7 +19,7 @@ export interface AuditedNodes {
   origins(): Promise<ReadonlyMap<string, string>>;
 }
 
-/** Asks every node, directly, for everything that the bettors know, and compares. Says whether the digests agree. */
+/** Compares the bettors' ledgers with every node. Returns whether the digests agree. */
 export async function auditNodes(
   system: AuditedNodes,
   bettors: readonly Bettor[],
@@ -42,7 +42,7 @@ export async function auditNodes(
   return compareDigests(system, findings);
 }
 
-/** Has every node add up its whole book. @param atLeast the log index that it is to be of */
+/** Checks the totals of every node. @param atLeast the lowest log index to read at */
 export async function auditBooks(
   system: AuditedNodes,
   admin: Session,
@@ -55,7 +55,7 @@ export async function auditBooks(
   }
 }
 
-/** Waits until all nodes tell a digest of the same index, and compares the values. */
+/** Waits until all nodes report a digest at the same index, and compares the values. */
 export async function compareDigests(system: AuditedNodes, findings: Findings): Promise<boolean> {
   let last: NodeStatus[] = [];
   const common = await until(async () => {

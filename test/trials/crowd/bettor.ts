@@ -11,7 +11,7 @@ import type { Tally } from "./tally.ts";
 const POOR = 2_500;
 const DEPOSIT = 10_000;
 
-/** What a bettor sets out to do, and what may come of it. */
+/** A bet to send, and whether it must be refused. */
 export interface PlannedBet {
   readonly request: BetOrder;
   /**
@@ -21,7 +21,7 @@ export interface PlannedBet {
   readonly hopeless: "off-tick" | "beyond-funds" | false;
 }
 
-/** Each of so many in a hundred. */
+/** All in percent. */
 export interface Habits {
   /** Attempts that go over the WebSocket; the others over REST. */
   readonly overSocket: number;
@@ -37,11 +37,11 @@ const PLAIN: Habits = { overSocket: 0, replayed: 0, misused: 0 };
 export interface BettorOptions {
   readonly habits?: Habits;
   readonly random?: Random;
-  /** Learns the odds that answers tell. */
+  /** Receives the odds in the answers. */
   readonly board?: OddsBoard;
 }
 
-/** Somebody with an account who bets, stays with each bet until it is decided, and keeps books on every answer. */
+/** A customer who retries each bet until it is decided, and records every answer. */
 export class Bettor implements Ledger {
   readonly username: string;
   readonly session: Session;
@@ -49,7 +49,7 @@ export class Bettor implements Ledger {
   readonly accepted: AcceptedBet[] = [];
   readonly refused: BetOrder[] = [];
   welcome = 0;
-  /** The highest log index an answer told of. */
+  /** The highest log index in any answer. */
   index = 0;
   /** Stakes in flight, counted as gone until their outcome is known. */
   #atStake = 0;
@@ -83,20 +83,20 @@ export class Bettor implements Ledger {
     this.welcome = decided.value.balance;
   }
 
-  /** All money the account can have held, in minor units, by what is booked here and one deposit under way. */
+  /** An upper bound of the balance, in minor units: all recorded income plus one deposit in flight. */
   get funds(): number {
     return this.welcome + this.deposits.reduce((sum, amount) => sum + amount, 0) + DEPOSIT + this.#payouts;
   }
 
-  /** As `funds`, with the payouts of games that are settled by now but not booked here yet, and of all others. */
+  /** `funds` plus the potential payouts of all bets, since a result may not be recorded here yet. */
   #mostEverHeld(): number {
     const payouts = this.accepted.map(({ acceptance: { bet } }) => payoutOf(bet.stake, bet.odds));
     return this.funds + payouts.reduce((sum, payout) => sum + payout, 0);
   }
 
-  /** Places a bet and stays with it until its outcome is known. */
+  /** Places a bet, and retries until its outcome is known. */
   async place({ request, hopeless }: PlannedBet): Promise<Decided<Acceptance>> {
-    if (hopeless === false) await this.#seeToMoney(request.stake);
+    if (hopeless === false) await this.#topUp(request.stake);
     const key = newKey();
     this.#atStake += request.stake;
     const decided = await decide(`a bet of ${this.username}`, () => this.#send(key, request), this.#tally);
@@ -184,8 +184,8 @@ export class Bettor implements Ledger {
     }
   }
 
-  /** Deposits when the money that is surely there would not cover the stake and some more. */
-  async #seeToMoney(stake: number): Promise<void> {
+  /** Deposits if the known balance would not cover the stake and a reserve. */
+  async #topUp(stake: number): Promise<void> {
     if (this.#free() - stake >= POOR) return;
     this.#depositing ??= this.deposit(DEPOSIT).finally(() => {
       this.#depositing = undefined;

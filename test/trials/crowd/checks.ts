@@ -11,7 +11,7 @@ export interface NodeAccount {
 export interface Findings {
   /** Acknowledged bets that a node does not have. */
   lost: number;
-  /** Bets that a node has beside the acknowledged one of the same request. */
+  /** Additional bets that a node has for an acknowledged request. */
   doubled: number;
   /** Bets that a node has although their request was refused. */
   refusedButPresent: number;
@@ -104,13 +104,13 @@ function betDifference(acknowledged: Bet, bet: Bet, results: Results): string | 
   return bet.payout === payout ? undefined : `payout ${bet.payout}, not ${payout}`;
 }
 
-/** The sums of a node's book that have to come out. */
+/** The totals of a node's book that must balance. */
 export type Sums = Pick<
   Book,
   "house" | "escrow" | "balances" | "openingBankroll" | "deposits" | "withdrawals"
 >;
 
-/** Whether a node's whole book adds up: what is in it is what came in less what went out. */
+/** Checks that the money in a node's book equals bankroll + deposits − withdrawals. */
 export function checkBook(node: string, book: Sums, findings: Findings): void {
   const held = BigInt(book.balances) + BigInt(book.escrow) + BigInt(book.house);
   const brought = BigInt(book.openingBankroll) + BigInt(book.deposits) - BigInt(book.withdrawals);

@@ -62,8 +62,8 @@ export function planBet(
     return { request, hopeless: "beyond-funds" };
   }
   if (kind <= 8) {
-    const dreamt = (units + TICK * random.int(100, 200)) / 10_000;
-    return { request: { ...base, stake: ordinary(), odds: dreamt, accept: "exact" }, hopeless: false };
+    const neverShown = (units + TICK * random.int(100, 200)) / 10_000;
+    return { request: { ...base, stake: ordinary(), odds: neverShown, accept: "exact" }, hopeless: false };
   }
   const stake = ordinary();
   if (kind <= 30) return { request: { ...base, stake, odds: outcome.odds }, hopeless: false };

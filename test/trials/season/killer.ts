@@ -14,7 +14,7 @@ export interface Kill {
 /** Matchdays (from 0) on which the leader dies, of a season of 38. */
 const LEADER_DAYS = new Set([3, 9, 15, 21, 27, 33]);
 const FOLLOWER_DAYS = new Set([6, 30]);
-/** Where the book is on NATS. */
+/** Matchdays on which a NATS server dies, if the book is on NATS. */
 const NATS_DAYS = new Set([5, 12, 18, 24]);
 /** How long the NATS servers may be without a leader, in ms. */
 const NATS_ELECTION_MS = 90_000;
@@ -30,14 +30,14 @@ export class Killer {
     this.#say = say;
   }
 
-  /** What is to be killed on this matchday. */
+  /** The role to kill on this matchday. */
   roleOn(day: number, onNats: boolean): Kill["role"] | undefined {
     if (onNats && NATS_DAYS.has(day)) return "nats";
     if (LEADER_DAYS.has(day)) return "leader";
     return FOLLOWER_DAYS.has(day) ? "follower" : undefined;
   }
 
-  /** SIGKILL of what has the role now. */
+  /** Sends SIGKILL to the process that has the role now. */
   async kill(role: Kill["role"]): Promise<Kill> {
     const nodeId = role === "nats" ? await this.#natsLeader() : await this.#node(role);
     const kill: Kill = { nodeId, role, at: performance.now() };
@@ -64,7 +64,7 @@ export class Killer {
   async bringBack({ nodeId, role }: Kill): Promise<void> {
     const began = performance.now();
     const said = await this.#system.control.act("restart", nodeId);
-    // Of a NATS server, the supervisor knows: it is ready once it has caught up.
+    // The supervisor reports a NATS server as ready once it has caught up.
     if (role !== "nats") await waitUntilBack(this.#system, nodeId);
     else if (!said.includes("is ready")) throw new Error(`${nodeId} did not come back: ${said}`);
     this.#say(`${nodeId} is back after ${Math.round(performance.now() - began)} ms`);

@@ -18,7 +18,7 @@ export interface OpenFixture {
 
 /** Bets in flight at once over all fixtures of a matchday. */
 export const IN_FLIGHT = 400;
-/** A fixture that has refused so many bets for each it should take is not going to take them. */
+/** The trial fails after this many attempts for each wanted bet. */
 const ATTEMPTS_PER_BET = 40;
 
 /** Lets bettors bet until every fixture has taken `bets` bets. */
@@ -32,9 +32,9 @@ export async function playBets(
 ): Promise<void> {
   const worker = async () => {
     for (;;) {
-      const fixture = mostWanting(fixtures, bets);
+      const fixture = withFewestBets(fixtures, bets);
       if (fixture === undefined) {
-        // Those in flight may yet be refused, and leave a fixture short: look again when one has come back.
+        // Bets in flight may still be refused, so check again soon.
         if (fixtures.every(({ accepted }) => accepted >= bets)) return;
         await new Promise((resolve) => setTimeout(resolve, 5));
         continue;
@@ -65,8 +65,8 @@ export async function playBets(
   await Promise.all(Array.from({ length: Math.min(IN_FLIGHT, fixtures.length * bets) }, worker));
 }
 
-/** The fixture that is furthest from its number of bets, those in flight counted; undefined where none wants more. */
-function mostWanting(fixtures: readonly OpenFixture[], bets: number): OpenFixture | undefined {
+/** The fixture with the fewest bets, counting those in flight; undefined if all have enough. */
+function withFewestBets(fixtures: readonly OpenFixture[], bets: number): OpenFixture | undefined {
   let found: OpenFixture | undefined;
   for (const fixture of fixtures) {
     const coming = fixture.accepted + fixture.inFlight;

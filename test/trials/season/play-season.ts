@@ -21,12 +21,12 @@ import { fixtureOf, MARGIN, marketsOf } from "./season-markets.ts";
 
 const BETTORS = 200;
 const MATCHES_A_DAY = 10;
-/** Both ways as often, and now and then a key is sent again, or used for another bet. */
+/** Half of the bets use the socket. A few keys are repeated, or reused for another bet. */
 const HABITS = { overSocket: 50, replayed: 3, misused: 1 };
-/** What share of a matchday's bets is in before a kill, so that most of them feel it. */
+/** The share of a matchday's bets placed before a kill. The kill affects the rest. */
 const KILL_AFTER = 0.3;
-/** Every so many matchdays the progress is told. */
-const TELL_EVERY = 2;
+/** Matchdays between two lines of progress. */
+const PROGRESS_EVERY = 2;
 /** Kills without which a season with `--kill` counts as failed. */
 const KILLS_WANTED = { leaders: 5, followers: 1, nats: 0 };
 const KILLS_WANTED_ON_NATS = { ...KILLS_WANTED, nats: 3 };
@@ -98,7 +98,7 @@ class Season {
       const kill = await this.#playDay(day, today, role);
       if (down !== undefined) {
         comingBack = this.#killer.bringBack(down);
-        // Its failure is met where it is awaited; until then it is nobody's unhandled rejection.
+        // Awaited later. This only prevents an unhandled rejection until then.
         comingBack.catch(() => undefined);
       }
       down = kill;
@@ -143,13 +143,13 @@ class Season {
     await playBets(fixtures, this.#options.bets, this.#bettors, this.#board, this.#random, () => {
       if (role !== undefined && killing === undefined && this.#tally.acknowledged >= killAt) {
         killing = this.#killer.kill(role);
-        // Its failure is met below; until then it is nobody's unhandled rejection.
+        // Awaited below. This only prevents an unhandled rejection until then.
         killing.catch(() => undefined);
       }
     });
     const kill = await killing;
     await Promise.all(fixtures.map((fixture) => this.#settle(fixture, house)));
-    if (day % TELL_EVERY === 0 || day === 37) await this.#tellProgress(day, before, began);
+    if (day % PROGRESS_EVERY === 0 || day === 37) await this.#logProgress(day, before, began);
     return kill;
   }
 
@@ -223,7 +223,7 @@ class Season {
     return this.#system.onNats ? KILLS_WANTED_ON_NATS : KILLS_WANTED;
   }
 
-  async #tellProgress(day: number, before: number, began: number): Promise<void> {
+  async #logProgress(day: number, before: number, began: number): Promise<void> {
     const bets = this.#tally.acknowledged - before;
     const perSecond = Math.round((bets * 1000) / (performance.now() - began));
     const leader = (await this.#system.nodes()).find(({ role }) => role === "leader")?.nodeId ?? "none";

@@ -53,7 +53,7 @@ export interface SeasonFacts {
   readonly wanted: { readonly leaders: number; readonly followers: number; readonly nats: number };
 }
 
-/** Faults told one by one; the counts stay exact beyond. */
+/** The most faults that are listed. The counts include all. */
 const FAULTS_SHOWN = 50;
 
 export function reportSeason(facts: SeasonFacts, tally: Tally, findings: Findings): SeasonReport {
@@ -69,9 +69,9 @@ export function reportSeason(facts: SeasonFacts, tally: Tally, findings: Finding
     role: kills[at]?.role ?? "leader",
     ms: Math.round(ms),
   }));
-  // A follower's death costs no election; it would only flatter the median. On NATS nor does a game node's.
-  const telling = killedNats === 0 ? "leader" : "nats";
-  const leaderOutages = outages.filter(({ role }) => role === telling).map(({ ms }) => ms);
+  // Only kills that cause an election count: the Raft leader's or, on NATS, the stream leader's.
+  const electingRole = killedNats === 0 ? "leader" : "nats";
+  const leaderOutages = outages.filter(({ role }) => role === electingRole).map(({ ms }) => ms);
   const faults = [...findings.faults, ...tally.faults];
   if (killedLeaders < wanted.leaders || killedFollowers < wanted.followers || killedNats < wanted.nats) {
     faults.push(

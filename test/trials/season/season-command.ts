@@ -60,8 +60,8 @@ export async function seasonCommand(
   };
   const matches = readMatches();
   const say = (line: string) => tell(`season: ${line}\n`);
-  const ofStart = ["nginx", "nats"].filter((name) => given.has(name)).map((name) => `--${name}`);
-  return onSystem(env, ofStart, say, async (system) => {
+  const startFlags = ["nginx", "nats"].filter((name) => given.has(name)).map((name) => `--${name}`);
+  return onSystem(env, startFlags, say, async (system) => {
     const report = await playSeason(system, matches, options, env, say);
     tell(reportTable(report));
     if (given.has("json")) out(`${JSON.stringify(report)}\n`);

@@ -224,7 +224,7 @@ describe("the season's verdict", () => {
     return reportSeason({ ...facts, ...change }, tally, findings).passed;
   }
 
-  it("is good only where nothing at all is off", () => {
+  it("passes only if no check failed", () => {
     const nothing = () => undefined;
     expect(verdict({}, nothing)).toBe(true);
     expect(verdict({ digestsEqual: false }, nothing)).toBe(false);

@@ -56,13 +56,13 @@ describe("the write outage of a kill", () => {
     expect(writeOutages(waits(0, 100, 1_100), [600])).toEqual([1_000]);
   });
 
-  it("is not blamed for what other kills did, nor for what comes long after", () => {
+  it("excludes other kills and much later waits", () => {
     const times = [0, 10, 310, 320, 10_020, 20_000, 20_010, 20_910];
     expect(writeOutages(waits(...times), [5, 20_005])).toEqual([9_700, 900]);
     expect(writeOutages(waits(0, 10, 310, 400, 11_000, 40_000), [5])).toEqual([10_600]);
   });
 
-  it("has no part in times when nobody wanted to write", () => {
+  it("excludes times without writes", () => {
     const tally = new Tally();
     const clock = vi.spyOn(performance, "now");
     const at = (ms: number, what: () => void) => {
@@ -151,7 +151,7 @@ describe("a planned bet", () => {
       expect(oddsUnits(one?.odds ?? 0) % 100 !== 0 || (one?.stake ?? 0) > 20_000).toBe(true);
   });
 
-  it("is none where nothing is offered", () => {
+  it("is undefined if no outcome is offered", () => {
     expect(
       planBet(1, [{ key: "opt1", odds: null, cap: 0, staked: 0 }], 1, new Set(), random),
     ).toBeUndefined();

@@ -1,4 +1,4 @@
-// What a dishonest bettor does with keys, repeats and voids, against each strategy: it brings him nothing.
+// A dishonest bettor gains nothing from keys, repeats and voids, under any strategy.
 
 import { expect, test } from "vitest";
 import {
@@ -17,43 +17,40 @@ import { Random } from "../support/random.ts";
 
 const BALANCE = 1_000_000;
 
-test.each(STRATEGIES)(
-  "%s: a storm of retries makes one bet a key, whatever order and body they come with",
-  (strategy) => {
-    const random = new Random(21);
-    const { bench, id } = opened(strategy);
-    const keys = Array.from({ length: 12 }, (_, number) => `storm-${number}`);
-    const taken = new Map<string, number>();
-    for (let attempt = 0; attempt < 400; attempt++) {
-      const key = random.pick(keys);
-      const order = bet({
-        gameId: id,
-        key,
-        outcome: random.pick(["opt1", "opt2"]),
-        stake: amount(100 + random.below(3)),
-        odds: odds(10_100),
-        accept: "any",
-      });
-      const { outcome, replayed } = bench.apply<"placeBet">(order);
-      if (outcome.status !== "accepted") {
-        expect(outcome).toMatchObject({ rejection: { code: "idempotency_conflict" } });
-        continue;
-      }
-      expect(replayed).toBe(taken.has(key));
-      expect(taken.get(key) ?? outcome.bet.id).toBe(outcome.bet.id);
-      taken.set(key, outcome.bet.id);
+test.each(STRATEGIES)("%s: retries place one bet for each key, whatever their order and body", (strategy) => {
+  const random = new Random(21);
+  const { bench, id } = opened(strategy);
+  const keys = Array.from({ length: 12 }, (_, number) => `storm-${number}`);
+  const taken = new Map<string, number>();
+  for (let attempt = 0; attempt < 400; attempt++) {
+    const key = random.pick(keys);
+    const order = bet({
+      gameId: id,
+      key,
+      outcome: random.pick(["opt1", "opt2"]),
+      stake: amount(100 + random.below(3)),
+      odds: odds(10_100),
+      accept: "any",
+    });
+    const { outcome, replayed } = bench.apply<"placeBet">(order);
+    if (outcome.status !== "accepted") {
+      expect(outcome).toMatchObject({ rejection: { code: "idempotency_conflict" } });
+      continue;
     }
-    expect(taken.size).toBe(keys.length);
-    expect(bench.book.totals().bets).toBe(keys.length);
-    const staked = bench.book
-      .bets({ userId: ALICE, limit: 200 })
-      .items.reduce((sum, { stake }) => sum + stake, 0);
-    expect(bench.book.account(ALICE)?.balance).toBe(BALANCE + 10_000 - staked);
-    checkBook(bench.book);
-  },
-);
+    expect(replayed).toBe(taken.has(key));
+    expect(taken.get(key) ?? outcome.bet.id).toBe(outcome.bet.id);
+    taken.set(key, outcome.bet.id);
+  }
+  expect(taken.size).toBe(keys.length);
+  expect(bench.book.totals().bets).toBe(keys.length);
+  const staked = bench.book
+    .bets({ userId: ALICE, limit: 200 })
+    .items.reduce((sum, { stake }) => sum + stake, 0);
+  expect(bench.book.account(ALICE)?.balance).toBe(BALANCE + 10_000 - staked);
+  checkBook(bench.book);
+});
 
-test.each(STRATEGIES)("%s: a void game gives back what was staked, however it was bet on", (strategy) => {
+test.each(STRATEGIES)("%s: a voided game returns every stake", (strategy) => {
   const random = new Random(22);
   const { bench, id } = opened(strategy);
   for (let number = 0; number < 60; number++) {
@@ -74,7 +71,7 @@ test.each(STRATEGIES)("%s: a void game gives back what was staked, however it wa
   checkBook(bench.book);
 });
 
-test("tote: where nobody backed the winner all stakes go back, and a better result pays the pool out", () => {
+test("tote: stakes go back if nobody backed the winner, and a corrected result pays out the pool", () => {
   const { bench, id } = opened("tote");
   bench.accept(bet({ gameId: id, outcome: "opt1", stake: amount(3_000), odds: odds(10_100), accept: "any" }));
   bench.accept({ type: "closeGame", actor: ALICE, gameId: id });
@@ -93,7 +90,7 @@ test("tote: where nobody backed the winner all stakes go back, and a better resu
     winner: "opt1",
     reason: "a goal was given",
   } as const;
-  // Alone in the pool the winner's share would be less than the stake, and so it is the stake.
+  // The only bettor's share would be below the stake, so the stake is paid.
   expect(bench.accept<"resettleGame">(again)).toMatchObject({ winners: 1, paid: 3_000 });
   expect(bench.book.bets({ gameId: id }).items[0]).toMatchObject({ status: "won", payout: 3_000 });
   checkBook(bench.book);

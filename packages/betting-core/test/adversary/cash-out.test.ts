@@ -1,5 +1,4 @@
-// The adversary with a way out: bets, and bets sold back, in any order, against each strategy. What cannot be won for sure
-// by bets cannot be won by selling them either.
+// Random bets and cash-outs under each strategy. If bets alone allow no sure win, cash-outs allow none either.
 
 import { describe, expect, test } from "vitest";
 import {
@@ -25,7 +24,7 @@ const TRIES = budget(40, 200);
 const WEALTH = 100_000_000_000;
 const LEGS_MAX = 10;
 
-/** A bet of a share of the cap, or where `sells` says so the sale of one of the open bets. */
+/** A bet of a share of the cap or, with `sells`, the sale of an open bet. */
 interface Leg {
   readonly position: number;
   readonly share: number;
@@ -35,7 +34,7 @@ interface Leg {
 type History = readonly (readonly [position: number, share: number])[];
 
 describe.each(["ratio/pre", "ratio/post", "cpmm", "lmsr"] as const)("%s", (strategy) => {
-  test("no bets and sales win for sure, by terms that the validator accepts, from any book that others have made", {
+  test("bets and sales give no sure win under safe terms, whatever others have bet", {
     timeout: PATIENCE_MS,
   }, () => {
     const random = new Random(31);
@@ -63,7 +62,7 @@ describe.each(["ratio/pre", "ratio/post", "cpmm", "lmsr"] as const)("%s", (strat
   });
 });
 
-test("where bets alone win for sure, so do sales: the search would find them", () => {
+test("the search finds sure wins under unsafe terms", () => {
   const pricing = beyond({ ...fine("ratio/pre"), commissionBp: 200 }, 2, 8);
   const random = new Random(32);
   let best = Number.NEGATIVE_INFINITY;
@@ -73,14 +72,14 @@ test("where bets alone win for sure, so do sales: the search would find them", (
   expect(best).toBeGreaterThan(0);
 });
 
-test("a price by the odds of the moment would be a sure win under the ratio, by terms that are safe", () => {
+test("pricing a sale by the bet's own current odds would give a sure win even under safe terms", () => {
   const pricing = closeToUnsafe({ ...fine("ratio/pre"), commissionBp: 500 }, 2);
   const market = new PaperMarket(pricing, 2);
   const stake = Math.floor((market.caps[0] as number) / 2);
   const payout = market.bet(0, stake);
   const naive = Math.floor((payout * 10_000) / (market.odds[0] as number));
   expect(naive).toBeGreaterThan(stake);
-  // The book's own price of the same bet is what the validator promises.
+  // The book's own price for the same bet gives none.
   const { bench, id } = opened(pricing, 2, []);
   const { cap = 0 } = bench.book.game(id)?.outcomes[0] ?? {};
   const own = bench.accept<"placeBet">(order(id, 0, Math.floor(cap / 2))).bet;
@@ -88,7 +87,7 @@ test("a price by the odds of the moment would be a sure win under the ratio, by 
   expect("code" in quote ? 0 : quote.price).toBeLessThan(own.stake);
 });
 
-/** Legs; then all is sold, or bets make the payouts alike, whichever is better. */
+/** Plays the legs, then sells all bets or hedges them, whichever gains more. */
 function walkOf(
   pricing: Pricing,
   outcomes: number,
@@ -138,7 +137,7 @@ function payoutsOf(book: Book, outcomes: number): number[] {
   return payouts;
 }
 
-/** What she has gained if the worst comes: nothing where she never bet, which is no win. */
+/** The bettor's gain in the worst case; 0 without bets. */
 function worstOf(book: Book, outcomes: number): number {
   const gained = (book.account(ALICE)?.balance ?? 0) - WEALTH - 10_000;
   return book.bets({ userId: ALICE, limit: 1 }).items.length === 0

@@ -1,10 +1,10 @@
-// A bettor without scruples, and with time: looks for bets that win whatever happens. Each try is a walk of legs over
-// the outcomes, whole or in slices, closed by hedges that make the payouts alike; the best walks are varied further.
+// Searches for bets that win whatever happens. Each try is a walk: a sequence of bets (legs), followed by hedges that
+// make the payouts equal. The search then varies the best walks.
 
 import { PaperMarket, type Pricing } from "../../src/index.ts";
 import type { Random } from "../support/random.ts";
 
-/** One step of a walk: a share of the cap on an outcome, in so many bets. */
+/** One step of a walk: a share of an outcome's cap, split into several bets. */
 interface Leg {
   readonly position: number;
   readonly share: number;
@@ -18,9 +18,9 @@ export interface Walk {
   readonly staked: number;
 }
 
-/** Cycles of up to so many legs before the hedges. */
+/** The most legs before the hedges. */
 const LEGS_MAX = 8;
-/** Of the tries, so many vary the best walk instead of drawing a new one. */
+/** The share of tries that vary the best walk instead of drawing a new one. */
 const VARIED = 0.7;
 
 /**
@@ -39,7 +39,7 @@ export function searchSureWin(open: () => PaperMarket, tries: number, random: Ra
   return best;
 }
 
-/** Legs, then hedges, and what is left of them in the worst case. */
+/** Plays the legs and the hedges, and returns the profit in the worst case. */
 function walkOf(market: PaperMarket, legs: readonly Leg[]): Walk {
   const payouts = market.odds.map(() => 0);
   let staked = 0;
@@ -65,7 +65,7 @@ function walkOf(market: PaperMarket, legs: readonly Leg[]): Walk {
   return { legs, profit: staked === 0 ? Number.NEGATIVE_INFINITY : Math.min(...payouts) - staked, staked };
 }
 
-/** A stake that pays about so much; where it moves its own odds, found by going round a few times. */
+/** A stake with about this payout. It takes a few iterations, because a stake may move its own odds. */
 function stakeFor(market: PaperMarket, position: number, payout: number): number {
   let odds = market.odds[position] as number;
   if (odds === 0) return 0;

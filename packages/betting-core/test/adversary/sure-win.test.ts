@@ -1,4 +1,4 @@
-// What the adversary finds, and where it must find nothing.
+// The search must find sure wins under unsafe terms, and none under safe ones.
 
 import { describe, expect, test } from "vitest";
 import { explainUnsafePricing, minorUnits, PaperMarket, type Pricing } from "../../src/index.ts";
@@ -12,7 +12,7 @@ const TERMS = budget(20, 300);
 const TRIES = budget(60, 300);
 
 describe.each(["cpmm", "lmsr"] as const)("%s", (strategy) => {
-  test("has no sure win from any book that others have made, with voids, by any terms", {
+  test("allows no sure win under any terms, whatever was bet or voided before", {
     timeout: PATIENCE_MS,
   }, () => {
     const random = new Random(11);
@@ -27,7 +27,7 @@ describe.each(["cpmm", "lmsr"] as const)("%s", (strategy) => {
 });
 
 describe.each(["ratio/pre", "ratio/post"] as const)("%s", (strategy) => {
-  test("has no sure win by terms that the validator accepts, from an empty book or one that others have made", {
+  test("allows no sure win under safe terms, whatever others have bet", {
     timeout: PATIENCE_MS,
   }, () => {
     const random = new Random(12);
@@ -41,12 +41,12 @@ describe.each(["ratio/pre", "ratio/post"] as const)("%s", (strategy) => {
     }
   });
 
-  test("has one by terms beyond, which the adversary finds and the validator shows", {
+  test("allows a sure win under unsafe terms, which both the search and the validator find", {
     timeout: PATIENCE_MS,
   }, () => {
     const random = new Random(13);
     for (const commissionBp of [100, 200, 500, 1_000]) {
-      // ratio/post is unsafe from half of where wins begin, so that five times its limit is well beyond.
+      // The limit of ratio/post is half the margin at which wins begin, so five times the limit is clearly unsafe.
       const pricing = beyond({ ...fine(strategy), commissionBp }, 2, 5);
       const walk = searchSureWin(() => new PaperMarket(pricing, 2), 2_000, random);
       expect(walk.profit, `${commissionBp}`).toBeGreaterThan(0);
@@ -57,7 +57,7 @@ describe.each(["ratio/pre", "ratio/post"] as const)("%s", (strategy) => {
   });
 });
 
-test("three bets win where two cannot: the validator knows it beyond half of the pair's limit", () => {
+test("three bets win where two cannot, and the validator warns from half of the limit for two", () => {
   // Found by this search: 2 000 pairs fail at 0.7 of M/V = c(2 − c)/(1 − c), a walk of three bets does not.
   const pricing = { ...fine("ratio/pre"), commissionBp: 200, margin: minorUnits(28_000) };
   const unsafe = explainUnsafePricing(pricing, 2);
@@ -66,7 +66,7 @@ test("three bets win where two cannot: the validator knows it beyond half of the
   expect(unsafe?.example?.profit).toBeGreaterThan(0);
 });
 
-test("the validator's example wins what it says, bet by bet", () => {
+test("the validator's example wins the amount that it states", () => {
   for (const [strategy, outcomes] of [
     ["ratio/pre", 2],
     ["ratio/pre", 3],
@@ -89,7 +89,7 @@ test("the validator's example wins what it says, bet by bet", () => {
 });
 
 test.each(STRATEGIES)(
-  "%s never loses more than the margin, by any terms and bets",
+  "%s never loses more than the margin, under any terms and bets",
   { timeout: PATIENCE_MS },
   (strategy) => {
     const random = new Random(15);
@@ -110,7 +110,7 @@ test.each(STRATEGIES)(
   },
 );
 
-/** A bet of a share of the cap, which is voided in the end or not. */
+/** A bet of a share of the cap, which may be voided later. */
 type Placed = readonly [position: number, share: number, voided: boolean];
 
 function drawnHistory(outcomes: number, length: number, random: Random): Placed[] {

@@ -1,9 +1,9 @@
-// Terms of games for the adversary: any, the widest that the validator accepts, and ones beyond.
+// Pricing terms for the search: random ones, the widest safe ones, and unsafe ones.
 
 import { amount, BASIS_POINTS, explainUnsafePricing, minorUnits, type Pricing } from "../../src/index.ts";
 import type { Random } from "../support/random.ts";
 
-/** Level, no commission, the finest tick: what there is to win is not lost in rounding. */
+/** Equal chances, no commission and the finest tick, so that rounding hides no win. */
 export function fine(strategy: Pricing["strategy"]): Pricing {
   return {
     strategy,

@@ -1,5 +1,5 @@
-// A stake that goes back has made the others' odds longer, for nothing. What one bet taken at such odds wins for sure, once
-// it is hedged at those that follow, is bounded; that the margin is wide does not help.
+// A voided stake has made the other odds longer at no cost. A bet at such odds, hedged after the void, can win for
+// sure. That win has a bound, which does not depend on the margin.
 
 import { expect, test } from "vitest";
 import {
@@ -57,7 +57,7 @@ test.each([
   expect(most / fine(strategy).virtualStake).toBeGreaterThan(PART_MAX / 2);
 });
 
-/** Without force: false where the others' payouts are not covered any more. */
+/** Voids without force. Returns false if the other payouts would no longer be covered. */
 function takesBack(bench: Bench, gameId: GameId, by: "void" | "withdrawal"): boolean {
   const said = { actor: ADMIN, reason: "a mistake" };
   const { outcome } =

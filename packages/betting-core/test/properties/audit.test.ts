@@ -1,5 +1,5 @@
-// Requirement 8 of docs/auditor.md: every override leaves one record, with who did it, why, and the value before and
-// after; nothing else leaves any.
+// Requirement 8 of docs/auditor.md: every override writes one audit record with actor, reason, and the values before
+// and after. No other command writes one.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -42,7 +42,7 @@ test("each override that changed something leaves exactly one record, with actor
             return;
           }
           for (const record of fresh) expect(record).toMatchObject({ index: entry.index, at: book.at });
-          // A tick does what the clock demands, game by game; a seed may also settle its game.
+          // A tick may change several games, and a revealed seed may also settle its game.
           if (command.type === "expire") {
             for (const { actor, reason, gameId } of fresh) {
               expect({ actor, hasReason: reason !== undefined, hasGame: gameId !== undefined }).toEqual({
@@ -83,7 +83,7 @@ function check(record: AuditView, command: Command): void {
   if ("reason" in command) expect(record.reason).toBe(command.reason);
   if ("gameId" in command) expect(record.gameId).toBe(command.gameId);
   expect(record.after).toBeDefined();
-  // What opens something has nothing before it.
+  // A command that creates something has no `before`.
   if (command.type !== "createGame" && command.type !== "openBook") {
     expect(record.before).toBeDefined();
     expect(Object.keys(record.before ?? {})).not.toEqual([]);

@@ -1,5 +1,5 @@
-// What a large game owes is added up beforehand, along its bets, or found bet by bet: by what a replica has lived through
-// since it was started. All of them answer the same after every entry, and are the same book.
+// A replica finds the payouts of a large game from prepared sums or bet by bet, depending on when it started. Both
+// ways must give the same answers and digests after every entry.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -60,7 +60,7 @@ const step = fc.record({
   stake: fc.integer({ min: 1, max: 5_000 }),
   which: fc.nat({ max: 1_000 }),
   verdict: fc.constantFrom(...VERDICTS),
-  /** Whoever looks finds what was found before him, so not everything is looked at all the time. */
+  /** Reads fill caches, so the test does not read everything after every entry. */
   looks: fc.boolean(),
   restarts: fc.oneof(
     { weight: 8, arbitrary: fc.constant(false) },
@@ -69,7 +69,7 @@ const step = fc.record({
 });
 type Step = typeof step extends fc.Arbitrary<infer Drawn> ? Drawn : never;
 
-/** How soon a book has sums, how fast it takes bets in, and when it drops them. */
+/** When a book builds sums, how fast it adds bets to them, and when it drops them. */
 const limits: fc.Arbitrary<BettorSumsLimits> = fc.record({
   betsMin: fc.integer({ min: 1, max: 8 }),
   numbersPerBetMax: fc.constantFrom(2, 5, 9),
@@ -81,10 +81,13 @@ const PACE = fc.constantFrom([0, 0], [0, 1], [0, 3], [1, 2]);
 
 const NEVER = { betsMin: Number.POSITIVE_INFINITY };
 
-/** After how many entries a settlement was pending that had its sums ready, or two of one game; and how often a book was started then. */
+/**
+ * Coverage counters: entries with a pending settlement whose sums were ready, entries with two settlements of one
+ * game, and restarts at such moments.
+ */
 const met = { ready: 0, two: 0, restarted: 0 };
 
-test("a book answers the same with sums of its large games, without them, and with those of its last start", {
+test("a book answers the same with prepared sums, without them, and after a restart", {
   timeout: PATIENCE_MS,
 }, async () => {
   const life = fc.array(step, { minLength: 30, maxLength: 90, size: "max" });
@@ -162,7 +165,7 @@ function observe(summed: Book): void {
   if (new Set(ready.map(({ game }) => game)).size < ready.length) met.two++;
 }
 
-/** Of the two games that bets are made on; a third is there as soon as one of them has a result. */
+/** Bets go to two games. A new game opens when one of them has a result. */
 function commandsOf(drawn: Step, book: Book, pool: boolean): readonly Command[] {
   const { user, which, verdict, outcome, stake } = drawn;
   const games = book.games({ limit: 200 }).items;
@@ -210,7 +213,7 @@ function commandsOf(drawn: Step, book: Book, pool: boolean): readonly Command[] 
   }
 }
 
-/** What the queries say of everything. */
+/** The results of all queries. */
 function picture(book: Book, told: readonly BetsSettled[]): unknown {
   const games = book.games({ limit: 200 }).items;
   return {

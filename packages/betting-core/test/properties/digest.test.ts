@@ -1,4 +1,4 @@
-// The digest of a book says nothing of who has read it.
+// Reading the digest does not change it.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,5 +1,5 @@
-// The history against RFC 6962 word for word, over random lives: what changes the book is a leaf, nothing else is, and
-// neither the slices in which it is hashed nor a snapshot in between can be told from its roots and proofs.
+// Compares the history with a literal implementation of RFC 6962. Only commands that change the book are leaves. Roots
+// and proofs do not depend on snapshots or on the slices in which leaves are hashed.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -78,7 +78,7 @@ test("each command that changes the book is a leaf, in order, and roots and proo
   );
 });
 
-test("it does not matter in which slices the history is hashed, nor where snapshots are taken", {
+test("the history does not depend on hashing slices or snapshots", {
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(

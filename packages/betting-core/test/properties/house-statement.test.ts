@@ -1,4 +1,4 @@
-// The house's money, rebuilt from nothing but its statement: each movement, newest first, page by page.
+// Rebuilds the house's balance from the pages of its statement.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -6,7 +6,7 @@ import type { Book, HouseMovementView } from "../../src/index.ts";
 import { newBook, run, script } from "../scripts.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 
-test("the statement begins with nothing and ends with the house's money, and each movement is an entry's", {
+test("the statement runs from zero to the house's balance, and each movement belongs to an entry", {
   timeout: PATIENCE_MS,
 }, () => {
   const causes = new Set<string>();
@@ -24,7 +24,7 @@ test("the statement begins with nothing and ends with the house's money, and eac
         expect(house).toBe(houseAt.get(movement.index));
         causes.add(movement.cause);
       }
-      // Between two movements the house's money stood still.
+      // The balance does not change between two movements.
       const moved = new Set(movements.map(({ index }) => index as number));
       for (const [index, money] of houseAt) {
         if (index > 0 && !moved.has(index)) expect(money).toBe(houseAt.get(index - 1));

@@ -1,5 +1,5 @@
-// The laws of the book, each over random lives of it: money, exposure, the odds lock, monotone odds, refusals,
-// idempotency, sequences, settlement.
+// The book's invariants under random commands: money, exposure, the odds lock, monotone odds, refusals, idempotency,
+// sequences and settlement.
 
 import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
@@ -40,7 +40,7 @@ describe("money (1)", () => {
     );
   });
 
-  test("every sum, chain, price and digest is what the rows give, however the life went", () => {
+  test("every sum, chain, price and digest can be recomputed from the rows", () => {
     fc.assert(
       fc.property(script, (steps) => {
         const book = newBook();
@@ -51,7 +51,7 @@ describe("money (1)", () => {
     );
   });
 
-  test("no escrow is below zero, no balance except by a resettle, and a done game holds none (3)", () => {
+  test("escrow is never negative and is empty after the result; only a resettle makes a balance negative (3)", () => {
     fc.assert(
       fc.property(script, (steps) => {
         let resettled = false;
@@ -94,7 +94,7 @@ describe("exposure (2)", () => {
     );
   });
 
-  test("the cap shown is taken as far as the book is concerned, and one more is not", () => {
+  test("a stake at the cap passes the risk test, and one unit more does not", () => {
     fc.assert(
       fc.property(script, (steps) => {
         run(steps, {
@@ -168,7 +168,7 @@ describe("odds", () => {
 });
 
 describe("commands", () => {
-  test("a refused command changes nothing but the idempotency records, and tells of nothing (6)", () => {
+  test("a refused command changes only the idempotency records and emits no event (6)", () => {
     fc.assert(
       fc.property(script, (steps) => {
         let before = newBook().digestParts();
@@ -222,7 +222,7 @@ describe("commands", () => {
     expect(replays).toBeGreaterThan(20);
   });
 
-  test("sequences grow, and the balances told in their order end at the current one (8)", () => {
+  test("sequence numbers grow, and the last balance event has the current balance (8)", () => {
     fc.assert(
       fc.property(script, (steps) => {
         const told = new Map<UserId, { seq: number; balance: number; openStake: number }>();
@@ -278,7 +278,7 @@ describe("commands", () => {
             expect(book.totals().balances - before.balances).toBe(paid);
             const game = book.game(command.gameId);
             const margin = game?.pricing.margin ?? 0;
-            // Stakes that stand, and what cash-outs left of theirs.
+            // The stakes of standing bets, plus stake minus price of sold bets.
             const bets = betsOn(book, command.gameId);
             const held = bets.reduce((sum, { id, status, stake, payout }) => {
               if (status === "cashedOut") return sum + stake - (payout ?? 0);
@@ -294,7 +294,7 @@ describe("commands", () => {
   });
 });
 
-/** With three reserves or more, cpmm may: the stake swells a small reserve by far more than a large one. */
+/** cpmm with three or more reserves is an exception: a stake grows a small reserve proportionally more. */
 function mayLower(game: GameView | undefined): boolean {
   return game?.pricing.strategy === "cpmm" && game.outcomes.length > 2;
 }
@@ -310,7 +310,7 @@ function wasForced(book: Book, id: GameId): boolean {
   });
 }
 
-/** Alone, or with its outcome, before its game was settled. */
+/** Whether the bet was voided, or its outcome withdrawn, before the result. */
 function wasVoidedBefore(book: Book, id: BetId): boolean {
   const bet = book.bet(id);
   const game = bet === undefined ? undefined : book.game(bet.gameId);
@@ -357,7 +357,7 @@ function isConflict({ outcome }: Applied): boolean {
   return outcome.status === "rejected" && outcome.rejection.code === "idempotency_conflict";
 }
 
-/** The part of an outcome that a repeat gives again to the letter; facts about the world around it may be newer. */
+/** The part of an outcome that a repeat must return unchanged. Other fields may be newer. */
 function lasting(applied: Applied | undefined): unknown {
   const outcome = applied?.outcome;
   if (outcome === undefined || outcome.status === "waiting") return outcome;

@@ -1,6 +1,5 @@
-// Requirements 13 and 14 of docs/auditor.md against a model of two sentences, over simulated weeks: whatever was asked
-// for in the last 24 hours holds already where it is lower, and what is higher holds at the earliest 24 hours later;
-// an exclusion, once asked for, holds to its end.
+// Requirements 13 and 14 of docs/auditor.md, over simulated weeks. A lower limit applies at once, and a higher one
+// after 24 hours at the earliest. An exclusion always lasts until its end.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -47,7 +46,7 @@ const step = fc.record({
   excluded: fc.constantFrom(HOUR, 3 * DAY, 200 * DAY),
 });
 
-test("no deposit or bet passes a limit that was in force, no loosening comes early, no exclusion ends early", {
+test("no deposit or bet exceeds a limit, no higher limit applies early, and no exclusion ends early", {
   timeout: PATIENCE_MS,
 }, () => {
   const met = { limit_reached: 0, excluded: 0, accepted: 0 };
@@ -115,7 +114,7 @@ test("no deposit or bet passes a limit that was in force, no loosening comes ear
           expect(isExcluded).toBe(true);
           continue;
         }
-        // Refused for nothing less than a limit that the user can see.
+        // The refusal must name a limit that the user can see.
         const { limit, window, remaining } = rejection;
         const shown = bench.book.limits(ALICE)[limit][window];
         expect(kinds).toContain(limit);
@@ -128,7 +127,7 @@ test("no deposit or bet passes a limit that was in force, no loosening comes ear
   for (const [code, times] of Object.entries(met)) expect(times, code).toBeGreaterThan(50);
 });
 
-test("a lone loosening holds after 24 hours to the millisecond, and what is pending can be taken back at once", () => {
+test("a higher limit applies after exactly 24 hours, and a pending change can be cancelled at once", () => {
   const day = (limit: number): Limits => ({ ...NONE, deposit: { day: minorUnits(limit) } });
   const bench = new Bench();
   const set = (limits: Limits) => bench.accept<"setLimits">({ type: "setLimits", actor: ALICE, limits });
@@ -143,7 +142,7 @@ test("a lone loosening holds after 24 hours to the millisecond, and what is pend
   expect(bench.book.limits(ALICE).pending).toBeUndefined();
 });
 
-/** The loosest that could be in force: the last that is a day old, and everything asked for since. */
+/** The highest limit that could apply: of the last one that is a day old and all requested since. */
 function loosest(asked: readonly Asked[], kind: LimitKind, window: LimitWindow, at: number): number {
   const old = asked.filter(({ at: then }) => then <= at - DAY).at(-1);
   const since = asked.filter(({ at: then }) => then > at - DAY);

@@ -1,5 +1,4 @@
-// A list of commands is the same as one after another, whatever is in words and what in numbers, before and after the book
-// is raised to version 2.
+// Applying a list equals applying its commands one by one, for both encodings of bets and both versions of the book.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -47,7 +46,7 @@ test("lists of any length have the outcomes, events and digests of their command
             told.push(whole(applied));
           });
           expect(told).toEqual(expected);
-          // Read when the book has gone on.
+          // Read the results only after the book has applied later commands.
           expect(list.map((applied) => whole(applied).outcome)).toEqual(
             expected.map(({ outcome }) => outcome),
           );
@@ -61,7 +60,7 @@ test("lists of any length have the outcomes, events and digests of their command
   );
 });
 
-/** Steps of one time that follow one another, cut into lists. */
+/** Splits consecutive steps with the same time into lists. */
 function cut(steps: readonly Step[], lengths: readonly number[]): Step[][] {
   const lists: Step[][] = [];
   for (const step of steps) {

@@ -15,10 +15,10 @@ const PACES = [
   [1_000, 1_000],
 ] as const;
 
-/** Lives that meet all the rules listed below between them, however few random ones there are. */
-const TELLING = [10, 22, 290, 363].flatMap((seed) => fc.sample(script, { seed, numRuns: 1 }));
+/** Fixed scripts that together reach every code listed below, however few random ones run. */
+const COVERING_SCRIPTS = [10, 22, 290, 363].flatMap((seed) => fc.sample(script, { seed, numRuns: 1 }));
 
-/** What was answered, at all paces. */
+/** How often each answer occurred, at all paces. */
 const codes = new Map<string, number>();
 
 test.each(PACES)(
@@ -32,7 +32,7 @@ test.each(PACES)(
         const model = new ReferenceModel();
         const opening = minorUnits(1_000_000);
         const paces = paced(createBook({ openingBankroll: opening }), entryPace, tickPace);
-        // Both ways in are the same path, and the model judges both.
+        // The model checks both `apply` and `applyAll`.
         const book = entryPace === 1 ? inNumbers(paces) : paces;
         model.version = entryPace === 1 ? 2 : 1;
         model.opened = true;
@@ -44,23 +44,23 @@ test.each(PACES)(
           steps,
           {
             after: (_, { command, entry }, { outcome, commandIndex, replayed, events }) => {
-              const said = model.apply(command, entry);
+              const expected = model.apply(command, entry);
               const code = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
               for (const met of [code, `${command.type}: ${code}`]) codes.set(met, (codes.get(met) ?? 0) + 1);
-              expect({ code, index: commandIndex, replayed }).toEqual(said);
+              expect({ code, index: commandIndex, replayed }).toEqual(expected);
               compare(book, model);
-              compareTold(book, model, spelledOut(book, events));
+              compareEvents(book, model, spelledOut(book, events));
             },
           },
           book,
         );
       }),
-      { numRuns: budget(40, 10_000), examples: TELLING.map((life) => [life]) },
+      { numRuns: budget(40, 10_000), examples: COVERING_SCRIPTS.map((life) => [life]) },
     );
   },
 );
 
-test("those lives have reached the common rules: one that was never met would not have been tested", () => {
+test("the scripts have reached every common answer", () => {
   for (const code of [
     "accepted",
     "idempotency_conflict",
@@ -159,8 +159,8 @@ function compare(book: Book, model: ReferenceModel): void {
   }
 }
 
-/** Whoever is told of a balance is told the one that the model has after the whole entry; of a bet, its status. */
-function compareTold(book: Book, model: ReferenceModel, events: readonly Told[]): void {
+/** Events must carry the balances and bet statuses that the model has after the whole entry. */
+function compareEvents(book: Book, model: ReferenceModel, events: readonly Told[]): void {
   for (const event of events) {
     if (event.type === "balanceChanged") {
       expect({ balance: BigInt(event.balance), openStake: BigInt(event.openStake) }).toEqual({

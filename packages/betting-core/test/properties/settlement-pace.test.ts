@@ -1,5 +1,5 @@
-// A settlement is whole for every reader from its own entry on: a book that writes its rows one by one answers all that
-// one answers that writes them at once, and once it is done it is the same book.
+// Readers see a settlement as complete from its entry on. A book that writes ledger rows one by one gives the same
+// answers as one that writes them at once, and ends in the same state.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -51,7 +51,7 @@ test("a book that writes settlements in slices answers as one that writes them a
   );
 });
 
-test("what a settlement was to a user stays the same, whatever is written or happens later", {
+test("a user's events of a settlement never change later", {
   timeout: PATIENCE_MS,
 }, () => {
   fc.assert(
@@ -67,7 +67,7 @@ test("what a settlement was to a user stays the same, whatever is written or hap
             settlements.push(...fresh);
             for (const user of usersOf(book)) {
               const before = told.get(user) ?? [];
-              // Users may be opened later than settlements they had no part in.
+              // An account may be newer than a settlement.
               while (before.length < settlements.length - fresh.length) before.push([]);
               const now = book.settledFor(user, settlements);
               expect(now.slice(0, before.length)).toEqual(before);
@@ -83,7 +83,7 @@ test("what a settlement was to a user stays the same, whatever is written or hap
   );
 });
 
-test("a snapshot at any point of a settlement goes on as the book that it was taken of", {
+test("a book restored in the middle of a settlement continues like the original", {
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(
@@ -118,7 +118,7 @@ function finish(...books: readonly Book[]): void {
   const [first] = books;
   if (first === undefined) return;
   for (const book of books) paced(book, 1_000);
-  // Some hours later: records that were dropped or not must not make the difference.
+  // Some hours later, so that expired request records cause no difference.
   const at = unixMillis(first.at + HOUR);
   // A tick voids one game whose seeds are overdue; there may be several.
   do {
@@ -132,7 +132,7 @@ function usersOf(book: Book): UserId[] {
   return [...new Set(book.bets({ limit: 200 }).items.map(({ userId }) => userId))];
 }
 
-/** All that queries say of everything, page by page. */
+/** The results of all queries, with all their pages. */
 function picture(book: Book): unknown {
   const games = book.games({ limit: 200 }).items;
   return {

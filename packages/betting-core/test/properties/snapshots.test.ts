@@ -1,4 +1,4 @@
-// Invariants 10 and 11: a snapshot is the book, holds still, and a replay may be cut by one anywhere.
+// Invariants 10 and 11: a snapshot restores the same book, never changes, and can interrupt a replay anywhere.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
@@ -41,7 +41,7 @@ test("snapshot, encode, restore gives the same digest and the same answers to ev
   );
 });
 
-test("a snapshot does not change while commands go on, not even halfway through its encoding (10)", {
+test("later commands do not change a snapshot, even during its encoding (10)", {
   timeout: PATIENCE_MS,
 }, async () => {
   await fc.assert(
@@ -90,7 +90,7 @@ test("a replay of the same commands, in one go or cut by a snapshot, gives the s
   );
 });
 
-/** What the queries say of everything, as far as a page goes. */
+/** The first page of every query. */
 function picture(book: Book): unknown {
   const games = book.games({ limit: 200 }).items;
   const users = [...new Set(book.bets({ limit: 200 }).items.map(({ userId }) => userId))];

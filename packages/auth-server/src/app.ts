@@ -1,4 +1,4 @@
-// The whole HTTP side as one object that a test can build and ask without a socket.
+// Builds the HTTP app. Tests can call it without a socket.
 import cookie from "@fastify/cookie";
 import rateLimit from "@fastify/rate-limit";
 import swagger from "@fastify/swagger";
@@ -32,7 +32,7 @@ import { usersRoutes } from "./routes/users.ts";
 
 /** The largest body anybody has a reason to send is a name and two passwords. */
 const BODY_BYTES_MAX = 16_384;
-/** Whoever takes longer to send a request than this is not there for the answer. */
+/** Clients that take longer to send a request are disconnected. */
 const REQUEST_TIMEOUT_MS = 15_000;
 /** Requests to /api/auth per address and minute, unless a route says otherwise. */
 const REQUESTS_MAX = 3_000;
@@ -41,7 +41,7 @@ export interface AppOptions {
   readonly config: Pick<AuthConfig, "rateLimit" | "registrations" | "webRoot" | "trustedProxies">;
   readonly services: Services;
   readonly logger: FastifyServerOptions["logger"];
-  /** Told of failures that the process must not survive. */
+  /** Called for failures that must end the process. */
   readonly onFatal: (error: Error) => void;
 }
 
@@ -55,7 +55,7 @@ export async function buildApp({ config, services, logger, onFatal }: AppOptions
     logController: new LogController({ disableRequestLogging: true }),
     bodyLimit: BODY_BYTES_MAX,
     requestTimeout: REQUEST_TIMEOUT_MS,
-    // Only the peer itself may speak for its client: of X-Forwarded-For the last element counts, which that proxy wrote.
+    // Trust only the direct peer: use the last element of X-Forwarded-For, which that proxy wrote.
     trustProxy: (address, hop) => hop === 0 && isProxy(address),
     frameworkErrors: (error, request, reply) => void onError(error, request, reply),
     return503OnClosing: false,
@@ -102,9 +102,9 @@ async function addApi(
   });
   if (factor > 0) await addRateLimit(api, factor);
   api.addHook("onRequest", async (_request, reply) => {
-    // Tokens and personal data belong in no cache; the public keys say otherwise for themselves.
+    // Tokens and personal data must not be cached. The route of the public keys overrides this.
     reply.header("cache-control", "no-store");
-    // Opened by hand it is saved, not shown: a browser never takes an answer for a page of this origin.
+    // Browsers must download an answer, never render it as a page of this origin.
     reply.header("content-disposition", 'attachment; filename="api.json"');
   });
   authenticateCallers(api, services);

@@ -30,15 +30,15 @@ export interface AuthConfig {
   readonly audience: string;
   /** Life of an access token, seconds. */
   readonly accessLifetime: number;
-  /** Seconds after which a session ends that nobody uses. */
+  /** Seconds until an unused session ends. */
   readonly sessionIdle: number;
-  /** Seconds after which a session ends though it is used. */
+  /** Seconds until every session ends. */
   readonly sessionLifetime: number;
   /** Factor on all rate limits; 0 switches them off. */
   readonly rateLimit: number;
   /** Whether an admin without a second factor may do no more than a bettor. */
   readonly adminsNeedSecondFactor: boolean;
-  /** Where the page is, `https://bets.example`; undefined: what a request says of it. */
+  /** The page's origin, such as `https://bets.example`. If undefined, it is taken from the request. */
   readonly pageOrigin: string | undefined;
   /** New accounts of one address a minute. */
   readonly registrations: number;
@@ -49,9 +49,9 @@ export interface AuthConfig {
   readonly logLevel: string;
 }
 
-/** Game nodes that are not told of ended sessions take a token until it expires, so it may not live longer than a day. */
+/** Nodes without the revocation list accept a token until it expires, so it may live a day at most. */
 const ACCESS_LIFETIME_MAX = 86_400;
-/** What this server can hash in a minute, about. */
+/** Roughly the number of passwords that this server can hash in a minute. */
 const REGISTRATIONS_MAX = 6_000;
 const SESSION_LIFETIME_MAX = 366 * 86_400;
 
@@ -124,7 +124,11 @@ export function readConfig(env: Environment): AuthConfig {
   };
 }
 
-/** The part that the commands beside the server need. @throws ConfigError as {@link readConfig} */
+/**
+ * The settings that the command line needs.
+ *
+ * @throws ConfigError as {@link readConfig}
+ */
 export function readStoreConfig(env: Environment): Pick<AuthConfig, "dataDir" | "databaseUrl"> {
   return {
     dataDir: required(env, "QUORUMBOOK_AUTH_DATA"),
@@ -163,7 +167,7 @@ function readDatabaseUrl(value: string): URL | undefined {
   return url;
 }
 
-/** Nor does this one: what was meant as a password may stand before the colon. */
+/** Messages never repeat the value, because any part of it may be a password. */
 function readAdmin(value: string): AuthConfig["admin"] {
   if (value === "") return undefined;
   const at = value.indexOf(":");

@@ -1,4 +1,4 @@
-// The command that makes an admin, beside a running server or before it first starts.
+// Creates an admin, whether or not the server is running.
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
@@ -10,7 +10,7 @@ import { sqlUserRepository } from "./storage/sql-user-repository.ts";
 import { wallClock } from "./units.ts";
 import { USERNAME_PATTERN } from "./users/user.ts";
 
-/** A command that cannot do what it was asked to; the message is for the person who asked. */
+/** A failed command. The message is for the operator. */
 export class CommandError extends Error {
   override readonly name = "CommandError";
 }

@@ -28,7 +28,7 @@ export class KeyStoreError extends Error {
   }
 }
 
-/** What a thrown value says of itself. */
+/** The message of any thrown value. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : JSON.stringify(error);
 }

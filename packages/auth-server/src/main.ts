@@ -59,14 +59,14 @@ async function serve(): Promise<void> {
     config,
     logger: { level: config.logLevel },
     onFatal: (error) => {
-      lastWord(error);
+      printFatal(error);
       process.exit(EXIT_FATAL);
     },
     onWait: (error) => process.stderr.write(`auth-server: waiting for the database: ${error.message}\n`),
   });
   let isStopping = false;
   const stop = (signal: string) => {
-    // A second signal changes nothing: the first stop is under way and has an end.
+    // Ignore further signals while the server stops.
     if (isStopping) return;
     isStopping = true;
     server.app.log.info({ signal }, "stopping");
@@ -89,11 +89,11 @@ function report(error: unknown): number {
     process.stderr.write(`auth-server: ${error.message}\n`);
     return 1;
   }
-  lastWord(error);
+  printFatal(error);
   return EXIT_FATAL;
 }
 
-function lastWord(error: unknown): void {
+function printFatal(error: unknown): void {
   const isExpected = error instanceof StoreError || error instanceof KeyStoreError;
   const text = isExpected
     ? `${error.code}: ${error.message}`

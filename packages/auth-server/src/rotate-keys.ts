@@ -13,11 +13,11 @@ export const ROTATION_LEAD = 120;
 export interface Rotated {
   readonly kid: string;
   readonly signsFrom: string;
-  /** Keys that were given up, and whose tokens are void with them. */
+  /** Keys that were revoked, with their tokens. */
   readonly withdrawn: readonly string[];
 }
 
-/** What a command says of it. */
+/** The command's output. */
 export function wordsOf({ kid, signsFrom, withdrawn }: Rotated): string {
   const gone = withdrawn.length === 0 ? "" : `; revoked, with their tokens: ${withdrawn.join(", ")}`;
   return `key ${kid} signs from ${signsFrom}${gone}`;
@@ -44,10 +44,10 @@ export async function rotateKeys(
 }
 
 /**
- * For a key that others may have: a new one signs at once, and all others are deleted, with what they signed. Whoever is
- * logged in gets a new access token for the refresh cookie.
+ * After a leak: signs with a new key at once and deletes all others. Logged-in users get new tokens with their
+ * refresh cookies.
  *
- * @throws KeyStoreError where that fails; run it again, until it does not
+ * @throws KeyStoreError if that fails; it is safe to run again
  */
 export async function replaceKeysNow({ dataDir }: Pick<AuthConfig, "dataDir">): Promise<Rotated> {
   const folder = keyFolderOf(dataDir);

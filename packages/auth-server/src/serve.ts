@@ -15,21 +15,21 @@ import { readOrMakeSecret } from "./tokens/secret-file.ts";
 import { publishedKeysAt, type SigningKey } from "./tokens/signing-keys.ts";
 import { type Clock, wallClock } from "./units.ts";
 
-/** How soon it is seen that a command beside the server added or gave up keys. A leaked one must not last. */
+/** How often the key folder is read. A leaked key must stop working quickly. */
 const KEYS_REREAD_MS = 1_000;
 
 export interface ServerOptions {
   readonly config: AuthConfig;
   readonly logger: FastifyServerOptions["logger"];
-  /** Told of failures that the process must not survive. */
+  /** Called for failures that must end the process. */
   readonly onFatal: (error: Error) => void;
-  /** Told of each time that the database was not there yet at start. */
+  /** Called each time the database is unavailable during the start. */
   readonly onWait?: (error: Error) => void;
 }
 
 export interface AuthServer {
   readonly app: App;
-  /** Takes over keys that a command added, and deletes those that no valid token needs. Done every few seconds. */
+  /** Loads new keys and deletes those that no valid token needs. Runs every second. */
   rereadKeys(): Promise<void>;
   close(): Promise<void>;
 }
@@ -85,7 +85,7 @@ async function atLeastOneKey(folder: string, clock: Clock): Promise<readonly Sig
   return keys.length > 0 ? keys : [await addKey(folder, clock())];
 }
 
-/** Answers the name of an admin that it made. */
+/** Returns the admin's name if it created one. */
 async function makeFirstAdmin(accounts: Accounts, admin: AuthConfig["admin"]): Promise<string | undefined> {
   if (admin === undefined) return undefined;
   const outcome = await ensureFirstAdmin(accounts, admin);

@@ -7,7 +7,7 @@ export type UserId = Brand<string, "UserId">;
 /** Milliseconds since 1970-01-01T00:00:00Z. */
 export type UnixMillis = Brand<number, "UnixMillis">;
 
-/** The id in `text`, or undefined where it is none: a malformed id names nobody. */
+/** Returns undefined if the text is not a valid id. */
 export function parseUserId(text: string): UserId | undefined {
   return /^[1-9][0-9]{0,14}$/.test(text) ? (text as UserId) : undefined;
 }
@@ -19,7 +19,7 @@ export function unixMillis(value: number): UnixMillis {
   return value as UnixMillis;
 }
 
-/** Where time enters: the process hands in the wall clock, a test its own. */
+/** The wall clock in production, a manual one in tests. */
 export type Clock = () => UnixMillis;
 
 export const wallClock: Clock = () => unixMillis(Date.now());

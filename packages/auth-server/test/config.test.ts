@@ -40,7 +40,7 @@ describe("the configuration", () => {
     });
   });
 
-  it("takes a folder of the web app that is named from here", async () => {
+  it("accepts a relative folder for the web app", async () => {
     const folder = await mkdtemp(join(tmpdir(), "quorumbook-web-"));
     onTestFinished(() => rm(folder, { recursive: true }));
     await writeFile(join(folder, "index.html"), "");

@@ -15,7 +15,7 @@ import type { SigningKey } from "../src/tokens/signing-keys.ts";
 import { type Clock, type UserId, type UnixMillis, unixMillis } from "../src/units.ts";
 import type { Role } from "../src/users/user.ts";
 
-/** The least argon2 does: tests are about what is hashed, not how dearly. */
+/** The lowest cost of argon2, to keep tests fast. */
 export const CHEAP: HashCost = { memoryKiB: 64, passes: 1, lanes: 1 };
 
 export const START = unixMillis(Date.UTC(2026, 0, 1));

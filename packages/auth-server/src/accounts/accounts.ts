@@ -1,4 +1,4 @@
-// What the routes and the commands need to deal with accounts, in one object that the composition root fills.
+// The dependencies of all account operations.
 import type { PasswordHasher } from "../passwords/password-hasher.ts";
 import type { WorkQueue } from "../passwords/work-queue.ts";
 import type { Clock } from "../units.ts";
@@ -9,18 +9,18 @@ import type { KnownDevices } from "./known-devices.ts";
 export interface Accounts {
   readonly users: UserRepository;
   readonly hasher: PasswordHasher;
-  /** Everything that hashes a password takes its turn here. */
+  /** Every password hash goes through this queue. */
   readonly hashing: WorkQueue;
-  /** Where new accounts wait before that, so that there is always room for who has one. */
+  /** Registrations wait here first, so that logins always have room. */
   readonly registering: WorkQueue;
   readonly devices: KnownDevices;
   readonly clock: Clock;
 }
 
 /** Somebody who has just proved who they are. */
-export interface Entrant {
+export interface VerifiedUser {
   readonly user: Credentials;
-  /** By which the browser will be known again; for a cookie. */
+  /** The value of the device cookie. */
   readonly device: string;
 }
 

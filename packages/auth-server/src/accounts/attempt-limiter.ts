@@ -1,33 +1,26 @@
-// Counts wrong attempts by key. Right ones are never counted, so that a busy address with many good logins is not
-// held up.
-//
-// Two rules. No key has more than `limit` wrong ones in a sliding minute. And the keys of one account, once they
-// have had as many without an hour's peace, wait after each further one, twice as long each time, up to a minute:
-// some 75 guesses in the worst hour, where the first rule alone would let 600 through. Addresses do not wait longer
-// and longer, for many people share one. Nobody ever waits longer than the minute of the first rule, so whoever
-// guesses at an account cannot shut it for longer than that.
+// Counts failed attempts by key. Successful ones do not count, so a busy address is not blocked. A key may fail
+// `limit` times in a sliding minute. After that many failures without an hour's pause, an account also waits after
+// each further one. The wait doubles up to a minute, which allows about 75 guesses an hour instead of 600. Addresses
+// get no growing wait, because many people share one.
 import type { Clock } from "../units.ts";
 
-/** Keys remembered at most; the longest untouched is forgotten first. Some 10 MB when full. */
+/** The least recently used key is dropped first. About 10 MB when full. */
 const KEYS_MAX = 50_000;
 const WINDOW_MS = 60_000;
-/** After so long without a wrong attempt, an account's next ones are its first again. */
+/** An account's count resets after this time without a failure. */
 const PEACE_MS = 3_600_000;
 const DELAY_FIRST_MS = 1_000;
 const DELAY_MAX_MS = 60_000;
 
-/**
- * What attempts are counted for: an address, or something of one account (its name, its id). What a client may
- * choose freely stands last, so that no name it makes up is the key of something else.
- */
+/** An address, or an account's name or id. The client's text comes last, so it cannot imitate another kind of key. */
 export type AttemptKey = `address ${string}` | `account ${string}`;
 
 export interface AttemptLimiter {
   /** Seconds to wait before any of these keys may try again; 0 where all may. */
   retryAfter(keys: readonly AttemptKey[]): number;
   /**
-   * Takes part in an attempt, counted as wrong until `end` says otherwise; or the seconds to wait. So attempts at
-   * the same time cannot slip past the limit together.
+   * Starts an attempt, or returns the seconds to wait. It counts as failed until `end`, so parallel attempts cannot
+   * pass the limit together.
    */
   begin(keys: readonly AttemptKey[]): { end(outcome: "right" | "wrong"): void } | number;
 }
@@ -36,7 +29,7 @@ interface Record {
   /** Times of wrong attempts, oldest first. */
   wrong: number[];
   pending: number;
-  /** Wrong attempts of an account since its last hour of peace, and when the last of them was. */
+  /** An account's failures since the last reset, and the time of the latest. */
   streak: number;
   lastWrong: number;
 }
@@ -69,7 +62,7 @@ export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
     return freeAt <= clock() ? 0 : Math.ceil((freeAt - clock()) / 1000);
   }
 
-  /** When the minute has room for one more. */
+  /** The time at which the sliding minute allows another attempt. */
   function minuteFreeAt({ wrong, pending }: Record): number {
     if (wrong.length + pending < limit) return 0;
     const oldest = wrong[Math.max(0, wrong.length + pending - limit)];

@@ -1,4 +1,4 @@
-// For what a token alone does not allow: its bearer has to know the password as well.
+// Confirms the password for actions that need more than a token.
 import type { UserId } from "../units.ts";
 import type { Credentials } from "../users/user.ts";
 import type { Accounts } from "./accounts.ts";
@@ -7,8 +7,8 @@ import type { AttemptLimiter } from "./attempt-limiter.ts";
 export type NotConfirmed = "wrong_password" | "full" | { readonly retryAfter: number };
 
 /**
- * Does `work` for somebody who knows the password, in the same turn at hashing. Wrong guesses are counted per user, so
- * that a stolen access token is no way to find the password out; they hold up nobody's login.
+ * Runs `work` in the same hashing slot if the password is correct. Failures count per user, so a stolen token cannot
+ * be used to guess the password. They do not block logins.
  */
 export async function confirmPassword<Result>(
   { users, hasher, hashing }: Accounts,

@@ -1,4 +1,4 @@
-// From where each account has been logged in to. Kept in memory: after a restart everybody is new for a moment.
+// The addresses that each account has logged in from. Kept in memory, so a restart clears them.
 
 /** Pairs of name and address; the longest unused is forgotten first. Some 10 MB when full. */
 const PAIRS_MAX = 100_000;

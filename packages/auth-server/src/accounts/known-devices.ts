@@ -1,5 +1,5 @@
-// Browsers that have logged in to an account before, told by a cookie that this server signed ("device cookies" of
-// OWASP). Nothing is kept: the cookie proves itself, over restarts and on every server with the same secret.
+// Recognises browsers that have logged in before by a signed cookie (OWASP's "device cookies"). Nothing is stored, so
+// it works after restarts and on every server with the same secret.
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto";
 import type { Clock } from "../units.ts";
 
@@ -9,9 +9,9 @@ export const DEVICE_LIFETIME = 180 * 24 * 3600;
 const ID_BYTES = 12;
 const FORM = /^(?<id>[A-Za-z0-9_-]{16})\.(?<issuedAt>[1-9][0-9]{0,15})\.(?<mac>[A-Za-z0-9_-]{43})$/;
 
-/** The account that a device is known to. A new password makes it strange again to all devices. */
+/** The account that a cookie is bound to. A new password invalidates all its device cookies. */
 interface Account {
-  /** In the form that is unique. */
+  /** Normalised by `usernameKey`. */
   readonly name: string;
   readonly passwordHash: string;
 }

@@ -1,16 +1,16 @@
-// A name and a password in, a user out: the same work and the same answer for every way to be wrong.
+// Checks a name and password. Every kind of failure takes the same work and gets the same answer.
 import type { UserId } from "../units.ts";
 import { usernameKey } from "../users/user.ts";
-import type { Accounts, Entrant } from "./accounts.ts";
+import type { Accounts, VerifiedUser } from "./accounts.ts";
 import type { AttemptKey, AttemptLimiter } from "./attempt-limiter.ts";
 import type { FamiliarAddresses } from "./familiar-addresses.ts";
 
 interface LogIn {
   readonly username: string;
   readonly password: string;
-  /** Whose request it is, in the form that limits count. */
+  /** The client's address, as `limitKeyOf` returns it. */
   readonly address: string;
-  /** What the browser was given when it last logged in to some account. */
+  /** The device cookie from the browser's last login. */
   readonly device: string | undefined;
 }
 
@@ -20,7 +20,7 @@ interface LogInGuard {
 }
 
 type LogInRefusal =
-  /** With the account that the name is of, where there is one. */
+  /** Includes the account if the name exists. */
   | { readonly refusal: "wrong"; readonly userId: UserId | undefined }
   | { readonly refusal: "full" }
   | { readonly refusal: "limited"; readonly retryAfter: number };
@@ -28,55 +28,53 @@ type LogInRefusal =
 /** Wrong attempts per minute, for a name and for an address alike. */
 export const WRONG_LOGINS_MAX = 10;
 
-/** No name that exists is longer; a longer one need not fill the limiter's memory. */
+/** Longer names cannot exist, and must not fill the limiter's memory. */
 const NAME_KEY_LENGTH_MAX = 64;
 
 /**
- * Strangers who use up a name's allowance do not lock its owner out: from an address that has logged in to the
- * account before, and on a device that has, the right password is taken all the same; on the device even where
- * somebody else at its address has used up the address's. A wrong one is refused as from anywhere, and counts against
- * the account at this address or on this device, and against name and address besides: whoever shares either with the
- * owner gets no more guesses than a stranger.
+ * Strangers who use up a name's attempts must not lock its owner out. So a familiar address and a known device have
+ * attempts of their own, the device even if its address is blocked. Failures there also count against the name and
+ * the address, so sharing either with the owner gives no extra guesses.
  */
 export async function logIn(
   accounts: Accounts,
   { limiter, familiar }: LogInGuard,
   { username, password, address, device }: LogIn,
-): Promise<Entrant | LogInRefusal> {
+): Promise<VerifiedUser | LogInRefusal> {
   const name = usernameKey(username).slice(0, NAME_KEY_LENGTH_MAX);
   const { own, shared } = attemptKeys(name, address, {
     device: device === undefined ? undefined : await recognise(accounts, username, device),
     isFamiliar: familiar.knows(name, address),
   });
-  // Asked twice: here so that a flood of refused ones never queues, and again when the turn has come, because
-  // others before it in the queue may have used up the allowance.
+  // Checked twice: here, so that blocked attempts never queue, and after the wait, because earlier attempts may have
+  // reached the limit.
   const wait = limiter.retryAfter(own);
   if (wait > 0) return { refusal: "limited", retryAfter: wait };
-  const outcome = await accounts.hashing.run(async (): Promise<Entrant | LogInRefusal> => {
+  const outcome = await accounts.hashing.run(async (): Promise<VerifiedUser | LogInRefusal> => {
     const attempt = limiter.begin(own);
     if (typeof attempt === "number") return { refusal: "limited", retryAfter: attempt };
-    let entrant: Entrant | { readonly notLetIn: UserId | undefined };
+    let verified: VerifiedUser | { readonly notLetIn: UserId | undefined };
     try {
-      entrant = await checkPassword(accounts, username, password);
+      verified = await checkPassword(accounts, username, password);
     } catch (error) {
-      // Nothing was learned about the password, so nothing is held against anybody.
+      // The password was not checked, so the attempt does not count.
       attempt.end("right");
       throw error;
     }
-    attempt.end("notLetIn" in entrant ? "wrong" : "right");
-    if (!("notLetIn" in entrant)) {
+    attempt.end("notLetIn" in verified ? "wrong" : "right");
+    if (!("notLetIn" in verified)) {
       familiar.remember(name, address);
-      return entrant;
+      return verified;
     }
     const counted = limiter.begin(shared);
     if (typeof counted === "number") return { refusal: "limited", retryAfter: counted };
     counted.end("wrong");
-    return { refusal: "wrong", userId: entrant.notLetIn };
+    return { refusal: "wrong", userId: verified.notLetIn };
   });
   return outcome === "full" ? { refusal: "full" } : outcome;
 }
 
-/** What holds an attempt up, and what a wrong one counts for besides. */
+/** The keys that can block an attempt, and the other keys that a failure counts against. */
 function attemptKeys(
   name: string,
   address: string,
@@ -106,7 +104,7 @@ async function checkPassword(
   accounts: Accounts,
   username: string,
   password: string,
-): Promise<Entrant | { readonly notLetIn: UserId | undefined }> {
+): Promise<VerifiedUser | { readonly notLetIn: UserId | undefined }> {
   const { users, hasher, devices } = accounts;
   const credentials = await users.findCredentials(username);
   const isRight = await hasher.verify(credentials?.passwordHash, password);
@@ -115,7 +113,7 @@ async function checkPassword(
   if (hasher.isOutdated(passwordHash)) {
     const upgraded = await hasher.hash(password);
     const isUpgraded = await users.upgradePasswordHash(credentials.id, passwordHash, upgraded);
-    // Another login has upgraded it in between, or the password was changed: what counts is what is there now.
+    // Another login upgraded the hash meanwhile, or the password changed. Check against the current hash.
     if (!isUpgraded) return await checkPassword(accounts, username, password);
     passwordHash = upgraded;
   }

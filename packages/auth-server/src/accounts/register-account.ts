@@ -1,9 +1,9 @@
-// A new bettor. Nothing in the request can make it anything else.
+// Registers a bettor. The request cannot choose another role.
 import type { Origin } from "../sessions/session.ts";
 import { usernameKey } from "../users/user.ts";
-import type { Accounts, Entrant } from "./accounts.ts";
+import type { Accounts, VerifiedUser } from "./accounts.ts";
 
-/** Answers the account, durable; or why there is none. The password must have passed the policy. */
+/** Returns the stored account, or the reason for refusal. The password must have passed the policy. */
 export async function registerAccount(
   { users, hasher, hashing, registering, devices, clock }: Accounts,
   {
@@ -11,11 +11,10 @@ export async function registerAccount(
     password,
     origin,
   }: { readonly username: string; readonly password: string; readonly origin: Origin },
-): Promise<Entrant | "username_taken" | "full"> {
-  // Registering tells anyway whether a name is taken, so a hash need not be wasted on it. Who wins a race is
-  // decided by the store.
+): Promise<VerifiedUser | "username_taken" | "full"> {
+  // Registration reveals taken names anyway, so skip the hash for them. The store decides a race.
   if ((await users.findCredentials(username)) !== undefined) return "username_taken";
-  // Both queues: of the turns that all hashing takes, new accounts have one at most.
+  // Passing both queues limits registrations to one hashing slot.
   const passwordHash = await registering.run(() => hashing.run(() => hasher.hash(password)));
   if (passwordHash === "full") return "full";
   const user = await users.create({ username, role: "bettor", passwordHash, createdAt: clock(), origin });

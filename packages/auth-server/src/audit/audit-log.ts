@@ -26,10 +26,10 @@ export type AuditAction =
 
 /** Who did it and when. */
 export interface By {
-  /** A user, or undefined for a stranger and for somebody at the machine itself. */
+  /** Undefined for anonymous requests and the command line. */
   readonly actor: UserId | undefined;
   readonly at: UnixMillis;
-  /** Undefined for somebody at the machine itself. */
+  /** Undefined for the command line. */
   readonly origin?: Origin | undefined;
 }
 
@@ -41,7 +41,7 @@ export interface AuditEvent extends By {
   readonly after?: string | undefined;
 }
 
-/** An event as it is read again. */
+/** A stored event. */
 export interface AuditEntry extends AuditEvent {
   /** Grows from entry to entry. */
   readonly id: number;
@@ -49,7 +49,7 @@ export interface AuditEntry extends AuditEvent {
   readonly actorName: string | undefined;
 }
 
-/** How long it is known who came and who was turned away. Changes to accounts are kept for good. */
+/** How long logins and refusals are kept. Changes to accounts are kept permanently. */
 export const VISITS_KEPT_MS = 90 * 24 * 3_600_000;
 
 /**
@@ -59,8 +59,8 @@ export const VISITS_KEPT_MS = 90 * 24 * 3_600_000;
  */
 export interface AuditLog {
   /**
-   * Keeps what changed no account. With `quietMs` only where the same was not done to the same account within that time
-   * before: what anybody can repeat must not fill the store.
+   * Records an event that changed no account. Skips it if the account had the same action within `quietMs`, so
+   * repeats cannot fill the store.
    */
   record(event: AuditEvent, quietMs?: number): Promise<void>;
   /** Newest first, at most `limit`: older than the entry `before`, of one account, where given. */

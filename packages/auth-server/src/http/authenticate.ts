@@ -1,15 +1,15 @@
-// Who is asking: the Bearer token, checked, and the account behind it as it is now. Before the body is looked at, so that a
-// stranger learns nothing about what a route wants.
+// Verifies the Bearer token and loads its account. This runs before the body is parsed, so strangers learn nothing
+// about a route.
 import type { FastifyRequest } from "fastify";
 import type { User } from "../users/user.ts";
-import { noteRefusal } from "./deeds.ts";
+import { recordRefusal } from "./audit-events.ts";
 import type { App } from "./fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "./problem.ts";
 import type { Services } from "./services.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
-    /** What a route wants of who calls it; anybody may where it is left out. */
+    /** What the caller must have. Without it, the route is public. */
     readonly needs?: "token" | "admin";
   }
   interface FastifyRequest {
@@ -18,7 +18,7 @@ declare module "fastify" {
   }
 }
 
-/** Who asks, and in which session. */
+/** The user and session of a request. */
 export interface Caller {
   /** With the role that the user has in this session. */
   readonly user: User;
@@ -29,7 +29,7 @@ export interface Caller {
 
 const BEARER = /^Bearer +(?<token>[A-Za-z0-9._~+/=-]+) *$/i;
 
-/** Lets nobody come to a route who may not call it. To be added before the routes. */
+/** Enforces each route's `needs`. Call it before adding the routes. */
 export function authenticateCallers(app: App, services: Services): void {
   app.decorateRequest("caller", null);
   app.addHook("onRequest", async (request) => {
@@ -37,7 +37,7 @@ export function authenticateCallers(app: App, services: Services): void {
     if (needs === undefined) return;
     const caller = await authenticate(services, request);
     if (needs === "admin" && caller.user.role !== "admin") {
-      noteRefusal(services, request, caller.user.id);
+      recordRefusal(services, request, caller.user.id);
       throw new ProblemError({
         code: "forbidden",
         detail: "Only an admin may do this, with a second factor where one is required.",
@@ -47,15 +47,14 @@ export function authenticateCallers(app: App, services: Services): void {
   });
 }
 
-/** Who calls a route that needs a token. */
+/** The caller of a route that needs a token. */
 export function callerOf({ caller }: FastifyRequest): Caller {
   if (caller === null) throw new Error("callerOf() needs a route with `config.needs`");
   return caller;
 }
 
 /**
- * Who sent this request. Unlike a game node this server has session and account at hand, so a token is refused from the
- * moment that its session has ended, and a role is the present one.
+ * Reads session and account from the store, so an ended session or a new role takes effect at once.
  *
  * @throws ProblemError `unauthenticated`, the same for every reason
  */

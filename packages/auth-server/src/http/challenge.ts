@@ -1,15 +1,15 @@
-// A door for whoever wants more than limits against robots: proof of work, a captcha, a list of addresses.
+// An extension point against bots, such as proof of work, a captcha or a block list.
 import type { FastifyRequest } from "fastify";
 import type { Refusal } from "./problem.ts";
 
 /**
- * Asked before an account is opened and before a password is checked, so before anything costs. It reads what the
- * client sends for it from the request's headers, because the bodies are closed to unknown fields.
+ * Runs before registration and login, and before any hashing. It must read its input from headers, because bodies
+ * reject unknown fields.
  */
 export interface Challenge {
-  /** Why the request is refused, or undefined where it may go on. */
+  /** Returns a refusal, or undefined to let the request continue. */
   refuse(request: FastifyRequest, purpose: "register" | "login"): Promise<Refusal | undefined>;
 }
 
-/** Nothing is asked of anybody, unless the composition root is given something else. */
+/** The default, which refuses nobody. */
 export const NO_CHALLENGE: Challenge = { refuse: () => Promise.resolve(undefined) };

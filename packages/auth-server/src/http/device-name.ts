@@ -1,6 +1,6 @@
-// A browser's User-Agent in the words that its owner would use. For people to recognise: anybody can send anything.
+// Turns a User-Agent into a readable name. For display only, because clients can send anything.
 
-/** The first that fits: browsers name those before them as well, so that old pages take them for one. */
+/** The first match wins, because browsers also name their predecessors. */
 const BROWSERS: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\bEdgA?(?:iOS)?\//, "Edge"],
   [/\bOPR\//, "Opera"],

@@ -1,4 +1,4 @@
-// Whatever goes wrong, as problem+json: what the client did is named, what happened inside is not.
+// Turns every error into problem+json. It names the client's mistakes and hides internal failures.
 import type { FastifyError, FastifyReply, FastifyRequest } from "fastify";
 import { StoreError } from "../errors.ts";
 import { ProblemError, type Refusal, sendProblem } from "./problem.ts";
@@ -22,14 +22,14 @@ const MALFORMED: Refusal = {
   facts: { errors: [{ path: "", message: "is not valid JSON" }] },
 };
 
-/** Found before it turns out that the address takes no body, or is none. */
+/** Errors in the body, which are found before fastify notices that the route does not exist. */
 const BODY_FAULTS: ReadonlySet<string> = new Set<Refusal["code"]>([
   "invalid_request",
   "payload_too_large",
   "unsupported_media_type",
 ]);
 
-/** @param onFatal told of failures that the process must not survive */
+/** @param onFatal called for failures that must end the process */
 export function errorHandler(onFatal: (error: Error) => void) {
   return (error: FastifyError | Error, request: FastifyRequest, reply: FastifyReply): FastifyReply => {
     const refusal = refusalOf(error);
@@ -41,8 +41,7 @@ export function errorHandler(onFatal: (error: Error) => void) {
     }
     if (error instanceof StoreError && error.code === "STORE_FAILED") onFatal(error);
     if (refusal.code === "payload_too_large") {
-      // What is still to come of the body is read and dropped, whatever the client wants of the connection: closed on that it
-      // would be reset, and the answer lost with it.
+      // Keep the connection open and discard the rest of the body. Closing it now would reset it and lose the answer.
       reply.removeHeader("connection");
       reply.raw.shouldKeepAlive = true;
     }

@@ -25,7 +25,7 @@ export type Refusal = kit.Refusal<ProblemCode>;
 /** Carries a {@link Refusal} out of a hook or a handler. */
 export class ProblemError extends kit.ProblemError<ProblemCode> {}
 
-/** One answer for every token that is missing, malformed, forged, expired or of a user who is no more. */
+/** One answer for every missing, malformed, forged, expired or revoked token. */
 export const UNAUTHENTICATED: Refusal = {
   code: "unauthenticated",
   detail: "Send a valid access token as `Authorization: Bearer …`.",
@@ -37,7 +37,7 @@ export const INVALID_CREDENTIALS: Refusal = {
   detail: "There is no account with this name and password.",
 };
 
-/** Seconds after which a queue that was full has moved on. */
+/** The refusal for a full queue. */
 export const OVERLOADED: Refusal = {
   code: "overloaded",
   detail: "Too many requests are waiting. Nothing was changed. Try again.",

@@ -1,11 +1,11 @@
-// From where a request comes: the device as it calls itself, the address as limits count it.
+// The device and address of a request.
 import { limitKeyOf } from "@quorumbook/server-kit";
 import type { FastifyRequest } from "fastify";
 import type { Origin } from "../sessions/session.ts";
 import { deviceName } from "./device-name.ts";
 import type { Services } from "./services.ts";
 
-/** Where the page is that sends the request. Passkeys are bound to it, so it is asked for where the entry point is known. */
+/** The origin that passkeys are bound to: the configured one, or else that of the request. */
 export function pageOf({ pageOrigin }: Services, { protocol, host }: FastifyRequest): string {
   return pageOrigin ?? `${protocol}://${host}`;
 }

@@ -16,7 +16,7 @@ const newPassword = {
 
 export const NoQuery = Type.Object({}, closed);
 
-/** For routes that need none: nothing, or the empty object that some clients send anyway. */
+/** For routes without a body. Some clients send an empty object anyway. */
 export const NoBody = Type.Union([Type.Object({}, closed), Type.Null()]);
 
 export const RegisterBody = Type.Object(
@@ -25,7 +25,7 @@ export const RegisterBody = Type.Object(
 );
 
 const Base64Url = Type.String({ pattern: "^[A-Za-z0-9_-]{1,8000}$" });
-/** As `PublicKeyCredential.toJSON()` has it in a browser; what else a browser tells is not looked at. */
+/** The result of `PublicKeyCredential.toJSON()`. Other fields are ignored. */
 const credential = { id: Base64Url, rawId: Base64Url, type: Type.Literal("public-key") };
 
 const SignedPasskey = Type.Object({
@@ -145,7 +145,7 @@ export const SessionListAnswer = Type.Object({
 
 export const Id = Type.String({ pattern: "^[1-9][0-9]{0,14}$" });
 
-/** With a user's id: what was done to that account. */
+/** `userId` selects the entries of one account. */
 export const AuditQuery = Type.Object({ ...PageQuery.properties, userId: Type.Optional(Id) }, closed);
 
 export const OrNull = <Schema extends TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);

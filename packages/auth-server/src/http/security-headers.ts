@@ -1,4 +1,4 @@
-// Headers that tell a browser what this origin never does.
+// Security headers for browsers.
 import helmet from "@fastify/helmet";
 import type { App } from "./fastify-types.ts";
 
@@ -24,7 +24,7 @@ export async function addSecurityHeaders(app: App): Promise<void> {
         "object-src": ["'none'"],
       },
     },
-    // Sent below, only where it is true.
+    // Sent below, and only over HTTPS.
     strictTransportSecurity: false,
     xFrameOptions: { action: "deny" },
   });

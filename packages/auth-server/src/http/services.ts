@@ -1,4 +1,4 @@
-// What the routes stand on, put together from a store, keys and a clock.
+// Builds the routes' dependencies from a store, keys and a clock.
 import {
   type Accounts,
   HASHES_AT_ONCE,
@@ -30,7 +30,7 @@ import type { Clock } from "../units.ts";
 import { type Challenge, NO_CHALLENGE } from "./challenge.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
 
-/** Renewals of one session a minute: a page that is loaded again and again does some. */
+/** Renewals of one session a minute. Each reload of the page needs one. */
 const RENEWALS_MAX = 60;
 
 export interface Services {
@@ -41,7 +41,7 @@ export interface Services {
   readonly programKeys: KeyRepository;
   readonly audit: AuditLog;
   readonly secondFactors: SecondFactors;
-  /** Where the page is, as configured: `https://bets.example`. */
+  /** The configured origin of the page, such as `https://bets.example`. */
   readonly pageOrigin: string | undefined;
   /** Wrong logins and wrong current passwords. */
   readonly wrongAttempts: AttemptLimiter;

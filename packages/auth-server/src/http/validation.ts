@@ -5,7 +5,7 @@ import type { TSchema } from "typebox";
 import { Compile } from "typebox/compile";
 import { ProblemError } from "./problem.ts";
 
-/** Fastify's port: a schema in, a check out. Text of queries becomes a number where the schema has an integer. */
+/** Compiles a schema for fastify. Query values become numbers if the schema has an integer. */
 export const compileValidator: FastifySchemaCompiler<TSchema> = ({ schema, httpPart }) => {
   const validator = Compile(schema);
   return (data: unknown) => {

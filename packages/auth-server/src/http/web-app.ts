@@ -1,9 +1,9 @@
-// The built web app: its files, and its first page for the paths that the app itself understands.
+// Serves the built web app: its files, and index.html for its own routes.
 import fastifyStatic from "@fastify/static";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { App } from "./fastify-types.ts";
 
-/** Paths that belong to machines: an unknown one is an error, never the app's page. */
+/** API paths. An unknown one is an error, never the app's page. */
 const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz)(?:[/?]|$)/;
 /** Where the addresses of the app begin. */
 const PAGES = /^\/(?:matches|games|draw|bets|account|settings|login|admin|cluster)(?:\/|$)/;
@@ -24,14 +24,14 @@ export async function serveWebApp(app: App, root: string): Promise<void> {
   });
 }
 
-/** Whether a path that nothing answers is a page of the app: somebody's browser going there, to see something. */
+/** Whether a request that matched no route should get the app's page. */
 export function isNavigation(request: FastifyRequest): boolean {
   const { method, headers } = request;
   const path = request.url.split("?", 1)[0] ?? "";
   if (method !== "GET" && method !== "HEAD") return false;
   if (RESERVED.test(path)) return false;
   if (/\.\.|%2f|%5c/i.test(path)) return false;
-  // A missing script or image is an error too, and shall look like one.
+  // A missing script or image must get an error too.
   if (/\.[A-Za-z0-9]+$/.test(path)) return false;
   const accept = headers.accept ?? "*/*";
   // Messengers and link checkers accept any type (RFC 9110, §12.5.1). They get the page at its own addresses only.

@@ -17,11 +17,11 @@ export interface PasswordHasher {
    * the answer is false, so that the time taken does not tell who exists.
    */
   verify(passwordHash: string | undefined, password: string): Promise<boolean>;
-  /** Whether the hash was made at a lower cost than today's, and should be made anew when the password is known. */
+  /** Whether the hash has a lower cost than the current one, and should be replaced at the next login. */
   isOutdated(passwordHash: string): boolean;
 }
 
-/** A hash of nothing that anybody knows, at the same cost as the real ones. */
+/** Also hashes a random password, which unknown users are checked against. */
 export async function createPasswordHasher(cost: HashCost = HASH_COST): Promise<PasswordHasher> {
   const options = {
     type: argon2id,

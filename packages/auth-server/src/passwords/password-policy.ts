@@ -6,14 +6,14 @@ import { dictionary } from "@zxcvbn-ts/language-common";
 export const PASSWORD_LENGTH_MIN = 10;
 export const PASSWORD_LENGTH_MAX = 128;
 
-/** The entries of the kept list that the length would let through, in lower case. */
+/** Common passwords that are long enough to pass the length check, in lower case. */
 const COMMON = new Set(
   dictionary["passwords-common"]
     .map((password) => password.toLowerCase())
     .filter((password) => password.length >= PASSWORD_LENGTH_MIN),
 );
 
-/** What is wrong with a new password, in words for its owner; undefined where nothing is. */
+/** Why a new password is refused, or undefined if it is allowed. */
 export function passwordWeakness(password: string): string | undefined {
   // Node decodes variables and standard input this way, which would make different passwords equal.
   if (/[\uFFFD\p{Cs}]/u.test(password)) return "has characters that are not UTF-8; enter it as UTF-8";

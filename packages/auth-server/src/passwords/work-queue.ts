@@ -1,4 +1,4 @@
-// A bounded queue for work that costs a core: so many at once, so many waiting, the rest refused at once.
+// A bounded queue for CPU-heavy work. It refuses work at once when it is full.
 
 export interface WorkQueue {
   /** Runs `work` when its turn comes, or answers "full" without having started it. */
@@ -14,7 +14,7 @@ export function workQueue(limits: { readonly concurrent: number; readonly waitin
     async run(work) {
       if (running >= limits.concurrent) {
         if (turns.length >= limits.waiting) return "full";
-        // The one who leaves hands over its place, so `running` is counted already.
+        // The finished task hands over its slot, so `running` stays the same.
         await new Promise<void>((resolve) => turns.push(resolve));
       } else {
         running += 1;

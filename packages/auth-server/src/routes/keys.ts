@@ -1,7 +1,7 @@
 // GET, POST and DELETE /api/auth/keys: admins manage the keys of programs.
 import { type Static, Type } from "typebox";
 import { callerOf } from "../http/authenticate.ts";
-import { logDeed } from "../http/deeds.ts";
+import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { readPage } from "../http/paging.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
@@ -88,7 +88,13 @@ export function keysRoutes(app: App, services: Services): void {
       const user = await accountFor(services, admin, request.body);
       const key = generateKey();
       const created = await programKeys.create({ keyHash: hashKey(key), name, scope, user, expiresAt }, by);
-      logDeed(request, { action: "key_created", userId: user.id, actor: admin.id, keyId: created.id, scope });
+      logAudit(request, {
+        action: "key_created",
+        userId: user.id,
+        actor: admin.id,
+        keyId: created.id,
+        scope,
+      });
       return await reply.code(201).send({ ...toAnswer(created), key });
     },
   );
@@ -110,7 +116,7 @@ export function keysRoutes(app: App, services: Services): void {
       const by = { actor: callerOf(request).user.id, at: accounts.clock(), origin: originOf(request) };
       const ended = /^[1-9]\d{0,14}$/.test(id) ? await programKeys.end(Number(id), by) : undefined;
       if (ended === undefined) throw new ProblemError({ code: "not_found", detail: "No key has this id." });
-      logDeed(request, { action: "key_ended", userId: ended.user.id, actor: by.actor, keyId: ended.id });
+      logAudit(request, { action: "key_ended", userId: ended.user.id, actor: by.actor, keyId: ended.id });
       return await reply.code(204).send(null);
     },
   );

@@ -2,7 +2,7 @@
 import { limitKeyOf } from "@quorumbook/server-kit";
 import { logIn } from "../accounts/log-in.ts";
 import { readDeviceCookie } from "../http/cookies.ts";
-import { logDeed, noteFailedLogin } from "../http/deeds.ts";
+import { logAudit, recordFailedLogin } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { INVALID_CREDENTIALS, OVERLOADED, ProblemError } from "../http/problem.ts";
 import { LoginBody, NoQuery, problemAnswers, SessionAnswer } from "../http/schemas.ts";
@@ -46,12 +46,12 @@ export function loginRoute(app: App, services: Services): void {
           request.body.secondFactor,
         );
         metrics.logins.inc({ outcome: "ok" });
-        logDeed(request, { action: "logged_in", userId: outcome.user.id });
+        logAudit(request, { action: "logged_in", userId: outcome.user.id });
         return await openSession(services, outcome, request, reply, isProved);
       }
       metrics.logins.inc({ outcome: outcome.refusal });
       const userId = outcome.refusal === "wrong" ? outcome.userId : undefined;
-      noteFailedLogin(services, request, outcome.refusal, userId);
+      recordFailedLogin(services, request, outcome.refusal, userId);
       switch (outcome.refusal) {
         case "wrong":
           throw new ProblemError(INVALID_CREDENTIALS);

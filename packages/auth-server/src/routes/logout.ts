@@ -1,6 +1,6 @@
 // POST /api/auth/logout and /logout-all: the end of one login, or of all.
 import { callerOf } from "../http/authenticate.ts";
-import { logDeed } from "../http/deeds.ts";
+import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { clearRefreshCookie, readRefreshCookie } from "../http/cookies.ts";
 import { originOf } from "../http/request-origin.ts";
@@ -41,7 +41,7 @@ export function logoutRoutes(app: App, services: Services): void {
     async (request, reply) => {
       const { id: userId } = callerOf(request).user;
       await services.refreshTokens.endAll(userId, originOf(request));
-      logDeed(request, { action: "logged_out_everywhere", userId });
+      logAudit(request, { action: "logged_out_everywhere", userId });
       clearRefreshCookie(request, reply);
       return await reply.code(204).send(null);
     },

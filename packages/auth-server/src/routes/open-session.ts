@@ -1,7 +1,6 @@
-// What registering and logging in end with: an access token in the answer, a refresh token and the device in
-// cookies.
+// The last step of registration and login: issues the access token and sets the cookies.
 import type { FastifyReply, FastifyRequest } from "fastify";
-import type { Entrant } from "../accounts/accounts.ts";
+import type { VerifiedUser } from "../accounts/accounts.ts";
 import { readRefreshCookie, setDeviceCookie, setRefreshCookie } from "../http/cookies.ts";
 import { INVALID_CREDENTIALS, ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
@@ -9,14 +8,14 @@ import type { Services } from "../http/services.ts";
 
 export async function openSession(
   { accessTokens, accounts, refreshTokens, secondFactors }: Services,
-  { user, device }: Entrant,
+  { user, device }: VerifiedUser,
   request: FastifyRequest,
   reply: FastifyReply,
   isProved = false,
 ) {
   const held = await refreshTokens.begin(user, originOf(request), isProved);
   if (held === undefined) throw new ProblemError(INVALID_CREDENTIALS);
-  // The browser forgets the cookie of its session before this one, which nobody could continue.
+  // End the browser's previous session, because its cookie is about to be replaced.
   await refreshTokens.end(readRefreshCookie(request) ?? "");
   setRefreshCookie(request, reply, held, accounts.clock());
   setDeviceCookie(request, reply, device);

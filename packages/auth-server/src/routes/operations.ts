@@ -1,4 +1,4 @@
-// For whoever operates the server, and for the game nodes, on its own port; the entry point hides these paths.
+// Routes for operators and game nodes. The entry point hides them.
 import type { App } from "../http/fastify-types.ts";
 import { RevocationsAnswer, RevocationsQuery } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";

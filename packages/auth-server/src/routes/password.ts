@@ -1,7 +1,7 @@
-// PUT /api/auth/password: a new password, for the old one.
+// PUT /api/auth/password: changes the password.
 import { changePassword } from "../accounts/change-password.ts";
 import { callerOf } from "../http/authenticate.ts";
-import { logDeed } from "../http/deeds.ts";
+import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { clearRefreshCookie } from "../http/cookies.ts";
 import { originOf } from "../http/request-origin.ts";
@@ -37,7 +37,7 @@ export function passwordRoute(app: App, services: Services): void {
       const change = { userId: callerOf(request).user.id, origin: originOf(request), ...request.body };
       const outcome = await changePassword(services.accounts, services.wrongAttempts, change);
       if (outcome !== "changed") throw unconfirmed(outcome);
-      logDeed(request, { action: "password_changed", userId: change.userId });
+      logAudit(request, { action: "password_changed", userId: change.userId });
       clearRefreshCookie(request, reply);
       return await reply.code(204).send(null);
     },

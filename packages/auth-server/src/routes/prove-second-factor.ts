@@ -1,6 +1,6 @@
 // The second step of a login, for whoever has a passkey.
 import type { FastifyRequest } from "fastify";
-import { noteFailedLogin } from "../http/deeds.ts";
+import { recordFailedLogin } from "../http/audit-events.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf, pageOf } from "../http/request-origin.ts";
 import type { Services } from "../http/services.ts";
@@ -8,9 +8,9 @@ import type { Proof } from "../second-factor/second-factors.ts";
 import type { UserId } from "../units.ts";
 
 /**
- * Whether the login was proved by a second factor; false for a user who has none.
+ * Returns whether a second factor was verified, or false if the user has none.
  *
- * @throws ProblemError `second_factor_required` with what a device has to sign, where none or a wrong one came
+ * @throws ProblemError `second_factor_required` with a challenge, if the factor is missing or wrong
  */
 export async function proveSecondFactor(
   services: Services,
@@ -34,7 +34,7 @@ export async function proveSecondFactor(
     }
     if (isRight) return true;
     metrics.logins.inc({ outcome: "wrong" });
-    noteFailedLogin(services, request, "second factor", userId);
+    recordFailedLogin(services, request, "second factor", userId);
   }
   const passkey = await secondFactors.ask(userId, page);
   if (passkey === undefined) return false;

@@ -1,4 +1,4 @@
-// POST /api/auth/refresh: the cookie for the next access token and the next cookie.
+// POST /api/auth/refresh: exchanges the cookie for a new access token and a new cookie.
 import type { App } from "../http/fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "../http/problem.ts";
 import { clearRefreshCookie, readRefreshCookie, setRefreshCookie } from "../http/cookies.ts";

@@ -1,4 +1,4 @@
-// The password policy, in the form in which a request is refused.
+// Refuses a request whose new password breaks the policy.
 import { ProblemError } from "../http/problem.ts";
 import { passwordWeakness } from "../passwords/password-policy.ts";
 

@@ -1,7 +1,7 @@
 // POST /api/auth/register: a new bettor, logged in at once.
 import { limitKeyOf } from "@quorumbook/server-kit";
 import { registerAccount } from "../accounts/register-account.ts";
-import { logDeed } from "../http/deeds.ts";
+import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { OVERLOADED, ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
@@ -31,19 +31,19 @@ export function registerRoute(app: App, services: Services, perMinute: number): 
       const refusal = await services.challenge.refuse(request, "register");
       if (refusal !== undefined) throw new ProblemError(refusal);
       refuseWeakPassword("/password", request.body.password);
-      const entrant = await registerAccount(services.accounts, {
+      const verified = await registerAccount(services.accounts, {
         ...request.body,
         origin: originOf(request),
       });
-      if (entrant === "full") throw new ProblemError(OVERLOADED);
-      if (entrant === "username_taken") {
+      if (verified === "full") throw new ProblemError(OVERLOADED);
+      if (verified === "username_taken") {
         throw new ProblemError({ code: "username_taken", detail: "This name is taken. Choose another." });
       }
       services.metrics.registrations.inc();
-      logDeed(request, { action: "user_created", userId: entrant.user.id });
-      services.familiar.remember(usernameKey(entrant.user.username), limitKeyOf(request.ip));
+      logAudit(request, { action: "user_created", userId: verified.user.id });
+      services.familiar.remember(usernameKey(verified.user.username), limitKeyOf(request.ip));
       reply.code(201);
-      return await openSession(services, entrant, request, reply);
+      return await openSession(services, verified, request, reply);
     },
   );
 }

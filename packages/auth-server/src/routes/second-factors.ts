@@ -2,7 +2,7 @@
 import type { FastifyRequest } from "fastify";
 import { confirmPassword } from "../accounts/confirm-password.ts";
 import { type Caller, callerOf } from "../http/authenticate.ts";
-import { logDeed } from "../http/deeds.ts";
+import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf, pageOf } from "../http/request-origin.ts";
@@ -29,7 +29,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
   const { accounts, secondFactors, wrongAttempts } = services;
   const { repository } = secondFactors;
 
-  /** @throws ProblemError where the session was begun without the second factor that the user has */
+  /** @throws ProblemError if the user has a second factor and this session did not use it */
   async function provedCaller(request: FastifyRequest): Promise<Caller> {
     const caller = callerOf(request);
     if (!caller.isProved && (await repository.passkeys(caller.user.id)).length > 0) {
@@ -41,7 +41,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
     return caller;
   }
 
-  /** @throws ProblemError where that is not the password */
+  /** @throws ProblemError if the password is wrong */
   async function confirm(request: FastifyRequest, password: string): Promise<Caller> {
     const caller = await provedCaller(request);
     const claim = { userId: caller.user.id, password };
@@ -128,7 +128,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
           facts: { errors: [{ path: "/passkey", message }] },
         });
       }
-      logDeed(request, { action: "passkey_added", userId: user.id });
+      logAudit(request, { action: "passkey_added", userId: user.id });
       reply.code(201);
       return { recoveryCodes: [...added.recoveryCodes] };
     },
@@ -158,7 +158,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       if (!(await repository.removePasskey(user.id, id, by))) {
         throw new ProblemError({ code: "not_found", detail: "You have no passkey with this id." });
       }
-      logDeed(request, { action: "passkey_removed", userId: user.id });
+      logAudit(request, { action: "passkey_removed", userId: user.id });
       return await reply.code(204).send(null);
     },
   );
@@ -187,7 +187,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
         });
       }
       const recoveryCodes = await secondFactors.renewCodes(user.id, originOf(request));
-      logDeed(request, { action: "recovery_codes_made", userId: user.id });
+      logAudit(request, { action: "recovery_codes_made", userId: user.id });
       reply.code(201);
       return { recoveryCodes: [...recoveryCodes] };
     },
@@ -217,7 +217,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       }
       const actor = callerOf(request).user.id;
       await repository.reset(found.id, { actor, at: accounts.clock(), origin: originOf(request) });
-      logDeed(request, { action: "second_factor_reset", userId: found.id, actor });
+      logAudit(request, { action: "second_factor_reset", userId: found.id, actor });
       return await reply.code(204).send(null);
     },
   );

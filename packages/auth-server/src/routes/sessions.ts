@@ -1,13 +1,13 @@
-// GET /api/auth/sessions and DELETE /api/auth/sessions/{id}: where one is logged in, and the end of one of them.
+// GET /api/auth/sessions and DELETE /api/auth/sessions/{id}: list and end a user's own sessions.
 import { callerOf } from "../http/authenticate.ts";
-import { logDeed } from "../http/deeds.ts";
+import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import { NoContent, NoQuery, problemAnswers, SessionListAnswer, SessionParams } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 
-/** The last used ones. Nobody reads more, and programs that log in again and again leave many. */
+/** Only the most recently used are listed. Programs that log in often leave many. */
 const SESSIONS_MAX = 100;
 
 export function sessionsRoutes(app: App, services: Services): void {
@@ -63,7 +63,7 @@ export function sessionsRoutes(app: App, services: Services): void {
       if (!(await sessions.end(user.id, request.params.id, by))) {
         throw new ProblemError({ code: "not_found", detail: "You have no session with this id." });
       }
-      logDeed(request, { action: "session_ended", userId: user.id });
+      logAudit(request, { action: "session_ended", userId: user.id });
       return await reply.code(204).send(null);
     },
   );

@@ -1,4 +1,4 @@
-// Why a password did not confirm who asks, in the form in which a request is refused.
+// The refusals for a password that could not be confirmed.
 import type { NotConfirmed } from "../accounts/confirm-password.ts";
 import { OVERLOADED, ProblemError } from "../http/problem.ts";
 

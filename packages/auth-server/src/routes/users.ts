@@ -1,6 +1,6 @@
 // GET /api/auth/users and PATCH /api/auth/users/{id}: the admins' view of everybody.
 import { callerOf } from "../http/authenticate.ts";
-import { logDeed } from "../http/deeds.ts";
+import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { readPage } from "../http/paging.ts";
 import { ProblemError } from "../http/problem.ts";
@@ -75,9 +75,9 @@ export function usersRoutes(app: App, services: Services): void {
         throw new ProblemError({ code: "forbidden", detail });
       }
       const { role, disabled } = request.body;
-      if (role !== undefined) logDeed(request, { action: "role_changed", userId: changed.id, actor, role });
+      if (role !== undefined) logAudit(request, { action: "role_changed", userId: changed.id, actor, role });
       if (disabled !== undefined) {
-        logDeed(request, { action: "disabled_changed", userId: changed.id, actor, disabled });
+        logAudit(request, { action: "disabled_changed", userId: changed.id, actor, disabled });
       }
       return toUserAnswer(changed);
     },

@@ -1,4 +1,4 @@
-// Passkeys (WebAuthn) by SimpleWebAuthn: what a device is asked, and whether it answered rightly.
+// Creates and verifies passkey challenges (WebAuthn) with SimpleWebAuthn.
 import {
   type AuthenticationResponseJSON,
   generateAuthenticationOptions,
@@ -18,13 +18,13 @@ import type { Passkey, StoredPasskey } from "./second-factor-repository.ts";
 export const CHALLENGE_LIFE_MS = 5 * 60_000;
 /** EdDSA, ES256 and RS256 (RFC 9053, RFC 8812): what devices have. */
 const ALGORITHMS = [-8, -7, -257];
-/** What the store has room for. Those of today's devices are a tenth of it. */
+/** The column's size, about ten times what current devices need. */
 const CREDENTIAL_ID_LENGTH_MAX = 700;
 
-/** Says whether a challenge was given out, once. */
+/** Returns true once for each challenge that was issued. */
 type TakeChallenge = (challenge: string) => Promise<boolean>;
 
-/** @param origin of the page, `https://bets.example`: a passkey is good there alone */
+/** @param origin the only origin that the passkey is valid for, such as `https://bets.example` */
 export async function creationOptions(
   origin: string,
   { id, username }: User,
@@ -43,7 +43,7 @@ export async function creationOptions(
   });
 }
 
-/** The passkey that a device has made, or undefined where it did not answer what it was asked. */
+/** The new passkey, or undefined if the device's answer is invalid. */
 export async function readCreated(
   origin: string,
   response: RegistrationResponseJSON,
@@ -115,15 +115,15 @@ function describe({ credentialId, transports }: Passkey) {
 }
 
 /**
- * Who made the device is not asked for, so no browser says it. The library would follow the addresses in such
- * certificates, and this server fetches nothing that it is told to.
+ * Attestation is not requested, so browsers send none. Refuse it, because the library would fetch URLs from its
+ * certificates.
  */
 function hasCertificates({ response }: RegistrationResponseJSON): boolean {
   const bytes = new Uint8Array(Buffer.from(response.attestationObject, "base64url"));
   return decodeAttestationObject(bytes).get("attStmt").get("x5c") !== undefined;
 }
 
-/** The library throws at whatever is wrong with an answer. Failures of the store come from the challenge, and go on. */
+/** The library throws for every invalid answer. Store failures are rethrown. */
 async function unlessMalformed<Result>(read: () => Promise<Result>): Promise<Result | undefined> {
   try {
     return await read();

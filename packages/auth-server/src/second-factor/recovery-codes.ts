@@ -1,8 +1,8 @@
-// Codes on paper, for whoever has lost every passkey. Each is good once.
+// Single-use codes for users who have lost every passkey.
 import { createHash, randomBytes } from "node:crypto";
 
 export const CODES = 10;
-/** 120 bits in 24 letters: more than anybody guesses, so that a fast hash is enough at rest. */
+/** 120 bits in 24 letters cannot be guessed, so a fast hash is enough for storage. */
 const CODE_BYTES = 15;
 /** Crockford's base 32: no I, L, O or U, which people take for something else. */
 const LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";

@@ -1,4 +1,4 @@
-// Port: what proves somebody beside the password. Every implementation passes
+// Port: passkeys, recovery codes and challenges. Every implementation passes
 // test/contract/second-factor-repository-contract.ts.
 import type { By } from "../audit/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
@@ -9,21 +9,21 @@ export interface Passkey {
   readonly credentialId: string;
   /** COSE, in base64url. */
   readonly publicKey: string;
-  /** Uses that the device has counted; 0 for ever on many. */
+  /** The device's signature counter. Many devices always report 0. */
   readonly counter: number;
   readonly transports: readonly string[];
 }
 
 export interface StoredPasskey extends Passkey {
   readonly id: number;
-  /** Its owner's word for it. */
+  /** The name that its owner chose. */
   readonly name: string;
   readonly createdAt: UnixMillis;
 }
 
 export interface NewPasskey extends Passkey {
   readonly name: string;
-  /** The session in which it was added: it has proved the second factor by that. */
+  /** The session that added it, which then counts as verified. */
   readonly sessionId: string;
 }
 
@@ -33,9 +33,9 @@ export interface SecondFactorRepository {
   passkeys(userId: UserId): Promise<readonly StoredPasskey[]>;
   /** "taken" where the key is known already. */
   addPasskey(userId: UserId, passkey: NewPasskey, by: Omit<By, "actor">): Promise<"added" | "taken">;
-  /** With the last one the recovery codes go as well. False where the user has none of that id. */
+  /** Removing the last one also removes the recovery codes. Returns false if the user has no such passkey. */
   removePasskey(userId: UserId, id: number, by: Omit<By, "actor">): Promise<boolean>;
-  /** Takes everything away from somebody who has lost it; ends the user's sessions. */
+  /** Removes all second factors of a user and ends the user's sessions. */
   reset(userId: UserId, by: By): Promise<void>;
   countUse(passkeyId: number, counter: number): Promise<void>;
   recoveryCodesLeft(userId: UserId): Promise<number>;
@@ -43,7 +43,7 @@ export interface SecondFactorRepository {
   replaceRecoveryCodes(userId: UserId, hashes: readonly string[], by: Omit<By, "actor">): Promise<void>;
   /** True once for each code. */
   useRecoveryCode(userId: UserId, hash: string, by: Omit<By, "actor">): Promise<boolean>;
-  /** Remembers what a device is asked to sign, for so long, and forgets what has expired. */
+  /** Stores a challenge until it expires, and deletes expired ones. */
   keepChallenge(userId: UserId, challenge: string, at: UnixMillis, lifeMs: number): Promise<void>;
   /** True once for each challenge that this user was given and that has not expired. */
   takeChallenge(userId: UserId, challenge: string, at: UnixMillis): Promise<boolean>;

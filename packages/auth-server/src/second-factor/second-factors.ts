@@ -1,4 +1,4 @@
-// What somebody proves beside the password: with a passkey, or with a recovery code.
+// Second factors: passkeys and recovery codes.
 import type {
   AuthenticationResponseJSON,
   PublicKeyCredentialCreationOptionsJSON,
@@ -15,7 +15,7 @@ import type { SecondFactorRepository } from "./second-factor-repository.ts";
 /** Passkeys of one user. */
 const PASSKEYS_MAX = 20;
 
-/** What comes with a login. */
+/** The second factor in a login request. */
 export interface Proof {
   readonly passkey?: AuthenticationResponseJSON;
   readonly recoveryCode?: string;
@@ -31,20 +31,20 @@ export interface SecondFactors {
   readonly repository: SecondFactorRepository;
   /** Whether an admin without one may do no more than a bettor. */
   readonly adminsNeedOne: boolean;
-  /** What the user may do in a session that was, or was not, proved by a second factor. */
+  /** The user's effective role in a session. */
   roleIn(user: User, isProved: boolean): Role;
   /** Options for creating a passkey on a device; undefined where the user has enough of them. */
   offer(user: User, page: string): Promise<PublicKeyCredentialCreationOptionsJSON | undefined>;
-  /** Keeps a passkey. With the first come recovery codes, which are shown this once. */
+  /** Stores a passkey. The first one comes with recovery codes, which are shown only once. */
   add(
     userId: UserId,
     page: string,
     created: Created,
     origin: Origin,
   ): Promise<{ readonly recoveryCodes: readonly string[] } | undefined>;
-  /** New recovery codes in the place of all earlier ones. */
+  /** Replaces all recovery codes. */
   renewCodes(userId: UserId, origin: Origin): Promise<readonly string[]>;
-  /** What a device is asked to sign; undefined where the user has no second factor. */
+  /** The challenge for a device, or undefined if the user has no second factor. */
   ask(userId: UserId, page: string): Promise<PublicKeyCredentialRequestOptionsJSON | undefined>;
   prove(userId: UserId, page: string, proof: Proof, origin: Origin): Promise<boolean>;
 }

@@ -1,11 +1,10 @@
-// Port: sessions as their owners, and whoever checks a token, see them. Every implementation passes
-// test/contract/session-repository-contract.ts.
+// Port: sessions. Every implementation passes test/contract/session-repository-contract.ts.
 import type { By } from "../audit/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { User } from "../users/user.ts";
 import type { Session } from "./session.ts";
 
-/** A session that was ended before its time. */
+/** A session that was ended before it expired. */
 export interface EndedSession {
   readonly id: string;
   readonly userId: UserId;
@@ -20,12 +19,12 @@ export interface SessionOwner {
 
 /** @throws StoreError from every method */
 export interface SessionRepository {
-  /** Whose session it is, as the account is now; undefined where it has ended, or never was. */
+  /** The current account of a session, or undefined if the session has ended or does not exist. */
   findOwner(id: string, at: UnixMillis): Promise<SessionOwner | undefined>;
-  /** Those of a user that have not ended, the last used first; at most `limit`. */
+  /** A user's active sessions, most recently used first. */
   list(userId: UserId, at: UnixMillis, limit: number): Promise<readonly Session[]>;
-  /** Ends a session of that user, who asked for it. False where the user has none of that id. */
+  /** Ends one of the user's own sessions. Returns false if there is none with that id. */
   end(userId: UserId, id: string, by: Omit<By, "actor">): Promise<boolean>;
-  /** Those that were ended before their time since `since`, milliseconds since 1970. */
+  /** Sessions that were ended since `since`, in milliseconds since 1970. */
   endedSince(since: number): Promise<readonly EndedSession[]>;
 }

@@ -1,16 +1,16 @@
 // A session: one login, and all tokens that descend from it. They end together.
 import type { UnixMillis } from "../units.ts";
 
-/** Where a session was begun, in words that its owner knows it by. */
+/** The device and address that started a session. */
 export interface Origin {
   /** "Firefox on Windows". */
   readonly device: string;
-  /** In the form that limits count. */
+  /** As `limitKeyOf` returns it. */
   readonly address: string;
 }
 
 export interface Session extends Origin {
-  /** The `sid` of its tokens. Proves nothing. */
+  /** The `sid` of its tokens. It is not a secret. */
   readonly id: string;
   readonly startedAt: UnixMillis;
   /** When it last got a new token. */

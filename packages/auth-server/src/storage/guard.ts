@@ -1,9 +1,9 @@
-// Errors of a database driver in the terms of our own.
+// Translates errors of the database driver into StoreError.
 import type { Transaction } from "kysely";
 import { StoreError } from "../errors.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 
-/** Runs again of a transaction that others kept rolling back, before giving up. */
+/** Retries of a transaction after a deadlock. */
 const DEADLOCK_RETRIES = 3;
 
 /** Runs `work` as one transaction: all of it is durable on return, or none of it happened. */

@@ -9,7 +9,7 @@ import { secondFactor } from "./migrations/005-second-factor.ts";
 import { programKeys } from "./migrations/006-program-keys.ts";
 import type { SqlDatabase } from "./schema.ts";
 
-/** All of them, by the names under which they are recorded. What has been released is never changed. */
+/** All migrations by their recorded names. Released ones never change. */
 export function migrationsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
   return {
     "001-accounts": accounts(kind),

@@ -1,4 +1,4 @@
-// The database that the configuration asks for, with its tables up to date.
+// Opens the configured database and migrates it.
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -9,7 +9,7 @@ import { checkMysqlSettings, openMysqlDatabase } from "./mysql-database.ts";
 import type { SqlDatabase } from "./schema.ts";
 import { openSqliteDatabase } from "./sqlite-database.ts";
 
-/** Times a database that is still starting is asked again, a second apart, before the process gives up. */
+/** Attempts to reach a database that is still starting, one second apart. */
 const ATTEMPTS_MAX = 30;
 const PAUSE_MS = 1_000;
 

@@ -104,7 +104,7 @@ export interface SqlDatabase {
   isUniqueViolation(error: unknown): boolean;
   /** Whether a transaction was rolled back only because of another one, and may be run again at once. */
   isDeadlock(error: unknown): boolean;
-  /** The error in our terms, or undefined where it is a mistake in our own code. */
+  /** Translates a driver's error. Returns undefined for bugs in our own code. */
   toStoreError(error: unknown): StoreError | undefined;
   close(): Promise<void>;
 }

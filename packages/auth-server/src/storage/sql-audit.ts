@@ -6,7 +6,7 @@ import { guarded, inTransaction } from "./guard.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 import { checkedId } from "./user-row.ts";
 
-/** Old entries forgotten with each new one of their kind: more than it adds, so that the table shrinks by itself. */
+/** Each new entry deletes up to this many expired ones of its kind, so no cleanup job is needed. */
 const FORGET_BATCH = 10;
 const VALUE_LENGTH_MAX = 64;
 const VISITS: ReadonlySet<AuditAction> = new Set(["logged_in", "login_failed", "refused"]);
@@ -51,7 +51,7 @@ export function sqlAuditLog(database: SqlDatabase): AuditLog {
   };
 }
 
-/** Keeps a record, as part of the transaction of what it tells. */
+/** Stores an entry in the transaction of the change that it describes. */
 export async function insertAudit(trx: Transaction<Schema>, event: AuditEvent): Promise<void> {
   if (VISITS.has(event.action)) await forgetOld(trx, event);
   await trx

@@ -9,17 +9,14 @@ import { endKeysOf } from "./sql-key-repository.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 import { toUser } from "./user-row.ts";
 
-/** Expired families forgotten at each login: more than a login adds, so that the table shrinks by itself. */
+/** Each login deletes up to this many expired families, so no cleanup job is needed. */
 const FORGET_BATCH = 10;
 
 export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRepository {
   const transaction = <Result>(work: (trx: Transaction<Schema>) => Promise<Result>) =>
     inTransaction(database, work);
 
-  /**
-   * Holds the account as it is until the transaction ends: whoever changes it meanwhile finds the new family, and ends it.
-   * SQLite has one writer anyway.
-   */
+  /** Locks the account, so a concurrent change sees the new family and ends it. SQLite has only one writer anyway. */
   async function isUnchanged(trx: Transaction<Schema>, owner: Credentials): Promise<boolean> {
     const found = trx.selectFrom("users").selectAll().where("id", "=", Number(owner.id));
     const row = await (database.kind === "mysql" ? found.forUpdate() : found).executeTakeFirst();
@@ -128,7 +125,7 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
   };
 }
 
-/** Ends all families of a user, as part of a larger transaction. */
+/** Ends all sessions and program keys of a user, as part of a larger transaction. */
 export async function revokeFamilies(
   trx: Transaction<Schema>,
   userId: UserId,

@@ -14,7 +14,7 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
   const transaction = <Result>(work: (trx: Transaction<Schema>) => Promise<Result>) =>
     inTransaction(database, work);
 
-  /** The name's uniqueness is the index's business, so that two registrations at once cannot both win. */
+  /** The unique index decides, so two concurrent registrations cannot both win. */
   async function unlessTaken<Result>(insert: Promise<Result>): Promise<Result | "username_taken"> {
     try {
       return await insert;
@@ -24,7 +24,7 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
     }
   }
 
-  /** All admins; nobody else can make or unmake one until the transaction ends. SQLite has one writer anyway. */
+  /** Locks and returns all admins. SQLite has only one writer anyway. */
   async function lockedAdmins(trx: Transaction<Schema>): Promise<readonly User[]> {
     const admins = trx.selectFrom("users").selectAll().where("role", "=", "admin");
     return (await (database.kind === "mysql" ? admins.forUpdate() : admins).execute()).map(toUser);

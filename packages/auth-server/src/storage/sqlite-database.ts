@@ -5,7 +5,7 @@ import { Kysely, type SqliteDatabase, SqliteDialect, type SqliteStatement } from
 import { messageOf, StoreError } from "../errors.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 
-/** How long a write waits for another process (a command beside the server) to finish its own. */
+/** How long a write waits for another process, such as `create-admin`. */
 const BUSY_TIMEOUT_MS = 2_000;
 
 /** Primary result codes after which the file cannot be relied on: https://www.sqlite.org/rescode.html */

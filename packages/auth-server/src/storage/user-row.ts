@@ -1,4 +1,4 @@
-// A row of the table of users as a user.
+// Converts rows of the users table.
 import type { Selectable } from "kysely";
 import { parseUserId, type UserId, unixMillis } from "../units.ts";
 import { ROLES, type User } from "../users/user.ts";

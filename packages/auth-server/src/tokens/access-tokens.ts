@@ -19,18 +19,18 @@ export interface AccessTokenOptions {
   readonly clock: Clock;
 }
 
-/** What a token says of whom it was given to. Whether that still holds, the session knows. */
+/** The user and session in a token. The session may have ended since. */
 export interface Claim {
   readonly userId: UserId;
   readonly sessionId: string;
 }
 
 export interface AccessTokens {
-  /** Seconds that a token given out now lives at most. */
+  /** The longest life of a token, in seconds. */
   readonly lifetime: number;
-  /** A token that ends with its session at the latest, and in how many seconds it does. */
+  /** Issues a token that expires no later than its session. */
   issue(user: User, session: Pick<Held, "sessionId" | "expiresAt">): Promise<IssuedToken>;
-  /** Undefined for all but a valid token, whatever is wrong with it. */
+  /** Returns undefined for every invalid token. */
   verify(token: string): Promise<Claim | undefined>;
   jwks(): { keys: PublicJwk[] };
   /** Takes over keys that were added or removed on disk. */
@@ -49,7 +49,7 @@ export function createAccessTokens(
     keys: publishedKeysAt(keys, clock(), lifetime * 1000).map(publicJwk),
   });
 
-  /** The verifier keeps imported keys, so it is made anew only when the published keys change. */
+  /** The verifier caches imported keys, so it is rebuilt only when the published keys change. */
   function currentVerifier(): JWTVerifyGetKey {
     const published = jwks();
     const kids = published.keys.map(({ kid }) => kid).join();
@@ -91,7 +91,7 @@ export function createAccessTokens(
         const { sid } = payload;
         return userId === undefined || typeof sid !== "string" ? undefined : { userId, sessionId: sid };
       } catch (error) {
-        // Everything that can be wrong with a token is one of these; why, is nobody's business outside.
+        // These errors cover all invalid tokens. Callers must not learn the reason.
         if (error instanceof JOSEError) return undefined;
         throw error;
       }

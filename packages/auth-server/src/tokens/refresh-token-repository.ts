@@ -7,9 +7,9 @@ import type { Credentials, User } from "../users/user.ts";
 /** The tokens of one session. They end together. */
 export interface NewRefreshFamily extends Origin {
   readonly family: string;
-  /** Who has logged in, as the account was when the password was checked. */
+  /** The account as it was when the password was checked. */
   readonly owner: Credentials;
-  /** When the session ends though it is used. */
+  /** The fixed end of the session. */
   readonly endsAt: UnixMillis;
   /** Whether it was proved by a second factor. */
   readonly isProved: boolean;
@@ -22,7 +22,7 @@ export interface NewRefreshToken {
 
 /** What a refresh token was exchanged for. */
 export interface Renewal {
-  /** As the account is now. */
+  /** The current state of the account. */
   readonly user: User;
   readonly family: string;
   readonly isProved: boolean;
@@ -31,16 +31,14 @@ export interface Renewal {
 }
 
 /**
- * What is answered is durable. Hashes only: whoever reads the store cannot log in with it.
+ * Changes are durable on return. Only hashes are stored, so a copy of the store allows no login.
  *
  * @throws StoreError from every method
  */
 export interface RefreshTokenRepository {
   /**
-   * Starts a family, unless password, role or state of the account were changed since: that has ended all families that
-   * there were, and this one would outlive it.
-   *
-   * The same moment is a good one to forget what expired before `at`.
+   * Starts a family, unless the account's password, role or state has changed meanwhile: the new family would escape
+   * that revocation. Also deletes families that expired before `at`.
    */
   begin(family: NewRefreshFamily, token: NewRefreshToken, at: UnixMillis): Promise<"begun" | "outdated">;
   /**
@@ -56,8 +54,8 @@ export interface RefreshTokenRepository {
     at: UnixMillis,
     renewalsMax?: number,
   ): Promise<Renewal | "unknown" | "reused" | "too_often">;
-  /** Ends the family of this token; unknown ones are no error. */
+  /** Ends the family of this token. Unknown tokens are ignored. */
   revokeFamilyOf(tokenHash: string, at: UnixMillis): Promise<void>;
-  /** Ends all families of a user, who asked for it; kept on record with the changes to the account. */
+  /** Ends all families at the user's request, and records that in the audit log. */
   logOutEverywhere(userId: UserId, by: Omit<By, "actor">): Promise<void>;
 }

@@ -5,11 +5,11 @@ import { type Clock, type UnixMillis, type UserId, unixMillis } from "../units.t
 import type { Credentials, User } from "../users/user.ts";
 import type { NewRefreshToken, RefreshTokenRepository } from "./refresh-token-repository.ts";
 
-/** 256 bits from the system, as base64url: not to be guessed, so a fast hash is enough at rest. */
+/** 256 random bits cannot be guessed, so a fast hash is enough for storage. */
 const TOKEN_BYTES = 32;
 const TOKEN_FORM = /^[A-Za-z0-9_-]{43}$/;
 
-/** How long somebody stays logged in, in seconds, and how often that is asked for. */
+/** Limits on a session's length, in seconds, and on its renewals. */
 export interface SessionLimits {
   /** Without a renewal. */
   readonly idle: number;
@@ -19,7 +19,7 @@ export interface SessionLimits {
   readonly renewals: number;
 }
 
-/** A refresh token with the session that it is of. */
+/** A refresh token and its session. */
 export interface Held {
   readonly token: string;
   readonly sessionId: string;
@@ -32,8 +32,8 @@ export interface RefreshTokens {
   /** A session for a user who has just proved who they are, or undefined where the account was changed since. */
   begin(owner: Credentials, origin: Origin, isProved: boolean): Promise<Held | undefined>;
   /**
-   * The next token in exchange for this one; undefined where it is none, expired, revoked or used before; "too_often"
-   * where the session has had enough for this minute, and the token stays good.
+   * Exchanges a token for the next. Returns undefined if it is unknown, expired, revoked or used. After "too_often"
+   * the token stays valid.
    */
   rotate(token: string): Promise<(Held & { readonly user: User }) | "too_often" | undefined>;
   /** Ends the session that the token belongs to. */

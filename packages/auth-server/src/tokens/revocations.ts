@@ -1,8 +1,5 @@
-// Which access tokens have lost their meaning before their end, for game nodes that ask.
-//
-// A node verifies tokens by itself, so one of a session that has ended since would do there until it expires. The list
-// names such sessions, and only as long as one of their tokens may still live: it stays short, whatever has happened
-// over the years. It names users, too, whose tokens from before a moment are void, for nodes that know no sessions.
+// The revocation list for game nodes, which verify tokens on their own. It has each ended session until the session's
+// last token expires, so it stays short. It also lists users, for older nodes that do not support sessions.
 import type { SessionRepository } from "../sessions/session-repository.ts";
 import type { Clock, UserId } from "../units.ts";
 import type { UserRepository } from "../users/user-repository.ts";
@@ -15,7 +12,7 @@ export interface Revocation {
   readonly notBefore: number;
 }
 
-export interface VoidSession {
+export interface RevokedSession {
   readonly id: string;
   readonly userId: UserId;
   /** When the last of its tokens has expired, in milliseconds since 1970. */
@@ -24,8 +21,8 @@ export interface VoidSession {
 
 interface Revocations {
   readonly items: Revocation[];
-  readonly sessions: VoidSession[];
-  /** The keys whose tokens hold: one that is missing was given up before its time. */
+  readonly sessions: RevokedSession[];
+  /** The valid signing keys. Nodes treat all others as revoked. */
   readonly keys: string[];
   /** This server's time. With it as `since`, the next answer has what is new. */
   readonly at: number;
@@ -37,7 +34,7 @@ interface Sources {
   readonly accessTokens: AccessTokens;
 }
 
-/** @param since sessions that ended earlier are known to whoever asks */
+/** @param since the caller already has the sessions that ended earlier */
 export async function listRevocations(
   { users, sessions, accessTokens }: Sources,
   clock: Clock,
@@ -67,9 +64,8 @@ export async function listRevocations(
 }
 
 /**
- * Tokens tell their time to the second, so of those from the very second of the change nobody knows which came first.
- * Where the user was disabled none of them holds; where the user logs in again at once, as after a change of role,
- * the new token must.
+ * `iat` has whole seconds, so tokens from the second of the change cannot be ordered. For a disabled user, all of
+ * them are revoked. Otherwise they stay valid, because the user may log in again at once.
  */
 function notBeforeOf(at: number, isDisabled: boolean): number {
   const second = Math.floor(at / 1000);

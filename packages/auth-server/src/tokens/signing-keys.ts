@@ -14,7 +14,7 @@ export interface SigningKey {
   readonly jwk: JWK;
 }
 
-/** Allowed for clocks that differ, beyond the life of a token. */
+/** The tolerated difference between clocks. */
 export const CLOCK_SKEW_MS = 300_000;
 
 /** RFC 8037 §2, public part. */
@@ -39,7 +39,7 @@ export function publishedKeysAt(
   });
 }
 
-/** The public part of a key as JWKS has it. Picks what may be shown rather than removing what may not. */
+/** The public part of a key, for JWKS. It picks the public fields, so a private one cannot slip through. */
 export function publicJwk({ kid, jwk }: SigningKey): PublicJwk {
   const { kty, crv, x } = jwk;
   if (kty !== "OKP" || crv !== "Ed25519" || x === undefined) throw new Error(`key ${kid} is no Ed25519 key`);

@@ -1,4 +1,4 @@
-// Port: accounts, kept for good. Every implementation passes test/contract/user-repository-contract.ts.
+// Port: accounts, which are never deleted. Every implementation passes test/contract/user-repository-contract.ts.
 import type { By } from "../audit/audit-log.ts";
 import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
@@ -9,7 +9,7 @@ export interface NewUser {
   readonly role: Role;
   readonly passwordHash: string;
   readonly createdAt: UnixMillis;
-  /** Undefined where it is made at the machine itself. */
+  /** Undefined for the command line. */
   readonly origin?: Origin;
 }
 
@@ -22,7 +22,7 @@ interface UserChange {
 export interface UserRevocation {
   readonly userId: UserId;
   readonly at: UnixMillis;
-  /** Whether it was that the user was disabled. */
+  /** True if the cause was that the user was disabled. */
   readonly isDisabled: boolean;
 }
 
@@ -58,7 +58,7 @@ export interface UserRepository {
    * tokens: the next token must be asked for with the password.
    */
   update(id: UserId, change: UserChange, by: By): Promise<User | "not_found" | "last_admin">;
-  /** Each time since `since` (milliseconds since 1970) that the tokens which a user had were to end. */
+  /** The events that revoked all tokens of a user since `since`, in milliseconds since 1970. */
   revocations(since: number): Promise<readonly UserRevocation[]>;
   /** Resolves if the store can answer now. */
   ping(): Promise<void>;

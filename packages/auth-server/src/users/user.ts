@@ -1,4 +1,4 @@
-// Who may log in, and as what.
+// Users and roles.
 import type { UnixMillis, UserId } from "../units.ts";
 
 export const ROLES = ["bettor", "operator", "admin"] as const;
@@ -9,12 +9,12 @@ export interface User {
   /** As its owner wrote it; another spelling in upper or lower case is the same name. */
   readonly username: string;
   readonly role: Role;
-  /** A disabled user gets no new token; those given out end by themselves. */
+  /** A disabled user cannot log in, and has no valid sessions. */
   readonly disabled: boolean;
   readonly createdAt: UnixMillis;
 }
 
-/** A user with what proves that somebody is that user. Never leaves the server. */
+/** A user with the password hash. Never leaves the server. */
 export interface Credentials extends User {
   /** Argon2id in PHC form. */
   readonly passwordHash: string;

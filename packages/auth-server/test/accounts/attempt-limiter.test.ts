@@ -19,7 +19,7 @@ describe("the limiter of wrong attempts", () => {
     expect(limiter.retryAfter(["address a"])).toBe(0);
   });
 
-  it("counts one that is under way, until it turns out right", () => {
+  it("counts a running attempt as failed until it succeeds", () => {
     const limiter = attemptLimiter(1, manualClock());
     const first = limiter.begin(["address a"]);
     expect(limiter.begin(["address a"])).toBe(1);
@@ -64,7 +64,7 @@ describe("the limiter of wrong attempts", () => {
     expect(limiter.retryAfter(["account bob"])).toBe(0);
   });
 
-  it("begins anew with an account after an hour without a wrong one, and not because of a right one", () => {
+  it("resets an account after an hour without failures, but not after a success", () => {
     const clock = manualClock();
     const limiter = attemptLimiter(2, clock);
     const waitAfter = (outcome: "right" | "wrong") => {
@@ -94,7 +94,7 @@ describe("the limiter of wrong attempts", () => {
     expect(limiter.begin(["account alice"])).toBe(1);
   });
 
-  it("lets fewer than a hundred wrong ones an hour through at one account, however eagerly they come", () => {
+  it("allows fewer than a hundred failures an hour for one account", () => {
     const clock = manualClock();
     const limiter = attemptLimiter(10, clock);
     const wrong: number[] = [];

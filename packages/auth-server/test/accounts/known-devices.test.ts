@@ -17,7 +17,7 @@ describe("a device cookie", () => {
     expect(knownDevices(Buffer.alloc(32, 2), clock).recognise(cookie, ALICE)).toBeUndefined();
   });
 
-  it("ends after half a year, and does not come from the future", () => {
+  it("expires after half a year, and is refused if dated in the future", () => {
     const clock = manualClock();
     const devices = knownDevices(SECRET, clock);
     const cookie = devices.issue(ALICE);
@@ -28,7 +28,7 @@ describe("a device cookie", () => {
     expect(knownDevices(SECRET, manualClock()).recognise(devices.issue(ALICE), ALICE)).toBeUndefined();
   });
 
-  it("is none where a character of it is another", () => {
+  it("is invalid if one character changes", () => {
     const devices = knownDevices(SECRET, manualClock());
     const cookie = devices.issue(ALICE);
     const other = fc.constantFrom("A", "B", "x", "0", "9", "-", "_", ".");

@@ -1,4 +1,4 @@
-// A passkey in a real browser, with a device that Chromium plays: what the virtual one of the other tests stands for.
+// Tests passkeys in Chromium, to confirm what the other tests assume of their virtual device.
 import { existsSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -11,7 +11,10 @@ import { createAuthServer } from "../../src/serve.ts";
 const PROGRAMS = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
 const ACCOUNT = { username: "alice", password: "a-long-enough-secret" };
 
-/** An auth-server with an empty page; its address as a browser sees it, for passkeys are not for bare addresses. */
+/**
+ * Starts an auth-server with an empty page. Returns a URL with a host name, because passkeys do not work on IP
+ * addresses.
+ */
 async function startServer(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "quorumbook-passkeys-"));
   await writeFile(join(folder, "index.html"), "<!doctype html><title>empty</title>");
@@ -32,7 +35,7 @@ async function startServer(): Promise<string> {
   return address.replace("127.0.0.1", "localhost");
 }
 
-/** Of a browser's objects what the page uses; tests are checked without a browser's types. */
+/** The browser APIs that the page uses. Tests compile without DOM types. */
 interface PasskeyBrowser {
   readonly navigator: {
     readonly credentials: Record<"create" | "get", (options: object) => Promise<{ toJSON(): object }>>;
@@ -43,7 +46,7 @@ interface PasskeyBrowser {
   >;
 }
 
-/** All that the answers below have between them. */
+/** The fields of all answers below. */
 interface Answered {
   readonly accessToken: string;
   readonly passkey: object;

@@ -1,4 +1,4 @@
-// What every store of the audit log keeps to.
+// The rules that every store of the audit log follows.
 import { beforeEach, expect, it } from "vitest";
 import { type AuditAction, type AuditLog, VISITS_KEPT_MS } from "../../src/audit/audit-log.ts";
 import { type UserId, unixMillis } from "../../src/units.ts";
@@ -56,7 +56,7 @@ export function auditLogContract(open: () => Promise<Repositories>): void {
     expect(await audit.list({ limit: 9, userId: alice })).toEqual([rest[0], rest[2]]);
   });
 
-  it("is quiet about what was repeated just now, for the same account alone", async () => {
+  it("skips a recent repeat for the same account", async () => {
     for (const at of [0, 1, 999, 1_000]) await audit.record(failed(at, alice, "refused"), 1_000);
     await audit.record(failed(1, boss, "refused"), 1_000);
     const times = (await audit.list({ limit: 3 })).map(({ at, userId }) => [at, userId]);

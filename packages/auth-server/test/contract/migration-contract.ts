@@ -1,4 +1,4 @@
-// What becomes of a store that an older release wrote.
+// Migrates a store that an older release wrote.
 import { Migrator } from "kysely/migration";
 import { expect, it } from "vitest";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
@@ -43,7 +43,7 @@ export function migrationContract(open: () => Promise<SqlDatabase>): void {
       { id: "f", device: "", address: "", startedAt: START, usedAt: START, expiresAt: expires_at },
     ]);
     const next = { tokenHash: "t2", expiresAt: unixMillis(now + 30 * DAY) };
-    // It goes on, and to the end that it had.
+    // The session continues, with its original end.
     expect(await sqlRefreshTokenRepository(database).rotate("t1", next, now)).toMatchObject({
       family: "f",
       expiresAt: expires_at,

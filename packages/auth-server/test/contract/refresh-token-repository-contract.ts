@@ -1,4 +1,4 @@
-// What every store of refresh tokens keeps to.
+// The rules that every store of refresh tokens follows.
 import { beforeEach, describe, expect, it } from "vitest";
 import type { AuditLog } from "../../src/audit/audit-log.ts";
 import type { RefreshTokenRepository } from "../../src/tokens/refresh-token-repository.ts";
@@ -95,7 +95,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       expect(await rotate("t2", token("t3", 5_000), later(1_500))).toBe("unknown");
     });
 
-    it("is exchanged so often a minute, and stays good where it was too often", async () => {
+    it("is rate limited, and stays valid after such a refusal", async () => {
       const MINUTE = 60_000;
       await tokens.begin(session("f", alice, 9 * MINUTE), token("t0", 9 * MINUTE), START);
       for (let i = 0; i < 3; i += 1) {
@@ -103,7 +103,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       }
       expect(await rotate("t3", token("t4", 9 * MINUTE), later(5), 3)).toBe("too_often");
       expect(await rotate("t3", token("t4", 9 * MINUTE), later(MINUTE), 3)).toEqual(alice);
-      // One that was copied is found out all the same.
+      // Reuse is still detected.
       expect(await rotate("t1", token("x", 9 * MINUTE), later(MINUTE), 0)).toBe("reused");
     });
 
@@ -111,7 +111,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       await begin("f", "t1");
       await rotate("t1", token("t2", 9_000), START);
       await rotate("t2", token("t3", 9_000), later(1_000));
-      // A forgotten one is no sign of a thief any more.
+      // A deleted token no longer counts as reuse.
       expect(await rotate("t1", token("x", 9_000), later(500))).toBe("unknown");
       expect(await rotate("t3", token("t4", 9_000), later(1_001))).toEqual(alice);
     });
@@ -173,7 +173,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       expect(await rotate("u1", token("u2"), START)).toEqual(alice);
     });
 
-    it("does nothing for a token that is none", async () => {
+    it("ignores an invalid token", async () => {
       await begin("f", "t1");
       await tokens.revokeFamilyOf("else", START);
       expect(await rotate("t1", token("t2"), START)).toEqual(alice);

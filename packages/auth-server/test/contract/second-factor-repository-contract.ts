@@ -1,4 +1,4 @@
-// What every store of second factors keeps to.
+// The rules that every store of second factors follows.
 import { beforeEach, expect, it } from "vitest";
 import type { SecondFactorRepository } from "../../src/second-factor/second-factor-repository.ts";
 import { type UserId, unixMillis } from "../../src/units.ts";
@@ -77,7 +77,7 @@ export function secondFactorRepositoryContract(open: () => Promise<Repositories>
     expect(await factors.recoveryCodesLeft(alice)).toBe(1);
   });
 
-  it("takes a challenge once, from whom it was given to, until it expires", async () => {
+  it("accepts a challenge once, from its user, until it expires", async () => {
     for (const challenge of ["a", "b", "c"]) await factors.keepChallenge(alice, challenge, START, 10);
     expect(await factors.takeChallenge(bob, "a", START)).toBe(false);
     expect(await factors.takeChallenge(alice, "a", START)).toBe(true);
@@ -86,7 +86,7 @@ export function secondFactorRepositoryContract(open: () => Promise<Repositories>
     expect(await factors.takeChallenge(alice, "c", later(10))).toBe(false);
   });
 
-  it("takes everything from who has lost it, sessions too", async () => {
+  it("a reset removes all second factors and sessions", async () => {
     await add(alice, "a");
     await factors.replaceRecoveryCodes(alice, ["x"], by);
     await factors.reset(alice, { actor: bob, at: START });

@@ -1,4 +1,4 @@
-// What every store of sessions keeps to.
+// The rules that every store of sessions follows.
 import { beforeEach, expect, it } from "vitest";
 import { unixMillis } from "../../src/units.ts";
 import type { User } from "../../src/users/user.ts";

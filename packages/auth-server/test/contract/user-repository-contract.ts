@@ -1,4 +1,4 @@
-// What every store of accounts keeps to. A test file hands in a way to open an empty one.
+// The rules that every store of accounts follows.
 import { beforeEach, describe, expect, it } from "vitest";
 import type { AuditLog } from "../../src/audit/audit-log.ts";
 import type { SecondFactorRepository } from "../../src/second-factor/second-factor-repository.ts";
@@ -75,7 +75,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
       expect(await users.findCredentialsById(alice.id)).toEqual({ ...alice, passwordHash: "hash of Alice" });
     });
 
-    it("are not found where they are not", async () => {
+    it("are not found if they do not exist", async () => {
       await made("alice");
       expect(await users.findCredentialsById(nobody())).toBeUndefined();
       for (const name of ["bob", "", "alice ", "al%", "alic_", "' or '1'='1", "álice", "x".repeat(5000)]) {
@@ -117,7 +117,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
   });
 
   describe("revocations", () => {
-    it("are the times that somebody's tokens were to end, from a moment on", async () => {
+    it("list the revocations since a given time", async () => {
       const [alice, bob] = [await made("alice"), await made("bob")];
       const later = (milliseconds: number) => unixMillis(at + milliseconds);
       await users.update(alice.id, { disabled: true }, { actor: undefined, at: later(1) });

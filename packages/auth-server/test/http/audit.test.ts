@@ -26,7 +26,7 @@ describe("the audit log", () => {
     expect(refusalOf(await server.get(AUDIT))).toEqual(refused(401, "unauthenticated"));
   });
 
-  it("tells who was let in, who was not, and who changed what", async () => {
+  it("records logins, failed logins and changes", async () => {
     const server = await testServer();
     const boss = await server.join("boss", "admin");
     const alice = await server.join("alice");

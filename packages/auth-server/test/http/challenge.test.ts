@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Challenge } from "../../src/http/challenge.ts";
 import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";
 
-it("a challenge, where there is one, stands before registering and logging in, and before all hashing", async () => {
+it("a configured challenge runs before registration, login and any hashing", async () => {
   const asked: string[] = [];
   const challenge: Challenge = {
     refuse: async ({ headers }, purpose) => {

@@ -62,7 +62,7 @@ describe("a request that no route can take", () => {
     const server = await testServer();
     const body = { username: "alice", password: "x".repeat(20_000) };
     expect(refusalOf(await server.post(LOGIN, body))).toEqual(refused(413, "payload_too_large"));
-    // Also to whom sends all of it before reading.
+    // Also for a client that sends the whole body before it reads.
     await server.app.listen({ host: "127.0.0.1", port: 0 });
     const { port } = server.app.server.address() as AddressInfo;
     expect(await statusesAfterBody(port, LOGIN, 3_000_000)).toEqual([413, 413]);
@@ -79,7 +79,7 @@ describe("a request that no route can take", () => {
     },
   );
 
-  it("with more mistakes than anybody wants to read about names a few", async () => {
+  it("with many mistakes lists only the first few", async () => {
     const server = await testServer();
     const extras = Object.fromEntries(Array.from({ length: 500 }, (_, i) => [`f${i}`, i]));
     const response = await server.post(LOGIN, { username: "alice", password: PASSWORD, ...extras });
@@ -124,7 +124,7 @@ describe("a failure inside", () => {
     expect(server.fatal).toEqual([failure]);
   });
 
-  it("holds no wrong attempt against anybody", async () => {
+  it("does not count as a failed attempt", async () => {
     const server = await testServer();
     await server.join("alice");
     const { users } = server.services.accounts;
@@ -177,7 +177,7 @@ describe("the description of the interface", () => {
 });
 
 describe("for operators", () => {
-  it("the server says that it lives, that it is ready, and how it fares", async () => {
+  it("the server reports health, readiness and metrics", async () => {
     const server = await testServer();
     await server.join("alice");
     expect((await server.get("/healthz")).json()).toEqual({ status: "ok" });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { cookieOf, PASSWORD, sessionOf, testServer } from "../fixtures.ts";
 
-it("says nothing that proves who somebody is, at any level", async () => {
+it("contains no credentials at any level", async () => {
   let log = "";
   const logger = { level: "trace", stream: { write: (line: string) => (log += line) } };
   const server = await testServer({ logger });

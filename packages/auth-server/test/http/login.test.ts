@@ -105,7 +105,7 @@ describe("logging in", () => {
     expect(answers.every(({ statusCode }) => statusCode === 200)).toBe(true);
   });
 
-  it("lets strangers lock nobody out of an address that the account knows", async () => {
+  it("strangers cannot lock the owner out at a familiar address", async () => {
     const server = await testServer();
     await server.join("alice");
     for (let i = 0; i < 10; i += 1) await wrong(server, "alice", `10.0.0.${i}`);
@@ -113,7 +113,7 @@ describe("logging in", () => {
       server.post(LOGIN, { username: "Alice", password: PASSWORD }, { remoteAddress });
     expect(refusalOf(await login("10.0.1.1"))).toEqual(refused(429, "rate_limited"));
     expect((await login("127.0.0.1")).statusCode).toBe(200);
-    // But nobody has more than ten wrong ones, there either.
+    // The limit of ten failures applies there too.
     expect(refusalOf(await wrong(server, "alice"))).toEqual(refused(429, "rate_limited"));
     expect((await wrong(server, "bob")).statusCode).toBe(401);
   });
@@ -195,7 +195,7 @@ describe("logging in", () => {
     expect((await wrong(server, "alice", "10.0.0.2")).statusCode).toBe(429);
   });
 
-  it("knows a device to the accounts that were entered on it alone, and until the password changes", async () => {
+  it("binds a device to the accounts that used it, until the password changes", async () => {
     const server = await testServer();
     const alice = await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
     await server.join("bob");
@@ -238,7 +238,7 @@ describe("logging in", () => {
     for (let i = 0; i < 30; i += 1) expect((await wrong(free, "alice")).statusCode).toBe(401);
   });
 
-  it("believes X-Forwarded-For from a trusted proxy alone, and of it the last element alone", async () => {
+  it("uses only the last element of X-Forwarded-For, and only from a trusted proxy", async () => {
     const server = await testServer();
     const attempt = (forwarded: string, remoteAddress: string, user: string) =>
       server.post(
@@ -250,12 +250,12 @@ describe("logging in", () => {
     for (let i = 0; i < 10; i += 1) await attempt(`9.9.9.${i}, 203.0.113.7`, "127.0.0.1", `a${i}x`);
     expect((await attempt("203.0.113.7", "127.0.0.1", "another")).statusCode).toBe(429);
     expect((await attempt("203.0.113.8", "127.0.0.1", "another")).statusCode).toBe(401);
-    // From anywhere else the header is only words.
+    // From other peers the header is ignored.
     for (let i = 0; i < 10; i += 1) await attempt(`9.9.9.${i}`, "198.51.100.1", `b${i}x`);
     expect((await attempt("9.9.9.99", "198.51.100.1", "another")).statusCode).toBe(429);
   });
 
-  it("makes the hash anew when its cost has grown since", async () => {
+  it("rehashes the password when the configured cost has grown", async () => {
     const server = await testServer({ hashCost: { ...CHEAP, memoryKiB: 128 } });
     const { users, hasher } = server.services.accounts;
     const { id } = await server.join("alice");

@@ -19,7 +19,7 @@ async function signed(server: TestServer, claims: Record<string, unknown>): Prom
 const base64url = (value: unknown) => Buffer.from(JSON.stringify(value)).toString("base64url");
 
 describe("me", () => {
-  it("tells who the token speaks for", async () => {
+  it("returns the token's user", async () => {
     const server = await testServer();
     const { bearer } = await server.join("alice");
     const response = await server.get(ME, { headers: bearer });
@@ -38,7 +38,7 @@ describe("me", () => {
     expect((await server.get(ME, { headers })).statusCode).toBe(200);
   });
 
-  it("answers alike whatever is wrong with a token", async () => {
+  it("refuses every invalid token in the same way", async () => {
     const server = await testServer();
     const alice = await server.join("alice");
     const bob = await server.join("bob");

@@ -83,7 +83,7 @@ describe("changing the password", () => {
     },
   );
 
-  it("is no way to guess one's way to it, and its limit holds up no login", async () => {
+  it("limits password guesses without blocking logins", async () => {
     const server = await testServer();
     const session = await server.join("alice");
     const guess = { currentPassword: "not-the-password", newPassword: NEW };

@@ -24,7 +24,7 @@ describe("refreshing", () => {
     expect((await refresh(server, cookieOf(response))).statusCode).toBe(200);
   });
 
-  it("keeps nothing in the store with which one could log in", async () => {
+  it("stores nothing that allows a login", async () => {
     const server = await testServer();
     const { cookie } = await server.join("alice");
     const rows = await server.database.queries.selectFrom("refresh_tokens").selectAll().execute();
@@ -42,7 +42,7 @@ describe("refreshing", () => {
     expect(metrics.body).toContain("quorumbook_auth_refresh_reuses_total 1");
   });
 
-  it("answers alike for every cookie that is no good, and takes it away", async () => {
+  it("refuses and clears every invalid cookie in the same way", async () => {
     const server = await testServer();
     await server.join("alice");
     const missing = await server.post(REFRESH);
@@ -88,7 +88,7 @@ describe("refreshing", () => {
     expect((await refresh(server, cookieOf(last))).statusCode).toBe(401);
   });
 
-  it("is refused where it is asked for all the time, and the cookie stays good", async () => {
+  it("is refused if requested too often, and the cookie stays valid", async () => {
     const server = await testServer();
     let { cookie } = await server.join("alice");
     for (let i = 0; i < 60; i += 1) cookie = cookieOf(await refresh(server, cookie));
@@ -135,7 +135,7 @@ describe("refreshing", () => {
     expect((await refresh(server, cookie)).statusCode).toBe(401);
   });
 
-  it("goes on while every turn at hashing is taken", async () => {
+  it("works while all hashing slots are busy", async () => {
     const server = await testServer();
     const { cookie } = await server.join("alice");
     const { hashing } = server.services.accounts;

@@ -135,7 +135,7 @@ describe("registering", () => {
     expect((await register("five", "192.0.2.2")).statusCode).toBe(201);
   });
 
-  it("takes one turn at hashing at most, so that there is always one for logins", async () => {
+  it("uses one hashing slot at most, so logins always have one", async () => {
     const server = await testServer({ rateLimit: 0 });
     await server.join("alice");
     const { hashing, hasher } = server.services.accounts;

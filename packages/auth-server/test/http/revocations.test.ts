@@ -82,7 +82,7 @@ describe("the list of revoked tokens", () => {
     expect((await list(server)).sessions).toEqual([]);
   });
 
-  it("tells no more than is new to who asked before, and a little again", async () => {
+  it("returns only new entries after `since`, with a small overlap", async () => {
     const server = await testServer({ accessLifetime: 7200 });
     const [alice, bob] = [await server.join("alice"), await server.join("bob")];
     const logOut = ({ cookie }: Session) =>
@@ -96,7 +96,7 @@ describe("the list of revoked tokens", () => {
     expect((await list(server)).sessions).toHaveLength(2);
   });
 
-  it("forgets what no living token is of", async () => {
+  it("drops entries whose tokens have all expired", async () => {
     const server = await testServer();
     const { id } = await server.join("alice");
     await change(server, id).to({ disabled: true });

@@ -62,7 +62,7 @@ describe("a passkey", () => {
     });
   });
 
-  it("answers each question once, in five minutes, for its own page and user", async () => {
+  it("accepts each challenge once, within five minutes, for its own page and user", async () => {
     const server = await testServer();
     const { device } = await withPasskey(server, "alice");
     const bob = await withPasskey(server, "bob");
@@ -90,7 +90,7 @@ describe("a passkey", () => {
     expect((await add(server, alice, new VirtualDevice("https://bets.example"))).statusCode).toBe(201);
   });
 
-  it("is not taken with certificates, whose addresses the server would have to follow", async () => {
+  it("is refused with certificates, whose URLs the server would have to fetch", async () => {
     const server = await testServer();
     const alice = await server.join("alice");
     const options = (await call(server, "POST", "passkeys/options", alice, confirmed)).json();
@@ -99,7 +99,7 @@ describe("a passkey", () => {
     expect(refusalOf(answer)).toEqual(refused(400, "invalid_request"));
   });
 
-  it("is added by who knows the password, not by who has a token alone", async () => {
+  it("can be added only with the password", async () => {
     const server = await testServer();
     const alice = await server.join("alice");
     const guess = { currentPassword: "not-the-password" };
@@ -145,7 +145,7 @@ describe("a recovery code", () => {
     expect(JSON.stringify(stored)).not.toContain(renewed.json().recoveryCodes[0]);
   });
 
-  it("has 120 random bits, in letters that nobody takes for others", () => {
+  it("has 120 random bits, in unambiguous letters", () => {
     const code = newRecoveryCode();
     expect(code).toMatch(/^(?:[0-9A-HJKMNP-TV-Z]{4}-){5}[0-9A-HJKMNP-TV-Z]{4}$/);
     expect(hashOfCode(code)).not.toBe(hashOfCode(newRecoveryCode()));
@@ -185,7 +185,7 @@ describe("where admins need a second factor", () => {
 });
 
 describe("somebody who has lost every passkey and code", () => {
-  it("gets in again by an admin, with the password alone", async () => {
+  it("can log in with the password after an admin's reset", async () => {
     const server = await testServer();
     const { session } = await withPasskey(server, "alice");
     const boss = await server.join("boss", "admin");

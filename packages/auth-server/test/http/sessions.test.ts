@@ -82,7 +82,7 @@ describe("one's own sessions", () => {
     expect(await listed(server, laptop)).toHaveLength(1);
   });
 
-  it("are nobody else's to end, nor to hear of", async () => {
+  it("cannot be seen or ended by other users", async () => {
     const server = await testServer();
     const [alice, boss] = [await server.join("alice"), await server.join("boss", "admin")];
     const [hers] = await listed(server, alice);
@@ -92,7 +92,7 @@ describe("one's own sessions", () => {
     expect(await statusOf(server, alice)).toBe(200);
   });
 
-  it("end where the browser logs in anew, as nobody could continue them", async () => {
+  it("end when the same browser logs in again", async () => {
     const server = await testServer();
     const before = await server.join("alice");
     const after = await logIn(server, "alice", { cookie: before.cookie });

@@ -73,7 +73,7 @@ describe("the list of users", () => {
     expect(await names("ids=0")).toEqual([]);
   });
 
-  it("shows nothing that proves who somebody is", async () => {
+  it("shows no credentials", async () => {
     const server = await testServer();
     const { bearer } = await server.join("boss", "admin");
     expect((await server.get(USERS, { headers: bearer })).json()).toEqual({

@@ -72,7 +72,7 @@ describe("the web app", () => {
     }
   });
 
-  it("has files whose names never change their content kept for good, and others asked for each time", async () => {
+  it("caches hashed files permanently, and revalidates the others", async () => {
     const { app } = await testServer({ webRoot });
     const asset = await app.inject({ url: "/assets/index-Bx7_k2Lq.js" });
     expect(asset.body).toBe(SCRIPT);
@@ -85,7 +85,7 @@ describe("the web app", () => {
     expect(again.statusCode).toBe(304);
   });
 
-  it("sends the compressed file that the build made, to whom understands it", async () => {
+  it("sends the precompressed file to clients that accept it", async () => {
     const { app } = await testServer({ webRoot });
     const url = "/assets/index-Bx7_k2Lq.js";
     const response = await app.inject({ url, headers: { "accept-encoding": "gzip, br" } });
@@ -99,7 +99,7 @@ describe("the web app", () => {
     expect(plain.body).toBe(SCRIPT);
   });
 
-  it("sends gzip to whom understands no brotli, and each under an ETag of its own", async () => {
+  it("sends gzip to clients without brotli, with a separate ETag", async () => {
     const { app } = await testServer({ webRoot });
     const as = (encoding: string) =>
       app.inject({ url: "/assets/index-Bx7_k2Lq.js", headers: { "accept-encoding": encoding } });

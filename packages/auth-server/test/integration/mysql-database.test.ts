@@ -188,7 +188,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     },
   );
 
-  it("gives up on a database that hangs, and has it back when it goes on", async () => {
+  it("times out on a hung database, and recovers when it resumes", async () => {
     const server = await serve({
       QUORUMBOOK_AUTH_DATA: await dataFolder(),
       DATABASE_URL: await mariadb.newDatabase(),

@@ -32,7 +32,7 @@ describe("the server as a process", () => {
     }
   });
 
-  it("keeps accounts, passwords and keys to its owner", async () => {
+  it("makes accounts, passwords and keys readable only by their owner", async () => {
     const folder = await dataFolder();
     const server = await serve({ QUORUMBOOK_AUTH_DATA: folder });
     await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
@@ -98,7 +98,7 @@ describe("the server as a process", () => {
     const settled = Promise.allSettled(busy);
     await vi.waitUntil(() => renewals >= 60, { timeout: 60_000, interval: 5 });
     expect(await first.end("SIGKILL")).toBeNull();
-    // Each ended by its connection, none by an answer.
+    // Each client stopped because of its connection, not a refusal.
     for (const end of await settled) expect(end).toMatchObject({ reason: expect.any(TypeError) });
 
     const second = await serve(env);
@@ -106,7 +106,7 @@ describe("the server as a process", () => {
     let kept = 0;
     for (const { cookie, isWaiting } of clients.filter((client) => client.cookie !== "")) {
       const next = await renew(cookie);
-      // The answer to the last request may have been lost after the deed: then the cookie was used, and is refused.
+      // If the last answer was lost after the commit, the cookie is used and gets refused.
       expect(isWaiting ? [200, 401] : [200]).toContain(next.status);
       if (next.status !== 200) continue;
       kept += 1;

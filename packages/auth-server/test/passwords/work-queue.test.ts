@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { workQueue } from "../../src/passwords/work-queue.ts";
 
 describe("the work queue", () => {
-  it("runs so many at once, in order, and refuses what is beyond the line", async () => {
+  it("limits concurrent tasks, keeps their order, and refuses work when full", async () => {
     const queue = workQueue({ concurrent: 2, waiting: 2 });
     const started: number[] = [];
     const gates = Array.from({ length: 4 }, () => Promise.withResolvers<number>());
@@ -24,7 +24,7 @@ describe("the work queue", () => {
     expect([queue.running, queue.waiting]).toEqual([0, 0]);
   });
 
-  it("gives the place of one that failed to the next", async () => {
+  it("passes the slot of a failed task to the next", async () => {
     const queue = workQueue({ concurrent: 1, waiting: 1 });
     const failed = queue.run(() => Promise.reject(new Error("no")));
     const next = queue.run(async () => "ran");

@@ -60,7 +60,7 @@ describe("the embedded store", () => {
     expect(recorded).toEqual(Object.keys(migrationsOf(database.kind)).map((name) => ({ name })));
   });
 
-  it("takes up a migration that was cut off half-way", async () => {
+  it("resumes an interrupted migration", async () => {
     const database = await openEmpty();
     await database.queries
       .withTables<{ kysely_migration: object }>()

@@ -40,7 +40,7 @@ describe("key rotation", () => {
     expect(kids(publishedKeysAt(keys, at(120_000 + LIFE + CLOCK_SKEW_MS), LIFE))).toEqual(["new"]);
   });
 
-  it("shows of a key what verifies, never what signs", async () => {
+  it("publishes only the public part of a key", async () => {
     const real = await generateSigningKey(START);
     expect(real.jwk.d).toBeTypeOf("string");
     expect(Object.keys(publicJwk(real)).sort()).toEqual(["alg", "crv", "kid", "kty", "use", "x"]);

@@ -69,7 +69,7 @@ export class BookHistory implements History {
       throw new RangeError(`no tree of ${from} leaves before ${to}`);
   }
 
-  /** Proofs are made of what is hashed, so all of that tree is hashed now. */
+  /** Checks the size and hashes the tree up to it, which proofs need. */
   #check(size: number, min: number): void {
     if (!Number.isInteger(size) || size < min || size > this.size) {
       throw new RangeError(`the history has ${this.size} leaves, not ${size}`);

@@ -34,7 +34,7 @@ export const SALT_BYTES = 16;
 const KIND = { command: 0, bet: 1 } as const;
 const USER_MAX = 128;
 
-/** The agreement that the leaf of a bet is: what was taken, at which odds, and when. */
+/** The terms of a bet, as its leaf states them. */
 export interface BetStatement {
   readonly betId: BetId;
   readonly userId: UserId;

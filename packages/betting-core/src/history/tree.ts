@@ -1,5 +1,5 @@
-// The Merkle tree over the history (RFC 6962 §2.1): hashed as far as somebody asks, by slices if need be, from the
-// rows of the book. So placing a bet costs nothing for it, and what waits to be hashed takes no memory.
+// The Merkle tree over the history (RFC 6962 §2.1). It is hashed on demand from the book's rows, so placing a bet
+// costs no time or memory for it.
 
 import { invariant } from "../errors.ts";
 import { hashBytes, HASH_WORDS, hashPair, type HashWords, sha256, wordsOf } from "../hash/sha256.ts";

@@ -1,4 +1,4 @@
-// The other side of a proof: needs nothing but hashes (RFC 9162 §2.1.3.2 and §2.1.4.2).
+// Verifies proofs from hashes alone (RFC 9162 §2.1.3.2 and §2.1.4.2).
 
 import { HASH_BYTES, HASH_WORDS, hashPair, type HashWords, wordsOf } from "../hash/sha256.ts";
 import { NODE_PREFIX } from "../state/history-table.ts";

@@ -19,11 +19,11 @@ const ED25519 = 1;
 const KEY_BYTES = 32;
 const KEY_ID_BYTES = 4;
 const SIGNATURE_BYTES = 64;
-/** Neither a space nor a plus sign, which part a key's text. */
+/** No spaces or plus signs, which separate the parts of a key. */
 const NAME = /^[\x21-\x2a\x2c-\x7e]{1,200}$/;
 const SIZE = /^(?:0|[1-9][0-9]{0,15})$/;
 const SIGNATURE_LINE = /^\u2014 ([\x21-\x2a\x2c-\x7e]{1,200}) ([A-Za-z0-9+/=]{1,200})$/;
-/** A note with more lines is nobody's. */
+/** Notes with more lines are refused. */
 const LINES_MAX = 100;
 
 /** What is signed: everything before the empty line. */

@@ -1,5 +1,5 @@
-// POST /api/bets in front of fastify: the one request that has to be fast. It answers what is in order; whatever is
-// not, down to an unusual header, it leaves to fastify's route, so that every refusal of a request has one origin.
+// The fast path of POST /api/bets, in front of fastify. It handles only ordinary, valid requests. All others go to
+// fastify's route, so invalid requests are refused in one place.
 import type { CommandOf } from "@quorumbook/betting-core";
 import { betCommand } from "../commands/bet-command.ts";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
@@ -28,12 +28,12 @@ const OF_JSON = ["content-type", "application/json; charset=utf-8"];
 
 const guard = compileGuard(BetBody);
 
-/** A request in whose head nothing is to be refused. */
-interface OrderlyHead {
+/** The headers of a request that can take the fast path. */
+interface FastPathHead {
   readonly identity: Identity;
   readonly key: string;
   readonly requestId: string;
-  /** Of all that the request waits for. */
+  /** Covers everything that the request waits for. */
   readonly deadline: Deadline;
 }
 
@@ -46,8 +46,8 @@ export class BetRoute {
     this.#log = log;
   }
 
-  /** @returns undefined where the head is not in order, or its token has to be looked at */
-  read(head: RequestHead): OrderlyHead | undefined {
+  /** @returns undefined if a header is unusual or the token is not cached */
+  read(head: RequestHead): FastPathHead | undefined {
     if (head.header("content-type") !== JSON_TYPE) return undefined;
     const key = head.header("idempotency-key") ?? "";
     const authorization = head.header("authorization") ?? "";
@@ -67,14 +67,14 @@ export class BetRoute {
     };
   }
 
-  /** @returns undefined where the request is not in order after all */
-  place(exchange: Exchange, head: OrderlyHead, body: Buffer): Promise<void> | undefined {
+  /** @returns undefined if fastify must handle the request */
+  place(exchange: Exchange, head: FastPathHead, body: Buffer): Promise<void> | undefined {
     head.deadline.leaveOut(head.deadline.elapsedMs);
     const command = this.#command(head, body);
     return command === undefined ? undefined : this.#place(exchange, head, command);
   }
 
-  #command({ identity, key }: OrderlyHead, body: Buffer): CommandOf<"placeBet"> | undefined {
+  #command({ identity, key }: FastPathHead, body: Buffer): CommandOf<"placeBet"> | undefined {
     const { machine } = this.#services;
     const actor = identity.userId;
     if (!machine.book.hasAccount(actor)) return undefined;
@@ -87,8 +87,8 @@ export class BetRoute {
     }
   }
 
-  /** Never throws: whatever becomes of the bet, the client is told. */
-  async #place(exchange: Exchange, head: OrderlyHead, command: CommandOf<"placeBet">): Promise<void> {
+  /** Never throws: the client always gets an answer. */
+  async #place(exchange: Exchange, head: FastPathHead, command: CommandOf<"placeBet">): Promise<void> {
     const { gateway, machine, rates } = this.#services;
     let decidedBy: number | undefined;
     try {
@@ -123,14 +123,14 @@ export class BetRoute {
     }
   }
 
-  #refuse(exchange: Exchange, head: OrderlyHead, refusal: Refusal, commandIndex?: number): void {
+  #refuse(exchange: Exchange, head: FastPathHead, refusal: Refusal, commandIndex?: number): void {
     const body = problemBody(refusal);
     this.#answer(exchange, head, body.status, problemHeaders(refusal), JSON.stringify(body), commandIndex);
   }
 
   #answer(
     exchange: Exchange,
-    { requestId, deadline, identity, key }: OrderlyHead,
+    { requestId, deadline, identity, key }: FastPathHead,
     status: number,
     headers: readonly string[],
     text: string,

@@ -1,7 +1,7 @@
-// One request that has a route of its own, as every carrier shows it.
+// A request on the fast path, independent of the HTTP server.
 
 export interface RequestHead {
-  /** @param name in small letters. What came twice is read as Node's own server reads it. */
+  /** @param name in lower case. Repeated headers are treated as Node's server treats them. */
   header(name: string): string | undefined;
 }
 

@@ -1,4 +1,4 @@
-// What stands on a node's port, as a port: REST and WebSocket together, on whatever carries them.
+// Port: the server for a node's REST and WebSocket traffic.
 import type { SocketServer } from "../socket/socket-server.ts";
 
 export interface Front {
@@ -6,6 +6,6 @@ export interface Front {
   readonly sockets: SocketServer;
   /** Starts to listen; returns the port. */
   listen(host: string, port: number): Promise<number>;
-  /** Takes nothing new, and returns once what had begun is answered. */
+  /** Refuses new requests and waits for the running ones. */
   close(): Promise<void>;
 }

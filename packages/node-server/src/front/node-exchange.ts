@@ -15,7 +15,7 @@ export class NodeExchange implements RequestHead, Exchange {
     return this.#request.headers[name]?.toString();
   }
 
-  /** Gives the whole body once it is there; nothing where the client goes. */
+  /** Calls back with the whole body, unless the client disconnects first. */
   collect(then: (body: Buffer) => void): void {
     const chunks: Buffer[] = [];
     this.#request.on("data", (chunk: Buffer) => chunks.push(chunk));

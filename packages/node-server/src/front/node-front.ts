@@ -11,13 +11,13 @@ import { BETS_PATH, BetRoute } from "./bet-route.ts";
 import type { Front } from "./front.ts";
 import { NodeExchange } from "./node-exchange.ts";
 
-/** The shortest that can be said; recent versions of Node add a second for what is on its way. */
+/** The smallest allowed value. Recent versions of Node add a second to it. */
 const IDLE_MS_AT_THE_END = 1;
 
 export function createNodeFront(rest: App, services: Services, log: RequestLog, gate: SocketGate): Front {
   const bets = new BetRoute(services, log);
   const { server } = rest;
-  // In front of fastify, which had the server to itself.
+  // Replace fastify's listener, so that the fast path comes first.
   server.removeAllListeners("request");
   server.on("request", (request, response) => {
     const exchange = new NodeExchange(request, response);
@@ -40,14 +40,14 @@ export function createNodeFront(rest: App, services: Services, log: RequestLog, 
       return typeof address === "object" && address !== null ? address.port : port;
     },
     async close() {
-      // Who is answered from now on is idle afterwards, and would keep the node up for as long as that is allowed.
+      // Otherwise connections that become idle from now on would delay the stop.
       server.keepAliveTimeout = IDLE_MS_AT_THE_END;
       await rest.close();
     },
   };
 }
 
-/** Whether it is one by its first line, and says that its body is no larger than it may be. */
+/** Whether method, path and length fit a bet. */
 function mayBeBet({ method, url, headers }: IncomingMessage): boolean {
   return method === "POST" && url === BETS_PATH && Number(headers["content-length"]) <= BODY_BYTES_MAX;
 }

@@ -7,7 +7,7 @@ import type { Services } from "../services.ts";
 import type { UwsExchange } from "./uws-exchange.ts";
 import type { UwsRequestHead } from "./uws-request-head.ts";
 
-/** What belongs to the connection, which is not fastify's here. */
+/** Connection headers, which uWebSockets.js handles itself. */
 const OF_THE_CONNECTION = new Set([
   "connection",
   "content-length",
@@ -19,7 +19,7 @@ const OF_THE_CONNECTION = new Set([
 /** An address that no route has. */
 const NOWHERE = "/";
 
-/** What a route may have. Any other word is no method here; handed on, it would end the process. */
+/** The methods that routes can have. Passing on any other would end the process. */
 const METHODS: ReadonlySet<string> = new Set(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]);
 
 /**
@@ -73,14 +73,14 @@ async function answerByRoutes(
   const bytes = Number(answer.headers["content-length"] ?? 0);
   if (method === "HEAD") exchange.answerHead(answer.statusCode, pairs, bytes);
   else if (res.writableEnded) {
-    // All of it is there: the rule. Only a backup is so large that its route sends it bit by bit.
+    // Usually the whole answer is ready. Only backups are streamed.
     const whole = answer.stream().read() as Buffer | null;
     exchange.answer(answer.statusCode, pairs, whole ?? "");
   } else {
     try {
       await exchange.stream(answer.statusCode, pairs, bytes, answer.stream());
     } finally {
-      // Where the client went in the middle of it, the route has to let go of its source.
+      // If the client disconnected, the route must release its source.
       res.destroy();
     }
   }

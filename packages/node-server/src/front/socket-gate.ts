@@ -1,4 +1,4 @@
-// Who gets a WebSocket, and what who gets none is told: the same as on every other address of the node.
+// Admits WebSocket handshakes. Refusals have the same form as those of REST.
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import { problemBody, problemHeaders } from "../http/problem.ts";
 import { SECURITY_HEADERS } from "../http/security-headers.ts";
@@ -7,7 +7,7 @@ import type { HandshakeAnswer, NoSocket, SocketGate } from "../socket/socket-ser
 
 const FOREIGN_ORIGIN: Refusal = {
   code: "forbidden",
-  detail: "Only pages of this very address get a connection.",
+  detail: "The page's origin must match the host of the WebSocket.",
 };
 
 const REFUSALS: Readonly<Record<NoSocket, Refusal>> = {
@@ -15,7 +15,7 @@ const REFUSALS: Readonly<Record<NoSocket, Refusal>> = {
   elsewhere: { code: "not_found", detail: "There is no WebSocket at this address." },
 };
 
-/** Lets in pages of the node's own origin and programs, so many from one address. */
+/** Admits programs and pages of the node's own origin, within the limits of their address. */
 export function createSocketGate({ rates, addressOf, gateway }: Services): SocketGate {
   const dress = (refusal: Refusal): HandshakeAnswer => {
     const body = problemBody(refusal);

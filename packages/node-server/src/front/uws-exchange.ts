@@ -1,5 +1,5 @@
-// One request on uWebSockets.js, from its head to its answer. The library's own objects end early: the request with
-// its handler, the response with the connection, after which it throws; this holds what is needed beyond that.
+// One request on uWebSockets.js. The library's request is valid only inside its handler, and its response throws
+// after a disconnect. This class keeps what is needed later.
 import { STATUS_CODES } from "node:http";
 import { BODY_BYTES_MAX } from "../http/request-limits.ts";
 import type { UwsResponse } from "../uws/uws-module.ts";
@@ -10,7 +10,7 @@ const KEEP_ALIVE = headerLines(["keep-alive", "timeout=7"]);
 
 const EMPTY = Buffer.alloc(0);
 
-/** Who sends more than this is answered in the middle of it. */
+/** A client that sends more is answered without waiting for the rest. */
 const DROPPED_BYTES_MAX = 16 << 20;
 
 export class UwsExchange implements Exchange {
@@ -31,7 +31,7 @@ export class UwsExchange implements Exchange {
     return this.#gone;
   }
 
-  /** Calls back where the client goes before it is answered. */
+  /** Calls back if the client disconnects before the answer. */
   set onGone(callback: () => void) {
     this.#onGone = callback;
     if (this.#gone) callback();
@@ -42,9 +42,8 @@ export class UwsExchange implements Exchange {
   }
 
   /**
-   * Gives the whole body once it is there, undefined for one that is too large; nothing where the client goes. Of what is too
-   * large the rest is waited for as well: answered before, a client that sends on is reset where the connection is to be
-   * closed, and never sees the answer.
+   * Calls back with the whole body, or undefined if it is too large. An oversized body is still read to its end:
+   * closing earlier would reset the connection and lose the answer.
    */
   collect(then: (body: Buffer | undefined) => void, bytesMax = BODY_BYTES_MAX): void {
     const chunks: Buffer[] = [];
@@ -60,7 +59,7 @@ export class UwsExchange implements Exchange {
         then(undefined);
         return;
       }
-      // The memory behind a chunk is the library's, and is taken back: what is to stay is copied.
+      // The library reuses a chunk's memory, so copy what must stay.
       const copy = bytes === 0 ? EMPTY : Buffer.from(Buffer.from(chunk));
       chunks.push(copy);
       if (isLast) then(chunks.length === 1 ? copy : Buffer.concat(chunks));
@@ -76,7 +75,7 @@ export class UwsExchange implements Exchange {
     });
   }
 
-  /** An answer without a body that says how long that would be. */
+  /** Sends headers with a content length, but no body. */
   answerHead(status: number, headers: readonly string[], bytes: number): void {
     if (this.#gone) return;
     this.#response.cork(() => {
@@ -85,7 +84,7 @@ export class UwsExchange implements Exchange {
     });
   }
 
-  /** Sends an answer at the pace of its client. Nothing more where the client goes; cut short where the source fails. */
+  /** Streams an answer as fast as the client reads. Stops if the client disconnects or the source fails. */
   async stream(
     status: number,
     headers: readonly string[],
@@ -129,7 +128,7 @@ export class UwsExchange implements Exchange {
     if (!this.#gone) this.#response.close();
   }
 
-  /** All in one: what is written on its own is a call out of JavaScript. */
+  /** Write everything at once, because each write is a native call. */
   #writeHead(status: number, headers: readonly string[]): void {
     this.#response.writeStatus(`${status} ${STATUS_CODES[status] ?? ""}${KEEP_ALIVE}${headerLines(headers)}`);
   }

@@ -13,7 +13,7 @@ import { handToRest } from "./rest-bridge.ts";
 import { UwsExchange } from "./uws-exchange.ts";
 import { UwsRequestHead } from "./uws-request-head.ts";
 
-/** How long what has begun may take to be answered when the node stops; a wait for a commit ends within 5 s. */
+/** How long running requests may take when the node stops. A wait for a commit ends within 5 s. */
 const DRAIN_MS_MAX = 6_000;
 const DRAIN_LOOK_MS = 10;
 /** Without it a second process could listen on the same port, and get half of the connections. */
@@ -48,7 +48,7 @@ export function createUwsFront(
   });
   app.any("/*", (response, request) => {
     const exchange = new UwsExchange(response);
-    // Sockets were offered what goes to `/ws` before.
+    // WebSocket upgrades on `/ws` were handled earlier.
     if (request.getHeader("upgrade").toLowerCase() === "websocket") {
       const { status, headers, body } = gate.refuse("elsewhere");
       exchange.answer(status, headers, body, true);

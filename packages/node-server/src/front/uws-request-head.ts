@@ -1,4 +1,4 @@
-// What a request on uWebSockets.js says before its body, as Node's own server would read it.
+// The request line and headers on uWebSockets.js, read as Node's server reads them.
 import { HEADER_BYTES_MAX } from "../http/request-limits.ts";
 import type { UwsRequest } from "../uws/uws-module.ts";
 import type { RequestHead } from "./exchange.ts";
@@ -23,7 +23,7 @@ export class UwsRequestHead implements RequestHead {
   readonly url: string;
   /** What is wrong with the head itself. */
   readonly fault: "too_large" | "two_lengths" | undefined;
-  /** Names, in small letters, and values in turn: an object of them all is made for those only who need one. */
+  /** Lower-case names and values, alternating. An object is built only on demand. */
   readonly #lines: string[] = [];
 
   /** To be made before the handler returns: the request does not outlive it. */

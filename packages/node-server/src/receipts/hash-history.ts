@@ -1,4 +1,4 @@
-// Hashes the history behind the commands, so that a receipt finds little left to do.
+// Hashes the history in the background, so that receipts are quick.
 import type { Book } from "@quorumbook/betting-core";
 
 const TURN_MS = 50;

@@ -1,5 +1,5 @@
-// Signs what the book's history has become. Only what is committed and applied is in the book, so a signed checkpoint
-// is never taken back; any node gives the same root for the same size.
+// Signs checkpoints of the history. The book holds only committed commands, so a checkpoint is final and equal on all
+// nodes.
 import { createPublicKey, type KeyObject, sign } from "node:crypto";
 import {
   type BetId,
@@ -13,7 +13,7 @@ import {
 
 /** Leaves hashed in one go, some 5 ms; between two the node does other work. */
 const SLICE_LEAVES = 2_000;
-/** A checkpoint asked for by anyone is signed anew at most once in so many milliseconds. */
+/** The public checkpoint is signed again at most once in this time. */
 const FRESH_MS = 1_000;
 
 export interface SignedCheckpoint {
@@ -47,7 +47,7 @@ export class Notary {
     this.verifierKey = verifierKey(options.origin, Buffer.from(x, "base64url"));
   }
 
-  /** Of all that this node has applied, or had a second ago. */
+  /** Covers everything that this node had applied a second ago. */
   async checkpoint(): Promise<SignedCheckpoint> {
     return await this.#atLeast(0);
   }

@@ -17,8 +17,8 @@ export function receiptKeyOf(pem: string): KeyObject {
 }
 
 /**
- * Where no key is given the members derive the same one from the secret that they share: who could sign with it could
- * also join the cluster. Without a secret the key lasts as long as the node, which is for trying things out.
+ * Derives the key from the cluster secret, for clusters without a key file. Without a secret the key is random and
+ * lost at a restart, which suits only experiments.
  */
 export function receiptKeyFor(clusterId: string, clusterSecret: string | undefined): KeyObject {
   if (clusterSecret === undefined) return generateKeyPairSync("ed25519").privateKey;

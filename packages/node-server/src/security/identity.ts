@@ -5,11 +5,11 @@ import type { Scope } from "./scopes.ts";
 
 export type Role = "bettor" | "operator" | "admin";
 
-/** Whom a token speaks for. */
+/** A verified caller. */
 export interface Identity {
   readonly userId: UserId;
   readonly role: Role;
-  /** The login that the token descends from, where it says so. */
+  /** The token's session, if it names one. */
   readonly sessionId?: string;
   /** Set only for the key of a program. */
   readonly scope?: Scope;
@@ -21,7 +21,7 @@ export interface Identity {
   readonly expiresAt: number;
 }
 
-/** Missing, malformed, forged, expired: the same answer, so that it teaches nothing. */
+/** The same refusal for missing, malformed, forged and expired tokens, so it reveals nothing. */
 export function unauthenticated(cause?: unknown): ProblemError {
   return new ProblemError(
     { code: "unauthenticated", detail: "Send a valid access token: Authorization: Bearer …" },

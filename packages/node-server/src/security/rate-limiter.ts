@@ -1,4 +1,4 @@
-// How much one user, one address and one connection may ask of a node: a token bucket each, refilled by time.
+// Rate limits for users, addresses and connections, each a token bucket.
 import { ProblemError } from "../contract/problem-codes.ts";
 import { cpuMs } from "./cpu-time.ts";
 import { TokenBucket } from "./token-bucket.ts";
@@ -7,19 +7,19 @@ import { TokenBucket } from "./token-bucket.ts";
 const REFILL_PER_SECOND = 500;
 /** Requests of one user at once. */
 const BURST = 2_000;
-/** What costs all nodes far more than a bet: requests of one user at once, and a second in the long run. */
+/** Lower limits for requests that cost far more than a bet. */
 const DEAR = {
-  /** A price takes up to two milliseconds, on every node where the bet is sold at it. */
+  /** Pricing a cash-out takes up to two milliseconds on every node. */
   cashOut: { burst: 100, refillPerSecond: 20 },
-  /** A path through the history is a thousand hashes and more; of the house's word to anybody, by address. */
+  /** A proof takes a thousand hashes or more. Public proofs count by address. */
   proofs: { burst: 200, refillPerSecond: 50 },
-  /** Each change stays in the audit log for good. */
+  /** Each change stays in the audit log permanently. */
   limits: { burst: 60, refillPerSecond: 1 / 3 },
 };
 export type DearRequest = keyof typeof DEAR;
 /**
- * Requests a second from one address that no token stands for: public reads, failed tokens, wrong addresses. A page
- * reads a few when it opens and then lives on its socket; many people may share one address.
+ * Anonymous requests a second from one address: public reads, token checks, unknown paths. A page needs only a few,
+ * but many people may share an address.
  */
 const ADDRESS_REFILL_PER_SECOND = 200;
 const ADDRESS_BURST = 1_000;
@@ -32,7 +32,7 @@ const TOKEN_CHECK_MS = 0.5;
 const SOCKETS_OF_ADDRESS_MAX = 500;
 const SOCKET_BURST = 200;
 const SOCKET_REFILL_PER_SECOND = 20;
-/** A page subscribes when it opens and when it is turned; a snapshot may be a megabyte. */
+/** A page subscribes when it opens and at each navigation. */
 const CONNECTION_BURST = 60;
 const CONNECTION_REFILL_PER_SECOND = 5;
 /** Buckets kept; a full bucket is the same as none, so the oldest are dropped. */
@@ -75,18 +75,18 @@ export class RateLimiter {
     this.#now = now;
   }
 
-  /** @throws ProblemError `rate_limited` where the user has asked too much */
+  /** @throws ProblemError `rate_limited` if the user is over the limit */
   take(userId: string): void {
     this.#takeOf(this.#users, userId, BURST, REFILL_PER_SECOND);
   }
 
-  /** @throws ProblemError `rate_limited` where the user, or who has no token at that address, has asked too much of that kind */
+  /** @throws ProblemError `rate_limited` if the user or address is over the limit for this kind */
   takeDear(kind: DearRequest, userIdOrAddress: string): void {
     const { burst, refillPerSecond } = DEAR[kind];
     this.#takeOf(this.#dear[kind], userIdOrAddress, burst, refillPerSecond);
   }
 
-  /** @throws ProblemError `rate_limited` where strangers at that address have asked too much */
+  /** @throws ProblemError `rate_limited` if the address is over its limit of requests or CPU time */
   takeOfAddress(address: string): void {
     this.#takeOf(this.#addresses, address, ADDRESS_BURST, ADDRESS_REFILL_PER_SECOND);
     this.requireBudget(address);
@@ -150,9 +150,9 @@ export class RateLimiter {
   }
 
   /**
-   * A limit of one connection's own on what makes a node compute much: subscribing and authenticating.
+   * Limits one connection's expensive messages: subscribing and authenticating.
    *
-   * @returns what takes one, or throws ProblemError `rate_limited`
+   * @returns a function that counts one, or throws ProblemError `rate_limited`
    */
   ofConnection(): () => void {
     if (this.#factor === 0) return () => undefined;
@@ -194,7 +194,7 @@ export class RateLimiter {
 function limited(waitSeconds: number): ProblemError {
   return new ProblemError({
     code: "rate_limited",
-    detail: "Too many requests; this one was not looked at.",
+    detail: "Too many requests. Nothing was changed; wait and try again.",
     retryAfter: Math.max(1, Math.ceil(waitSeconds)),
   });
 }

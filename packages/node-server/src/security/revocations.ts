@@ -1,18 +1,17 @@
-// Which tokens auth-server has called back before their end. Asked for every few seconds; optional, because without it a
-// token of somebody who was disabled ends by itself, within its few minutes.
+// Polls auth-server for revoked tokens. Without it, a revoked token works until it expires.
 import { type UserId, userId } from "@quorumbook/betting-core";
 import { Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
 import type { Identity } from "./identity.ts";
 
-/** With the time of an answer and of what it changes, a token ends here within five seconds of its session. */
+/** With the request's time-out, this revokes a token within five seconds. */
 const ASK_EVERY_MS = 2_000;
 const ANSWER_MS_MAX = 2_000;
 
 const guard = compileGuard(
   Type.Object({
     items: Type.Array(Type.Object({ userId: Type.String(), notBefore: Type.Integer() })),
-    // An auth-server of version 0.1.0 knows users alone.
+    // auth-server 0.1.0 lists only users.
     at: Type.Optional(Type.Integer()),
     sessions: Type.Optional(
       Type.Array(Type.Object({ id: Type.String(), userId: Type.String(), until: Type.Integer() })),
@@ -23,28 +22,25 @@ const guard = compileGuard(
 
 export interface RevocationsOptions {
   readonly url: URL;
-  /** Told of the users some of whose tokens have just lost their meaning. */
+  /** Called with the users who have newly revoked tokens. */
   readonly onRevoked: (users: readonly UserId[]) => void;
-  /** Told of the keys that auth-server publishes, at each answer. */
+  /** Called with the published signing keys after each poll. */
   readonly onKeys?: (published: readonly string[]) => void;
   readonly onFailure: (error: unknown) => void;
   /** How the list is fetched; by default over HTTP. */
   readonly fetchList?: (url: URL, signal: AbortSignal) => Promise<unknown>;
 }
 
-/**
- * While auth-server does not answer, what it said last goes on to hold: nobody is let in again by its absence, and
- * nobody is shut out by it.
- */
+/** While auth-server is down, the last list stays in force. */
 export class Revocations {
   readonly #options: RevocationsOptions;
   readonly #stop = new AbortController();
   /** Tokens of these users with an earlier `iat`, in seconds, are void. */
   #notBefore: ReadonlyMap<UserId, number> = new Map();
-  /** Sessions whose tokens are void, and until when one of them may still be unexpired, in auth-server's time. */
+  /** Ended sessions, and when their last token expires by auth-server's clock. */
   readonly #ended = new Map<string, number>();
-  /** auth-server's time at its last answer: it need not tell again what ended long before. */
-  #toldAt: number | undefined;
+  /** auth-server's time at the last poll. The next poll asks only for newer entries. */
+  #polledAt: number | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isFailing = false;
 
@@ -73,13 +69,13 @@ export class Revocations {
     clearTimeout(this.#timer);
   }
 
-  /** Asks once. Never throws: a failure is told when it begins, not again and again. */
+  /** Polls once. Never throws, and reports only the first of a series of failures. */
   async ask(): Promise<void> {
     const { url, onRevoked, onKeys, onFailure, fetchList = fetchJson } = this.#options;
     try {
       const signal = AbortSignal.any([this.#stop.signal, AbortSignal.timeout(ANSWER_MS_MAX)]);
       const answer = await fetchList(this.#question(url), signal);
-      if (!guard.accepts(answer)) throw new Error(`${url.href} is no list of revocations`);
+      if (!guard.accepts(answer)) throw new Error(`${url.href} did not return a list of revocations`);
       const next = new Map(answer.items.map((item) => [userId(item.userId), item.notBefore] as const));
       const fresh = new Set([...next].filter((item) => this.#isNews(item)).map(([user]) => user));
       for (const { id, userId: user, until } of answer.sessions ?? []) {
@@ -87,7 +83,7 @@ export class Revocations {
         this.#ended.set(id, until);
       }
       this.#notBefore = next;
-      this.#toldAt = answer.at;
+      this.#polledAt = answer.at;
       this.#forget();
       this.#isFailing = false;
       if (fresh.size > 0) onRevoked([...fresh]);
@@ -99,9 +95,9 @@ export class Revocations {
   }
 
   #question(url: URL): URL {
-    if (this.#toldAt === undefined) return url;
+    if (this.#polledAt === undefined) return url;
     const question = new URL(url);
-    question.searchParams.set("since", String(this.#toldAt));
+    question.searchParams.set("since", String(this.#polledAt));
     return question;
   }
 
@@ -110,7 +106,7 @@ export class Revocations {
   }
 
   #forget(): void {
-    for (const [id, until] of this.#ended) if (until < (this.#toldAt ?? 0)) this.#ended.delete(id);
+    for (const [id, until] of this.#ended) if (until < (this.#polledAt ?? 0)) this.#ended.delete(id);
   }
 }
 

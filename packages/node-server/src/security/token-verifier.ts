@@ -1,4 +1,4 @@
-// Who sends a request: access tokens, verified with auth-server's public keys alone. A game node cannot mint one.
+// Verifies access tokens with auth-server's public keys. A game node cannot create tokens.
 import { userId } from "@quorumbook/betting-core";
 import {
   createRemoteJWKSet,
@@ -22,29 +22,29 @@ export interface TokenVerifierOptions {
   readonly now: () => number;
   /** How the keys are fetched; by default over HTTP. */
   readonly fetchKeys?: FetchImplementation | undefined;
-  /** Whether tokens of this time were revoked since; asked at every look at a token. */
+  /** Called at every use of a token. */
   readonly isRevoked?: (identity: Identity) => boolean;
 }
 
-/** A verified token is taken without a second look for so long: a signature costs 75–180 µs, a look-up 1 µs. */
+/** How long a verified token is cached. A signature costs 75–180 µs, a look-up 1 µs. */
 const CACHE_MS = 60_000;
 /** About 500 bytes each. */
 const CACHE_MAX = 20_000;
-/** Keys are fetched anew this often, so that a withdrawn key ends; while auth-server is down the old ones hold. */
+/** Keys are fetched again this often. While auth-server is down, the old ones stay valid. */
 const KEYS_REFRESH_MS = 300_000;
-/** After a fetch nobody tries again for so long: a flood of tokens is no flood of fetches. */
+/** The pause between fetches, so that a flood of tokens cannot flood auth-server. */
 const FETCH_PAUSE_MS = 1_000;
 const FETCH_TIMEOUT_MS = 2_000;
-/** Longer than any token of ours; hashing megabytes for a stranger is work we need not do. */
+/** Longer than any real token. Longer input is refused without hashing it. */
 const TOKEN_LENGTH_MAX = 4_096;
 
 const COMPACT_JWS = /^[\w-]+\.[\w-]+\.[\w-]+$/;
 
-/** Letters at a token's end, of its signature, by which it is looked up: all 300 would be hashed at each request. */
+/** The cache key is the end of the signature, which avoids hashing all 300 characters at each request. */
 const NAME_LENGTH = 12;
 
 interface Cached {
-  /** The whole of it: who knows its end alone knows nothing. */
+  /** The whole token, which must match too. */
   readonly token: string;
   readonly identity: Identity;
   readonly until: number;
@@ -53,9 +53,9 @@ interface Cached {
 export class TokenVerifier {
   readonly #options: TokenVerifierOptions;
   readonly #keys: RemoteJWKSet;
-  /** By the end of the token; what was verified first ends first. */
+  /** Keyed by the end of the token, oldest first. */
   readonly #cache = new Map<string, Cached>();
-  /** Keys that this node has and auth-server has given up before their time. */
+  /** Cached keys that auth-server has revoked. */
   #withdrawn: ReadonlySet<string> = new Set();
   #fetchFailedAt = Number.NEGATIVE_INFINITY;
   #refresh: NodeJS.Timeout | undefined;
@@ -98,14 +98,13 @@ export class TokenVerifier {
   }
 
   /**
-   * Told which keys auth-server publishes now. One that is new is fetched; tokens of one that was given up before this
-   * node would have asked again are refused from now on.
+   * Takes the list of published keys. Fetches new ones, and refuses tokens of keys that are no longer listed.
    *
-   * @returns whether one was given up
+   * @returns whether a key was revoked
    */
   follow(published: readonly string[]): boolean {
     const known = this.#keys.jwks()?.keys.map(({ kid = "" }) => kid) ?? [];
-    // Where that fails it is tried again at the next answer.
+    // After a failure, the next poll tries again.
     if (published.some((kid) => !known.includes(kid))) this.#keys.reload().catch(() => undefined);
     this.#withdrawn = new Set(known.filter((kid) => !published.includes(kid)));
     if (this.#withdrawn.size === 0) return false;
@@ -113,7 +112,7 @@ export class TokenVerifier {
     return true;
   }
 
-  /** Whether the token that this identity came from was called back since. */
+  /** Whether the token or key behind this identity has been revoked. */
   isRevoked(identity: Identity): boolean {
     if (identity.scope !== undefined) return this.#options.programKeys?.isRevoked(identity) ?? true;
     return this.#withdrawn.has(identity.keyId) || this.#options.isRevoked?.(identity) === true;
@@ -135,7 +134,7 @@ export class TokenVerifier {
       return cached;
     }
     beforeWork?.();
-    return this.#verifyAnew(token);
+    return this.#verifyUncached(token);
   }
 
   /** As {@link verify}, of a token that was verified in the last minute; undefined for any other, and for a program's key. */
@@ -151,7 +150,7 @@ export class TokenVerifier {
     return cached.until <= this.#options.now() ? undefined : cached.identity;
   }
 
-  async #verifyAnew(token: string): Promise<Identity> {
+  async #verifyUncached(token: string): Promise<Identity> {
     const now = this.#options.now();
     const identity = await this.#check(token, now);
     this.#refuseRevoked(identity);

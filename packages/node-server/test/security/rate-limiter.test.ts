@@ -25,7 +25,7 @@ it("a user may burst, and then goes on at the refill rate; others are not touche
   expect(taken(limiter, "ann", 500)).toBe(50);
 });
 
-it("a user sells bets and changes limits less often, and bets on meanwhile", () => {
+it("cash-outs and changes of limits have lower rates, which do not block bets", () => {
   let time = 0;
   const limiter = new RateLimiter(1, () => time);
   const granted = (kind: "cashOut" | "limits", user: string): number => {
@@ -45,7 +45,7 @@ it("a user sells bets and changes limits less often, and bets on meanwhile", () 
   expect([granted("cashOut", "ann"), granted("limits", "ann")]).toEqual([100, 20]);
 });
 
-it("a connection has a limit of its own on what makes the node compute much", () => {
+it("each connection has its own limit on expensive messages", () => {
   let time = 0;
   const take = new RateLimiter(1, () => time).ofConnection();
   const granted = (tries: number): number => {
@@ -87,7 +87,7 @@ it("strangers at one address share a limit, and users are not counted under it",
   expect(granted("192.0.2.1", 3_000)).toBe(200);
 });
 
-it("an address has so many sockets open at most, and opens them so fast at most", () => {
+it("limits an address's open sockets and its rate of new ones", () => {
   let time = 0;
   const limiter = new RateLimiter(1, () => time);
   const open: (() => void)[] = [];

@@ -60,7 +60,7 @@ describe("revocations", () => {
     expect(told).toHaveLength(1);
   });
 
-  it("are asked for from the last answer on", async () => {
+  it("are requested only since the last answer", async () => {
     const { asked, hear } = revocations();
     await hear(() => ({ items: [], at: 1_000, sessions: [] }));
     await hear(fails);
@@ -69,7 +69,7 @@ describe("revocations", () => {
     expect(asked).toEqual(["", "?since=1000", "?since=1000", ""]);
   });
 
-  it("are told once, and again only when they go further", async () => {
+  it("are reported once, and again only if their time advances", async () => {
     const { told, hear } = revocations();
     const at = (notBefore: number) => () => ({ items: [{ userId: "7", notBefore }] });
     await hear(at(100));
@@ -79,7 +79,7 @@ describe("revocations", () => {
     expect(told).toHaveLength(2);
   });
 
-  it("hold while auth-server does not answer, and while it answers something else", async () => {
+  it("stay in force while auth-server is down or answers nonsense", async () => {
     const { list, failures, hear } = revocations();
     await hear(() => ({ items: [{ userId: "7", notBefore: 100 }] }));
     const garbage = [fails, () => "<html>", () => ({ items: [{ userId: "", notBefore: 1 }] })];

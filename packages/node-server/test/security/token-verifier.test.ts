@@ -39,7 +39,7 @@ async function refusal(token: string): Promise<string> {
 const base64 = (value: object): string => Buffer.from(JSON.stringify(value)).toString("base64url");
 
 describe("a token", () => {
-  it("speaks for its user in its role", async () => {
+  it("identifies its user and role", async () => {
     expect(await verifier.verify(await issuer.token("ann", "operator"))).toEqual({
       userId: "ann",
       role: "operator",
@@ -67,7 +67,7 @@ describe("a token", () => {
     expect(await refusal(token)).toBe("unauthenticated");
   });
 
-  it("is refused from the moment it was called back, remembered or not", async () => {
+  it("is refused once it is revoked, cached or not", async () => {
     const token = await issuer.token("ann");
     await verifier.verify(token);
     revoked = true;
@@ -75,7 +75,7 @@ describe("a token", () => {
     expect(await refusal(await issuer.token("bob"))).toBe("unauthenticated");
   });
 
-  it("is refused from the moment that its key was given up, remembered or not", async () => {
+  it("is refused once its key is revoked, cached or not", async () => {
     const token = await issuer.token("ann");
     const identity = await verifier.verify(token);
     expect(verifier.follow(["key-1", "key-2"])).toBe(false);
@@ -155,7 +155,7 @@ describe("a token", () => {
 });
 
 describe("while auth-server is down", () => {
-  it("nothing is known of a token, which is not the same as a bad one", async () => {
+  it("a token cannot be checked, which differs from being invalid", async () => {
     issuer.down = true;
     const token = await issuer.token("ann");
     expect(await refusal(token)).toBe("overloaded");
@@ -164,7 +164,7 @@ describe("while auth-server is down", () => {
     expect(await refusal(token)).toBe("none");
   });
 
-  it("a flood of tokens is no flood of fetches", async () => {
+  it("a flood of tokens does not cause a flood of fetches", async () => {
     issuer.down = true;
     for (let i = 0; i < 50; i += 1) expect(await refusal(await issuer.token(`user${i}`))).toBe("overloaded");
     expect(issuer.fetches).toBe(1);
@@ -181,7 +181,7 @@ describe("while auth-server is down", () => {
     expect(await refusal(await issuer.token("bob"))).toBe("none");
   });
 
-  it("the keys that are known go on to hold", async () => {
+  it("known keys stay valid", async () => {
     await verifier.verify(await issuer.token("ann"));
     issuer.down = true;
     time += 3_600_000;

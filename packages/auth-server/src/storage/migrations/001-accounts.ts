@@ -1,7 +1,5 @@
-// Accounts, refresh tokens in families, and the record of changes.
-//
-// Each statement may be repeated: DDL commits by itself here, so a process killed half-way comes by again on its
-// next start.
+// Accounts, refresh tokens and the audit log. DDL commits at once, so each statement must be safe to repeat after a
+// crash.
 import { type Kysely, sql } from "kysely";
 import type { Migration } from "kysely/migration";
 import type { SqlDatabase } from "../schema.ts";

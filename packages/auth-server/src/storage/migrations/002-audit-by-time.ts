@@ -1,4 +1,4 @@
-// An index for the question what has changed lately.
+// An index for finding recent changes.
 import type { Kysely } from "kysely";
 import type { Migration } from "kysely/migration";
 import type { SqlDatabase } from "../schema.ts";

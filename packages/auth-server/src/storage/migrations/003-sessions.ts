@@ -1,5 +1,4 @@
-// What users are shown of their sessions: since when, last used when, on which device, from which address. And when a
-// session ends though it is used.
+// Adds start, last use, device, address and a fixed end to sessions.
 import { type Kysely, sql } from "kysely";
 import type { Migration } from "kysely/migration";
 import type { SqlDatabase } from "../schema.ts";

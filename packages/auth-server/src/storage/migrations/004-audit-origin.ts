@@ -1,4 +1,4 @@
-// From where something was done to an account, and an index by kind, to find what may be forgotten.
+// Adds device and address to audit entries, and an index for deleting old ones.
 import type { Kysely } from "kysely";
 import type { Migration } from "kysely/migration";
 import type { SqlDatabase } from "../schema.ts";

@@ -1,5 +1,4 @@
-// Changes to tables that may be repeated: DDL commits by itself, so a process killed half-way through a migration comes
-// by again on its next start.
+// Schema changes that are safe to repeat. DDL commits at once, so a migration runs again after a crash.
 import { type Kysely, sql } from "kysely";
 import type { SqlDatabase } from "../schema.ts";
 

@@ -1,41 +1,41 @@
-// Who did what, from where: a line in the log for each, and an entry in the store for what the store does not note itself.
+// Writes audit events to the log, and stores those that no repository stores itself.
 import type { FastifyRequest } from "fastify";
 import type { AuditAction, AuditEvent } from "../audit/audit-log.ts";
 import type { UserId } from "../units.ts";
 import { originOf } from "./request-origin.ts";
 import type { Services } from "./services.ts";
 
-/** One may ask for what one may not as often as one likes; it is noted once a minute. */
+/** A user's refusals are stored once a minute at most. */
 const REFUSALS_EVERY_MS = 60_000;
 
-interface Deed {
+interface AuditLine {
   readonly action: AuditAction;
-  /** Whose account it is about; undefined where a name is nobody's. The name itself may be a password in the wrong field. */
+  /** Undefined for an unknown name. The name is never logged, because it may be a password in the wrong field. */
   readonly userId: UserId | undefined;
   /** Left out where users do something to their own account. */
   readonly actor?: UserId | undefined;
   readonly [detail: string]: unknown;
 }
 
-export function logDeed(request: FastifyRequest, deed: Deed): void {
+export function logAudit(request: FastifyRequest, deed: AuditLine): void {
   request.log.info({ ...deed, ...originOf(request) }, `audit: ${deed.action.replaceAll("_", " ")}`);
 }
 
-/** As {@link logDeed}, for somebody who was not let in. Nobody waits for it: how long it takes would tell which names exist. */
-export function noteFailedLogin(
+/** Logs and stores a failed login. It is not awaited, because the delay would reveal which names exist. */
+export function recordFailedLogin(
   services: Services,
   request: FastifyRequest,
   reason: string,
   userId: UserId | undefined,
 ): void {
-  logDeed(request, { action: "login_failed", userId, reason });
+  logAudit(request, { action: "login_failed", userId, reason });
   if (userId !== undefined) note(services, request, { action: "login_failed", userId, actor: undefined });
 }
 
-/** As {@link logDeed}, for a user who asked for what the role does not allow. */
-export function noteRefusal(services: Services, request: FastifyRequest, userId: UserId): void {
+/** Logs and stores a request that the user's role does not allow. */
+export function recordRefusal(services: Services, request: FastifyRequest, userId: UserId): void {
   const route = `${request.method} ${request.routeOptions.url ?? ""}`;
-  logDeed(request, { action: "refused", userId, route });
+  logAudit(request, { action: "refused", userId, route });
   note(services, request, { action: "refused", userId, actor: userId, after: route }, REFUSALS_EVERY_MS);
 }
 

@@ -60,6 +60,8 @@ export class BookHistory implements History {
   exposesLeaf(from: number, to: number): boolean {
     this.#checkPair(from, to);
     const { saltedFrom = to } = this;
+    // A new book has a few commands before its salt, but no bets.
+    if (this.#state.history.rowsBefore(saltedFrom) === saltedFrom) return false;
     return consistencySubtrees(from, to).some(({ start, count }) => count === 1 && start < saltedFrom);
   }
 

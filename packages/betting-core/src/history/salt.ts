@@ -19,7 +19,7 @@ export function leafAt({ salt }: HistoryTable, place: number, unsalted: Uint8Arr
     input.set(fromHex(salt.secret) as Uint8Array);
     secretInInput = salt.secret;
   }
-  inputView.setUint32(HASH_BYTES, Math.floor(place / 2 ** 32));
-  inputView.setUint32(HASH_BYTES + 4, place % 2 ** 32);
+  inputView.setUint32(HASH_BYTES, Math.floor(place / 0x1_0000_0000));
+  inputView.setUint32(HASH_BYTES + 4, place % 0x1_0000_0000);
   return withSalt(unsalted, sha256(input).slice(0, SALT_BYTES));
 }

@@ -18,13 +18,14 @@ export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], inde
 function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {
   let cursor: number | null = newest + 1;
   while (cursor !== null) {
-    const page: Page<GameView> = book.games({ limit: PAGE_GAMES, cursor });
-    const found = page.items.filter(
-      ({ status }) => which === "all" || (status !== "settled" && status !== "voided"),
-    );
-    for (const game of found) yield gameAnswer(game);
+    const page: Page<GameView> = book.games({
+      limit: PAGE_GAMES,
+      cursor,
+      ...(which === "open" && { undecided: true }),
+    });
+    for (const game of page.items) yield gameAnswer(game);
     cursor = page.nextCursor;
-    if (cursor !== null && found.length < PAGE_GAMES) yield PAUSE;
+    if (cursor !== null && page.items.length < PAGE_GAMES) yield PAUSE;
   }
 }
 

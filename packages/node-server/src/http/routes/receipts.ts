@@ -63,6 +63,12 @@ export function receiptRoutes(app: App, services: Services): void {
       const larger = to ?? size;
       if (larger > history.size) throw invalidField("/to", `must not be above ${history.size}`);
       if (from > larger) throw invalidField("/from", `must not be above ${larger}`);
+      if (history.exposesLeaf(from, larger)) {
+        throw invalidField(
+          from % 2 === 1 ? "/from" : "/to",
+          "must be even in the unsalted part of the history, or the proof would reveal who placed a bet",
+        );
+      }
       const budget = services.rates.budgetOf(addressOf(request, services));
       const path = budget.charge(() => history.proveConsistency(from, larger));
       return reply.send({ from, to: larger, path: path.map(base64) });

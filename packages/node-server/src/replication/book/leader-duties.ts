@@ -1,4 +1,5 @@
 // What only the leader does, unasked: it opens the book once, and lets time pass in it where that matters.
+import { randomBytes } from "node:crypto";
 import {
   type Book,
   DEFAULT_WELCOME_BALANCE,
@@ -48,7 +49,8 @@ export async function performDuties({
   if (logVersion() < (isNew ? BOOK_VERSIONS.max : book().version)) await tryToRaise(log);
   const isRaised = book().version < logVersion();
   // Log time never goes back. A leader whose clock is behind it must not keep open what is past its time.
-  const isDue = isNew || isRaised || book().tickDue(unixMillis(Math.max(log.now(), book().at)));
+  const isDue =
+    isNew || isRaised || needsSalt(book()) || book().tickDue(unixMillis(Math.max(log.now(), book().at)));
   if (!isDue) return false;
   try {
     await log.submit(
@@ -64,12 +66,21 @@ export async function performDuties({
         : { type: "expire", actor: SYSTEM },
       COMMIT_WAIT_MS,
     );
+    if (needsSalt(book())) {
+      const secret = randomBytes(32).toString("hex");
+      await log.submit({ type: "saltHistory", actor: SYSTEM, secret }, COMMIT_WAIT_MS);
+    }
     return true;
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
     onDelay(error);
     return false;
   }
+}
+
+/** The book cannot draw random numbers, so the leader supplies the secret that keeps proofs private. */
+function needsSalt({ version, history }: Book): boolean {
+  return version >= 2 && history.saltedFrom === undefined;
 }
 
 /**

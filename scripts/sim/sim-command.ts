@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import {
   FAULT_CLASSES,
-  type FaultClass,
+  FOCUS_NAMES,
   minimise,
   type Mutant,
   MUTANTS,
@@ -25,6 +25,7 @@ network and disk. One seed is one run; the same seed is the same run, event for 
   npm run sim -- --without A,B       without these kinds of fault
   npm run sim -- --for MS            troubled for so many virtual milliseconds, rather than a minute
   npm run sim -- --busy              without quiet stretches
+  npm run sim -- --focus NAME        with one rare situation made frequent, such as "elections"
   npm run sim -- --mutant NAME       with a deliberate bug; see npm run sim:mutants
 
 Exit code 1: a promise was broken. The kinds of fault are then taken away one by one, for as long as the run still
@@ -42,7 +43,7 @@ export async function simCommand(
 ): Promise<number> {
   const options = readOptions(
     argv,
-    ["seeds", "from", "seconds", "seed", "threads", "mutant", "without", "for"],
+    ["seeds", "from", "seconds", "seed", "threads", "mutant", "without", "for", "focus"],
     ["busy"],
   );
   if (options.has("help")) {
@@ -134,13 +135,14 @@ async function replay(
 function failureText(
   { seed, failure, virtualMs }: SimReport,
   mutants: readonly Mutant[],
-  { without = [], troubledMs, busy }: PlanChange,
+  { without = [], troubledMs, busy, focus }: PlanChange,
 ): string {
   const switches = [
     ...mutants.map((mutant) => ` --mutant ${mutant}`),
     without.length === 0 ? "" : ` --without ${without.join(",")}`,
     troubledMs === undefined ? "" : ` --for ${troubledMs}`,
     busy === true ? " --busy" : "",
+    focus === undefined ? "" : ` --focus ${focus}`,
   ].join("");
   return [
     ...(failure?.tail ?? []),
@@ -157,27 +159,22 @@ function failureText(
 function changeOf(options: Options): PlanChange {
   const without = (options.get("without") ?? "").split(",").filter((name) => name !== "");
   return {
-    without: without.map(faultClass),
+    without: without.map((name) => oneOf("fault", FAULT_CLASSES, name)),
+    ...(options.has("focus") && { focus: oneOf("focus", FOCUS_NAMES, options.get("focus") ?? "") }),
     ...(options.has("for") && { troubledMs: wholeNumber(options, "for", 1) }),
     ...(options.has("busy") && { busy: true }),
   };
 }
 
-function faultClass(name: string): FaultClass {
-  const found = FAULT_CLASSES.find((one) => one === name);
-  if (found === undefined) {
-    throw new CommandError(`there is no fault "${name}"; there are ${FAULT_CLASSES.join(", ")}`);
-  }
+function oneOf<Name extends string>(what: string, names: readonly Name[], name: string): Name {
+  const found = names.find((one) => one === name);
+  if (found === undefined)
+    throw new CommandError(`there is no ${what} "${name}"; there are ${names.join(", ")}`);
   return found;
 }
 
 function mutantsOf(name: string | undefined): readonly Mutant[] {
-  if (name === undefined) return [];
-  const mutant = MUTANTS.find((one) => one === name);
-  if (mutant === undefined) {
-    throw new CommandError(`there is no mutant "${name}"; there are ${MUTANTS.join(", ")}`);
-  }
-  return [mutant];
+  return name === undefined ? [] : [oneOf("mutant", MUTANTS, name)];
 }
 
 function* tasksFrom(

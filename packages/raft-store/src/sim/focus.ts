@@ -137,6 +137,9 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
   disks: { ...IDLE, thinkMs: 60, aimAtLeader: 0, weights: only("wipe", "rot", "disk-low", "older-disk") },
 };
 
+/** Every focus, by name. */
+export const FOCUS_NAMES = Object.keys(FOCUSES) as readonly Focus[];
+
 function only(...troubles: Trouble[]): Plan["weights"] {
   return new Map(troubles.map((trouble) => [trouble, 1]));
 }

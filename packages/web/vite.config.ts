@@ -23,7 +23,10 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     target: ["es2022", "safari16", "firefox115"],
     // The first load is one script: each further file costs its headers, and compresses worse.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: "page", tags: ["$initial"] }] } } },
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      output: { codeSplitting: { groups: [{ name: "page", tags: ["$initial"] }] } },
+    },
   },
   // `npm run dev -w @quorumbook/web` serves the source and hands the rest to a running system.
   server: {

@@ -1,6 +1,7 @@
+import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { session, slip } from "../client.ts";
+import { refreshes, session, slip } from "../client.ts";
 import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
@@ -24,6 +25,8 @@ const ClusterPage = lazyPage(async () => (await import("./cluster.tsx")).Cluster
 
 /** Pages that have no translation. */
 const IN_ENGLISH: readonly Route["page"][] = ["admin", "cluster", "draw"];
+
+const hasRules = computed(() => refreshes.value > 0);
 
 export function App() {
   useShortcuts();
@@ -52,6 +55,9 @@ export function App() {
 }
 
 function Page({ route }: { route: Route }) {
+  // These pages read amounts, which takes the book's currency.
+  const readsMoney = route.page === "account" || route.page === "admin";
+  if (readsMoney && !hasRules.value) return <p class="quiet">{strings.loading}</p>;
   switch (route.page) {
     case "games":
     case "bets":

@@ -147,14 +147,13 @@ test("one button places several picks, within the limits that the slip names", a
 
 test("a bet in play counts down, is refused after a goal, and is graded by the score", async () => {
   const live = { ref: "live", startsAt: inHours(-0.5), inPlay: true };
-  const { path, api, total } = await newMatch("Wigan", "Bolton", { ...live, delayMs: 3_000 });
+  const { path, api, total } = await newMatch("Wigan", "Bolton", { ...live, delayMs: 4_000 });
   const anna = await open("/", DESKTOP);
   await register(anna);
   await anna.goto(path);
-  await anna.getByText("In play. Bets wait 3 s.").waitFor();
+  await anna.getByText("In play. Bets wait 4 s.").waitFor();
   expect(await anna.getByText(/^Over/).allTextContents()).toEqual(["Over 1.5", "Over 2.25", "Over 3.5"]);
-  // The token is fresh, and the goal falls as soon as the bet is in.
-  await call("GET", "/api/admin/book");
+  // The goal falls as soon as the bet is in.
   const goal = anna
     .waitForResponse((answer) => answer.status() === 202)
     .then(() => call("POST", `${api}/suspend`, { reason: "Goal" }));

@@ -2,7 +2,6 @@
 import { computed, effect, signal, untracked } from "@preact/signals";
 import {
   Commands,
-  type GameStatus,
   HttpClient,
   type Limits,
   newKey,
@@ -170,16 +169,6 @@ export async function moveMoney(direction: "deposit" | "withdraw", amount: numbe
 /** @returns whether the game could be read */
 export async function readGame(gameId: number): Promise<boolean> {
   return (await offer.readGame(gameId)).ok;
-}
-
-/** Reads a fixture with all its markets. @returns whether it could be read */
-export async function readFixture(fixtureId: number): Promise<boolean> {
-  return (await offer.readFixture(fixtureId)).ok;
-}
-
-/** Reads the games that have no fixture. @returns whether all could be read */
-export function readGames(status?: GameStatus): Promise<boolean> {
-  return offer.readGames(status);
 }
 
 /**

@@ -12,7 +12,6 @@ import { useFound } from "../parts/controls/use-found.ts";
 import { MatchFrame } from "../parts/day/match-frame.tsx";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings.ts";
-import "../styles/virtual.css";
 import { VirtualShow } from "../virtual/virtual-show.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 

@@ -13,7 +13,7 @@ const STEPS = [1, 1, -1, -1, -1, -1, 1, -1, -1] as const;
 /** @returns the match that has a picture of its own */
 export async function fillBook(admin: Call, bettor: Call): Promise<Match> {
   const hour = Math.floor(Date.now() / HOUR_MS);
-  const season = readSeason().slice(-STARTS.length);
+  const season = readSeason().slice(0, STARTS.length);
   await admin("POST", "/api/admin/bankroll", { amount: 5_000_000, reason: "season start" });
   const matches = await importMatches(
     admin,

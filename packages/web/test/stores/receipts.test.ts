@@ -46,7 +46,7 @@ const placed = book.apply<"placeBet">(
   },
   entry(),
 );
-if (placed.outcome.status === "rejected") throw new Error(placed.outcome.rejection.code);
+if (placed.outcome.status !== "accepted") throw new Error(`the bet is ${placed.outcome.status}`);
 const { bet } = placed.outcome;
 const shown = { ...bet, odds: bet.odds / 10_000, placedAt: new Date(bet.placedAt).toISOString() } as Bet;
 

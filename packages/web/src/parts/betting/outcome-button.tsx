@@ -13,6 +13,7 @@ export function OutcomeButton({ game, outcome }: { game: LiveGame; outcome: Live
   const { arrow, flash } = useFlash(outcome.move);
   const { odds, key } = outcome;
   const isSelected = slip.selected.value.has(entryId({ gameId: game.id, outcome: key }));
+  const price = odds === null ? "" : formatOdds(odds, preferences.oddsFormat.value);
   const isWinner = hasWon(game, key);
   const press = (event: MouseEvent): void => {
     if (odds === null) return;
@@ -48,8 +49,8 @@ export function OutcomeButton({ game, outcome }: { game: LiveGame; outcome: Live
           {outcome.withdrawn ? strings.outcome.withdrawn : strings.outcome.notOffered}
         </span>
       ) : (
-        <span class="odds" translate={false}>
-          {formatOdds(odds, preferences.oddsFormat.value)}
+        <span class={price.length > 5 ? "odds long" : "odds"} translate={false}>
+          {price}
         </span>
       )}
       {arrow && <span class="visually-hidden">{strings.outcome[arrow]}</span>}

@@ -28,6 +28,9 @@ export function matchOf(
   result = [1.95, 3.6, 4.1],
 ): NewFixture {
   const priced = (...odds: number[]) => ({ pricing: { odds, margin: 20_000 } });
+  const [h = 0, d = 0, a = 0] = result.map((odds) => 1 / odds);
+  const byChance = (...chances: number[]) =>
+    priced(...chances.map((chance) => Math.max(101, Math.floor(100 / chance)) / 100));
   return {
     ref: randomUUID().slice(0, 8),
     competition: "Premier League",
@@ -38,10 +41,10 @@ export function matchOf(
       { type: "total", line: 3.5, ...priced(3, 1.36) },
       { type: "total", line: 2.25, ...priced(1.8, 2) },
       { type: "total", line: 1.5, ...priced(1.25, 3.75) },
-      { type: "doubleChance", ...priced(1.25, 1.3, 1.85) },
-      { type: "drawNoBet", ...priced(1.4, 2.9) },
+      { type: "doubleChance", ...byChance(h + d, h + a, d + a) },
+      { type: "drawNoBet", ...byChance(h / (1 - d), a / (1 - d)) },
       { type: "bothScore", ...priced(1.73, 2.05) },
-      { type: "handicap", line: -0.5, ...priced(1.95, 1.87) },
+      { type: "handicap", line: -0.5, ...byChance(h, d + a) },
       { type: "handicap", line: -1, ...priced(2.6, 1.5) },
       { type: "correctScore", line: 1, ...priced(12, 13, 8, 7, 1.5) },
       { type: "1x2", period: "firstHalf", ...priced(2.5, 2.2, 4.5) },

@@ -58,7 +58,7 @@ export class Bench {
   accept<Type extends CommandType>(command: CommandOf<Type>): AcceptedOutcome<Type> {
     const { outcome } = this.apply<Type>(command);
     if (outcome.status !== "accepted") throw new Error(`refused: ${JSON.stringify(outcome)}`);
-    return outcome as AcceptedOutcome<Type>;
+    return outcome;
   }
 
   /** Applies what must be refused, and with which code. */

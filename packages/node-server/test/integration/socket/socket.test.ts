@@ -276,6 +276,7 @@ describe("the public stream", () => {
       gameId,
       version: 6,
       winner: "opt2",
+      grades: ["lost", "won", "lost"],
     });
     const voided = await node.openGame();
     await node.post(`/api/games/${voided}/void`, {}, { as: "admin" });

@@ -25,7 +25,7 @@ export const house = {
   ladder: {
     title: "Largest risks",
     total: (worst: string, share: string) =>
-      `If every game ends at its worst, the house loses ${worst}, ${share} of its bankroll.`,
+      `If every unsettled game ends at its worst, the house loses ${worst}, ${share} of its bankroll. The bar of a match includes its settled markets.`,
     none: "The house cannot lose on any match or game now.",
     asTable: "As a table",
     rest: (count: number, amount: string) => `The chart leaves out ${count} more, with ${amount} together.`,
@@ -104,7 +104,7 @@ export const house = {
       revealSeed: "Revealed a seed",
       addBankroll: "Added house money",
       setLimits: "Set limits",
-      putFixture: "Imported a match",
+      putFixture: "Added or changed a match",
       changeFixture: "Suspended or resumed a match",
       recordFacts: "Recorded a result",
       setPrices: "Set prices",

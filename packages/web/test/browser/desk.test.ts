@@ -62,6 +62,8 @@ async function expectAccessible(shown = page): Promise<void> {
   await shown
     .getByRole("button", { name: "Dismiss", includeHidden: true })
     .evaluateAll((buttons: HTMLElement[]) => buttons.map((button) => button.click()));
+  // A button that is scrolled half under the header would count as too small.
+  await shown.evaluate(() => scrollTo(0, 0));
   expect.soft(await inAllLooks(shown)).toEqual([]);
 }
 

@@ -9,23 +9,23 @@ const suite = startSuite();
 test("the nodes' figures and the chart of commits update without a request", async () => {
   const { admin } = suite;
   const asked: string[] = [];
-  await admin.goto("/cluster");
-  await admin.getByTestId("commits").locator("canvas").waitFor();
-  admin.on("request", (request) => asked.push(request.url()));
   const anna = await suite.open();
   await register(anna);
   const gameId = await suite.newGame(["Yes", "No"]);
   await admin.goto("/cluster");
+  // The text covers only the last second, and the chart appears with the first commit.
+  await eventually(async () => {
+    await suite.call("POST", "/api/admin/bankroll", { amount: 1, reason: "a commit" });
+    return await admin.getByTestId("commits").textContent();
+  }).toMatch(/p50 [\d.,]+ ms, p99 [\d.,]+ ms of \d+/);
   await admin.getByTestId("commits").locator("canvas").waitFor();
-  asked.length = 0;
+  admin.on("request", (request) => asked.push(request.url()));
   await anna.goto(`/games/${gameId}`);
   const applied = async () =>
     Number(/Applied(\d+)/.exec((await admin.getByTestId("node-node2").textContent()) ?? "")?.[1]);
+  await eventually(applied).toBeGreaterThan(0);
   const before = await applied();
   await bet(anna, gameId, "opt1", "2");
-  await eventually(() => admin.getByTestId("commits").textContent()).toMatch(
-    /p50 [\d.]+ ms, p99 [\d.]+ ms of \d+/,
-  );
   await eventually(applied).toBeGreaterThan(before);
   for (const node of ["node1", "node2", "node3"]) {
     const card = admin.getByTestId(`node-${node}`);
@@ -89,6 +89,8 @@ test("a node is added without a vote, and taken out again, after asking", async 
   await admin.reload();
   await admin.getByText("Add a node").click();
   await card.waitFor();
+  // A button that is scrolled half under the header would count as too small.
+  await admin.evaluate(() => scrollTo(0, 0));
   expect(await inAllLooks(admin)).toEqual([]);
 
   await card.getByRole("button", { name: "Take out" }).click();

@@ -83,11 +83,13 @@ function sendRules({ pricing }: Rules, { form, reason, key }: Entered) {
   if (shareBp === null) return strings.notPercent(customers.share);
   const terms = readTerms(form, 0, pricing);
   if (typeof terms === "string") return admin.badFigure();
+  // One minor unit is the same as no least stake.
+  const { stakeMin = 1, ...others } = { ...pricing, ...terms };
   return commands.setRules(
     {
       welcome: { amount, stakeFirst: form.has("stakeFirst") },
       shareBp,
-      pricing: { ...pricing, ...terms },
+      pricing: { ...others, ...(stakeMin > 1 && { stakeMin }) },
       reason,
     },
     key,

@@ -1,4 +1,5 @@
 // A bounded queue for CPU-heavy work. It refuses work at once when it is full.
+import { StoreError } from "../errors.ts";
 
 export interface WorkQueue {
   /** Runs `work` when its turn comes, or answers "full" without having started it. */
@@ -8,23 +9,28 @@ export interface WorkQueue {
 }
 
 export function workQueue(limits: { readonly concurrent: number; readonly waiting: number }): WorkQueue {
-  const turns: (() => void)[] = [];
+  const turns: ((mayRun: boolean) => void)[] = [];
   let running = 0;
   return {
     async run(work) {
       if (running >= limits.concurrent) {
         if (turns.length >= limits.waiting) return "full";
         // The finished task hands over its slot, so `running` stays the same.
-        await new Promise<void>((resolve) => turns.push(resolve));
+        if (!(await new Promise<boolean>((resolve) => turns.push(resolve)))) return "full";
       } else {
         running += 1;
       }
       try {
         return await work();
+      } catch (error) {
+        // Otherwise each waiting job would sit out the database's time-out, one after the other.
+        const isAway = error instanceof StoreError && error.code === "STORE_UNAVAILABLE";
+        if (isAway) for (const turn of turns.splice(0)) turn(false);
+        throw error;
       } finally {
         const next = turns.shift();
         if (next === undefined) running -= 1;
-        else next();
+        else next(true);
       }
     },
     get running() {

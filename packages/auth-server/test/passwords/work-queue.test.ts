@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { StoreError } from "../../src/errors.ts";
 import { workQueue } from "../../src/passwords/work-queue.ts";
 
 describe("the work queue", () => {
@@ -32,4 +33,13 @@ describe("the work queue", () => {
     expect(await next).toBe("ran");
     expect(queue.running).toBe(0);
   });
+});
+
+it("refuses all waiting jobs when one finds the database unavailable", async () => {
+  const queue = workQueue({ concurrent: 1, waiting: 5 });
+  const failing = queue.run(() => Promise.reject(new StoreError("STORE_UNAVAILABLE", "time-out")));
+  const waiting = [1, 2].map(() => queue.run(async () => "done"));
+  await expect(failing).rejects.toThrow("time-out");
+  expect(await Promise.all(waiting)).toEqual(["full", "full"]);
+  expect(await queue.run(async () => "done")).toBe("done");
 });

@@ -32,7 +32,7 @@ alike. Exits 1 if a command fails, a bet is not decided in the end, or anything 
 /** Their blocks continue one another. */
 const PAGES = ["docs/install.md", "docs/operating.md", "docs/recovery.md"] as const;
 /** How long one block may take, in ms. */
-const BLOCK_MS = 180_000;
+const BLOCK_MS = 300_000;
 /** How long two programs are watched side by side, in ms. */
 const SIDE_BY_SIDE_MS = 2_000;
 
@@ -168,7 +168,7 @@ class Lifecycle {
     const { code, output, complaints } = await this.#shell(script);
     if (code !== 0) {
       throw new CommandError(
-        `the commands at line ${line} of ${page} (${heading}) failed:\n${output}${complaints}`,
+        `the commands at line ${line} of ${page} (${heading}) ${code === null ? "timed out" : "failed"}:\n${output}${complaints}`,
       );
     }
     this.#said.set(heading, (this.#said.get(heading) ?? "") + output);

@@ -6,6 +6,8 @@ export function commandReader(dataDir: string): (bytes: Uint8Array) => Promise<C
   let userIds: readonly UserId[] | undefined;
   return async (bytes) => {
     const command = decodeLogged(bytes);
+    // With this secret, anybody could find the owners of bets from public proofs.
+    if (command.type === "saltHistory") return { ...command, secret: "hidden" };
     if ("actor" in command) return command;
     // The log is most needed when the book cannot be loaded. Bets then show the number.
     userIds ??= await loadBook(dataDir).then(

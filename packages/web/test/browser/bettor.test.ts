@@ -428,6 +428,7 @@ describe("a bettor", () => {
     expect(await anna.locator("input:focus").count()).toBe(0);
     await anna.getByRole("button", { name: "Hide" }).tap();
     await anna.getByTestId("slip").waitFor({ state: "hidden" });
+    await eventually(() => anna.evaluate(() => history.state === null)).toBe(true);
     const announcer = anna.getByTestId("price-announcer");
     expect(await announcer.evaluate((text) => text.checkVisibility({ visibilityProperty: true }))).toBe(true);
     await anna.getByTestId("slip-bar").tap();

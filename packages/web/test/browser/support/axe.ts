@@ -37,6 +37,8 @@ export async function onPhone(page: Page): Promise<string[]> {
 export async function inAllLooks(page: Page): Promise<string[]> {
   const before = page.viewportSize();
   await page.setViewportSize({ width: 1440, height: 900 });
+  // A button that is scrolled half under the header would count as too small.
+  await page.evaluate(() => scrollTo(0, 0));
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   const found = await violations(page);
   await page.emulateMedia({ colorScheme: "light" });

@@ -57,7 +57,7 @@ export function seasonLog(matches: readonly Match[], terms: Partial<Pricing>): L
       pricing: { ...pricing, prior },
     });
     for (let bet = 0; bet < BETS_PER_MATCH; bet++) {
-      const [home = 0, draw = 0] = prior;
+      const [home, draw] = prior;
       const belief = chance() * 10_000;
       const outcome = belief < home ? "opt1" : belief < home + draw ? "opt2" : "opt3";
       add(at - 3_600_000 + bet, {

@@ -35,9 +35,8 @@ export class House {
     this.#tally.accepted();
     return Promise.all(
       items.map((item) => {
-        const { fixtureId } = item;
-        if (fixtureId === undefined) throw new Error(`a fixture was refused: ${JSON.stringify(item)}`);
-        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(fixtureId));
+        if (item.result === "refused") throw new Error(`a fixture was refused: ${JSON.stringify(item)}`);
+        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(item.fixtureId));
       }),
     );
   }

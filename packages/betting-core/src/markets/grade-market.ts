@@ -47,6 +47,8 @@ function gradeScore(kind: MarketKind, [home, away]: Score, halfTime?: Score): Gr
       return halfTime && oneWinner(9, 3 * resultPosition(halfTime[0] - halfTime[1]) + resultPosition(lead));
     case "outright":
       return undefined;
+    default:
+      return kind.type satisfies never;
   }
 }
 

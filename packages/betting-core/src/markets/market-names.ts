@@ -52,6 +52,8 @@ export function outcomeNames(kind: MarketKind, participants: readonly string[]):
     case "drawNoBet":
     case "outright":
       return [...participants];
+    default:
+      return kind.type satisfies never;
   }
 }
 

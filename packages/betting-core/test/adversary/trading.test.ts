@@ -66,7 +66,7 @@ describe("two accounts that sell and hedge where one match in four is a push", {
         new Random(seed),
         () => isQuoted && desk.accept("setPrices", { gameId: game, odds: oddsAt(chance) }),
       );
-      const gain = (verdict: Verdict) => -desk.book.settlePreview(game, verdict)!.bookResult;
+      const gain = (verdict: Verdict) => 0 - desk.book.settlePreview(game, verdict)!.bookResult;
       const decided = chance * gain({ winner: "opt1" }) + (1 - chance) * gain({ winner: "opt2" });
       return PUSH_CHANCE * gain({ push: true }) + (1 - PUSH_CHANCE) * decided;
     };
@@ -102,7 +102,7 @@ describe("a bot that knows a goal two seconds before the desk", () => {
     desk.accept("setPrices", { gameId: 1, odds: oddsAt(0.8) });
     desk.accept("changeFixture", { fixtureId: 1, to: "open" });
     desk.tick(KICK_OFF + 5000);
-    const gain = (winner: string) => -desk.book.settlePreview(gameId(1), { winner })!.bookResult;
+    const gain = (winner: string) => 0 - desk.book.settlePreview(gameId(1), { winner })!.bookResult;
     return 0.8 * gain("opt1") + 0.2 * gain("opt2");
   }
 

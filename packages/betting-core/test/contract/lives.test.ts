@@ -174,7 +174,7 @@ it("without force, no result costs the house more than the margin, under any str
         if (isVoid && game.status === "settled") voidedLate.add(id);
         const bets = betsOn(desk.book, id);
         const loss = bets.some(({ status }) => status === "open")
-          ? -(desk.book.settlePreview(id, life.verdict(game))?.bookResult ?? 0)
+          ? 0 - (desk.book.settlePreview(id, life.verdict(game))?.bookResult ?? 0)
           : total(bets.map(({ payout, stake }) => payout! - stake));
         expect(loss).toBeLessThanOrEqual(game.pricing.margin);
         if (loss > game.pricing.margin - 3) atTheMargin++;

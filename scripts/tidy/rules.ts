@@ -2,10 +2,20 @@ import { bannedCalls } from "./banned-calls.ts";
 import { deadFiles } from "./dead-files.ts";
 import { fileNames } from "./file-names.ts";
 import { importBoundaries } from "./import-boundaries.ts";
+import { noDiary } from "./no-diary.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
 import { soundTexts } from "./sound-texts.ts";
+import { testedExamples } from "./tested-examples.ts";
 
-export const rules: readonly Rule[] = [importBoundaries, bannedCalls, deadFiles, soundTexts, fileNames];
+export const rules: readonly Rule[] = [
+  importBoundaries,
+  bannedCalls,
+  deadFiles,
+  soundTexts,
+  noDiary,
+  testedExamples,
+  fileNames,
+];
 
 /** All faults in the project, and all canaries that their rule fails to reject. */
 export function tidy(files: readonly ProjectFile[]): Fault[] {

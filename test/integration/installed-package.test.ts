@@ -9,6 +9,7 @@ import { QuorumbookClient } from "@quorumbook/client";
 import { projectRoot, until } from "@quorumbook/system/command";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { manualExamples } from "./support/manual-examples.ts";
 
 const run = promisify(execFile);
 /** A user's PATH, without the programs of this checkout. */
@@ -74,7 +75,7 @@ describe.each([
     const bettor = new QuorumbookClient({ url });
 
     const first = await start(system);
-    expect(await admin.login("boss", "a password for tests")).toBeNull();
+    expect(await admin.login("admin", "a password for tests")).toBeNull();
     const game = await admin.commands.createGame(
       { question: "Who wins?", category: "real", outcomes: ["Home", "Away"] },
       "game-number-1",
@@ -99,8 +100,47 @@ describe.each([
   }, 600_000);
 });
 
+test("runs the examples of the manual, and imports fixtures by its command", async () => {
+  const home = await install(tarball);
+  const port = await findFreeEntryPort(3);
+  const system = await start({ home, port });
+  const signedIn = {
+    QUORUMBOOK_URL: `http://127.0.0.1:${port}`,
+    QUORUMBOOK_USER: "admin",
+    QUORUMBOOK_PASSWORD: "a password for tests",
+  };
+  const options = { cwd: home, env: { ...env, ...signedIn }, timeout: START_MS };
+  try {
+    const script = [...manualExamples("sh", port).values()]
+      .join("")
+      .replace(/^password=.*/, "password=$QUORUMBOOK_PASSWORD");
+    const { stdout } = await run("bash", ["-euc", script], options);
+    for (const answer of [
+      '"potentialPayout":1950',
+      '"scope":"prices"',
+      '"result":"created"',
+      "Imported: 1 created",
+    ]) {
+      expect(stdout).toContain(answer);
+    }
+    const printed: Record<string, string> = {};
+    for (const [page, program] of manualExamples("ts|js", port)) {
+      await writeFile(join(home, "example.ts"), program);
+      printed[page] = (await run(process.execPath, ["example.ts"], options)).stdout;
+    }
+    expect(printed).toEqual({
+      "docs/client.md": expect.stringContaining("potentialPayout"),
+      "packages/betting-core/README.md": expect.stringMatching(/^accepted.*true\ntrue\n1250\n.*halfWon/s),
+      "packages/client/README.md": "accepted\n",
+      "packages/raft-store/README.md": "1\n",
+    });
+  } finally {
+    await stop(system);
+  }
+}, 600_000);
+
 async function start({ home, port }: { home: string; port: number }): Promise<ChildProcess> {
-  const settings = { PORT: String(port), QUORUMBOOK_ADMIN: "boss:a password for tests" };
+  const settings = { PORT: String(port), QUORUMBOOK_ADMIN: "admin:a password for tests" };
   const npx = spawn("npx", ["quorumbook", "start"], {
     cwd: home,
     env: { ...env, ...settings },

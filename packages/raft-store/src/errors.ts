@@ -25,7 +25,7 @@ const RETRY = {
   RAFT_OUTCOME_UNKNOWN: "same-key",
   /** The node is closing or closed; nothing was appended. */
   RAFT_SHUTDOWN: "safe",
-  /** A write or sync failed; the node has stopped, since the disk's state can no longer be known. */
+  /** A write or sync failed; the node has stopped, since the disk's state cannot be known. */
   RAFT_STORAGE_FAILED: "no",
   /** The machine threw while it made a snapshot (the log grows meanwhile), or `apply` returned a promise (the node stops). */
   RAFT_MACHINE_FAILED: "no",

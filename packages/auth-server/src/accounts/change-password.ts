@@ -22,7 +22,7 @@ export async function changePassword(
   return await confirmPassword(accounts, limiter, claim, async ({ passwordHash }) => {
     const next = await accounts.hasher.hash(newPassword);
     const by = { at: accounts.clock(), origin };
-    // If the password changed meanwhile, the given one is no longer current.
+    // If the password changed meanwhile, the given one is not current.
     return (await accounts.users.changePassword(userId, passwordHash, next, by))
       ? "changed"
       : "wrong_password";

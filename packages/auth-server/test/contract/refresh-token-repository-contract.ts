@@ -111,7 +111,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       await begin("f", "t1");
       await rotate("t1", token("t2", 9_000), START);
       await rotate("t2", token("t3", 9_000), later(1_000));
-      // A deleted token no longer counts as reuse.
+      // A deleted token does not count as reuse.
       expect(await rotate("t1", token("x", 9_000), later(500))).toBe("unknown");
       expect(await rotate("t3", token("t4", 9_000), later(1_001))).toEqual(alice);
     });

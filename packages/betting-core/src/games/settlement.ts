@@ -92,7 +92,7 @@ export function hashBets(hasher: Hasher, game: GameRecord): Hasher {
   return hasher.integer(game.totalStaked);
 }
 
-/** The refusal of a command whose preview no longer holds. */
+/** The refusal of a command with a stale preview. */
 export function stalePreview(asked: string | undefined, previewHash: string): Rejection | undefined {
   return asked === undefined || asked === previewHash ? undefined : { code: "preview_stale", previewHash };
 }

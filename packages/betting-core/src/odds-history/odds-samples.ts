@@ -7,7 +7,7 @@ import type { GameRecord } from "../state/game-record.ts";
 import { OddsReplay } from "./odds-replay.ts";
 import { rowsIn } from "./rows-in.ts";
 
-/** Bets between two samples, at first. Under a byte a bet with three outcomes. */
+/** Bets between two samples, initially. Under a byte a bet with three outcomes. */
 const STRIDE_MIN = 64;
 /** At so many samples every second one goes, and the stride doubles. */
 const SAMPLES_MAX = 256;

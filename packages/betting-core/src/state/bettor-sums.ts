@@ -30,7 +30,7 @@ const LIMITS: BettorSumsLimits = {
   sweptPerStep: 256,
 };
 
-/** How many accounts a game's sums have room for at first. */
+/** How many accounts a game's sums have room for initially. */
 const ACCOUNTS_MIN = 64;
 
 interface Watched {

@@ -57,7 +57,7 @@ test.each([
   expect(most / fine(strategy).virtualStake).toBeGreaterThan(PART_MAX / 2);
 });
 
-/** Voids without force. Returns false if the other payouts would no longer be covered. */
+/** Voids without force. Returns false if the other payouts would not be covered. */
 function takesBack(bench: Bench, gameId: GameId, by: "void" | "withdrawal"): boolean {
   const said = { actor: ADMIN, reason: "a mistake" };
   const { outcome } =

@@ -49,7 +49,7 @@ const applied: Applied<"deposit"> = book.apply<"deposit">(
   { type: "deposit", actor, amount: amount(5) },
   entry,
 );
-// @ts-expect-error: whether it was accepted must be looked at first
+// @ts-expect-error: whether it was accepted must be checked first
 export const unseen: MinorUnits = applied.outcome.balance;
 if (applied.outcome.status === "accepted") {
   const { balance } = applied.outcome;

@@ -98,7 +98,7 @@ export class TokenVerifier {
   }
 
   /**
-   * Takes the list of published keys. Fetches new ones, and refuses tokens of keys that are no longer listed.
+   * Takes the list of published keys. Fetches new ones, and refuses tokens of keys that are not listed.
    *
    * @returns whether a key was revoked
    */

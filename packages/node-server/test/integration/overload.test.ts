@@ -4,7 +4,7 @@ import { freshKey } from "../support/memory-node.ts";
 import { eventually, TestCluster } from "./support/cluster.ts";
 import { SocketClient } from "./support/socket-client.ts";
 
-/** At each node; together more than may wait there at first. */
+/** At each node; together more than may wait there initially. */
 const CONNECTIONS = 4;
 const BETS_EACH = 500;
 /** Repeating what was refused, a client gets it in sooner or later. */

@@ -60,7 +60,7 @@ export class Output {
     for (const run of runsOf(entries)) this.#runs.push(run);
   }
 
-  /** The entries from `index` on are gone from the log: whatever is being written there no longer counts. */
+  /** The entries from `index` on are gone from the log: whatever is being written there does not count. */
   truncate(index: LogIndex): void {
     assertInvariant(this.#runs.length === 0, "truncation comes before appending", { index });
     this.#truncateFrom = index;
@@ -185,7 +185,7 @@ export class Output {
 
   #forget(after: LogIndex): void {
     this.durableIndex = Math.min(this.durableIndex, after) as LogIndex;
-    // A write that is still under way makes durable what is no longer there: its completion must not count for
+    // A write that is still under way makes durable what is not there: its completion must not count for
     // what has been put in its place (the ABA case of asynchronous log writes).
     for (const op of this.#pending) op.lastIndex = Math.min(op.lastIndex, after) as LogIndex;
   }

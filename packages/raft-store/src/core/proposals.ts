@@ -165,7 +165,7 @@ export class ProposalTracker<Owner> {
   }
 
   /**
-   * Its caller waits no longer.
+   * Its caller has stopped waiting.
    *
    * @returns `refused` if it was never handed on, or is known to be dropped, and so will not take effect; `unknown`
    *   if it still may; undefined if it is settled already
@@ -206,5 +206,5 @@ export class ProposalTracker<Owner> {
   }
 }
 
-/** Commands that wait no longer and are still in the list of those that do. */
+/** Finished commands that are still in the waiting list. */
 const GIVEN_UP_MAX = 64;

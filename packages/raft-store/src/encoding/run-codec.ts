@@ -61,7 +61,7 @@ export function readRun(from: Uint8Array, at: number): Run {
     bounds.push(end);
   }
   if (end > from.length - start) throw new RangeError("the bytes end in the middle of a run's data");
-  // Beyond it numbers are no longer exact.
+  // Beyond it numbers are not exact.
   logIndex(head.index + length);
   return new Run(head, new Uint8Array(from.buffer, from.byteOffset + start, end), bounds);
 }

@@ -51,7 +51,7 @@ export interface RestoredBackup {
  *
  * @throws RaftError `RAFT_CONFIG_INVALID` if the directory is not empty or the options make no cluster, or one that is the
  *   backup's own; `RAFT_STORAGE_CORRUPT`, with the offset, if the backup is damaged or not whole: the directory is then
- *   as empty as before
+ *   empty
  */
 export async function restoreBackup(
   options: RestoreBackupOptions,

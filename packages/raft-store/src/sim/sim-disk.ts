@@ -76,7 +76,7 @@ export class SimDisk {
   mount(runtime: SimRuntime): FileSystem {
     return {
       makeDirectory: async (path) => {
-        // Directories are made once, at first start, and are taken for durable: losing one loses all in it,
+        // Directories are made once, at the first start, and are taken for durable: losing one loses all in it,
         // which is the case of an emptied disk and is simulated by `wipe`.
         for (let at = path; at !== "/" && at !== ""; at = parentOf(at)) this.#directories.add(at);
       },

@@ -27,7 +27,7 @@ import { logIndex, nodeId, term, unixMillis } from "../units.ts";
  * Version 3 has runs instead of entries: their count (4 bytes) and they themselves, as in run-codec.ts. They are on the
  * disk whole or not at all, as a write's entries are; a `truncate` may cut one.
  *
- * Version 1 had a record for each entry, which is read and no longer written: index, term, at, session, seq (8 bytes each)
+ * Version 1 had a record for each entry, which is read but never written: index, term, at, session, seq (8 bytes each)
  * and its data.
  *
  * The checksum's beginning ties a record to its place: bytes left behind by another use of the disk, or written to the

@@ -31,7 +31,7 @@ export class Gateway {
   readonly #toAuth: Targets;
   readonly #demo: Upstream | undefined;
   readonly #toDemo: Targets | undefined;
-  /** Connections that have become WebSockets, which the server no longer knows of. */
+  /** Connections that have become WebSockets, which the server does not track. */
   readonly #upgraded = new Set<Socket>();
 
   private constructor(settings: GatewaySettings) {

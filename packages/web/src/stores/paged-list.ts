@@ -27,7 +27,7 @@ export class PagedList<Item> {
     this.#keyOf = keyOf;
   }
 
-  /** Reads the newest page: at first, and when there is something newer. One at a time. */
+  /** Reads the newest page: initially, and when there is something newer. One at a time. */
   async readNewest(): Promise<void> {
     const page = this.#pageOf(await this.#read(null));
     if (page === null) return;

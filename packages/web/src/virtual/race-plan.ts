@@ -4,7 +4,7 @@
 const STAGES = 6;
 
 /**
- * Each runner's way along the track at equal times, as shares of the whole: 0 at first, 1 at last for the winner alone.
+ * Each runner's way along the track at equal times, as shares of the whole: 0 at the start, 1 at the end for the winner alone.
  *
  * @param seed  the same seed shows the same race
  * @param winner position of the runner who wins

@@ -140,14 +140,14 @@ export class EventFeed {
 
   /**
    * Public events of a higher index, oldest first, a game's changes of odds merged into the newest; undefined where some
-   * of them are no longer held.
+   * of them are not held.
    */
   publicSince(index: number): readonly PublicItem[] | undefined {
     return this.#public.above(index);
   }
 
   /**
-   * The user's events of a higher index, oldest first; undefined where some of them may no longer be held, or where
+   * The user's events of a higher index, oldest first; undefined where some of them may not be held, or where
    * settlements make too many of them.
    *
    * @param book asked for the user's bets, and its part in settlements

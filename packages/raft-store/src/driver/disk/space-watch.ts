@@ -5,7 +5,7 @@ import type { FileSystem } from "../../storage/file-system.ts";
 const LOOK_EVERY_MS = 1000;
 
 export interface SpaceWatchHandler {
-  /** How it was when last looked: after each look that finds it low, and once when it no longer is. */
+  /** Called after each check that finds little space, and once when there is enough again. */
   space(low: boolean, freeBytes: number): void;
   failed(error: unknown): void;
 }

@@ -181,7 +181,7 @@ export class Snapshots {
     this.#inbox.reached(index);
   }
 
-  /** No longer the leader: nobody is to be sent anything. */
+  /** Stops all transfers when this node loses leadership. */
   cancelSending(): void {
     for (const sender of this.#senders.values()) sender.cancel();
   }

@@ -10,7 +10,7 @@ import { SoldBets } from "../../stores/sold-bets.ts";
 import { problemText, strings } from "../../strings.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
-/** Few rows at first, so that the forms below stay within reach. */
+/** Few rows initially, so that the forms below stay within reach. */
 const ROWS_FIRST = 10;
 const ROWS_STEP = 50;
 

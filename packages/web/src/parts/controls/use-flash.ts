@@ -6,7 +6,7 @@ const FLASH_MS = 900;
 /** The arrow stays longer than the colour, so that a glance away misses nothing. */
 const ARROW_MS = 60_000;
 
-/** What to show of an outcome's last movement: the arrow for a while, the flash at first. */
+/** What to show of an outcome's last movement: the arrow for a while, and a short flash. */
 export function useFlash(move: Move | null): { arrow: Move["direction"] | null; flash: boolean } {
   const [wakes, setWakes] = useState(0);
   const age = Date.now() - (move?.at ?? 0);

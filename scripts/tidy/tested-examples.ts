@@ -1,0 +1,29 @@
+import { lineAt, projectFile, type Rule } from "./project-file.ts";
+
+const UNMARKED = /^ *```(?:sh|bash|ts|js)\b(?! run\n| not-run="[^"]+"\n|\n# run\n)/gm;
+
+/**
+ * The test of the installed package runs blocks with `run` after the language. `npm run lifecycle` runs those that
+ * start with the line `# run`.
+ */
+export const testedExamples: Rule = {
+  name: "a test runs every example, or the example says why not",
+  check: (files) =>
+    files
+      .filter(({ path }) => path.endsWith(".md"))
+      .flatMap(({ path, text }) =>
+        [...text.matchAll(UNMARKED)].map(({ index }) => ({
+          path,
+          line: lineAt(text, index),
+          message: 'add run or not-run="the reason" after the language of this block',
+        })),
+      ),
+  canaries: [
+    [projectFile("docs/a.md", "```sh\nls\n```\n")],
+    [projectFile("docs/a.md", "```ts not-run\nx\n```\n")],
+  ],
+  allowed: [
+    [projectFile("docs/a.md", "```sh\n# run\nls\n```\n```ts run\nx\n```\n")],
+    [projectFile("docs/a.md", '```sh not-run="needs Docker"\nls\n```\n```json\n{}\n```\n')],
+  ],
+};

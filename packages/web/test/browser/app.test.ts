@@ -1,7 +1,7 @@
 // The page against the real system, three nodes and all, as people use it.
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { bet, oddsOf, placeButton, register, untilConnection } from "./support/browser.ts";
+import { bet, oddsOf, placeButton, openTicker, register, untilConnection } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -180,7 +180,7 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
   const anna = await open();
   await register(anna);
   const gameId = await newGame(["Yes", "No"]);
-  await suite.admin.goto("/admin");
+  await openTicker(suite.admin);
   await suite.admin.getByTestId("ticker").waitFor();
   await bet(anna, gameId, "opt1", "20");
   await anna.getByText(/Bet \d+ placed/).waitFor();

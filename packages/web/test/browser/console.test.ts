@@ -2,7 +2,7 @@
 import type { Game } from "@quorumbook/client";
 import type { Page, Route } from "playwright-core";
 import { expect, test } from "vitest";
-import { becomeRich, bet, createGame, register, signIn } from "./support/browser.ts";
+import { becomeRich, bet, createGame, openTicker, register, signIn } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -33,7 +33,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   const { admin } = suite;
   const ticker = admin.getByTestId("ticker");
   const lines = ticker.locator("li");
-  await admin.goto("/admin");
+  await openTicker(admin);
   await ticker.getByText("New bets appear here.").waitFor();
 
   await place(anna, gameId, "opt1", "4");
@@ -111,7 +111,7 @@ test("a bet that covers another is voided only once the admin says that the marg
   const { admin } = suite;
   await becomeRich(anna);
   const gameId = await newGame(["Swift", "Thunder", "Comet"]);
-  await admin.goto("/admin");
+  await openTicker(admin);
   const id = await place(anna, gameId, "opt1", "200");
   await betTheMost(anna, gameId);
 
@@ -154,7 +154,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   ]);
   const { admin } = suite;
   const gameId = await newGame(["Swift", "Thunder", "Comet"]);
-  await admin.goto("/admin");
+  await openTicker(admin);
   const ids: number[] = [];
   for (const [outcome, stake] of [
     ["opt1", "10"],

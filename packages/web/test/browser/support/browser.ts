@@ -1,6 +1,13 @@
 // Chromium, and what a test does with a page again and again.
 import { existsSync } from "node:fs";
-import { type Browser, type BrowserContextOptions, type Locator, type Page, chromium } from "playwright-core";
+import {
+  type Browser,
+  type BrowserContextOptions,
+  type Locator,
+  type Page,
+  type WebSocket,
+  chromium,
+} from "playwright-core";
 import type { System } from "./system.ts";
 
 const PROGRAMS = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
@@ -142,4 +149,21 @@ export async function untilConnection(page: Page, state: "live" | "polling" | "o
 /** The decimal odds that the page shows. */
 export async function oddsOf(page: Page, gameId: number, outcome: string): Promise<number> {
   return Number(await page.getByTestId(`outcome-${gameId}-${outcome}`).locator(".odds").textContent());
+}
+
+/** Opens the desk, and waits until the server sends it new bets. */
+export async function openTicker(admin: Page): Promise<void> {
+  const watching = Promise.withResolvers<void>();
+  const listen = (socket: WebSocket): void => {
+    let isAsked = false;
+    socket.on("framesent", ({ payload }) => (isAsked ||= payload.includes('"bets"')));
+    socket.on(
+      "framereceived",
+      ({ payload }) => isAsked && payload.includes('"watching"') && watching.resolve(),
+    );
+  };
+  admin.on("websocket", listen);
+  await admin.goto("/admin");
+  await watching.promise;
+  admin.off("websocket", listen);
 }

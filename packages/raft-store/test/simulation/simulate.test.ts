@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Mutant } from "../../src/mutants/mutants.ts";
+import type { Focus } from "../../src/sim/focus.ts";
 import { simulate } from "../../src/sim/simulate.ts";
 
 const SEEDS = 6;
@@ -21,19 +22,19 @@ test("the same seed is the same run, event for event; another seed is another", 
   expect(other.hash).not.toBe(once.hash);
 });
 
-test.each<Mutant>([
-  "ack-before-sync",
-  "truncate-on-shorter-append",
-  "vote-for-stale-log",
-  "read-without-round",
-  "forward-not-deduplicated",
-  "no-directory-sync",
-])("the bug %s is found within a few seeds", async (mutant) => {
+test.each<[Mutant, Focus]>([
+  ["ack-before-sync", "conflicts"],
+  ["truncate-on-shorter-append", "conflicts"],
+  ["vote-for-stale-log", "conflicts"],
+  ["read-without-round", "conflicts"],
+  ["forward-not-deduplicated", "conflicts"],
+  ["no-directory-sync", "crashes"],
+])("the bug %s is found within a few seeds", async (mutant, focus) => {
   let found = false;
   for (let seed = 1; seed <= 80 && !found; seed++) {
     const { failure } = await simulate(seed, {
       mutants: new Set([mutant]),
-      change: { busy: true, troubledMs: 15_000 },
+      change: { busy: true, troubledMs: 15_000, focus },
     });
     found = failure !== undefined;
   }

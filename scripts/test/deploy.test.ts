@@ -151,7 +151,7 @@ describe("deploy/kubernetes", () => {
   const documents = parseAllDocuments(text);
   const resources = documents.map((document) => document.toJS() as Resource);
   const secrets: Environment = {
-    "cluster-secret": "secret",
+    "cluster-secret": SECRETS["QUORUMBOOK_CLUSTER_SECRET"] ?? "",
     "database-url": "mysql://a:b@c:3306/d",
     admin: SECRETS["QUORUMBOOK_ADMIN"] ?? "",
   };

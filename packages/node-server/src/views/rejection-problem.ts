@@ -75,7 +75,9 @@ export function rejectionProblem(rejection: Rejection): Refusal {
     case "insufficient_balance": {
       const { balance, withdrawable } = rejection;
       const isLocked = withdrawable !== undefined && withdrawable < balance;
-      const why = isLocked ? ` You can withdraw ${withdrawable}: the welcome gift must be staked first.` : "";
+      const why = isLocked
+        ? ` You can withdraw ${withdrawable} now. A welcome gift must be staked first.`
+        : "";
       return { code, detail: `The balance is ${balance}.${why}`, facts: { balance, withdrawable } };
     }
     case "wrong_status":

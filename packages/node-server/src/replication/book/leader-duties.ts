@@ -1,4 +1,4 @@
-// What only the leader does, unasked: it opens the book once, and lets time pass in it where that matters.
+// The leader's own commands: it opens the book once, and logs a tick whenever something is due.
 import { randomBytes } from "node:crypto";
 import {
   type Book,
@@ -13,7 +13,7 @@ import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
 
 /** How late a game is closed or a waiting bet decided, at most. Bets are refused from `closesAt` in any case. */
 const TICK_MS = 200;
-/** Between ticks while each leaves something for the next: as much again as such a tick takes is left to others. */
+/** The pause between ticks while work remains. It leaves about half of the time to requests. */
 const NEXT_TICK_MS = 20;
 /** A tick that is not committed in this time is tried again. */
 const COMMIT_WAIT_MS = 4_000;
@@ -27,7 +27,7 @@ export interface Duties {
   readonly rules: RulesChange;
   /** House money of a new book, in minor units. */
   readonly bankroll: number;
-  /** Told of what went wrong; the next tick tries again. */
+  /** Called when a tick fails. The next one tries again. */
   readonly onDelay: (error: LogError) => void;
 }
 
@@ -96,10 +96,10 @@ async function tryToRaise(log: ReplicatedLog): Promise<void> {
 }
 
 /**
- * Performs the duties again and again, one at a time, and at once when leadership changes.
+ * Performs the duties periodically, one at a time, and at once when leadership changes.
  *
- * @param onFailure told of what is no failure of the log: the node cannot go on
- * @returns how to stop
+ * @param onFailure called with unexpected errors; the node must stop
+ * @returns a function that stops it
  */
 export function startDuties(duties: Duties, onFailure: (error: unknown) => void): () => void {
   let busy = false;

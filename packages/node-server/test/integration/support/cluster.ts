@@ -281,7 +281,7 @@ export async function eventually(what: string, holds: () => Promise<boolean>, ms
   throw new Error(`not in ${ms} ms: ${what}`, { cause: last });
 }
 
-/** Repeats a request under one key until somebody says for sure. */
+/** Repeats a request under one key until its outcome is known. */
 export async function insist(
   nodes: () => readonly NodeProcess[],
   path: string,

@@ -141,7 +141,8 @@ it("an old book gives strangers no single leaf, and salts new bets once it is ra
   const { history } = node.node.services.machine.book;
   const { size } = history;
   await node.log.raiseVersion(2);
-  await expect.poll(() => history.saltedFrom).toBe(size);
+  // The tick that raises the book is the last leaf without a salt.
+  await expect.poll(() => history.saltedFrom).toBe(size + 1);
   await node.post(
     "/api/bets",
     { gameId: 1, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" },

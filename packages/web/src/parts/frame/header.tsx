@@ -7,6 +7,9 @@ import { search, searchFor } from "../day/listing.ts";
 import { ConnectionNotice } from "./connection-notice.tsx";
 import { Navigation } from "./navigation.tsx";
 
+/** The logo is inline in index.html: as a file, its headers would be three times its size. */
+const LOGO = document.querySelector<HTMLLinkElement>("link[rel=icon]")?.href;
+
 export function Header() {
   const who = session.state.value.type;
   const path = router.path.value;
@@ -14,7 +17,7 @@ export function Header() {
     <header class="top">
       <div class="top-row">
         <a class="brand" href="/">
-          <img src="/favicon.svg" alt="" width="28" height="28" />
+          <img src={LOGO} alt="" width="28" height="28" />
           <span class="wide-only" translate={false}>
             Quorumbook
           </span>

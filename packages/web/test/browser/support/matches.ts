@@ -1,9 +1,10 @@
 // Matches with eleven markets each, as an import would bring them.
-import { randomUUID } from "node:crypto";
 import type { NewFixture } from "@quorumbook/client";
 import type { Call } from "./rest.ts";
 
 export const HOUR_MS = 3_600_000;
+
+let matches = 0;
 
 export interface Match {
   readonly fixtureId: number;
@@ -32,7 +33,7 @@ export function matchOf(
   const byChance = (...chances: number[]) =>
     priced(...chances.map((chance) => Math.max(101, Math.floor(100 / chance)) / 100));
   return {
-    ref: randomUUID().slice(0, 8),
+    ref: `${process.pid}-${++matches}`,
     competition: "Premier League",
     participants: [home, away],
     startsAt: inHours(3),

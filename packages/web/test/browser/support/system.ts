@@ -33,7 +33,7 @@ export async function startSystem(...options: readonly string[]): Promise<System
     process.env["QUORUMBOOK_ADMIN"] ?? "chief:a fine long password"
   ).split(/:(.*)/s);
   const admin = { username, password };
-  await build({ configFile: join(ROOT, "packages/web/vite.config.ts"), logLevel: "warn" });
+  await buildPage();
   const running = process.env["QUORUMBOOK_ENTRY_POINT"];
   if (running !== undefined) {
     const env = { ...process.env, PORT: new URL(running).port };
@@ -75,6 +75,14 @@ export async function startSystem(...options: readonly string[]): Promise<System
     throw error;
   }
   return { origin, admin, cluster: clusterCommand(env), stop };
+}
+
+/** Builds the page that users get. With the test runner's NODE_ENV, Vite would make a development build. */
+async function buildPage(): Promise<void> {
+  const before = process.env["NODE_ENV"] ?? "production";
+  process.env["NODE_ENV"] = "production";
+  await build({ configFile: join(ROOT, "packages/web/vite.config.ts"), logLevel: "warn" });
+  process.env["NODE_ENV"] = before;
 }
 
 function clusterCommand(env: NodeJS.ProcessEnv): System["cluster"] {

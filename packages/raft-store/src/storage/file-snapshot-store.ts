@@ -193,9 +193,10 @@ class FileReceiver implements SnapshotReceiver {
 }
 
 async function* chunksOf(file: File): AsyncIterable<Uint8Array> {
-  for (let at = 0; ; ) {
+  const size = await file.size();
+  for (let at = 0; at < size; ) {
     // A new buffer each time: the chunks given out are views of it.
-    const into = new Uint8Array(READ_BYTES);
+    const into = new Uint8Array(Math.min(READ_BYTES, size - at));
     const read = await file.read(into, at);
     if (read === 0) return;
     at += read;

@@ -25,7 +25,10 @@ export async function changeMatches(
   const tally: Tally = { done: 0, problems: [] };
   await inParallel(ids, async (id) => {
     const answer = await commands.changeFixture(id, action, action === "suspend" ? reason : "");
-    if (!answer.ok) return void tally.problems.push(answer.problem);
+    if (!answer.ok) {
+      tally.problems.push(answer.problem);
+      return;
+    }
     fixtures.put(answer.value, answer.index);
     const left = answer.value.games.filter(({ status }) => status === "suspended").length;
     if (action === "resume" && left > 0) notices.show("plain", words.stillSuspended(answer.value.name, left));

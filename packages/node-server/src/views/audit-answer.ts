@@ -3,6 +3,9 @@ import type { AuditFacts, AuditView } from "@quorumbook/betting-core";
 import { timeToWire } from "../contract/times.ts";
 import { limitsToWire } from "./limits-answer.ts";
 
+/** Facts that the book holds in milliseconds. */
+const TIMES = new Set(["startsAt", "closesAt", "from", "until"]);
+
 export function auditAnswer(row: AuditView) {
   const { index, at, actor, action, fixtureId, gameId, userId, reason, before, after } = row;
   return {
@@ -20,10 +23,10 @@ export function auditAnswer(row: AuditView) {
 }
 
 function facts(of: AuditFacts): Record<string, unknown> {
-  return Object.fromEntries(
-    Object.entries(of).map(([name, value]) => [
-      name,
-      typeof value === "object" && value !== null ? limitsToWire(value) : value,
-    ]),
-  );
+  return Object.fromEntries(Object.entries(of).map(([name, value]) => [name, factToWire(name, value)]));
+}
+
+function factToWire(name: string, value: AuditFacts[string]): unknown {
+  if (typeof value === "number" && TIMES.has(name)) return timeToWire(value);
+  return typeof value === "object" && value !== null ? limitsToWire(value) : value;
 }

@@ -29,7 +29,10 @@ export function rejectionProblem(rejection: Rejection): Refusal {
     case "betting_closed":
       return {
         code,
-        detail: `The game is ${rejection.gameStatus}; it takes no bets.`,
+        detail:
+          rejection.gameStatus === "open"
+            ? "Betting was stopped before the bet was decided. The game is open again."
+            : `The game is ${rejection.gameStatus}; it takes no bets.`,
         facts: { gameStatus: rejection.gameStatus },
       };
     case "excluded": {

@@ -149,6 +149,9 @@ describe("corrections", () => {
       voided: 1,
       refunded: 700,
     });
+    expect((await day.admin("GET", "/api/admin/audit?limit=1")).body["items"]).toMatchObject([
+      { before: { from: day.time() } },
+    ]);
     await day.admin("POST", `/api/admin/bets/${id}/void`, { odds: 1.5, reason });
     const { body } = await day.admin("GET", `/api/admin/games/${result}/bets`);
     conforms(CustomerBetsPage, body);

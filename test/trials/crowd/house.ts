@@ -36,7 +36,7 @@ export class House {
     return Promise.all(
       items.map((item) => {
         if (item.result === "refused") throw new Error(`a fixture was refused: ${JSON.stringify(item)}`);
-        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(item.fixtureId));
+        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(item.fixtureId as number));
       }),
     );
   }

@@ -77,9 +77,8 @@ export function moneySuite(world: () => World): void {
           reason: "Test",
         });
       await setRule(true);
-      const bettor = await world()
-        .richBettor(10_500)
-        .finally(() => setRule(false));
+      const bettor = await world().richBettor(10_500);
+      await setRule(false);
       const withdraw = (amount: number) =>
         bettor.http.post("/api/withdrawals", { amount }, { key: newKey() });
       expect(expectRefusal(await withdraw(501), 422, "insufficient_balance")["withdrawable"]).toBe(500);

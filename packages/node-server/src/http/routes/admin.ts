@@ -190,6 +190,9 @@ export function adminRoutes(app: App, services: Services): void {
 }
 
 function bookNow({ machine, gateway }: Services) {
-  const { accounts: _accounts, games: _games, bets: _bets, ...money } = machine.book.totals();
-  return { index: gateway.index, ...money };
+  const totals = machine.book.totals();
+  const { house, escrow, balances, openingBankroll, deposits, withdrawals } = totals;
+  const { exposure, openGames, debts, customerFunds } = totals;
+  const money = { house, escrow, balances, openingBankroll, deposits, withdrawals };
+  return { index: gateway.index, ...money, exposure, openGames, debts, customerFunds };
 }

@@ -26,7 +26,7 @@ function variants(value: unknown): unknown[] {
     return [
       [],
       Array.from({ length: 32 }, () => last),
-      ...variants(last).map((item) => value.with(-1, item)),
+      ...variants(last).map((item) => value.toSpliced(-1, 1, item)),
     ];
   }
   return Object.entries(value as object).flatMap(([name, field]) =>

@@ -119,6 +119,7 @@ export class Machines {
     return {
       PATH: [join(this.folder, "bin"), process.env["PATH"]].join(delimiter),
       HOME: this.folder,
+      NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
       LIFECYCLE_SYSTEMCTL: `http://127.0.0.1:${port}`,
       QUORUMBOOK_URL: this.entry,
       ...(hasAdmin && { QUORUMBOOK_USER: this.admin.username, QUORUMBOOK_PASSWORD: this.admin.password }),

@@ -49,7 +49,7 @@ describe.each<[string, (text: string) => string | Buffer]>([
       QUORUMBOOK_NODE_DATA: folder,
       QUORUMBOOK_CLUSTER_ID: "book",
       QUORUMBOOK_JWKS_URL: "http://127.0.0.1:3/",
-      QUORUMBOOK_RECEIPT_KEY: saved(save(privateKey.export({ format: "pem", type: "pkcs8" }))),
+      QUORUMBOOK_RECEIPT_KEY: saved(save(privateKey.export({ format: "pem", type: "pkcs8" }).toString())),
     });
     expect(receiptKey.equals(privateKey)).toBe(true);
   });

@@ -35,8 +35,9 @@ export class House {
     this.#tally.accepted();
     return Promise.all(
       items.map((item) => {
-        if (item.result === "refused") throw new Error(`a fixture was refused: ${JSON.stringify(item)}`);
-        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(item.fixtureId as number));
+        const id = item.result === "refused" ? undefined : item.fixtureId;
+        if (id === undefined) throw new Error(`a fixture was refused: ${JSON.stringify(item)}`);
+        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(id));
       }),
     );
   }

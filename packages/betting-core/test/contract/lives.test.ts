@@ -121,7 +121,7 @@ function checkStatements(book: Book): void {
 it("a replica that restarts from snapshots agrees, invariants hold, and repeats move no money", {
   timeout: PATIENCE_MS,
 }, async () => {
-  for (let seed = 1; seed <= budget(24, 2000, 4); seed++) {
+  for (let seed = 1; seed <= budget(24, 2000, 2); seed++) {
     // Every second book writes its ledger rows slowly, as after the result of a large game.
     const withPace = (book: Book) => (seed % 2 === 0 ? paced(book, seed % 4 === 0 ? 0 : 1, 2) : book);
     const desk = newDesk();

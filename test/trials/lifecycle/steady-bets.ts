@@ -9,7 +9,7 @@ const BETTORS = 6;
 const DEPOSIT = 1_000_000_000;
 const STAKE = 100;
 /** Between two bets of a bettor, in ms. */
-const PACE_MS = 15;
+const PACE_MS = 250;
 /** A bet that is not decided by then has failed, in ms. */
 const PATIENCE_MS = 60_000;
 

@@ -16,7 +16,7 @@ const DRAW = {
   closing: { size: 3, root: OTHER_SEED },
 };
 
-const suite = startSuite();
+const suite = startSuite({ nodes: 1 });
 
 describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
   test("no page breaks a rule", async () => {

@@ -6,7 +6,7 @@ import { bet, oddsOf, placeButton, register, untilConnection } from "./support/b
 import { blockStorageAndSockets, removeNewFeatures, translatePage } from "./support/other-browsers.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
-const suite = startSuite();
+const suite = startSuite({ nodes: 1 });
 const { open, newGame } = suite;
 const balance = (page: Page) => page.getByTestId("balance");
 

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { becomeRich, bet, createGame, openTicker, register, signIn } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
-const suite = startSuite();
+const suite = startSuite({ nodes: 1 });
 const { open, newGame } = suite;
 
 /** Bets on the game's own page. @returns the number of the bet */

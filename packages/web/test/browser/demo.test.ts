@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { register, signIn } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
-const suite = startSuite("--demo");
+const suite = startSuite({ demo: true });
 
 describe("a demonstration", () => {
   test("shows bets go on while nodes are killed, paused and restarted, none lost and none doubled", async () => {

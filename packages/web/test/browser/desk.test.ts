@@ -12,7 +12,7 @@ import { eventually, startSuite } from "./support/suite.ts";
 vi.stubEnv("QUORUMBOOK_SECOND_PERSON", "bankroll");
 afterAll(() => vi.unstubAllEnvs());
 
-const suite = startSuite();
+const suite = startSuite({ nodes: 1 });
 const { call } = suite;
 const CURRENT = "consistency=linearizable";
 const ZONE = noonZone();

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { register } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
-const suite = startSuite();
+const suite = startSuite({ nodes: 1 });
 const { open } = suite;
 
 const verdict = (page: Page) => page.getByTestId("draw-verdict");

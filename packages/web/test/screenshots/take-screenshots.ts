@@ -96,7 +96,7 @@ export async function takeScreenshots(
   await mkdir(out, { recursive: true });
   const browser = await launchChromium();
   process.env["QUORUMBOOK_RULES"] = JSON.stringify({ currency: { code: "GBP", exponent: 2 } });
-  const system = await startSystem("--demo");
+  const system = await startSystem({ demo: true });
   try {
     say("filling the book");
     const bettor = { username: await register((await openPage(browser, system)).page), password: PASSWORD };

@@ -4,7 +4,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import { type Watched, launchChromium, openPage, PASSWORD, signIn } from "./browser.ts";
 import { type Call, callAs } from "./rest.ts";
-import { type System, startSystem } from "./system.ts";
+import { type System, type SystemOptions, startSystem } from "./system.ts";
 
 export interface Suite {
   readonly system: System;
@@ -27,8 +27,8 @@ export function eventually<Value>(read: () => Value): ReturnType<typeof expect.p
   return expect.poll(read, { timeout: 20_000 });
 }
 
-/** Call once at the top of a test file. @param options of `npm start` */
-export function startSuite(...options: readonly string[]): Suite {
+/** Call once at the top of a test file. */
+export function startSuite(systemOptions: SystemOptions = {}): Suite {
   const watched: Watched[] = [];
   let running: { browser: Browser; system: System; admin: Page; call: Call } | undefined;
   let games = 0;
@@ -47,7 +47,7 @@ export function startSuite(...options: readonly string[]): Suite {
     // First, so that a machine without Chromium says so at once.
     const browser = await launchChromium();
     try {
-      const system = await startSystem(...options);
+      const system = await startSystem(systemOptions);
       const first = await openPage(browser, system);
       running = { browser, system, admin: first.page, call: callAs(system.origin, system.admin) };
       watched.push(first);

@@ -27,8 +27,13 @@ const OUTPUT_KEPT = 4_000;
 
 const run = promisify(execFile);
 
-/** @param options of `npm start` beside --fresh */
-export async function startSystem(...options: readonly string[]): Promise<System> {
+export interface SystemOptions {
+  /** One node is enough for tests that do not look at the cluster. */
+  readonly nodes?: number;
+  readonly demo?: boolean;
+}
+
+export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {}): Promise<System> {
   const [username = "", password = ""] = (
     process.env["QUORUMBOOK_ADMIN"] ?? "chief:a fine long password"
   ).split(/:(.*)/s);
@@ -45,6 +50,7 @@ export async function startSystem(...options: readonly string[]): Promise<System
     ...process.env,
     PORT: String(port),
     QUORUMBOOK_DATA: data,
+    QUORUMBOOK_NODES: String(nodes),
     QUORUMBOOK_ADMIN: `${username}:${password}`,
     QUORUMBOOK_RATE_LIMIT: "0",
     // Short enough for pages to renew their tokens, and sockets to authenticate again, in the middle of a test.
@@ -52,7 +58,7 @@ export async function startSystem(...options: readonly string[]): Promise<System
   };
   const child = spawn(
     process.execPath,
-    [...NODE_ARGUMENTS, "packages/system/src/main.ts", "start", "--fresh", ...options],
+    [...NODE_ARGUMENTS, "packages/system/src/main.ts", "start", "--fresh", ...(demo ? ["--demo"] : [])],
     {
       cwd: ROOT,
       env,

@@ -1,7 +1,7 @@
 // The page against the real system, three nodes and all, as people use it.
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { bet, oddsOf, placeButton, openTicker, register, untilConnection } from "./support/browser.ts";
+import { BLANK, bet, oddsOf, placeButton, openTicker, register, untilConnection } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -10,7 +10,7 @@ const balance = (page: Page) => page.getByTestId("balance");
 
 describe("two bettors and an admin", () => {
   test("see a game appear, odds move, the bet settle and the balances change, without a reload", async () => {
-    const [anna, bert] = await Promise.all([open(), open()]);
+    const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);
     await untilConnection(anna, "live");
     const gameId = await newGame();
@@ -51,7 +51,7 @@ describe("two bettors and an admin", () => {
   });
 
   test("a price that moved is asked about, with neither answer chosen, and the bet gets the odds agreed to", async () => {
-    const [anna, bert] = await Promise.all([open(), open()]);
+    const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
@@ -89,7 +89,7 @@ describe("two bettors and an admin", () => {
 });
 
 test("a wrong result is settled anew, and a void game gives the stakes back", async () => {
-  const anna = await open();
+  const anna = await open(BLANK);
   await register(anna);
   const settled = await newGame(["Yes", "No"]);
   await bet(anna, settled, "opt1", "10");
@@ -177,7 +177,7 @@ test("a virtual game's draw is shown in motion to who watches, at rest to who co
 });
 
 test("an admin sees stakes come in, and what a bet would mean before it is made", async () => {
-  const anna = await open();
+  const anna = await open(BLANK);
   await register(anna);
   const gameId = await newGame(["Yes", "No"]);
   await openTicker(suite.admin);

@@ -2,7 +2,7 @@
 import type { Page, WebSocketRoute } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
-import { bet, oddsOf, placeButton, register, untilConnection } from "./support/browser.ts";
+import { BLANK, bet, oddsOf, placeButton, register, untilConnection } from "./support/browser.ts";
 import { blockStorageAndSockets, removeNewFeatures, translatePage } from "./support/other-browsers.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
@@ -12,7 +12,7 @@ const balance = (page: Page) => page.getByTestId("balance");
 
 describe("a bettor", () => {
   test("deposits and withdraws, and finds both in the statement", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     await anna.goto("/account");
     await anna.getByLabel("Amount").fill("25.50");
@@ -33,7 +33,7 @@ describe("a bettor", () => {
   });
 
   test("is told of a stake above the cap or the balance before sending it", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     const name = await register(anna);
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
@@ -47,7 +47,7 @@ describe("a bettor", () => {
   });
 
   test("stays signed in over a reload, with the token in no storage", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     await anna.reload();
     await balance(anna).getByText("100.00").waitFor();
@@ -58,7 +58,7 @@ describe("a bettor", () => {
   });
 
   test("signs out in one tab and is signed out in the other", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const other = await anna.context().newPage();
     await other.goto("/account");
@@ -85,7 +85,7 @@ describe("a bettor", () => {
   });
 
   test("takes a break for a fixed period, after a confirmation, and then sees prices without buttons", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     const asAnna = suite.callAs(await register(anna));
     await asAnna("PUT", "/api/limits", { deposit: { day: 500 }, stake: {}, loss: {} });
     const gameId = await newGame();
@@ -106,7 +106,7 @@ describe("a bettor", () => {
   });
 
   test("changes one limit, and the others stay as they were last asked for, on whatever page", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const other = await anna.context().newPage();
     const limit = (page: Page, kind: string) => page.getByRole("group", { name: kind }).getByLabel("per day");
@@ -129,7 +129,7 @@ describe("a bettor", () => {
   });
 
   test("proves a bet in the browser and takes the receipt along", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const gameId = await newGame();
     await bet(anna, gameId, "opt3", "3");
@@ -145,7 +145,7 @@ describe("a bettor", () => {
   });
 
   test("sells a bet at the price that was shown, and is asked when it has moved", async () => {
-    const [anna, bert] = await Promise.all([open(), open()]);
+    const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);
     const gameId = await newGame(["Yes", "No"]);
     await bet(anna, gameId, "opt1", "10");
@@ -198,7 +198,7 @@ describe("a bettor", () => {
   });
 
   test("is told in words where there is no price for a bet", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const gameId = await newGame(["Home", "Draw", "Away"]);
     // It pays two cents, which is what the bets against it would cost.
@@ -211,7 +211,7 @@ describe("a bettor", () => {
   });
 
   test("whose answer is lost on the way has placed one bet, without a second press", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const gameId = await newGame();
     let attempts = 0;
@@ -229,7 +229,7 @@ describe("a bettor", () => {
   });
 
   test("who accepts any odds sees those that the bet will get, not those of long ago", async () => {
-    const [anna, bert] = await Promise.all([open(), open()]);
+    const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);
     const gameId = await newGame(["Yes", "No"]);
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
@@ -266,7 +266,7 @@ describe("a bettor", () => {
   });
 
   test("whose connection dies silently has placed exactly one bet", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const gameId = await newGame();
     const keys: (string | undefined)[] = [];
@@ -284,7 +284,7 @@ describe("a bettor", () => {
   });
 
   test("whose page is reloaded before the answer learns what became of the bet", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const gameId = await newGame();
     await anna.route("**/api/bets", (route) =>
@@ -339,7 +339,7 @@ describe("a bettor", () => {
   });
 
   test("bets with the keyboard alone", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const name = `Wheel ${process.pid}`;
     const gameId = await newGame(["Red", "Black"], name);
@@ -385,7 +385,7 @@ describe("a bettor", () => {
   });
 
   test("sees that bets are loading, and then a hint if there are none", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     let letGo: () => void = () => undefined;
     const held = new Promise<void>((resolve) => {
@@ -419,7 +419,7 @@ describe("a bettor", () => {
   });
 
   test("bets on a phone, with the slip as a sheet from below", async () => {
-    const anna = await open("/", { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+    const anna = await open(BLANK, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
     await register(anna);
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).tap();
@@ -454,7 +454,7 @@ describe("in a browser", () => {
     suite.call("PUT", `/api/games/${gameId}/prices`, { odds: [odds, 1.9] });
 
   test("that translates the page, the bet gets the price that the bettor read", async () => {
-    const anna = await open();
+    const anna = await open(BLANK);
     await register(anna);
     const gameId = await quoted();
     await anna.goto(`/games/${gameId}`);
@@ -474,7 +474,7 @@ describe("in a browser", () => {
 
   test("that is old, keeps no data and has no WebSockets, bets are placed and prices move", async () => {
     const gameId = await quoted();
-    const anna = await open("about:blank");
+    const anna = await open(BLANK);
     await anna.addInitScript(removeNewFeatures);
     await anna.addInitScript(blockStorageAndSockets);
     await register(anna);
@@ -489,7 +489,7 @@ describe("in a browser", () => {
 
   test("that goes offline, the header says since when, and the bet waits in the slip", async () => {
     const gameId = await quoted();
-    const anna = await open("about:blank");
+    const anna = await open(BLANK);
     let isOffline = false;
     let socket: WebSocketRoute | undefined;
     await anna.routeWebSocket("**/ws", async (opened) => {
@@ -539,7 +539,7 @@ describe("in a browser", () => {
 
   test("that allows it, the page can be installed and notifies of a settled bet", async () => {
     const gameId = await quoted();
-    const anna = await open("about:blank", { permissions: ["notifications"] });
+    const anna = await open(BLANKBLANK, { permissions: ["notifications"] });
     await register(anna);
     const devTools = await anna.context().newCDPSession(anna);
     expect(await devTools.send("Page.getAppManifest")).toMatchObject({

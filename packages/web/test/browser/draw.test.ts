@@ -2,7 +2,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { register } from "./support/browser.ts";
+import { BLANK, register } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
@@ -70,7 +70,7 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   expect(await suite.admin.getByTestId("party-1").textContent()).toContain("This is what was committed to.");
   expect(await suite.admin.getByTestId("party-2").textContent()).toContain("Still sealed");
 
-  const anna = await open();
+  const anna = await open(BLANK);
   await register(anna);
   await anna.goto(`/games/${gameId}/draw`);
   await anna.getByTestId("reveal").getByText("Reveal a seed").first().click();

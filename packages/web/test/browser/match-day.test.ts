@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
 import {
+  BLANK,
   bet,
   DESKTOP,
   oddsOf,
@@ -115,7 +116,7 @@ test("on a phone the slip survives a reload and joining, and a bet then takes th
 
 test("one button places several picks, within the limits that the slip names", async () => {
   const { path, result, total } = await newMatch("Derby", "Stoke");
-  const anna = await open("/", DESKTOP);
+  const anna = await open(BLANK, DESKTOP);
   const name = await register(anna);
   const { items } = await call<{ items: [{ id: string }] }>("GET", `/api/auth/users?username=${name}`);
   await call("PUT", `/api/admin/users/${items[0].id}/terms`, { stakeMax: 2_000, reason: "new customer" });
@@ -148,7 +149,7 @@ test("one button places several picks, within the limits that the slip names", a
 test("a bet in play counts down, is refused after a goal, and is graded by the score", async () => {
   const live = { ref: "live", startsAt: inHours(-0.5), inPlay: true };
   const { path, api, total } = await newMatch("Wigan", "Bolton", { ...live, delayMs: 4_000 });
-  const anna = await open("/", DESKTOP);
+  const anna = await open(BLANK, DESKTOP);
   await register(anna);
   await anna.goto(path);
   await anna.getByText("In play. Bets wait 4 s.").waitFor();
@@ -181,7 +182,7 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
     participants: ["Alpha", "Bravo", "Charlie", "Delta"],
     markets: [{ type: "outright", pricing: { odds: [4, 9, 2, 5], margin: 50_000 } }],
   });
-  const anna = await open();
+  const anna = await open(BLANK);
   await register(anna);
   await anna.getByRole("link", { name: "4 prices from 2.00" }).click();
   await anna.waitForURL(path);
@@ -201,7 +202,7 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
 
 test("300 matches load in 80 KB, fill the screen, and stay in place while prices move", async () => {
   const parts = await importLongDay(call);
-  const guest = await open("about:blank", { ...PHONE, locale: "en-US" });
+  const guest = await open(BLANK, { ...PHONE, locale: "en-US" });
   const bytes = await countBytes(await guest.context().newCDPSession(guest));
   await guest.goto("/");
   await lines(guest).nth(299).waitFor({ state: "attached" });

@@ -18,6 +18,8 @@ const PROGRAMS = [
   "/usr/bin/google-chrome",
 ];
 export const PASSWORD = "a fine long password";
+/** Opens a page without loading the app: `register` and `signIn` load it anyway. */
+export const BLANK = "about:blank";
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 export const DESKTOP = { viewport: { width: 1440, height: 900 } };
 

@@ -2,7 +2,7 @@
 // are closed after each test.
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
-import { type Watched, launchChromium, openPage, PASSWORD, signIn } from "./browser.ts";
+import { BLANK, type Watched, launchChromium, openPage, PASSWORD, signIn } from "./browser.ts";
 import { type Call, callAs } from "./rest.ts";
 import { type System, type SystemOptions, startSystem } from "./system.ts";
 
@@ -48,7 +48,7 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
     const browser = await launchChromium();
     try {
       const system = await startSystem(systemOptions);
-      const first = await openPage(browser, system);
+      const first = await openPage(browser, system, BLANK);
       running = { browser, system, admin: first.page, call: callAs(system.origin, system.admin) };
       watched.push(first);
       await signIn(first.page, system.admin.username, system.admin.password);

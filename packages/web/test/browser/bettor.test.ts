@@ -539,7 +539,7 @@ describe("in a browser", () => {
 
   test("that allows it, the page can be installed and notifies of a settled bet", async () => {
     const gameId = await quoted();
-    const anna = await open(BLANKBLANK, { permissions: ["notifications"] });
+    const anna = await open(BLANK, { permissions: ["notifications"] });
     await register(anna);
     const devTools = await anna.context().newCDPSession(anna);
     expect(await devTools.send("Page.getAppManifest")).toMatchObject({

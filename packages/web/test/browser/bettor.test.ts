@@ -539,7 +539,7 @@ describe("in a browser", () => {
 
   test("that allows it, the page can be installed and notifies of a settled bet", async () => {
     const gameId = await quoted();
-    const anna = await open(BLANK, { permissions: ["notifications"] });
+    const anna = await open(BLANK);
     await register(anna);
     const devTools = await anna.context().newCDPSession(anna);
     expect(await devTools.send("Page.getAppManifest")).toMatchObject({
@@ -549,14 +549,16 @@ describe("in a browser", () => {
     await bet(anna, gameId, "opt1", "10");
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await anna.getByRole("link", { name: "Settings" }).click();
-    await anna.getByLabel("Notify me").check();
-    // A headless browser is always in front, and has no screen for notifications.
+    // A headless browser is always in front, and its shell denies notifications whatever was granted.
     await anna.evaluate(() => {
       document.hasFocus = () => false;
+      Object.defineProperty(Notification, "permission", { value: "granted" });
+      Notification.requestPermission = async () => "granted";
       ServiceWorkerRegistration.prototype.showNotification = async (title) => {
         document.body.dataset["notified"] = title;
       };
     });
+    await anna.getByLabel("Notify me").check();
     await suite.call("POST", `/api/games/${gameId}/close`, {});
     await suite.call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
     await eventually(() => anna.locator("body").getAttribute("data-notified")).toMatch(/won: 19.50 paid out/);

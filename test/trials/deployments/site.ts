@@ -25,6 +25,8 @@ export interface Container {
 
 const SYSTEM_FOLDERS = ["/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives"];
 const RELEASE_PARTS = ["package.json", "packages", "node_modules", "deploy"];
+/** Node writes its compile cache at exit, but these containers are killed. */
+const FLUSH_CACHE = "setInterval(()=>process.getBuiltinModule('module').flushCompileCache(),2000).unref()";
 const ip = (words: string) => runProgram("ip", ...words.split(" "));
 
 export class Site {
@@ -127,6 +129,7 @@ export class Site {
     const variables = {
       PATH: "/opt/quorumbook/node_modules/.bin:/usr/bin:/usr/sbin",
       NODE_COMPILE_CACHE: "/compiled",
+      NODE_OPTIONS: `--import=data:text/javascript,${FLUSH_CACHE}`,
       ...env,
     };
     return [

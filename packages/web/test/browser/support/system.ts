@@ -7,7 +7,6 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { build } from "vite";
 
 export interface System {
   /** Address of the entry point. */
@@ -38,7 +37,11 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
     process.env["QUORUMBOOK_ADMIN"] ?? "chief:a fine long password"
   ).split(/:(.*)/s);
   const admin = { username, password };
-  await buildPage();
+  // Builds the page if its sources have changed. Under the NODE_ENV of tests, that would be a development build.
+  await run(process.execPath, ["scripts/bootstrap.mjs"], {
+    cwd: ROOT,
+    env: { ...process.env, NODE_ENV: "production" },
+  });
   const running = process.env["QUORUMBOOK_ENTRY_POINT"];
   if (running !== undefined) {
     const env = { ...process.env, PORT: new URL(running).port };
@@ -81,14 +84,6 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
     throw error;
   }
   return { origin, admin, cluster: clusterCommand(env), stop };
-}
-
-/** Builds the page that users get. With the test runner's NODE_ENV, Vite would make a development build. */
-async function buildPage(): Promise<void> {
-  const before = process.env["NODE_ENV"] ?? "production";
-  process.env["NODE_ENV"] = "production";
-  await build({ configFile: join(ROOT, "packages/web/vite.config.ts"), logLevel: "warn" });
-  process.env["NODE_ENV"] = before;
 }
 
 function clusterCommand(env: NodeJS.ProcessEnv): System["cluster"] {

@@ -14,9 +14,13 @@ const inRoot = (path) => join(root, path);
 const shared = {
   // With "import" or "default" named here too, require() would be given ES modules.
   resolve: { conditionNames: ["@quorumbook/source"] },
+  experimental: { attachDebugInfo: "none" },
   // Both are optional.
   external: ["uWebSockets.js", "msgpackr-extract"],
 };
+
+/** Editors take the documentation from dist/types. In the bundles it would be a tenth of the package. */
+const comments = { legal: true, annotation: true, jsdoc: false };
 
 /** Files that product code names by `productFile`. */
 const programs = {
@@ -38,7 +42,7 @@ const built = await build({
   platform: "node",
   // argon2 looks for its native module in `prebuilds` beside itself.
   transform: { define: { __dirname: "import.meta.dirname" } },
-  output: { dir: dist, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+  output: { dir: dist, comments, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
 });
 cpSync(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
 cpSync(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));
@@ -49,7 +53,7 @@ const web = await buildWeb({
 });
 for (const [name, platform] of Object.entries(libraries)) {
   const input = { [name]: inRoot(`packages/${name}/src/index.ts`) };
-  await build({ ...shared, input, platform, output: { dir: dist, codeSplitting: false } });
+  await build({ ...shared, input, platform, output: { dir: dist, comments, codeSplitting: false } });
 }
 copyTypes(Object.keys(libraries));
 writeLicenses([built, web]);

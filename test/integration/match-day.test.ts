@@ -81,7 +81,7 @@ it("moves prices with a key, which may do nothing else", async () => {
   const { id, key } = await run("keys create feed --scope prices --json");
   const feed = { ...env, QUORUMBOOK_TOKEN: key };
   expect(await run("game prices 1 1,8 - 4.5 --if-version 1", feed)).toContain("price version 2");
-  expect((await attempt("score m-1 1-0", feed)).error).toMatchObject({ code: "forbidden" });
+  expect(String((await attempt("score m-1 1-0", feed)).error)).toContain("m-1: forbidden");
   expect(await run("keys")).toMatch(/feed +prices +trader/);
   await run(`keys end ${id}`);
 });

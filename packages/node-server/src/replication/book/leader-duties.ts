@@ -47,7 +47,8 @@ export async function performDuties({
   if (log.status().role !== "leader") return false;
   const isNew = book().index === 0;
   if (logVersion() < (isNew ? BOOK_VERSIONS.max : book().version)) await tryToRaise(log);
-  const isRaised = book().version < logVersion();
+  // The book follows a raised log with its next command. Fixtures and rules should not have to wait for one.
+  const isRaised = book().version === 1 && logVersion() > 1;
   // Log time never goes back. A leader whose clock is behind it must not keep open what is past its time.
   const isDue =
     isNew || isRaised || needsSalt(book()) || book().tickDue(unixMillis(Math.max(log.now(), book().at)));

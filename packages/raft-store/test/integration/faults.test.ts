@@ -100,10 +100,12 @@ describe("three processes", () => {
     const leader = await cluster.leader();
     const closing = cluster.node(leader);
     await closing.ask({ type: "close" });
-    // Already: by an election it would take the others a while.
+    // The successor has campaigned already, without a time-out. Its votes may still be on their way.
     const others = [...cluster.nodes].filter(([id]) => id !== leader);
-    const roles = await Promise.all(others.map(async ([, node]) => (await node.status()).role));
-    expect(roles).toContain("leader");
+    const roleOfEach = () => Promise.all(others.map(async ([, node]) => (await node.status()).role));
+    const roles = await roleOfEach();
+    expect(roles.filter((role) => role === "leader" || role === "candidate")).toHaveLength(1);
+    await expect.poll(roleOfEach).toContain("leader");
     expect(await closing.exited).toBe(0);
   });
 });

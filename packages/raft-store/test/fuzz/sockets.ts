@@ -86,6 +86,9 @@ export async function fuzzSockets(seed: number, strangers: number): Promise<Sock
       }
     });
     await Promise.race([Promise.all(talkers), Promise.all(writers)]);
+    // On a busy machine the strangers can finish before the members have exchanged much.
+    const isExercised = (): boolean => tally.piecesDamaged > 2 && acknowledged.size > 100;
+    for (let tenths = 0; tenths < 300 && !isExercised(); tenths++) await sleep(100);
     network.damages = false;
     const soFar = acknowledged.size;
     for (let tenths = 0; acknowledged.size === soFar; tenths++) {

@@ -10,6 +10,12 @@ export class ByteWriter {
     return this.#length;
   }
 
+  /** A shared writer starts with this, because an error may have interrupted its last use. */
+  clear(): this {
+    this.#length = 0;
+    return this;
+  }
+
   byte(value: number): this {
     if (this.#length === this.#bytes.length) this.#grow(1);
     this.#bytes[this.#length++] = value;

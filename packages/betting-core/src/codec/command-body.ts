@@ -49,7 +49,7 @@ type OldType = Exclude<CommandType, NewType>;
 const scratch = new ByteWriter();
 
 export function encodeBody(command: Command): Uint8Array {
-  writeBody(scratch, command);
+  writeBody(scratch.clear(), command);
   return scratch.take();
 }
 

@@ -25,6 +25,7 @@ const scratch = new ByteWriter();
  */
 export function encodeCommand(command: Command | NumberedBet): Uint8Array {
   if ("position" in command) return encodeBet(command);
+  scratch.clear();
   scratch.byte(COMMAND_VERSION).byte(COMMAND[command.type]).text(command.actor).optionalText(command.key);
   writeBody(scratch, command);
   return scratch.take();

@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { encodeBody } from "../../src/codec/command-body.ts";
+import { amount, type Command, encodeCommand, userId } from "../../src/index.ts";
+
+test.each([encodeCommand, encodeBody])(
+  "a command that cannot be encoded leaves no bytes behind",
+  (encode) => {
+    const deposit: Command = { type: "deposit", actor: userId("1"), amount: amount(5) };
+    const bytes = encode(deposit);
+    const incomplete = { type: "createGame", actor: userId("1"), question: "Rain?" } as Command;
+    expect(() => encode(incomplete)).toThrow(TypeError);
+    expect(encode(deposit)).toEqual(bytes);
+  },
+);

@@ -129,9 +129,8 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
       printed[page] = (await run(process.execPath, ["example.ts"], options)).stdout;
     }
     expect(printed).toEqual({
-      "docs/client.md": expect.stringContaining("potentialPayout"),
       "packages/betting-core/README.md": expect.stringMatching(/^accepted.*true\ntrue\n1250\n.*halfWon/s),
-      "packages/client/README.md": "accepted\n",
+      "packages/client/README.md": expect.stringContaining("potentialPayout"),
       "packages/raft-store/README.md": "1\n",
     });
   } finally {

@@ -46,7 +46,7 @@ describe("the checklist of ASVS levels 1 and 2", () => {
   it("says of each whether it holds, with a test or a reason", () => {
     for (const { ids, asks, holds, shown, tests } of rows) {
       expect(asks, ids.join()).not.toBe("");
-      expect(["yes", "no", "here not", "outside"], ids.join()).toContain(holds);
+      expect(["yes", "no", "n/a", "outside"], ids.join()).toContain(holds);
       const reason = shown.replaceAll(/`[^`]*`(?: “[^”]*”)?[;.]?/g, "").trim();
       expect(tests.length > 0 || reason.length > 10, `${ids.join()}: a test or a reason`).toBe(true);
     }

@@ -1,4 +1,4 @@
-// A client of Quorumbook: see docs/client.md.
+// A client of Quorumbook: see README.md.
 export { type Approval, readApproval } from "./approval.ts";
 export type { BookHistory } from "./book-history.ts";
 export { Commands } from "./commands.ts";

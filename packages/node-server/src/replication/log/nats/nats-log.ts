@@ -1,5 +1,5 @@
 // The log on NATS JetStream, for installations that run it already: a stream of three replicas has the order and the
-// durability, each game node reads it from its own place on. See docs/design.md.
+// durability, each game node reads it from its own place on. See the package's README.
 import { randomBytes } from "node:crypto";
 import { type Command, encodeCommand } from "@quorumbook/betting-core";
 import type { BettingStateMachine } from "../../book/betting-state-machine.ts";

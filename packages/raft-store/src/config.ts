@@ -1,42 +1,42 @@
 import type { CoreOptions } from "./core/core-options.ts";
 import { RaftError } from "./errors.ts";
 
-/** What may be tuned. Durations in milliseconds, sizes in bytes. */
+/** Tuning options. Durations are in milliseconds, sizes in bytes. */
 export interface RaftTuning {
-  /** The unit of Raft's time. */
+  /** The length of a tick, the unit of the core's logical time. */
   readonly tickMs?: number;
-  /** Longest silence of a leader that has nothing to say. */
+  /** The interval between heartbeats. */
   readonly heartbeatMs?: number;
   /**
-   * Shortest silence after which a follower stands for election; each draws between this and its double. Well above
-   * the pauses that garbage collection and busy processors put into a Node.js process.
+   * The minimum election time-out; each follower picks a random one between this and twice this. Keep it well above the
+   * pauses that garbage collection and CPU load cause in a Node.js process.
    */
   readonly electionTimeoutMs?: number;
   /**
-   * Longest wait before the first follower stands for election once every connection to the leader has closed, as when
-   * its process dies; each further one has its turn twice as much later. It should cover the round trips and syncs of an
-   * election. With `preVote` only.
+   * When all connections to the leader close (its process died), the first follower campaigns within this time. The
+   * others follow in turn, twice this time apart. It should cover the round trips and syncs of an election. Requires
+   * `preVote`.
    */
   readonly lostLeaderMs?: number;
-  /** Commands refused as overloaded from here on: bytes of this process's that are not settled. */
+  /** The limit on this process's pending commands. Further commands are refused as overloaded. */
   readonly inFlightBytesMax?: number;
-  /** Bytes that a leader has taken from everybody and not committed, beyond which it refuses more. */
+  /** The limit on a leader's uncommitted entries, from all proposers. Further commands are refused. */
   readonly uncommittedBytesMax?: number;
-  /** Entries sent in one message. */
+  /** The limit on the entries in one AppendEntries. */
   readonly appendBytesMax?: number;
   /**
-   * Sent to one follower and not acknowledged. All of it may be made in one turn, when a follower that is late has said where
-   * it is: at 200 bytes an entry, two milliseconds for a megabyte.
+   * The limit on unacknowledged entries per follower. The leader may encode all of them in one event-loop turn when a
+   * lagging follower replies: about 2 ms per megabyte, at 200 bytes an entry.
    */
   readonly pipelineBytesMax?: number;
   readonly pipelineMessagesMax?: number;
-  /** Longest command. */
+  /** The maximum size of an encoded command. */
   readonly commandBytesMax?: number;
   /** A snapshot is taken when the log has grown by this much since the last one … */
   readonly snapshotAfterBytes?: number;
   /**
-   * … and by this much of that one's size, so that a large state is not written over and over for a little log (thesis
-   * §5.1.3). 0: its size does not matter.
+   * … and by this fraction of the last snapshot's size, so that a large state is not rewritten for a short log (thesis
+   * §5.1.3). 0 ignores the size.
    */
   readonly snapshotAfterShare?: number;
   /** The highest rate at which a node sends snapshots to all followers together, and at which it writes its own. */
@@ -46,34 +46,34 @@ export interface RaftTuning {
   /** Size of a log file. */
   readonly segmentBytes?: number;
   /**
-   * With less than this free on the file system of the data, a leader refuses commands (`RAFT_LOW_SPACE`), and hands
-   * over to a voter that has more, if there is one; reads and elections continue. 0: it writes until the disk is full,
-   * which ends the node.
+   * With less free disk space than this, a leader refuses commands (`RAFT_LOW_SPACE`) and transfers leadership to a
+   * voter that has enough, if any. Reads and elections continue. With 0, the node writes until the disk is full, then
+   * stops.
    */
   readonly lowSpaceBytes?: number;
   /** The default time-out of submit, readBarrier and appliedAtLeast. */
   readonly timeoutMs?: number;
   /**
-   * Whether a leader that a majority has answered lately answers reads without asking them again. Off by default, as it
-   * rests on clocks: see `maxClockDriftPpm`. A lease needs it on the leader and on a majority. Needs
-   * `checkQuorum`; gives up the fast election of `lostLeaderMs`.
+   * Lets the leader serve reads under a lease, without a heartbeat round. Off by default, because it relies on clocks:
+   * see `maxClockDriftPpm`. The leader and a majority must enable it. Requires `checkQuorum`, and disables the fast
+   * election of `lostLeaderMs`.
    */
   readonly leaseReads?: boolean;
   /**
-   * With `leaseReads`: how far the rate of this node's monotonic clock may be from true time, in millionths. A machine
-   * that is suspended as a whole, and whose clock stands still meanwhile, is beyond any bound.
+   * With `leaseReads`: the maximum drift of this node's monotonic clock, in parts per million. No bound covers a host
+   * whose clock stops while it is suspended.
    */
   readonly maxClockDriftPpm?: number;
   /**
    * How far this node's time stamps may be from the median of the voters' clocks, in milliseconds. With 0 it uses its
-   * own clock. See driver/cluster-time.ts.
+   * own clock. See driver/time/cluster-time.ts.
    */
   readonly clockSkewMsMax?: number;
   /** Replicas compare a digest of the machine at every multiple of this log index, if the machine has one; at least 2. */
   readonly digestEveryEntries?: number;
-  /** Whether candidates ask first if they could win (thesis §9.6). */
+  /** Whether a node checks that it could win before it starts an election (thesis §9.6). */
   readonly preVote?: boolean;
-  /** Whether a leader that hears no majority steps down (thesis §6.2). */
+  /** Whether a leader steps down when it loses contact with the majority (thesis §6.2). */
   readonly checkQuorum?: boolean;
 }
 
@@ -137,7 +137,7 @@ export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
     );
   }
   const { digestEveryEntries } = resolved;
-  // At 1 each digest would be the reason for the next.
+  // With 1, each digest entry would trigger the next digest.
   if (!Number.isSafeInteger(digestEveryEntries) || digestEveryEntries < 2)
     throw new RaftError("RAFT_CONFIG_INVALID", "digestEveryEntries must be a whole number of at least 2");
   return resolved;
@@ -146,21 +146,21 @@ export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
 /** Counted for each command that is in flight, besides its bytes. */
 export const COMMAND_OVERHEAD_BYTES = 256;
 
-/** A longer command could never be in flight. */
+/** The maximum size of a command. A larger one would exceed the in-flight limit on its own. */
 export function longestCommand({ commandBytesMax, inFlightBytesMax }: ResolvedTuning): number {
   return Math.min(commandBytesMax, inFlightBytesMax - COMMAND_OVERHEAD_BYTES);
 }
 
-/** An append unfinished for this many election time-outs: the disk is stalled, and another should lead. */
+/** A leader steps down when a write takes this many election time-outs: its disk is stalled. */
 const STALL_ELECTION_TIMEOUTS = 4;
 
 /**
- * By how many ticks a follower's count of the time since it heard its leader may be ahead: one of rounding, and those that
- * its timer gives at once when it comes late (driver/ticker.ts).
+ * How many ticks a follower's election timer may run ahead: one for rounding, plus those that a late timer delivers at
+ * once (driver/time/ticker.ts).
  */
 const LEASE_SLACK_TICKS = 5;
 
-/** The true time that an election time-out lasts at least, even on a fast clock. */
+/** The minimum real duration of an election time-out, even on a fast clock. */
 function leaseMsOf({ electionTimeoutMs, tickMs, maxClockDriftPpm }: ResolvedTuning): number {
   return Math.floor((electionTimeoutMs - LEASE_SLACK_TICKS * tickMs) * (1 - maxClockDriftPpm / 1e6));
 }

@@ -1,5 +1,5 @@
-// What can go wrong, for callers: RaftError, an exception with a stable code that says what is known and
-// whether to try again. A broken invariant is another thing: RaftInvariantError, upon which the node stops.
+// `RaftError` is for callers: it has a stable code and says whether a retry is safe. `RaftInvariantError` reports a
+// violated invariant, and stops the node.
 
 /**
  * - `safe`: nothing was appended to the log; the same call may be repeated at will.
@@ -11,7 +11,7 @@ export type Retry = "safe" | "same-key" | "no";
 const RETRY = {
   /** No leader was known before the deadline; the command never reached a log. */
   RAFT_NO_LEADER: "safe",
-  /** The operation is the leader's alone and this node does not lead. */
+  /** Only the leader can perform the operation, and this node is not the leader. */
   RAFT_NOT_LEADER: "safe",
   /** Too many commands or bytes are in flight; the command was refused before it reached a log. */
   RAFT_OVERLOADED: "safe",
@@ -21,7 +21,7 @@ const RETRY = {
   RAFT_REPLICA_BEHIND: "safe",
   /** The deadline passed before anything was appended. */
   RAFT_TIMEOUT: "safe",
-  /** The command was handed to a leader, and what became of it is not known here. */
+  /** The command was sent to a leader, and may or may not have been committed. */
   RAFT_OUTCOME_UNKNOWN: "same-key",
   /** The node is closing or closed; nothing was appended. */
   RAFT_SHUTDOWN: "safe",
@@ -35,15 +35,15 @@ const RETRY = {
   RAFT_CONFIG_INVALID: "no",
   /** A membership change is under way, or the leader has not committed in its own term yet. */
   RAFT_CONFIG_IN_PROGRESS: "safe",
-  /** The change makes no sense for the present members: no such member, or one that is there already. */
+  /** The change is invalid for the current members, such as removing an unknown member or adding an existing one. */
   RAFT_MEMBERSHIP_INVALID: "no",
-  /** The log holds what this program does not know, or is at a version of the machine that it cannot be. */
+  /** The log contains an entry type or a machine version that this program does not support. */
   RAFT_UPGRADE_REQUIRED: "no",
   /** Some member has not confirmed that its program supports the requested machine version. */
   RAFT_VERSION_UNSUPPORTED: "safe",
   /** This replica's state differs from the majority's, or no state has a majority; the node has stopped. */
   RAFT_STATE_DIVERGED: "no",
-  /** Those who would have to carry the change do not answer, or lack too much of the log: wait, and ask again. */
+  /** The members needed for the change are unresponsive or too far behind. Retry later. */
   RAFT_NOT_CAUGHT_UP: "safe",
   /** Leadership is being handed over. */
   RAFT_TRANSFERRING: "safe",
@@ -57,7 +57,7 @@ export type RaftErrorCode = keyof typeof RETRY;
 /** Every code, for documentation and mapping tables. */
 export const RAFT_ERROR_CODES = Object.keys(RETRY) as readonly RaftErrorCode[];
 
-/** A promise of the environment was broken. `code` is stable; `retry` says what a caller may do. */
+/** An operational failure. `code` is stable; `retry` says whether the call may be repeated. */
 export class RaftError extends Error {
   override readonly name = "RaftError";
   readonly code: RaftErrorCode;
@@ -70,12 +70,12 @@ export class RaftError extends Error {
   }
 }
 
-/** A fact the safety argument rests on does not hold. Never caught to continue: the node stops rather than diverge. */
+/** A safety invariant is violated. Never catch this to continue: the node stops rather than diverge. */
 export class RaftInvariantError extends Error {
   override readonly name = "RaftInvariantError";
 }
 
-/** Throws RaftInvariantError with the message and the numbers unless `condition` holds. On in production. */
+/** Throws RaftInvariantError with the message and details unless `condition` holds. Enabled in production. */
 export function assertInvariant(
   condition: boolean,
   message: string,

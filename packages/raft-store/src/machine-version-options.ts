@@ -4,7 +4,7 @@ import { RaftError } from "./errors.ts";
 
 const VERSION_MAX = 999_999_999;
 
-/** @throws RaftError `RAFT_CONFIG_INVALID` unless the versions are whole, from 1 on, and in order */
+/** @throws RaftError `RAFT_CONFIG_INVALID` unless the versions are positive integers and `min` ≤ `max` */
 export function resolveMachineVersions(
   given: { readonly min: number; readonly max: number; readonly initial?: number } | undefined,
 ): MachineVersions {
@@ -21,7 +21,7 @@ export function resolveMachineVersions(
   return { min, max, initial };
 }
 
-/** @throws RaftError `RAFT_CONFIG_INVALID` unless it is a whole number from 1 on */
+/** @throws RaftError `RAFT_CONFIG_INVALID` unless it is an integer from 1 to `VERSION_MAX` */
 export function checkedVersion(version: number): number {
   if (Number.isSafeInteger(version) && version >= 1 && version <= VERSION_MAX) return version;
   throw new RaftError(

@@ -2,8 +2,8 @@ import { pack, unpack } from "msgpackr";
 import type { CommandCodec } from "./state-machine.ts";
 
 /**
- * A process that has written many commands writes far deeper ones than one that has just started can read: each level takes
- * room on the stack, and compiled code less of it. A new process reads some four thousand.
+ * The nesting limit. Optimised code needs less stack per level, so a warm process could write a command that a new
+ * process cannot read. A new process reads about 4000 levels.
  */
 const LEVELS_MAX = 1000;
 

@@ -1,12 +1,12 @@
 /**
- * Where time and chance come from. The driver, the storage and the transport know no other source, so that a
- * simulator can put a virtual clock and a seeded generator in their place and replay a run to the letter.
+ * The only source of time and randomness for driver, storage and transport. The simulator substitutes a virtual clock
+ * and a seeded generator to replay a run exactly.
  */
 
 export interface Clock {
   /** Milliseconds since an arbitrary start, with fractions; never goes back. For durations and deadlines. */
   monotonicMs(): number;
-  /** Milliseconds since the Unix epoch, whole. May jump; only stamps of proposals, and reports to the others, read it. */
+  /** Whole milliseconds since the Unix epoch. May jump; used only for time stamps and clock reports. */
   wallMs(): number;
 }
 
@@ -20,9 +20,9 @@ export interface Scheduler {
   /** Calls `callback` once, no earlier than `delayMs` from now. */
   after(delayMs: number, callback: () => void): Timer;
   /**
-   * Calls `callback` once the inputs that are ready now have been taken in (`setImmediate` in Node.js). Callbacks
-   * run in the order in which they were given. This is what makes batches: everything that arrives in one turn
-   * of the event loop shares one step, one write and one frame.
+   * Calls `callback` once pending I/O has been processed (`setImmediate` in Node.js). Callbacks run in the order in
+   * which they were given. This enables batching: everything that arrives in one turn of the event loop shares one
+   * step, one write and one frame.
    */
   endOfTurn(callback: () => void): void;
 }

@@ -33,6 +33,6 @@ export interface StoreMember {
   readonly reachable: boolean;
   /** On the leader: how far its durable log equals the leader's. */
   readonly matchIndex?: LogIndex;
-  /** On the leader: for how long there has been something in the log that it does not have, in milliseconds. */
+  /** On the leader: the age of the oldest entry that the member lacks, in milliseconds. */
   readonly lagMs?: number;
 }

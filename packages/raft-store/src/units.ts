@@ -34,7 +34,10 @@ export function unixMillis(value: number): UnixMillis {
 /** Letters, digits, dot, dash and underscore: a node id appears in file names, metrics and URLs. */
 const NODE_ID = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 
-/** @throws RangeError unless `value` is 1–63 letters, digits, dots, dashes or underscores, not led by a sign */
+/**
+ * @throws RangeError unless `value` is 1–63 letters, digits, dots, dashes or underscores, starting with a letter or
+ *   digit
+ */
 export function nodeId(value: string): NodeId {
   if (!NODE_ID.test(value)) throw new RangeError(`not a node id: ${JSON.stringify(value)}`);
   return value as NodeId;

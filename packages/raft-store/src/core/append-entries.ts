@@ -1,4 +1,4 @@
-// AppendEntries as a follower takes it (§5.3, Figure 2 "Receiver implementation").
+// The follower's side of AppendEntries (§5.3, Figure 2 "Receiver implementation").
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId } from "../units.ts";
 import { commitTo } from "./commitment.ts";
@@ -13,7 +13,7 @@ import { runsOf } from "./run-list.ts";
 
 const NONE = 0 as LogIndex;
 
-/** A message of an earlier term: its sender must learn that it is deposed, whatever PreVote protects. */
+/** Rejects an append of an earlier term. The deposed leader must learn the new term, with or without PreVote. */
 export function refuseStaleAppend(state: RaftState, from: NodeId, message: AppendEntries): void {
   reject(state, from, message, NONE, state.currentTerm);
 }
@@ -32,15 +32,15 @@ export function handleAppendEntries(state: RaftState, from: NodeId, message: App
   promiseVote(state);
   state.heardRound = Math.max(state.heardRound, message.round);
 
-  // What lies at or before our commit index is known to agree (§5.4): begin behind it. That also answers appends
-  // that reach back into what is compacted here.
+  // Entries up to our commit index are known to match (§5.4), so skip them. This also handles appends that start in the
+  // compacted part of our log.
   const known = message.prevLogIndex < state.commitIndex;
   const prevIndex = known ? state.commitIndex : message.prevLogIndex;
   const entries = message.entries.slice(prevIndex - message.prevLogIndex);
   if (known) checkCommittedAgree(state, message);
 
   if (!known && state.log.termAt(message.prevLogIndex) !== message.prevLogTerm) {
-    // §5.3: refuse, with where the logs may agree at best. Never more than one probe for each term.
+    // §5.3: reject, with a hint at the last index that may match. The leader then needs one probe per term at most.
     const hint = state.log.lastAtMost(message.prevLogIndex, message.prevLogTerm);
     const agrees = hint.index < state.commitIndex ? commitPosition(state) : hint;
     return reject(state, from, message, agrees.index, agrees.term);
@@ -49,15 +49,15 @@ export function handleAppendEntries(state: RaftState, from: NodeId, message: App
   takeEntries(state, entries);
   const last = (prevIndex + entries.length) as LogIndex;
   if (last > state.verifiedIndex) state.verifiedIndex = last;
-  // Figure 2, rule 5: but never beyond what this message showed to be the leader's.
+  // Figure 2, rule 5: commit no further than this message has verified.
   commitTo(state, Math.min(message.leaderCommit, last) as LogIndex);
 
-  // An append that is not durable yet is answered when it is; a heartbeat, or a new round, at once.
+  // New entries are acknowledged once they are durable. Heartbeats and new rounds get an immediate reply.
   const nothingToWaitFor = message.entries.length === 0 || last <= state.out.durableIndex;
   if (nothingToWaitFor || state.heardRound > state.answeredRound) acknowledge(state, from, last);
 }
 
-/** A write has completed: say so to the leader if it does not know. */
+/** After a write completes, acknowledges the entries that have become durable. */
 export function acknowledgeDurable(state: RaftState): void {
   if (state.role !== "follower" || state.leader === null) return;
   const durable = Math.min(state.verifiedIndex, state.out.durableIndex) as LogIndex;
@@ -107,7 +107,7 @@ function reject(
   });
 }
 
-/** Figure 2, rules 3 and 4: only a conflict deletes; an append that merely ends earlier does not. */
+/** Figure 2, rules 3 and 4: only a conflict truncates the log. A shorter append does not. */
 function takeEntries(state: RaftState, entries: EntryList): void {
   const from = firstNew(state, entries);
   if (from === undefined) return;
@@ -118,7 +118,7 @@ function takeEntries(state: RaftState, entries: EntryList): void {
   appendConfigurations(state, fresh);
 }
 
-/** The index of the first entry that the log has not, or has of another term: it may lie inside a run, here and there. */
+/** The index of the first entry that is missing or has a different term. It may be in the middle of a run. */
 function firstNew({ log }: RaftState, entries: EntryList): LogIndex | undefined {
   for (const { index: first, lastIndex, term } of runsOf(entries)) {
     for (let index = first; index <= lastIndex; index++) if (log.termAt(index) !== term) return index;
@@ -142,7 +142,7 @@ function commitPosition(state: RaftState): { index: LogIndex; term: AppendEntrie
   return { index: state.commitIndex, term };
 }
 
-/** Leader Completeness (§5.4.3): what a leader sends at a committed index is what was committed. */
+/** Leader Completeness (§5.4.3): the leader's entries must match ours at every committed index. */
 function checkCommittedAgree(state: RaftState, message: AppendEntries): void {
   for (const entry of message.entries) {
     if (entry.index > state.commitIndex) return;

@@ -1,8 +1,9 @@
 // Raft assumes that a server keeps its disk. A cluster entry makes that checkable: it binds each voter's id to the
 // incarnation of its data directory, and a voter that returns with another directory counts toward no majority.
 //
-// The first cluster entry needs an answer from every member, so every member's program can read it. With `beginsWithAll`,
-// commands wait until every member has it on disk. Then nobody can count the vote of a member that has lost a command.
+// The first cluster entry needs an answer from every member, so every member's program can read it. With
+// `beginsWithAll`, commands wait until every member has it on disk. Then no node counts the vote of a member that has
+// lost a command.
 import type { NodeId, UnixMillis } from "../units.ts";
 import { bindsOther, type Cluster } from "./configuration.ts";
 import type { Sender } from "./effects.ts";
@@ -22,7 +23,7 @@ const COUNTED: ReadonlySet<Message["type"]> = new Set([
 /** Like a no-op, these entries take the time of the entry before them. */
 const NO_TIME = 0 as UnixMillis;
 
-/** Once at the end of each step of a leader: binds the voters, then lets commands begin. */
+/** Runs at the end of each leader step: binds the voters, then opens the cluster for commands. */
 export function advanceCluster(state: RaftState): void {
   const { members, cluster } = state.configuration;
   if (cluster?.begun === true || state.transfer !== undefined || !state.mayChangeConfiguration) return;
@@ -30,7 +31,7 @@ export function advanceCluster(state: RaftState): void {
   if (next !== undefined) appendConfiguration(state, { members, cluster: next }, NO_TIME);
 }
 
-/** The bindings, with those of these voters added: each to the incarnation that has answered this leader. */
+/** Adds bindings for these voters, each to the incarnation that has replied to this leader. */
 export function withBound(state: RaftState, { bound, begun }: Cluster, voters: readonly NodeId[]): Cluster {
   const all = new Map(bound);
   for (const voter of voters) {
@@ -51,7 +52,7 @@ export function isImpostor(
   return COUNTED.has(message.type) && bindsOther(state.configuration, from, sender?.incarnation);
 }
 
-/** A leader notes who answers under an id. A learner with a new data directory starts from nothing. */
+/** Records which process replies for a member. A learner with a new data directory has its progress reset. */
 export function noteSender(state: RaftState, from: NodeId, sender: Sender | undefined): void {
   let progress = state.progress.get(from);
   if (progress === undefined) return;

@@ -5,8 +5,8 @@ import { quorumValue } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
 
 /**
- * §5.3, §5.4.2: the leader commits what a majority holds durably, itself included only as far as its own disk, and
- * only by counting an entry of its own term; everything before it is committed along with it.
+ * §5.3, §5.4.2: commits the highest entry that is durable on a majority. The leader's own copy counts only after its
+ * sync. The entry must be of the current term; earlier entries are committed with it.
  */
 export function advanceCommit(state: RaftState): void {
   if (state.role !== "leader") return;
@@ -18,7 +18,7 @@ export function advanceCommit(state: RaftState): void {
   if (state.log.termAt(index) === state.currentTerm) commitTo(state, index);
 }
 
-/** Everything up to `index` is committed. Going back is not possible and not asked for. */
+/** Advances the commit index to `index`. A lower index is ignored. */
 export function commitTo(state: RaftState, index: LogIndex): void {
   if (index <= state.commitIndex) return;
   assertInvariant(index <= state.log.lastIndex, "nothing is committed that is not there", {

@@ -11,7 +11,7 @@ export interface Member {
   readonly voter: boolean;
 }
 
-/** Members in the order of their ids, so that equal memberships are equal bytes. */
+/** Members are sorted by id, so that equal configurations have the same encoding. */
 export interface Configuration {
   readonly members: readonly Member[];
   /** Present from the first cluster entry on. */
@@ -22,14 +22,14 @@ export interface Configuration {
 export interface Cluster {
   /** The incarnation of every node that ever was a voter. Only grows. */
   readonly bound: ReadonlyMap<NodeId, string>;
-  /** Whether the cluster takes commands. */
+  /** Whether the cluster accepts commands. */
   readonly begun: boolean;
 }
 
-/** What a node knows that joins: nobody, until the log tells it. It waits to be contacted, and never campaigns. */
+/** A joining node's configuration until it receives one in the log. It waits to be contacted and never campaigns. */
 export const NO_MEMBERS: Configuration = { members: [] };
 
-/** @throws RaftError `RAFT_CONFIG_INVALID` if an id occurs twice or nobody may vote */
+/** @throws RaftError `RAFT_CONFIG_INVALID` if an id occurs twice or there is no voter */
 export function configuration(members: Iterable<Member>): Configuration {
   const sorted = [...members].sort((a, b) => (a.nodeId < b.nodeId ? -1 : a.nodeId > b.nodeId ? 1 : 0));
   sorted.forEach((member, i) => {
@@ -55,7 +55,7 @@ export function isVoter(config: Configuration, id: NodeId): boolean {
   return memberOf(config, id)?.voter === true;
 }
 
-/** Whether the configuration binds the node to another data directory than this one. */
+/** Whether the configuration binds the node to a different data directory. */
 export function bindsOther({ cluster }: Configuration, id: NodeId, incarnation: string | undefined): boolean {
   const bound = cluster?.bound.get(id);
   return bound !== undefined && bound !== incarnation;
@@ -65,7 +65,7 @@ export function isConfiguration(type: EntryType): boolean {
   return type === "config" || type === "cluster";
 }
 
-/** Versions of the bytes in the two types of entry. Both are UTF-8 JSON, so that a hex dump of a log can be read. */
+/** Format versions of the two entry types. Both are UTF-8 JSON, so that they are readable in a hex dump. */
 const VERSION = { config: 1, cluster: 2 };
 
 export function encodeConfiguration({ cluster, ...config }: Configuration): Uint8Array {
@@ -77,7 +77,7 @@ export function encodeConfiguration({ cluster, ...config }: Configuration): Uint
   return new TextEncoder().encode(JSON.stringify(fields));
 }
 
-/** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are not what `encodeConfiguration` makes */
+/** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are not a valid configuration */
 export function decodeConfiguration(bytes: Uint8Array): Configuration {
   try {
     const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);

@@ -1,4 +1,4 @@
-// What a core is made from.
+// The arguments of a `RaftCore`.
 import type { NodeId } from "../units.ts";
 import type { Configuration } from "./configuration.ts";
 import type { EntryList, HardState, LogPosition, SnapshotMeta } from "./entry.ts";
@@ -12,20 +12,20 @@ export interface CoreOptions {
   readonly bootstrap: Configuration;
   /** The random name of this node's data directory. A leader without one writes no cluster entry (cluster.ts). */
   readonly incarnation?: string;
-  /** Whether a new cluster takes commands only after all first members have met. */
+  /** Whether a new cluster accepts commands only after all first members have connected. */
   readonly beginsWithAll?: boolean;
   readonly random: Random;
   /** Ticks without a leader before campaigning: drawn again from [electionTicks, 2 × electionTicks) (§5.2). */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
   /**
-   * After the leader's process has gone, its followers campaign in turn: the first voter after 1 to so many ticks, each
-   * further one twice as many later.
+   * When the leader's process dies, its followers campaign in turn. The first waits up to this many ticks; the others
+   * follow, twice this many ticks apart.
    */
   readonly lostLeaderTicks: number;
   /** Bound on one AppendEntries. At least one entry is always sent. */
   readonly appendBytesMax: number;
-  /** Bounds on what is sent to one follower and not yet acknowledged. */
+  /** Limits on unacknowledged appends per follower. */
   readonly inflightMessagesMax: number;
   readonly inflightBytesMax: number;
   /** Above this many uncommitted bytes the leader refuses proposals as `overloaded`. */
@@ -34,22 +34,25 @@ export interface CoreOptions {
   readonly stallTicks: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** With lease reads: for how many true milliseconds `electionTicks` last at least. This node promises that (lease.ts). */
+  /**
+   * With lease reads: the minimum real duration of `electionTicks`. The node promises its vote for this long
+   * (lease.ts).
+   */
   readonly leaseMs?: number;
   /** With lease reads: by which fraction this node's clock may be slow. */
   readonly clockDrift?: number;
   /** For how many ticks an earlier process of this node may have promised its vote. */
   readonly promisedTicksAtStart?: number;
-  /** The newest version of the machine that this program can be; 1 if not given. */
+  /** The highest machine version that this program supports. Default: 1. */
   readonly machineVersionMax?: number;
-  /** What the machine is in a log that this node begins; 1 if not given. */
+  /** The machine version that this node writes into a new log. Default: 1. */
   readonly machineVersionInitial?: number;
 }
 
-/** What storage found on start. */
+/** The state recovered from storage at startup. */
 export interface RecoveredState {
   readonly hardState: HardState;
-  /** The latest snapshot, if there is one. The machine has been put in its state. */
+  /** The latest snapshot, if any. The machine has been restored from it. */
   readonly snapshot?: SnapshotMeta;
   /** The position before the first of `entries`; {0, 0} if nothing was ever compacted. */
   readonly base: LogPosition;

@@ -1,4 +1,4 @@
-// The core's two sides: what may happen to it (Input) and what it wants done about it (Effects).
+// The core's interface: the events that it consumes (Input) and the work that it requests (Effects).
 import type { LogIndex, NodeId, Term, UnixMillis } from "../units.ts";
 import type { Configuration } from "./configuration.ts";
 import type { EntryList, HardState, SnapshotMeta, LogPart } from "./entry.ts";
@@ -6,11 +6,11 @@ import type { Message, Proposal } from "./messages.ts";
 import type { Role } from "./role.ts";
 import type { StateDigest } from "./state-digest.ts";
 
-/** Where there is `monotonicMs`, it is this node's monotonic clock, read before the step: only lease reads need it. */
+/** `monotonicMs` is this node's monotonic clock, read before the step. Only lease reads need it. */
 export type Input =
   /** One unit of logical time has passed. */
   | { readonly type: "tick"; readonly monotonicMs?: number }
-  /** A message came in from a member; `now` is this node's clock, for stamping what a follower forwards. */
+  /** A message from a member. `now` is this node's clock, used to stamp forwarded commands. */
   | {
       readonly type: "message";
       readonly from: NodeId;
@@ -21,8 +21,8 @@ export type Input =
     }
   /**
    * Commands of this process. Appended by a leader, forwarded by a follower; the outcome of each is in
-   * `Effects.proposals`. `resendIn` marks a repetition of seqs already sent in that term: it is ignored in any
-   * other term, and the leader drops what it has seen.
+   * `Effects.proposals`. `resendIn` marks a resend of seqs already sent in that term: it is ignored in any other term,
+   * and the leader drops duplicates.
    */
   | {
       readonly type: "propose";
@@ -43,10 +43,10 @@ export type Input =
       readonly term: Term;
       readonly snapshot: SnapshotMeta;
     }
-  /** The stream to `to` ended: the follower has the whole snapshot at `index`, or it does not. */
+  /** The snapshot stream to `to` has ended. With `ok`, the follower has the whole snapshot at `index`. */
   | { readonly type: "snapshotSent"; readonly to: NodeId; readonly index: LogIndex; readonly ok: boolean }
   /**
-   * The driver has made this snapshot durable; the log up to `compactThrough` may be forgotten. Entries after
+   * The driver has made this snapshot durable; the log up to `compactThrough` may be dropped from memory. Entries after
    * `readableAfter` stay on the disk for followers: `Effects.entriesNeeded` asks for them.
    */
   | {
@@ -55,7 +55,7 @@ export type Input =
       readonly compactThrough: LogIndex;
       readonly readableAfter?: LogIndex;
     }
-  /** What `Effects.entriesNeeded` asked for; without `part` if it is not on the disk any more. */
+  /** The response to `Effects.entriesNeeded`. `part` is absent if the entries have been deleted from the disk. */
   | {
       readonly type: "entriesRead";
       readonly to: NodeId;
@@ -69,7 +69,7 @@ export type Input =
       readonly change: MembershipChange;
       readonly now: UnixMillis;
     }
-  /** The machine is to be another version from some place of the log on; leader only (machine-version.ts). */
+  /** Appends an entry that raises the machine version; leader only (machine-version.ts). */
   | {
       readonly type: "raiseVersion";
       readonly id: number;
@@ -82,12 +82,12 @@ export type Input =
   | { readonly type: "transfer"; readonly to?: NodeId }
   /** Whether the disk is nearly full. */
   | { readonly type: "space"; readonly low: boolean }
-  /** The transport lost its connection to a member: what was in flight may be gone. */
+  /** The connection to a member broke, so messages in flight may be lost. */
   | { readonly type: "unreachable"; readonly nodeId: NodeId }
-  /** No connection to or from a member is left: most likely its process has ended. */
+  /** All connections to and from a member have closed. Its process has probably exited. */
   | { readonly type: "gone"; readonly nodeId: NodeId };
 
-/** What the transport knows about the process that sent a message. */
+/** The process that sent a message, as identified by the transport. */
 export interface Sender {
   readonly incarnation: string;
   /** Whether its program reads cluster entries and reports digests. The previous release does neither. */
@@ -99,7 +99,7 @@ export type MembershipChange =
   | { readonly type: "promote"; readonly nodeId: NodeId }
   | { readonly type: "demote"; readonly nodeId: NodeId }
   | { readonly type: "remove"; readonly nodeId: NodeId }
-  /** The member listens elsewhere: a leader finds that out by itself. */
+  /** The member has a new address. The leader detects this itself. */
   | { readonly type: "move"; readonly nodeId: NodeId; readonly address: string };
 
 /**
@@ -117,11 +117,11 @@ export interface PersistOp {
   readonly snapshot?: SnapshotMeta | undefined;
   /** Delete every entry from this index on, before appending. */
   readonly truncateFrom?: LogIndex | undefined;
-  /** Contiguous, and following what is left of the log. */
+  /** Contiguous with the log that remains after truncation. */
   readonly entries: EntryList;
 }
 
-/** A follower needs entries that are on the disk alone. */
+/** A follower needs entries that are on disk but not in memory. */
 export interface EntriesNeeded {
   readonly to: NodeId;
   readonly after: LogIndex;
@@ -132,11 +132,11 @@ export interface Envelope {
   readonly message: Message;
 }
 
-/** Why a proposal was not taken. Nothing was appended. */
+/** Why a proposal was refused. Nothing was appended. */
 export type RefusedReason = "no-leader" | "overloaded" | "transferring" | "low-space";
 
 export type ProposalOutcome =
-  /** Appended here, or handed to the leader of `term`; its own apply will tell (see core/proposals.ts). */
+  /** Appended here, or forwarded to the leader of `term`. Applying the log decides the result (core/proposals.ts). */
   | { readonly seq: number; readonly outcome: "sent"; readonly term: Term }
   /** Not appended. `term` is the term of the refusal. */
   | {
@@ -184,7 +184,7 @@ export type CoreEvent =
       readonly index: LogIndex;
       readonly digests: ReadonlyMap<NodeId, Uint8Array>;
     }
-  /** A follower refuses what it had acknowledged to this leader: it lost part of its log. Reported once. */
+  /** A follower rejects entries that it had acknowledged to this leader: it lost part of its log. Reported once. */
   | { readonly type: "LogRegressed"; readonly nodeId: NodeId; readonly matchIndex: LogIndex }
   | {
       readonly type: "TransferEnded";
@@ -192,28 +192,28 @@ export type CoreEvent =
       readonly reason: "done" | "expired" | "impossible";
     };
 
-/** What one step asks for. Lists are empty rather than absent, so that a driver is straight-line code. */
+/** The work that one step requests. Lists are empty rather than absent, so that a driver needs no branches. */
 export interface Effects {
   /** Enqueue on the storage queue; report with `persisted`. */
   readonly persist?: PersistOp | undefined;
   /**
-   * Send now, in order per member, losing any that cannot be sent. Nothing here waits for the disk: the core
-   * holds a message back itself until what it promises is durable.
+   * Send these now, in order per member, and drop any that cannot be sent. They need not wait for the disk: the core
+   * holds each message back until the state that it reports is durable.
    */
   readonly send: readonly Envelope[];
   /**
-   * Put the machine in the state of this snapshot, once the persist operation that installs it is durable, and
-   * before applying `committed`. Whatever was queued for applying before it is to be applied before it or dropped.
+   * Restore the machine from this snapshot: after the operation that installs it is durable, and before applying
+   * `committed`. Entries queued earlier must be applied before the restore, or dropped.
    */
   readonly restore?: SnapshotMeta | undefined;
-  /** Apply in order, after everything given earlier. Each is durable here and committed; none comes twice. */
+  /** Apply in order, after all earlier entries. Each is committed, durable on this node, and delivered once. */
   readonly committed: EntryList;
   readonly proposals: readonly ProposalOutcome[];
   readonly reads: readonly ReadOutcome[];
   readonly membership: readonly MembershipOutcome[];
   /** Members that lag behind the log's start: stream them the latest snapshot, then report `snapshotSent`. */
   readonly snapshotsNeeded: readonly NodeId[];
-  /** Read the log behind these indexes, as much as goes into one message, and answer each with `entriesRead`. */
+  /** Read up to one message's worth of entries after each index, and respond with `entriesRead`. */
   readonly entriesNeeded: readonly EntriesNeeded[];
   readonly events: readonly CoreEvent[];
 }

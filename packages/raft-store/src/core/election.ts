@@ -1,4 +1,4 @@
-// Elections: RequestVote (§5.2, §5.4.1), PreVote (thesis §9.6), and the protection of a living leader (§4.2.3).
+// Elections: RequestVote (§5.2, §5.4.1), PreVote (thesis §9.6), and leader stickiness (thesis §4.2.3).
 import type { NodeId, Term } from "../units.ts";
 import { isPromised } from "./lease.ts";
 import type { PreVote, PreVoteReply, RequestVote, RequestVoteReply } from "./messages.ts";
@@ -7,7 +7,7 @@ import { below } from "./random.ts";
 import type { RaftState } from "./raft-state.ts";
 import { becomeCandidate, becomeLeader, becomePreCandidate, setVote } from "./roles.ts";
 
-/** The election time-out has passed without word from a leader (§5.2). */
+/** Starts a campaign after the election time-out (§5.2). */
 export function campaign(state: RaftState): void {
   if (!state.options.preVote) return startElection(state, false);
   becomePreCandidate(state);
@@ -25,23 +25,23 @@ export function campaign(state: RaftState): void {
 }
 
 /**
- * The leader's process seems to have ended, so the followers need not wait for the time-out. All who are left notice at
- * the same moment, so they take turns, in the order of their ids, each at a moment drawn within its own: by then the one
- * before has been elected, or cannot be. A message from the leader cancels the campaign.
+ * Schedules an early campaign when the leader's process seems to have exited. All followers notice at once, so each
+ * gets a time slot, in id order, and campaigns at a random point in it. By then the previous follower has won or cannot
+ * win. A message from the leader cancels the campaign.
  *
- * Appearances may deceive, as where only the connections broke. PreVote keeps that harmless: a leader that lives is not
- * deposed, as a majority of voters still hears it and refuses. Without PreVote the time-out has to do.
+ * The leader may be alive if only the connections broke. PreVote makes that harmless: a majority still receives its
+ * heartbeats and refuses. Without PreVote, followers wait for the normal time-out.
  */
 export function loseLeader(state: RaftState, nodeId: NodeId): void {
   if (state.role !== "follower" || state.leader !== nodeId || !state.options.preVote) return;
-  // It was promised more time than that.
+  // The leader's lease depends on this node waiting.
   if (isPromised(state)) return;
   const { lostLeaderTicks, random } = state.options;
   const turn = state.voters.filter((voter) => voter !== nodeId && voter < state.nodeId).length;
   state.campaignAt = state.ticks + 1 + 2 * turn * lostLeaderTicks + below(random, lostLeaderTicks);
 }
 
-/** §5.2: a new term, a vote for itself, and a request to every other voter. They leave once the vote is durable. */
+/** §5.2: increments the term, votes for itself and requests votes. The requests are sent once the vote is durable. */
 export function startElection(state: RaftState, transfer: boolean): void {
   becomeCandidate(state, transfer);
   const { lastIndex, lastTerm } = state.log;
@@ -57,7 +57,7 @@ export function startElection(state: RaftState, transfer: boolean): void {
   }
 }
 
-/** A candidate's vote for itself counts as any other: when it is on disk. */
+/** Like any other vote, a candidate's own counts only when it is durable. */
 export function countOwnVote(state: RaftState): void {
   if (state.role !== "candidate" || !state.out.hardStateDurable) return;
   state.votes.set(state.nodeId, true);
@@ -65,13 +65,12 @@ export function countOwnVote(state: RaftState): void {
 }
 
 /**
- * Whether a campaign is to be ignored because a leader is known to be alive: otherwise a server that was removed,
- * or cannot hear the leader, would depose it again and again (thesis §4.2.3). A leader asked for the election itself
- * if the request says `transfer`.
+ * Whether to ignore a vote request because the leader is alive. Otherwise a removed or partitioned server would depose
+ * the leader repeatedly (thesis §4.2.3). A request with `transfer` passes, because the leader asked for it.
  *
- * A voter does not speak for a leader whose process it has seen go: it would only hold up the others, until its own
- * time-out. Nothing rests on that but liveness (a vote is as safe early as late, §5.4), and where the leader lives
- * after all, it is protected by those voters that it still reaches, as long as they are a majority.
+ * A voter that has lost all connections to the leader does not protect it: that would only delay the election. This
+ * affects liveness only, since an early vote is as safe as a late one (§5.4). If the leader is alive after all, the
+ * voters that it reaches protect it, provided that they are a majority.
  */
 export function protectsLeader(state: RaftState, message: PreVote | RequestVote): boolean {
   if (message.type === "RequestVote" && message.transfer) return false;
@@ -87,19 +86,19 @@ export function protectsLeader(state: RaftState, message: PreVote | RequestVote)
   );
 }
 
-/** Thesis §9.6: would we vote for it? Nothing changes here, neither term nor vote nor timer. */
+/** Thesis §9.6: replies whether we would vote for the sender. Term, vote and timer do not change. */
 export function handlePreVote(state: RaftState, from: NodeId, message: PreVote): void {
   const couldVote = message.term > state.currentTerm || mayVoteFor(state, from);
   const granted =
     message.term >= state.currentTerm &&
     couldVote &&
     state.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
-  // A refusal names our own term: a server that is behind must learn of it, or it would campaign forever.
+  // A refusal carries our term. A server with a lower term must learn it, or it would campaign forever.
   const term = granted ? message.term : state.currentTerm;
   state.out.message(from, { type: "PreVoteReply", term, granted });
 }
 
-/** §5.2, §5.4.1: one vote a term, first come first served, and only for a log at least as good as ours. */
+/** §5.2, §5.4.1: one vote per term, first come first served, and only for a log at least as up to date as ours. */
 export function handleRequestVote(state: RaftState, from: NodeId, message: RequestVote): void {
   const upToDate = state.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
   const granted = message.term === state.currentTerm && mayVoteFor(state, from) && upToDate;
@@ -122,7 +121,7 @@ export function handleRequestVoteReply(state: RaftState, from: NodeId, message: 
   if (hasMajority(state)) becomeLeader(state);
 }
 
-/** The leader thinks us fit to lead and asks for an election now (thesis §3.10). */
+/** The leader is transferring leadership to this node: start an election now (thesis §3.10). */
 export function handleTimeoutNow(state: RaftState): void {
   if (state.role === "follower" && state.promotable) startElection(state, true);
 }

@@ -1,4 +1,4 @@
-// Snapshots: taking over a leader's (§7, Figure 13), and forgetting what one's own covers.
+// Installs a leader's snapshot (§7, Figure 13), and compacts the log after a local snapshot.
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex } from "../units.ts";
 import { acknowledge } from "./append-entries.ts";
@@ -11,9 +11,9 @@ import { rememberPositions } from "./replication.ts";
 import { becomeFollower } from "./roles.ts";
 
 /**
- * A leader's snapshot has arrived whole.
+ * Handles a complete snapshot from a leader.
  *
- * @returns whether the machine is to be put in its state
+ * @returns whether the machine must be restored from it
  */
 export function installSnapshot(
   state: RaftState,
@@ -35,7 +35,7 @@ export function installSnapshot(
     return false;
   }
   if (state.log.termAt(snapshot.index) === snapshot.term) {
-    // Figure 13, rule 6: our log holds what the snapshot covers, and more that may be worth keeping.
+    // Figure 13, rule 6: our log contains the snapshot's last entry, so keep the entries after it.
     commitTo(state, snapshot.index);
     acknowledge(state, from, snapshot.index);
     return false;
@@ -53,10 +53,10 @@ export function installSnapshot(
   return true;
 }
 
-/** The driver has a durable snapshot of its own machine: the log behind it need not be kept. */
+/** Compacts the log after the driver has made a local snapshot durable. */
 export function noteSnapshotTaken(state: RaftState, input: Extract<Input, { type: "snapshotTaken" }>): void {
   const { snapshot, compactThrough, readableAfter = compactThrough } = input;
-  // A leader's snapshot may have overtaken it meanwhile.
+  // A newer snapshot from the leader may have been installed meanwhile.
   if (snapshot.index <= (state.snapshot?.index ?? 0)) return;
   assertInvariant(snapshot.index <= state.deliveredIndex, "a snapshot holds what was applied", {
     snapshot: snapshot.index,

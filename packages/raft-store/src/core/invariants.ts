@@ -1,11 +1,11 @@
-// What must be true of a node at any time, and of each step it takes (after LogCabin's RaftConsensusInvariants).
-// Cheap, and so checked after every step in production too: a node that breaks one stops.
+// Invariants of a node's state and of each step (after LogCabin's RaftConsensusInvariants). They are cheap, so they run
+// after every step in production too. A node that violates one stops.
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import type { Input } from "./effects.ts";
 import type { Role } from "./role.ts";
 
-/** A node's state as numbers. */
+/** The part of a node's state that the invariants cover. */
 export interface CoreView {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
@@ -26,7 +26,7 @@ export function checkState(view: CoreView): void {
     view.deliveredIndex <= view.commitIndex &&
     view.commitIndex <= view.lastIndex &&
     view.durableIndex <= view.lastIndex;
-  // As below, nothing is put together where it holds.
+  // Build the details only on failure: this runs on every step.
   if (!ordered) assertInvariant(false, "compacted ≤ snapshot ≤ applied ≤ committed ≤ last", { ...view });
 }
 
@@ -37,7 +37,7 @@ export function checkStep(before: CoreView, input: Input, after: CoreView): void
     ...after,
   });
   const holds = (condition: boolean, message: string): void => {
-    // The numbers are put together for a failure only: this runs on every step.
+    // Build the details only on failure: this runs on every step.
     if (!condition) assertInvariant(false, message, numbers());
   };
   holds(after.currentTerm >= before.currentTerm, "the term only grows");

@@ -1,16 +1,16 @@
-// Reads without a round of messages (thesis §6.4.1), where its owner trusts the clocks: a leader that a majority has
-// answered lately knows that they will vote for nobody else for a while, and so that nothing is committed without it.
+// Lease reads (thesis §6.4.1) skip the heartbeat round and rely on clocks instead. Voters that have recently replied to
+// the leader vote for no other node for a while, so no other leader can commit.
 //
-// The argument. The leader sent a round at time s. A voter that answers it has received it after s. From then on it votes
-// for nobody, itself included, for the time that its answer names. It keeps that promise in later terms and over a restart.
-// So nobody else is elected while the promises of a majority last, whatever time-out each member has. The exception is an
-// election that the leader has asked for: after that it does not use its lease again in the term.
+// Why this is safe: the leader sends a round at time s, so a voter receives it after s. The voter's reply states a
+// duration during which it grants no vote, not even to itself. It keeps this promise across terms and restarts. So no
+// other node is elected while the promises of a majority last, even if the members' time-outs differ. The exception is
+// a leadership transfer: after TimeoutNow, the leader does not use its lease again in that term.
 import type { AppendEntriesReply } from "./messages.ts";
 import type { Progress } from "./progress.ts";
 import { quorumValue } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
 
-/** A round and when it was sent, in milliseconds of the monotonic clock, read before the first message of it left. */
+/** A heartbeat round and its send time: the monotonic clock in milliseconds, read before its first message was sent. */
 export interface SentRound {
   readonly round: number;
   readonly at: number;
@@ -26,12 +26,12 @@ export function startRound(state: RaftState): void {
   roundsSent.push({ round: state.round, at });
 }
 
-/** What this member promises with every answer. */
+/** How long this node promises, in each reply, to withhold its vote. */
 export function promisedMs({ options }: RaftState): number {
   return options.checkQuorum ? (options.leaseMs ?? 0) : 0;
 }
 
-/** The leader has just been heard: for an election time-out nobody else gets this vote. */
+/** Called on each append from the leader: withholds the vote for one election time-out. */
 export function promiseVote(state: RaftState): void {
   if (promisedMs(state) === 0) return;
   state.promisedUntil = Math.max(state.promisedUntil, state.ticks + state.options.electionTicks);
@@ -50,7 +50,7 @@ export function notePromise(state: RaftState, progress: Progress, reply: AppendE
   progress.promisedUntilMs = Math.max(progress.promisedUntilMs, until);
 }
 
-/** Nobody else can be elected before this time of the leader's monotonic clock. */
+/** The end of the lease, on the leader's monotonic clock. No other node can be elected before it. */
 export function leaseEnd(state: RaftState): number {
   if (state.role !== "leader" || promisedMs(state) === 0) return -Infinity;
   if (state.transfer !== undefined || state.timeoutNowSent) return -Infinity;

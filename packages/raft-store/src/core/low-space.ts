@@ -1,13 +1,12 @@
-// A disk that is nearly full. The leader takes no more commands while there is still room for what keeps a cluster
-// alive: votes, the no-op of a new leader, memberships, snapshots (which free space). A follower continues taking what
-// the leader sends: its copy may be the one that makes a majority, and only a leader can say no before anything is
-// appended.
+// Handles a nearly full disk. The leader refuses commands while there is still space for essential writes: votes,
+// no-ops, configurations and snapshots (which free space). Followers keep accepting entries: a majority may need their
+// copies, and only the leader can refuse a command before it is appended.
 import { mostCaughtUp } from "./membership.ts";
 import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
 import { beginTransfer } from "./transfer.ts";
 
-/** Whether commands would fill the disks that a majority needs: this one, or those of too many voters that answer. */
+/** Whether this node is low on space, or too few responsive voters have space to form a majority. */
 export function lacksSpace(state: RaftState): boolean {
   if (state.lowSpace) return true;
   const others = state.voters.flatMap((voter) => state.progress.get(voter) ?? []);
@@ -17,7 +16,7 @@ export function lacksSpace(state: RaftState): boolean {
   return withRoom + own < majority(state.voters.length);
 }
 
-/** How it is here; said by the driver at each look. A leader low on space hands over to a voter that is not, if there is one. */
+/** Records the driver's latest disk check. A leader low on space transfers leadership to a voter with space, if any. */
 export function noteSpace(state: RaftState, low: boolean): void {
   state.lowSpace = low;
   if (!low || state.role !== "leader" || state.transfer !== undefined) return;

@@ -1,5 +1,5 @@
-// The version of the state machine, switched for all replicas at one place of the log. A program that applies a command
-// differently from the one before must not do so while others still do it the old way: logs would be equal, states not.
+// All replicas switch the machine version at the same log index. Otherwise old and new programs would apply the same
+// command differently, and equal logs would give different states.
 import type { LogIndex } from "../units.ts";
 import type { Input, MembershipOutcome } from "./effects.ts";
 import { appendOwnEntry } from "./own-entry.ts";
@@ -9,8 +9,8 @@ import type { RaftState } from "./raft-state.ts";
 const FIRST_INDEX = 1 as LogIndex;
 
 /**
- * Appends the switch to `version`, provided that every member, learners included, has told this leader that its program
- * knows that version. A member that is then started with an older program stops at this entry rather than guess.
+ * Appends the switch to `version` if every member, learners included, has reported that it supports it. A member that
+ * later starts with an older program stops at this entry.
  */
 export function raiseMachineVersion(state: RaftState, input: Extract<Input, { type: "raiseVersion" }>): void {
   const { id, version, now } = input;

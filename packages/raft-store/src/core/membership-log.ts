@@ -1,4 +1,4 @@
-// The configurations in the log: in force once appended, undone when their entry is cut off (§6, thesis §4.1).
+// Tracks the configurations in the log. Each takes effect when appended, and is undone if truncated (§6, thesis §4.1).
 import type { LogIndex } from "../units.ts";
 import { type Configuration, decodeConfiguration, isConfiguration } from "./configuration.ts";
 import type { EntryList } from "./entry.ts";
@@ -19,7 +19,7 @@ export function truncateConfigurations(state: RaftState, from: LogIndex): void {
   state.out.event({ type: "ConfigurationChanged", ...latest });
 }
 
-/** Forgets the configurations before the one that a snapshot names. */
+/** Drops the configurations before the snapshot's. */
 export function forgetConfigurationsBefore(state: RaftState, index: LogIndex): void {
   state.configurations = state.configurations.filter((placed) => placed.index >= index);
 }

@@ -12,10 +12,10 @@ import { becomeFollower } from "./roles.ts";
 
 type RefusedReason = Extract<MembershipOutcome, { outcome: "refused" }>["reason"];
 
-/** A learner may vote once it is at most this many entries behind: the last few arrive with the change itself. */
+/** A learner can be promoted when it is at most this many entries behind. The rest arrive with the change. */
 const CAUGHT_UP_ENTRIES = 1000;
 
-/** Appends the configuration that `change` makes of the present one, or says why not. */
+/** Appends the configuration that results from `change`, or reports why it is refused. */
 export function changeMembership(
   state: RaftState,
   input: Extract<Input, { type: "changeMembership" }>,
@@ -50,7 +50,7 @@ export function dropRemovedMembers(state: RaftState): void {
   becomeFollower(state, state.currentTerm, null);
 }
 
-/** The voter, other than ourselves, that answers and has the most of our log. */
+/** The responsive voter with the highest match index, excluding this node. */
 export function mostCaughtUp(
   state: RaftState,
   fit: (progress: Progress) => boolean = () => true,
@@ -76,7 +76,7 @@ function refusalOf(state: RaftState, change: MembershipChange): RefusedReason | 
   return state.mayChangeConfiguration ? undefined : "in-progress";
 }
 
-/** Whether the change under way is one of the first cluster entries, which no operator has asked for. */
+/** Whether the pending change is one of the first cluster entries, rather than an operator's request. */
 function isBinding({ configuration: latest, committedConfiguration }: RaftState): boolean {
   return latest.cluster?.begun !== committedConfiguration.cluster?.begun;
 }
@@ -90,8 +90,8 @@ function lagOf(state: RaftState, change: MembershipChange): RefusedReason | unde
 }
 
 /**
- * A change counts once appended: were those that are there no majority of the voters after it, it could neither be
- * committed nor followed by one that undoes it. A voter that has not answered may be the dead previous leader.
+ * Refuses a change unless a majority of the resulting voters is alive. A change takes effect when appended, so it could
+ * otherwise be neither committed nor undone. A voter that has never replied may be the dead previous leader.
  */
 function deadlockOf(state: RaftState, next: Configuration): RefusedReason | undefined {
   const all = voters(next);
@@ -99,7 +99,7 @@ function deadlockOf(state: RaftState, next: Configuration): RefusedReason | unde
   return there.length < majority(all.length) ? "not-caught-up" : undefined;
 }
 
-/** Undefined if the change makes no sense for this configuration. */
+/** The configuration after `change`, or undefined if the change is invalid. */
 function changed(current: Configuration, change: MembershipChange): Configuration | undefined {
   const { nodeId } = change;
   const member = memberOf(current, nodeId);

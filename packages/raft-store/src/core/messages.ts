@@ -1,9 +1,9 @@
-// What the cores of a cluster say to one another: Figure 2's RPCs, requests and replies, and the thesis's extensions.
-// The transport identifies the sender, so `from` replaces the paper's `leaderId` and `candidateId`.
+// The messages between cores: Figure 2's RPCs and the thesis's extensions. The transport identifies the sender, so
+// `from` replaces the paper's `leaderId` and `candidateId`.
 import type { LogIndex, Term } from "../units.ts";
 import type { EntryList } from "./entry.ts";
 
-/** Asks "would you vote for me in `term`?" without changing anybody's state (thesis §9.6). */
+/** Asks "would you vote for me in `term`?" without changing any state (thesis §9.6). */
 export interface PreVote {
   readonly type: "PreVote";
   /** The term the sender would campaign in: its own plus one. */
@@ -35,14 +35,14 @@ export interface RequestVoteReply {
   readonly granted: boolean;
 }
 
-/** §5.3. With no entries it is the heartbeat, and carries the commit index and read rounds anyway. */
+/** §5.3. Without entries it is a heartbeat, which still carries the commit index and the round. */
 export interface AppendEntries {
   readonly type: "AppendEntries";
   readonly term: Term;
   readonly prevLogIndex: LogIndex;
   readonly prevLogTerm: Term;
   readonly leaderCommit: LogIndex;
-  /** The leader's latest heartbeat round, made by it alone and only growing; the reply echoes it (thesis §6.4). */
+  /** The leader's latest heartbeat round, a counter that only increases. The reply echoes it (thesis §6.4). */
   readonly round: number;
   readonly entries: EntryList;
 }
@@ -60,21 +60,21 @@ export interface AppendEntriesReply {
   /** On refusal: the highest index at which the logs may agree, and its term here (§5.3, "optimized to reduce"). */
   readonly hintIndex: LogIndex;
   readonly hintTerm: Term;
-  /** The newest version of the machine that the sender's program can be. */
+  /** The highest machine version that the sender supports. */
   readonly machineVersion: number;
-  /** For how many milliseconds after it received `round` the sender votes for nobody else; 0 without lease reads. */
+  /** How long after receiving `round` the sender votes for no other node, in milliseconds; 0 without lease reads. */
   readonly promisedMs: number;
   /** The sender's disk is nearly full: it should not lead. */
   readonly lowSpace: boolean;
 }
 
-/** One command on its way to the log. */
+/** A proposed command. */
 export interface Proposal {
   readonly seq: number;
   readonly data: Uint8Array;
 }
 
-/** A follower hands its proposals to the leader of exactly `term`; anybody else ignores it. */
+/** A follower's proposals for the leader of `term`. Any other node, or a leader of another term, ignores them. */
 export interface Forward {
   readonly type: "Forward";
   readonly term: Term;
@@ -99,7 +99,7 @@ export interface ForwardRejected {
 export interface ReadIndex {
   readonly type: "ReadIndex";
   readonly term: Term;
-  /** The asking process and its number for the question, so that an answer to an earlier process is not taken. */
+  /** Session and request number identify the read, so that a reply meant for an earlier process is ignored. */
   readonly session: number;
   readonly request: number;
 }

@@ -1,4 +1,4 @@
-// Collects the effects of one step, and keeps the messages back that say more than is durable yet.
+// Collects the effects of one step, and holds messages back until the term and vote are durable.
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import type {
@@ -18,13 +18,13 @@ import { EntryRuns, runsOf } from "./run-list.ts";
 
 interface PendingOp {
   readonly opId: number;
-  /** The last index that this operation and those before it make durable; lowered when a suffix is cut off later. */
+  /** The last index that this operation and those before it make durable; lowered when a suffix is truncated later. */
   lastIndex: LogIndex;
   readonly issuedAt: number;
 }
 
 export class Output {
-  /** Everything up to here is on this node's disk, and is what the log holds now. */
+  /** The current log is on this node's disk up to this index. */
   durableIndex = 0 as LogIndex;
 
   #opId = 0;
@@ -33,7 +33,7 @@ export class Output {
   #completedOp = 0;
   #held: { readonly after: number; readonly envelope: Envelope }[] = [];
 
-  // The step under way.
+  // The effects of the current step.
   #messages: Envelope[] = [];
   #released: Envelope[] = [];
   #hardState: HardState | undefined;
@@ -56,11 +56,11 @@ export class Output {
   }
 
   append(entries: EntryList): void {
-    // One by one: arguments lie on the stack, which has no room for a hundred thousand.
+    // No spread: a hundred thousand arguments would overflow the stack.
     for (const run of runsOf(entries)) this.#runs.push(run);
   }
 
-  /** The entries from `index` on are gone from the log: whatever is being written there does not count. */
+  /** Records a truncation from `index` on. Pending writes of those entries will not count as durable. */
   truncate(index: LogIndex): void {
     assertInvariant(this.#runs.length === 0, "truncation comes before appending", { index });
     this.#truncateFrom = index;
@@ -98,7 +98,7 @@ export class Output {
     this.#events.push(event);
   }
 
-  /** Term and vote as last issued are on disk. */
+  /** Whether the latest term and vote are on disk. */
   get hardStateDurable(): boolean {
     return this.#hardState === undefined && this.#hardStateOp <= this.#completedOp;
   }
@@ -108,7 +108,7 @@ export class Output {
     return this.#pending[0]?.issuedAt;
   }
 
-  /** Takes note that every operation up to `opId` is durable. Messages of `term` that waited for it may go. */
+  /** Records that all operations up to `opId` are durable, and releases the messages of `term` that waited for them. */
   persisted(opId: number, term: Term, lastIndex: LogIndex): void {
     assertInvariant(opId > this.#completedOp && opId <= this.#opId, "operations complete in order, once", {
       opId,
@@ -125,12 +125,14 @@ export class Output {
     this.#held = [];
     for (const held of waiting) {
       if (held.after > opId) this.#held.push(held);
-      // Messages of a past term are dropped. A PreVote names a term to come.
+      // Messages of a past term are dropped. A PreVote carries a future term.
       else if (held.envelope.message.term >= term) this.#released.push(held.envelope);
     }
   }
 
-  /** Ends the step: numbers the write, if there is one, and lets the messages go or waits for the term's record. */
+  /**
+   * Ends the step: numbers its write, if any, and releases its messages unless the hard state is still being written.
+   */
   finish(
     term: Term,
     lastIndex: LogIndex,
@@ -185,8 +187,8 @@ export class Output {
 
   #forget(after: LogIndex): void {
     this.durableIndex = Math.min(this.durableIndex, after) as LogIndex;
-    // A write that is still under way makes durable what is not there: its completion must not count for
-    // what has been put in its place (the ABA case of asynchronous log writes).
+    // A pending write may contain truncated entries. Its completion must not mark their replacements as durable (the
+    // ABA problem of asynchronous log writes).
     for (const op of this.#pending) op.lastIndex = Math.min(op.lastIndex, after) as LogIndex;
   }
 }

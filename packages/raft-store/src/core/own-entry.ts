@@ -1,4 +1,4 @@
-// The entries that a leader makes of its own accord, stamped as those of its clients are.
+// Entries that the leader creates itself. They get time stamps like commands.
 import type { LogIndex, UnixMillis } from "../units.ts";
 import { type Configuration, encodeConfiguration } from "./configuration.ts";
 import type { Entry, EntryType } from "./entry.ts";
@@ -6,7 +6,7 @@ import { appendConfigurations } from "./membership-log.ts";
 import type { RaftState } from "./raft-state.ts";
 import { appendOwn, trackMembers } from "./roles.ts";
 
-/** Appends one entry that no client proposed; it takes the next place in the leader's log. */
+/** Appends one entry that no client proposed. */
 export function appendOwnEntry(state: RaftState, type: EntryType, data: Uint8Array, now: UnixMillis): Entry {
   const entry: Entry = {
     index: (state.log.lastIndex + 1) as LogIndex,

@@ -1,5 +1,5 @@
-// Entries that are not at work, as bytes and numbers. A log keeps hundreds of thousands of them for followers that may come
-// late: as objects, the collector would copy each twice and mark it for as long as it is kept.
+// Stores older entries in typed arrays. The log keeps hundreds of thousands for lagging followers. As objects, the
+// garbage collector would copy each twice and mark it in every cycle.
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
 import { ENTRY_OVERHEAD_BYTES, type EntryType } from "./entry.ts";
 import { Run } from "./run.ts";
@@ -7,7 +7,7 @@ import { RunList, runsBetween } from "./run-list.ts";
 
 const TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 
-/** Where the numbers of a run stand in its row. */
+/** The columns of a run's row. */
 const FIRST = 0;
 const TERM = 1;
 const AT = 2;
@@ -21,14 +21,14 @@ const PAGE_BYTES = 256 << 10;
 /** Enough for the log between two snapshots with the default tuning. Further pages are freed. */
 const SPARE_PAGES_MAX = 512;
 
-/** Some entries that follow one another. */
+/** A block of consecutive entries. */
 class Page {
   first = 0;
   count = 0;
-  /** A row for each run, or part of a run, that is here; there may be as many as entries. */
+  /** One row per run or partial run. In the worst case, each entry is a run. */
   readonly #rows = new Float64Array(PAGE_ENTRIES * COLUMNS);
   #runs = 0;
-  /** Data of all, one behind the other, and where those of each entry end. */
+  /** The entries' data, concatenated, and the end offset of each. */
   readonly #data: Uint8Array;
   readonly #ends = new Uint32Array(PAGE_ENTRIES);
 
@@ -40,7 +40,7 @@ class Page {
     return this.#data.length;
   }
 
-  /** Is empty again. */
+  /** Empties the page for reuse. */
   begin(first: number): this {
     this.first = first;
     this.count = 0;
@@ -48,7 +48,7 @@ class Page {
     return this;
   }
 
-  /** Takes the entries of a run from a place on, as many as there is room for; returns the place of the next. */
+  /** Adds as many of the run's entries as fit, starting at offset `from`. Returns the offset of the first one left. */
   add(run: Run, from: number): number {
     const used = this.#endBefore(this.count);
     const { bounds } = run;
@@ -77,7 +77,7 @@ class Page {
     return to;
   }
 
-  /** Forgets the entry at `index` and those behind it. */
+  /** Drops the entries from `index` on. */
   truncateFrom(index: number): void {
     this.count = index - this.first;
     while (this.#runs > 0 && this.#column(this.#runs - 1, FIRST) >= index) this.#runs -= 1;
@@ -87,12 +87,12 @@ class Page {
     return this.#column(this.#runOf(index), TERM) as Term;
   }
 
-  /** How many bytes of data its entries before `index` have, as far as they are here. */
+  /** The data size of this page's entries before `index`. */
   dataBytesBefore(index: number): number {
     return this.#endBefore(Math.min(index - this.first, this.count));
   }
 
-  /** The entries from `from` through `through` of the run that the first of them is in, as far as it goes; data are a copy. */
+  /** Copies the entries from `from` through `through`, stopping at the end of the first run. */
   runAt(from: number, through: number): Run {
     const which = this.#runOf(from);
     const first = this.#column(which, FIRST);
@@ -113,7 +113,7 @@ class Page {
     return new Run(head, this.#data.slice(start, this.#endBefore(end)), bounds);
   }
 
-  /** Where the run or single entry of a type that is next from `index` on begins; undefined if there is none. */
+  /** The index of the first entry of this type at or after `index`, if any. */
   nextOf(type: EntryType, index: number): number | undefined {
     const code = TYPES.indexOf(type);
     for (let run = this.#runOf(index); run < this.#runs; run++) {
@@ -136,7 +136,7 @@ class Page {
   }
 }
 
-/** Which of `count` is the last whose first index, which grows, is `index` at most. */
+/** Binary search: the last of `count` ascending blocks whose first index is at most `index`. */
 export function whichHolds(count: number, index: number, firstOf: (which: number) => number): number {
   let low = 0;
   let high = count - 1;
@@ -148,12 +148,12 @@ export function whichHolds(count: number, index: number, firstOf: (which: number
   return low;
 }
 
-/** Entries in a row: new ones come behind the others, old ones go by the page. */
+/** Consecutive entries in pages. New entries are appended; old ones are freed a page at a time. */
 export class PackedEntries extends RunList {
   #pages: Page[] = [];
-  /** Written over before new ones are made: a log that grows and is cut again and again takes no memory, and no collector. */
+  /** Free pages for reuse, so that a log that grows and is compacted causes no allocation or garbage collection. */
   readonly #spare: Page[] = [];
-  /** The index of the first that is held. */
+  /** The index of the first entry. */
   #first = 0;
   length = 0;
 
@@ -174,7 +174,7 @@ export class PackedEntries extends RunList {
     return this.#pageOf(index).termAt(index);
   }
 
-  /** The entries from `from` through `through`, which are there, as far as they are one run; their data are a copy. */
+  /** Copies the entries from `from` through `through`, stopping at the end of the first run. They must exist. */
   runAt(from: number, through: number): Run {
     return this.#pageOf(from).runAt(from, through);
   }
@@ -183,7 +183,7 @@ export class PackedEntries extends RunList {
     return runsBetween(this, this.#first + from, this.#first + to - 1);
   }
 
-  /** Those of a type, without making the others. */
+  /** The runs of one type, without unpacking the others. */
   *ofType(type: EntryType): Generator<Run, void, void> {
     for (const page of this.#pages) {
       let index = page.nextOf(type, Math.max(page.first, this.#first));
@@ -196,7 +196,7 @@ export class PackedEntries extends RunList {
     }
   }
 
-  /** What the entries from `from` through `through`, which are there, count for toward a bound in bytes. */
+  /** The size, for byte limits, of the entries from `from` through `through`. They must exist. */
   bytesOf(from: number, through: number): number {
     let bytes = (through - from + 1) * ENTRY_OVERHEAD_BYTES;
     for (const page of this.#pages) bytes += page.dataBytesBefore(through + 1) - page.dataBytesBefore(from);

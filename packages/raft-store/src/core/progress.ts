@@ -1,12 +1,12 @@
-// What a leader knows of one follower (§5.3 `nextIndex[]`, `matchIndex[]`), and how fast it may send to it.
+// The leader's state for one follower (§5.3 `nextIndex[]`, `matchIndex[]`), with flow control.
 import type { LogIndex } from "../units.ts";
 import type { Sender } from "./effects.ts";
 import type { LogPosition } from "./entry.ts";
 
 /**
- * - `probe`: where the logs agree is not known; one append at a time;
- * - `replicate`: known; appends are pipelined, `nextIndex` running ahead of the acknowledgements;
- * - `snapshot`: the follower needs what has been compacted; nothing but heartbeats until it has the snapshot.
+ * - `probe`: the match point is unknown, so one append is sent at a time;
+ * - `replicate`: appends are pipelined, and `nextIndex` runs ahead of the acknowledgements;
+ * - `snapshot`: the follower needs compacted entries, and gets only heartbeats until it has the snapshot.
  */
 export type ProgressState = "probe" | "replicate" | "snapshot";
 
@@ -14,36 +14,36 @@ export class Progress {
   state: ProgressState = "probe";
   nextIndex: LogIndex;
   matchIndex = 0 as LogIndex;
-  /** In `probe`: one append is on its way; the next goes with the heartbeat or the answer. */
+  /** In `probe`: an append is in flight. The next is sent after a reply or a heartbeat. */
   probeSent = false;
-  /** What it needs next is being read from the disk. */
+  /** The follower's next entries are being read from disk. */
   awaitsEntries = false;
-  /** What comes before `nextIndex`, where the log in memory has forgotten it. */
+  /** The position before `nextIndex`, if it has been compacted from memory. */
   forgotten: LogPosition | undefined;
   /** In `snapshot`: the index the follower will have. */
   pendingSnapshot = 0 as LogIndex;
-  /** It has answered since the last quorum check. A fresh leader gives everybody the benefit of the doubt. */
+  /** The follower has replied since the last quorum check. A new leader assumes that it has. */
   active = true;
-  /** The same, for the time before that check. */
+  /** The value of `active` at the last quorum check. */
   activeBefore = false;
-  /** It has answered this leader. */
+  /** The follower has replied to this leader at least once. */
   answered = false;
-  /** The round of its latest acknowledgement of all of `matchIndex`. */
+  /** The latest round in which the follower acknowledged `matchIndex`. */
   matchRound = 0;
-  /** It has forgotten what it had acknowledged to this leader. */
+  /** The follower has lost entries that it had acknowledged to this leader. */
   regressed = false;
-  /** The highest round it has answered, and the highest it has been sent. */
+  /** The highest round acknowledged, and the highest sent. */
   ackedRound = 0;
   sentRound = 0;
   /** The process that answered last. */
   sender: Sender | undefined;
-  /** Until when it votes for nobody else, by the monotonic clock of the leader (lease.ts). */
+  /** The follower votes for no other node until this time of the leader's monotonic clock (lease.ts). */
   promisedUntilMs = Number.NEGATIVE_INFINITY;
-  /** It says that its disk is nearly full. */
+  /** The follower reports that its disk is nearly full. */
   lowSpace = false;
-  /** The newest version of the machine that it says it can be; 0: it has not said. */
+  /** The highest machine version that the follower supports; 0 until it replies. */
   machineVersion = 0;
-  /** The highest commit index it has been sent. */
+  /** The highest commit index sent. */
   sentCommit = 0 as LogIndex;
 
   #inflight: { readonly lastIndex: LogIndex; readonly bytes: number }[] = [];
@@ -53,12 +53,12 @@ export class Progress {
     this.nextIndex = nextIndex;
   }
 
-  /** It has answered within the last two election time-outs, or this leader has not led for so long. */
+  /** The follower has replied within the last two election time-outs, or this leader was elected within them. */
   get answers(): boolean {
     return this.active || this.activeBefore;
   }
 
-  /** It has answered this leader, and lately. */
+  /** Like `recentlyActive`, but requires an actual reply to this leader. */
   get isThere(): boolean {
     return this.answered && this.answers;
   }
@@ -93,7 +93,7 @@ export class Progress {
     this.#clearInflight();
   }
 
-  /** Entries up to `lastIndex` are on their way. */
+  /** Records that entries up to `lastIndex` were sent. */
   sent(lastIndex: LogIndex, bytes: number): void {
     if (this.state !== "replicate") {
       this.probeSent = true;
@@ -104,7 +104,7 @@ export class Progress {
     this.#inflightBytes += bytes;
   }
 
-  /** The follower's durable log equals ours up to `index`. False if that was known. */
+  /** Records that the follower's durable log matches up to `index`. Returns whether `matchIndex` advanced. */
   acknowledge(index: LogIndex): boolean {
     if (index <= this.matchIndex) return false;
     this.matchIndex = index;
@@ -118,8 +118,8 @@ export class Progress {
   }
 
   /**
-   * The follower refused an append after `rejectedIndex`; the logs can agree at `mayAgreeAt` at best. Nothing follows
-   * from the refusal of something older than what is known by now.
+   * Handles a rejection of the append after `rejectedIndex`. The logs match up to `mayAgreeAt` at most. Stale
+   * rejections are ignored.
    */
   reject(rejectedIndex: LogIndex, mayAgreeAt: LogIndex): void {
     if (this.state === "snapshot" || rejectedIndex <= this.matchIndex) return;
@@ -129,7 +129,7 @@ export class Progress {
     this.probeSent = false;
   }
 
-  /** Its disk is older than what it has acknowledged: nothing of that counts any more. */
+  /** Discards all acknowledgements, because the follower has lost entries that it had acknowledged. */
   regress(mayAgreeAt: LogIndex): void {
     this.regressed = true;
     this.matchIndex = 0 as LogIndex;

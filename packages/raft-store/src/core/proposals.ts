@@ -1,4 +1,4 @@
-// What became of a command, as far as its proposer can know: the settlement argument and its bookkeeping.
+// Tracks each proposed command until it is settled: committed, refused, or of unknown outcome.
 import type { Term } from "../units.ts";
 import type { ProposalOutcome, RefusedReason } from "./effects.ts";
 import type { LogPosition } from "./entry.ts";
@@ -7,14 +7,14 @@ import type { RunHead } from "./run.ts";
 import { SeqRing } from "./seq-ring.ts";
 
 export type Settlement<Owner> =
-  /** It is in the log at `entry`, and this node applies it now. */
+  /** The command is committed at `entry`, which this node is applying. */
   | { readonly owner: Owner; readonly outcome: "committed"; readonly entry: RunHead }
-  /** Nothing was appended, nor will be. */
+  /** The command was not appended and never will be. */
   | { readonly owner: Owner; readonly outcome: "refused"; readonly reason: RefusedReason }
-  /** A snapshot that may include it has taken the place of the log in which it would have been seen. */
+  /** A snapshot has replaced the entries that might contain the command. */
   | { readonly owner: Owner; readonly outcome: "unknown" };
 
-/** A command that is not settled, as its proposer may name it. */
+/** The proposer's handle for an unsettled command. */
 export interface Pending<Owner> {
   readonly owner: Owner;
 }
@@ -22,7 +22,7 @@ export interface Pending<Owner> {
 interface Command<Owner> extends Pending<Owner> {
   readonly data: Uint8Array;
   state: "waiting" | "sent" | "settled";
-  /** Its number in this attempt; 0 while it waits for a leader. */
+  /** The sequence number of this attempt; 0 while the command waits for a leader. */
   seq: number;
   /** The term it was sent in. */
   term: Term;
@@ -30,39 +30,38 @@ interface Command<Owner> extends Pending<Owner> {
 }
 
 /**
- * The commands of one process that are not settled yet. Pure bookkeeping: the driver tells it what the core said and
- * what was applied, and it says which commands are settled and which may be sent (again).
+ * The unsettled commands of one process. The driver reports the core's outcomes and the applied entries; the tracker
+ * returns which commands are settled and which may be sent again.
  *
- * Why a proposer can settle a proposal by its own log alone. It was sent in term t, to the leader of t.
+ * The proposer's own log is enough to settle a command. Suppose that it was sent to the leader of term t.
  *
- * 1. Only the leader of t can append it, with term t, and only while it leads t: whoever gets it in another term
- *    ignores it.
- * 2. Terms never decrease along the log. So once this node applies an entry of a term above t, every committed entry
- *    with term t lies before that one, and this node has seen them all.
- * 3. Hence: it sees its own (session, seq) applied — committed. It applies an entry of a higher term without having seen
- *    its own — dropped permanently, and it may be sent again, under a new number, without being applied twice. It
- *    applies neither before the deadline — the outcome is unknown.
+ * 1. Only that leader can append it, and only in term t. A node in any other term ignores it.
+ * 2. Terms never decrease along the log. So once this node applies an entry of a term above t, it has seen every
+ *    committed entry of term t.
+ * 3. If this node applies its own (session, seq), the command is committed. If it first applies an entry of a higher
+ *    term, the command was dropped and can safely be sent with a new seq. If neither happens before the deadline, the
+ *    outcome is unknown.
  *
- * A new leader's `noop` is an entry of a higher term, so case 3 comes to an end wherever a majority is alive. Within
- * term t the same number may be sent again: the leader of t remembers what it has seen in t, refused or taken.
- * A restored snapshot whose last term is T hides entries of terms up to T; what was sent in a later term is not in it.
+ * A new leader's `noop` has a higher term, so the wait ends whenever a majority is alive. Within term t, the same seq
+ * may be sent again: the leader remembers each seq that it has accepted or refused. A restored snapshot with last term
+ * T hides entries of terms up to T; it cannot contain a command sent in a later term.
  */
 export class ProposalTracker<Owner> {
   readonly session: number;
-  /** Sent and unsettled, by number. */
+  /** Commands that are sent and unsettled, by seq. */
   readonly #sent = new SeqRing<Command<Owner>>();
-  /** Those that wait, and some that did and were given up. */
+  /** Commands waiting to be sent. May also contain abandoned ones. */
   #waiting: Command<Owner>[] = [];
   #waitingCount = 0;
   #size = 0;
   #appliedTerm = 0 as Term;
 
-  /** @param session the one the core was given */
+  /** @param session must equal the core's session */
   constructor(session: number) {
     this.session = session;
   }
 
-  /** Commands that are not settled. */
+  /** The number of unsettled commands. */
   get size(): number {
     return this.#size;
   }
@@ -72,12 +71,12 @@ export class ProposalTracker<Owner> {
     return this.#waitingCount > 0;
   }
 
-  /** Every number below this is settled and will not be sent again. */
+  /** Every seq below this is settled and will not be sent again. */
   get settledBelow(): number {
     return this.#sent.oldest;
   }
 
-  /** Takes a command in; it waits to be sent. It is settled under its owner's name. */
+  /** Queues a command for sending. Its settlement will carry `owner`. */
   add(data: Uint8Array, owner: Owner): Pending<Owner> {
     const command: Command<Owner> = { owner, data, state: "waiting", seq: 0, term: 0 as Term, sentAt: 0 };
     this.#size += 1;
@@ -85,7 +84,7 @@ export class ProposalTracker<Owner> {
     return command;
   }
 
-  /** All that wait, numbered, to be proposed now. The core's outcomes must follow before anything else is asked. */
+  /** Numbers and returns all waiting commands. The caller must report the core's outcomes before any other call. */
   takeWaiting(tick: number): Proposal[] {
     const proposals: Proposal[] = [];
     for (const command of this.#waiting) {
@@ -100,7 +99,7 @@ export class ProposalTracker<Owner> {
     return proposals;
   }
 
-  /** Those sent in `term` at or before tick `sentBy`: their messages may be lost. They are counted as sent at `tick`. */
+  /** Returns the commands sent in `term` by tick `sentBy`, which may be lost, and marks them as sent at `tick`. */
   takeResends(term: Term, sentBy: number, tick: number): Proposal[] {
     const proposals: Proposal[] = [];
     for (const command of this.#sent.values()) {
@@ -111,7 +110,7 @@ export class ProposalTracker<Owner> {
     return proposals;
   }
 
-  /** What the core said of a proposal. A settlement is returned only for a refusal that a retry will not mend. */
+  /** Records the core's outcome for a proposal. Returns a settlement only for a refusal that is not retried. */
   outcome(outcome: ProposalOutcome): Settlement<Owner> | undefined {
     const command = this.#sent.get(outcome.seq);
     if (command === undefined) return undefined;
@@ -119,7 +118,7 @@ export class ProposalTracker<Owner> {
       command.term = outcome.term;
       return undefined;
     }
-    // A refusal speaks for its own term; a number belongs to one term, so this only guards the argument above.
+    // A refusal is valid only for its own term. Each seq belongs to one term, so this check is defensive.
     if (command.term !== 0 && command.term !== outcome.term) return undefined;
     if (outcome.reason === "overloaded" || outcome.reason === "low-space") {
       this.#settle(command);
@@ -146,7 +145,7 @@ export class ProposalTracker<Owner> {
     return settlement;
   }
 
-  /** The machine was put in the state of a snapshot that ends at `last`. */
+  /** Records that the machine was restored from a snapshot that ends at `last`. */
   restored(last: LogPosition): Settlement<Owner>[] {
     if (last.term > this.#appliedTerm) this.#appliedTerm = last.term;
     const settlements: Settlement<Owner>[] = [];
@@ -158,17 +157,17 @@ export class ProposalTracker<Owner> {
     return settlements;
   }
 
-  /** Every command that is not settled; one that is settled meanwhile may come or not. */
+  /** All unsettled commands. Those settled during the iteration may or may not appear. */
   *pending(): IterableIterator<Pending<Owner>> {
     for (const command of this.#waiting) if (command.state === "waiting") yield command;
     yield* this.#sent.values();
   }
 
   /**
-   * Its caller has stopped waiting.
+   * Drops a command whose caller has stopped waiting.
    *
-   * @returns `refused` if it was never handed on, or is known to be dropped, and so will not take effect; `unknown`
-   *   if it still may; undefined if it is settled already
+   * @returns `refused` if it was never sent or is known to be dropped; `unknown` if it may still take effect; undefined
+   *   if it is already settled
    */
   abandon(pending: Pending<Owner>): "refused" | "unknown" | undefined {
     const command = pending as Command<Owner>;
@@ -206,5 +205,5 @@ export class ProposalTracker<Owner> {
   }
 }
 
-/** Finished commands that are still in the waiting list. */
+/** How many abandoned commands the waiting list tolerates before a cleanup. */
 const GIVEN_UP_MAX = 64;

@@ -1,4 +1,4 @@
-// Commands on their way into the log: appended by the leader, forwarded by everybody else.
+// Proposals: the leader appends them, and other nodes forward them to the leader.
 import type { LogIndex, NodeId, UnixMillis } from "../units.ts";
 import type { Input } from "./effects.ts";
 import { lacksSpace } from "./low-space.ts";
@@ -9,7 +9,7 @@ import { Run } from "./run.ts";
 import { EntryRuns } from "./run-list.ts";
 import { SeenSeqs } from "./seen-seqs.ts";
 
-/** This process proposes. See `proposals.ts` for what `sent` and `refused` mean to it. */
+/** Handles local proposals. `proposals.ts` explains the outcomes `sent` and `refused`. */
 export function propose(state: RaftState, input: Extract<Input, { type: "propose" }>): void {
   const { proposals, settledBelow, now, resendIn } = input;
   if (resendIn !== undefined && resendIn !== state.currentTerm) return;
@@ -30,8 +30,8 @@ export function propose(state: RaftState, input: Extract<Input, { type: "propose
 }
 
 /**
- * A follower's commands. Only the leader of exactly the term they were sent in takes them or refuses them, as it
- * alone knows which it has seen in that term; anybody else says nothing, and the sender learns by its own log.
+ * Handles a follower's commands. Only the leader of the message's term accepts or refuses them, because only it can
+ * detect duplicates. Other nodes do not reply; the sender learns the outcome from its own log.
  */
 export function handleForward(state: RaftState, from: NodeId, message: Forward, now: UnixMillis): void {
   if (state.role !== "leader" || message.term !== state.currentTerm) return;
@@ -40,7 +40,7 @@ export function handleForward(state: RaftState, from: NodeId, message: Forward, 
   const seen = state.sessions.get(session);
   for (const seq of refused) seen?.refuse(seq, reason);
   if (seen?.hasRefused !== true) return;
-  // Some may have been refused before: they come again because their sender has not heard of it.
+  // Repeat earlier refusals too: a resend means that the sender did not receive them.
   const refusals = Map.groupBy(proposals, ({ seq }) => seen.refusalOf(seq));
   for (const [why, those] of refusals) {
     if (why === undefined) continue;
@@ -102,7 +102,7 @@ function take(
   return { taken: seqs, refused: [], reason: "overloaded" };
 }
 
-/** The place behind those whose numbers follow one another from `from` on. */
+/** The end (exclusive) of the proposals with consecutive seqs that start at `from`. */
 function gapAfter(proposals: readonly Proposal[], from: number): number {
   const first = (proposals[from] as Proposal).seq;
   let to = from + 1;
@@ -111,8 +111,8 @@ function gapAfter(proposals: readonly Proposal[], from: number): number {
 }
 
 /**
- * Those not seen before in this term. Refused proposals count as seen: a later copy must not be appended after its
- * sender has received the refusal.
+ * Drops proposals already seen in this term. Refused proposals count as seen: a later copy must not be appended after
+ * its sender has received the refusal.
  */
 function unseen(
   state: RaftState,

@@ -1,5 +1,5 @@
 // Raft as a deterministic function of its inputs: no clock, no disk, no socket, no Promise. All transitions happen
-// inside one synchronous `step`, so that no message can be said in another term than it was decided in.
+// inside one synchronous `step`, so the term cannot change between a decision and its message.
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import { handleAppendEntries, acknowledgeDurable, refuseStaleAppend } from "./append-entries.ts";
 import { advanceCluster, isImpostor, noteSender } from "./cluster.ts";
@@ -69,7 +69,7 @@ export interface CoreStatus {
 export class RaftCore {
   readonly #state: RaftState;
 
-  /** @throws RaftInvariantError if what storage recovered does not fit together */
+  /** @throws RaftInvariantError if the recovered state is inconsistent */
   constructor(options: CoreOptions, recovered: RecoveredState) {
     this.#state = new RaftState(options, recovered);
     forgetUnversionedStart(this.#state);
@@ -77,9 +77,9 @@ export class RaftCore {
   }
 
   /**
-   * Takes one input and returns everything that follows from it, to be done in the order core/README.md gives.
+   * Processes one input and returns its effects. Perform them in the order given in core/README.md.
    *
-   * @throws RaftInvariantError if the safety argument is broken; the node must stop, and may not step again
+   * @throws RaftInvariantError if an invariant is violated; the node must stop and never step again
    */
   step(input: Input): Effects {
     const state = this.#state;
@@ -109,7 +109,7 @@ export class RaftCore {
     return this.#state.leader;
   }
 
-  /** Whether the cluster takes commands, as far as this node knows. */
+  /** Whether the cluster accepts commands, according to this node's log. */
   get hasBegun(): boolean {
     return this.#state.hasBegun;
   }
@@ -119,7 +119,7 @@ export class RaftCore {
     return needsVersionSnapshot(this.#state);
   }
 
-  /** Until when this node would answer reads by its lease, for checks. */
+  /** The end of this node's lease, for checkers. */
   get leaseEnd(): number {
     return leaseEnd(this.#state);
   }
@@ -139,12 +139,12 @@ export class RaftCore {
     };
   }
 
-  /** Up to where the log is needed by no follower that answers; its end, where this node does not lead. */
+  /** The index that all responsive followers have reached. On a non-leader, the last index. */
   get fetchedByAll(): LogIndex {
     return fetchedByAll(this.#state);
   }
 
-  /** The state as numbers, for checks. */
+  /** A summary of the state, for checkers. */
   view(): CoreView {
     const state = this.#state;
     return {
@@ -161,14 +161,14 @@ export class RaftCore {
     };
   }
 
-  /** The log as it stands in memory, for checks. */
+  /** The in-memory log, for checkers. */
   get log(): LogView {
     return this.#state.log;
   }
 
   /**
-   * The configuration in force after `index`: what a snapshot there names. Before the latest snapshot nothing is known
-   * any more, nor needed: the answer there is that snapshot's.
+   * The configuration in force after `index`, which a snapshot at that index records. For an index before the latest
+   * snapshot, returns that snapshot's configuration.
    */
   configurationAt(index: LogIndex): PlacedConfiguration {
     const oldest = this.#state.snapshot?.index ?? (0 as LogIndex);
@@ -237,7 +237,7 @@ export class RaftCore {
     if (isImpostor(state, from, sender, message)) return;
     const campaigns = message.type === "PreVote" || message.type === "RequestVote";
     if (campaigns && protectsLeader(state, message)) return;
-    // §5.1: a higher term is taken over, except from PreVote, which speaks of a term that nobody is in yet.
+    // §5.1: adopt a higher term. PreVote is the exception, because its term has not started yet.
     const hypothetical = message.type === "PreVote" || (message.type === "PreVoteReply" && message.granted);
     if (message.term > state.currentTerm && !hypothetical) {
       becomeFollower(state, message.term, message.type === "AppendEntries" ? from : null);
@@ -257,10 +257,10 @@ export class RaftCore {
         return handleRequestVote(state, from, message);
       case "AppendEntries":
         return stale ? refuseStaleAppend(state, from, message) : handleAppendEntries(state, from, message);
-      // An answer to a read stands whatever the term is by now.
+      // A read index stays valid after a change of term.
       case "ReadIndexReply":
         return handleReadIndexReply(state, message);
-      // It says which term it speaks of.
+      // The proposal tracker checks the term.
       case "ForwardRejected":
         return handleForwardRejected(state, message);
       case "PreVoteReply":
@@ -282,7 +282,7 @@ export class RaftCore {
     }
   }
 
-  /** What follows from whatever has changed, for a leader: commit, reads, transfer, replication. */
+  /** The leader's work at the end of each step: commit, reads, transfer, replication. */
   #follow(): void {
     const state = this.#state;
     if (state.role !== "leader") return;
@@ -294,7 +294,7 @@ export class RaftCore {
     dropRemovedMembers(state);
   }
 
-  /** Committed and durable here, in order, once. */
+  /** Returns the next entries that are committed and locally durable. Each is returned once. */
   #deliver(): EntryList {
     const state = this.#state;
     const through = Math.min(state.commitIndex, state.out.durableIndex) as LogIndex;

@@ -6,7 +6,7 @@ import { PackedEntries, whichHolds } from "./packed-entries.ts";
 import type { Run } from "./run.ts";
 import { EntryRuns, RunList, runsBetween, runsOf } from "./run-list.ts";
 
-/** What checkers and status may see. */
+/** A read-only view for checkers and status. */
 export interface LogView {
   readonly base: LogPosition;
   readonly lastIndex: LogIndex;
@@ -25,14 +25,14 @@ export class RaftLog implements LogView {
   #base: LogPosition;
   /** The older entries, and perhaps some before the base. */
   readonly #packed: PackedEntries;
-  /** The newer ones, from `#packedThrough` + 1 on. */
+  /** The newer entries, from `#packedThrough` + 1 on. */
   #runs: Run[] = [];
   /** The index of the last packed entry; the base's if none is packed. */
   #packedThrough: number;
   /** The run of the last entry, or the base if the log is empty. */
   #last: Last;
 
-  /** @param entries that follow `base`; packed ones are the log's own from now on */
+  /** @param entries the entries after `base`; the log takes ownership of a `PackedEntries` */
   constructor(base: LogPosition, entries: EntryList) {
     this.#base = base;
     const packed = entries instanceof PackedEntries;
@@ -60,7 +60,7 @@ export class RaftLog implements LogView {
     return this.#last.at;
   }
 
-  /** Undefined for what is compacted away or not there yet. */
+  /** Undefined if the index is compacted or beyond the end. */
   termAt(index: LogIndex): Term | undefined {
     if (index === this.#base.index) return this.#base.term;
     if (index < this.#base.index || index > this.lastIndex) return undefined;
@@ -72,7 +72,7 @@ export class RaftLog implements LogView {
     return this.runAt(index, index).entryAt(0);
   }
 
-  /** Entries `from`, from + 1 … `through`, as far as `bytesMax` reaches; at least one if there is one. */
+  /** The entries from `from` through `through`, limited to `bytesMax`. The first is included whatever its size. */
   slice(from: LogIndex, through: LogIndex, bytesMax = Number.POSITIVE_INFINITY): EntryRuns {
     assertInvariant(from > this.#base.index, "read of compacted entries", { from, base: this.#base.index });
     const found: Run[] = [];
@@ -95,20 +95,20 @@ export class RaftLog implements LogView {
     return from > this.#packedThrough ? this.slice(from, through) : new LogRange(this, from, through);
   }
 
-  /** The entries from `from` through `through`, which are held, as far as they are one run. */
+  /** The entries from `from` through `through`, stopping at the end of the first run. They must exist. */
   runAt(from: number, through: number): Run {
     if (from <= this.#packedThrough) return this.#packed.runAt(from, through);
     const run = this.#newestAt(from);
     return run.cut(from - run.index, Math.min(run.lastIndex, through) - run.index + 1);
   }
 
-  /** Those of a type, in order. */
+  /** The entries of one type, in order. */
   *ofType(type: EntryType): Generator<Entry, void, void> {
     for (const run of this.#packed.ofType(type)) yield* new EntryRuns([run]);
     yield* new EntryRuns(this.#runs.filter((run) => run.type === type));
   }
 
-  /** What the entries from `from` through `through`, all of which are held, count for toward a bound in bytes. */
+  /** The size, for byte limits, of the entries from `from` through `through`. They must exist. */
   bytesOf(from: LogIndex, through: LogIndex): number {
     const offset = this.#packedThrough + 1;
     let bytes = from < offset ? this.#packed.bytesOf(from, Math.min(through, this.#packedThrough)) : 0;
@@ -170,7 +170,7 @@ export class RaftLog implements LogView {
     this.#last = this.#findLast();
   }
 
-  /** Forgets everything up to and including `through`. */
+  /** Drops the entries up to and including `through`. */
   compact(through: LogIndex): void {
     if (through <= this.#base.index) return;
     const term = this.termAt(through);
@@ -199,7 +199,7 @@ export class RaftLog implements LogView {
     return through > index ? this.#packed.runAt(through, through) : { lastIndex: index, term, at: undefined };
   }
 
-  /** The run that an entry behind the packed ones is in. */
+  /** The unpacked run that contains `index`. */
   #newestAt(index: number): Run {
     const runs = this.#runs;
     return runs[whichHolds(runs.length, index, (which) => (runs[which] as Run).index)] as Run;
@@ -226,7 +226,7 @@ export class RaftLog implements LogView {
   }
 }
 
-/** Committed entries, which a log neither changes nor, until they are applied, forgets. */
+/** A lazy view of committed entries. It is safe because they never change, and are not compacted until applied. */
 class LogRange extends RunList {
   readonly #log: RaftLog;
   readonly #from: number;

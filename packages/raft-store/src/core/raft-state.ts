@@ -1,5 +1,5 @@
-// Everything a node knows, in one place: Figure 2's state, persistent and volatile, and what the extensions add. The
-// rules that change it are functions in the files next to this one, one file a topic.
+// All of a node's state: Figure 2's persistent and volatile state, and that of the extensions. The rules that change it
+// are functions in this directory, one file per topic.
 import { assertInvariant } from "../errors.ts";
 import { type LogIndex, type NodeId, type Term, logIndex, term as checkedTerm } from "../units.ts";
 import { bindsOther, type Configuration, decodeConfiguration, isVoter, voters } from "./configuration.ts";
@@ -14,7 +14,7 @@ import { RaftLog } from "./raft-log.ts";
 import type { Role } from "./role.ts";
 import type { SeenSeqs } from "./seen-seqs.ts";
 
-/** A configuration and the entry it came with; index 0 is the bootstrap configuration. */
+/** A configuration and the index of its entry. Index 0 is the bootstrap configuration. */
 export interface PlacedConfiguration {
   readonly index: LogIndex;
   readonly configuration: Configuration;
@@ -27,7 +27,7 @@ export interface LeaderRead {
   readonly asker: ReadAsker;
 }
 
-/** The process that wants a read point: this one, or a follower's. */
+/** The origin of a read: this process or a follower. */
 export type ReadAsker =
   | { readonly type: "local"; readonly id: number }
   | { readonly type: "remote"; readonly from: NodeId; readonly session: number; readonly request: number };
@@ -41,26 +41,26 @@ export class RaftState {
   votedFor: NodeId | null;
   readonly log: RaftLog;
   snapshot: SnapshotMeta | undefined;
-  /** Entries behind this that the log in memory has forgotten can be read from the disk. */
+  /** Entries after this index can be read from disk, even if they are compacted from memory. */
   readableAfter: LogIndex;
 
   // Volatile state.
   role: Role = "follower";
   leader: NodeId | null = null;
   commitIndex: LogIndex;
-  /** Everything up to here has been given out in `Effects.committed` or `Effects.restore`. */
+  /** The last index delivered in `Effects.committed` or `Effects.restore`. */
   deliveredIndex: LogIndex;
-  /** From the latest snapshot's to the one in force, which is the last: a configuration counts once appended (§6). */
+  /** The latest snapshot's configuration and all later ones. The last is in force, committed or not (§6). */
   configurations: PlacedConfiguration[];
 
   // Logical time.
-  /** The monotonic clock as this step's input gives it, in milliseconds. Only leases look at it. */
+  /** The monotonic clock of this step's input, in milliseconds. Only leases use it. */
   monotonicMs: number | undefined;
   ticks = 0;
   electionElapsed = 0;
   heartbeatElapsed = 0;
   electionTimeout: number;
-  /** The tick at which to campaign because the leader's process has gone; undefined while it is there. */
+  /** The tick of an early campaign, set when the leader's process seems to have exited. */
   campaignAt: number | undefined;
 
   /** The tick until which this node's vote is promised, in any term. */
@@ -68,17 +68,17 @@ export class RaftState {
 
   // Candidates.
   readonly votes = new Map<NodeId, boolean>();
-  /** This candidacy was asked for by the old leader. */
+  /** The previous leader requested this election. */
   transferCandidacy = false;
 
   // Followers.
   /** The last entry verified to equal the log of the leader of `currentTerm`, and how much of it we acknowledged. */
   verifiedIndex = 0 as LogIndex;
   acknowledgedIndex = 0 as LogIndex;
-  /** The highest round heard from the leader of `currentTerm`, and the highest answered. */
+  /** The highest round received from the leader of `currentTerm`, and the highest answered. */
   heardRound = 0;
   answeredRound = 0;
-  /** Reads handed to the leader: by request number, the driver's id and the tick at which they expire. */
+  /** Reads forwarded to the leader: by request number, the driver's id and the tick at which they expire. */
   readonly forwardedReads = new Map<number, { readonly id: number; readonly expiresAt: number }>();
   nextReadRequest = 1;
 
@@ -86,11 +86,11 @@ export class RaftState {
   readonly progress = new Map<NodeId, Progress>();
   /** The `noop` of this leadership: reads and membership changes wait for it to commit. */
   termStart = 0 as LogIndex;
-  /** Grows over the life of the process, so that no answer to an old round can count for a new one. */
+  /** Increases throughout the process's life, so that a reply to an old round never counts for a new one. */
   round = 0;
-  /** With lease reads: rounds and when they were sent, as far back as a lease may rest on them. */
+  /** With lease reads: the send times of the rounds that can still extend the lease. */
   readonly roundsSent: SentRound[] = [];
-  /** Another may be elected at any time, as we have asked for it ourselves. */
+  /** This leader has sent TimeoutNow, so another node may be elected at any time. */
   timeoutNowSent = false;
   reads: LeaderRead[] = [];
   readonly readsAwaitingCommit: ReadAsker[] = [];
@@ -130,7 +130,7 @@ export class RaftState {
     // An earlier process may have promised its vote just before it ended.
     const ownTicks = options.leaseMs === undefined ? 0 : options.electionTicks;
     this.promisedUntil = Math.max(ownTicks, options.promisedTicksAtStart ?? 0);
-    // Nobody else can lead a cluster of one: there is nobody to wait for, unless it has just become one under a lease.
+    // A sole voter campaigns at once. With leases it waits, because a leader that was just removed may still hold one.
     const alone = this.voters.length === 1 && this.voters[0] === options.nodeId;
     if (alone && options.leaseMs === undefined) this.campaignAt = 1;
   }
@@ -157,14 +157,17 @@ export class RaftState {
   }
 
   /**
-   * Two changes under way, or one begun before this leader knows what is committed, can make two majorities that do not
-   * meet (thesis §4.1, corrected in 2015).
+   * Two concurrent changes, or one made before this leader has committed in its term, can create disjoint majorities
+   * (thesis §4.1, corrected in 2015).
    */
   get mayChangeConfiguration(): boolean {
     return this.commitIndex >= this.termStart && this.latestConfiguration.index <= this.commitIndex;
   }
 
-  /** Whether the cluster takes commands. One that has taken some before, as after an upgrade or a restore, waits for nobody. */
+  /**
+   * Whether the cluster accepts commands. If it already has some, as after an upgrade or restore, it waits for no
+   * member.
+   */
   get hasBegun(): boolean {
     const { cluster } = this.configuration;
     if (cluster !== undefined) return cluster.begun;
@@ -184,9 +187,9 @@ export class RaftState {
   }
 
   /**
-   * May campaign. A server that its latest configuration leaves out still may, until that is known to be committed: it
-   * may be the only one left with the newest log. Any configuration from the committed one on will do, since after a
-   * restart the one known to be committed may be from before this server was a member.
+   * Whether this node may campaign. A removed server may until it sees its removal committed, because it may be the
+   * only one with the newest log. Any configuration from the committed one on qualifies: after a restart, the last one
+   * known to be committed may predate this server's membership.
    */
   get promotable(): boolean {
     if (bindsOther(this.configuration, this.nodeId, this.options.incarnation)) return false;

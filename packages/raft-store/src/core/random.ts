@@ -1,4 +1,4 @@
-// A small seeded generator (xoshiro128**, Blackman and Vigna 2018), so that a run is its seed.
+// A small seeded generator (xoshiro128**, Blackman and Vigna 2018), so that a seed reproduces a run.
 
 export interface Random {
   /** A whole number in [0, 2³²), uniform. */
@@ -7,13 +7,13 @@ export interface Random {
 
 /** A whole number in [0, bound), for a bound of at most 2³². */
 export function below(random: Random, bound: number): number {
-  // Scaling by 2⁻³² is uneven by less than bound/2³², which no use here can notice.
+  // Scaling by 2⁻³² has a bias below bound/2³², which is negligible here.
   return Math.floor((random.uint32() / 0x1_0000_0000) * bound);
 }
 
 /** The same seed gives the same sequence on every machine. `seed` is any safe integer. */
 export function seededRandom(seed: number): Random {
-  // SplitMix32 spreads the seed over the state, so that neighbouring seeds do not make neighbouring runs.
+  // SplitMix32 spreads the seed over the state, so that similar seeds give unrelated sequences.
   let mix = seed | 0;
   const split = (): number => {
     mix = (mix + 0x9e3779b9) | 0;

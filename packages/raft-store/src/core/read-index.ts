@@ -1,17 +1,17 @@
-// Linearizable reads without a log entry (thesis §6.4): the leader notes its commit index, shows by a round of
-// heartbeats that it still leads, and only then tells the reader.
+// Linearizable reads without a log entry (thesis §6.4). The leader records its commit index, confirms its leadership
+// with a heartbeat round, and then replies.
 import type { LogIndex, NodeId } from "../units.ts";
 import { holdsLease, startRound } from "./lease.ts";
 import type { ReadIndex, ReadIndexReply } from "./messages.ts";
 import { quorumValue } from "./quorum.ts";
 import type { RaftState, ReadAsker } from "./raft-state.ts";
 
-/** This process asks. A follower passes the question on to its leader. */
+/** Handles a local read request. A follower forwards it to the leader. */
 export function askReadIndex(state: RaftState, id: number): void {
   if (state.role === "leader") return enqueue(state, { type: "local", id });
   if (state.leader === null) return state.out.read({ id, outcome: "refused" });
   const request = state.nextReadRequest++;
-  // The question or its answer may be lost; after an election time-out it is worth asking again.
+  // The request or its reply may be lost, so it expires after an election time-out and can be retried.
   state.forwardedReads.set(request, { id, expiresAt: state.ticks + state.options.electionTicks });
   state.out.message(state.leader, {
     type: "ReadIndex",
@@ -21,13 +21,13 @@ export function askReadIndex(state: RaftState, id: number): void {
   });
 }
 
-/** A follower asks. Only a leader answers. Otherwise the follower times out and asks again. */
+/** Handles a follower's request. A non-leader ignores it; the follower times out and retries. */
 export function handleReadIndex(state: RaftState, from: NodeId, message: ReadIndex): void {
   if (state.role !== "leader") return;
   enqueue(state, { type: "remote", from, session: message.session, request: message.request });
 }
 
-/** The answer holds whatever has changed since: the leader confirmed it after the question was asked. */
+/** The reply is valid in any term: the leader confirmed its leadership after the request was made. */
 export function handleReadIndexReply(state: RaftState, message: ReadIndexReply): void {
   if (message.session !== state.options.session) return;
   const read = state.forwardedReads.get(message.request);
@@ -45,15 +45,15 @@ export function expireForwardedReads(state: RaftState): void {
 }
 
 /**
- * Moves reads along, once at the end of each step: those that waited for the leader's first commit get a read
- * index, those without a round start one (all of one step share it), those whose round a majority has answered go.
+ * Runs at the end of each step. Once the leader has committed in its term, waiting reads get a read index and share one
+ * new round. A read is answered when a majority has acknowledged its round.
  */
 export function advanceReads(state: RaftState): void {
   if (state.role !== "leader") return;
   const mayServe = state.commitIndex >= state.termStart;
   if (mayServe && state.readsAwaitingCommit.length > 0) {
     const leased = holdsLease(state);
-    // The round starts after the question came in, so its answers prove leadership at a time after that.
+    // The round starts after the request arrived, so its replies prove leadership at a later time.
     if (!leased) startRound(state);
     for (const asker of state.readsAwaitingCommit) {
       if (leased) answer(state, asker, state.commitIndex);
@@ -85,7 +85,7 @@ function enqueue(state: RaftState, asker: ReadAsker): void {
   state.readsAwaitingCommit.push(asker);
 }
 
-/** The latest round that a majority of voters has answered, the leader by being there. */
+/** The latest round that a majority of voters has acknowledged, counting the leader. */
 function confirmedRound(state: RaftState): number {
   return quorumValue(
     state.voters.map((voter) =>

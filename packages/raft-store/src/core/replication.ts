@@ -1,4 +1,4 @@
-// AppendEntries as a leader sends it (§5.3), pipelined, with bounds on what is under way.
+// The leader's side of AppendEntries (§5.3), with pipelining and flow control.
 import type { LogIndex, NodeId, Term } from "../units.ts";
 import { advanceCommit } from "./commitment.ts";
 import type { Input } from "./effects.ts";
@@ -12,15 +12,14 @@ import { bytesOf } from "./run-list.ts";
 const BEGINNING: LogPosition = { index: 0 as LogIndex, term: 0 as Term };
 
 /**
- * Sends every follower what it may be sent: entries as far as the bounds allow, or, if there are none, news of the
- * commit index or of a read round. Called once at the end of each step, so that one step makes at most one round
- * of messages.
+ * Sends each follower as many entries as flow control allows. Without entries, an empty append carries a new commit
+ * index or round. Runs once at the end of each step, so a step sends at most one batch of messages.
  */
 export function replicate(state: RaftState): void {
   for (const [follower, progress] of state.progress) replicateTo(state, follower, progress);
 }
 
-/** Heartbeats go to everybody, whatever is under way (§5.2). In `probe` they are the probe, once more. */
+/** Heartbeats go to all followers and bypass flow control (§5.2). In `probe` they repeat the probe. */
 export function heartbeat(state: RaftState): void {
   startRound(state);
   for (const [follower, progress] of state.progress) {
@@ -45,12 +44,12 @@ export function handleAppendEntriesReply(state: RaftState, from: NodeId, message
   }
 }
 
-/** Up to where the log is needed by no follower that answers. */
+/** The index that all responsive followers have reached. */
 export function fetchedByAll({ progress, log }: RaftState): LogIndex {
   let fetched: number = log.lastIndex;
   for (const { answers, state, matchIndex, nextIndex, pendingSnapshot } of progress.values()) {
     if (!answers) continue;
-    // A probe begins behind the snapshot that the follower was sent, before that is acknowledged.
+    // After a snapshot is sent, probing starts at its end, before `matchIndex` reflects it.
     const has = state === "probe" ? nextIndex - 1 : Math.max(matchIndex, pendingSnapshot);
     fetched = Math.min(fetched, has);
   }
@@ -67,10 +66,10 @@ export function handleSnapshotSent(state: RaftState, to: NodeId, index: LogIndex
   if (!ok) progress.active = false;
 }
 
-/** What a follower needed was read, and goes to it unless another way was found meanwhile. */
+/** Sends entries that were read from disk, if the follower still needs them. */
 export function handleEntriesRead(state: RaftState, input: Extract<Input, { type: "entriesRead" }>): void {
   const { to, after, part } = input;
-  // It is gone, and what comes before it as well.
+  // The entry has been deleted, and so have all before it.
   if (part === undefined) state.readableAfter = Math.max(state.readableAfter, after + 1) as LogIndex;
   const progress = state.progress.get(to);
   if (progress === undefined) return;
@@ -105,11 +104,11 @@ function taken(state: RaftState, progress: Progress, matchIndex: LogIndex): void
 
 function refused(state: RaftState, from: NodeId, progress: Progress, message: AppendEntriesReply): void {
   const { rejectedIndex, hintIndex, hintTerm, round } = message;
-  // Where the log has been forgotten, the terms that the follower is sent with it will show.
+  // If the hint is compacted from memory, use it as it is. The follower checks the term of the next append.
   const isHeld = hintIndex >= state.log.base.index;
   const mayAgreeAt = isHeld ? state.log.lastAtMost(hintIndex, hintTerm).index : hintIndex;
   const { matchIndex } = progress;
-  // Said after it had acknowledged more than it has now.
+  // The rejection is newer than the acknowledgement of `matchIndex`, so the follower has lost entries.
   if (progress.state !== "snapshot" && round > progress.matchRound && hintIndex < matchIndex) {
     if (!progress.regressed) state.out.event({ type: "LogRegressed", nodeId: from, matchIndex });
     progress.regress(mayAgreeAt);
@@ -137,17 +136,17 @@ function replicateTo(state: RaftState, follower: NodeId, progress: Progress): vo
 function mayAppend(state: RaftState, follower: NodeId, progress: Progress): boolean {
   if (progress.state === "snapshot") return false;
   if (progress.nextIndex <= state.log.base.index) {
-    // It gets what is forgotten here once it shows that it is alive.
+    // Compacted entries are fetched only for a follower that is alive.
     if (progress.active) askStorage(state, follower, progress);
     return false;
   }
-  // A probe goes out even if there is nothing to append: that is how the follower's log becomes known.
+  // A probe is sent even without entries, to find the match point.
   return (
     hasRoom(state, progress) && (progress.state === "probe" || progress.nextIndex <= state.log.lastIndex)
   );
 }
 
-/** Whether one more message with entries may be under way. */
+/** Whether flow control allows another append. */
 function hasRoom({ options }: RaftState, progress: Progress): boolean {
   if (progress.state === "probe") return !progress.probeSent;
   return (
@@ -156,7 +155,7 @@ function hasRoom({ options }: RaftState, progress: Progress): boolean {
   );
 }
 
-/** What the follower needs next is not in memory any more: it is read from the disk or, if it is gone there, a snapshot is sent (§7). */
+/** The follower's next entries are not in memory. Requests them from disk, or a snapshot if they are deleted (§7). */
 function askStorage(state: RaftState, follower: NodeId, progress: Progress): void {
   if (progress.nextIndex > state.readableAfter) {
     if (progress.awaitsEntries || !hasRoom(state, progress)) return;

@@ -8,7 +8,7 @@ import { below } from "./random.ts";
 import type { RaftState } from "./raft-state.ts";
 import { bytesOf } from "./run-list.ts";
 
-/** §5.1: a server that learns of a higher term, or of the leader of its term, follows. */
+/** §5.1: a server becomes a follower when it sees a higher term, or the leader of its term. */
 export function becomeFollower(state: RaftState, term: Term, leader: NodeId | null): void {
   assertInvariant(term >= state.currentTerm, "terms never go back", { from: state.currentTerm, to: term });
   if (term > state.currentTerm) enterTerm(state, term, null);
@@ -21,11 +21,11 @@ export function becomeFollower(state: RaftState, term: Term, leader: NodeId | nu
   state.leader = leader;
 }
 
-/** Thesis §9.6: asks first, so that a server cut off from the others does not raise its term forever. */
+/** Thesis §9.6: polls the voters first, so that a partitioned server does not keep raising its term. */
 export function becomePreCandidate(state: RaftState): void {
   leaveRole(state);
   state.role = "pre-candidate";
-  // It must not remember its leader, or two such servers would refuse each other on the leader's behalf.
+  // Clear the leader, or two pre-candidates would refuse each other to protect it.
   state.leader = null;
   state.votes.set(state.nodeId, true);
 }
@@ -63,7 +63,7 @@ export function becomeLeader(state: RaftState): void {
   trackMembers(state);
 }
 
-/** The leader's own append: into the log and on its way to the disk. */
+/** Appends entries to the leader's log and requests their write. */
 export function appendOwn(state: RaftState, entries: EntryList): void {
   state.log.append(entries);
   state.out.append(entries);
@@ -80,7 +80,7 @@ export function trackMembers(state: RaftState): void {
   }
 }
 
-/** The vote, to be written before it is given. */
+/** Records the vote. It is persisted before the reply is sent. */
 export function setVote(state: RaftState, votedFor: NodeId | null): void {
   if (state.votedFor === votedFor) return;
   state.votedFor = votedFor;

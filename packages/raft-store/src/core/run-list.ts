@@ -1,11 +1,11 @@
 import type { Entry, EntryList } from "./entry.ts";
 import { Run } from "./run.ts";
 
-/** Entries that are held as runs: each is only made when it is asked for. */
+/** Entries stored as runs. Entry objects are created on demand. */
 export abstract class RunList implements EntryList {
   abstract readonly length: number;
 
-  /** Those from `from` up to before `to`, by their places, as runs. */
+  /** The entries at offsets [from, to), as runs. */
   abstract runs(from?: number, to?: number): readonly Run[];
 
   at(place: number): Entry | undefined {
@@ -22,7 +22,7 @@ export abstract class RunList implements EntryList {
   }
 }
 
-/** Runs that follow one another, as entries. */
+/** Consecutive runs as an `EntryList`. */
 export class EntryRuns extends RunList {
   readonly #runs: readonly Run[];
   readonly length: number;
@@ -50,7 +50,7 @@ export class EntryRuns extends RunList {
   }
 }
 
-/** The entries from one index through another, from something that gives them run by run. */
+/** Collects the runs that cover the indexes `from` through `through`. */
 export function runsBetween(
   source: { runAt(from: number, through: number): Run },
   from: number,
@@ -65,12 +65,12 @@ export function runsBetween(
   return runs;
 }
 
-/** Entries as runs, however they are held. */
+/** Converts any entry list to runs. */
 export function runsOf(entries: EntryList): readonly Run[] {
   return entries.runs?.() ?? Array.from(entries, (entry) => Run.of(entry));
 }
 
-/** Entries as objects, all of them. */
+/** Converts any entry list to an array. */
 export function entriesOf(entries: EntryList): Entry[] {
   const all: Entry[] = [];
   for (const run of runsOf(entries)) {
@@ -79,7 +79,7 @@ export function entriesOf(entries: EntryList): Entry[] {
   return all;
 }
 
-/** What the entries count for toward a bound in bytes. */
+/** The size of the entries for byte limits. */
 export function bytesOf(entries: EntryList): number {
   let bytes = 0;
   for (const run of runsOf(entries)) bytes += run.bytes;

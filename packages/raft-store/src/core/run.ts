@@ -1,13 +1,13 @@
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
 import { type Entry, ENTRY_OVERHEAD_BYTES, type EntryType } from "./entry.ts";
 
-/** What the entries of a run share, and the numbers of the first. */
+/** The fields that a run's entries share, with the index and seq of the first. */
 export type RunHead = Omit<Entry, "data">;
 
 /**
- * Entries that follow one another and are written as one: commands that a leader took from one proposer at once, numbered
- * without a gap, or a single entry of another type. To Raft they are entries like others: each has an index of its own, and a
- * run may be cut anywhere.
+ * A batch of consecutive entries that share one header. It holds either commands with consecutive seqs that the leader
+ * accepted from one proposer at once, or one entry of another type. Raft treats them as ordinary entries: each has its
+ * own index, and a run can be split anywhere.
  */
 export class Run implements RunHead {
   readonly index: LogIndex;
@@ -16,9 +16,9 @@ export class Run implements RunHead {
   readonly type: EntryType;
   readonly session: number;
   readonly seq: number;
-  /** The data of all, one behind the other, and perhaps of others around them. */
+  /** The entries' data, concatenated. The buffer may contain other bytes before and after them. */
   readonly data: Uint8Array;
-  /** Where the data of each begin, and behind them where those of the last end. */
+  /** The start of each entry in `data`, followed by the end of the last. */
   readonly bounds: readonly number[];
 
   constructor(head: RunHead, data: Uint8Array, bounds: readonly number[]) {
@@ -36,7 +36,7 @@ export class Run implements RunHead {
     return new Run(entry, entry.data, [0, entry.data.length]);
   }
 
-  /** @param data of each entry, at least one */
+  /** @param data one element per entry, at least one */
   static joining(head: RunHead, data: readonly Uint8Array[]): Run {
     const bounds = [0];
     let end = 0;
@@ -56,17 +56,17 @@ export class Run implements RunHead {
     return (this.index + this.bounds.length - 2) as LogIndex;
   }
 
-  /** What its entries count for toward a bound in bytes. */
+  /** The size of the run for byte limits. */
   get bytes(): number {
     return this.bytesOf(0, this.length);
   }
 
-  /** The same of those from `from` up to before `to`, by their places. */
+  /** Like `bytes`, for the entries at offsets [from, to). */
   bytesOf(from: number, to: number): number {
     return this.#bound(to) - this.#bound(from) + (to - from) * ENTRY_OVERHEAD_BYTES;
   }
 
-  /** How many of its first entries such a bound leaves room for. */
+  /** How many leading entries fit in `bytesMax`. */
   countWithin(bytesMax: number): number {
     if (this.bytes <= bytesMax) return this.length;
     let count = 0;
@@ -74,17 +74,17 @@ export class Run implements RunHead {
     return count;
   }
 
-  /** The data of all its entries, one behind the other. */
+  /** The data of all entries, concatenated. */
   get allData(): Uint8Array {
     return this.#view(0, this.length);
   }
 
-  /** The data of the entry at a place. */
+  /** The data of one entry. */
   dataAt(place: number): Uint8Array {
     return this.#view(place, place + 1);
   }
 
-  /** The entry at a place, without its data. */
+  /** One entry without its data. */
   headAt(place: number): RunHead {
     const { term, at, type, session } = this;
     return { index: (this.index + place) as LogIndex, term, at, type, session, seq: this.seq + place };
@@ -96,7 +96,7 @@ export class Run implements RunHead {
     return { index, term, at, type, session, seq: this.seq + place, data: this.dataAt(place) };
   }
 
-  /** Its entries from `from` up to before `to`, by their places: at least one. */
+  /** The entries at offsets [from, to). The range must not be empty. */
   cut(from: number, to = this.length): Run {
     if (from === 0 && to === this.length) return this;
     return new Run(this.headAt(from), this.data, this.bounds.slice(from, to + 1));
@@ -108,7 +108,7 @@ export class Run implements RunHead {
 
   #view(from: number, to: number): Uint8Array {
     const start = this.#bound(from);
-    // A plain view: a Buffer's costs three times as much, and there is one for each command.
+    // Creating a Buffer costs three times as much as a Uint8Array, and each command needs a view.
     return new Uint8Array(this.data.buffer, this.data.byteOffset + start, this.#bound(to) - start);
   }
 }

@@ -1,21 +1,21 @@
 import type { ForwardRejectedReason } from "./messages.ts";
 
-/** No proposer has as many commands in flight; a number this far ahead of the last is not taken. */
+/** A seq this far ahead of the highest is ignored: no proposer has so many commands in flight. */
 const GAP_MAX = 1 << 22;
 
 /**
- * Which of a proposer's numbers a leader has seen in its present term. They come in ascending order but for what is lost and
- * sent again, so the highest says nearly all; those below it that have not come are remembered one by one, and so are those that
- * were refused: the proposer asks again if it did not hear of it.
+ * The seqs that a leader has seen from one proposer in the current term. Except for resends they arrive in order, so
+ * only the highest and the gaps below it are stored. Refusals are stored too, because the proposer resends a command if
+ * its refusal is lost.
  */
 export class SeenSeqs {
-  /** Everything below has been settled by the proposer, and is not to be taken any more. */
+  /** The proposer has settled all lower seqs, so they are ignored. */
   #settledBelow = 0;
   #highest = 0;
   readonly #missing = new Set<number>();
   readonly #refused = new Map<number, ForwardRejectedReason>();
 
-  /** Nothing below is sent again: a session costs no more than what it has in flight. */
+  /** Drops the state of settled seqs, so that memory is bounded by the commands in flight. */
   settle(below: number): void {
     if (below <= this.#settledBelow) return;
     this.#settledBelow = below;
@@ -27,7 +27,7 @@ export class SeenSeqs {
     for (const seq of this.#refused.keys()) if (seq < below) this.#refused.delete(seq);
   }
 
-  /** Notes that `seq` was not taken, nor will be in this term. */
+  /** Records that `seq` is refused for the rest of this term. */
   refuse(seq: number, reason: ForwardRejectedReason): void {
     this.#refused.set(seq, reason);
   }
@@ -41,7 +41,7 @@ export class SeenSeqs {
     return this.#refused.get(seq);
   }
 
-  /** Notes `seq`, a number of at least 1; whether it is seen for the first time. */
+  /** Records `seq` (at least 1). Returns whether it is new. */
   add(seq: number): boolean {
     if (seq < this.#settledBelow) return false;
     if (seq <= this.#highest) return this.#missing.delete(seq);

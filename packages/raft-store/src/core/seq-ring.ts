@@ -1,20 +1,20 @@
 const SLOTS_FIRST = 64;
 
 /**
- * Things by number, the numbers being given one after another from 1: a Map would hash what a remainder finds. As large as
- * the span from the oldest thing that is left to the newest.
+ * A ring buffer indexed by consecutive sequence numbers from 1; unlike a Map, it needs no hashing. It grows to span the
+ * oldest and the newest remaining item.
  */
 export class SeqRing<T> {
   #slots: (T | undefined)[] = Array.from({ length: SLOTS_FIRST });
   #oldest = 1;
   #next = 1;
 
-  /** The least number that has not been deleted; the next to be given if there is none. */
+  /** The lowest remaining seq, or the next seq if the ring is empty. */
   get oldest(): number {
     return this.#oldest;
   }
 
-  /** Returns the number of `item`. */
+  /** Returns the seq assigned to `item`. */
   push(item: T): number {
     if (this.#next - this.#oldest === this.#slots.length) this.#grow();
     this.#slots[this.#place(this.#next)] = item;

@@ -1,5 +1,6 @@
-// Equal logs make equal states only if the machine is deterministic and its memory is sound. So the voters report digests
-// of their machines to the leader, which writes the majority's into the log. A replica that differs stops, even the leader.
+// Equal logs make equal states only if the machine is deterministic and its memory is not corrupted. So the voters
+// report digests of their machines to the leader, which writes the majority's into the log. A replica that differs
+// stops, even the leader.
 import { RaftError } from "../errors.ts";
 import { logIndex, type LogIndex, type NodeId, type UnixMillis } from "../units.ts";
 import type { Input } from "./effects.ts";
@@ -7,7 +8,7 @@ import { appendOwnEntry } from "./own-entry.ts";
 import { majority } from "./quorum.ts";
 import type { RaftState } from "./raft-state.ts";
 
-/** Indexes whose digests a node keeps while it waits for the decision. */
+/** How many digests a node keeps while it waits for the majority's. */
 export const DIGESTS_KEPT = 64;
 
 /** The digest that the machine had once `index` was applied. */
@@ -24,7 +25,7 @@ export function encodeStateDigest({ index, digest }: StateDigest): Uint8Array {
   return data;
 }
 
-/** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are not what `encodeStateDigest` makes */
+/** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are not a valid digest entry */
 export function decodeStateDigest(data: Uint8Array): StateDigest {
   if (data.length < 8) throw new RaftError("RAFT_STORAGE_CORRUPT", "a digest entry cannot be read");
   const index = new DataView(data.buffer, data.byteOffset, 8).getBigUint64(0, true);
@@ -35,7 +36,7 @@ export function sameDigest(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
 
-/** This node has taken a digest. A report that is lost is not repeated: the next digest shows the same difference. */
+/** Reports a local digest to the leader. A lost report is not resent: the next digest shows the same divergence. */
 export function proposeDigest(
   state: RaftState,
   { digest, now }: Extract<Input, { type: "proposeDigest" }>,
@@ -77,7 +78,7 @@ function isSilent(state: RaftState, voter: NodeId): boolean {
   return state.progress.get(voter)?.answers === false;
 }
 
-/** The previous release reports no digests. While a member runs it, the leader's digest is the measure. */
+/** The previous release reports no digests. While a member runs it, the leader's digest is the reference. */
 function hasOlderProgram({ configuration, progress }: RaftState): boolean {
   return (
     configuration.cluster === undefined &&

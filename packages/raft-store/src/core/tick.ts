@@ -1,4 +1,4 @@
-// The passing of logical time: heartbeats and the leader's duties, or the wait for a leader (§5.2).
+// Advances logical time: heartbeats and health checks on a leader, the election timer elsewhere (§5.2).
 import { campaign } from "./election.ts";
 import { isPromised } from "./lease.ts";
 import { majority } from "./quorum.ts";
@@ -13,13 +13,13 @@ export function tick(state: RaftState): void {
   state.electionElapsed++;
   if (state.role === "leader") return lead(state);
   expireForwardedReads(state);
-  // A campaign is a vote for oneself.
+  // Campaigning means voting for itself, which the promise forbids.
   if (isPromised(state)) return;
   const leaderGone = state.campaignAt !== undefined && state.ticks >= state.campaignAt;
   if (state.electionElapsed < state.electionTimeout && !leaderGone) return;
   if (!state.promotable) {
-    // A learner does not stand, but its vote may be needed by one that does not know yet that it is a learner: it
-    // must not protect a leader that is gone.
+    // A learner does not campaign, but a candidate whose configuration lists it as a voter may need its vote. So it
+    // must stop protecting a leader that has timed out.
     state.leader = null;
     return;
   }
@@ -39,13 +39,13 @@ function lead(state: RaftState): void {
   heartbeat(state);
 }
 
-/** A leader whose disk has stopped still sounds alive to the others; better that one of them leads. */
+/** A leader with a stalled disk still sends heartbeats, so it must step down by itself. */
 function diskStalled(state: RaftState): boolean {
   const since = state.out.oldestPendingSince;
   return since !== undefined && state.ticks - since > state.options.stallTicks;
 }
 
-/** CheckQuorum (thesis §6.2): a leader that no majority answers for an election time-out steps down. */
+/** CheckQuorum (thesis §6.2): a leader steps down after an election time-out without replies from a majority. */
 function lostQuorum(state: RaftState): boolean {
   if (!state.options.checkQuorum || state.electionElapsed < state.options.electionTicks) return false;
   state.electionElapsed = 0;

@@ -1,10 +1,10 @@
-// Handing leadership over (thesis §3.10).
+// Leadership transfer (thesis §3.10).
 import type { NodeId } from "../units.ts";
 import { isVoter } from "./configuration.ts";
 import { mostCaughtUp } from "./membership.ts";
 import type { RaftState } from "./raft-state.ts";
 
-/** Begins: proposals are refused from now on, so that the target can catch up with a log that stands still. */
+/** Starts a transfer. Proposals are refused meanwhile, so that the target can catch up. */
 export function beginTransfer(state: RaftState, wanted: NodeId | undefined): void {
   if (state.role !== "leader") return;
   const to = wanted ?? mostCaughtUp(state);
@@ -12,7 +12,7 @@ export function beginTransfer(state: RaftState, wanted: NodeId | undefined): voi
     state.out.event({ type: "TransferEnded", to: to ?? state.nodeId, reason: "impossible" });
     return;
   }
-  // Without a deadline a target that never comes would stop all writes permanently.
+  // Without a deadline, an unreachable target would block writes forever.
   state.transfer = { to, expiresAt: state.ticks + state.options.electionTicks, sent: false };
 }
 

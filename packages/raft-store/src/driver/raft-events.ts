@@ -3,26 +3,26 @@ import type { CoreEvent } from "../core/effects.ts";
 import type { Role } from "../core/role.ts";
 import type { LogIndex, NodeId, Term } from "../units.ts";
 
-/** What a node tells its owner. */
+/** The events that a node emits. */
 export type RaftEvent =
   | { readonly type: "role"; readonly role: Role; readonly term: Term }
   | { readonly type: "leader"; readonly leader: NodeId | null; readonly term: Term }
   | { readonly type: "membership"; readonly index: LogIndex; readonly members: readonly Member[] }
-  /** The node has applied all entries that were committed at its start. Once. */
+  /** The node has applied all entries that were committed at its start. Emitted once. */
   | { readonly type: "ready"; readonly index: LogIndex }
   | { readonly type: "reachable"; readonly nodeId: NodeId; readonly reachable: boolean }
   /** This node's machine was written to disk up to `index`. */
   | { readonly type: "snapshot-taken"; readonly index: LogIndex }
   /** This node's machine was replaced by the leader's, as of `index`. */
   | { readonly type: "snapshot-restored"; readonly index: LogIndex }
-  /** Entries, or a term and vote, were written to disk and synced; `ms` from the order to the end. */
+  /** Entries, or a term and vote, were written to disk and synced; `ms` is the time from request to completion. */
   | { readonly type: "persisted"; readonly ms: number }
-  /** For an operator to read. */
+  /** A message for the operator. */
   | { readonly type: "warning"; readonly message: string }
   /** The node has stopped permanently. The process should end. */
   | { readonly type: "fatal"; readonly error: Error };
 
-/** Is called with each event, in order, within the step that caused it; it must not throw. */
+/** Called with each event, in order, within the step that caused it. Must not throw. */
 export type RaftListener = (event: RaftEvent) => void;
 
 const REASONS = {
@@ -33,7 +33,7 @@ const REASONS = {
   impossible: "is not possible: it needs another voter that answers",
 };
 
-/** The core's events in the owner's words. */
+/** Converts a core event to a public one. */
 export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>): RaftEvent {
   switch (event.type) {
     case "RoleChanged":

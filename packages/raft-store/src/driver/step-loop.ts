@@ -2,8 +2,8 @@ import type { Effects, Input } from "../core/effects.ts";
 import type { RaftCore } from "../core/raft-core.ts";
 
 /**
- * Gives the core one input after another, and carries out what each asks for before the next is given: an input that
- * comes up in the course of that has to wait its turn. Any error ends the loop permanently.
+ * Feeds inputs to the core one at a time, and performs each step's effects before the next step. Inputs that arise
+ * meanwhile are queued. Any error stops the loop permanently.
  */
 export class StepLoop {
   readonly #core: RaftCore;

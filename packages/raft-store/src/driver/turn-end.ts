@@ -2,7 +2,7 @@ import type { Scheduler } from "../runtime.ts";
 
 /**
  * Work at the end of a turn of the event loop: first `flush`, then the `endOfTurn` callbacks in order, then the `last`
- * ones. What `flush` itself gives to `endOfTurn` is done before this turn ends, not a turn later.
+ * ones. Callbacks that `flush` passes to `endOfTurn` run in the same turn.
  */
 export class TurnEnd implements Pick<Scheduler, "endOfTurn"> {
   readonly #scheduler: Scheduler;
@@ -16,7 +16,7 @@ export class TurnEnd implements Pick<Scheduler, "endOfTurn"> {
     this.#flush = flush;
   }
 
-  /** Has `flush` run at the end of this turn. */
+  /** Schedules `flush` for the end of this turn. */
   soon(): void {
     if (this.#scheduled) return;
     this.#scheduled = true;
@@ -28,7 +28,7 @@ export class TurnEnd implements Pick<Scheduler, "endOfTurn"> {
     this.soon();
   }
 
-  /** Once all the rest of this turn is done. */
+  /** Runs the callback after all other work of this turn. */
   last(callback: () => void): void {
     this.#last.push(callback);
     this.soon();
@@ -36,7 +36,7 @@ export class TurnEnd implements Pick<Scheduler, "endOfTurn"> {
 
   #end(): void {
     this.#flush();
-    // Until here, what the flush asked for is of this turn.
+    // Cleared after the flush, so that work queued by the flush does not schedule another turn.
     this.#scheduled = false;
     const following = this.#following;
     this.#following = [];

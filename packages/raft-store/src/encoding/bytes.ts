@@ -1,4 +1,4 @@
-// Little-endian whole numbers of up to 53 bits in 8 bytes: quicker than BigInt, and checked when read.
+// Little-endian integers of up to 53 bits in 8 bytes: faster than BigInt, and checked when read.
 
 const TWO_32 = 0x1_0000_0000;
 
@@ -7,14 +7,14 @@ export function writeU64(into: Uint8Array, value: number, offset: number): void 
   writeU32(into, Math.floor(value / TWO_32), offset + 4);
 }
 
-/** @throws RangeError if it would lie outside, or does not fit the 53 bits of a safe integer */
+/** @throws RangeError if it is out of bounds, or not a safe integer */
 export function readU64(from: Uint8Array, offset: number): number {
   const high = readU32(from, offset + 4);
   if (high > 0x1f_ffff) throw new RangeError(`a number at ${offset} is beyond 2⁵³`);
   return high * TWO_32 + readU32(from, offset);
 }
 
-/** Byte by byte: compiled into a few stores, where the methods of Buffer check and dispatch each time. */
+/** Byte by byte, which compiles to a few stores. Buffer's methods validate and dispatch on each call. */
 export function writeU32(into: Uint8Array, value: number, offset: number): void {
   into[offset] = value;
   into[offset + 1] = value >>> 8;
@@ -22,7 +22,7 @@ export function writeU32(into: Uint8Array, value: number, offset: number): void 
   into[offset + 3] = value >>> 24;
 }
 
-/** @throws RangeError if it would lie outside */
+/** @throws RangeError if it is out of bounds */
 export function readU32(from: Uint8Array, offset: number): number {
   if (offset + 4 > from.length) throw new RangeError(`${from.length} bytes end in a number at ${offset}`);
   const low = (from[offset] as number) | ((from[offset + 1] as number) << 8);

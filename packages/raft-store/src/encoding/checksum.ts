@@ -1,10 +1,10 @@
 import { crc32 } from "node:zlib";
 
 /**
- * CRC-32 of the chunks one after another, as in zlib and Ethernet, continued from `seed`.
+ * CRC-32 (as in zlib) of the concatenated chunks, continued from `seed`.
  *
- * Not CRC-32C, which needs a table in JavaScript here: the native routine is quicker from about 150 bytes on and
- * five times so in bulk, and for finding damage at these lengths the two polynomials serve alike.
+ * CRC-32C would have to run in JavaScript. The native CRC-32 is faster from about 150 bytes, and five times faster in
+ * bulk. At these lengths, both detect corruption equally well.
  */
 export function checksum(chunks: readonly Uint8Array[], seed = 0): number {
   let crc = seed;

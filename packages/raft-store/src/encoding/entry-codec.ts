@@ -1,10 +1,10 @@
-// An entry as bytes, on the wire and in the log alike: index, term, at, session and seq (8 bytes each), its type (1), the
-// length of its data (4), and these. Little-endian.
+// The encoding of an entry, on the wire and in the log: index, term, at, session and seq (8 bytes each), type (1), data
+// length (4), data. Little-endian.
 import { readU32, readU64, writeU32, writeU64 } from "./bytes.ts";
 import type { Entry, EntryType } from "../core/entry.ts";
 import { logIndex, term, unixMillis } from "../units.ts";
 
-/** The byte that stands for a type is its place in this list. Places are never reused. */
+/** A type is encoded as its position in this list. Positions are never reused. */
 const ENTRY_TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
 const TYPE_OFFSET = 5 * 8;
 const LENGTH_OFFSET = TYPE_OFFSET + 1;
@@ -12,7 +12,7 @@ const LENGTH_OFFSET = TYPE_OFFSET + 1;
 /** Bytes of an entry without its data. */
 export const ENTRY_FIXED_BYTES = LENGTH_OFFSET + 4;
 
-/** An entry of a type that this program does not know: it can neither be skipped nor applied, and so the node must stop. */
+/** An entry of an unknown type. It can be neither skipped nor applied, so the node must stop. */
 export class UnknownEntryError extends TypeError {
   override readonly name = "UnknownEntryError";
 }
@@ -28,7 +28,7 @@ export function typeOfByte(byte: number | undefined): EntryType {
   return type;
 }
 
-/** Writes `entry` at `at`; returns the offset behind it. */
+/** Writes `entry` at `at`; returns the offset after it. */
 export function writeEntry(into: Uint8Array, at: number, entry: Entry): number {
   const { data } = entry;
   writeU64(into, entry.index, at);
@@ -43,7 +43,7 @@ export function writeEntry(into: Uint8Array, at: number, entry: Entry): number {
 }
 
 /**
- * Reads the entry at `at`; the next one is `ENTRY_FIXED_BYTES` and its data further on. Its data are a view of `from`.
+ * Reads the entry at `at`; it occupies `ENTRY_FIXED_BYTES` plus its data. Its data are a view of `from`.
  *
  * @throws RangeError if it does not fit into `from`; UnknownEntryError if a newer program may have written it
  */
@@ -57,7 +57,7 @@ export function readEntry(from: Uint8Array, at: number): Entry {
   const type = typeOfByte(from[at + TYPE_OFFSET]);
   const start = at + ENTRY_FIXED_BYTES;
   if (length > from.length - start) throw new RangeError("the bytes end in the middle of an entry's data");
-  // A plain view: a Buffer's costs three times as much, and there is one for each entry.
+  // Creating a Buffer costs three times as much as a Uint8Array, and each entry needs a view.
   const data = new Uint8Array(from.buffer, from.byteOffset + start, length);
   return { index, term: entryTerm, at: stamp, type, session, seq, data };
 }

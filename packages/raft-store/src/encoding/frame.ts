@@ -1,7 +1,7 @@
 import { checksum } from "./checksum.ts";
 
 /**
- * Frames, of which connections and snapshots are made, little-endian:
+ * The frame format of connections and snapshots, little-endian:
  *
  * | offset | bytes | |
  * | ---: | ---: | --- |
@@ -17,7 +17,7 @@ export interface Frame {
   readonly body: Uint8Array;
 }
 
-/** The bytes are not frames, or were damaged: the stream they came from is of no more use. */
+/** The bytes are malformed or corrupt. The stream cannot be used further. */
 export class FrameError extends Error {
   override readonly name = "FrameError";
 }
@@ -33,7 +33,7 @@ export function encodeFrameHeader(kind: number, body: readonly Uint8Array[]): Ui
   return header;
 }
 
-/** Cuts a stream of bytes into frames. Bodies that arrived in one piece are views of it, not copies. */
+/** Splits a stream of bytes into frames. Bodies that arrived in one piece are views of it, not copies. */
 export class FrameReader {
   #bodyBytesMax: number;
   #pending: Buffer[] = [];
@@ -45,12 +45,12 @@ export class FrameReader {
     this.#bodyBytesMax = bodyBytesMax;
   }
 
-  /** Accepts longer or shorter bodies from now on. */
+  /** Changes the size limit for later frames. */
   allow(bodyBytesMax: number): void {
     this.#bodyBytesMax = bodyBytesMax;
   }
 
-  /** Where in the stream the first frame begins that was not given out; on an error, the one at fault. */
+  /** The stream offset of the next frame; after an error, of the faulty frame. */
   get consumedBytes(): number {
     return this.#consumedBytes;
   }
@@ -91,7 +91,7 @@ export class FrameReader {
   #front(count: number): Buffer {
     const first = this.#pending[0];
     if (first !== undefined && first.length >= count) return first;
-    // Header bytes are looked at for every chunk of a long body: join as little as will do.
+    // The header is read again for each chunk of a long body, so copy as little as possible.
     const parts: Buffer[] = [];
     let bytes = 0;
     let used = 0;

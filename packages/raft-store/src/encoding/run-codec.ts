@@ -1,5 +1,5 @@
-// A run of entries as bytes, on the wire and in the log alike: index, term, at, session and seq of the first (8 bytes each),
-// their type (1), how many they are (4), the length of each one's data (4 each), and the data of all. Little-endian.
+// The encoding of a run, on the wire and in the log: index, term, at, session and seq of the first entry (8 bytes
+// each), type (1), entry count (4), data lengths (4 each), concatenated data. Little-endian.
 import { Run } from "../core/run.ts";
 import { logIndex, term, unixMillis } from "../units.ts";
 import { readU32, readU64, writeU32, writeU64 } from "./bytes.ts";
@@ -9,15 +9,15 @@ const TYPE_OFFSET = 5 * 8;
 const COUNT_OFFSET = TYPE_OFFSET + 1;
 const LENGTH_BYTES = 4;
 
-/** Bytes of a run without what each of its entries adds. */
+/** The size of a run's header. */
 export const RUN_FIXED_BYTES = COUNT_OFFSET + 4;
 
-/** How long `writeRun` makes it. */
+/** The number of bytes that `writeRun` writes. */
 export function encodedRunBytes({ length, allData }: Run): number {
   return RUN_FIXED_BYTES + length * LENGTH_BYTES + allData.length;
 }
 
-/** Writes `run` at `at`; returns the offset behind it. */
+/** Writes `run` at `at`; returns the offset after it. */
 export function writeRun(into: Uint8Array, at: number, run: Run): number {
   const { bounds, length, allData } = run;
   writeU64(into, run.index, at);
@@ -35,9 +35,9 @@ export function writeRun(into: Uint8Array, at: number, run: Run): number {
 }
 
 /**
- * Reads the run at `at`; the next one is `encodedRunBytes` further on. Its data are a view of `from`.
+ * Reads the run at `at`; it occupies `encodedRunBytes`. Its data are a view of `from`.
  *
- * @throws RangeError if the run is cut or malformed; UnknownEntryError if a newer program may have written it
+ * @throws RangeError if the run is truncated or malformed; UnknownEntryError if a newer program may have written it
  */
 export function readRun(from: Uint8Array, at: number): Run {
   const length = readU32(from, at + COUNT_OFFSET);
@@ -52,7 +52,7 @@ export function readRun(from: Uint8Array, at: number): Run {
   if (length === 0 || (length > 1 && head.type !== "command"))
     throw new RangeError(`a run of ${length} entries of type ${head.type}`);
   const start = at + RUN_FIXED_BYTES + length * LENGTH_BYTES;
-  // Checked first, so that a few false bytes cannot ask for billions of entries.
+  // Checked first, so that a corrupt count cannot allocate billions of entries.
   if (start > from.length) throw new RangeError("the bytes end in the middle of a run");
   const bounds = [0];
   let end = 0;
@@ -61,7 +61,7 @@ export function readRun(from: Uint8Array, at: number): Run {
     bounds.push(end);
   }
   if (end > from.length - start) throw new RangeError("the bytes end in the middle of a run's data");
-  // Beyond it numbers are not exact.
+  // Throws if the last index is not a safe integer.
   logIndex(head.index + length);
   return new Run(head, new Uint8Array(from.buffer, from.byteOffset + start, end), bounds);
 }

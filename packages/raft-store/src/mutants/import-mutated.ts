@@ -1,9 +1,9 @@
-// Imports a module of this package with a deliberate bug in it, or in what it imports from the package. Its modules are
-// loaded once more for that, with other lines; those that everybody else uses stay as they are.
+// Imports a module of this package with deliberate bugs in it or in its dependencies. It loads separate, patched
+// copies, so other importers are not affected.
 import { registerHooks } from "node:module";
 import { type Mutant, type Replacement, replacementsOf } from "./mutants.ts";
 
-/** Marks a module that has bugs, and says which. */
+/** The URL query that lists a module's mutants. */
 const QUERY = "?mutants=";
 
 let hooked = false;
@@ -12,7 +12,7 @@ const mutatedModules = new Set<string>();
 
 /**
  * @param url of a module of this package
- * @throws Error if a line to be replaced is not there exactly once, or is in no module that this one needs
+ * @throws Error if a line to be replaced does not occur exactly once, or its module is never imported
  */
 export async function importMutated<Module>(url: string, mutants: Iterable<Mutant>): Promise<Module> {
   if (!hooked) hookLoading();
@@ -23,7 +23,7 @@ export async function importMutated<Module>(url: string, mutants: Iterable<Mutan
   return module;
 }
 
-/** @throws Error if a line to be replaced is not there exactly once */
+/** @throws Error if a line to be replaced does not occur exactly once */
 export function mutated(source: string, [file, from, to]: Replacement): string {
   const pattern = new RegExp(from.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&").replace(/\s+/g, "\\s+"), "g");
   const found = source.match(pattern)?.length ?? 0;

@@ -1,10 +1,10 @@
-// Deliberate bugs. Each replaces lines of a module while that is loaded (`import-mutated.ts`), so that the program itself
-// has no switches for them. A blank stands for any white space; the lines must be there exactly once.
+// Deliberate bugs. Each replaces lines of a module while that is loaded (`import-mutated.ts`), so that the program
+// itself has no switches for them. A space matches any white space; the text must occur exactly once.
 
-/** What to write in place of a line of `file`, which is named from `src` on and without its ending. */
+/** A text replacement in `file`, a path relative to `src` without extension. */
 export type Replacement = readonly [file: string, from: string, to: string];
 
-/** Found by seeds. */
+/** Mutants that the simulator detects. */
 const found = {
   /** Term and vote are not written before the vote is given (§5.1). */
   "vote-not-persisted": [
@@ -31,7 +31,7 @@ const found = {
         return reject(state, from, message, state.log.lastIndex, state.log.lastTerm);`,
     ],
   ],
-  /** A shorter append deletes the entries behind it. */
+  /** A shorter append deletes the entries after it. */
   "truncate-on-shorter-append": [
     [
       "core/append-entries",
@@ -42,7 +42,7 @@ const found = {
        } else takeEntries(state, entries);`,
     ],
   ],
-  /** A conflict inside a run drops all of it, and not only what is behind. */
+  /** A conflict inside a run drops the whole run instead of its suffix. */
   "conflict-drops-whole-run": [
     ["core/raft-log", "if (run.index < index) this.#runs.push(run.cut(0, index - run.index));", ""],
   ],
@@ -86,7 +86,7 @@ const found = {
   ],
   /** A read is answered before the leader has committed in its own term (thesis §6.4). */
   "read-without-own-commit": [["core/read-index", "state.commitIndex >= state.termStart", "true"]],
-  /** The completion of a write stabilises entries that were put in its place later. */
+  /** A completed write marks entries as durable that have since replaced the written ones. */
   "stale-completion": [
     ["core/output", "this.#forget(before);", "this.durableIndex = Math.min(this.durableIndex, before);"],
   ],
@@ -111,11 +111,11 @@ const found = {
   "membership-unguarded": [["core/membership", "state.mayChangeConfiguration", "true"]],
   /** Storage reports a write durable without a sync. */
   "no-sync": [["sim/sim-disk", "dataSync: () => {", "dataSync: async () => { if (true) return;"]],
-  /** A rename is taken for durable without a sync of its directory. */
+  /** A rename is treated as durable without a sync of its directory. */
   "no-directory-sync": [
     ["sim/sim-disk", "syncDirectory: (path) =>", "syncDirectory: async () => {}, notCalled: (path) =>"],
   ],
-  /** A term learned from others is not written; only one's own candidacies and votes are (§5.1). */
+  /** A term learned from a peer is not persisted unless the node votes in it (§5.1). */
   "term-not-persisted": [
     [
       "core/roles",
@@ -135,9 +135,9 @@ const found = {
   "old-vote-counted": [
     ["core/raft-core", "stale ? undefined : handleRequestVoteReply", "handleRequestVoteReply"],
   ],
-  /** Entries of a deposed leader are taken (§5.1). */
+  /** Entries of a deposed leader are accepted (§5.1). */
   "old-append-taken": [["core/raft-core", "stale ? refuseStaleAppend(state, from, message) :", ""]],
-  /** The leader takes what it has sent for acknowledged (§5.3). */
+  /** The leader treats sent entries as acknowledged (§5.3). */
   "leader-counts-sent": [
     [
       "core/replication",
@@ -153,7 +153,7 @@ const found = {
       "Math.min(message.leaderCommit, state.log.lastIndex)",
     ],
   ],
-  /** Two of four are taken for a majority. */
+  /** Two of four count as a majority. */
   "half-is-a-majority": [
     [
       "core/commitment",
@@ -177,7 +177,7 @@ const found = {
       "return this.committedConfiguration;",
     ],
   ],
-  /** A configuration stays in force though its entry was cut off (§6). */
+  /** A configuration stays in force though its entry was truncated (§6). */
   "cut-configuration-kept": [["core/append-entries", "truncateConfigurations(state, index);", ""]],
   /** A membership change does not wait for the leader's own commit (the bug of 2015). */
   "change-before-own-commit": [["core/raft-state", "this.commitIndex >= this.termStart &&", ""]],
@@ -197,11 +197,11 @@ const found = {
   "snapshot-drops-suffix": [
     ["core/install-snapshot", "if (state.log.termAt(snapshot.index) === snapshot.term) {", "if (false) {"],
   ],
-  /** A snapshot says that it ends one entry before it does. */
+  /** A snapshot records an index that is one too low. */
   "snapshot-named-early": [
     ["driver/snapshots/compaction", "const first = { index,", "const first = { index: index - 1,"],
   ],
-  /** The log is cut before the snapshot that stands for it is durable (§7). */
+  /** The log is compacted before the snapshot is durable (§7). */
   "compact-before-snapshot": [
     [
       "driver/snapshots/compaction",
@@ -209,7 +209,7 @@ const found = {
       "replica.snapshotBegun(); this.#cutLog(index);",
     ],
   ],
-  /** A snapshot is encoded from the machine as it is by then. */
+  /** A snapshot includes changes made while it is encoded. */
   "snapshot-not-isolated": [
     ["sim/append-machine", "const { image, inner } = this;", "const { inner } = this; const machine = this;"],
     [
@@ -233,16 +233,16 @@ const found = {
   "unknown-called-refused": [
     ["core/proposals", 'return waited ? "refused" : "unknown";', 'return "refused";'],
   ],
-  /** A process proposes under the session of the one before it. */
+  /** A restarted process reuses the previous session. */
   "session-reused": [["driver/core-setup", "session: sessionOf(runtime),", "session: 1,"]],
-  /** The leader's clock is passed on as it is, back and forth. */
+  /** Time stamps follow the leader's clock when it goes back. */
   "time-goes-back": [["core/propose", "Math.max(now, state.log.lastAt ?? state.snapshot?.at ?? 0)", "(now)"]],
   /** A node whose disk was lost is admitted under its old name. */
   "incarnation-ignored": [
     ["raft-node", "admit: (peer) => this.#neighbours.admit(peer),", "admit: async () => undefined,"],
     ["core/raft-core", "isImpostor(state, from, sender, message)", "false"],
   ],
-  /** A listener refuses whom its own configuration lacks, though that may be an old one (thesis §4.1). */
+  /** A node refuses peers outside its configuration, which may be outdated (thesis §4.1). */
   "unknown-caller-refused": [
     [
       "driver/members/admission",
@@ -253,7 +253,7 @@ const found = {
   ],
   /** A member is dialled where the configuration says, and nowhere else. */
   "only-configured-address": [["driver/members/peers", "[address, given]", "[address]"]],
-  /** A sync that failed is taken for done. */
+  /** A failed sync is treated as successful. */
   "sync-error-ignored": [
     [
       "sim/sim-disk",
@@ -279,7 +279,7 @@ const found = {
          });`,
     ],
   ],
-  /** The machine looks at its own clock. */
+  /** The machine reads the local clock. */
   "machine-reads-clock": [
     ["sim/append-machine", "this.#state ^ version", "this.#state ^ version ^ this.#options.clock()"],
     [
@@ -292,7 +292,7 @@ const found = {
   "lease-outlives-transfer": [
     ["core/lease", "state.transfer !== undefined || state.timeoutNowSent", "false"],
   ],
-  /** A voter that was restarted votes at once, though it may have heard a leader just before. */
+  /** A restarted voter votes at once, although it may have promised its vote before the restart. */
   "lease-forgotten-on-restart": [
     ["core/raft-state", "Math.max(ownTicks, options.promisedTicksAtStart ?? 0)", "0"],
   ],
@@ -304,7 +304,7 @@ const found = {
   "lease-by-own-timeout": [["core/lease", "reply.promisedMs", "promisedMs(state)"]],
   /** A leader takes commands although its disk is nearly full. */
   "low-space-ignored": [["core/propose", "if (lacksSpace(state))", "if (false)"]],
-  /** Only the leader's own disk is asked whether there is room. */
+  /** Only the leader's free space is checked. */
   "followers-room-ignored": [
     ["core/low-space", "if (state.lowSpace) return true;", "return state.lowSpace;"],
   ],
@@ -324,13 +324,13 @@ const found = {
   "own-initial-version": [["driver/commands/replica", "entry.data.length > 0 &&", "false &&"]],
 } satisfies Readonly<Record<string, readonly Replacement[]>>;
 
-/** Found by a test each. */
+/** Mutants that a dedicated test detects. */
 const scripted = {
-  /** The machine's version is raised without asking whether every member's program knows it. */
+  /** The machine version is raised without checking that every member supports it. */
   "version-raised-unasked": [["core/machine-version", 'return supported ? undefined : "unsupported";', ""]],
   /** A vote or a copy counts, although it comes from another incarnation than the log binds. */
   "other-incarnation-counted": [["core/raft-core", "isImpostor(state, from, sender, message)", "false"]],
-  /** A listener refuses by a binding that is not committed. */
+  /** A node refuses a peer because of an uncommitted binding. */
   "uncommitted-binding-refuses": [
     [
       "driver/members/admission",
@@ -338,15 +338,15 @@ const scripted = {
       "latest.cluster?.bound.get(peer.nodeId) ?? this.#known(peer.nodeId)",
     ],
   ],
-  /** What a follower acknowledged counts on, though its disk has forgotten it. */
+  /** A follower's acknowledgements still count after it has lost the entries. */
   "forgotten-log-counted": [["core/replication", "progress.regress(mayAgreeAt);", ""]],
-  /** The first record that cannot be read is taken for the end of the log, wherever it is. */
+  /** Any unreadable record is treated as the end of the log. */
   "torn-tail-trusted": [["storage/segment", "if (offset < mustReach) {", "if (false) {"]],
-  /** Nothing next to the log is asked where it ended. */
+  /** Recovery ignores the durable mark. */
   "mark-ignored": [
     ["storage/segment-recovery", "await DurableMark.read(fileSystem, directory);", "undefined;"],
   ],
-  /** A follower is sent entries that were cut off and written again since. */
+  /** A follower is sent entries that have been truncated and replaced. */
   "cut-entry-read": [
     [
       "storage/segment-log",
@@ -358,16 +358,16 @@ const scripted = {
   "lost-log-begun-anew": [["driver/disk/recover", "if (identity.begun &&", "if (false &&"]],
 } satisfies Readonly<Record<string, readonly Replacement[]>>;
 
-/** A deliberate bug. None is in a real node. */
+/** The name of a deliberate bug. Real nodes never load one. */
 export type Mutant = keyof typeof found | keyof typeof scripted;
 
 /** Deliberate bugs that the simulator finds, each within a budget of seeds. */
 export const MUTANTS = Object.keys(found) as readonly (keyof typeof found)[];
 
-/** Bugs that take a configuration which the simulator does not draw: a unit test of each feature finds each of these. */
+/** Bugs that need a setup which the simulator does not generate. A unit test detects each. */
 export const SCRIPTED_MUTANTS = Object.keys(scripted) as readonly (keyof typeof scripted)[];
 
-/** What makes a bug. */
+/** The source replacements of a mutant. */
 export function replacementsOf(mutant: Mutant): readonly Replacement[] {
   return { ...found, ...scripted }[mutant];
 }

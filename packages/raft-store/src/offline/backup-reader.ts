@@ -21,10 +21,7 @@ export class BackupReader {
     return this.head?.clusterId ?? "";
   }
 
-  /**
-   * @param admit is asked, before anything else is read, with the id of the cluster that the backup is of; throws where it
-   *   will not do
-   */
+  /** @param admit called with the backup's cluster id before the data is read; throws to refuse the backup */
   async readHead(admit: (clusterId: string) => void = () => undefined): Promise<SnapshotMeta> {
     let isAdmitted = false;
     for (;;) {

@@ -4,7 +4,7 @@ import { parseAddress } from "../transport/tcp-options.ts";
 import { nodeId, type NodeId } from "../units.ts";
 
 /**
- * The configuration of these voters, ids to addresses `host:port`, one of whom is `self`.
+ * Builds a configuration of voters from ids and `host:port` addresses. It must include `self`.
  *
  * @throws RaftError `RAFT_CONFIG_INVALID`
  */

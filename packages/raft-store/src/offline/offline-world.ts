@@ -4,7 +4,7 @@ import { RaftError } from "../errors.ts";
 import type { DirectoryLock, FileSystem } from "../storage/file-system.ts";
 import { nodeFileSystem } from "../storage/node-file-system.ts";
 
-/** What the commands on a stopped node's data need of the world: the machine's, unless a test brings its own. */
+/** The environment of the offline tools. Tests can replace it. */
 export interface OfflineWorld {
   readonly fileSystem: FileSystem;
   readonly random: Random;
@@ -12,7 +12,7 @@ export interface OfflineWorld {
 
 export const OFFLINE_WORLD: OfflineWorld = { fileSystem: nodeFileSystem, random: nodeRuntime.random };
 
-/** Takes the directory from everybody else. @throws RaftError `RAFT_CONFIG_INVALID` if a process has it */
+/** Locks the directory. @throws RaftError `RAFT_CONFIG_INVALID` if another process holds it */
 export async function lockData({ fileSystem }: OfflineWorld, dataDir: string): Promise<DirectoryLock> {
   try {
     return await fileSystem.lock(dataDir);

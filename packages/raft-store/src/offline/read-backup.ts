@@ -2,17 +2,17 @@ import type { StoredSnapshot } from "./read-snapshot.ts";
 import { BackupReader } from "./backup-reader.ts";
 
 export interface OpenedBackup extends StoredSnapshot {
-  /** The cluster that it was taken of. */
+  /** The cluster that was backed up. */
   readonly clusterId: string;
   /** The member that it was read from. */
   readonly nodeId: string;
 }
 
 /**
- * Reads a backup without creating a node. It is verified as `data` is read: a backup is whole and undamaged only once
- * that has come to its end.
+ * Reads a backup without creating a node. It is verified as `data` is read: it is known to be intact only after `data`
+ * has ended.
  *
- * @param source the bytes that `RaftStore.backup` gave: a read stream of the file, say
+ * @param source the bytes from `RaftStore.backup`, such as a file stream
  * @throws RaftError `RAFT_STORAGE_CORRUPT`, with the offset; also from `data`
  */
 export async function readBackup(source: AsyncIterable<Uint8Array>): Promise<OpenedBackup> {

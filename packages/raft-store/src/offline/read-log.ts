@@ -6,7 +6,7 @@ import { recoverSegments } from "../storage/segment-recovery.ts";
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
 import { OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 
-/** An entry of a log as it stands on the disk, committed or not. */
+/** A log entry on disk, committed or not. */
 export interface LoggedEntry {
   readonly index: LogIndex;
   readonly term: Term;
@@ -19,9 +19,9 @@ export interface LoggedEntry {
 }
 
 /**
- * The entries of a node's log from `from` on, including those kept before the snapshot. Empty if the snapshot supersedes
- * the log. Writes nothing. The node must not run, or the directory be a copy of a running one's. Needs as much memory as
- * the log, since its end may take back what its beginning says.
+ * The entries of a node's log from `from` on, including those kept before the snapshot. Empty if the snapshot
+ * supersedes the log. Writes nothing. Use it on a stopped node or on a copy. Needs as much memory as the log, since
+ * later records may truncate earlier ones.
  *
  * @throws RaftError `RAFT_STORAGE_CORRUPT`, with file and offset, before any entry if the log is damaged anywhere;
  *   Error of the file system if there is no log

@@ -4,19 +4,18 @@ import { OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 
 /** The latest snapshot of a node's machine. */
 export interface StoredSnapshot {
-  /** The last entry whose effects it holds. */
+  /** The last entry that the snapshot includes. */
   readonly index: LogIndex;
   readonly term: Term;
   /** Time of the log at that entry. */
   readonly at: UnixMillis;
-  /** What the machine's `encode` gave, for its `restore`. To be read once. */
+  /** The output of the machine's `encode`, for its `restore`. Can be read once. */
   readonly data: AsyncIterable<Uint8Array>;
 }
 
 /**
- * The snapshot that a node would start from; `readLog` has what follows it. It is read to its end once before it is handed
- * out, so that damage is found before a machine takes any of it. Writes nothing. The node must not run, or the directory
- * be a copy.
+ * The snapshot that a node would start from; `readLog` returns the entries after it. The whole file is verified first,
+ * so that a machine never restores corrupt data. Writes nothing. Use it on a stopped node or on a copy.
  *
  * @returns undefined if there is none
  * @throws RaftError `RAFT_STORAGE_CORRUPT`, with file and offset

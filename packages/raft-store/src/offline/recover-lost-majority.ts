@@ -9,7 +9,7 @@ import { logIndex, type LogIndex, term, type Term, unixMillis } from "../units.t
 import { namedMembers } from "./named-members.ts";
 import { lockData, OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 
-/** Which data directory is to lead alone, and the consent to what is lost by that. */
+/** Options for `recoverLostMajority`. */
 export interface RecoverLostMajorityOptions {
   /** The survivor's directory. Its process must not run. */
   readonly dataDir: string;
@@ -26,25 +26,24 @@ export interface RecoverLostMajorityOptions {
 
 /** What a recovery has written. */
 export interface ForcedConfiguration {
-  /** The entry that holds the new configuration: everything before it is what the survivor had. */
+  /** The index of the new configuration entry, which follows the survivor's log. */
   readonly index: LogIndex;
   readonly term: Term;
-  /** The history that begins here. */
+  /** The new epoch. */
   readonly epoch: string;
 }
 
 /**
- * Makes the survivor of a lost majority a cluster again, by force: Raft itself cannot, as nobody can tell whether the lost
- * members have gone or are only out of reach. **To be used on one survivor only**, the one with the largest last term,
- * and of those the largest last index (`verifyDataDir` tells both), and only when the others will never come back with
- * their data.
+ * Forces a new configuration on the survivor of a lost majority. Raft cannot do this itself, because it cannot
+ * distinguish lost members from unreachable ones. **Use it on one survivor only**: the one with the highest last term,
+ * then the highest last index (see `verifyDataDir`). Use it only if the others will never return with their data.
  *
- * A configuration entry is appended to the survivor's log in a new term, as if it led in that term, and its identity is
- * given a new epoch. All entries of the survivor become committed. All others are lost. Another epoch means that the
- * lost members are refused if they come back after all, and refuse the survivor. They may return with an empty directory
- * and `join: true`, under their old names or others.
+ * It appends a configuration entry in a new term, as if the survivor led that term, and gives the survivor a new epoch.
+ * All of the survivor's entries become committed; any others are lost. If a lost member does return, it and the
+ * survivor refuse each other because of the epoch. Members may rejoin with an empty directory and `join: true`, under
+ * their old ids or new ones.
  *
- * A crash in between leaves a survivor that nobody talks to and that does not lead: run it again.
+ * After a crash midway, the survivor is isolated and does not lead: run it again.
  *
  * @throws RaftError `RAFT_CONFIG_INVALID` without `acceptDataLoss`, for invalid members, or for a directory that is
  *   empty, in use or another node's; `RAFT_STORAGE_CORRUPT`
@@ -72,13 +71,13 @@ export async function recoverLostMajority(
       random,
       clusterId: identity.clusterId,
       nodeId: self,
-      // The first members stay who they were: an entry names the new ones.
+      // The first members do not change; the new entry lists the new members.
       bootstrap: NO_MEMBERS,
       segmentBytes: SEGMENT_BYTES,
     });
     const epoch = randomName(random);
-    // First of all: from here on none of the others can be met, whatever becomes of the rest.
-    // With a new incarnation the survivor disregards the bindings in its old cluster entries (driver/members/admission.ts).
+    // Written first, so that the old members are refused even if the next steps fail. With a new incarnation the
+    // survivor disregards the bindings in its old cluster entries (driver/members/admission.ts).
     await writeIdentity(fileSystem, dataDir, {
       ...data.identity,
       epoch,

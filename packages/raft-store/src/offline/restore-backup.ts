@@ -13,9 +13,9 @@ import { BackupReader } from "./backup-reader.ts";
 import { namedMembers } from "./named-members.ts";
 import { lockData, OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 
-/** From which bytes, for which member of which new cluster. */
+/** Options for `restoreBackup`. */
 export interface RestoreBackupOptions {
-  /** The bytes that `backup()` gave: a read stream of the file, say. */
+  /** The bytes from `backup()`, such as a file stream. */
   readonly source: AsyncIterable<Uint8Array>;
   /** The new node's directory. Must be missing or empty. */
   readonly dataDir: string;
@@ -27,31 +27,29 @@ export interface RestoreBackupOptions {
   readonly nodeId: string;
 }
 
-/** What a member was made from. */
+/** Describes the restored backup. */
 export interface RestoredBackup {
   /** The last entry of the old cluster whose effects are in the backup. The new log continues after it. */
   readonly index: LogIndex;
   readonly term: Term;
-  /** The cluster it was taken of. */
+  /** The cluster that was backed up. */
   readonly from: string;
-  /** The history that the new cluster's members have in common: a digest of the backup, the members and the cluster id. */
+  /** The new cluster's epoch: a digest of the backup, the members and the cluster id. */
   readonly epoch: string;
 }
 
 /**
- * Makes the data directory of one member of a new cluster from a backup.
+ * Creates the data directory of one member of a new cluster from a backup.
  *
- * **Every** first member is made so, from the same backup with the same members. Were one restored and the others left to
- * start empty, those others would be a majority that knows nothing, and could elect one of themselves; made alike,
- * each holds all that was backed up from its first moment, and any majority will do. The members recognise each other by
- * an epoch drawn from the backup's bytes, the cluster id and the members, so that neither a node of the old cluster,
- * nor an empty one, nor one made from another backup can get in.
+ * Restore **every** first member, from the same backup and with the same member list. Members that start empty could
+ * form a majority and elect a leader without the data. The epoch is derived from the backup, the cluster id and the
+ * members. It keeps out nodes of the old cluster, empty nodes, and nodes restored from another backup.
  *
  * The identity is written last. After a crash the directory is invalid, and you must empty it.
  *
- * @throws RaftError `RAFT_CONFIG_INVALID` if the directory is not empty or the options make no cluster, or one that is the
- *   backup's own; `RAFT_STORAGE_CORRUPT`, with the offset, if the backup is damaged or not whole: the directory is then
- *   empty
+ * @throws RaftError `RAFT_CONFIG_INVALID` if the directory is not empty, the members are invalid, or the cluster id is
+ *   the backup's; `RAFT_STORAGE_CORRUPT`, with the offset, if the backup is corrupt or incomplete (the directory is
+ *   left empty)
  */
 export async function restoreBackup(
   options: RestoreBackupOptions,
@@ -106,7 +104,7 @@ const SNAPSHOTS = "snapshots";
 async function refuseUnlessEmpty({ fileSystem }: OfflineWorld, dataDir: string): Promise<void> {
   for (const name of await fileSystem.list(dataDir)) {
     if (name === LOCK_NAME) continue;
-    // An empty one is what an attempt with a damaged backup leaves.
+    // A failed restore of a corrupt backup leaves this directory empty.
     if (name === SNAPSHOTS && (await fileSystem.list(`${dataDir}/${SNAPSHOTS}`)).length === 0) continue;
     throw new RaftError(
       "RAFT_CONFIG_INVALID",
@@ -123,10 +121,7 @@ function refuseItself(from: string, clusterId: string): void {
   );
 }
 
-/**
- * The machine's state is the old cluster's, the members are the new one's. The index continues: machines may have kept
- * it.
- */
+/** Replaces the members but keeps the index, because the machine's state may refer to log indexes. */
 function forNewCluster(meta: SnapshotMeta, configuration: Configuration): SnapshotMeta {
   return { ...meta, configuration, configurationIndex: logIndex(0) };
 }

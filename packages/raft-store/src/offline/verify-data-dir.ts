@@ -10,7 +10,7 @@ import { OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
 
 /** What a data directory holds, and where it is damaged. */
 export interface DataDirReport {
-  /** A node would open it. */
+  /** Whether a node can start from the directory. */
   readonly sound: boolean;
   /** The first damaged place in each part: identity, snapshot and log. */
   readonly damage: readonly { readonly file: string; readonly offset: number; readonly what: string }[];
@@ -27,14 +27,13 @@ export interface DataDirReport {
     readonly base: LogPosition;
     readonly hardState: HardState;
   };
-  /** The last entry that a node would have that starts from this. */
+  /** The last entry that a node would have after starting from this directory. */
   readonly last: LogPosition;
 }
 
 /**
- * Reads everything in a node's data directory and checks it, as the node would at its start and more: all of a snapshot,
- * not its head alone. Writes nothing. Use it on a stopped node or on a copy: a running node changes its files. Needs as
- * much memory as the log.
+ * Verifies a data directory. It runs a node's startup checks, and also reads the whole snapshot. Writes nothing. Use it
+ * on a stopped node or on a copy: a running node changes its files. Needs as much memory as the log.
  *
  * @throws Error of the file system if the directory cannot be read
  */
@@ -76,7 +75,7 @@ export async function verifyDataDir(
     const what = `the log begins after entry ${log.base.index}, the snapshot ends at ${snapshot?.index ?? 0}`;
     damage.push(new StorageDamage(`${dataDir}/${SNAPSHOTS}`, 0, what));
   }
-  // However far a log goes that the node would drop.
+  // A superseded log does not count, however long it is.
   const isDropped = log !== undefined && snapshot !== undefined && !isCut && isSuperseded(log, snapshot);
   const ends = [snapshot, isDropped ? undefined : recovery?.contents.last].filter((end) => end !== undefined);
   const last = ends.reduce((a, b) => (b.index > a.index ? b : a), NOTHING);
@@ -118,7 +117,7 @@ async function checkedSnapshot(fileSystem: FileSystem, directory: string): Promi
   return latest === undefined ? undefined : await verifySnapshotFile(fileSystem, directory, latest);
 }
 
-/** The files of a node's directory, of which only two are directories themselves. */
+/** Lists the files of a data directory and of its two subdirectories. */
 async function filesIn(fileSystem: FileSystem, dataDir: string): Promise<DataDirReport["files"]> {
   const files: { path: string; bytes: number }[] = [];
   for (const name of await fileSystem.list(dataDir)) {

@@ -1,6 +1,5 @@
-// The machine that the simulated cluster replicates: a list of names, each in it once however often it is sent, and
-// around it, if a run is about another machine, that one. That is enough to check a history: it shows each applied
-// command with its index.
+// The simulator's state machine: a deduplicated list of write names, which may wrap a user's machine. It records the
+// index of each applied command, which is enough to check a history.
 import type { Entry } from "../core/entry.ts";
 import type { Run } from "../core/run.ts";
 import { EntryRuns } from "../core/run-list.ts";
@@ -11,7 +10,7 @@ import type { InnerMachine } from "./subject.ts";
 export interface AppendCommand {
   readonly name: string;
   readonly attempt: number;
-  /** What it is longer by; for another machine its command, in hexadecimal. */
+  /** Filler, or the inner machine's command in hex. */
   readonly padding: string;
 }
 
@@ -25,11 +24,11 @@ export function decodeCommand(bytes: Uint8Array): AppendCommand {
 }
 
 export interface AppendMachineOptions {
-  /** Takes each command once, by its name. */
+  /** Receives each command once, deduplicated by name. */
   readonly inner?: InnerMachine | undefined;
-  /** Bytes that a snapshot carries in addition, to be as large as those of real machines. */
+  /** Padding that makes snapshots as large as real ones. */
   readonly ballastBytes?: number;
-  /** What a flipped bit adds to the digest at this moment. */
+  /** A suffix for the digest, to simulate memory corruption. */
   readonly damage?: () => string;
   /** Called after each apply and restore, with the index and a hash of the state. */
   readonly reached?: (index: number, state: number) => void;
@@ -37,9 +36,9 @@ export interface AppendMachineOptions {
 
 type Image = [appliedIndex: number, at: number, state: number, indexes: [string, number][]];
 
-/** Parts in which an inner machine gets its snapshot back: not those in which it gave it. */
+/** The chunk size for the inner machine's `restore`, deliberately different from that of its `encode`. */
 const RESTORED_CHUNK_BYTES = 1000;
-/** Stands in the digest of a machine whose memory is damaged. */
+/** Marks the digest of a machine with corrupt memory. */
 export const DIVERGED_MARK = "!";
 const NEWLINE = 0x0a;
 
@@ -48,7 +47,7 @@ export class AppendMachine implements NodeMachine {
   #indexes = new Map<string, number>();
   #appliedIndex = 0;
   #at = 0;
-  /** A hash of every command applied, in order, with its place and its time, and of what the inner machine said. */
+  /** A running hash of all applied commands, their positions and times, and the inner machine's results. */
   #state = 0;
   #image: string | undefined;
 
@@ -70,12 +69,12 @@ export class AppendMachine implements NodeMachine {
     return [...this.#indexes].map(([name, index]) => [index, name] as const);
   }
 
-  /** What the replicas themselves compare, through the log. */
+  /** The digest that replicas compare through the log. */
   stateDigest(): string {
     return `${this.#state}${this.#options.damage?.() ?? ""}`;
   }
 
-  /** Equal on two machines in the same state, and on no others. */
+  /** The full state as text, for exact comparison. */
   get image(): string {
     this.#image ??= JSON.stringify([this.#appliedIndex, this.#at, this.#state, [...this.#indexes]]);
     return this.#image;
@@ -110,7 +109,7 @@ export class AppendMachine implements NodeMachine {
       encode: async function* encode() {
         const bytes = new TextEncoder().encode(image);
         for (let at = 0; at < bytes.length; at += 1024) yield bytes.subarray(at, at + 1024);
-        // JSON may end in blanks.
+        // JSON allows trailing spaces.
         if (ballastBytes > 0) yield new Uint8Array(ballastBytes).fill(0x20);
         if (view === undefined) return;
         yield new Uint8Array([NEWLINE]);
@@ -136,7 +135,7 @@ export class AppendMachine implements NodeMachine {
   }
 }
 
-/** The same, for a node that gives its machine lists. */
+/** An `AppendMachine` that applies batches. */
 export class AppendMachineOfLists extends AppendMachine {
   applyRuns(runs: readonly Run[], version: number): number[] {
     return runs.flatMap((run) => Array.from(new EntryRuns([run]), (entry) => this.apply(entry, version)));

@@ -1,7 +1,7 @@
-// Draws that the simulator needs again and again, all from one injected generator.
+// Random helpers for the simulator. All use an injected generator.
 import { below, type Random, seededRandom } from "../core/random.ts";
 
-/** A seed of its own for part `number` of what `seed` stands for: streams that do not reshuffle one another. */
+/** Derives the seed of stream `number`, so that draws from one stream do not affect another. */
 export function derivedSeed(seed: number, number: number): number {
   const random = seededRandom(seed);
   const high = (random.uint32() ^ Math.imul(number, 0x85ebca6b)) & 0x1f_ffff;

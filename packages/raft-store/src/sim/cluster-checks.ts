@@ -20,7 +20,7 @@ export interface CheckedProcess {
 interface Known extends CheckedProcess {
   ledTerm: number;
   lowSpace: boolean;
-  /** The members that have answered it in the term that it leads, and whether each has room. */
+  /** The members that have replied to this leader in its term, and whether each has disk space. */
   readonly hasRoom: Map<string, boolean>;
 }
 

@@ -1,4 +1,4 @@
-// The one log that all nodes of a run must agree on, put together from what each of them holds and applies.
+// The global log that all nodes must agree on, assembled from the entries that they store and apply.
 
 export class AgreementViolation extends Error {}
 
@@ -13,9 +13,9 @@ interface KnownEntry {
 }
 
 /**
- * Remembers every entry ever seen in any log, by (index, term), and every entry ever applied, by index, over all
- * crashes. Each is compared when it is seen again, so that one pass over what changed is enough to hold Log
- * Matching and State Machine Safety over the whole run.
+ * Remembers every entry ever seen in any log, by (index, term), and every entry ever applied, by index, across crashes.
+ * Each is compared when it is seen again, so that one pass over what changed is enough to check Log Matching and State
+ * Machine Safety over the whole run.
  */
 export class ClusterLog {
   readonly #entries = new Map<string, KnownEntry>();
@@ -36,7 +36,7 @@ export class ClusterLog {
   }
 
   /**
-   * Log Matching (§5.3): an index and a term name one entry, and one entry before it.
+   * Log Matching (§5.3): an index and a term identify an entry and its predecessor.
    *
    * @param fingerprint of the entry's content
    */
@@ -83,11 +83,10 @@ export class ClusterLog {
   }
 
   /**
-   * Leader Completeness (§5.4): an entry committed in one term is in the log of the leader of every later term.
-   * A leader need not hold what a leader of a later term has committed before it was so much as elected: it will
-   * find out, and follow.
+   * Leader Completeness (§5.4): an entry committed in one term is in the log of the leader of every later term. A stale
+   * leader, elected after a later term has committed entries, need not have those: it will step down.
    *
-   * @param firstIndex where the leader's log begins; what is before lies in its snapshot
+   * @param firstIndex where the leader's log begins; earlier entries are in its snapshot
    * @param termAt the term of the leader's entry at an index, undefined where it has none
    */
   leaderHolds(
@@ -129,12 +128,12 @@ export class ClusterLog {
     );
   }
 
-  /** The node's disk is empty: it may say what it has said before. */
+  /** The node's disk was wiped, so its earlier terms and votes are not checked. */
   forget(node: string): void {
     this.#votes.delete(node);
   }
 
-  /** §5.1, §5.2: a node's term never goes back, and it gives one vote a term, over all its crashes. */
+  /** §5.1, §5.2: a node's term never goes back, and it votes once per term, across crashes. */
   hardState(node: string, term: number, votedFor: string | null): void {
     const before = this.#votes.get(node);
     if (before !== undefined) {

@@ -1,9 +1,9 @@
-// The machines of a run: those it began with, those that joined since, and none that was taken out of service.
+// The hosts in service: the first members and those that joined, minus the retired ones.
 import type { NodeId } from "../units.ts";
 import { nodeId } from "../units.ts";
 import type { SimNode } from "./sim-node.ts";
 
-/** Machines at once, at most. */
+/** The maximum number of hosts in service. */
 const NODES_MAX = 7;
 
 export class Fleet {
@@ -12,7 +12,7 @@ export class Fleet {
   readonly #build: (id: NodeId, addresses: ReadonlyMap<NodeId, string>) => SimNode;
   #built = 0;
 
-  /** @param build makes a machine, given the addresses of those in service */
+  /** @param build creates a host, given the addresses of those in service */
   constructor(founders: number, build: (id: NodeId, addresses: ReadonlyMap<NodeId, string>) => SimNode) {
     this.#build = build;
     for (let i = 0; i < founders; i++) this.nodes.push(build(this.#nextId(), new Map()));
@@ -22,7 +22,7 @@ export class Fleet {
     return new Map(this.nodes.map(({ id, address }) => [id, address]));
   }
 
-  /** One of the nodes that think they lead: that of the highest term. */
+  /** The leader with the highest term. */
   get leader(): SimNode | undefined {
     const leaders = this.nodes.filter((node) => node.leads);
     return leaders.reduce<SimNode | undefined>(
@@ -35,14 +35,14 @@ export class Fleet {
     return this.nodes.length >= NODES_MAX;
   }
 
-  /** A new machine under an id that nobody ever had, not started yet. */
+  /** Adds a host with a new id, without starting it. */
   add(): SimNode {
     const node = this.#build(this.#nextId(), this.addresses);
     this.nodes.push(node);
     return node;
   }
 
-  /** Out of service permanently. */
+  /** Takes a host out of service permanently. */
   retire(node: SimNode): void {
     node.kill({ powerLoss: false, silently: false });
     node.beyondRepair = true;

@@ -59,7 +59,7 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
     disk: { ...HEALTHY_DISK, syncMsMax: 40, stallMs: 600 },
     weights: only("isolate", "deaf", "mute", "disk-stall", "transfer"),
   },
-  /** Snapshots meet logs that reach as far. */
+  /** Followers receive snapshots that overlap their logs. */
   snapshots: {
     ...DEPOSED,
     togetherMax: 12,
@@ -122,7 +122,7 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
     aimAtLeader: 0.6,
     weights: only("membership", "isolate", "remove-after-election", "replace-while-away"),
   },
-  /** Leases rest on members with different time-outs. */
+  /** Leases depend on members with different time-outs. */
   leases: {
     ...IDLE,
     tickMs: 40,

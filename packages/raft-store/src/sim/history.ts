@@ -1,6 +1,6 @@
-// What clients saw, checked against what the log says. Each write carries a name of its own, so that one log that
-// all nodes agree on (see `ClusterLog`) makes the check of linearizability exact and cheap: operations take
-// effect in the order of their log indexes, and it remains to show that this order respects real time.
+// Checks the clients' history against the log. Each write has a unique name, and all nodes agree on one log
+// (`ClusterLog`). That makes the linearizability check exact and cheap: operations take effect in log order, and only
+// need to respect real time.
 
 /** An operation that a client has begun; keep it and end it with `acknowledge` or `abandon`. */
 export interface OpenOperation {
@@ -34,7 +34,7 @@ export class History {
     this.#open.delete(operation);
     const { kind, name, floor } = operation;
     if (kind === "read") {
-      // A read may share its index with the write it sees, not lie before it.
+      // A read may have the index of the last acknowledged write, but not a lower one.
       if (index < floor) {
         throw new HistoryViolation(
           `stale read ${name}: saw index ${index}, but ${floor} was acknowledged before`,
@@ -71,7 +71,7 @@ export class History {
   /** Writes whose first attempt got no answer: a retry may find them at an index older than its own beginning. */
   readonly #ambiguous = new Set<string>();
 
-  /** Operations that have no end yet. */
+  /** The number of unfinished operations. */
   get openOperations(): number {
     return this.#open.size;
   }
@@ -86,7 +86,7 @@ export class History {
    *
    * @param applied for each log index in order, the name of the write applied there (undefined: none)
    * @throws HistoryViolation for a write acknowledged and lost, applied twice, refused and applied, or at another
-   *   index than was said
+   *   index than was acknowledged
    */
   checkAgainst(applied: Iterable<readonly [index: number, name: string]>): void {
     const effective = new Map<string, number>();

@@ -6,7 +6,7 @@ import { check } from "./cluster-log.ts";
 /** What one data directory has promised and was promised, over all its processes. */
 export class LeaseChecks {
   readonly #node: string;
-  /** In true time. */
+  /** In simulator time, without clock drift. */
   #promisedUntilMs = 0;
   #longestHeardMs = 0;
 

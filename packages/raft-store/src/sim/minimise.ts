@@ -1,5 +1,4 @@
-// Brings a failing run down to what it needs: kinds of fault are taken away one by one, and the run is made shorter, for
-// as long as it still fails.
+// Shrinks a failing run: removes fault classes one by one and shortens the run, as long as it still fails.
 import type { PlanChange } from "./plan-change.ts";
 import type { SimReport } from "./simulate.ts";
 
@@ -7,19 +6,19 @@ import type { SimReport } from "./simulate.ts";
 export interface Minimised {
   readonly change: PlanChange;
   readonly report: SimReport;
-  /** Runs that it took. */
+  /** The number of runs needed. */
   readonly runs: number;
 }
 
-/** A run without a fault is another run, and may fail later than the one with it; longer than this it is not simpler. */
+/** Removing a fault may delay the failure. A run that grows by more than this factor does not count as simpler. */
 const LONGER_AT_MOST = 1.5;
 
 /**
- * Takes kinds of fault away and shortens the run, for as long as it still fails.
+ * Removes fault classes and shortens the run, as long as it still fails.
  *
- * @param run the failing seed, run again with its plan changed
- * @param first the report of its failure
- * @param change what was changed then
+ * @param run runs the failing seed with a changed plan
+ * @param first the report of the original failure
+ * @param change the plan change of the original run
  */
 export async function minimise(
   run: (change: PlanChange) => Promise<SimReport>,
@@ -42,7 +41,7 @@ export async function minimise(
       if (await fails({ ...best.change, without: [...(best.change.without ?? []), fault] })) again = true;
     }
   }
-  // Whether the troubles ended in between must not matter: the end of the run is not part of the failure.
+  // Try shorter fault phases. Faults after the failure are irrelevant.
   for (const share of [0.25, 0.5, 1]) {
     const troubledMs = Math.ceil(share * best.report.virtualMs) + 1;
     if (troubledMs < (best.change.troubledMs ?? Infinity) && (await fails({ ...best.change, troubledMs })))

@@ -1,4 +1,4 @@
-// The trouble a run makes for its cluster, one thing after another, each undone after a while.
+// Injects faults one after another, and undoes each after a while.
 import { below, type Random } from "../core/random.ts";
 import { between, chance, pick } from "./chance.ts";
 import type { Fleet } from "./fleet.ts";
@@ -13,7 +13,7 @@ import type { Tempo } from "./tempo.ts";
 import type { Trace } from "./trace.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** The slowest frame of a healed network. */
+/** The maximum latency of a healed network. */
 const HEALED_LATENCY_MS = 4;
 
 export class Nemesis {
@@ -65,7 +65,7 @@ export class Nemesis {
     if (this.#bag.length > 0) this.#next();
   }
 
-  /** No more trouble, and everything that was cut, stopped, slowed or filled is whole again. */
+  /** Stops injecting faults, and repairs all links, processes, clocks and disks. */
   heal(): void {
     this.#stopped = true;
     this.#network.healAll();
@@ -186,7 +186,7 @@ export class Nemesis {
     else clock.wallOffsetMs += between(this.#random, -10_000, 10_000);
   }
 
-  /** For long enough that the nodes notice: they look once a second. */
+  /** Lasts long enough for the nodes to notice: they check once a second. */
   #leaveLittleRoom(nodes: readonly SimNode[]): void {
     for (const node of nodes) this.#disk(node, { spaceBytes: 0.9 * SIM_LOW_SPACE_BYTES }, 2000);
   }
@@ -230,7 +230,7 @@ export class Nemesis {
 
   #cut(links: readonly (readonly [SimNode, SimNode])[]): void {
     for (const [from, to] of links) this.#network.cut(from.id, to.id);
-    // Now and then the connections notice; else they just carry nothing.
+    // Sometimes the connections are reset; otherwise they silently drop frames.
     if (chance(this.#random, 0.3)) for (const [from, to] of links) this.#network.reset(from.id, to.id);
     this.#time.after(between(this.#random, 30, 1500), () => {
       for (const [from, to] of links) this.#network.heal(from.id, to.id);
@@ -256,7 +256,7 @@ export class Nemesis {
     }
   }
 
-  /** The victim's data is lost or damaged, if the others can bear it. The machine is started again, and then replaced. */
+  /** Destroys or corrupts the victim's data, if the cluster can tolerate it. The host is restarted, then replaced. */
   #lose(victim: SimNode, happen: () => void): void {
     if (!this.#operator.mayLose(victim)) return;
     happen();

@@ -1,4 +1,4 @@
-// Looks at every step of every core and holds the cluster as a whole against Raft's promises.
+// Checks Raft's safety properties across the cluster after every step of every core.
 import { isConfiguration } from "../core/configuration.ts";
 import type { Effects, Input, PersistOp } from "../core/effects.ts";
 import type { Entry } from "../core/entry.ts";
@@ -19,7 +19,7 @@ import {
   type Watched,
 } from "./watched-machine.ts";
 
-/** Messages that speak of the sender's own term, which must be on its disk by then (§5.1). */
+/** Messages that carry the sender's current term, which must be durable before they are sent (§5.1). */
 const TERM_SPOKEN = new Set(["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"]);
 
 export class Observer {
@@ -38,7 +38,7 @@ export class Observer {
     this.#trace = trace;
   }
 
-  /** The first broken promise. */
+  /** The first violation. */
   get violation(): Error | undefined {
     return this.#violation;
   }
@@ -57,7 +57,7 @@ export class Observer {
     this.#violation ??= error;
   }
 
-  /** The machine has another disk. What the old one held was acknowledged, and a late word of that still counts. */
+  /** The host's disk was replaced. Delayed acknowledgements of the old disk's entries still count. */
   wiped(node: string): void {
     const before = this.#watched.get(node);
     this.#watched.set(node, { ...newWatched(), ...(before !== undefined && { before }) });
@@ -65,7 +65,7 @@ export class Observer {
     this.#leases.delete(node);
   }
 
-  /** A machine has applied up to `index`, and all that led there is `state`: everywhere the same. */
+  /** Checks that all machines have the same `state` at `index`. */
   reached(node: string, index: number, state: number): void {
     this.#guard(() => this.#log.reached(node, index, state));
   }
@@ -73,9 +73,10 @@ export class Observer {
   /**
    * A process has recovered its data: all completed writes must be there.
    *
-   * @param rotten a bit of its disk was flipped. A damaged last write looks like an interrupted one. Nothing else may be
+   * @param rotten a bit of its disk was flipped. A damaged last write looks like an interrupted one. Nothing else may
+   *   be
    *   missing.
-   * @returns false if that last write is
+   * @returns false if the last write is missing
    */
   recovered(node: string, core: RaftCore, rotten: boolean): boolean {
     const watched = this.#watched.get(node) ?? newWatched();
@@ -100,7 +101,7 @@ export class Observer {
     return true;
   }
 
-  /** A core has taken `input` and asks for `effects`. */
+  /** Checks one step of a core. */
   stepped(node: string, core: RaftCore, input: Input, effects: Effects): void {
     const watched = this.#watched.get(node);
     if (watched === undefined || this.#violation !== undefined) return;
@@ -149,7 +150,7 @@ export class Observer {
     }
   }
 
-  /** A vote counts once it is said: one for each term, over all crashes (§5.2). So does an acknowledgement (§5.3). */
+  /** Checks outgoing votes (one per term, across crashes, §5.2) and acknowledgements (§5.3). */
   #checkSaid(node: string, watched: Watched, core: RaftCore, effects: Effects): void {
     for (const { to, message } of effects.send) {
       if (message.type === "RequestVote") this.#log.hardState(node, message.term, node);
@@ -175,7 +176,7 @@ export class Observer {
     );
   }
 
-  /** A snapshot takes the place of a log that contradicts it or ends before it, not of one that agrees (Figure 13). */
+  /** A snapshot replaces only a log that conflicts with it or ends before it (Figure 13). */
   #checkInstall(node: string, watched: Watched, { persist }: Effects): void {
     if (persist?.snapshot === undefined) return;
     const { index, term } = persist.snapshot;
@@ -203,7 +204,7 @@ export class Observer {
     }
   }
 
-  /** Log Matching, for what has changed since this node was last looked at. */
+  /** Checks Log Matching for the entries that changed since this node's last step. */
   #compareLog(node: string, watched: Watched, core: RaftCore): void {
     const { log } = core;
     watched.seen.length = Math.min(watched.seen.length, log.lastIndex + 1);
@@ -218,7 +219,7 @@ export class Observer {
     }
   }
 
-  /** Keeps book of what the disk holds, from the writes that were issued and completed. */
+  /** Models the disk's contents from the issued and completed writes. */
   #followStorage(node: string, watched: Watched, core: RaftCore, input: Input, effects: Effects): void {
     if (input.type === "persisted") {
       watched.lastWrite = { from: watched.durable.length, term: watched.term };
@@ -242,7 +243,7 @@ export class Observer {
     }
   }
 
-  /** What a node takes for committed is what every other does, and a majority has it on disk if it says so itself. */
+  /** All nodes agree on committed entries, and a leader commits only entries that are durable on a majority. */
   #checkCommit(node: string, watched: Watched, core: RaftCore): void {
     const { commitIndex, currentTerm, role } = core.view();
     for (let index = watched.checkedCommit + 1; index <= commitIndex; index++) {
@@ -263,7 +264,7 @@ export class Observer {
     watched.checkedCommit = Math.max(watched.checkedCommit, commitIndex);
   }
 
-  /** The bytes of one `submit` call get into the log once, whatever is forwarded, repeated and proposed again. */
+  /** Each `submit` call is committed at most once, despite forwarding and retries. */
   #checkOnce(entry: Entry): void {
     if (entry.type !== "command") return;
     const payload = new TextDecoder().decode(entry.data);
@@ -276,7 +277,7 @@ export class Observer {
   }
 
   #checkOnMajority(node: string, core: RaftCore, { index, term }: Entry): void {
-    // The latest in the log, whatever the node takes for it (§6).
+    // Use the latest configuration in the log, not the one that the node reports (§6).
     const { members } = core.configurationAt(core.view().lastIndex).configuration;
     const voters = members.filter((member) => member.voter);
     const holders = voters.filter(({ nodeId }) => held(this.#watched.get(nodeId), index, term)).length;

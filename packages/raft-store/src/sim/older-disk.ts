@@ -6,7 +6,7 @@ import type { SimNode } from "./sim-node.ts";
 
 const POWER_LOSS = { powerLoss: true, silently: false };
 
-/** @param wait lets some time pass; false if the troubles have ended meanwhile */
+/** @param wait lets some time pass; false if the faults have ended meanwhile */
 export async function bringBackOlderDisk(
   victim: SimNode,
   fleet: Fleet,

@@ -35,12 +35,12 @@ export class Operator {
     this.#trace = trace;
   }
 
-  /** Begins nothing new. */
+  /** Starts no further operations. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** One node's data may be lost now: the others are enough by themselves, and nothing else is being replaced. */
+  /** Whether the victim may lose its data now: the others form a majority, and no other replacement is running. */
   mayLose(victim: SimNode): boolean {
     if (this.#busy || this.#joins >= JOINS_MAX || this.#fleet.full) return false;
     if (this.#fleet.nodes.some((node) => node.lost)) return false;
@@ -108,7 +108,7 @@ export class Operator {
     if (through !== undefined) await this.#ask(through, { type: "transfer", to: to.id });
   }
 
-  /** Takes a member out, lets its process continue for a while, and lets it in again with the data it has. */
+  /** Removes a member, leaves its process running for a while, and adds it again with its old data. */
   async removeAndReturn(victim: SimNode): Promise<void> {
     await this.#alone(async () => {
       if (this.#fleet.nodes.some((node) => node.lost)) return;
@@ -118,7 +118,7 @@ export class Operator {
     });
   }
 
-  /** A new machine takes the place of another. */
+  /** Replaces a member with a new host. */
   async replace(victim: SimNode): Promise<void> {
     await this.#alone(async () => {
       if (this.#joins >= JOINS_MAX || this.#fleet.full) return;
@@ -148,12 +148,12 @@ export class Operator {
     this.#busy = false;
   }
 
-  /** Asks until it is so, as the answers allow. */
+  /** Retries until the change has taken effect. Returns false if the run ends first. */
   async #insist(operation: AdministrationRequest): Promise<boolean> {
     while (!this.#stopped) {
       const through = this.#someNode();
       const how = through === undefined ? "nobody" : await this.#ask(through, operation);
-      // An earlier attempt that was left without an answer may be why there is nothing left to change.
+      // An earlier attempt with an unknown outcome may have made the change already.
       if (how === "done" || (how === "RAFT_MEMBERSHIP_INVALID" && this.#holds(operation))) return true;
       await this.#wait(between(this.#random, 50, 400));
     }

@@ -1,9 +1,8 @@
-// A run may be made milder than its seed would have it: without some kinds of fault, or shorter. So a failure is brought
-// down to what it needs (see `minimise.ts`).
+// Changes to a seed's plan: fewer fault classes, or a shorter run. `minimise.ts` uses them to shrink a failure.
 import { type Focus, FOCUSES } from "./focus.ts";
 import { type Plan, TROUBLES, type Trouble } from "./plan.ts";
 
-/** The kinds of fault that are not a trouble of the nemesis. */
+/** Fault classes that last for the whole run instead of being injected by the nemesis. */
 const LASTING = [
   "slow",
   "loss",
@@ -18,7 +17,7 @@ const LASTING = [
   "leases",
 ] as const;
 
-/** A kind of fault that a run can be freed of. */
+/** A kind of fault that can be disabled. */
 export type FaultClass = Trouble | (typeof LASTING)[number];
 
 /** Everything that can go wrong in a run, by name. */
@@ -27,9 +26,9 @@ export const FAULT_CLASSES: readonly FaultClass[] = [...TROUBLES, ...LASTING];
 /** Changes to the plan that the seed draws. */
 export interface PlanChange {
   readonly without?: readonly FaultClass[];
-  /** How long the troubles last, in virtual milliseconds. */
+  /** The length of the fault phase, in virtual milliseconds. */
   readonly troubledMs?: number;
-  /** No quiet stretches: much happens in little time. */
+  /** Removes the quiet periods. */
   readonly busy?: boolean;
   /** Makes one rare situation frequent. */
   readonly focus?: Focus;

@@ -6,27 +6,27 @@ import { type DiskFaults, HEALTHY_DISK } from "./sim-disk.ts";
 import { HEALTHY_LINK, type LinkFaults } from "./sim-network.ts";
 import type { TempoPlan } from "./tempo.ts";
 
-/** One kind of trouble. The weights of a plan say how often each is chosen; 0 is never. */
+/** The faults that the nemesis injects. A plan's weights set how often each is chosen; 0 is never. */
 export const TROUBLES = [
-  /** The process is killed; what it wrote and did not sync is still in the kernel's cache. */
+  /** The process is killed. Its unsynced writes survive in the page cache. */
   "kill",
   /** The machine loses its power. */
   "power-loss",
-  /** The process stands still for a while, and continues. */
+  /** The process is suspended for a while. */
   "pause",
-  /** Closed in order, leadership handed over, and started again. */
+  /** The node transfers leadership, shuts down and restarts. */
   "graceful-restart",
-  /** One node hears nobody and is heard by nobody. */
+  /** One node can neither send nor receive. */
   "isolate",
-  /** One node is heard, and hears nothing. */
+  /** One node can send but not receive. */
   "deaf",
-  /** One node hears, and is not heard. */
+  /** One node can receive but not send. */
   "mute",
-  /** The cluster falls into two parts. */
+  /** The cluster is partitioned in two. */
   "split",
-  /** One link is cut, all else stands: the two ends still share neighbours. */
+  /** One link is cut. Both ends still reach the other nodes. */
   "cut-link",
-  /** A connection breaks, losing what is under way. */
+  /** A connection breaks, losing the frames in flight. */
   "reset",
   /** The links of a node, or one of them, are cut and healed again and again. */
   "flap",
@@ -38,11 +38,11 @@ export const TROUBLES = [
   "remove",
   /** A new machine takes a member's place. */
   "replace",
-  /** The same, while a third one is away: it comes back with an older list of members than the others have. */
+  /** Like `replace`, while a third node is down. That node returns with an outdated configuration. */
   "replace-while-away",
-  /** A member listens at another address from now on; the others are not told. */
+  /** A member changes its address; the others' options stay the same. */
   "move",
-  /** All listen at other addresses. */
+  /** All members change their addresses. */
   "move-all",
   /** A machine's disk is lost, and it comes back empty under its old id, until a new machine takes its place. */
   "wipe",
@@ -60,7 +60,7 @@ export const TROUBLES = [
   "disk-full",
   /** One or two disks have less room than the nodes want to keep free. */
   "disk-low",
-  /** A disk is put back to an earlier state, at a moment when the others have all that it forgets. */
+  /** A disk is rolled back, at a moment when the others have all the entries that it loses. */
   "older-disk",
   /** A bit flips in a machine's memory, so that its digest differs. */
   "diverge",
@@ -75,12 +75,12 @@ export type Trouble = (typeof TROUBLES)[number];
 export interface Plan {
   readonly nodes: number;
   readonly clients: number;
-  /** Virtual time with troubles, before all is healed. */
+  /** The length of the fault phase, in virtual time. */
   readonly troubledMs: number;
-  /** The unit of Raft's time; a heartbeat is three of it, the election time-out fifteen. */
+  /** The tick length. A heartbeat interval is 3 ticks, the election time-out 15. */
   readonly tickMs: number;
   readonly tempo: TempoPlan;
-  /** Mean time between a client's operations, and between troubles, while the run is busy. */
+  /** Mean time between a client's operations, and between faults, while the run is busy. */
   readonly thinkMs: number;
   readonly calmMs: number;
   readonly readProbability: number;
@@ -90,7 +90,7 @@ export interface Plan {
   readonly checkQuorum: boolean;
   /** Options differ between nodes, and from one start of a node to the next. */
   readonly mixed: boolean;
-  /** Bytes that every snapshot is larger by. */
+  /** Padding added to every snapshot. */
   readonly ballastBytes: number;
   readonly snapshotAfterBytes: number;
   readonly trailingLogBytes: number;
@@ -101,9 +101,9 @@ export interface Plan {
   readonly link: LinkFaults;
   readonly disk: DiskFaults;
   readonly weights: ReadonlyMap<Trouble, number>;
-  /** How likely a trouble strikes the leader rather than anybody. */
+  /** The probability that a fault targets the leader rather than a random node. */
   readonly aimAtLeader: number;
-  /** Operations that a client begins at one moment, at most: several writes are one run of the log. */
+  /** The maximum number of operations that a client starts at once. Simultaneous writes form one run in the log. */
   readonly togetherMax: number;
   readonly leaseReads: boolean;
   /**
@@ -114,7 +114,7 @@ export interface Plan {
 }
 
 export function drawPlan(random: Random): Plan {
-  /** Mostly 0, else up to `max`: most runs have only some kinds of trouble, and those in earnest. */
+  /** 0 in half of the runs, so that a run has only some kinds of fault, but plenty of each. */
   const sometimes = (max: number): number => (chance(random, 0.5) ? 0 : between(random, 0, max));
   const slowNet = chance(random, 0.2);
   return {

@@ -1,4 +1,4 @@
-// The end of a run: all troubles are over, and the cluster has to be whole again within a bound (liveness).
+// The liveness check at the end of a run: after all faults are healed, the cluster must recover within a bound.
 import { majority } from "../core/quorum.ts";
 import type { RaftCore } from "../core/raft-core.ts";
 import type { Fleet } from "./fleet.ts";
@@ -10,7 +10,7 @@ import type { Workload } from "./workload.ts";
 
 /** A healed cluster has to serve again within this time: five of the longest election time-outs, and the retries of clients. */
 const RECOVERY_MS = 5 * SIM_ELECTION_TIMEOUT_MS + 4000;
-/** How often somebody looks after the machines. */
+/** How often stopped nodes are restarted. */
 const ROUND_MS = 200;
 
 export class LivenessViolation extends Error {}
@@ -21,16 +21,15 @@ export interface RecoveryWorld {
   readonly workload: Workload;
   readonly history: History;
   readonly observer: Observer;
-  /** Runs the world until `timeMs` or until `done`; false if it is not done by then. */
+  /** Runs the simulation until `timeMs` or until `done`; false if it is not done by then. */
   until(timeMs: number, done: () => boolean): Promise<boolean>;
 }
 
 /**
- * All members whose data is not lost follow one leader, each takes a fresh write and read, everybody was answered, and all
- * machines are in the same state.
+ * Waits until all members with intact data follow one leader, and each serves a new write and read. All clients must
+ * have an answer, and all machines the same state.
  *
- * @returns those members' processes; none if the data of so many voters was lost that no majority is left, which is not
- *   the cluster's fault
+ * @returns those members' processes; none if a majority has lost its data, which Raft cannot survive
  */
 export async function recover(world: RecoveryWorld): Promise<readonly SimProcess[]> {
   const { fleet, time, workload, history, observer } = world;
@@ -75,7 +74,7 @@ function lookAfter(fleet: Fleet): void {
   }
 }
 
-/** A change of members is in its log and not committed yet. */
+/** Whether the core's log has an uncommitted membership change. */
 export function changesMembers(core: RaftCore): boolean {
   const { commitIndex, lastIndex } = core.view();
   return core.configurationAt(commitIndex).index !== core.configurationAt(lastIndex).index;
@@ -92,7 +91,7 @@ function equal(required: readonly SimNode[]): boolean {
   return new Set(processesOf(required).map(({ machine }) => machine.image)).size === 1;
 }
 
-/** By some configuration that may be in force, those that still have their data are not a majority. */
+/** Whether the nodes with intact data are a minority in any configuration that may be in force. */
 function quorumLost(fleet: Fleet): boolean {
   const alive = new Map(fleet.nodes.filter((node) => !node.lost).map((node) => [node.id, node]));
   return processesOf([...alive.values()]).some(({ raft }) => {

@@ -4,7 +4,7 @@ import type { DirectoryLock, File, FileSystem } from "../storage/file-system.ts"
 import { between, chance, pick } from "./chance.ts";
 import type { SimRuntime } from "./sim-runtime.ts";
 
-/** The unit that a disk writes whole or not at all. */
+/** The unit of atomic writes. */
 const SECTOR_BYTES = 512;
 
 /** What may go wrong on a disk, and how slow it is. All probabilities are per call. */
@@ -20,7 +20,7 @@ export interface DiskFaults {
   writeErrorProbability: number;
   /** Writes that would make the files larger than this in all fail, half done, with ENOSPC. */
   spaceBytes: number;
-  /** How likely a sector under way when the power goes is written in part. */
+  /** The probability that a power loss tears a sector that is being written. */
   tearProbability: number;
   /** How likely a sector that was written and not synced is there after a crash; drawn again for each crash. */
   survivalChoices: readonly number[];
@@ -45,7 +45,7 @@ type PendingChange =
 interface Inode {
   /** What a reader sees now. */
   content: Uint8Array;
-  /** What survives for certain. */
+  /** The contents that are sure to survive a crash. */
   durable: Uint8Array;
   /** From `durable` to `content`, in order. */
   pending: PendingChange[];
@@ -76,8 +76,8 @@ export class SimDisk {
   mount(runtime: SimRuntime): FileSystem {
     return {
       makeDirectory: async (path) => {
-        // Directories are made once, at the first start, and are taken for durable: losing one loses all in it,
-        // which is the case of an emptied disk and is simulated by `wipe`.
+        // Directories are created once, at the first start, and treated as durable. Losing one would equal an emptied
+        // disk, which `wipe` simulates.
         for (let at = path; at !== "/" && at !== ""; at = parentOf(at)) this.#directories.add(at);
       },
       freeBytes: async () => Math.max(0, this.faults.spaceBytes - this.#used()),
@@ -119,14 +119,14 @@ export class SimDisk {
   }
 
   /**
-   * The power fails: an arbitrary part of the unsynced data is left. A mere end of the process (`kill -9`) leaves
-   * everything, since the kernel lives on: then this is not to be called.
+   * Simulates a power loss: an arbitrary part of the unsynced data survives. Do not call it for `kill -9`, which leaves
+   * the page cache intact.
    */
   losePower(): void {
     const survival =
       this.faults.survivalChoices[below(this.#random, this.faults.survivalChoices.length)] ?? 0;
     for (const [directory, changes] of this.#pendingNames) {
-      // A journal keeps the order of changes within a directory, so what is left is a beginning of them.
+      // The journal orders the changes within a directory, so a prefix of them survives.
       const kept = below(this.#random, changes.length + 1);
       for (const change of changes.slice(0, kept)) applyName(this.#durableNames, change);
       this.#pendingNames.delete(directory);
@@ -171,13 +171,13 @@ export class SimDisk {
     const written = [...this.#names].filter(([, { content }]) => content.some((byte) => byte !== 0));
     if (written.length === 0) return undefined;
     const [path, { content }] = pick(this.#random, written);
-    // Segments are preallocated, and a flipped zero behind their end says nothing.
+    // Segments are preallocated, and a flip in the unused zeros would test nothing.
     const bit = below(this.#random, 8 * (content.findLastIndex((byte) => byte !== 0) + 1));
     this.flipBit(path, bit);
     return `${path}, bit ${bit}`;
   }
 
-  /** Flips one bit of a file, on the platter. */
+  /** Flips one bit of a file, in both its cached and its durable copy. */
   flipBit(path: string, bit: number): void {
     const inode = this.#names.get(path);
     if (inode === undefined) throw new RangeError(`no such file: ${path}`);

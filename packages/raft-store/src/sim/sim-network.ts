@@ -1,5 +1,5 @@
-// The network between simulated nodes: connections that carry frames in order, until they break; links that
-// delay, lose and cut, each direction on its own.
+// The simulated network. Connections deliver frames in order until they break. Links delay, drop and cut, separately in
+// each direction.
 import type { Random } from "../core/random.ts";
 import { isUpgraded, PROTOCOL_VERSION } from "../transport/handshake.ts";
 import type { PeerIdentity, Transport, TransportHandler } from "../transport/transport.ts";
@@ -16,10 +16,7 @@ export interface LinkFaults {
   slowProbability: number;
   slowMs: number;
   lossProbability: number;
-  /**
-   * A frame arrives twice, or after later ones. A transport promises that neither happens; the core must bear both
-   * anyway, so a run may ask for them.
-   */
+  /** A frame arrives twice, or after later ones. A real transport does neither, but the core must tolerate both. */
   duplicateProbability: number;
   reorderProbability: number;
   /** A frame arrives seconds later, even over a new connection. */
@@ -40,7 +37,7 @@ export const HEALTHY_LINK: LinkFaults = {
 /** How long until a node notices that the other end's process died, and until it tries to connect again. */
 const RESET_MS = 1;
 const RECONNECT_MS = 20;
-/** About an election, and many. */
+/** Delays of late frames: about one election, and many elections. */
 const ELECTION_LATE_MS = 600;
 const LATE_MS_MAX = 10_000;
 
@@ -49,7 +46,7 @@ interface Endpoint {
   readonly runtime: SimRuntime;
   readonly version: number;
   readonly handler: TransportHandler;
-  /** Whom it dials, and where. */
+  /** The peers that it dials, with their addresses. */
   peers: ReadonlyMap<NodeId, readonly string[]>;
 }
 
@@ -80,7 +77,7 @@ export class SimNetwork {
     this.faults = { ...faults };
   }
 
-  /** The transport of one process. @param version the newest of the protocol that its program speaks */
+  /** Creates the transport of one process. @param version the highest protocol version that it supports */
   transport(identity: PeerIdentity, runtime: SimRuntime, version = PROTOCOL_VERSION): Transport {
     let endpoint: Endpoint | undefined;
     let peers: ReadonlyMap<NodeId, readonly string[]> = new Map();
@@ -116,7 +113,7 @@ export class SimNetwork {
     const endpoint = this.#endpoints.get(nodeId);
     if (endpoint === undefined) return;
     this.#endpoints.delete(nodeId);
-    // Greetings with a dead process end.
+    // Abort handshakes with the dead process.
     for (const pair of this.#connecting.keys()) {
       if (pair.split("|").includes(nodeId)) this.#connecting.delete(pair);
     }
@@ -156,7 +153,7 @@ export class SimNetwork {
     return this.#cut.has(`${from}>${to}`);
   }
 
-  /** Breaks the connection between two nodes, losing what is under way. It is made again soon after. */
+  /** Breaks the connection between two nodes, losing the frames in flight. They reconnect soon after. */
   reset(a: NodeId, b: NodeId): void {
     const pair = pairOf(a, b);
     const connection = this.#connections.get(pair);
@@ -279,7 +276,7 @@ export class SimNetwork {
   }
 }
 
-/** Whether one dials the other where that listens. */
+/** Whether `one` dials the other endpoint's current address. */
 function finds(one: Endpoint, { identity: { nodeId, address = "" } }: Endpoint): boolean {
   return one.peers.get(nodeId)?.includes(address) === true;
 }

@@ -1,5 +1,5 @@
-// One machine of a simulated cluster, over the processes that run on it one after another: the shipped driver,
-// storage and recovery on a simulated disk, network and clock.
+// One simulated host and its successive processes. They run the real driver, storage and recovery on a simulated disk,
+// network and clock.
 import { promiseMsOf } from "../config.ts";
 import { type Configuration, NO_MEMBERS, voters } from "../core/configuration.ts";
 import { seededRandom } from "../core/random.ts";
@@ -43,18 +43,18 @@ export interface SimNodeOptions {
   readonly subject: InnerSubject | undefined;
 }
 
-/** A process that is up, and what ends when it does. */
+/** A running process. */
 export interface SimProcess {
   readonly raft: RaftNode;
   readonly machine: AppendMachine;
-  /** Resolves when the process is gone, however it went. */
+  /** Resolves when the process exits, for any reason. */
   readonly ended: Promise<void>;
 }
 
 export class SimNode {
   readonly options: SimNodeOptions;
   readonly clock: MachineClock = { rate: 1, wallOffsetMs: 0 };
-  /** What it had acknowledged is gone or damaged: nobody can ask it to serve any more. */
+  /** Acknowledged data is lost or corrupt, so the node is not required to serve. */
   lost = false;
   /** It is not to be started again. */
   beyondRepair = false;
@@ -72,7 +72,7 @@ export class SimNode {
   #runtime: SimRuntime | undefined;
   #process: SimProcess | undefined;
   #end: () => void = () => {};
-  /** The last process ended by a failed disk: what the kernel shows of its files may not be what the disk holds. */
+  /** The last process stopped on a disk error, so the page cache may differ from the disk. */
   #mustReboot = false;
 
   constructor(options: SimNodeOptions) {
@@ -139,7 +139,7 @@ export class SimNode {
     if (how.powerLoss) disk.losePower();
   }
 
-  /** Ends the process in order; resolves when it is closed. */
+  /** Shuts the process down gracefully. */
   async close(): Promise<void> {
     const runtime = this.#runtime;
     const process = this.#process;
@@ -155,7 +155,7 @@ export class SimNode {
     }
   }
 
-  /** The machine's disk is changed for an empty one; the next process begins with nothing, under the same id. */
+  /** Replaces the disk with an empty one. The next process keeps the node id. */
   wipe(): void {
     const { disk, time, trace, observer } = this.options;
     this.kill({ powerLoss: true, silently: false });
@@ -264,7 +264,10 @@ export class SimNode {
     this.#process = { raft, machine, ended };
   }
 
-  /** A single voter is its own majority, and an upgrade goes by the leader: neither could find the wrong replica. */
+  /**
+   * Diverges only where that is detectable: a sole voter is its own majority, and an upgrade trusts the leader's
+   * digest.
+   */
   #damage(): string {
     const core = this.#process?.raft.core;
     if (!this.#diverged || core === undefined) return "";
@@ -273,7 +276,7 @@ export class SimNode {
     return isFound ? `${DIVERGED_MARK}${this.id}` : "";
   }
 
-  /** A failed disk or a flipped bit ends a process, as it should; anything else that ends one is a bug. */
+  /** A process may stop on a disk failure or a flipped bit. Any other failure is a bug. */
   #fail(error: unknown): void {
     const { observer, network, time, trace } = this.options;
     const code = error instanceof RaftError ? error.code : systemCode(error);

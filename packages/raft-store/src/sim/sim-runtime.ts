@@ -3,11 +3,11 @@ import type { Random } from "../core/random.ts";
 import type { Clock, Runtime, Scheduler, Timer } from "../runtime.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-/** How a node's clocks differ from the world's. They belong to the machine, so they outlive its processes. */
+/** A host's clock errors relative to simulator time. They persist across restarts. */
 export interface MachineClock {
   /** Local milliseconds that pass in one virtual millisecond. */
   rate: number;
-  /** Local wall clock minus the world's, in milliseconds. May jump at any time. */
+  /** Local wall clock minus simulator time, in milliseconds. May jump at any time. */
   wallOffsetMs: number;
 }
 
@@ -15,8 +15,8 @@ export interface MachineClock {
 export const WORLD_EPOCH_MS = Date.UTC(2024, 0, 1);
 
 /**
- * The runtime of one process. After `kill` none of its callbacks runs any more; while it is paused they wait, and run in
- * their order when it continues, late, as those of a stopped process do.
+ * The runtime of one process. After `kill`, no callback runs. During a pause, callbacks wait and then run late, in
+ * order, as in a suspended process.
  */
 export class SimRuntime implements Runtime {
   readonly clock: Clock;

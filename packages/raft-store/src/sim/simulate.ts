@@ -1,4 +1,4 @@
-// One seed, one run: a cluster is born, gets into trouble, is healed, and has to be whole again.
+// Runs one seed: starts a cluster, injects faults, heals them, and checks that the cluster recovers.
 import { configuration } from "../core/configuration.ts";
 import { seededRandom } from "../core/random.ts";
 import { nodeId } from "../units.ts";
@@ -23,13 +23,13 @@ import { Trace } from "./trace.ts";
 import { quiescent, VirtualTime } from "./virtual-time.ts";
 import { Workload } from "./workload.ts";
 
-/** How a run is to differ from what its seed draws. */
+/** Options for `simulate`. */
 export interface SimulateOptions {
   /** Deliberate bugs, to see whether they are found. */
   readonly mutants?: ReadonlySet<Mutant>;
   /** The machine to simulate, in place of the simulator's own. */
   readonly subject?: Subject<unknown, unknown>;
-  /** Makes the run milder or shorter than its seed would have it. */
+  /** Changes the plan that the seed generates. */
   readonly change?: PlanChange;
 }
 
@@ -43,7 +43,7 @@ export interface SimReport {
   readonly virtualMs: number;
   /** Acknowledged writes. */
   readonly acknowledged: number;
-  /** What happened how often: troubles, an operator's requests, what came of them. */
+  /** Counts of faults, operator requests and their outcomes. */
   readonly tallies: Readonly<Record<string, number>>;
   readonly failure?: {
     readonly message: string;
@@ -86,7 +86,7 @@ class Run {
 
   constructor(seed: number, { change = {}, subject }: SimulateOptions) {
     const inner = subject && innerSubject(subject);
-    // Streams of their own, so that a change in one does not reshuffle the others.
+    // Separate random streams, so that a change in one does not affect the others.
     const stream = (number: number) => seededRandom(derivedSeed(seed, number));
     const time = this.#time;
     const trace = this.#trace;
@@ -166,7 +166,7 @@ class Run {
     return done();
   }
 
-  /** Every replica, restored and replayed as it may be, is where a machine is that took every command once. */
+  /** After any restores and replays, each replica must equal a model that applied every command once. */
   async #checkSubject(subject: InnerSubject, processes: readonly SimProcess[]): Promise<void> {
     const model = new AppendMachine({ inner: subject.machine() });
     for (const entry of this.#observer.commands) model.apply(entry);

@@ -4,7 +4,7 @@ import { below, type Random } from "../core/random.ts";
 import type { AppliedEntry, CommandCodec, SnapshotView, StateMachine } from "../state-machine.ts";
 import { between, chance, pick } from "./chance.ts";
 
-/** Chance, drawn from the seed of the run: the only chance that a subject may use. */
+/** Randomness derived from the run's seed. A subject must use no other. */
 export interface Draw {
   /** A whole number in [0, n). */
   below(n: number): number;
@@ -16,24 +16,24 @@ export interface Draw {
   pick<T>(items: readonly T[]): T;
 }
 
-/** A machine of yours, and what may be asked of it. */
+/** Your state machine, with a generator for its commands. */
 export interface Subject<Command, Result> {
   /** A new machine in its first state; one for each process of a run. */
   machine(): StateMachine<Command, Result>;
   /** Draws a client's next command. */
   command(draw: Draw): Command;
-  /** As it is given to `RaftStore.open`. */
+  /** The same codec as for `RaftStore.open`. */
   readonly codec: CommandCodec<Command>;
   /**
-   * Equal for equal states; by default the machine's own `digest`, or the bytes of its snapshot. Give one if a snapshot may
-   * tell the same state in two ways.
+   * Equal for equal states; by default the machine's own `digest`, or the bytes of its snapshot. Provide it if equal
+   * states can have different snapshots.
    */
   digest?(machine: StateMachine<Command, Result>): string;
-  /** Looks at a machine at the end of a run. @throws whatever it likes, if something is wrong with it */
+  /** Checks a machine at the end of a run. Throw any error to fail the run. */
   check?(machine: StateMachine<Command, Result>): void;
 }
 
-/** A subject whose types nobody needs to know any more. */
+/** A subject's machine with its types erased. */
 export interface InnerMachine {
   apply(entry: Entry, command: Uint8Array): unknown;
   snapshot(): SnapshotView;

@@ -1,5 +1,5 @@
-// When a run is busy and when it is quiet. Most bugs need much to happen at once, some need it to happen after a long
-// silence; a run that is busy all the time finds few of the second kind, and takes long.
+// Alternates busy and quiet periods. Most bugs need many concurrent events, but some need a long idle period first. A
+// run that is always busy misses those, and is slow.
 import type { Random } from "../core/random.ts";
 import { between } from "./chance.ts";
 
@@ -11,7 +11,7 @@ export interface TempoPlan {
   readonly slowdown: number;
 }
 
-/** Stretches of being busy and quiet in turn, each drawn around its mean. */
+/** Alternating busy and quiet periods, each of random length around its mean. */
 export class Tempo {
   readonly #plan: TempoPlan;
   readonly #random: Random;
@@ -23,7 +23,7 @@ export class Tempo {
     this.#random = random;
   }
 
-  /** How long to wait at `nowMs` for what is done every `busyWaitMs` while busy. A busy stretch ends the wait of a quiet one. */
+  /** Stretches a wait of `busyWaitMs` during a quiet period. The next busy period cuts it short. */
   waitMs(nowMs: number, busyWaitMs: number): number {
     while (this.#until <= nowMs) {
       this.#busy = this.#until === 0 || !this.#busy;

@@ -1,4 +1,4 @@
-// What happened in a run: a hash of all of it, to show that a run is its seed, and the end of it, to read.
+// The trace of a run: a hash of all events, to verify determinism, and the last events, for debugging.
 
 /** Events kept for reading. */
 const KEPT = 80;
@@ -14,7 +14,7 @@ export class Trace {
   readonly #words = new Map<string, number>();
   readonly #kept: (readonly [atMs: number, ...parts: (string | number)[]])[] = [];
 
-  /** Takes note of one event. The parts are only put together if somebody reads them. */
+  /** Records an event. It is formatted only when it is read. */
   note(atMs: number, ...parts: (string | number)[]): void {
     this.#kept[this.#count % KEPT] = [atMs, ...parts];
     this.#count++;
@@ -24,7 +24,7 @@ export class Trace {
     }
   }
 
-  /** Counts one of a kind, for the sum of what a run did. */
+  /** Increments a counter of the run's summary. */
   tally(kind: string): void {
     this.#tallies.set(kind, (this.#tallies.get(kind) ?? 0) + 1);
   }
@@ -54,7 +54,7 @@ export class Trace {
     return lines;
   }
 
-  /** The same few words come again and again: each is read once. */
+  /** Cached, because the same few words recur. */
   #hashOf(text: string): number {
     const known = this.#words.get(text);
     if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-// The simulated world's only source of progress: a heap of events in virtual time.
+// The event queue that drives the simulation: a heap ordered by virtual time.
 
 interface Event {
   readonly time: number;
@@ -56,16 +56,16 @@ export class VirtualTime {
   }
 }
 
-/** Turns of the world between two looks at the real event loop, so that its timers and messages are not starved. */
+/** Yield to the real event loop after this many turns, so that its timers and messages are not starved. */
 const BREATH = 20_000;
 let turns = 0;
 
 /**
- * Resolves once every promise reaction that can run has run. The simulated parts use no real timers or I/O, so
- * whatever is not settled then waits for an event of virtual time.
+ * Resolves once every promise reaction that can run has run. The simulated parts use no real timers or I/O, so whatever
+ * is not settled then waits for an event of virtual time.
  *
- * `process.nextTick` asked for by a promise reaction comes when no reaction is left; asked for by anything else it would
- * come before the first. It costs a tenth of a turn of the event loop, which every event of every run would pay for.
+ * Called from a promise reaction, `process.nextTick` runs after the microtask queue is empty; otherwise it would run
+ * first. It costs a tenth of an event-loop turn, and every simulated event pays that cost.
  */
 export async function quiescent(): Promise<void> {
   await Promise.resolve();

@@ -1,4 +1,4 @@
-// What the simulator knows of one machine: what its log was last seen to hold, and what its disk has confirmed.
+// The observer's record of one node: its log as last seen, and its completed writes.
 import type { PersistOp } from "../core/effects.ts";
 import type { RaftCore } from "../core/raft-core.ts";
 import { logIndex } from "../units.ts";
@@ -6,11 +6,11 @@ import { AgreementViolation } from "./cluster-log.ts";
 
 /** The record of one machine, over all its processes. */
 export interface Watched {
-  /** The same, of the disk it had before it was wiped. */
+  /** The record of the previous disk, before a wipe. */
   readonly before?: Watched;
-  /** Terms by index, as last seen in memory; to look only at what is new. */
+  /** Terms by index, as last seen in memory, so that only changes need checking. */
   seen: number[];
-  /** Where its log begins: what was seen before that may be of a log that a snapshot has replaced. */
+  /** The log's base. Earlier elements of `seen` may belong to a log that a snapshot has replaced. */
   base: number;
   /** Terms by index that storage has confirmed; with `snapshot` covering what is before. */
   durable: number[];
@@ -20,7 +20,7 @@ export interface Watched {
   /** Term and vote that storage has confirmed. */
   term: number;
   votedFor: string | null;
-  /** The highest term that it has spoken in. */
+  /** The highest term in which the node has sent a message. */
   spokenTerm: number;
   /** The first index of the last completed write, and the term before it. */
   lastWrite: { readonly from: number; readonly term: number };
@@ -71,13 +71,13 @@ export function perform(watched: Watched, op: PersistOp): void {
   for (const { index, term } of op.entries) watched.durable[index] = term;
 }
 
-/** From where on the disk may hold something else than it did, once this write has begun. */
+/** The first index that this write may change on disk. */
 function touchedFrom(op: PersistOp): number {
   if (op.snapshot !== undefined) return 0;
   return op.truncateFrom ?? op.entries.at(0)?.index ?? Number.MAX_SAFE_INTEGER;
 }
 
-/** Nothing that a completed write held is missing, except what a later write, under way at the crash, took away. */
+/** Checks that all completed writes survived, except entries that a write in flight at the crash may have removed. */
 export function checkRecovered(node: string, watched: Watched, core: RaftCore): void {
   const { log } = core;
   const { snapshotIndex, currentTerm, votedFor } = core.view();

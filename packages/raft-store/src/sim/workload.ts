@@ -18,12 +18,12 @@ const ATTEMPTS_MAX = 6;
 
 type Answer =
   | { readonly type: "done"; readonly index: number }
-  /** Nothing happened, nor will. */
+  /** The operation had no effect and never will. */
   | { readonly type: "safe" }
   | { readonly type: "unknown" };
 
 export class Workload {
-  /** What `submit` said had no effect: those bytes must not turn up in the log. */
+  /** Commands that `submit` reported as having no effect. They must never appear in the log. */
   readonly refusedPayloads: string[] = [];
   readonly #fleet: Fleet;
   readonly #history: History;
@@ -98,7 +98,7 @@ export class Workload {
     return this.#fleet.nodes.flatMap((node) => node.process ?? []);
   }
 
-  /** @param first where it is tried first, if anywhere */
+  /** @param first the process for the first attempt, if any */
   async #operation(kind: OpenOperation["kind"], first: SimProcess | undefined): Promise<void> {
     const name = this.#newName();
     let operation = this.#history.begin(kind, name);

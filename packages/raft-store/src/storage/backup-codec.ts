@@ -5,9 +5,8 @@ import { encodeFrameHeader, FRAME_HEADER_BYTES, FrameReader } from "../encoding/
 import { SnapshotDecoder } from "./snapshot-codec.ts";
 
 /**
- * A backup in bytes: one frame (frame.ts) of kind 19, JSON, that says what it is and of which cluster; then a snapshot
- * as in snapshot-codec.ts, which names the last index, term and members it includes and ends with a checksum over
- * all of its data.
+ * The backup format: a JSON frame (frame.ts) of kind 19 with the format name and cluster id, followed by a snapshot
+ * (snapshot-codec.ts). The snapshot has the last index, term and members, and ends with a checksum of its data.
  */
 export interface BackupHead {
   readonly clusterId: string;

@@ -9,21 +9,21 @@ export interface Mark {
 }
 
 export const MARK_NAME = "mark";
-/** A sector each, so that a write cut short spares the other. */
+/** One sector per slot, so that a torn write cannot damage the other slot. */
 const SLOT_BYTES = 512;
 const VERSION = 1;
 const RECORD_BYTES = 24;
 
 /**
- * Confirms the log's last write. In the log itself only a later write can: without one, a record that lost a bit looks
- * like one that a crash cut short, and a newest segment that was deleted as if it had never been. So a write that is
- * durable is noted in a second file within some milliseconds, unless another follows it.
+ * Confirms the log's last write, in a second file. Inside the log, only a later write confirms an earlier one. Without
+ * the mark, a bit flip in the last record would look like a torn write, and a deleted last segment would go unnoticed.
+ * So the log's end is recorded here a few milliseconds after a write, unless another write follows.
  *
- * The note is not synced, as that would cost as much as the write itself: it outlives the process, and the machine if
- * the kernel had the time to write it out; a new segment's is. A note is never ahead of the log. A mark that is old,
- * lost or damaged confirms less, which is not an error.
+ * The mark is synced only for a new segment, because a sync costs as much as the log write. It survives a process
+ * crash, and a power loss if the kernel has flushed it. It is never ahead of the log. A stale, lost or corrupt mark
+ * only confirms less, which is not an error.
  *
- * Two slots in turn, little-endian: CRC-32 of the rest (4), version (4), sequence (8), end (8).
+ * Two alternating slots, little-endian: CRC-32 of the rest (4), version (4), sequence (8), end (8).
  */
 export class DurableMark {
   readonly #file: File;
@@ -36,7 +36,7 @@ export class DurableMark {
     this.#file = file;
   }
 
-  /** Begins a new file that says `mark`, durably, in place of the one before. */
+  /** Durably replaces the file with a new one that contains `mark`. */
   static async create(fileSystem: FileSystem, directory: string, mark: Mark): Promise<DurableMark> {
     const temporary = `${directory}/${MARK_NAME}.tmp`;
     const file = await fileSystem.open(temporary, "create");
@@ -47,7 +47,7 @@ export class DurableMark {
     return new DurableMark(file);
   }
 
-  /** What the file says, if there is one and any of it can be read. */
+  /** The latest readable mark, if any. */
   static async read(fileSystem: FileSystem, directory: string): Promise<Mark | undefined> {
     if (!(await fileSystem.list(directory)).includes(MARK_NAME)) return undefined;
     const file = await fileSystem.open(`${directory}/${MARK_NAME}`, "read");
@@ -61,7 +61,7 @@ export class DurableMark {
     }
   }
 
-  /** Remembers it, to be written by `settle`. @throws what an earlier write failed with */
+  /** Queues the mark for `settle`. @throws the error of an earlier write */
   note(mark: Mark): void {
     if (this.#failure !== undefined) throw this.#failure;
     this.#waiting = mark;

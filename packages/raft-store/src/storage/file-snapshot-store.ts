@@ -27,8 +27,8 @@ export class FileSnapshotStore implements SnapshotStore {
     await this.#fileSystem.makeDirectory(this.#directory);
     const names = await this.#fileSystem.list(this.#directory);
     const latest = latestSnapshotName(names);
-    // A process that died while publishing may have left a name that only the kernel's cache holds. The log will be
-    // cut on the strength of it, and the snapshot before it removed, so it has to be durable first.
+    // After a crash during publishing, the rename may exist only in the kernel's cache. Make it durable before the log
+    // is compacted and the previous snapshot removed.
     if (latest !== undefined) await this.#fileSystem.syncDirectory(this.#directory);
     for (const name of names) {
       if (name !== latest && (NAME.test(name) || name.endsWith(TEMPORARY))) {
@@ -124,7 +124,7 @@ export class FileSnapshotStore implements SnapshotStore {
         await this.#fileSystem.rename(path, this.#path(nameOf(meta)));
         await this.#fileSystem.syncDirectory(this.#directory);
         this.#latest = meta;
-        // One of the same index has taken the name as well: the first was damaged.
+        // With an equal index, the rename has already replaced the old, corrupt file.
         if (before !== undefined && before.index < meta.index) this.#remove(nameOf(before));
         return true;
       },
@@ -219,7 +219,7 @@ export async function* readSnapshotFile(
   }
 }
 
-/** Which of the names in a snapshot directory is that of the latest snapshot, if any. */
+/** The file name of the latest snapshot, if any. */
 export function latestSnapshotName(names: readonly string[]): string | undefined {
   return names.filter((name) => NAME.test(name)).at(-1);
 }

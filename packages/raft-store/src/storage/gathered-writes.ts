@@ -5,8 +5,8 @@ const GATHERED_BYTES = 64 << 10;
 const SYNC_EVERY_BYTES = 4 << 20;
 
 /**
- * Writes a file from its beginning in large pieces, whatever it is given: each write is handed to another thread and back,
- * which costs more than the few kilobytes of a machine's chunk.
+ * Buffers sequential writes to a new file. Each write is a round trip to the thread pool, which costs more than copying
+ * a chunk of a few kilobytes.
  */
 export class GatheredWrites {
   readonly #file: File;
@@ -19,7 +19,7 @@ export class GatheredWrites {
     this.#file = file;
   }
 
-  /** The parts are the caller's again on return. */
+  /** The caller may reuse the parts on return. */
   async add(parts: readonly Uint8Array[]): Promise<void> {
     for (const part of parts) {
       for (let from = 0; from < part.length; ) {

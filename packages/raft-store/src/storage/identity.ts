@@ -5,25 +5,24 @@ import type { FileSystem } from "./file-system.ts";
 import { StorageDamage } from "./storage-damage.ts";
 
 /**
- * Whose data a directory holds. A new directory has a new incarnation. That shows the others that the node has lost what
- * it acknowledged.
+ * Identifies the owner of a data directory. A new directory gets a new incarnation, so peers can detect that a node has
+ * lost its data.
  */
 export interface Identity {
   readonly clusterId: string;
   readonly nodeId: NodeId;
   readonly incarnation: string;
   /**
-   * Which history of the cluster the data belong to. Empty: the one that began with its first start. A cluster that was
-   * restored from a backup, or forced on after the loss of a majority, has another; nodes of two histories refuse each
-   * other, since what one has acknowledged the other may never have seen. Null: joins, and takes that of the first
-   * member it meets.
+   * Identifies the cluster's history. It is empty for the original cluster, and changes with a restore from backup or a
+   * recovery from a lost majority. Nodes of different epochs refuse each other, because one may lack entries that the
+   * other acknowledged. Null on a joining node, which adopts the epoch of its first peer.
    */
   readonly epoch: string | null;
-  /** The log has been opened: from then on a directory without one has lost it. */
+  /** The log has been created. From then on, a missing log means data loss. */
   readonly begun: boolean;
-  /** The incarnations of voters: as committed cluster entries bind them, and before those as they were first met. */
+  /** The voters' incarnations: from committed cluster entries, or else as first seen. */
   readonly peers: Readonly<Record<string, string>>;
-  /** Whom the cluster began with, ids to addresses; none: the node joined. Missing until a program has noted them. */
+  /** The first members' addresses by id; empty if the node joined. Absent in older files. */
   readonly firstMembers?: Readonly<Record<NodeId, string>>;
   /**
    * The ids that the cluster began with, as text. Nodes with different lists refuse each other. A joiner takes the list
@@ -53,7 +52,7 @@ export async function readIdentity(fileSystem: FileSystem, directory: string): P
   }
 }
 
-/** Writes it in place of the one before; durable on return. */
+/** Replaces the identity file. Durable on return. */
 export async function writeIdentity(
   fileSystem: FileSystem,
   directory: string,

@@ -6,18 +6,18 @@ import { type DirectoryLock, LOCK_NAME } from "./file-system.ts";
 
 const SQLITE_BUSY = 5;
 
-/** A database that nobody refers to any more is closed, and its lock with it, though the node may still run. */
+/** Keeps the databases reachable. Garbage collection would close one and release its lock while the node runs. */
 const held = new Set<DatabaseSync>();
 
 /**
- * Node.js can lock no file, but the SQLite that comes with it does, in the way of each system: here an empty one in the
- * directory. The lock belongs to the file, and so holds between containers that share no more than that; and the kernel frees it
- * when the process ends, however it ends, so that nothing stale survives a kill or a reboot.
+ * Locks a data directory. Node.js has no file locks, but its bundled SQLite has portable ones, so this locks an empty
+ * database file. The lock works between containers that share only the directory. The kernel releases it when the
+ * process exits, so a kill or reboot leaves no stale lock.
  *
- * On Linux such a lock is lost as soon as this process opens the file once more and closes it, as it does when it copies the
- * directory. So the directory itself is locked as well, in another way, wherever the program `flock` is there to do it.
+ * On Linux, a process loses such a lock when it opens and closes the file again, for example to copy the directory. So
+ * the directory itself is also locked with the `flock` program, if that is installed.
  *
- * @throws Error if another holder is alive, or the file cannot be locked
+ * @throws Error if another process holds the lock, or the file cannot be locked
  */
 export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   const database = lockedDatabase(directory);
@@ -50,7 +50,7 @@ function lockedDatabase(directory: string): DatabaseSync {
     database = new DatabaseSync(`${directory}/${LOCK_NAME}`);
     // On a read-only file SQLite takes only a shared lock.
     accessSync(`${directory}/${LOCK_NAME}`, constants.W_OK);
-    // Nothing is ever written to it; a journal on the disk would be made anyway.
+    // Nothing is written, but SQLite would still create a journal file.
     database.exec("pragma journal_mode = memory; begin exclusive");
     return database;
   } catch (cause) {
@@ -62,8 +62,8 @@ function lockedDatabase(directory: string): DatabaseSync {
 }
 
 /**
- * Has `flock` lock what this process has opened: such a lock stays with the descriptor when that program has ended. False also
- * where there is no such program, or the file system knows no such locks.
+ * Runs `flock` on this process's descriptor, which keeps the lock after `flock` exits. Also returns false if the
+ * program is missing or the file system does not support such locks.
  */
 function isLockedByOther(descriptor: number): Promise<boolean> {
   return new Promise((resolve) => {
@@ -71,7 +71,7 @@ function isLockedByOther(descriptor: number): Promise<boolean> {
     let complaint = "";
     child.stderr?.on("data", (text: Buffer) => (complaint += text.toString()));
     child.on("error", () => resolve(false));
-    // It complains of everything but another holder.
+    // `flock` prints a message for every failure except a lock conflict.
     child.on("close", (code) => resolve(code === 1 && complaint === ""));
   });
 }

@@ -7,7 +7,7 @@ import { logIndex, type LogIndex, type Term, term } from "../units.ts";
 import type { LogWrite, RecoveredLog } from "./log-storage.ts";
 import { TermHistory } from "./term-history.ts";
 
-/** The log that a sequence of writes amounts to, as plain data: what recovery replays into. */
+/** The log that results from a sequence of writes, in memory. Recovery replays records into it. */
 export class LogContents {
   hardState: HardState = { currentTerm: term(0), votedFor: null };
   base: LogPosition;
@@ -28,7 +28,7 @@ export class LogContents {
     return this.#terms;
   }
 
-  /** What its entries count for toward a bound in bytes. */
+  /** The size of the entries for byte limits. */
   get bytes(): number {
     return this.#entries.bytesOf(this.base.index + 1, this.last.index);
   }
@@ -79,10 +79,7 @@ export class LogContents {
     return this.#entries.slice(index - this.base.index - 1);
   }
 
-  /**
-   * The entries after `after` up to `through`, as far as `bytesMax` reaches and at least one; undefined if there are
-   * none.
-   */
+  /** The entries after `after` up to `through`, limited to `bytesMax` but at least one; undefined if there are none. */
   part(after: LogIndex, through: number, bytesMax: number): LogPart | undefined {
     const last = Math.min(through, this.last.index);
     if (after < this.base.index || after >= last) return undefined;
@@ -109,7 +106,7 @@ export class LogContents {
     return this.#entries.termAt(index);
   }
 
-  /** Forgets the entries up to `through`, or as many of them as there are. */
+  /** Drops the entries up to `through`, or all if the log is shorter. */
   forget(through: LogIndex): void {
     const count = Math.min(through - this.base.index, this.#entries.length);
     if (count <= 0) return;

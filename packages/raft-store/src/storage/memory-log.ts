@@ -3,7 +3,7 @@ import { logIndex, type LogIndex, term } from "../units.ts";
 import { LogContents } from "./log-contents.ts";
 import type { LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
 
-/** A log that lasts as long as the object: for tests, and for a machine whose state need not outlive its process. */
+/** An in-memory log: for tests, and for a machine whose state need not outlive its process. */
 export class MemoryLog implements LogStorage {
   readonly #contents = new LogContents({ index: logIndex(0), term: term(0) });
 
@@ -29,6 +29,6 @@ export class MemoryLog implements LogStorage {
   }
 
   async close(): Promise<void> {
-    // There is nothing to give back; the contents stay for the next open.
+    // There is nothing to release; the contents stay for the next open.
   }
 }

@@ -4,7 +4,7 @@ import { dirname, resolve } from "node:path";
 import type { File, FileSystem } from "./file-system.ts";
 import { lockDirectory } from "./lock-directory.ts";
 
-/** The file system of the machine, through Node.js. Errors are those of `node:fs`, with their codes. */
+/** The real file system, through Node.js. Errors are those of `node:fs`, with their codes. */
 export const nodeFileSystem: FileSystem = {
   makeDirectory,
   list: async (path) => (await fs.readdir(path)).sort(),
@@ -34,7 +34,7 @@ const FLAGS = {
   "create-synced": O_RDWR | O_CREAT | O_TRUNC | O_DSYNC,
 };
 
-/** Calls back where `node:fs/promises` would make promises of its own and more work: the log's writes go through here. */
+/** Uses the callback API, which has less overhead than `node:fs/promises`. All log writes go through here. */
 class NodeFile implements File {
   readonly #fd: number;
 
@@ -118,7 +118,7 @@ function withoutPrefix(chunks: readonly Uint8Array[], bytes: number): readonly U
 async function makeDirectory(path: string): Promise<void> {
   const first = await fs.mkdir(path, { recursive: true, mode: OWNER_ONLY.directory });
   if (first === undefined) return;
-  // Each new directory is a name in the one above it, and a name lasts once its directory is synced.
+  // A new directory is durable only after its parent is synced.
   const above = dirname(resolve(first));
   for (let at = dirname(resolve(path)); ; at = dirname(at)) {
     await syncDirectory(at);

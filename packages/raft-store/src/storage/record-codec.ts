@@ -12,7 +12,7 @@ import { logIndex, nodeId, term, unixMillis } from "../units.ts";
  *
  * | offset | bytes | |
  * | ---: | ---: | --- |
- * | 0 | 4 | CRC-32 of everything behind it, begun from the segment's salt and the record's offset |
+ * | 0 | 4 | CRC-32 of the rest, seeded with the segment's salt and the record's offset |
  * | 4 | 4 | length of the record with this header, without padding |
  * | 8 | 4 | durable mark: the file was on the disk up to this offset before the record was written |
  * | 12 | 1 | kind: 1 entry of version 1, 2 hard state, 3 truncate, 4 reset, 5 entries, 6 runs |
@@ -20,27 +20,26 @@ import { logIndex, nodeId, term, unixMillis } from "../units.ts";
  * | 14 | 2 | 0 |
  * | 16 | … | body |
  *
- * The body of entries is their count (4 bytes) and they themselves, as in entry-codec.ts: all that one write brings is
- * one record with one checksum, where one for each took an eighth of a busy follower's time. A hard state holds the term
- * (8) and the id voted for, if any. Truncate and reset hold the position after which the log continues.
+ * An entries record holds a count (4 bytes) and the entries (entry-codec.ts). All entries of a write share one record,
+ * because a checksum per entry costs an eighth of a busy follower's time. A hard state holds the term (8) and the id
+ * voted for, if any. Truncate and reset hold the position after which the log continues.
  *
- * Version 3 has runs instead of entries: their count (4 bytes) and they themselves, as in run-codec.ts. They are on the
- * disk whole or not at all, as a write's entries are; a `truncate` may cut one.
+ * Version 3 has runs instead of entries: a count (4 bytes) and the runs (run-codec.ts). The record is atomic too; a
+ * later `truncate` may split a run.
  *
  * Version 1 had a record for each entry, which is read but never written: index, term, at, session, seq (8 bytes each)
  * and its data.
  *
- * The checksum's beginning ties a record to its place: bytes left behind by another use of the disk, or written to the
- * wrong place, are not taken for a record. The durable mark distinguishes an interrupted write, which no later record
- * confirms, from damage to durable data.
+ * The checksum's seed ties a record to its location, so stale or misdirected writes are not mistaken for records. The
+ * durable mark distinguishes an interrupted write, which no later record confirms, from damage to durable data.
  */
 export type LogRecord =
-  /** At least one, each following the one before. */
+  /** One or more consecutive entries. */
   | { readonly kind: "entries" | "runs"; readonly entries: EntryList }
   | { readonly kind: "hard-state"; readonly hardState: HardState }
-  /** Entries behind this position are deleted. */
+  /** Entries after this position are deleted. */
   | { readonly kind: "truncate"; readonly after: LogPosition }
-  /** All entries are forgotten, and the log begins behind this position. */
+  /** All entries are deleted, and the log continues after this position. */
   | { readonly kind: "reset"; readonly after: LogPosition };
 
 export const RECORD_HEADER_BYTES = 16;
@@ -54,7 +53,7 @@ const KIND = { "hard-state": 2, truncate: 3, reset: 4, entries: 5, runs: 6 } as 
   number
 >;
 const KIND_ENTRY_V1 = 1;
-/** By their bytes in version 1. */
+/** Indexed by the type byte of version 1. */
 const ENTRY_TYPES_V1: readonly (EntryType | undefined)[] = [
   undefined,
   "noop",
@@ -64,7 +63,7 @@ const ENTRY_TYPES_V1: readonly (EntryType | undefined)[] = [
   "digest",
 ];
 
-/** Where a record stands; part of its checksum. */
+/** A record's location, which seeds its checksum. */
 export interface RecordPlace {
   readonly salt: number;
   readonly offset: number;
@@ -102,7 +101,7 @@ function unpaddedBytes(record: LogRecord): number {
   }
 }
 
-/** The entries of some records, by their indexes. */
+/** The index range of the entries in a sequence of records. */
 export interface HeldEntries {
   /** The range of entries that were not truncated; empty if `last` is less. */
   readonly first: number;
@@ -113,7 +112,7 @@ export interface HeldEntries {
 
 export const NO_ENTRIES: HeldEntries = { first: 1, last: 0, highest: 0 };
 
-/** The same with one record more. */
+/** Extends the range by one record. */
 export function heldWith(held: HeldEntries, record: LogRecord): HeldEntries {
   const { first, last, highest } = held;
   switch (record.kind) {
@@ -135,7 +134,7 @@ export function heldWith(held: HeldEntries, record: LogRecord): HeldEntries {
   }
 }
 
-/** Writes the record, padded with zeros, at `at` in `into`; returns the offset behind it. */
+/** Writes the record, padded with zeros, at `at` in `into`; returns the offset after it. */
 export function encodeRecord(
   into: Buffer,
   at: number,
@@ -181,8 +180,8 @@ export function encodeRecord(
 }
 
 /**
- * Whether a whole, undamaged record stands at `place.offset` in the segment's bytes. Returns its length and its
- * durable mark, or undefined.
+ * Checks for an intact record at `place.offset` in the segment's bytes. Returns its length and its durable mark, or
+ * undefined.
  */
 export function recordAt(bytes: Buffer, place: RecordPlace): { length: number; durable: number } | undefined {
   const { offset } = place;
@@ -198,7 +197,7 @@ export function recordAt(bytes: Buffer, place: RecordPlace): { length: number; d
 /**
  * Reads the record that `recordAt` found. Its data are a view of `bytes`.
  *
- * @throws Error if it is whole but not of this version
+ * @throws Error if it is intact but has an unknown format
  */
 export function decodeRecord(bytes: Buffer, offset: number, length: number): LogRecord {
   const body = offset + RECORD_HEADER_BYTES;
@@ -238,7 +237,7 @@ function runsAt(bytes: Buffer, body: number): Run[] {
   return listAt(bytes, body, readRun, encodedRunBytes);
 }
 
-/** A count, and so many of one kind behind it, up to the end of the bytes. */
+/** Reads a count and that many items, which must end exactly at the end of `bytes`. */
 function listAt<Item>(
   bytes: Buffer,
   body: number,

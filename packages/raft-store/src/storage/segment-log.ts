@@ -32,7 +32,7 @@ export interface SegmentLogOptions {
   /** A directory for this log alone. */
   readonly directory: string;
   readonly random: Random;
-  /** Size of a segment file. A write longer than that makes a longer one. */
+  /** The size of a segment file. A single larger write gets a larger segment. */
   readonly segmentBytes?: number;
 }
 
@@ -49,11 +49,12 @@ interface OpenSegment {
 }
 
 /**
- * The log in append-only segment files. What has been written is never written over: `open` begins a new segment
- * and repeats in it what the last write before a crash may have left half done. So a crash during recovery finds
- * everything as it was, and a sync that failed and was forgotten by the kernel is made good. A last segment of which
- * no more than half is used is repeated whole and takes the old one's place and name at one stroke, so that a node that ends and
- * starts again and again does not fill its disk with segments that are nearly empty.
+ * The log in append-only segment files. Records are never overwritten: `open` starts a new segment, and copies into it
+ * the last write, which a crash may have left unsynced. So a crash during recovery changes nothing, and data that a
+ * failed sync left only in the page cache becomes durable.
+ *
+ * If the last segment is at most half full, `open` copies all of it and replaces it atomically. Otherwise a node in a
+ * crash loop would fill its disk with nearly empty segments.
  */
 export class SegmentLog implements LogStorage {
   readonly #fileSystem: FileSystem;
@@ -69,7 +70,7 @@ export class SegmentLog implements LogStorage {
   #terms = new TermHistory(BEGINNING);
   #version = SEGMENT_VERSION;
   #upgrades = false;
-  /** Begins every segment, so that the ones before it can be removed. */
+  /** Written at the start of every segment, so that older segments can be removed. */
   #hardState: LogRecord = { kind: "hard-state", hardState: { currentTerm: term(0), votedFor: null } };
   /** Reused for every write, which saves page faults. */
   #buffer = Buffer.alloc(WRITE_BYTES_FIRST);
@@ -101,17 +102,17 @@ export class SegmentLog implements LogStorage {
       sequence: current.sequence,
       end: current.end,
     });
-    // Also those with entries behind the log's end, which were cut off.
+    // Includes segments with truncated entries beyond the log's end.
     if (this.#isSmall(recovery)) await this.#dropSealed(Number.POSITIVE_INFINITY);
     return recovered;
   }
 
-  /** A small log is repeated whole, and its old segments are dropped. */
+  /** A small log is copied whole, and its old segments are dropped. */
   #isSmall({ contents }: SegmentRecovery): boolean {
     return contents.bytes <= this.#segmentBytes / 4;
   }
 
-  /** Begins the segment that is written to from now on. */
+  /** Starts the active segment after recovery. */
   async #beginAgain(recovery: SegmentRecovery, recovered: RecoveredLog): Promise<OpenSegment> {
     const { contents, segments, last, settledEnd, unsettled } = recovery;
     const isSmall = this.#isSmall(recovery);
@@ -128,12 +129,12 @@ export class SegmentLog implements LogStorage {
       if (entries.length > 0) repeated.push({ kind: this.#entriesAs, entries });
     }
     const sequence = (segments.at(-1)?.sequence ?? 0) + 1;
-    // The original of a repeated record does not count: it may be in the kernel's cache only.
+    // The original of a copied record does not count: it may be in the kernel's cache only.
     const start = first?.after ?? contents.last;
     return await this.#beginSegment(sequence, settledEnd, start, repeated);
   }
 
-  /** Puts a segment with the same records instead of the last one. */
+  /** Replaces the last segment with a copy. */
   async #replaceLast(
     { sequence, previousEnd, start }: SegmentHeader,
     records: readonly LogRecord[],
@@ -141,7 +142,7 @@ export class SegmentLog implements LogStorage {
     // The mark confirms only that this segment exists, because the new file's records may end earlier.
     const mark = { sequence, end: SEGMENT_HEADER_BYTES };
     await (await DurableMark.create(this.#fileSystem, this.#directory, mark)).close();
-    // The latest hard state stands at the head of every segment.
+    // The latest hard state is written at the start of every segment.
     const repeated = records.filter(({ kind }) => kind !== "hard-state");
     const segment = await this.#beginSegment(sequence, previousEnd, start, repeated);
     this.#sealed.pop();
@@ -196,7 +197,7 @@ export class SegmentLog implements LogStorage {
     return this.#compacting;
   }
 
-  /** Closing once more waits for the same: a descriptor that is closed twice may be another file's by then. */
+  /** Idempotent: closing a descriptor twice could close another file that has reused it. */
   close(): Promise<void> {
     this.#closed ??= this.#close();
     return this.#closed;
@@ -243,7 +244,7 @@ export class SegmentLog implements LogStorage {
     return records;
   }
 
-  /** Makes a segment durable with these records at its head, and only then gives it its name. */
+  /** Writes these records to a new segment, and renames it into place only when it is durable. */
   async #beginSegment(
     sequence: number,
     previousEnd: number,
@@ -273,7 +274,7 @@ export class SegmentLog implements LogStorage {
     return { sequence, salt, file, end, held: records.reduce(heldWith, NO_ENTRIES) };
   }
 
-  /** Removes the oldest segments as far as nothing in them is needed. */
+  /** Removes the oldest segments that contain no entry after `through`. */
   async #dropSealed(through: number): Promise<void> {
     for (;;) {
       const oldest = this.#sealed[0];

@@ -6,15 +6,12 @@ import { readSegmentContents, type SealedSegment } from "./segment-recovery.ts";
 
 type Segment = Pick<SealedSegment, "sequence" | "end">;
 
-/**
- * Reads entries out of segments, for followers that are far behind. The segment that was read last stays in memory, as its next
- * entries are asked for next.
- */
+/** Reads entries from segments for lagging followers. It caches the last segment, because reads are sequential. */
 export class SegmentReader {
   readonly #fileSystem: FileSystem;
   readonly #directory: string;
   #last: { readonly segment: Segment; readonly contents: LogContents } | undefined;
-  /** All that was begun, one after another. */
+  /** The tail of the serial work queue. */
   #work: Promise<unknown> = Promise.resolve();
 
   constructor(fileSystem: FileSystem, directory: string) {

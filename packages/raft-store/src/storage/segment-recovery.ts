@@ -21,11 +21,11 @@ export interface SegmentRecovery {
   readonly records: number;
   /** The segments found, oldest first. */
   readonly segments: readonly SealedSegment[];
-  /** The last of them, with all that it says. */
+  /** The last segment, with all its records. */
   readonly last: { readonly header: SegmentHeader; readonly records: readonly LogRecord[] } | undefined;
-  /** Where, in the last segment, the records end that are on the disk for certain. */
+  /** The end of the last segment's records that are known to be durable. */
   readonly settledEnd: number;
-  /** What the last write, of which it is not known whether it reached the disk, did to the entries. */
+  /** Where the last write, which may not be durable, started to change the entries. */
   readonly unsettled: { readonly kind: "reset" | "truncate"; readonly after: LogPosition } | undefined;
 }
 
@@ -75,7 +75,7 @@ export async function recoverSegments(fileSystem: FileSystem, directory: string)
     const segment = readSegment(bytes, header, known, path);
     const lastRecords: LogRecord[] = [];
     let held = NO_ENTRIES;
-    // One after the other, so that the entries of one are forgotten when the next is read.
+    // Decode one record at a time, so that only one record's entries are in memory as objects.
     for (const [n, offset] of segment.offsets.entries()) {
       const record = readRecord(bytes, offset, segment.lengths[n] as number, path);
       if (next === undefined) lastRecords.push(record);
@@ -133,7 +133,7 @@ function replay(record: LogRecord, contents: LogContents, path: string, offset: 
   }
 }
 
-/** Extends what is known of the last write by one more of its records, which is about to be replayed. */
+/** Updates `unsettled` with a record of the last write, before that record is replayed. */
 function withRecord(
   so: SegmentRecovery["unsettled"],
   record: LogRecord,

@@ -23,13 +23,14 @@ import { StorageDamage } from "./storage-damage.ts";
  * | 16 | 8 | sequence number of the segment: 1, 2, 3 … |
  * | 24 | 4 | salt of the records' checksums |
  * | 28 | 4 | where the records of the segment before it end |
- * | 32 | 8 + 8 | index and term of the log's end when the segment was begun |
- * | 48 | 4 | up to here the segment was on the disk before it was given its name |
+ * | 32 | 8 + 8 | index and term of the log's end when the segment was created |
+ * | 48 | 4 | up to here the segment was on the disk before it was renamed into place |
  * | 52 | 4 | length of the file: it is never made shorter |
  * | 56 | 8 | 0 |
  *
- * Older versions have the same header. Version 3 has records of version 2, without runs: such a log keeps it until its first
- * cluster entry, because the previous release may be started again. Version 2, with records of version 1, is read but never written.
+ * Older versions have the same header. Version 3 has records of version 2, without runs: such a log keeps it until its
+ * first cluster entry, because the previous release may be started again. Version 2, with records of version 1, is read
+ * but never written.
  */
 export interface SegmentHeader {
   readonly version: number;
@@ -43,9 +44,9 @@ export interface SegmentHeader {
 
 export const SEGMENT_HEADER_BYTES = 64;
 const MAGIC = Buffer.from("QBRAFTLG", "latin1");
-/** What a new log is written in. */
+/** The format version of a new log. */
 export const SEGMENT_VERSION = 4;
-/** The newest without runs. */
+/** The last version without runs. */
 export const SEGMENT_VERSION_OF_ENTRIES = 3;
 const OLDEST_VERSION = 2;
 
@@ -74,7 +75,10 @@ export function encodeSegmentHeader(header: SegmentHeader): Buffer {
   return bytes;
 }
 
-/** @throws RaftError `RAFT_STORAGE_CORRUPT`: a segment is named only when its header is durable */
+/**
+ * @throws RaftError `RAFT_STORAGE_CORRUPT`: a crash cannot cause this, because a segment is renamed into place only
+ *   when its header is durable
+ */
 export function decodeSegmentHeader(bytes: Buffer, path: string): SegmentHeader {
   const whole = bytes.length >= SEGMENT_HEADER_BYTES && MAGIC.equals(bytes.subarray(0, MAGIC.length));
   if (!whole || checksum([bytes.subarray(12, SEGMENT_HEADER_BYTES)]) !== bytes.readUInt32LE(8)) {
@@ -94,23 +98,23 @@ export function decodeSegmentHeader(bytes: Buffer, path: string): SegmentHeader 
   };
 }
 
-/** Where the whole records of a segment are. */
+/** The locations of a segment's intact records. */
 export interface SegmentContents {
   /** Where each of them begins. */
   readonly offsets: readonly number[];
   readonly lengths: readonly number[];
-  /** How many of the records are from before the last write, and so on the disk for certain. */
+  /** How many records precede the last write, and so are known to be durable. */
   readonly settled: number;
-  /** The offset behind those. */
+  /** The end offset of those records. */
   readonly settledEnd: number;
 }
 
 /**
  * Finds a segment's records.
  *
- * @param known.end where they end, as the next segment tells; undefined for the last segment, whose last write may
- *   have been cut short
- * @param known.durable up to where they were on the disk at least, as the mark next to the log tells
+ * @param known.end where they end, according to the next segment; undefined for the last segment, whose last write may
+ *   be torn
+ * @param known.durable the durable end according to the mark file
  * @throws RaftError `RAFT_STORAGE_CORRUPT`, with file and offset, if durable data are damaged
  */
 export function readSegment(
@@ -158,14 +162,14 @@ export function readRecord(bytes: Buffer, offset: number, length: number, path: 
 }
 
 /**
- * The largest durable mark of the whole records after `from`, or `from` where none is larger. What a crash leaves of a
- * last write is only ever marked with the beginning of that write.
+ * The highest durable mark in the intact records after `from`, and at least `from`. The remains of a torn write never
+ * have a mark beyond the start of that write.
  */
 function markBehind(bytes: Buffer, salt: number, from: number): number {
   let largest = from;
   for (let offset = from; offset + RECORD_HEADER_BYTES <= bytes.length; offset += RECORD_ALIGNMENT) {
-    // First, as it is cheap: no zeros get past it, which nearly all of a segment's end is, and hardly any numbers of a write
-    // that was cut short, which would else be lengths of megabytes to take a checksum of, every eight bytes.
+    // A cheap filter before the checksum. It skips the zeros that fill most of the tail, and most remains of a torn
+    // write. Read as lengths, those would cause megabytes of checksumming every eight bytes.
     if (readU32(bytes, offset + DURABLE_OFFSET) <= largest) continue;
     const found = recordAt(bytes, { salt, offset });
     if (found !== undefined) largest = found.durable;

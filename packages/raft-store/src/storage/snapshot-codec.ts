@@ -13,16 +13,15 @@ import {
 import { logIndex, term, unixMillis } from "../units.ts";
 
 /**
- * A snapshot in bytes, in a file and on the wire alike: frames as in frame.ts, of which the first is
- * the head (kind 16: JSON), then the machine's data (kind 17), then the end (kind 18: the number of data bytes, 8,
- * and the CRC-32 over all of them, 4). The frames' own checksums find damage; the end finds what is missing or
- * out of order.
+ * The snapshot format, on disk and on the wire: a sequence of frames (frame.ts). A JSON header (kind 16) is followed by
+ * the machine's data (kind 17) and a trailer (kind 18) with the data's length (8 bytes) and CRC-32 (4). Frame checksums
+ * detect corruption; the trailer detects missing or reordered frames.
  */
 const Kind = { head: 16, data: 17, end: 18 } as const;
 
 const VERSION = 1;
 
-/** Longest data frame; longer chunks of the machine are cut. Also what a reader holds in memory. */
+/** The maximum size of a data frame; larger chunks are split. It also bounds a reader's memory. */
 export const SNAPSHOT_FRAME_BYTES_MAX = 1 << 20;
 
 export class SnapshotEncoder {
@@ -70,10 +69,10 @@ export class SnapshotDecoder {
   #dataBytes = 0;
   #crc = 0;
   #ended = false;
-  /** Where the next frame to be taken begins. */
+  /** The offset of the next frame. */
   #offset = 0;
 
-  /** Where in the bytes the first frame begins that was not understood: the place of damage, once something threw. */
+  /** The offset of the next frame; after an error, of the corrupt frame. */
   get offset(): number {
     return this.#offset;
   }

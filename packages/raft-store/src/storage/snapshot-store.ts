@@ -1,20 +1,20 @@
 import type { SnapshotMeta } from "../core/entry.ts";
 
 /**
- * Keeps the latest snapshot of the machine (§7), one at a time, whole or not at all.
+ * Stores the machine's latest snapshot atomically (§7).
  *
- * For the caller: only one `publish` may run at a time. Any rejection but `RAFT_STORAGE_CORRUPT` of received bytes, or
- * of `stage` for want of room, is final, as with the log.
+ * For the caller: only one `publish` may run at a time. As with the log, a rejection is fatal. The exceptions are
+ * `RAFT_STORAGE_CORRUPT` for received bytes, and a full disk during `stage`.
  *
- * For the implementer: publishing is atomic (write aside → sync → rename → sync the directory), and what was
- * published before is removed only afterwards, without anybody waiting for it. Nothing is held in memory whole.
+ * For the implementer: publish atomically (temporary file → sync → rename → sync the directory). Remove the previous
+ * snapshot afterwards, in the background. Never hold a whole snapshot in memory.
  */
 export interface SnapshotStore {
   /**
    * The latest published snapshot, if any. Remains of unfinished ones are removed.
    *
-   * @throws RaftError `RAFT_STORAGE_CORRUPT` if its head cannot be read: an older one would not do, as the log
-   *   behind it may be gone
+   * @throws RaftError `RAFT_STORAGE_CORRUPT` if its header is unreadable. An older snapshot is no substitute, because
+   *   the log after it may be compacted
    */
   open(): Promise<SnapshotMeta | undefined>;
   /**
@@ -24,15 +24,15 @@ export interface SnapshotStore {
    */
   read(): AsyncIterable<Uint8Array>;
   /**
-   * Writes a snapshot aside; durable on return, but not yet the latest: `publish` makes it so. A failed attempt leaves
-   * nothing behind, and may be repeated.
+   * Writes a snapshot to a temporary file; durable on return, but not yet the latest: `publish` makes it so. A failed
+   * attempt leaves nothing behind, and may be repeated.
    */
   stage(meta: SnapshotMeta, chunks: AsyncIterable<Uint8Array>): Promise<StagedSnapshot>;
-  /** Begins to receive the bytes of a peer's snapshot, forgetting what an earlier receiver has. */
+  /** Starts receiving a peer's snapshot, discarding any earlier partial one. */
   receive(): Promise<SnapshotReceiver>;
   /** The latest snapshot as bytes, for sending to a peer. It stays readable when a later one is published. */
   openSource(): Promise<SnapshotSource | undefined>;
-  /** Resolves when nothing that was published before is being removed any more. */
+  /** Resolves when the background removal of old snapshots has finished. */
   settled(): Promise<void>;
 }
 
@@ -46,7 +46,7 @@ export interface StagedSnapshot {
 }
 
 export interface SnapshotReceiver {
-  /** Bytes taken so far: where the sender should continue. */
+  /** Bytes received so far: where the sender should continue. */
   readonly received: number;
   /** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are damaged; the receiver can only be aborted then */
   write(bytes: Uint8Array): Promise<void>;

@@ -3,8 +3,7 @@ import type { File, FileSystem } from "./file-system.ts";
 const ZERO_CHUNK_BYTES = 1 << 20;
 
 /**
- * Makes files of zeros in advance. A sync of data written over blocks that the file has already is about twice as
- * quick as one that must also make a longer file durable.
+ * Preallocates zero-filled files. Syncing an overwrite is about twice as fast as syncing a write that extends a file.
  */
 export class SpareFile {
   readonly #fileSystem: FileSystem;
@@ -22,17 +21,17 @@ export class SpareFile {
     return this.#path;
   }
 
-  /** Begins to make the file, unless that was begun already. An error means nothing yet: `take` tries once more. */
+  /** Starts creating the file, unless that has started already. Errors are ignored here, because `take` retries. */
   prepare(): void {
     if (this.#making !== undefined) return;
     this.#making = this.#make();
     this.#making.catch(() => undefined);
   }
 
-  /** The file, all zeros, on the disk, and every write to it durable when it resolves; the next `prepare` makes another. */
+  /** Returns the durable, zero-filled file, opened for synchronous writes. The next `prepare` creates another. */
   async take(): Promise<File> {
     this.prepare();
-    // The disk may have been full for a moment, long ago. Nothing that was written then counts: the file begins again.
+    // The disk may have been full only briefly. Retrying is safe, because the file is created from scratch.
     const file = await (this.#making as Promise<File>).catch(() => this.#make());
     this.#making = undefined;
     return file;
@@ -49,7 +48,7 @@ export class SpareFile {
     const zeros = new Uint8Array(Math.min(ZERO_CHUNK_BYTES, this.#bytes));
     try {
       for (let at = 0; at < this.#bytes; at += zeros.length) {
-        // Synced chunk by chunk: all at the end would hold up the log's own syncs for tens of milliseconds.
+        // Synced chunk by chunk: one big sync would delay the log's own syncs for tens of milliseconds.
         await file.write([zeros.subarray(0, Math.min(zeros.length, this.#bytes - at))], at);
       }
     } catch (error) {

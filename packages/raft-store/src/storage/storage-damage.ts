@@ -1,6 +1,6 @@
 import { RaftError } from "../errors.ts";
 
-/** What to do about it: the same, wherever the damage is. */
+/** The advice for any kind of corruption. */
 export const DAMAGE_ADVICE =
   "Nothing was changed. Do not delete parts of it: if a majority of the members is healthy, remove this member and " +
   "let a new one join with an empty directory; if not, restore a backup into a new cluster.";
@@ -9,7 +9,7 @@ export const DAMAGE_ADVICE =
 export class StorageDamage extends RaftError {
   /** Path of the file, or of the directory if a file is missing from it. */
   readonly file: string;
-  /** Bytes from the file's beginning to what cannot be read. */
+  /** The byte offset of the unreadable data. */
   readonly offset: number;
   readonly what: string;
 

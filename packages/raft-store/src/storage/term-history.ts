@@ -2,7 +2,7 @@ import type { LogPosition } from "../core/entry.ts";
 import type { Run } from "../core/run.ts";
 import { logIndex, type LogIndex } from "../units.ts";
 
-/** Which term each index of a log was written in, kept as the few places where the term changes. */
+/** The term of each log index, stored as the positions where the term changes. */
 export class TermHistory {
   /** Ascending; each term holds from its index on. The first is the position before the first entry. */
   #changes: LogPosition[];

@@ -29,7 +29,7 @@ export type AdministrationOutcome =
 /** Hands an operator's request to the leader. */
 export interface Administer {
   readonly type: "Administer";
-  /** The asking process and its number for the question, so that an answer to an earlier process is not taken. */
+  /** Session and request number identify the call, so that a reply meant for an earlier process is ignored. */
   readonly session: number;
   readonly request: number;
   readonly operation: AdministrationRequest;

@@ -1,4 +1,4 @@
-/** What the sender's wall clock shows; sent once a second, and first of all on a new connection. */
+/** The sender's wall clock. Sent first on a new connection, then once a second. */
 export interface ClockReport {
   readonly type: "ClockReport";
   /** Milliseconds since the Unix epoch. */

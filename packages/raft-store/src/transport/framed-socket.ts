@@ -2,11 +2,11 @@ import type { Socket } from "node:net";
 import type { Runtime, Timer } from "../runtime.ts";
 import { encodeFrameHeader, type Frame, FrameReader } from "../encoding/frame.ts";
 
-/** What a frame on a connection is. Values are never reused. */
+/** The frame kinds of a connection. Values are never reused. */
 export const FrameKind = { handshake: 1, message: 2, ping: 3, pong: 4 } as const;
 export type FrameKind = (typeof FrameKind)[keyof typeof FrameKind];
 
-/** The longest frame of a greeting is a few hundred bytes; more than this nobody buffers for a stranger. */
+/** Handshake frames have a few hundred bytes. This limits what an unauthenticated peer can make us buffer. */
 export const GREETING_FRAME_BYTES_MAX = 4 << 10;
 
 export interface FramedSocketHandler {
@@ -16,20 +16,19 @@ export interface FramedSocketHandler {
   onClosed(reason: string): void;
 }
 
-/** Quarters of the longest silence that must pass silently, however far the clock has jumped. */
+/** How many consecutive checks must find the peer silent, however far the clock has jumped. */
 const QUIET_WATCHES_MAX = 4;
 /**
- * A frame that takes longer than the longest silence has to grow by so much in each quarter of it. A damaged length would
- * else make a few bytes the beginning of a frame of megabytes, which swallows all that follows, pings included, for hours.
+ * A frame that takes longer than `silenceMsMax` must grow by this much between checks. Otherwise a corrupt length could
+ * start a huge frame that swallows all later frames, pings included, for hours.
  */
 const FRAME_GROWTH_BYTES_MIN = 32 << 10;
-/** To copy a short frame into one piece costs less than to hand the kernel two. */
+/** Up to this size, copying a frame into one buffer is cheaper than a vectored write. */
 const COPY_BYTES_MAX = 16 << 10;
 
 /**
- * A socket that carries frames both ways, each with one call to the kernel, and notices when the
- * other end falls silent: a connection cut by a lost route would else wait for TCP's own retransmissions, which
- * come minutes apart in the end.
+ * Sends and receives frames, with one system call per frame sent. It detects a silent peer with pings. Otherwise a lost
+ * route would leave the connection waiting for TCP retransmissions, which back off to minutes.
  */
 export class FramedSocket {
   readonly #socket: Socket;
@@ -70,7 +69,7 @@ export class FramedSocket {
     this.#reader.allow(frameBytesMax);
   }
 
-  /** Whether the other end still lives: true once it says anything, false once the connection is closed. */
+  /** Whether the peer is alive: resolves to true on its next data, or false when the connection closes. */
   speaksAgain(): Promise<boolean> {
     return new Promise((resolve) => {
       this.#socket.once("data", () => resolve(true));
@@ -78,7 +77,7 @@ export class FramedSocket {
     });
   }
 
-  /** Bytes handed over that the kernel has not taken yet. */
+  /** Bytes queued that the kernel has not accepted yet. */
   get bufferedBytes(): number {
     return this.#socket.writableLength;
   }
@@ -131,8 +130,8 @@ export class FramedSocket {
   #scheduleWatch(): void {
     this.#watch = this.#runtime.scheduler.after(this.#silenceMsMax / 4, () => {
       const silentMs = this.#runtime.clock.monotonicMs() - this.#lastHeardMs;
-      // A stall of this process looks like silence of the peer: the pings that were due were never sent. Each watch
-      // therefore counts for one quarter at most, whatever the clock says.
+      // A stall of this process looks like silence of the peer: the pings that were due were never sent. So each check
+      // counts for at most a quarter of the time-out.
       if (silentMs > this.#silenceMsMax && this.#quietWatches >= QUIET_WATCHES_MAX) {
         this.close(`nothing heard for ${Math.round(silentMs)} ms`);
         return;
@@ -147,7 +146,7 @@ export class FramedSocket {
     });
   }
 
-  /** Whether the frame under way has hardly grown over the last watches. */
+  /** Whether the incomplete frame has barely grown during the last checks. */
   #frameStandsStill(): boolean {
     const { consumedBytes, pendingBytes } = this.#reader;
     const grown = consumedBytes === this.#frameBegan ? pendingBytes - this.#frameBytes : Infinity;

@@ -1,17 +1,17 @@
 import type { Socket } from "node:net";
 
-/** Connections that have not finished their greeting: from one address, and from all together. */
+/** Limits on connections with an unfinished handshake: per address, and in total. */
 const PER_ADDRESS_MAX = 16;
 const TOTAL_MAX = 256;
 
-/** Limits the connections of strangers, so that they cannot keep members from connecting. */
+/** Limits unauthenticated connections, so that they cannot keep members from connecting. */
 export class GreetingPlaces {
-  /** The address of each connection that holds a place. */
+  /** The address of each connection that holds a slot. */
   readonly #taken = new Map<string, string>();
   /** Addresses that members have connected from. The total limit does not apply to them. */
   readonly #trusted = new Set<string>();
 
-  /** @returns false if the connection gets no place and must be closed */
+  /** @returns false if the connection gets no slot and must be closed */
   take(origin: Origin): boolean {
     const { address } = origin;
     if (this.#taken.size >= TOTAL_MAX && !this.#trusted.has(address)) return false;

@@ -27,14 +27,14 @@ export interface Self {
   readonly firstList?: string | undefined;
 }
 
-/** What to do after a handshake message: reply, and perhaps the greeting is over, one way or the other. */
+/** The result of a handshake message: an optional reply, and admission or refusal if the handshake is over. */
 export type GreetingStep =
   | { readonly reply?: Uint8Array }
   | { readonly reply?: Uint8Array; readonly admitted: NodeId; readonly version: number }
   | { readonly reply?: Uint8Array; readonly refusal: string };
 
 export interface Greeting {
-  /** Takes the next handshake message. Never rejects: what is malformed is refused. */
+  /** Handles the next handshake message. Never rejects: a malformed message gets a refusal. */
   readonly take: (bytes: Uint8Array) => Promise<GreetingStep>;
 }
 
@@ -89,7 +89,7 @@ export function greetAsListener(
   });
 }
 
-/** The dialler's part: says `hello` first, then `welcome` → `proof`, and `ready` ends it. */
+/** The dialler's part: sends `hello` first, then `welcome` → `proof`, and `ready` ends it. */
 export function greetAsDialer(
   self: Self,
   peer: NodeId,
@@ -171,7 +171,7 @@ function partyOf(self: Self): Party {
   };
 }
 
-/** What the party has proved: in an earlier version of the protocol that is less. */
+/** The fields that the peer's proof covers. Earlier protocol versions cover fewer. */
 function identityOf(party: Party, version: number): PeerIdentity {
   const { incarnation, epoch, ...others } = party;
   const known = { nodeId: nodeId(party.nodeId), incarnation, epoch };

@@ -1,12 +1,12 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 
 /**
- * The greeting that opens a connection: the dialler sends `hello` and `proof`, the listener `welcome` and `ready`.
- * Either side may say `refusal` instead, and closes. The bodies are JSON: they are few, small, and read by people when
+ * The handshake that opens a connection: the dialler sends `hello` and `proof`, the listener `welcome` and `ready`.
+ * Either side may send `refusal` instead, and close. The bodies are JSON: they are few, small, and read by people when
  * something is wrong.
  *
- * With a shared secret each side shows that it knows it by a keyed hash over both nonces and both identities. This
- * keeps out strangers and strays, not somebody who can alter the traffic: for that the link itself must be secured.
+ * Each side proves that it has the shared secret with an HMAC over both nonces and both identities. This keeps out
+ * outsiders and misconfigured nodes. Against an attacker who can alter the traffic, use TLS.
  */
 export type Handshake =
   | {
@@ -21,7 +21,7 @@ export type Handshake =
     }
   | {
       readonly type: "welcome";
-      /** The newest version that both speak: what this connection carries. */
+      /** The highest version that both sides support. The connection uses it. */
       readonly version: number;
       readonly from: Party;
       readonly nonce: string;
@@ -34,7 +34,7 @@ export type Handshake =
 export interface Party {
   readonly nodeId: string;
   readonly incarnation: string;
-  /** Null: joins, and has not met the cluster yet. */
+  /** Null on a joining node that has not reached the cluster yet. */
   readonly epoch: string | null;
   /** From version 4 on; see `PeerIdentity`. */
   readonly address?: string;
@@ -43,9 +43,9 @@ export interface Party {
 }
 
 /**
- * Grows when the frames or the messages change so that an older node could not read them. Two nodes speak the newest
- * version that both know, so that the programs of a cluster can be replaced one by one. What only adds a message needs
- * no new version: a node ignores a message that it does not know.
+ * Incremented when the frames or the messages change so that an older node could not read them. Two nodes use the
+ * highest version that both support, which allows rolling upgrades. A new message type needs no new version, because
+ * nodes ignore unknown messages.
  *
  * 4: runs of entries, cluster entries, promises for leases, reports of digests.
  */
@@ -58,7 +58,7 @@ export function isUpgraded(version: number): boolean {
   return version >= 4;
 }
 
-/** What two nodes speak, one of which speaks `versionMin` to `version`; undefined if they have nothing in common. */
+/** The highest version that both this node and the offer support, if any. */
 export function agreedVersion(offer: {
   readonly version: number;
   readonly versionMin: number;
@@ -83,7 +83,7 @@ export function decodeHandshake(bytes: Uint8Array): Handshake {
       return {
         type: "hello",
         version: numberIn(value, "version"),
-        // Before there was a choice, a node spoke one version.
+        // A program without version negotiation supports exactly one version.
         versionMin: numberIn(value, value["versionMin"] === undefined ? "version" : "versionMin"),
         clusterId: textIn(value, "clusterId"),
         from: partyIn(value, "from"),
@@ -109,7 +109,7 @@ export function decodeHandshake(bytes: Uint8Array): Handshake {
   }
 }
 
-/** What both sides have said, in one fixed order: the text that the proofs are made over. */
+/** The handshake fields that the proofs cover. */
 export interface Transcript {
   readonly version: number;
   readonly clusterId: string;
@@ -119,7 +119,7 @@ export interface Transcript {
   readonly listenerNonce: string;
 }
 
-/** The side's name goes into the hash, so that one side's proof cannot be sent back as the other's. */
+/** The hash includes the side, so that a proof cannot be reflected back to its sender. */
 export function proofOf(side: "dialer" | "listener", secret: string, transcript: Transcript): string {
   const { version, clusterId, dialer, dialerNonce, listener, listenerNonce } = transcript;
   const said = [
@@ -143,7 +143,7 @@ export function proofOf(side: "dialer" | "listener", secret: string, transcript:
   return createHmac("sha256", secret).update(text).digest("base64");
 }
 
-/** Compares two proofs in a time that does not depend on where they differ. */
+/** Compares two proofs in constant time. */
 export function sameProof(one: string, other: string): boolean {
   const a = Buffer.from(one, "utf8");
   const b = Buffer.from(other, "utf8");

@@ -8,12 +8,12 @@ import type { ResolvedTcpOptions } from "./tcp-options.ts";
 import type { TransportHandler } from "./transport.ts";
 
 /**
- * Keeps one connection to a peer: dials, greets, sends, and dials again when it is lost, less and less often. Where the peer
- * does not answer at one address, the next is tried; a connection that works stays.
+ * Maintains the outgoing connection to a peer, and redials with exponential back-off. If one address fails, it tries
+ * the next. A working connection is never replaced.
  */
 export class OutgoingConnection {
   #addresses: readonly string[];
-  /** The address that is tried, or was reached. */
+  /** The address being dialled, or connected to. */
   #address: string;
   readonly #options: ResolvedTcpOptions;
   readonly #runtime: Runtime;
@@ -47,12 +47,12 @@ export class OutgoingConnection {
     this.#dial();
   }
 
-  /** Where the peer was reached; undefined while it is not. */
+  /** The peer's address while connected, otherwise undefined. */
   get address(): string | undefined {
     return this.#ready ? this.#address : undefined;
   }
 
-  /** Other places where the peer may listen, the likeliest first. */
+  /** Replaces the peer's candidate addresses, the most likely first. */
   moveTo(addresses: readonly [string, ...string[]]): void {
     if (addresses.join() === this.#addresses.join()) return;
     this.#addresses = addresses;
@@ -61,12 +61,12 @@ export class OutgoingConnection {
     this.dialNow();
   }
 
-  /** Greeted, and not closed since. */
+  /** Whether the handshake is complete and the connection is open. */
   get ready(): boolean {
     return this.#ready;
   }
 
-  /** The protocol version of the last greeting. */
+  /** The protocol version of the last handshake. */
   get version(): number {
     return this.#version;
   }
@@ -104,7 +104,7 @@ export class OutgoingConnection {
       socket.send(FrameKind.handshake, [greeting.hello]),
     );
     if (this.#link.secured) tcp.on("error", (error) => this.#onTlsError(error));
-    // Nothing but the greeting comes back on this connection.
+    // The peer sends only handshake frames on this connection.
     const { silenceMsMax } = this.#options;
     const limits = { frameBytesMax: GREETING_FRAME_BYTES_MAX, silenceMsMax };
     const socket = new FramedSocket(tcp, this.#runtime, limits, {
@@ -150,7 +150,7 @@ export class OutgoingConnection {
       const next = this.#addresses.indexOf(this.#address) + 1;
       this.#address = this.#addresses[next % this.#addresses.length] as string;
     }
-    // Jitter keeps the members of a cluster that was started at once from dialling in step forever.
+    // Jitter keeps members that start together from dialling in lockstep.
     const jitter = 0.75 + (this.#runtime.random.uint32() / 0x1_0000_0000) * 0.5;
     this.#redial = this.#runtime.scheduler.after(this.#redialMs * jitter, () => this.#dial());
     this.#redialMs = Math.min(this.#redialMs * 2, this.#options.redialMsMax);
@@ -161,7 +161,7 @@ export class OutgoingConnection {
     if (!("syscall" in error)) this.#warn(`no TLS connection to ${this.#peer}: ${error.message}`);
   }
 
-  /** Says the same thing once, not with every attempt. */
+  /** Suppresses repeats of the same warning. */
   #warn(message: string): void {
     if (message === this.#lastWarning) return;
     this.#lastWarning = message;

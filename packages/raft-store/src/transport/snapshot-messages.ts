@@ -5,9 +5,9 @@ export interface SnapshotChunk {
   readonly type: "SnapshotChunk";
   /** The sender leads in this term. */
   readonly term: Term;
-  /** Which attempt this is of the sender's. Each attempt begins with an empty chunk, which asks where to resume. */
+  /** Identifies the sender's attempt. Each attempt begins with an empty chunk, which asks where to resume. */
   readonly stream: number;
-  /** The snapshot: with its sender and its length these name one file, whose bytes never change. */
+  /** Index, term, sender and length together identify one immutable file. */
   readonly snapshotIndex: LogIndex;
   readonly snapshotTerm: Term;
   /** Length of the snapshot. */
@@ -22,7 +22,7 @@ export interface SnapshotAck {
   readonly type: "SnapshotAck";
   readonly term: Term;
   readonly stream: number;
-  /** Bytes taken so far of this snapshot, in earlier streams too. */
+  /** Bytes received so far of this snapshot, in earlier streams too. */
   readonly received: number;
   /** `received`: whole, verified and handed to the core. `failed`: the stream is given up; another may follow. */
   readonly state: "receiving" | "received" | "failed";

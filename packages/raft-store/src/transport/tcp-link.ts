@@ -5,7 +5,7 @@ import { RaftError } from "../errors.ts";
 import { parseAddress } from "./tcp-options.ts";
 import { type GreetingPlaces, originOf } from "./greeting-places.ts";
 
-/** A node's certificate and key, and who issues its peers': PEM, as text or bytes. */
+/** A node's certificate, key and trusted issuers, in PEM. */
 export interface TlsCredentials {
   readonly key: string | Buffer;
   /**
@@ -13,7 +13,7 @@ export interface TlsCredentials {
    * id.
    */
   readonly cert: string | Buffer;
-  /** Issuers of the members' certificates, and of nobody else's. */
+  /** The issuers of the members' certificates. They must issue no others. */
   readonly ca: string | Buffer;
 }
 
@@ -25,8 +25,8 @@ export interface LinkHandler {
 }
 
 /**
- * Sockets between nodes: plain, or TLS 1.3 with a certificate on both sides. With TLS nothing else is spoken: a plain
- * connection is refused at its first bytes. The name that counts is the node id, whatever the address.
+ * Creates sockets between nodes: plain TCP, or mutual TLS 1.3. With TLS, plain connections are refused. Certificates
+ * are matched against the node id, not the address.
  */
 export class TcpLink {
   readonly #nodeId: string;
@@ -34,7 +34,7 @@ export class TcpLink {
   #credentials: TlsCredentials | undefined;
   #server: tls.Server | undefined;
 
-  /** @throws RaftError `RAFT_CONFIG_INVALID` if the credentials are not what they should be */
+  /** @throws RaftError `RAFT_CONFIG_INVALID` if the credentials are invalid */
   constructor(nodeId: string, credentials: TlsCredentials | undefined, handshakeMsMax: number) {
     this.#nodeId = nodeId;
     this.#handshakeMsMax = handshakeMsMax;
@@ -85,7 +85,7 @@ export class TcpLink {
     return server;
   }
 
-  /** @param onConnect when the other end has shown who it is, as far as certificates tell */
+  /** @param onConnect called when connected and, with TLS, after the peer's certificate is verified */
   connect(address: string, peer: string, onConnect: () => void): Socket {
     const { host, port } = parseAddress(address);
     if (this.#credentials === undefined) return connect({ host, port }, onConnect);

@@ -1,7 +1,7 @@
 import type { NodeId } from "../units.ts";
 import type { TlsCredentials } from "./tcp-link.ts";
 
-/** What every node takes. A batch of entries is cut at about 1 MiB; one command may be longer. */
+/** The frame size that every node accepts. Batches of entries stay near 1 MiB, but one command may be larger. */
 export const FRAME_BYTES_MAX = 64 << 20;
 
 export interface TcpTransportOptions {
@@ -18,15 +18,15 @@ export interface TcpTransportOptions {
   readonly secret?: string;
   /** Accepted from peers as well, while the secret is being changed. */
   readonly otherSecret?: string | undefined;
-  /** Encrypts every connection, and lets in only whom the certificates name. */
+  /** Encrypts every connection, and admits only nodes with a matching certificate. */
   readonly tls?: TlsCredentials;
   /** Longest frame sent or accepted, in bytes. */
   readonly frameBytesMax?: number;
   /** Bytes waiting for one peer beyond which frames to it are dropped. */
   readonly bufferedBytesMax?: number;
-  /** Silence after which a connection is given up, and the time a new one may take to be made. */
+  /** The time-out for a silent connection, and for establishing a new one. */
   readonly silenceMsMax?: number;
-  /** First and longest wait before dialling again; it doubles in between. */
+  /** The initial and maximum delay of the exponential redial back-off. */
   readonly redialMsMin?: number;
   readonly redialMsMax?: number;
 }

@@ -152,14 +152,14 @@ export class TcpTransport implements Transport {
     return new OutgoingConnection(this.#self, world, id, addresses, watched);
   }
 
-  /** What this node says of itself. */
+  /** This node's identity for handshakes. */
   get #self(): ResolvedTcpOptions & { readonly address: string; readonly process: string } {
     const { listen } = this.#options;
     const address = parseAddress(listen).port === 0 ? this.address() : listen;
     return { ...this.#options, address, process: this.#process };
   }
 
-  /** Whether a node of that id is connected that lives, and runs as another process: one of the two is a copy. */
+  /** Whether another live process is connected under the same id. If so, one of them is a clone. */
   async #isCopy({ nodeId, process }: PeerIdentity): Promise<boolean> {
     const first = this.#incoming.get(nodeId);
     if (process === undefined || first?.identity.process === undefined) return false;
@@ -224,7 +224,7 @@ export class TcpTransport implements Transport {
         if (reason.startsWith("malformed")) this.#handler?.onWarning(`${who}: ${reason}`);
       },
     });
-    // A caller must finish its greeting in time, even if it keeps sending.
+    // A caller must finish its handshake in time, even if it keeps sending.
     const deadline = this.#runtime.scheduler.after(silenceMsMax, () => {
       if (peer === undefined) framed.close("malformed: no greeting in time");
     });
@@ -235,16 +235,16 @@ export class TcpTransport implements Transport {
     const { nodeId } = caller.identity;
     this.#strangers.delete(caller.socket);
     caller.socket.allowFrames(this.#options.frameBytesMax);
-    // The peer dials again only when it has given up its earlier connection, whatever that looks like from here.
+    // A peer redials only after dropping its previous connection, even if that still looks open here.
     const before = this.#incoming.get(nodeId);
     this.#incoming.set(nodeId, caller);
     before?.socket.close("the peer has dialled again");
     this.#dialPeers();
-    // A peer that has just reached us is there to be dialled: no need to sit out the wait.
+    // The peer is evidently up, so skip the back-off.
     this.#outgoing.get(nodeId)?.dialNow();
   }
 
-  /** A peer that is refused tries again and again. */
+  /** Suppresses repeats, because a refused peer keeps retrying. */
   #warnOnce(refusal: string): void {
     if (refusal !== this.#lastRefusal) this.#handler?.onWarning(refusal);
     this.#lastRefusal = refusal;

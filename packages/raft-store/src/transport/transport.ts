@@ -1,16 +1,16 @@
 import type { Sender } from "../core/effects.ts";
 import type { NodeId } from "../units.ts";
 
-/** A peer's identity, as its greeting states it. */
+/** A peer's identity, as its handshake states it. */
 export interface PeerIdentity {
   readonly nodeId: NodeId;
-  /** Drawn when the peer's data directory was made; a directory lost and made again has another one. */
+  /** Random for each data directory. A recreated directory has a different one. */
   readonly incarnation: string;
   /** The history of the cluster that its data belong to (storage/identity.ts); absent means the first. */
   readonly epoch?: string | null;
-  /** Where it listens, `host:port`, as it says itself. Programs before protocol 4 do not say it, nor `process`. */
+  /** The `host:port` that the peer advertises. Absent before protocol 4, like `process`. */
   readonly address?: string;
-  /** Drawn at each start of the peer's process: two at once are a node and its copy. */
+  /** Random at each process start. Two values at once reveal a cloned node. */
   readonly process?: string;
   /** The first members of its cluster (storage/identity.ts). */
   readonly firstList?: string | undefined;
@@ -29,7 +29,7 @@ export interface Transport {
    * itself is left out. Other callers are dialled back while they stay connected.
    */
   setPeers(peers: ReadonlyMap<NodeId, readonly string[]>): void;
-  /** Where a node listens, as it says itself: this one, or a peer that is connected there. */
+  /** The advertised address of this node, or of a peer that is connected at that address. */
   addressOf(node: NodeId): string | undefined;
   /**
    * Sends the chunks as one frame. Never throws and never waits: without a connection, or over the bound of
@@ -43,21 +43,18 @@ export interface Transport {
 }
 
 export interface TransportHandler {
-  /**
-   * A frame from a peer that was admitted. The bytes are the handler's to keep. If it throws, the peer does not
-   * speak the protocol, and its connection is closed.
-   */
+  /** A frame from an admitted peer. The handler owns the bytes. If it throws, the connection is closed as malformed. */
   onFrame(from: NodeId, frame: Uint8Array, sender: Sender): void;
   /** A connection to this peer is open in both directions. */
   onConnected(peer: NodeId): void;
   /** The connection to this peer is gone; what was in flight may be lost. */
   onDisconnected(peer: NodeId): void;
   /**
-   * No connection to or from this peer is left, and every frame of it that arrived was handed over: its process has most
-   * likely ended. After `onDisconnected`, if it was connected.
+   * All connections to and from this peer have closed, and all its frames were delivered. Its process has probably
+   * exited. Follows `onDisconnected`, if the peer was connected.
    */
   onGone(peer: NodeId): void;
-  /** Decides on a peer whose handshake is otherwise right: undefined admits it, a sentence refuses it. */
+  /** Called for an authenticated peer. Returns the reason to refuse it, or undefined to admit it. */
   admit(peer: PeerIdentity): Promise<string | undefined>;
   /** Something an operator should read: a refused peer, a malformed frame, frames dropped. */
   onWarning(message: string): void;

@@ -52,7 +52,7 @@ export class WireReader {
     if (length > this.#from.length - this.#at)
       throw new RangeError("a message ends in the middle of its data");
     const from = this.#from;
-    // A plain view: a Buffer's costs three times as much, and there is one for each entry.
+    // Creating a Buffer costs three times as much as a Uint8Array, and each entry needs a view.
     const bytes = new Uint8Array(from.buffer, from.byteOffset + this.#at, length);
     this.#at += length;
     return bytes;
@@ -70,7 +70,7 @@ export class WireReader {
 
   list<T>(itemBytesMin: number, item: () => T): T[] {
     const count = this.u32();
-    // Checked first, so that a few false bytes cannot ask for billions of items.
+    // Checked first, so that a corrupt count cannot allocate billions of items.
     if (count * itemBytesMin > this.#from.length - this.#at)
       throw new RangeError("a list is longer than its message");
     const items: T[] = [];

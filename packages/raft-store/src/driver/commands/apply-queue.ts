@@ -3,16 +3,16 @@ import { entriesOf } from "../../core/run-list.ts";
 import type { Clock } from "../../runtime.ts";
 import type { TurnEnd } from "../turn-end.ts";
 
-/** Entries announced to the machine together. */
+/** How many entries are passed to the machine's `expect` at once. */
 const ENTRIES_EXPECTED = 64;
-/** The time in one turn after which other work gets its own. */
+/** The time budget for applying in one event-loop turn. */
 const TURN_MS = 4;
 /**
- * Entries applied between two looks at the clock, at most: some of those that come may cost a hundred times the last one. A
- * machine that takes lists gets each of these as one, and gains more by longer ones than a rare late turn costs.
+ * The maximum number of entries between two clock checks, since one entry may cost a hundred times more than the last.
+ * With `applyRun` this is also the batch size, and larger batches are worth an occasional late turn.
  */
 const BETWEEN_LOOKS_MAX = { entries: 16, lists: 64 } as const;
-/** Entries in one slice, however quick they are. */
+/** The maximum number of entries in one slice. */
 const SLICE_ENTRIES_MAX = 4096;
 /** Less time than this is carried over to the next turn, because resetting it would cost more. */
 const SPENT_MS_MIN = 0.5;
@@ -21,35 +21,35 @@ type Work =
   | {
       readonly type: "entries";
       readonly entries: EntryList;
-      /** The place of the next among them. */
+      /** The offset of the next entry to apply. */
       next: number;
-      /** Those that were read last, up to the place `readTo`. */
+      /** The entries read last, which end at offset `readTo`. */
       read: EntryList;
       readTo: number;
     }
   | { readonly type: "restore"; readonly meta: SnapshotMeta; ready: boolean };
 
 /**
- * A leader applies at once, so that its callers' next commands travel with the commit index. Anybody else applies last
- * in the turn, behind what it sends and writes: its disk is at work meanwhile on the entries that the leader waits for,
- * which came with these.
+ * A leader applies at once, so that its callers' next commands are sent together with the commit index. A follower
+ * applies at the end of the turn, after starting its sends and writes. Its disk then syncs the new entries, which the
+ * leader is waiting for, while it applies.
  */
 export type ApplyWhen = "at-once" | "last";
 
 export interface ApplyQueueHandler {
-  /** Several that will be applied next, unless the queue stops before; not of those that go as lists. */
+  /** Announces the entries that will be applied next, unless the queue stops. Not called with `applyRun`. */
   expect(entries: readonly Entry[]): void;
-  /** These, at least one, in their order. */
+  /** Applies one or more entries, in order. */
   apply(entries: EntryList): void;
   restore(meta: SnapshotMeta): Promise<void>;
-  /** After a run of applies, before other work gets its turn. */
+  /** Called after each slice, before yielding to other work. */
   applied(): void;
   failed(error: unknown): void;
 }
 
 /**
- * Applies committed entries in order, in slices, so that a long backlog does not keep heartbeats waiting (a leader that
- * only applies looks dead). Restoring a snapshot takes its place in the same order.
+ * Applies committed entries in order, in time slices. Otherwise a long backlog would delay heartbeats and the leader
+ * would look dead. Snapshot restores go through the same queue.
  */
 export class ApplyQueue {
   readonly #clock: Clock;
@@ -60,12 +60,12 @@ export class ApplyQueue {
   #scheduled = false;
   #restoring = false;
   #stopped = false;
-  /** Time that the slices of this turn took, and of those before as long as it is less than is worth a callback. */
+  /** Time spent applying in this turn, plus any carried over (`SPENT_MS_MIN`). */
   #spentMs = 0;
-  /** What an entry cost, by the last look at the clock. */
+  /** The average time per entry at the last clock check. */
   #msEach = Number.POSITIVE_INFINITY;
 
-  /** @param takes whether the machine applies one entry after another or lists of them */
+  /** @param takes whether the machine applies single entries or lists */
   constructor(
     clock: Clock,
     turn: Pick<TurnEnd, "last">,
@@ -84,7 +84,7 @@ export class ApplyQueue {
     else if (!this.#scheduled) this.#run();
   }
 
-  /** Restores once `restorable` was called. What waits before it is dropped: the snapshot includes it. */
+  /** Queues a restore, which waits for `restorable`. Earlier work is dropped, because the snapshot includes it. */
   restore(meta: SnapshotMeta): void {
     this.#work = this.#restoring ? this.#work.slice(0, 1) : [];
     this.#work.push({ type: "restore", meta, ready: false });
@@ -158,7 +158,7 @@ export class ApplyQueue {
     this.#spend(spentMs);
   }
 
-  /** How many may be applied before the clock is looked at again, by what they have cost so far; 0 if the turn is over. */
+  /** How many entries to apply before the next clock check, based on their cost so far; 0 if the budget is spent. */
   #entriesUntilLook(spentMs: number): number {
     const left = TURN_MS - this.#spentMs - spentMs;
     if (left <= 0) return 0;
@@ -166,7 +166,7 @@ export class ApplyQueue {
     return Math.max(1, Math.min(BETWEEN_LOOKS_MAX[this.#takes], Math.floor(halfWay)));
   }
 
-  /** A turn may bring several slices: what comes from a leader, and what the disk has written. */
+  /** Adds to the turn's total. A turn may have several slices, triggered by messages and by completed writes. */
   #spend(ms: number): void {
     const before = this.#spentMs;
     this.#spentMs += ms;

@@ -5,7 +5,7 @@ import { CommandsAhead } from "./commands-ahead.ts";
 import type { NodeMachine } from "./replica.ts";
 import { RaftError } from "../../errors.ts";
 
-/** A machine of commands as one of entries, which are bytes. */
+/** Adapts a machine that applies commands to the driver, which applies encoded entries. */
 export function commandMachine<Command, Result>(
   machine: StateMachine<Command, Result>,
   codec: CommandCodec<Command>,

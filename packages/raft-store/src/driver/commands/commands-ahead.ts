@@ -29,7 +29,7 @@ export class CommandsAhead<Command> {
     return this.#commands;
   }
 
-  /** The command of an entry whose turn has come: the very object that was decoded before, if it was. */
+  /** The entry's command. If it was decoded early, this is the same object. */
   take({ index, data }: Entry): Command {
     const ahead = index - this.#first;
     // Empty if the machine has no `expect`, or the entry was not announced.

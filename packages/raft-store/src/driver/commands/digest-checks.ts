@@ -3,8 +3,8 @@ import { RaftError } from "../../errors.ts";
 import type { LogIndex, NodeId } from "../../units.ts";
 
 /**
- * This replica's digests at the multiples of an index, and what the log says they are. The multiples are what makes it
- * possible to compare: by the time that the majority's digest arrives the machine has gone on.
+ * Compares this replica's digests with those in the log. All replicas take digests at the same fixed indexes and keep
+ * them, because the machine has moved on when the majority's digest arrives.
  */
 export class DigestChecks {
   readonly #everyEntries: number;
@@ -17,7 +17,7 @@ export class DigestChecks {
     this.#digestNow = digestNow;
   }
 
-  /** How many entries after `index` lead to the next digest: nothing further may be applied before it is taken. */
+  /** The number of entries from `index` to the next digest. Applying must pause there until the digest is taken. */
   entriesUntilDue(index: LogIndex): number {
     return this.#everyEntries - (index % this.#everyEntries);
   }
@@ -39,7 +39,7 @@ export class DigestChecks {
   }
 
   /**
-   * A `digest` entry is applied. One of an index at which this replica took none (it was restored behind it) says nothing.
+   * Checks a `digest` entry. It is skipped if this replica has no digest for that index, as after a restore.
    *
    * @throws RaftError `RAFT_STATE_DIVERGED`
    */
@@ -66,7 +66,7 @@ export function tiedError(index: LogIndex, digests: ReadonlyMap<NodeId, Uint8Arr
   );
 }
 
-/** Text if it is text, as most digests are; hexadecimal otherwise. */
+/** Formats a digest as text if it is printable, otherwise as hex. */
 function readable(digest: Uint8Array): string {
   const text = new TextDecoder().decode(digest);
   return /^[\x21-\x7e]+$/.test(text) ? text : Buffer.from(digest).toString("hex");

@@ -12,16 +12,16 @@ interface Reader {
 }
 
 /**
- * The callers of `readBarrier` and `appliedAtLeast`. Barriers of one turn share one question to the leader. A reader
+ * The callers of `readBarrier` and `appliedAtLeast`. Barriers of one turn share one request to the leader. A reader
  * never joins an earlier request, whose answer could miss later writes.
  */
 export class Readers {
   readonly #deadlines = new Deadlines<Reader>();
-  /** Barriers that are not asked for yet. */
+  /** Barriers that have not been requested yet. */
   #unasked: Reader[] = [];
   readonly #asked = new Map<number, Reader[]>();
   readonly #waiting = new Set<Reader>();
-  /** No waiting reader is satisfied by less than this. */
+  /** A lower bound on the indexes that readers wait for. */
   #leastIndex = Number.POSITIVE_INFINITY;
   #nextQuestion = 1;
 
@@ -41,7 +41,7 @@ export class Readers {
     });
   }
 
-  /** One question for all barriers that are not asked for. */
+  /** Creates one request for all new barriers. */
   ask(): Extract<Input, { type: "readIndex" }> {
     const id = this.#nextQuestion++;
     this.#asked.set(id, this.#unasked);

@@ -15,12 +15,12 @@ import { MachineVersion, type MachineVersions } from "../members/machine-version
 import { Trail } from "../disk/trail.ts";
 import type { TurnEnd } from "../turn-end.ts";
 
-/** A state machine of bytes: what the driver applies to. */
+/** The state machine as the driver uses it: it applies encoded entries. */
 export interface NodeMachine {
   apply(entry: Entry, version: number): unknown;
-  /** In its place, for commands of one term and time that follow one another: returns a result for each. */
+  /** Replaces `apply` for consecutive commands with the same term and time. Returns one result per command. */
   applyRuns?(runs: readonly Run[], version: number): readonly unknown[];
-  /** These will be applied next. */
+  /** Announces the entries that will be applied next. */
   expect?(entries: readonly Entry[]): void;
   snapshot(): SnapshotView;
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
@@ -30,9 +30,9 @@ export interface NodeMachine {
 
 export interface ReplicaHandler {
   applied(entry: Entry, result: unknown): void;
-  /** As `applied`, for commands that the machine took together. */
+  /** Like `applied`, for a batch of commands. */
   appliedRun(run: Run, results: readonly unknown[]): void;
-  /** After a run of applies. */
+  /** Called after each slice of entries. */
   progressed(index: LogIndex): void;
   restored(meta: SnapshotMeta): void;
   /** The log has grown enough for a snapshot of the machine as it is now. */
@@ -45,7 +45,7 @@ export interface ReplicaHandler {
 /** The last entry that the machine's state includes. */
 export type Position = Pick<Entry, "index" | "term" | "at">;
 
-/** The machine and how far it is: applies, restores, and says when it is time for a snapshot. */
+/** Owns the machine and its applied index: applies entries, restores snapshots, and signals when a snapshot is due. */
 export class Replica {
   readonly #machine: NodeMachine;
   readonly #snapshots: Pick<SnapshotStore, "read">;
@@ -117,12 +117,12 @@ export class Replica {
     return this.#trail.bytesSinceSnapshot;
   }
 
-  /** Where the log may be cut so that the bytes to keep for slow followers are left; 0 if it may not. */
+  /** The last index that can be compacted while keeping `trailingLogBytes` for slow followers; 0 if none. */
   get compactThrough(): LogIndex {
     return this.#trail.compactThrough();
   }
 
-  /** Puts the machine in the state of the latest snapshot, `meta`. */
+  /** Restores the machine from the latest snapshot, which `meta` describes. */
   async load(meta: SnapshotMeta): Promise<void> {
     this.#version.restored(meta.machineVersion ?? FIRST_MACHINE_VERSION);
     if (this.#version.current !== FIRST_MACHINE_VERSION) this.#machine.onVersion?.(this.#version.current);
@@ -132,12 +132,12 @@ export class Replica {
     this.#digests?.restored();
   }
 
-  /** Applies these next. */
+  /** Queues entries for applying. */
   apply(entries: EntryList, when: ApplyWhen): void {
     this.#queue.entries(entries, when);
   }
 
-  /** Restores this snapshot next, once `restorable` says that it is durable here. */
+  /** Queues a restore. It runs once `restorable` reports that the snapshot is durable. */
   restore(meta: SnapshotMeta): void {
     this.#queue.restore(meta);
   }
@@ -146,7 +146,7 @@ export class Replica {
     this.#queue.restorable(meta);
   }
 
-  /** A snapshot is due now, whatever the log has grown by; not while the machine is between two states. */
+  /** Requests a snapshot regardless of log growth. Does nothing during a restore. */
   snapshotNow(): void {
     if (!this.#restoring) this.#handler.snapshotDue(this.#position, () => this.#snapshot());
   }
@@ -157,7 +157,7 @@ export class Replica {
     this.#enough = 1 - below(this.#random, 1000) / 4000;
   }
 
-  /** The one that was begun will not be whole: the next is as due as that was. */
+  /** The current snapshot was aborted, so a snapshot is still due. */
   snapshotGivenUp(): void {
     this.#trail.snapshotGivenUp();
   }
@@ -187,7 +187,7 @@ export class Replica {
     this.#handler.applied(entry, result);
   }
 
-  /** Commands that came at one moment go to the machine together, though they may be of several proposers. */
+  /** Batches commands with the same term and time stamp, even from different proposers. */
   #applyLists(runs: readonly Run[]): void {
     for (let from = 0, to = 1; from < runs.length; from = to, to += 1) {
       const { type, term: inTerm, at } = runs[from] as Run;

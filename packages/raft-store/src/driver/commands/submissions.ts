@@ -20,7 +20,7 @@ interface Waiter {
 
 /**
  * The callers of `submit`, each of which gets exactly one answer: the outcome, or an error that says whether anything
- * may have happened. `ProposalTracker` knows what can be known of a command; this adds callers and deadlines.
+ * may have happened. `ProposalTracker` determines each outcome; this adds callers and deadlines.
  */
 export class Submissions {
   readonly #tracker: ProposalTracker<Waiter>;
@@ -51,7 +51,7 @@ export class Submissions {
     return this.#tracker.hasWaiting;
   }
 
-  /** Takes a command in; it waits for `propose`. It fails by `deadlineMs` of the monotonic clock. */
+  /** Queues a command for `propose`. It times out at `deadlineMs` on the monotonic clock. */
   add(data: Uint8Array, deadlineMs: number, submitter: Submitter): void {
     const bytes = data.length + COMMAND_OVERHEAD_BYTES;
     if (this.#bytes + bytes > this.#inFlightBytesMax) {
@@ -65,7 +65,7 @@ export class Submissions {
     if (deadlineMs < this.#earliestMs) this.#earliestMs = deadlineMs;
   }
 
-  /** Everything that waits, as one input for the core. */
+  /** All waiting commands, as one input for the core. */
   propose(tick: number, now: UnixMillis): Input {
     const proposals = this.#tracker.takeWaiting(tick);
     return { type: "propose", proposals, settledBelow: this.#tracker.settledBelow, now };
@@ -87,7 +87,7 @@ export class Submissions {
     this.#settle(this.#tracker.applied(entry), result);
   }
 
-  /** The same for commands that it took together. */
+  /** Like `applied`, for a batch of commands. */
   appliedRun(run: Run, results: readonly unknown[]): void {
     // For another proposer's run only the term matters, so its first entry is enough.
     const count = run.session === this.#tracker.session ? run.length : 1;
@@ -101,7 +101,7 @@ export class Submissions {
 
   /** Fails the commands whose deadline has passed. */
   expire(nowMs: number, leaderKnown: boolean): void {
-    // Looked through only when somebody may be due: with one time-out for all, once in that time.
+    // Scan only when a deadline may have passed. With equal time-outs, that is once per time-out.
     if (nowMs < this.#earliestMs) return;
     const due = [];
     this.#earliestMs = Number.POSITIVE_INFINITY;
@@ -119,7 +119,11 @@ export class Submissions {
     }
   }
 
-  /** Fails everybody. @param safe the error of those whose command nobody has taken */
+  /**
+   * Fails all pending commands.
+   *
+   * @param safe the error for commands that cannot take effect
+   */
   failAll(safe: RaftError): void {
     for (const pending of this.#tracker.pending()) this.#abandon(pending, () => safe);
   }

@@ -12,7 +12,7 @@ export function asStorageError(error: unknown, directory: string): unknown {
   return new RaftError("RAFT_STORAGE_FAILED", text, { cause: error });
 }
 
-/** Whether a write failed because there was no room for it. */
+/** Whether a write failed for lack of disk space. */
 export function isNoSpace(error: unknown): boolean {
   const { code } = error as NodeJS.ErrnoException;
   return code === "ENOSPC" || code === "EDQUOT";

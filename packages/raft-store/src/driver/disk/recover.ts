@@ -23,7 +23,7 @@ export interface DataDirectory {
   readonly recovered: RecoveredState;
   /** For how long an earlier process may have promised its vote. */
   readonly promisedMs: number;
-  /** The members before any that `recovered` names. */
+  /** The configuration before any in `recovered`. */
   readonly bootstrap: Configuration;
   /** A warning about the options. */
   readonly warning?: string;
@@ -35,7 +35,7 @@ export interface DataDirectoryOptions {
   readonly random: Random;
   readonly clusterId: string;
   readonly nodeId: NodeId;
-  /** The first members as this start is given them; none for a node that joins. */
+  /** The first members from the options; empty for a joining node. */
   readonly bootstrap: Configuration;
   readonly segmentBytes: number;
   /** For how long this process will promise its vote. */
@@ -43,15 +43,16 @@ export interface DataDirectoryOptions {
 }
 
 /**
- * Opens what a node has on disk, or makes it, and brings log and snapshot to agree.
+ * Opens or creates a data directory, and reconciles its log with its snapshot.
  *
- * @throws RaftError `RAFT_CONFIG_INVALID` if the directory is another node's, or was begun to join a cluster;
+ * @throws RaftError `RAFT_CONFIG_INVALID` if the directory is another node's, or was created to join a cluster;
  *   `RAFT_STORAGE_CORRUPT` if it is damaged
  */
 export async function openDataDirectory(options: DataDirectoryOptions): Promise<DataDirectory> {
   const { fileSystem, directory, random } = options;
   const identity = await openIdentity(options);
-  // An earlier process may have died before the identity's name was durable. Data without an identity cannot be opened.
+  // An earlier process may have died before the identity file's directory entry was durable. Data without an identity
+  // cannot be opened.
   await fileSystem.syncDirectory(directory);
   const snapshots = new FileSnapshotStore(fileSystem, `${directory}/snapshots`);
   const log = new SegmentLog({
@@ -61,7 +62,7 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
     segmentBytes: options.segmentBytes,
   });
   const snapshot = await snapshots.open();
-  // Without a log this node would have forgotten its votes, under the name it gave them by.
+  // Without its log, this node would keep its identity but lose its votes.
   if (identity.begun && !(await hasLog(fileSystem, directory)))
     throw new StorageDamage(`${directory}/log`, 0, "the log is missing");
   const reconciled = await reconcile(directory, log, await log.open(), snapshot);
@@ -121,8 +122,9 @@ async function openIdentity(options: DataDirectoryOptions): Promise<Identity> {
 }
 
 /**
- * A crash between the publishing of an installed snapshot and the log's own record of it leaves a snapshot that the log
- * does not reach, or contradicts: the log is then dropped, as it was about to be (§7). It begins no later than the snapshot ends.
+ * Whether the log ends before the snapshot or conflicts with it. This happens after a crash between publishing a
+ * received snapshot and resetting the log; recovery completes the reset (§7). The log's base must not be after the
+ * snapshot.
  */
 export function isSuperseded({ base, entries }: RecoveredLog, snapshot: LogPosition): boolean {
   const at = snapshot.index - base.index;

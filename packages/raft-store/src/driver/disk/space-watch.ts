@@ -1,7 +1,7 @@
 import type { Runtime, Timer } from "../../runtime.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 
-/** A leader at full speed writes some tens of MB in this time: less than any reserve worth having. */
+/** A leader at full speed writes tens of MB in this time, which is less than any useful reserve. */
 const LOOK_EVERY_MS = 1000;
 
 export interface SpaceWatchHandler {
@@ -10,7 +10,7 @@ export interface SpaceWatchHandler {
   failed(error: unknown): void;
 }
 
-/** Looks now and then whether the file system has the reserve left that elections, reads and snapshots live on. */
+/** Periodically checks that the disk still has the reserve that elections, reads and snapshots need. */
 export class SpaceWatch {
   readonly #fileSystem: FileSystem;
   readonly #directory: string;
@@ -22,7 +22,7 @@ export class SpaceWatch {
   #timer: Timer | undefined;
   #stopped = false;
 
-  /** @param reserveBytes 0: never looks */
+  /** @param reserveBytes 0 disables the checks */
   constructor(
     fileSystem: FileSystem,
     directory: string,
@@ -38,14 +38,14 @@ export class SpaceWatch {
   }
 
   /**
-   * What a snapshot may take, as it was when last looked: it cuts the log, and so may use half of the reserve. The other half
-   * is for the log meanwhile.
+   * The space available for a snapshot at the last check. A snapshot frees log space, so it may use half of the
+   * reserve. The other half is for log writes meanwhile.
    */
   get snapshotBytesMax(): number {
     return this.#free - this.#reserveBytes / 2;
   }
 
-  /** Resolves after the first look. */
+  /** Resolves after the first check. */
   async start(): Promise<void> {
     if (this.#reserveBytes > 0) await this.#watch();
   }
@@ -61,7 +61,7 @@ export class SpaceWatch {
     this.#timer = this.#runtime.scheduler.after(LOOK_EVERY_MS, () => void this.#watch());
   }
 
-  /** Looks now, rather than when it is time to. */
+  /** Checks the free space now. */
   async look(): Promise<void> {
     if (this.#reserveBytes === 0 || this.#stopped) return;
     try {

@@ -18,8 +18,8 @@ type Work =
   | { readonly type: "task"; readonly run: () => Promise<void> };
 
 /**
- * The one queue to the disk, first in, first out. While a sync is under way what comes in gathers, and goes with the next one
- * as a whole: the busier the node, the larger the groups, with no timer and nothing to tune (group commit).
+ * The FIFO queue for disk writes, with group commit. Operations that arrive during a sync share the next one. Groups
+ * grow with the load, without a timer or tuning.
  */
 export class StorageQueue {
   readonly #log: LogStorage;
@@ -30,7 +30,7 @@ export class StorageQueue {
   #waiting: Work[] = [];
   #running = false;
   #settling = false;
-  /** Something was written since the wait for that began. */
+  /** A write has completed since the idle timer started. */
   #wroteSince = false;
   #failed = false;
   #idle: (() => void)[] = [];
@@ -53,17 +53,17 @@ export class StorageQueue {
     this.#onFailed = onFailed;
   }
 
-  /** @param staged the snapshot that the operation installs, if it does */
+  /** @param staged the snapshot that the operation installs, if any */
   persist(op: PersistOp, staged: StagedSnapshot | undefined): void {
     this.#enqueue({ type: "persist", op, staged });
   }
 
-  /** Runs something else that must not overlap with what comes before and after it. */
+  /** Queues a task that must not overlap with other operations. */
   task(run: () => Promise<void>): void {
     this.#enqueue({ type: "task", run });
   }
 
-  /** Resolves when nothing is waiting or under way; at once after a failure. */
+  /** Resolves when the queue is idle or has failed. */
   async drained(): Promise<void> {
     while (!this.#failed && (this.#running || this.#waiting.length > 0)) {
       await new Promise<void>((resolve) => {
@@ -77,7 +77,7 @@ export class StorageQueue {
     this.#waiting.push(work);
     if (this.#running) return;
     this.#running = true;
-    // Not at once: the rest of this turn's operations go with it.
+    // Deferred, so that all operations of this turn share one write.
     this.#turn.endOfTurn(() => void this.#run());
   }
 

@@ -1,9 +1,9 @@
 import { logIndex, type LogIndex } from "../../units.ts";
 
-/** Points remembered; the bytes kept are right to one part in as many. */
+/** The number of samples kept. The retained size is accurate to one part in this many. */
 const POINTS = 16;
 
-/** How many bytes of log lie behind an applied index, roughly: where to cut a log that is to keep its last so many. */
+/** Samples the log size at applied indexes, to find the compaction point that keeps about `keepBytes` of log. */
 export class Trail {
   readonly #keepBytes: number;
   #points: { readonly index: LogIndex; readonly bytes: number }[] = [];
@@ -39,18 +39,18 @@ export class Trail {
     this.#snapshotBytes = this.#bytes;
   }
 
-  /** The one that was begun last does not count. */
+  /** Undoes the last `snapshotBegun`. */
   snapshotGivenUp(): void {
     this.#snapshotBytes = this.#snapshotBytesBefore;
   }
 
-  /** The log holds nothing any more. */
+  /** A snapshot has replaced the log. */
   restored(): void {
     this.#points = [];
     this.snapshotBegun();
   }
 
-  /** The highest index behind which at least the bytes to keep were applied; 0 if there are not as many. */
+  /** The highest sampled index with at least `keepBytes` applied after it; 0 if none. */
   compactThrough(): LogIndex {
     const point = this.#points[0];
     return point !== undefined && this.#bytes - point.bytes >= this.#keepBytes ? point.index : logIndex(0);

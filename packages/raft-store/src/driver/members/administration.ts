@@ -10,10 +10,10 @@ import type {
 import { logIndex, type LogIndex, type NodeId, type Term, type UnixMillis } from "../../units.ts";
 import { Deadlines } from "../time/deadlines.ts";
 
-/** What it sees of its node, and does through it. */
+/** The parts of the node that `Administration` uses. */
 export interface AdministrationHost {
   readonly nodeId: NodeId;
-  /** This process, among all that ever were. */
+  /** Identifies this process. */
   readonly session: number;
   leader(): NodeId | null;
   leads(): boolean;
@@ -27,7 +27,7 @@ export interface AdministrationHost {
 interface Question {
   readonly operation: AdministrationRequest;
   readonly ticket: number;
-  /** Somebody has it and may act on it. */
+  /** The request has been sent and may take effect. */
   sent: boolean;
   /** Why the last attempt is repeated. */
   putOff?: "not-leader" | "starting";
@@ -37,7 +37,7 @@ interface Question {
 
 type Answer = (outcome: AdministrationOutcome, index?: LogIndex) => void;
 
-/** What each outcome is to the caller. */
+/** The error for each unsuccessful outcome. */
 const ERRORS: Readonly<Record<Exclude<AdministrationOutcome, "done">, readonly [RaftErrorCode, string]>> = {
   "not-leader": ["RAFT_NOT_LEADER", "the request did not reach the leader: try again"],
   "in-progress": [
@@ -72,7 +72,7 @@ export class Administration {
   readonly #questions = new Map<number, Question>();
   readonly #deadlines = new Deadlines<number>();
   #nextRequest = 1;
-  // As the leader.
+  // Leader state.
   readonly #proposed = new Map<number, Answer>();
   #appended: { readonly index: LogIndex; readonly term: Term; readonly answer: Answer }[] = [];
   #transfer: { readonly to: NodeId | undefined; readonly answer: Answer; handedOver: boolean } | undefined;
@@ -93,7 +93,7 @@ export class Administration {
     return asked;
   }
 
-  /** Passes on what has not reached a leader yet. */
+  /** Sends the requests that have not reached a leader yet. */
   pump(): void {
     const leader = this.#host.leader();
     if (leader === null) return;
@@ -124,7 +124,7 @@ export class Administration {
     if (session === this.#host.session) this.#settle(request, outcome, index);
   }
 
-  /** What the core said of changes. */
+  /** Records the core's outcomes for proposed changes. */
   outcomes(outcomes: readonly MembershipOutcome[]): void {
     for (const outcome of outcomes) {
       const answer = this.#proposed.get(outcome.id);
@@ -144,7 +144,7 @@ export class Administration {
     );
   }
 
-  /** A snapshot came in place of the entries up to it. */
+  /** A snapshot has replaced the entries up to `index`. */
   restored({ index }: LogPosition): void {
     this.#end(
       (change) => change.index <= index,
@@ -174,7 +174,7 @@ export class Administration {
     }
   }
 
-  /** Rejects everybody: the node stops. */
+  /** Rejects all pending requests at shutdown. */
   stop(): void {
     for (const [request, question] of this.#questions) {
       this.#deadlines.remove(request, question.ticket);
@@ -222,7 +222,7 @@ export class Administration {
     const question = this.#questions.get(request);
     if (question === undefined) return;
     if (outcome === "not-leader" || outcome === "starting") {
-      // Nobody has acted on it: it is sent again, if there is time.
+      // The request had no effect, so it is retried until its deadline.
       question.sent = false;
       question.putOff = outcome;
       return;

@@ -5,12 +5,12 @@ import type { PeerIdentity } from "../../transport/transport.ts";
 import type { NodeId } from "../../units.ts";
 
 /**
- * Refuses contradictions: another history, another list of first members, or a voter with another data directory. Such a
- * voter has lost its disk, and could vote against what it had acknowledged. A voter's incarnation is the one that a committed
- * cluster entry binds; before the first cluster entry, it is the first one met.
+ * Decides which peers may connect. It refuses a different epoch, a different list of first members, and a voter with a
+ * different data directory. Such a voter has lost its disk, and could vote against entries that it had acknowledged. A
+ * committed cluster entry fixes each voter's incarnation; until then, the first one seen counts.
  *
- * Non-members are admitted: this node's configuration may be old, and the caller may lead a newer one (thesis §4.1).
- * Nothing rests on it, as votes and copies are counted by the counter's own configuration.
+ * Non-members are admitted: this node's configuration may be old, and the peer may lead a newer one (thesis §4.1). This
+ * is safe, because each node counts votes and replicas by its own configuration.
  */
 export class Admission {
   readonly #fileSystem: FileSystem;
@@ -18,7 +18,7 @@ export class Admission {
   #identity: Identity;
   #writing: Promise<void> = Promise.resolve();
   #closed = false;
-  /** The incarnations met by this process, members or not. */
+  /** The incarnation of each peer that has connected to this process, member or not. */
   readonly #met = new Map<NodeId, string>();
 
   constructor(fileSystem: FileSystem, directory: string, identity: Identity) {
@@ -31,7 +31,10 @@ export class Admission {
     return this.#identity;
   }
 
-  /** Undefined admits the peer; a member is then remembered durably. Rejects if that cannot be written. */
+  /**
+   * Returns the reason to refuse the peer, or undefined to admit it. Records a member durably; rejects if that write
+   * fails.
+   */
   async admit(peer: PeerIdentity, latest: Configuration): Promise<string | undefined> {
     if (this.#closed) return "this node is closing";
     const stranger = this.#ofAnotherHistory(peer) ?? this.#ofAnotherList(peer);
@@ -44,20 +47,20 @@ export class Admission {
       );
     }
     this.#met.set(peer.nodeId, peer.incarnation);
-    // A node that joins belongs to the history of whom it meets first.
+    // A joining node adopts the epoch of its first peer.
     if (this.#identity.epoch === null) this.#remember({ epoch: epochOf(peer), firstList: peer.firstList });
     await this.membersChanged(latest);
     return undefined;
   }
 
-  /** Remembers the voters that were met, unless the log binds them. On return that is on the disk. */
+  /** Records the incarnations of the voters seen so far, unless the log binds them. Durable on return. */
   membersChanged(latest: Configuration): Promise<void> {
     const unknown =
       latest.cluster === undefined ? voters(latest).filter((id) => this.#known(id) === undefined) : [];
     return this.#rememberPeers([...this.#met].filter(([id]) => unknown.includes(id)));
   }
 
-  /** Remembers the bindings of a committed entry. An uncommitted one may be cut off, so it must refuse nobody. */
+  /** Records the bindings of a committed entry. An uncommitted one may be truncated, so it must not cause refusals. */
   async committed({ cluster }: Configuration): Promise<void> {
     const { nodeId, incarnation } = this.#identity;
     // An entry that does not bind this node may be from before `recoverLostMajority`, which ends all bindings.
@@ -86,7 +89,7 @@ export class Admission {
     );
   }
 
-  /** Lets nobody in any more. On return nothing is written: the directory may be another process's. */
+  /** Refuses all further peers. No write is pending on return, so another process may take the directory. */
   async close(): Promise<void> {
     this.#closed = true;
     // The caller of `admit` receives the error.

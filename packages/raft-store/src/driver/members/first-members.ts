@@ -12,15 +12,15 @@ import { RaftError } from "../../errors.ts";
 import type { Identity } from "../../storage/identity.ts";
 import type { NodeId } from "../../units.ts";
 
-/** As the identity keeps them: ids to addresses. */
+/** Maps ids to addresses, for the identity file. */
 export function addressesOf({ members }: Configuration): Readonly<Record<NodeId, string>> {
   return Object.fromEntries(members.map(({ nodeId, address }) => [nodeId, address]));
 }
 
-/** A refusal in a greeting has room for two lists of this length. */
+/** A handshake refusal has room for two lists of this length. */
 const LIST_CHARACTERS_MAX = 250;
 
-/** What the first members decide in a new identity. Without members the node joins. */
+/** The identity fields derived from the first members. An empty list means that the node joins. */
 export function foundedBy(first: Configuration): Pick<Identity, "epoch" | "firstMembers" | "firstList"> {
   if (first.members.length === 0) return { epoch: null, firstMembers: {}, firstList: undefined };
   const ids = first.members.map(({ nodeId }) => nodeId).join(", ");
@@ -30,19 +30,19 @@ export function foundedBy(first: Configuration): Pick<Identity, "epoch" | "first
 
 export interface FirstMembers {
   readonly configuration: Configuration;
-  /** They take the place of those that the identity has. */
+  /** Whether they replace the first members in the identity file. */
   readonly areNew: boolean;
   /** A warning about the given list. */
   readonly warning?: string;
 }
 
 /**
- * The members before any that the log names: those that the node was begun with, at the addresses that it is given now.
- * Were they those that it is given now, an operator could change the members with no entry for it, and nodes restarted one after
- * another would go by two lists, whose majorities need not meet.
+ * The bootstrap configuration: the members that the node was created with, at the addresses in the current options. The
+ * ids must not come from the options: an operator could then change the members without a log entry. During a rolling
+ * restart, nodes would use two lists whose majorities need not overlap.
  *
- * @param given empty for a node that joins
- * @throws RaftError `RAFT_CONFIG_INVALID` if a node that was begun to join is given members, though nobody let it in
+ * @param given empty for a joining node
+ * @throws RaftError `RAFT_CONFIG_INVALID` if a node created to join is given members before it has been added
  */
 export function firstMembers(
   { firstMembers: kept }: Identity,

@@ -1,7 +1,7 @@
 import { decodeMachineVersion } from "../../core/machine-version-codec.ts";
 import { RaftError } from "../../errors.ts";
 
-/** Which versions of the machine this program can be, and which one a new cluster begins with. */
+/** The machine versions that this program supports, and the initial version of a new cluster. */
 export interface MachineVersions {
   readonly min: number;
   readonly max: number;
@@ -22,13 +22,13 @@ export class MachineVersion {
     return this.#current;
   }
 
-  /** A snapshot was taken at this version: checked before the machine reads a byte of it. */
+  /** Adopts a snapshot's version, and checks it before the machine reads the snapshot. */
   restored(version: number): void {
     this.#current = version;
     this.check();
   }
 
-  /** The log begins with this version, whatever this program would begin one with. True if the machine is another now. */
+  /** Adopts the version in the log's first entry, overriding `initial`. Returns whether the version has changed. */
   begun(data: Uint8Array): boolean {
     const version = decodeMachineVersion(data);
     const isOther = version !== this.#current;

@@ -17,11 +17,11 @@ export interface NeighboursOptions {
   readonly identity: Identity;
   /** The members' addresses from the options. */
   readonly addresses: ReadonlyMap<NodeId, string>;
-  /** For how many ticks a member must be reached at another address until that is written into the log. */
+  /** How many ticks a member must be reachable at a new address before the leader logs the move. */
   readonly moveTicks: number;
-  /** A member listens at another address than the configuration says. */
+  /** A member's address differs from the one in the configuration. */
   readonly moved: (nodeId: NodeId, address: string) => void;
-  /** The disk could not remember a peer. */
+  /** Writing the identity file failed. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -30,7 +30,7 @@ export class Neighbours {
   readonly #options: NeighboursOptions;
   readonly #admission: Admission;
   readonly #reachable = new Set<NodeId>();
-  /** Members that are reached at another address than the configuration says, and for how many ticks they have been. */
+  /** For each member at a new address, how many ticks it has been there. */
   readonly #moving = new Map<NodeId, number>();
 
   constructor(options: NeighboursOptions) {
@@ -38,7 +38,7 @@ export class Neighbours {
     this.#admission = new Admission(options.fileSystem, options.directory, options.identity);
   }
 
-  /** Whether there is a connection to it; always true of this node itself. */
+  /** Whether the node is connected. Always true for this node. */
   isReachable(nodeId: NodeId): boolean {
     return nodeId === this.#options.nodeId || this.#reachable.has(nodeId);
   }
@@ -48,7 +48,7 @@ export class Neighbours {
     else this.#reachable.delete(nodeId);
   }
 
-  /** Another configuration is in force. */
+  /** Called when a new configuration takes effect. */
   configurationChanged(): void {
     const { addresses, transport, failed } = this.#options;
     this.#admission.membersChanged(this.#latest).catch(failed);
@@ -67,7 +67,7 @@ export class Neighbours {
       : this.others(({ nodeId }) => !this.isReachable(nodeId) || !isUpgraded(transport.versionOf(nodeId)));
   }
 
-  /** Some of the members, without this node. */
+  /** The ids of the other members that match the filter. */
   others(which: (member: Member) => boolean): NodeId[] {
     return this.#latest.members
       .filter((member) => member.nodeId !== this.#options.nodeId && which(member))
@@ -79,7 +79,7 @@ export class Neighbours {
     return core.configurationAt(core.status().lastIndex).configuration;
   }
 
-  /** Once a tick, on the leader: a member that has moved is written down where it is now. */
+  /** Runs on the leader at each tick, and reports members whose address has changed. */
   followMoves(): void {
     const { core, transport, moveTicks, moved } = this.#options;
     for (const { nodeId, address } of core.status().members) {
@@ -90,7 +90,7 @@ export class Neighbours {
     }
   }
 
-  /** Undefined lets the peer in. */
+  /** Returns the reason to refuse the peer, or undefined to admit it. */
   async admit(peer: PeerIdentity): Promise<string | undefined> {
     try {
       return await this.#admission.admit(peer, this.#latest);
@@ -100,7 +100,7 @@ export class Neighbours {
     }
   }
 
-  /** Lets nobody in any more; on return nothing is written. */
+  /** Refuses all further peers. No write is pending on return. */
   close(): Promise<void> {
     return this.#admission.close();
   }

@@ -6,9 +6,12 @@ import type { NodeId } from "../../units.ts";
 export class OwnMembership {
   readonly #nodeId: NodeId;
   readonly #core: RaftCore;
-  /** By the configuration that was applied last. */
+  /** Whether the last applied configuration includes this node. */
   #isMember = true;
-  /** By any configuration so far. A joiner is not a member while it applies older entries, but it was not removed. */
+  /**
+   * Whether any configuration so far included this node. A joiner is not a member while it applies older entries, but
+   * it was not removed.
+   */
   #wasMember: boolean;
 
   constructor(nodeId: NodeId, core: RaftCore) {

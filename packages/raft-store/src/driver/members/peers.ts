@@ -7,10 +7,10 @@ interface Member {
 
 /**
  * The nodes to dial, with their addresses: the members, and all nodes in the options, because an old configuration may
- * lack the leader. An address is a hint: where nobody answers, or somebody else does, the next is tried.
+ * lack the leader. An address is a hint: if it does not respond, or a different node does, the next is tried.
  *
  * @param members of the configuration in force
- * @param named the addresses that this start was given
+ * @param named the addresses from the options
  */
 export function peersOf(
   members: readonly Member[],

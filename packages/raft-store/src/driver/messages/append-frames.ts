@@ -1,14 +1,14 @@
 import type { AppendEntries } from "../../core/messages.ts";
 import { encodeMessage, type WireMessage } from "../../transport/message-codec.ts";
 
-/** Messages as frames. An append that several followers are sent alike, as they are when all is well, is encoded once. */
+/** Encodes messages as frames. An append that is identical for several followers, the usual case, is encoded once. */
 export class AppendFrames {
   #last:
     | { readonly message: AppendEntries; readonly version: number; readonly frame: readonly Uint8Array[] }
     | undefined;
 
   /**
-   * The frame of a message that was given before, in a row, is the very same object.
+   * Returns the cached frame if the append equals the previous one.
    *
    * @param version of the protocol that the receiver reads
    */
@@ -27,7 +27,7 @@ export class AppendFrames {
   }
 }
 
-/** A leader never changes its log (§5.3): within a term, as many entries from one place on are the same entries. */
+/** A leader only appends (§5.3), so within a term the same start and length mean the same entries. */
 function alike(one: AppendEntries, other: AppendEntries): boolean {
   return (
     one.term === other.term &&

@@ -11,7 +11,7 @@ export interface FramesHandler {
   failed(error: unknown): void;
 }
 
-/** Frames as messages. A newer program may say what this one does not know yet: it is skipped, and counted. */
+/** Decodes frames and dispatches the messages. Unknown message types from a newer program are skipped and counted. */
 export class Frames {
   readonly #handler: FramesHandler;
   #unknown = 0;

@@ -3,7 +3,7 @@ import { bytesOf, EntryRuns, runsOf } from "../../core/run-list.ts";
 import type { WireMessage } from "../../transport/message-codec.ts";
 import type { NodeId } from "../../units.ts";
 
-/** Bytes of entries in a message that others are joined to: beyond it, one more frame costs nothing that matters. */
+/** The size limit for merging appends. Above it, the cost of an extra frame is negligible. */
 const JOINED_BYTES_MAX = 256 << 10;
 
 /**
@@ -26,7 +26,7 @@ export class Outbox {
     else waiting[last] = joined;
   }
 
-  /** Hands everything over and is empty. */
+  /** Sends all messages and empties the outbox. */
   flush(send: (to: NodeId, message: WireMessage) => void): void {
     for (const [to, messages] of this.#waiting) {
       for (const message of messages) send(to, message);
@@ -35,7 +35,7 @@ export class Outbox {
   }
 }
 
-/** One message that says what both say, if there is one. */
+/** Merges two messages into an equivalent one, if possible. */
 function join(earlier: WireMessage, later: WireMessage): WireMessage | undefined {
   if (earlier.type === "AppendEntries" && later.type === "AppendEntries") return joinAppends(earlier, later);
   if (earlier.type === "AppendEntriesReply" && later.type === "AppendEntriesReply") {

@@ -2,7 +2,7 @@ import { type BackupHead, encodeBackupHead } from "../../storage/backup-codec.ts
 import type { SnapshotSource } from "../../storage/snapshot-store.ts";
 import type { LogIndex, Term } from "../../units.ts";
 
-/** A node's latest snapshot, to be kept elsewhere, in the format of storage/backup-codec.ts: `restoreBackup` takes it. */
+/** A node's latest snapshot in the format of storage/backup-codec.ts, for `restoreBackup`. */
 export interface Backup {
   /** The last entry that it includes. */
   readonly index: LogIndex;

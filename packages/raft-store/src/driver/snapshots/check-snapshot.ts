@@ -6,7 +6,7 @@ const PIECE_BYTES = 256 << 10;
 /**
  * Reads a snapshot to its end, and closes it.
  *
- * @param pause is given the length of each piece, and may take its time
+ * @param pause is awaited with the length of each chunk, for rate limiting
  * @throws RaftError `RAFT_STORAGE_CORRUPT` if it is damaged
  */
 export async function checkSnapshot(

@@ -27,7 +27,7 @@ export interface CompactionHost {
   readonly failed: (error: unknown) => void;
 }
 
-/** Log compaction (§7): decides whether a snapshot is taken, and how far the log is cut after it. */
+/** Log compaction (§7): decides whether a snapshot is taken, and how far the log is compacted after it. */
 export class Compaction {
   readonly snapshots: Snapshots;
   readonly space: SpaceWatch;
@@ -79,7 +79,7 @@ export class Compaction {
     });
   }
 
-  /** Resolves, once it is durable, with the index of a snapshot of at least what is applied now. */
+  /** Takes a snapshot that includes all entries applied so far. Resolves with its index once it is durable. */
   async request(): Promise<LogIndex> {
     const { core, replica } = this.#host;
     const { snapshotIndex } = core.status();

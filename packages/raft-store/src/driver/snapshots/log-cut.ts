@@ -1,17 +1,17 @@
 import type { LogIndex } from "../../units.ts";
 
-/** How far the log is cut when a snapshot has been taken. */
+/** Chooses how much of the log to delete from disk after a snapshot. */
 export class LogCut {
-  /** How far it might have been cut the time before. */
+  /** The compactable index at the previous snapshot. */
   #before = 0 as LogIndex;
 
   /**
-   * What followers have still to fetch stays until the next snapshot, so that one which has just been sent a snapshot is
-   * not sent the next as well. A follower that still needs it then is too slow for the log, and receives a snapshot.
+   * Entries that a follower still needs are kept until the next snapshot. Otherwise a follower that has just received a
+   * snapshot would need the next one too. If it still needs them then, it is too slow and receives a snapshot.
    *
-   * @param mayGo    the machine's snapshot covers it, and more than the bytes to keep lie behind it
-   * @param fetched  every follower that answers has the log up to here
-   * @returns the last index to be cut off
+   * @param mayGo the last index that the snapshot covers and that is outside the trailing log
+   * @param fetched the index that all responsive followers have reached
+   * @returns the last index to delete
    */
   through(mayGo: LogIndex, fetched: LogIndex): LogIndex {
     const through = Math.max(this.#before, Math.min(mayGo, fetched)) as LogIndex;

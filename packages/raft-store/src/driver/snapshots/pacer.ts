@@ -1,4 +1,4 @@
-/** Spreads bytes over time: a snapshot that is sent must leave the disk and the network to the log. */
+/** A rate limiter, so that snapshots leave disk and network bandwidth for the log. */
 export class Pacer {
   readonly #bytesPerMs: number;
   #freeAtMs = 0;
@@ -7,7 +7,7 @@ export class Pacer {
     this.#bytesPerMs = bytesPerSecond / 1000;
   }
 
-  /** Milliseconds to wait before sending so many bytes, which count as sent. */
+  /** Reserves `bytes`, and returns the milliseconds to wait before sending them. */
   reserve(nowMs: number, bytes: number): number {
     const at = Math.max(nowMs, this.#freeAtMs);
     this.#freeAtMs = at + bytes / this.#bytesPerMs;

@@ -6,10 +6,7 @@ import type { LogIndex, NodeId, Term } from "../../units.ts";
 import { isNoSpace } from "../disk/failures.ts";
 import type { SnapshotRoom } from "./snapshot-room.ts";
 
-/**
- * Chunks that wait to be written, at most: twice what a sender has under way. Further chunks are dropped, and the sender
- * repeats them.
- */
+/** The limit on queued chunks: twice the sender's window. Further chunks are dropped, and the sender repeats them. */
 const WAITING_MAX = 32;
 
 export interface SnapshotInboxHandler {
@@ -21,8 +18,8 @@ export interface SnapshotInboxHandler {
 }
 
 /**
- * Receives a leader's snapshot, one at a time; another takes the place of one that is not whole. Received bytes are kept
- * when a stream breaks, so that a later stream of the same file can resume.
+ * Receives a leader's snapshot, one at a time; a new snapshot replaces an incomplete one. Received bytes are kept when
+ * a stream breaks, so that a later stream of the same file can resume.
  */
 export class SnapshotInbox {
   readonly #snapshots: SnapshotStore;
@@ -35,7 +32,7 @@ export class SnapshotInbox {
   #staged:
     | { readonly from: NodeId; readonly chunk: SnapshotChunk; readonly snapshot: StagedSnapshot }
     | undefined;
-  /** All that was begun, one after another. */
+  /** The tail of the serial work queue. */
   #work: Promise<void> = Promise.resolve();
   #waiting = 0;
   #discarding: Promise<void> | undefined;
@@ -64,7 +61,7 @@ export class SnapshotInbox {
     if (this.#waiting < WAITING_MAX) await this.#next(() => this.#take(from, chunk));
   }
 
-  /** One thing at a time. */
+  /** Runs tasks one at a time. */
   #next(run: () => Promise<void>): Promise<void> {
     this.#waiting += 1;
     this.#work = this.#work
@@ -83,7 +80,7 @@ export class SnapshotInbox {
     if (this.#current.chunk.snapshotIndex <= index) void this.#next(() => this.#drop());
   }
 
-  /** Takes nothing any more; resolves when no file is in use. */
+  /** Stops accepting chunks. Resolves when no file is in use. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#work;
@@ -91,13 +88,13 @@ export class SnapshotInbox {
     await this.#drop().catch(() => undefined);
   }
 
-  /** The staged snapshot was installed, or is not wanted. */
+  /** Reports that the staged snapshot was installed or refused. */
   settle(installed: boolean): void {
     const staged = this.#staged;
     if (staged === undefined) return;
     this.#staged = undefined;
     const received = staged.chunk.offset + staged.chunk.data.length;
-    // A snapshot that is not wanted is one that this node is ahead of: the leader need not send another.
+    // A refused snapshot means that this node is ahead of it, so the leader need not send another.
     this.#answer(staged.from, staged.chunk, received, "received");
     if (!installed)
       this.#discarding = staged.snapshot.discard().catch((error: unknown) => this.#handler.failed(error));
@@ -107,7 +104,7 @@ export class SnapshotInbox {
     if (this.#stopped || this.#staged !== undefined) return;
     if (this.#current !== undefined && chunk.term < this.#current.chunk.term) return;
     if (chunk.snapshotIndex <= this.#reached) {
-      // The answer to the last chunk was lost, or the log has been quicker.
+      // The last acknowledgement was lost, or log replication has overtaken the snapshot.
       await this.#drop();
       this.#answer(from, chunk, chunk.bytes, "received");
       return;
@@ -122,7 +119,7 @@ export class SnapshotInbox {
     this.#answer(from, chunk, receiver.received, "receiving");
   }
 
-  /** What takes the bytes of this chunk's snapshot; undefined if the disk has no room for them. */
+  /** The receiver for this chunk's snapshot, or undefined if the disk lacks space. */
   async #receiverOf(from: NodeId, chunk: SnapshotChunk): Promise<SnapshotReceiver | undefined> {
     const current = this.#current;
     const continues = current !== undefined && current.from === from && sameFile(current.chunk, chunk);
@@ -140,7 +137,7 @@ export class SnapshotInbox {
     return receiver;
   }
 
-  /** Whether more is to come. */
+  /** Writes a chunk. Returns whether more are expected. */
   async #write(from: NodeId, chunk: SnapshotChunk, receiver: SnapshotReceiver): Promise<boolean> {
     try {
       await receiver.write(chunk.data);
@@ -153,7 +150,7 @@ export class SnapshotInbox {
       if (!isDamaged && !isNoSpace(error)) throw error;
       const { received } = receiver;
       await this.#drop();
-      // The bytes of the peer are at fault, not our disk.
+      // The received data is corrupt; our disk is fine.
       if (isDamaged) this.#handler.warn(`the snapshot from ${from} is damaged: ${error.message}`);
       else this.#room.ranOut(received);
       this.#answer(from, chunk, 0, "failed");

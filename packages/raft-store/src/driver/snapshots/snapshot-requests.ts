@@ -28,7 +28,7 @@ export class SnapshotRequests {
     for (const { resolve } of served) resolve(index);
   }
 
-  /** There will be none for now. */
+  /** Rejects all waiting callers. */
   refuse(error: RaftError): void {
     const waiters = this.#waiters;
     this.#waiters = [];

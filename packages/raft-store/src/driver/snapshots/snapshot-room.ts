@@ -14,7 +14,7 @@ export class SnapshotRoom {
   readonly #warn: () => void;
   #notBeforeMs = Number.NEGATIVE_INFINITY;
   #warned = false;
-  /** The state is larger than this, as one that ran out of room has shown. */
+  /** A lower bound on the snapshot size, from an attempt that ran out of space. */
   #bytesMin = 0;
 
   /** @param warn called once each time room runs out */
@@ -30,7 +30,7 @@ export class SnapshotRoom {
 
   /**
    * @param bytes its expected size; the latest snapshot stays on the disk meanwhile
-   * @param isWanted somebody has asked for it, who may have made room
+   * @param isWanted a caller requested it and may have freed space, so skip the back-off
    */
   has(bytes: number, isWanted: boolean): boolean {
     if (this.#space.snapshotBytesMax < Math.max(bytes, this.#bytesMin)) {
@@ -42,14 +42,14 @@ export class SnapshotRoom {
     return true;
   }
 
-  /** A snapshot was begun, and there was no room for more than so many bytes of it. */
+  /** Records that a snapshot ran out of space after `bytes`. */
   ranOut(bytes: number): void {
     this.#bytesMin = bytes;
     this.putOff();
     this.#say();
   }
 
-  /** The next one is not begun for a while, unless somebody asks for it. */
+  /** Delays the next snapshot, unless a caller requests one. */
   putOff(): void {
     this.#notBeforeMs = this.#clock.monotonicMs() + AGAIN_MS;
   }

@@ -6,11 +6,11 @@ import type { Pacer } from "./pacer.ts";
 import { StreamWindow } from "./stream-window.ts";
 
 const CHUNK_BYTES = 256 << 10;
-/** Chunks count as lost after this much silence … */
+/** Chunks count as lost after this long without an acknowledgement. */
 const SILENCE_MS = 1000;
-/** … and the follower after as many times in a row. */
+/** The transfer fails after this many consecutive time-outs. */
 const SILENCES_MAX = 10;
-/** A follower that refuses a snapshot is sent the next this much later. */
+/** The delay before the next attempt when a follower refuses a snapshot. */
 const REFUSED_MS = 1000;
 
 export interface SnapshotSenderHandler {
@@ -25,16 +25,17 @@ export interface SnapshotSenderHandler {
 export interface SnapshotSenderWorld {
   readonly runtime: Runtime;
   readonly pacer: Pacer;
-  /** A number that is higher than all before. */
+  /** Returns a stream id higher than all earlier ones. */
   nextStream(): number;
 }
 
 /**
- * Streams the latest snapshot to one follower, several chunks at a time. A later snapshot does not disturb it: the file stays
- * readable while it is open.
+ * Streams the latest snapshot to one follower, several chunks at a time. A later snapshot does not disturb it: the file
+ * stays readable while it is open.
  *
- * Each attempt begins with a question: how much has the follower, from an earlier one? Chunks then go in order, and each answer
- * says how far it is. One that says anything else than the end of a chunk, or none in time, begins another attempt.
+ * Each attempt begins with an empty chunk, which asks how many bytes the follower already has. Chunks then go in order,
+ * and each acknowledgement carries the follower's offset. A time-out, or an offset that is not the end of a chunk,
+ * starts a new attempt.
  */
 export class SnapshotSender {
   readonly #to: NodeId;
@@ -45,17 +46,17 @@ export class SnapshotSender {
   readonly #firstStream: number;
   #stream: number;
   #source: SnapshotSource | undefined;
-  /** Where the next chunk begins; undefined until the follower has said where. */
+  /** The offset of the next chunk; undefined until the follower has reported its offset. */
   #next: number | undefined;
   #underWay: { readonly end: number; readonly sentMs: number }[] = [];
   #silences = 0;
   #silence: Timer | undefined;
   #rest: Timer | undefined;
-  /** A chunk is being read, or waits for its time. */
+  /** A chunk is being read, or waits for the rate limiter. */
   #busy = false;
-  /** Reads of the file that are under way. */
+  /** The number of pending file reads. */
   #reads = 0;
-  /** The follower will not have it: nothing is sent any more. */
+  /** The follower has refused the snapshot, so sending has stopped. */
   #isRefused = false;
   #ended = false;
 
@@ -68,7 +69,7 @@ export class SnapshotSender {
     this.#stream = this.#firstStream;
   }
 
-  /** The log behind this index is needed until the stream has ended. */
+  /** The log after this index is needed until the stream has ended. */
   get index(): LogIndex | undefined {
     return this.#source?.meta.index;
   }
@@ -144,7 +145,7 @@ export class SnapshotSender {
     this.#busy = false;
   }
 
-  /** Where the chunk begins that may be sent now, if one may. */
+  /** The offset of the next chunk, or undefined if none may be sent now. */
   #due(): number | undefined {
     const isFull = this.#underWay.length >= this.#window.chunks;
     const isWhole = this.#next === undefined || this.#next >= this.bytes;
@@ -172,7 +173,7 @@ export class SnapshotSender {
       return await source.read(from, bytes);
     } finally {
       this.#reads -= 1;
-      // Closed under a read, the file would fail it; and its number may soon be another file's.
+      // Close only after the last read. A pending read would fail, or use a descriptor that another file has reused.
       if (this.#ended && this.#reads === 0) await source.close();
     }
   }

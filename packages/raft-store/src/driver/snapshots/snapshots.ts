@@ -19,12 +19,12 @@ const PIECE_BYTES = 64 << 10;
 
 export interface SnapshotsHandler {
   send(to: NodeId, message: WireMessage): void;
-  /** A leader's snapshot is staged; the core decides, and `decided` must follow. */
+  /** A leader's snapshot is staged. The core decides, then `install` or `refused` must be called. */
   received(from: NodeId, term: Term, meta: SnapshotMeta): void;
   sent(to: NodeId, index: LogIndex, ok: boolean): void;
   /** This node's own snapshot is durable and the latest. */
   taken(meta: SnapshotMeta): void;
-  /** There was no room for this node's own snapshot, which is larger than so many bytes; nothing is left of it. */
+  /** A local snapshot ran out of space after `bytes`. The partial file is removed. */
   lackedRoom(bytes: number): void;
   /** The machine threw while it made the snapshot. The partial file is removed. */
   machineFailed(error: RaftError): void;
@@ -48,9 +48,9 @@ export class Snapshots {
   readonly #inbox: SnapshotInbox;
   readonly #pacer: Pacer;
   readonly #senders = new Map<NodeId, SnapshotSender>();
-  /** How much log there had been when each began. */
+  /** The total log bytes at the start of each transfer. */
   readonly #logBytesBefore = new Map<NodeId, number>();
-  /** Installations on the storage queue, by their operation. */
+  /** Queued installations, by operation id. */
   readonly #installing = new Map<number, SnapshotMeta>();
   #streams = 0;
   #checking = false;
@@ -62,7 +62,7 @@ export class Snapshots {
   #written = 0;
   #stopped = false;
 
-  /** @param bytesPerSecond at most, of what is sent to all followers together, and of what is written here */
+  /** @param bytesPerSecond the rate limit for all transfers together, and separately for local snapshots */
   constructor(
     store: SnapshotStore,
     storage: StorageQueue,
@@ -85,17 +85,17 @@ export class Snapshots {
     });
   }
 
-  /** The log behind this index is needed until a snapshot that is on its way has arrived. */
+  /** The log after this index must be kept until the running transfers end. */
   get neededFrom(): number {
     return Math.min(...[...this.#senders.values()].map((sender) => sender.index ?? 0));
   }
 
-  /** Whether a snapshot of this node's own is being written. */
+  /** Whether a local snapshot is being written. */
   get taking(): boolean {
     return this.#taking !== undefined;
   }
 
-  /** @param bytesMax what it may take of the disk: beyond that it is given up */
+  /** @param bytesMax the snapshot is aborted if it grows beyond this */
   take(meta: SnapshotMeta, machine: () => SnapshotView, bytesMax = Number.POSITIVE_INFINITY): void {
     this.#yielding = false;
     this.#written = 0;
@@ -109,12 +109,12 @@ export class Snapshots {
     this.#taking = this.#take(meta, view, bytesMax);
   }
 
-  /** Leaves what is left of the disk to the log: a snapshot of this node's own that is not whole yet is given up. */
+  /** Aborts the local snapshot in progress, to leave the remaining disk space to the log. */
   yieldRoom(): void {
     this.#yielding = true;
   }
 
-  /** @param logBytes of all log so far */
+  /** @param logBytes the total log bytes so far */
   sendTo(to: NodeId, term: Term, logBytes: number): void {
     if (this.#senders.has(to)) return;
     this.#logBytesBefore.set(to, logBytes);
@@ -133,11 +133,11 @@ export class Snapshots {
   }
 
   /**
-   * Gives up what is sent more slowly than the log grows: as long as it does, such a follower could not catch up by the log either,
-   * which is kept for it meanwhile. It is sent a later snapshot.
+   * Cancels transfers that are slower than the log grows. Such a follower cannot catch up, and the log would be
+   * retained for it meanwhile. It receives a later snapshot instead.
    *
-   * @param logBytes of all log so far
-   * @param bytesMin so much may come meanwhile, however small the snapshot
+   * @param logBytes the total log bytes so far
+   * @param bytesMin log growth that is always tolerated, however small the snapshot
    */
   giveUpOutgrown(logBytes: number, bytesMin: number): void {
     for (const [to, sender] of this.#senders) {
@@ -156,12 +156,12 @@ export class Snapshots {
     this.#senders.get(from)?.take(ack);
   }
 
-  /** The core does not want the snapshot that was received. */
+  /** The core has refused the received snapshot. */
   refused(): void {
     this.#inbox.settle(false);
   }
 
-  /** The core installs the snapshot that was received, by this operation: it returns what is to be published. */
+  /** Records that operation `opId` installs the received snapshot. Returns the snapshot to publish. */
   install(opId: number, meta: SnapshotMeta): StagedSnapshot | undefined {
     this.#installing.set(opId, meta);
     return this.#inbox.staged;
@@ -176,7 +176,7 @@ export class Snapshots {
     }
   }
 
-  /** This node has applied so much. */
+  /** This node has applied the log up to `index`. */
   reached(index: LogIndex): void {
     this.#inbox.reached(index);
   }
@@ -194,7 +194,9 @@ export class Snapshots {
     await this.#inbox.stop();
   }
 
-  /** A follower refuses the latest snapshot: is it damaged here, or on its way? */
+  /**
+   * Verifies the latest snapshot after a follower refused it, to distinguish local corruption from damage in transit.
+   */
   async #checkLatest(): Promise<void> {
     if (this.#checking) return;
     this.#checking = true;
@@ -236,7 +238,7 @@ export class Snapshots {
     if (published && !this.#stopped) this.#handler.taken(staged.meta);
   }
 
-  /** A command takes several turns of the event loop, so that each must have little else to do. */
+  /** Limits the encoding rate. A command needs several event-loop turns, so each turn must stay short. */
   async *#paced(chunks: AsyncIterable<Uint8Array>, bytesMax: number): AsyncIterable<Uint8Array> {
     const pacer = new Pacer(this.#bytesPerSecond);
     let bytes = 0;
@@ -260,7 +262,7 @@ export class Snapshots {
   }
 }
 
-/** What the machine throws is not to be taken for a fault of the disk. */
+/** Wraps the machine's errors, so that they are not mistaken for disk failures. */
 async function* stateOf(view: SnapshotView): AsyncIterable<Uint8Array> {
   try {
     yield* view.encode();

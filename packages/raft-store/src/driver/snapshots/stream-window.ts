@@ -1,12 +1,12 @@
-/** Chunks that are under way at once, at most: as much of ours a slow follower holds in memory. */
+/** The maximum window. It bounds the memory that a slow follower uses on the leader. */
 const CHUNKS_MAX = 16;
 /** The queueing delay that chunks may cause. Log entries wait in the same queue. */
 const QUEUE_MS = 50;
-/** A link that carries a whole round in this time is wide: the window grows fourfold. */
+/** If a round completes within this time, the link is fast and the window grows fourfold. */
 const WIDE_MS = 80;
 
 /**
- * How many chunks of a snapshot may be under way. The window grows each round until chunks queue at a narrow link or a
+ * How many chunks of a snapshot may be in flight. The window grows each round until chunks queue at a slow link or a
  * busy disk, where they would delay entries and heartbeats. One slow chunk may be a pause of a process; a queue slows
  * the whole round.
  */
@@ -22,7 +22,7 @@ export class StreamWindow {
     return this.#chunks;
   }
 
-  /** A chunk was answered so long after it was sent. */
+  /** Records a chunk's round-trip time. */
   answered(tookMs: number): void {
     this.#quickestMs = Math.min(this.#quickestMs, tookMs);
     this.#quickestOfRoundMs = Math.min(this.#quickestOfRoundMs, tookMs);

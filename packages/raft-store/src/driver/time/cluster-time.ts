@@ -1,37 +1,37 @@
 import type { NodeId } from "../../units.ts";
 
-/** A clock that was not heard of for so long says nothing any more. */
+/** Clock reports expire after this time. */
 const FRESH_MS = 10_000;
 
 interface Heard {
-  /** Its wall clock minus our monotonic one, both at the moment of hearing: late by the way here, never early. */
+  /** The peer's wall clock minus our monotonic clock on receipt. Network delay can only make it too low. */
   readonly offsetMs: number;
   readonly atMs: number;
 }
 
 /**
- * The time that this node stamps: its own clock, as long as that is within a bound of the median of the clocks of all
- * voters that it hears of, its own among them; otherwise the bound. So one wrong clock, even the leader's, moves the
- * log's time by the bound at most. With two clocks the earlier one counts, because a time stamp cannot be taken back.
+ * The time for stamping entries: the local clock, clamped to a bound around the median of the voters' clocks (including
+ * this one). So one wrong clock, even the leader's, moves the log's time by the bound at most. With two clocks the
+ * earlier one counts, because a time stamp cannot be taken back.
  */
 export class ClusterTime {
   readonly #skewMsMax: number;
   readonly #heard = new Map<NodeId, Heard>();
 
-  /** @param skewMsMax the bound; 0 leaves the own clock as it is */
+  /** @param skewMsMax the bound; 0 disables the correction */
   constructor(skewMsMax: number) {
     this.#skewMsMax = skewMsMax;
   }
 
-  /** A voter said what its wall clock shows. */
+  /** Records a voter's clock report. */
   heard(from: NodeId, wallMs: number, monotonicMs: number): void {
     this.#heard.set(from, { offsetMs: wallMs - monotonicMs, atMs: monotonicMs });
   }
 
   /**
-   * @param ownMs the own wall clock
+   * @param ownMs the local wall clock
    * @param voters the other voters; learners' clocks do not count
-   * @returns what to stamp now
+   * @returns the time stamp to use
    */
   now(ownMs: number, monotonicMs: number, voters: Iterable<NodeId>): number {
     const off = this.offsetMs(ownMs, monotonicMs, voters);

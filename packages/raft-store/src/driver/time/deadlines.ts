@@ -1,13 +1,13 @@
-/** Deadlines are kept to this many milliseconds, so that ten thousand waiting calls cost no ten thousand timers. */
+/** The granularity of deadlines. Calls share buckets instead of having a timer each. */
 const GRAIN_MS = 20;
 
-/** Things that expire, in buckets of one grain. Adding and removing cost the same however many there are. */
+/** Items with deadlines, in time buckets. Adding and removing take constant time. */
 export class Deadlines<T> {
   readonly #buckets = new Map<number, Set<T>>();
   /** The first bucket that may hold something. */
   #first = Number.POSITIVE_INFINITY;
 
-  /** Returns the ticket by which it is removed. */
+  /** Returns a ticket for `remove`. */
   add(item: T, atMs: number): number {
     const ticket = Math.ceil(atMs / GRAIN_MS);
     const bucket = this.#buckets.get(ticket);

@@ -2,7 +2,7 @@
 const SAMPLES_MAX = 600;
 const SAMPLE_MS = 100;
 
-/** When the leader's log reached which index: turns how far a follower is into how long it is behind. */
+/** Samples when the leader's log reached each index, to express a follower's lag as a duration. */
 export class Lag {
   #samples: { readonly atMs: number; readonly lastIndex: number }[] = [];
 

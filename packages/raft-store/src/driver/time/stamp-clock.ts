@@ -5,30 +5,30 @@ import { ClusterTime } from "./cluster-time.ts";
 
 /** How often this node reports its clock. */
 const REPORT_MS = 1000;
-/** How often it is looked at who is right: every message is given the time. */
+/** How often the correction is recomputed. It is cached, because every message needs the time. */
 const CHECK_MS = 100;
 
 export interface StampClockHandler {
-  /** The others that vote. */
+  /** The other voters. */
   voters(): Iterable<NodeId>;
-  /** The others that there is a connection to. */
+  /** The other members that are connected. */
   reachable(): Iterable<NodeId>;
   send(to: NodeId, message: WireMessage): void;
   warn(message: string): void;
 }
 
-/** What this node stamps, the time of the cluster as `ClusterTime` finds it, and what it takes for that: the members' reports. */
+/** The clock for stamping entries. Exchanges clock reports with the members and feeds them to `ClusterTime`. */
 export class StampClock {
   readonly #clock: Clock;
   readonly #skewMsMax: number;
   readonly #handler: StampClockHandler;
   readonly #time: ClusterTime;
-  /** By how much stamps differ from the own clock, and when that was found, by both clocks. */
+  /** The cached correction to the local clock, and both clocks' readings when it was computed. */
   #shift = { checkedMs: Number.NEGATIVE_INFINITY, baseMs: 0, shiftMs: 0 };
   #reportedMs = Number.NEGATIVE_INFINITY;
   #isOff = false;
 
-  /** @param skewMsMax by how much it may be off; 0 for the own clock as it is */
+  /** @param skewMsMax the tolerated clock skew; 0 disables the correction */
   constructor(clock: Clock, skewMsMax: number, handler: StampClockHandler) {
     this.#clock = clock;
     this.#skewMsMax = skewMsMax;
@@ -41,7 +41,7 @@ export class StampClock {
     if (this.#skewMsMax === 0) return unixMillis(ownMs);
     const nowMs = this.#clock.monotonicMs();
     const driftMs = Math.abs(ownMs - nowMs - this.#shift.baseMs);
-    // Also when the own clock jumps.
+    // Recompute early if the local clock jumps.
     if (nowMs - this.#shift.checkedMs >= CHECK_MS || driftMs >= CHECK_MS) {
       const shiftMs = this.#time.now(ownMs, nowMs, this.#handler.voters()) - ownMs;
       this.#shift = { checkedMs: nowMs, baseMs: ownMs - nowMs, shiftMs };
@@ -49,7 +49,7 @@ export class StampClock {
     return unixMillis(ownMs + this.#shift.shiftMs);
   }
 
-  /** The own clock minus the cluster's, in milliseconds. */
+  /** The local clock minus the cluster's, in milliseconds. */
   get offsetMs(): number {
     return this.#time.offsetMs(this.#clock.wallMs(), this.#clock.monotonicMs(), this.#handler.voters());
   }
@@ -58,12 +58,12 @@ export class StampClock {
     this.#time.heard(from, wallMs, this.#clock.monotonicMs());
   }
 
-  /** Tells one member what this clock shows. */
+  /** Sends this node's wall clock to one member. */
   sendReport(to: NodeId): void {
     if (this.#skewMsMax > 0) this.#handler.send(to, this.#report());
   }
 
-  /** Tells all members, if it is time to, and warns when this clock has begun to be off. */
+  /** Sends the periodic reports, and warns when this clock starts to exceed the tolerated skew. */
   tick(): void {
     const nowMs = this.#clock.monotonicMs();
     if (this.#skewMsMax === 0 || nowMs - this.#reportedMs < REPORT_MS) return;

@@ -1,11 +1,11 @@
 import type { Runtime, Timer } from "../../runtime.ts";
 
-/** Ticks given at once when the timer came late. */
+/** The maximum number of missed ticks that a late timer delivers. */
 const CATCH_UP_MAX = 3;
 
 /**
- * Turns the clock into ticks. A process that was stopped, or busy, does not replay all the ticks it missed: it would take
- * its own absence for the leader's. And what the sockets have brought meanwhile is read before the first tick counts.
+ * Turns the clock into ticks. After a long pause it does not replay the missed ticks, or the node would mistake its own
+ * pause for a leader failure. Pending socket data is read before the next tick.
  */
 export class Ticker {
   readonly #runtime: Runtime;

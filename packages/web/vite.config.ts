@@ -15,9 +15,8 @@ export default defineConfig({
   plugins: [compressFiles(), sweepAssets()],
   build: {
     outDir: "dist",
-    // The last build's assets stay beside the new ones: pages that were opened before an upgrade still ask for their
-    // parts. Their names change with their content, so nothing is ever half old and half new. What is older than the
-    // last build goes (sweepAssets).
+    // Keep the previous build's assets, because pages opened before an upgrade still request them. Names change with
+    // the content, so builds never mix. `sweepAssets` removes older ones.
     emptyOutDir: false,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
@@ -116,7 +115,7 @@ export function sweepAssets(): Plugin {
   };
 }
 
-/** In milliseconds since 1970; undefined where there is no such file. */
+/** In milliseconds since 1970; undefined if there is no such file. */
 async function changedAt(path: string): Promise<number | undefined> {
   try {
     return (await stat(path)).mtimeMs;

@@ -2,11 +2,11 @@
 // http/problem.ts instead.
 
 /**
- * The store of accounts did not do what it was asked to.
+ * The store of accounts failed.
  *
- * - `STORE_UNAVAILABLE`: it cannot be reached or is busy. Nothing is known to be lost; asking again is safe.
- * - `STORE_FAILED`: it failed in a way that asking again does not mend (disk full, damaged file). What it
- *   answered before still holds, but the process must stop rather than go on without durability.
+ * - `STORE_UNAVAILABLE`: it cannot be reached or is busy. Nothing is known to be lost; a retry is safe.
+ * - `STORE_FAILED`: a retry cannot help (disk full, damaged file). What it
+ *   answered before still holds, but the process must stop rather than continue without durability.
  */
 export class StoreError extends Error {
   readonly code: "STORE_UNAVAILABLE" | "STORE_FAILED";

@@ -1,4 +1,4 @@
-// What the command line, tests and benches of other packages may use; a running system starts main.ts.
+// Exports for the command line, tests and benchmarks. A running system starts main.ts.
 export { ConfigError } from "@quorumbook/server-kit";
 export { readConfig, readStoreConfig, VARIABLES } from "./config.ts";
 export { CommandError, createAdmin } from "./create-admin.ts";

@@ -17,7 +17,7 @@ program.command("serve", { isDefault: true }).description("run the server (the d
 
 program
   .command("create-admin")
-  .description("make an admin; works while the server runs")
+  .description("create an admin; works while the server runs")
   .requiredOption("--username <name>", "3 to 32 of A-Z a-z 0-9 . _ -")
   .option("--password-stdin", "read the password from standard input instead of making a random one")
   .option("--json", "print {username, password} as JSON")

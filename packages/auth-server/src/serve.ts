@@ -1,4 +1,4 @@
-// The composition root of the server: everything is made here, in order, and taken down in the opposite one.
+// The composition root: creates all parts of the server, and closes them in reverse order.
 import { join } from "node:path";
 import { ConfigError } from "@quorumbook/server-kit";
 import type { FastifyServerOptions } from "fastify";

@@ -1,4 +1,4 @@
-// The checklist in docs/ says of each requirement which test shows it: these tests keep it true.
+// Checks that the ASVS checklist is complete and names existing tests.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -43,7 +43,7 @@ describe("the checklist of ASVS levels 1 and 2", () => {
     expect(inOrder(rows.flatMap(({ ids }) => ids))).toEqual(inOrder(asked()));
   });
 
-  it("says of each whether it holds, with a test or a reason", () => {
+  it("gives each a verdict, with a test or a reason", () => {
     for (const { ids, asks, holds, shown, tests } of rows) {
       expect(asks, ids.join()).not.toBe("");
       expect(["yes", "no", "n/a", "outside"], ids.join()).toContain(holds);

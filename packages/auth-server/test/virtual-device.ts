@@ -1,4 +1,4 @@
-// A device that makes passkeys and signs with them, as a browser would hand its answers over (WebAuthn level 3).
+// A virtual device that creates passkeys and signs with them. Its answers have a browser's form (WebAuthn level 3).
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes, sign } from "node:crypto";
 import { isoCBOR } from "@simplewebauthn/server/helpers";
 

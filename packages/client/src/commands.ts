@@ -283,7 +283,7 @@ export class Commands extends MarketCommands {
     };
   }
 
-  /** The user of that name, whatever its case; null where there is none. */
+  /** The user of that name, whatever its case; null if there is none. */
   async userNamed(username: string): Promise<Answer<UserRow | null>> {
     const answer = await this.#http.get<Page<UserRow>>(`/api/auth/users${query({ username })}`);
     return answer.ok ? { ...answer, value: answer.value.items[0] ?? null } : answer;

@@ -25,7 +25,7 @@ export interface DemoFigures {
   readonly doubled: number;
   /** Accepted bets that were compared with the book. */
   readonly checked: number;
-  /** Of the bets answered in the last second, in ms; null where there was none. */
+  /** Of the bets answered in the last second, in ms; null if there was none. */
   readonly latencyMs: { readonly p50: number; readonly p99: number } | null;
 }
 

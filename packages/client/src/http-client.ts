@@ -39,9 +39,9 @@ export interface RequestOptions {
 
 export interface HttpPorts {
   fetch(path: string, init: RequestInit): Promise<Response>;
-  /** The access token, fresh if need be; null for a guest. */
+  /** The access token, renewed if necessary; null for a guest. */
   token(): Promise<string | null>;
-  /** Called once when a token is refused. Answers whether there is a new one to try with. */
+  /** Called once when a token is refused. Returns whether there is a new one to try with. */
   renew(refused: string): Promise<boolean>;
   /** Resolves after so many milliseconds. */
   wait(milliseconds: number): Promise<void>;
@@ -52,7 +52,7 @@ export interface HttpPorts {
 const RETRY_MS = 200;
 const RETRY_MS_MAX = 3_000;
 
-/** A client remembers the history of so many of its latest keys. */
+/** A client remembers the history of this many recent keys. */
 const KEYS_MAX = 1_000;
 
 const HISTORY_CHANGED: Problem = {

@@ -56,7 +56,7 @@ export interface BetConfirmed extends Logged {
   readonly bet: Bet;
   readonly balance: number;
   readonly seq: number;
-  /** The game right after the bet; null where the node does not have it. */
+  /** The game right after the bet; null if the node does not have it. */
   readonly game: BetGame | null;
 }
 

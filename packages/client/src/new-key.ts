@@ -1,4 +1,4 @@
-/** Bytes of a key: no two writes ever get the same by chance. */
+/** Enough random bytes to rule out collisions. */
 const KEY_BYTES = 16;
 
 /** An idempotency key. Browsers offer `crypto.randomUUID` only on secure pages, so it is not used. */

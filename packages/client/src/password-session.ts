@@ -16,7 +16,7 @@ interface Entered extends Renewed {
   readonly user: User;
 }
 
-/** A token is renewed when this share of its life is over, so that no request meets its end. */
+/** A token is renewed after this share of its life, so that it never expires during a request. */
 const RENEW_AFTER_SHARE = 0.8;
 
 /** The pause after `rate_limited`, if the server names none. */

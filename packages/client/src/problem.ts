@@ -1,14 +1,13 @@
-// Refusals as values. Every answer that is not a success becomes a Problem; what it means for the write behind it
-// is decided here once, by code.
+// Refusals as values. Every failed request becomes a Problem, whose code says whether a write may have happened.
 import type { ProblemCode } from "@quorumbook/node-server/contract";
 
 export interface Problem {
   /** Stable and machine-readable: one of docs/errors.md, or one of the four of this file. */
   readonly code: string;
-  /** HTTP status, 0 where no answer came. */
+  /** HTTP status, 0 if no answer came. */
   readonly status: number;
   readonly detail: string;
-  /** Seconds to wait before trying again, where the server said so. */
+  /** Seconds to wait before trying again, if the server said so. */
   readonly retryAfter?: number;
   /** The log index that the node had applied, if one answered. */
   readonly index?: number;
@@ -40,12 +39,12 @@ const SAFE_TO_RETRY: ReadonlySet<string> = new Set<ProblemCode | typeof NOT_CONN
   NOT_CONNECTED,
 ]);
 
-/** True where the attempt may yet take effect: only a repeat with the same key finds out. */
+/** True if the attempt may yet take effect: only a repeat with the same key finds out. */
 export function leavesOutcomeOpen({ code }: Problem): boolean {
   return OUTCOME_OPEN.has(code);
 }
 
-/** True where this attempt did nothing and the next may succeed: the cluster is busy, electing or catching up. */
+/** True if this attempt did nothing and the next may succeed: the cluster is busy, electing or catching up. */
 export function isSafeToRetry({ code }: Problem): boolean {
   return SAFE_TO_RETRY.has(code);
 }

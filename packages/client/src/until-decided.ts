@@ -11,7 +11,7 @@ export type Decision<Value> =
       readonly commandIndex?: number;
     }
   | { readonly type: "refused"; readonly problem: Problem }
-  /** It may have happened, and cannot be found out now: ask again with the same key. */
+  /** The write may have happened. Repeat it with the same key to find out. */
   | { readonly type: "undecided"; readonly problem: Problem };
 
 export interface DecisionPorts {
@@ -54,7 +54,7 @@ export async function untilDecided<Value>(
     }
     const { problem } = answer;
     open ||= leavesOutcomeOpen(problem);
-    // "Did nothing" speaks of this attempt alone: an earlier one that got no answer may still take effect.
+    // A safe refusal covers only this attempt. An earlier one without an answer may still take effect.
     const didNothing = isSafeToRetry(problem) || problem.code === "rate_limited";
     const cannotAsk = problem.code === "unauthenticated" || problem.code === "history_changed";
     if (cannotAsk && open) return { type: "undecided", problem };

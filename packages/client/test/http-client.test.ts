@@ -106,14 +106,14 @@ describe("refusals", () => {
     expect(waits).toEqual([150, 300]);
   });
 
-  test("are handed on after the retries that were allowed", async () => {
+  test("are returned when the retries are used up", async () => {
     const { client, sent } = clientOf([problem("overloaded", 503), problem("overloaded", 503)]);
     const answer = await client.get("/api/games", { retries: 1 });
     expect(answer).toMatchObject({ ok: false, problem: { code: "overloaded" } });
     expect(sent).toHaveLength(2);
   });
 
-  test("of an open outcome are not repeated here: the caller decides", async () => {
+  test("with an unknown outcome are left to the caller", async () => {
     const { client, sent } = clientOf([problem("outcome_unknown", 503)]);
     expect((await client.post("/api/deposits", { body: { amount: 5 }, key: "key-1" })).ok).toBe(false);
     expect(sent).toHaveLength(1);
@@ -136,7 +136,7 @@ describe("a refused token", () => {
     expect(sent).toHaveLength(1);
   });
 
-  test("refused again after its renewal is not renewed for ever", async () => {
+  test("is not renewed a second time", async () => {
     const { client, sent } = clientOf([problem("unauthenticated", 401), problem("unauthenticated", 401)], {
       token: "old",
       renewed: "new",

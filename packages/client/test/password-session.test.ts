@@ -33,7 +33,7 @@ test("a guest has no token, and cannot renew one", async () => {
   expect(logins()).toBe(0);
 });
 
-test("a token is kept until it is near its end, and then renewed once for all who ask", async () => {
+test("a token is renewed shortly before it expires, once for all callers", async () => {
   const { session, logins, advance } = sessionOf();
   expect(await session.login("ann", "right")).toBeNull();
   expect(session.user).toMatchObject({ username: "ann" });
@@ -54,7 +54,7 @@ test("a refused token is renewed, unless another request has done so", async () 
   expect(logins()).toBe(2);
 });
 
-test("a program goes on with its session by the cookie, and logs in anew where that has ended", async () => {
+test("a session is renewed by its cookie, or by a new login if it has ended", async () => {
   const asked: string[] = [];
   let isAlive = true;
   const fetch = async (path: string, init: RequestInit): Promise<Response> => {
@@ -81,7 +81,7 @@ test("a program goes on with its session by the cookie, and logs in anew where t
   ]);
 });
 
-test("a wrong password is a problem, and leaves a guest", async () => {
+test("a wrong password returns a problem, and the client stays a guest", async () => {
   const { session } = sessionOf();
   expect(await session.login("ann", "wrong")).toMatchObject({ code: "invalid_credentials", status: 401 });
   expect(await session.token()).toBeNull();

@@ -11,7 +11,7 @@ export const isDone = game.status === "done";
 export const odds: number = game.outcomes[0]!.odds;
 // @ts-expect-error An answer is read, not written.
 game.outcomes[0]!.staked = 0;
-// @ts-expect-error Nobody can be sure of a payout.
+// @ts-expect-error The payout can be null.
 export const payout: number = bet.payout;
-// @ts-expect-error A bet says at which odds.
+// @ts-expect-error An order needs odds.
 export const order: BetOrder = { gameId: 1, outcome: "opt1", stake: 100 };

@@ -47,7 +47,7 @@ test("safe refusals alone end after a while: nothing was done", async () => {
   expect(sent).toBe(9);
 });
 
-test("a refusal of the token after an open attempt decides nothing", async () => {
+test("a refused token after an unanswered attempt leaves the write undecided", async () => {
   const { decision } = await scripted([problem("outcome_unknown"), problem("unauthenticated")]);
   expect(decision).toMatchObject({ type: "undecided", problem: { code: "unauthenticated" } });
 });

@@ -70,7 +70,7 @@ export const book = new BookStore();
 export const ticker = new TickerStore();
 /** The rules of the book; null until they are read. */
 export const rules = signal<Rules | null>(null);
-/** The limits and terms of who is signed in. */
+/** The signed-in user's limits and terms. */
 export const limits = signal<Limits | null>(null);
 /** The end of the user's break from betting; null without one. */
 export const breakUntil = computed(() => {
@@ -155,7 +155,7 @@ export const watching = {
   },
 };
 
-/** Pays in or out. @returns the problem, or null */
+/** Deposits or withdraws. @returns the problem, or null */
 export async function moveMoney(direction: "deposit" | "withdraw", amount: number): Promise<Problem | null> {
   const user = session.user.peek();
   const decision = await intentions.carryOut(`${direction} ${amount}`, (key) =>

@@ -1,4 +1,4 @@
-// What the build lays out for auth-server to serve, with a small app in place of ours.
+// Tests the files that the build writes, with a small app in place of ours.
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true }));
 
-/** Builds an app that has `words` in it, and answers the names of the assets that are there afterwards. */
+/** Builds an app that contains `words`, and returns the names of all assets. */
 async function buildWith(words: string): Promise<string[]> {
   await writeFile(join(root, "app.js"), `document.title = ${JSON.stringify(words.repeat(500))};`);
   await build({
@@ -38,11 +38,11 @@ async function age(hours: number): Promise<void> {
     await utimes(join(root, "dist", name), then, then);
 }
 
-/** What a first visit may load of scripts, compressed as it is served. */
+/** The budget for compressed scripts on a first visit. */
 const FIRST_LOAD_BYTES_MAX = 120 * 1024;
 
 describe("the build of our app", () => {
-  it("has a first load of scripts below its limit, with the chart library not in it", async () => {
+  it("keeps the first load within its budget, without the chart library", async () => {
     const outDir = join(root, "whole");
     await build({ ...config, configFile: false, logLevel: "silent", build: { ...config.build, outDir } });
     const page = await readFile(join(outDir, "index.html"), "utf8");
@@ -67,7 +67,7 @@ describe("the build", () => {
     expect(config.build?.emptyOutDir).toBe(false);
   });
 
-  it("lays a .br and a .gz of the same content beside an asset, and nothing beside a small page", async () => {
+  it("writes .br and .gz copies of an asset, but not of a small page", async () => {
     const assets = await buildWith("odds ");
     const [name = ""] = assets;
     expect(assets).toEqual([name, `${name}.br`, `${name}.gz`]);
@@ -79,7 +79,7 @@ describe("the build", () => {
     expect(await readdir(join(root, "dist"))).toEqual(["assets", "index.html"]);
   });
 
-  it("keeps the assets of the build before it, and none that are older", async () => {
+  it("keeps the previous build's assets, and removes older ones", async () => {
     const first = await buildWith("first ");
     await age(2);
     const both = await buildWith("second ");
@@ -91,7 +91,7 @@ describe("the build", () => {
     expect(third).not.toEqual(expect.arrayContaining(first));
   });
 
-  it("removes nothing that it made itself, when nothing has changed", async () => {
+  it("keeps its own assets if nothing has changed", async () => {
     const first = await buildWith("same ");
     await age(2);
     expect(await buildWith("same ")).toEqual(first);

@@ -1,4 +1,4 @@
-// What a page pays for the book, built as this page's bundler builds it: the whole library, and the parts a slip needs.
+// The bundle size of betting-core: the whole library, and the parts that a slip needs.
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,7 +27,7 @@ test.each([
     const [name = ""] = await readdir(join(root, "dist"));
     const bytes = gzipSync(await readFile(join(root, "dist", name))).length;
     expect(bytes).toBeLessThan(budget);
-    // A budget far above what is needed would let much in unseen.
+    // A budget far above the real size would hide growth.
     expect(bytes).toBeGreaterThan(0.7 * budget);
   } finally {
     await rm(root, { recursive: true });

@@ -32,6 +32,6 @@ test.each([
   "/matches/7/draw",
   "/nothing",
   "/bets/1",
-])("%s is none", (path) => {
+])("%s is not a page", (path) => {
   expect(parsePath(path)).toEqual({ page: "not-found" });
 });

@@ -17,7 +17,7 @@ export interface Accounts {
   readonly clock: Clock;
 }
 
-/** Somebody who has just proved who they are. */
+/** A user whose password was just verified. */
 export interface VerifiedUser {
   readonly user: Credentials;
   /** The value of the device cookie. */
@@ -28,5 +28,5 @@ export interface VerifiedUser {
 export const HASHES_AT_ONCE = 2;
 /** At some 17 ms a hash with two at once, the last in line waits about ten seconds. */
 export const HASHES_WAITING_MAX = 500;
-/** New accounts that wait. */
+/** The most registrations that may wait. */
 export const REGISTRATIONS_WAITING_MAX = 100;

@@ -16,7 +16,7 @@ const DELAY_MAX_MS = 60_000;
 export type AttemptKey = `address ${string}` | `account ${string}`;
 
 export interface AttemptLimiter {
-  /** Seconds to wait before any of these keys may try again; 0 where all may. */
+  /** Seconds to wait before any of these keys may try again; 0 if all may. */
   retryAfter(keys: readonly AttemptKey[]): number;
   /**
    * Starts an attempt, or returns the seconds to wait. It counts as failed until `end`, so parallel attempts cannot

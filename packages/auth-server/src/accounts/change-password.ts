@@ -1,4 +1,4 @@
-// A new password for somebody who knows the old one.
+// Changes a password after checking the current one.
 import type { Origin } from "../sessions/session.ts";
 import type { UserId } from "../units.ts";
 import type { Accounts } from "./accounts.ts";

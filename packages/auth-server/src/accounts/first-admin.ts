@@ -1,10 +1,10 @@
-// The first admin: made by whoever runs the server, never by a request.
+// Creates the first admin from the server's settings, never from a request.
 import type { User } from "../users/user.ts";
 import type { Accounts } from "./accounts.ts";
 
 /**
- * Makes the admin if there is none. A name that a bettor holds is not promoted: before there is an admin anybody
- * may register any name, and promoting it would hand the house to a stranger.
+ * Creates the admin if there is none. An existing account is never promoted, because a stranger may have registered
+ * that name.
  */
 export async function ensureFirstAdmin(
   { users, hasher, clock }: Accounts,

@@ -12,7 +12,7 @@ interface AuditLine {
   readonly action: AuditAction;
   /** Undefined for an unknown name. The name is never logged, because it may be a password in the wrong field. */
   readonly userId: UserId | undefined;
-  /** Left out where users do something to their own account. */
+  /** Left out if users do something to their own account. */
   readonly actor?: UserId | undefined;
   readonly [detail: string]: unknown;
 }

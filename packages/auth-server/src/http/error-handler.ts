@@ -63,5 +63,5 @@ function refusalOf(error: FastifyError | Error): Refusal {
   if (known !== undefined) return known;
   const status = "statusCode" in error ? error.statusCode : undefined;
   if (status !== undefined && status >= 400 && status < 500) return MALFORMED;
-  return { code: "internal_error", detail: "This is the server's fault, and it was logged." };
+  return { code: "internal_error", detail: "Internal error. It has been logged." };
 }

@@ -1,4 +1,4 @@
-// What Prometheus reads.
+// Metrics for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
 import type { WorkQueue } from "../passwords/work-queue.ts";
 

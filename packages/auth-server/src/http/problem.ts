@@ -1,4 +1,4 @@
-// Every refusal of this server: code, status and title, and the form in which it goes out (RFC 9457).
+// Every refusal of this server, with its code, status and title (RFC 9457).
 import * as kit from "@quorumbook/server-kit";
 import type { FastifyReply } from "fastify";
 

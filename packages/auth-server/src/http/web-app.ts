@@ -5,7 +5,7 @@ import type { App } from "./fastify-types.ts";
 
 /** API paths. An unknown one is an error, never the app's page. */
 const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz)(?:[/?]|$)/;
-/** Where the addresses of the app begin. */
+/** The path prefixes of the app's pages. */
 const PAGES = /^\/(?:matches|games|draw|bets|account|settings|login|admin|cluster)(?:\/|$)/;
 /** The bundler puts a hash of the content into these names, so a name never changes its content. */
 const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
@@ -13,7 +13,7 @@ const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
 export async function serveWebApp(app: App, root: string): Promise<void> {
   await app.register(fastifyStatic, {
     root,
-    // The build lays .br and .gz files beside the assets; where there are none, the plain file goes out.
+    // The build writes .br and .gz files next to the assets. Without them, the plain file is sent.
     preCompressed: true,
     cacheControl: false,
     setHeaders(reply, path) {

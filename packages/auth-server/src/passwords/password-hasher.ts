@@ -1,4 +1,4 @@
-// Argon2id, in PHC form (`$argon2id$v=19$m=…,p=…,t=…$salt$hash`), so that each hash says what it cost.
+// Argon2id, in PHC form (`$argon2id$v=19$m=…,p=…,t=…$salt$hash`), so that each hash records its cost.
 import { argon2id, hash, verify } from "argon2";
 
 export interface HashCost {
@@ -13,8 +13,8 @@ export const HASH_COST: HashCost = { memoryKiB: 19_456, passes: 2, lanes: 1 };
 export interface PasswordHasher {
   hash(password: string): Promise<string>;
   /**
-   * Whether `password` is the one behind `passwordHash`. With no hash (an unknown user) the same work is done and
-   * the answer is false, so that the time taken does not tell who exists.
+   * Whether `password` matches `passwordHash`. An unknown user has no hash, but takes the same work, so timing does
+   * not reveal which names exist.
    */
   verify(passwordHash: string | undefined, password: string): Promise<boolean>;
   /** Whether the hash has a lower cost than the current one, and should be replaced at the next login. */

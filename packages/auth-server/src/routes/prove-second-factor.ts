@@ -1,4 +1,4 @@
-// The second step of a login, for whoever has a passkey.
+// The second step of a login, for users with a passkey.
 import type { FastifyRequest } from "fastify";
 import { recordFailedLogin } from "../http/audit-events.ts";
 import { ProblemError } from "../http/problem.ts";

@@ -16,7 +16,7 @@ import type { Passkey, StoredPasskey } from "./second-factor-repository.ts";
 
 /** How long a device has to answer. */
 export const CHALLENGE_LIFE_MS = 5 * 60_000;
-/** EdDSA, ES256 and RS256 (RFC 9053, RFC 8812): what devices have. */
+/** EdDSA, ES256 and RS256 (RFC 9053, RFC 8812): the algorithms that devices support. */
 const ALGORITHMS = [-8, -7, -257];
 /** The column's size, about ten times what current devices need. */
 const CREDENTIAL_ID_LENGTH_MAX = 700;
@@ -84,7 +84,7 @@ export async function requestOptions(
   });
 }
 
-/** The passkey that signed, with its new counter; undefined where none of them did. */
+/** The passkey that signed, with its new counter; undefined if none of them did. */
 export async function readSigned(
   origin: string,
   response: AuthenticationResponseJSON,

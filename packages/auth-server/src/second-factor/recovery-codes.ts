@@ -4,7 +4,7 @@ import { createHash, randomBytes } from "node:crypto";
 export const CODES = 10;
 /** 120 bits in 24 letters cannot be guessed, so a fast hash is enough for storage. */
 const CODE_BYTES = 15;
-/** Crockford's base 32: no I, L, O or U, which people take for something else. */
+/** Crockford's base 32: no I, L, O or U, which people misread. */
 const LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 /** "7ZK4-0M3Q-…", six groups of four. */

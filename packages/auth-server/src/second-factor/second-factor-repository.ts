@@ -31,7 +31,7 @@ export interface NewPasskey extends Passkey {
 export interface SecondFactorRepository {
   /** Oldest first. */
   passkeys(userId: UserId): Promise<readonly StoredPasskey[]>;
-  /** "taken" where the key is known already. */
+  /** "taken" if the key is known already. */
   addPasskey(userId: UserId, passkey: NewPasskey, by: Omit<By, "actor">): Promise<"added" | "taken">;
   /** Removing the last one also removes the recovery codes. Returns false if the user has no such passkey. */
   removePasskey(userId: UserId, id: number, by: Omit<By, "actor">): Promise<boolean>;

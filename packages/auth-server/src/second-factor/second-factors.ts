@@ -29,11 +29,11 @@ interface Created {
 
 export interface SecondFactors {
   readonly repository: SecondFactorRepository;
-  /** Whether an admin without one may do no more than a bettor. */
+  /** Whether an admin without a second factor has only a bettor's rights. */
   readonly adminsNeedOne: boolean;
   /** The user's effective role in a session. */
   roleIn(user: User, isProved: boolean): Role;
-  /** Options for creating a passkey on a device; undefined where the user has enough of them. */
+  /** Options for creating a passkey, or undefined if the user has the maximum number. */
   offer(user: User, page: string): Promise<PublicKeyCredentialCreationOptionsJSON | undefined>;
   /** Stores a passkey. The first one comes with recovery codes, which are shown only once. */
   add(

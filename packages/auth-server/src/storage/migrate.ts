@@ -1,4 +1,4 @@
-// Brings the tables to the newest form, forward only, and records what it did in kysely_migration.
+// Migrates the tables, forward only, and records each step in kysely_migration.
 import { type Migration, Migrator } from "kysely/migration";
 import { messageOf, StoreError } from "../errors.ts";
 import { accounts } from "./migrations/001-accounts.ts";
@@ -22,10 +22,10 @@ export function migrationsOf(kind: SqlDatabase["kind"]): Record<string, Migratio
 }
 
 /**
- * Several processes may do this at once: MySQL takes a lock, and where there is none (SQLite) each step may be
+ * Several processes may do this at once: MySQL takes a lock, and if there is none (SQLite) each step may be
  * repeated, so the loser of the race finds its work done.
  *
- * @throws StoreError STORE_FAILED where a step fails, or where the tables are newer than this program
+ * @throws StoreError STORE_FAILED if a step fails, or if the tables are newer than this program
  */
 export async function migrate(database: SqlDatabase): Promise<void> {
   const migrator = new Migrator({

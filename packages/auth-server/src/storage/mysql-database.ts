@@ -1,4 +1,4 @@
-// MySQL or MariaDB: a pool of connections that comes back by itself after the database was away.
+// MySQL or MariaDB: a connection pool that recovers after an outage.
 import { isIP } from "node:net";
 import { ConfigError, readTextFile } from "@quorumbook/server-kit";
 import {
@@ -17,12 +17,12 @@ import type { Schema, SqlDatabase } from "./schema.ts";
 
 /** The server answers in a fraction of a millisecond, so ten carry more logins than the processors can hash. */
 const CONNECTIONS_MAX = 10;
-/** Requests that wait for a connection; more than that is refused at once rather than later. */
+/** The most requests that may wait for a connection. Further ones are refused at once. */
 const WAITING_MAX = 200;
 const CONNECT_TIMEOUT_MS = 1_900;
 /** The longest wait for a connection. With one query it stays below the 7 s that the entry point waits. */
 const WAIT_TIMEOUT_MS = 2_000;
-/** A query that takes this long hangs on a database that is stuck; its connection is given up. */
+/** After this time the database counts as hung, and the connection is closed. */
 const QUERY_TIMEOUT_MS = 4_000;
 /** A migration of a large table takes minutes, and a second server waits for its lock. */
 const MIGRATION = /^(?:(?:create|alter|drop) |select get_lock)/;
@@ -34,7 +34,7 @@ const MIGRATION_TIMEOUT_MS = 3_600_000;
  * `?tls=required` or `?tls=off` sets encryption. It is required by default, unless the server is on this machine.
  * `?tls-ca=FILE` names the authority; a server given by IP address needs it.
  *
- * @throws ConfigError where the URL's parameters make no sense
+ * @throws ConfigError if the URL's parameters make no sense
  */
 export function openMysqlDatabase(url: URL): SqlDatabase {
   const pool = createPool(poolOptions(url));
@@ -127,7 +127,7 @@ function isThisMachine(host: string): boolean {
   return host === "localhost" || host === "[::1]" || /^127\.\d+\.\d+\.\d+$/.test(host);
 }
 
-/** The pool as Kysely wants it, with prepared statements wherever there are values. */
+/** Adapts the pool to Kysely. Queries with values use prepared statements. */
 function prepared(pool: Pool): MysqlPool {
   const adapted = new WeakMap<PoolConnection, MysqlPoolConnection>();
   return {
@@ -162,7 +162,7 @@ function adapt(connection: PoolConnection): MysqlPoolConnection {
     query(sql, parameters, callback) {
       const values = parameters as (string | number | null)[];
       const settle = (error: unknown, result: unknown) => {
-        // A late answer would be taken for that of the next query.
+        // A late answer would be mistaken for that of the next query.
         if (error !== null && codeOf(error) === "PROTOCOL_SEQUENCE_TIMEOUT") connection.destroy();
         callback?.(error, result as never);
       };

@@ -5,7 +5,7 @@ export const DUPLICATE = 1062;
 /** The server has rolled the whole transaction back, so it may run again at once. */
 export const DEADLOCK = 1213;
 
-/** The ways in which a server says "not now". */
+/** Error numbers of temporary failures. */
 const UNAVAILABLE = new Set([
   DEADLOCK,
   1021, // disk full
@@ -30,7 +30,7 @@ const UNAVAILABLE = new Set([
   4031, // idle connection closed (MySQL)
 ]);
 
-/** EAI_AGAIN and its kin come from the name server. */
+/** EAI_AGAIN and similar codes come from the name server. */
 const NETWORK = /^(?:E[A-Z]+|EAI_[A-Z]+|PROTOCOL_CONNECTION_LOST|PROTOCOL_SEQUENCE_TIMEOUT|POOL_CLOSED)$/;
 
 const TLS_ADVICE =

@@ -13,7 +13,7 @@ import { openSqliteDatabase } from "./sqlite-database.ts";
 const ATTEMPTS_MAX = 30;
 const PAUSE_MS = 1_000;
 
-/** @throws StoreError where it cannot be opened, or its tables cannot be brought up to date */
+/** @throws StoreError if it cannot be opened, or its tables cannot be brought up to date */
 export async function openDatabase(
   { dataDir, databaseUrl }: Pick<AuthConfig, "dataDir" | "databaseUrl">,
   onWait: (error: StoreError) => void = () => undefined,

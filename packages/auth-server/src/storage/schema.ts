@@ -97,7 +97,7 @@ export interface Schema {
   readonly program_keys: ProgramKeysTable;
 }
 
-/** What the two databases do differently, for the repositories that are the same for both. */
+/** Hides the differences between the two databases from the repositories. */
 export interface SqlDatabase {
   readonly queries: Kysely<Schema>;
   readonly kind: "sqlite" | "mysql";

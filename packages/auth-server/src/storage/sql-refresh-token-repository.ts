@@ -70,7 +70,7 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
           ])
           .where("token.token_hash", "=", usedHash)
           .executeTakeFirst();
-        // MySQL's "=" overlooks blanks at the end, so what it found is compared once more.
+        // MySQL's "=" ignores trailing blanks, so compare again.
         if (found?.token_hash !== usedHash || found.revoked_at !== null || found.expires_at <= at)
           return "unknown";
         const { family } = found;
@@ -82,7 +82,7 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
           .where("token_hash", "=", usedHash)
           .where("used_at", "is", null)
           .executeTakeFirstOrThrow();
-        // The condition, not the row read before, decides: another transaction may have been between the two.
+        // The update's condition decides, because another transaction may have changed the row since it was read.
         if (numUpdatedRows !== 1n) {
           await revokeFamily(trx, family, at);
           return "reused";

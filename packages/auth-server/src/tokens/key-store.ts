@@ -14,7 +14,7 @@ export const TEMPORARY = ".tmp";
 /** A key is written in milliseconds, so a file this old has no writer any more. */
 const ABANDONED_MS = 60_000;
 
-/** @throws KeyStoreError where the folder or a key cannot be read, or is not what this program wrote */
+/** @throws KeyStoreError if the folder or a key cannot be read, or is not what this program wrote */
 export async function readKeys(folder: string): Promise<readonly SigningKey[]> {
   return await asKeyStoreError(`the keys in ${folder} cannot be read`, async () => {
     await mkdir(folder, { recursive: true, mode: 0o700 });
@@ -28,7 +28,7 @@ export async function readKeys(folder: string): Promise<readonly SigningKey[]> {
 /**
  * Makes a key that signs from `signsFrom`. On return it is durable, under its final name.
  *
- * @throws KeyStoreError where it cannot be written; then no key was added
+ * @throws KeyStoreError if it cannot be written; then no key was added
  */
 export async function addKey(folder: string, signsFrom: UnixMillis): Promise<SigningKey> {
   const key = await generateSigningKey(signsFrom);
@@ -49,10 +49,9 @@ export async function addKey(folder: string, signsFrom: UnixMillis): Promise<Sig
 }
 
 /**
- * Deletes keys that no valid token needs, and what a process killed half-way through {@link addKey} left behind.
- * For the server, which knows how long its tokens live, and for whoever gives a key up.
+ * Deletes the given keys, and temporary files that an interrupted {@link addKey} left.
  *
- * @throws KeyStoreError where that fails; the keys not yet deleted are as they were
+ * @throws KeyStoreError on failure; the remaining keys are unchanged
  */
 export async function deleteKeys(folder: string, dead: readonly SigningKey[]): Promise<void> {
   await asKeyStoreError(`old keys in ${folder} cannot be deleted`, async () => {

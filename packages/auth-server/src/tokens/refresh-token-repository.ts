@@ -42,11 +42,11 @@ export interface RefreshTokenRepository {
    */
   begin(family: NewRefreshFamily, token: NewRefreshToken, at: UnixMillis): Promise<"begun" | "outdated">;
   /**
-   * Uses up `usedHash` and puts `next` in its place, in one transaction, so that of two uses at once one wins.
-   * A token that was used before has been copied: its whole family is revoked (RFC 9700 §4.14.2).
+   * Replaces `usedHash` with `next` in one transaction, so only one of two concurrent uses wins. A reused token has
+   * been copied, so its whole family is revoked (RFC 9700 §4.14.2).
    *
-   * @returns whose it is, read in the same transaction: after a failure the token can be used again, and after
-   *          "too_often", which is said where the session has had `renewalsMax` in the last minute
+   * @returns the owner, or "too_often" after `renewalsMax` renewals in a minute. Then, as after a failure, the token
+   * stays valid
    */
   rotate(
     usedHash: string,

@@ -13,9 +13,9 @@ const TOKEN_FORM = /^[A-Za-z0-9_-]{43}$/;
 export interface SessionLimits {
   /** Without a renewal. */
   readonly idle: number;
-  /** Whatever is done. */
+  /** Even with renewals. */
   readonly longest: number;
-  /** Renewals of one session a minute; each leaves a row for as long as its token would have lived. */
+  /** Renewals per session and minute. Each stores a row until its token expires. */
   readonly renewals: number;
 }
 
@@ -29,7 +29,7 @@ export interface Held {
 }
 
 export interface RefreshTokens {
-  /** A session for a user who has just proved who they are, or undefined where the account was changed since. */
+  /** Starts a session for a verified user. Returns undefined if the account has changed since. */
   begin(owner: Credentials, origin: Origin, isProved: boolean): Promise<Held | undefined>;
   /**
    * Exchanges a token for the next. Returns undefined if it is unknown, expired, revoked or used. After "too_often"

@@ -1,4 +1,4 @@
-// A secret of the server on disk, beside the signing keys: made once, the same for all servers that share the folder.
+// A secret file next to the signing keys. It is created once, and shared by all servers that use the folder.
 import { randomBytes, randomUUID } from "node:crypto";
 import { link, mkdir, open, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -9,10 +9,9 @@ const SECRET_BYTES = 32;
 const FORM = /^[A-Za-z0-9_-]{43}\n$/;
 
 /**
- * The secret in `path`, which is made where there is none. On return it is durable. Of two processes that make it
- * at once one wins, and both answer what the winner wrote.
+ * Reads the secret in `path`, or creates it durably. If two processes race, both return the winner's secret.
  *
- * @throws KeyStoreError where it cannot be read or written, or others can read it; the message names the file alone
+ * @throws KeyStoreError if it cannot be read or written, or others can read it. The message never has the secret
  */
 export async function readOrMakeSecret(path: string): Promise<Buffer> {
   try {
@@ -46,7 +45,7 @@ async function makeSecret(path: string): Promise<Buffer> {
   await unlink(temporary);
   await syncFolder(folder);
   const made = await readSecret(path);
-  if (made === undefined) throw new KeyStoreError(`${path} went away while it was made`);
+  if (made === undefined) throw new KeyStoreError(`${path} disappeared while it was created`);
   return made;
 }
 

@@ -42,7 +42,8 @@ export function publishedKeysAt(
 /** The public part of a key, for JWKS. It picks the public fields, so a private one cannot slip through. */
 export function publicJwk({ kid, jwk }: SigningKey): PublicJwk {
   const { kty, crv, x } = jwk;
-  if (kty !== "OKP" || crv !== "Ed25519" || x === undefined) throw new Error(`key ${kid} is no Ed25519 key`);
+  if (kty !== "OKP" || crv !== "Ed25519" || x === undefined)
+    throw new Error(`key ${kid} is not an Ed25519 key`);
   return { kty, crv, x, kid, alg: "EdDSA", use: "sig" };
 }
 

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { attemptLimiter } from "../../src/accounts/attempt-limiter.ts";
 import { manualClock } from "../fixtures.ts";
 
-describe("the limiter of wrong attempts", () => {
-  it("says how long to wait until the oldest counts no more", () => {
+describe("the attempt limiter", () => {
+  it("returns the wait until the oldest failure expires", () => {
     const clock = manualClock();
     const limiter = attemptLimiter(2, clock);
     for (const pause of [20_000, 500]) {
@@ -27,7 +27,7 @@ describe("the limiter of wrong attempts", () => {
     expect(limiter.begin(["address a"])).toBeTypeOf("object");
   });
 
-  it("never lets more wrong ones than the limit into any minute, nor refuses without a reason", () => {
+  it("allows exactly the limit of failures in any minute", () => {
     const step = fc.record({ pause: fc.integer({ min: 0, max: 25_000 }), wrong: fc.boolean() });
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), fc.array(step, { maxLength: 60 }), (limit, steps) => {
@@ -48,7 +48,7 @@ describe("the limiter of wrong attempts", () => {
     );
   });
 
-  it("lets an account wait twice as long after each wrong one past the limit, up to a minute", () => {
+  it("doubles an account's wait with each failure past the limit, up to a minute", () => {
     const clock = manualClock();
     const limiter = attemptLimiter(2, clock);
     const waits: number[] = [];
@@ -83,7 +83,7 @@ describe("the limiter of wrong attempts", () => {
     expect([waitAfter("wrong"), waitAfter("wrong")]).toEqual([0, 1]);
   });
 
-  it("lets one attempt at a time at an account that is past the limit", () => {
+  it("allows one attempt at a time for an account past the limit", () => {
     const clock = manualClock();
     const limiter = attemptLimiter(1, clock);
     const first = limiter.begin(["account alice"]);

@@ -7,7 +7,7 @@ const SECRET = Buffer.alloc(32, 1);
 const ALICE = { name: "alice", passwordHash: "$argon2id$a" };
 
 describe("a device cookie", () => {
-  it("is known to its account alone, on every server with the secret", () => {
+  it("is valid only for its account, on every server with the secret", () => {
     const clock = manualClock();
     const cookie = knownDevices(SECRET, clock).issue(ALICE);
     const elsewhere = knownDevices(SECRET, clock);

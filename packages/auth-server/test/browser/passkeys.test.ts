@@ -84,7 +84,7 @@ async function livesWithPasskey(account: { username: string; password: string })
   };
 }
 
-it("a browser makes a passkey and logs in with it", async () => {
+it("a browser creates a passkey and logs in with it", async () => {
   const executablePath =
     process.env["QUORUMBOOK_CHROMIUM"] ?? PROGRAMS.find((program) => existsSync(program));
   if (executablePath === undefined) throw new Error("needs Chromium: apt-get install chromium");

@@ -67,7 +67,7 @@ export function auditLogContract(open: () => Promise<Repositories>): void {
     ]);
   });
 
-  it("forgets visits after 90 days, and no change to an account", async () => {
+  it("deletes logins after 90 days, and keeps changes to accounts", async () => {
     await audit.record(failed(1));
     await audit.record(failed(1 + VISITS_KEPT_MS));
     expect(await audit.list({ limit: 9 })).toHaveLength(4);

@@ -48,13 +48,13 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
   };
 
   describe("a refresh token", () => {
-    it("is exchanged for the next, which is exchanged for the one after", async () => {
+    it("can be exchanged for the next, repeatedly", async () => {
       await begin("f", "t1");
       expect(await rotate("t1", token("t2"), START)).toEqual(alice);
       expect(await rotate("t2", token("t3"), START)).toEqual(alice);
     });
 
-    it("is unknown if it was never given out", async () => {
+    it("is unknown if it was never issued", async () => {
       await begin("f", "t1");
       for (const hash of ["t2", "T1", "t1 ", ""]) {
         expect(await rotate(hash, token("next"), START)).toBe("unknown");
@@ -71,7 +71,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       expect(await rotate("u1", token("u2"), START)).toEqual(alice);
     });
 
-    it("is exchanged once when it is used many times together", async () => {
+    it("is exchanged only once under concurrent use", async () => {
       await begin("f", "t1");
       const outcomes = await Promise.all(
         Array.from({ length: 8 }, (_, i) => rotate("t1", token(`next${i}`), START)),
@@ -107,7 +107,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       expect(await rotate("t1", token("x", 9 * MINUTE), later(MINUTE), 0)).toBe("reused");
     });
 
-    it("is forgotten when it has expired and its session goes on", async () => {
+    it("is deleted when it expires, even if its session continues", async () => {
       await begin("f", "t1");
       await rotate("t1", token("t2", 9_000), START);
       await rotate("t2", token("t3", 9_000), later(1_000));
@@ -116,7 +116,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       expect(await rotate("t3", token("t4", 9_000), later(1_001))).toEqual(alice);
     });
 
-    it("is forgotten after its family has expired, and no sooner", async () => {
+    it("is deleted after its family has expired, and no sooner", async () => {
       await begin("f", "t1");
       await rotate("t1", token("t2", 5000), START);
       await tokens.begin(session("g"), token("u1", 9000), later(4999));
@@ -135,14 +135,14 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
       ["password", () => users.changePassword(alice.id, "h", "new", { at: START })],
       ["role", () => users.update(alice.id, { role: "operator" }, by)],
       ["state", () => users.update(alice.id, { disabled: true }, by)],
-    ])("does not begin: another %s", async (_, change) => {
+    ])("is refused after a change of %s", async (_, change) => {
       await change();
       expect(await begin("f", "t1")).toBe("outdated");
       expect(await rotate("t1", token("t2"), START)).toBe("unknown");
       expect(await begin("g", "u1", bob)).toBe("begun");
     });
 
-    it("has ended when both are done, in whatever order they come", async () => {
+    it("does not survive the change, in either order", async () => {
       let passwordHash = "h";
       for (let round = 0; round < 20; round += 1) {
         const [next, tokenHash] = [`h${round}`, `t${round}`];
@@ -157,7 +157,7 @@ export function refreshTokenRepositoryContract(open: () => Promise<Repositories>
   });
 
   describe("ending logins", () => {
-    it("everywhere is on record, with the user who asked", async () => {
+    it("everywhere is recorded with the user who asked", async () => {
       await begin("f", "t1");
       await tokens.logOutEverywhere(alice.id, { at: later(7) });
       const record = { at: later(7), actor: alice.id, userId: alice.id, action: "logged_out_everywhere" };

@@ -43,7 +43,7 @@ export function secondFactorRepositoryContract(open: () => Promise<Repositories>
     factors.addPasskey(userId, { ...key(credentialId), name: "phone 📱", sessionId: "session of alice" }, by);
   const isProved = async () => (await stores.sessions.findOwner("session of alice", START))?.isProved;
 
-  it("keeps passkeys with their counters, each once, and proves the session they came in", async () => {
+  it("stores each passkey once with its counter, and marks its session as verified", async () => {
     expect(await isProved()).toBe(false);
     expect(await add(alice, "c".repeat(700))).toBe("added");
     expect(await isProved()).toBe(true);
@@ -67,7 +67,7 @@ export function secondFactorRepositoryContract(open: () => Promise<Repositories>
     expect(await factors.recoveryCodesLeft(alice)).toBe(0);
   });
 
-  it("takes a recovery code once, from its owner, until there are new ones", async () => {
+  it("accepts a recovery code once, from its owner, until the codes are replaced", async () => {
     await factors.replaceRecoveryCodes(alice, ["x", "y"], by);
     expect(await factors.useRecoveryCode(bob, "x", by)).toBe(false);
     const uses = await Promise.all([1, 2, 3].map(() => factors.useRecoveryCode(alice, "x", by)));

@@ -40,14 +40,14 @@ export function sessionRepositoryContract(open: () => Promise<Repositories>): vo
       at,
     );
 
-  it("knows whose a session is until it expires, and the account as it is then", async () => {
+  it("returns a session's current account until the session expires", async () => {
     await begin("f", alice);
     expect(await stores.sessions.findOwner("f", later(999))).toEqual({ user: alice, isProved: false });
     expect(await stores.sessions.findOwner("f", later(1_000))).toBeUndefined();
     for (const id of ["g", "F", ""]) expect(await stores.sessions.findOwner(id, START)).toBeUndefined();
   });
 
-  it("lists a user's sessions, the last used first, and no ended one", async () => {
+  it("lists a user's active sessions, most recently used first", async () => {
     await begin("f", alice);
     await begin("g", alice, later(1));
     await begin("h", bob, later(2));
@@ -77,7 +77,7 @@ export function sessionRepositoryContract(open: () => Promise<Repositories>): vo
     expect(await stores.refreshTokens.rotate("token of f", next, START)).toBe("unknown");
   });
 
-  it("tells which were ended since a moment, in whatever way", async () => {
+  it("lists the sessions that ended since a given time, for any reason", async () => {
     for (const [at, id] of ["a", "b", "c", "d", "e"].entries()) await begin(id, at < 4 ? alice : bob);
     await stores.sessions.end(alice.id, "a", { at: later(1) });
     await stores.refreshTokens.revokeFamilyOf("token of b", later(2));

@@ -78,7 +78,7 @@ describe("the audit log", () => {
     expect(seen.length).toBeGreaterThan(2);
   });
 
-  it("is in the server's log as well, line by line, without a name that nobody has", async () => {
+  it("is also in the server's log, without unknown names", async () => {
     let log = "";
     const logger = { level: "info", stream: { write: (line: string) => (log += line) } };
     const server = await testServer({ logger });

@@ -16,7 +16,7 @@ function wrong(server: TestServer, username: string, address = "127.0.0.1") {
 }
 
 describe("logging in", () => {
-  it("answers a session, whatever the case of the name", async () => {
+  it("returns a session, ignoring the case of the name", async () => {
     const server = await testServer();
     await server.join("Alice");
     const response = await server.post(LOGIN, { username: "aLICE", password: PASSWORD });
@@ -65,7 +65,7 @@ describe("logging in", () => {
     expect(verified).toEqual([expect.stringContaining("$argon2id$"), undefined]);
   });
 
-  it("refuses the eleventh wrong login to a name within a minute, from wherever it comes", async () => {
+  it("refuses the eleventh failure for a name within a minute, from any address", async () => {
     const server = await testServer();
     await server.join("alice");
     for (let i = 0; i < 10; i += 1)
@@ -78,7 +78,7 @@ describe("logging in", () => {
     expect((await wrong(server, "alice", "10.0.1.1")).statusCode).toBe(401);
   });
 
-  it("refuses the eleventh wrong login from an address within a minute, to whatever name", async () => {
+  it("refuses the eleventh failure from an address within a minute, for any name", async () => {
     const server = await testServer();
     await server.join("alice");
     for (let i = 0; i < 10; i += 1)
@@ -87,7 +87,7 @@ describe("logging in", () => {
     expect((await wrong(server, "user10", "10.0.0.2")).statusCode).toBe(401);
   });
 
-  it("lets no more through when many come at once", async () => {
+  it("keeps the limit under concurrent attempts", async () => {
     const server = await testServer();
     await server.join("alice");
     const answers = await Promise.all(Array.from({ length: 40 }, () => wrong(server, "alice")));
@@ -96,7 +96,7 @@ describe("logging in", () => {
     expect(statuses.filter((status) => status === 429)).toHaveLength(30);
   });
 
-  it("counts no right login", async () => {
+  it("does not count successful logins", async () => {
     const server = await testServer();
     await server.join("alice");
     const answers = await Promise.all(
@@ -118,7 +118,7 @@ describe("logging in", () => {
     expect((await wrong(server, "bob")).statusCode).toBe(401);
   });
 
-  it("makes a guesser wait longer and longer, and the owner at a familiar address not at all", async () => {
+  it("slows down a guesser, but not the owner at a familiar address", async () => {
     const server = await testServer();
     await server.join("alice");
     for (let i = 0; i < 10; i += 1) await wrong(server, "alice", `10.0.0.${i}`);
@@ -132,7 +132,7 @@ describe("logging in", () => {
     expect((await server.post(LOGIN, { username: "alice", password: PASSWORD })).statusCode).toBe(200);
   });
 
-  it("makes a guesser at a familiar address wait as long", async () => {
+  it("slows down a guesser at a familiar address too", async () => {
     const server = await testServer();
     await server.join("alice");
     for (let i = 0; i < 10; i += 1) await wrong(server, "alice");
@@ -148,7 +148,7 @@ describe("logging in", () => {
     expect(statuses).toEqual([401, 401, 401, 429, 200]);
   });
 
-  it("counts the wrong ones from a familiar address for the name and for the address", async () => {
+  it("counts failures at a familiar address against the name and the address", async () => {
     const server = await testServer();
     await server.join("alice");
     for (let i = 0; i < 10; i += 1) expect((await wrong(server, "alice")).statusCode).toBe(401);
@@ -157,7 +157,7 @@ describe("logging in", () => {
     expect((await server.post(LOGIN, { username: "alice", password: PASSWORD })).statusCode).toBe(429);
   });
 
-  it("lets the owner in on a device that the account knows, at whatever address, while strangers guess", async () => {
+  it("admits the owner on a known device at any address, while strangers guess", async () => {
     const server = await testServer();
     const device = deviceOf(
       await server.post("/api/auth/register", { username: "alice", password: PASSWORD }),
@@ -216,7 +216,7 @@ describe("logging in", () => {
     expect(await enter("alice", "another-long-secret")).toBe(429);
   });
 
-  it("gives the device a cookie that no script reads, no other site sends, and no game node gets", async () => {
+  it("sets an HttpOnly, SameSite device cookie that game nodes do not receive", async () => {
     const server = await testServer();
     const registered = await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
     expect(registered.cookies.find(({ name }) => name === "quorumbook_device")).toMatchObject({
@@ -263,7 +263,7 @@ describe("logging in", () => {
     const { createPasswordHasher } = await import("../../src/passwords/password-hasher.ts");
     const weak = await (await createPasswordHasher(CHEAP)).hash(PASSWORD);
     await users.upgradePasswordHash(id, strong, weak);
-    // Two at once, of which one finds that the other has done it.
+    // Two concurrent logins: one finds that the other has upgraded the hash.
     const logins = [1, 2].map(() => server.post(LOGIN, { username: "alice", password: PASSWORD }));
     expect((await Promise.all(logins)).map(({ statusCode }) => statusCode)).toEqual([200, 200]);
     const upgraded = (await users.findCredentialsById(id))?.passwordHash ?? "";

@@ -31,7 +31,7 @@ describe("me", () => {
     });
   });
 
-  it("accepts a well-made token (so that the refusals below are for their own reason)", async () => {
+  it("accepts the valid token from which the invalid ones are derived", async () => {
     const server = await testServer();
     const alice = await server.join("alice");
     const headers = { authorization: `Bearer ${await signed(server, of(alice))}` };

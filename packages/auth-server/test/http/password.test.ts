@@ -34,7 +34,7 @@ describe("changing the password", () => {
     expect(refresh.statusCode).toBe(401);
   });
 
-  it("ends a login that the old one has just opened", async () => {
+  it("ends a concurrent login with the old password", async () => {
     const server = await testServer();
     const session = await server.join("alice");
     const { refreshTokens } = server.services;
@@ -73,7 +73,7 @@ describe("changing the password", () => {
   });
 
   it.each(["short", "qwertyuiop", "0123456789", 5, null])(
-    "takes no new password like %o",
+    "refuses the new password %o",
     async (newPassword) => {
       const server = await testServer();
       const session = await server.join("alice");

@@ -9,7 +9,7 @@ function refresh(server: TestServer, cookie: string) {
 }
 
 describe("refreshing", () => {
-  it("answers the next access token and the next cookie", async () => {
+  it("returns a new access token and a new cookie", async () => {
     const server = await testServer();
     const session = await server.join("alice");
     server.clock.advance(1000);
@@ -56,7 +56,7 @@ describe("refreshing", () => {
     expect((await server.get("/api/auth/me", { headers })).body).toBe(missing.body);
   });
 
-  it("ends thirty days after the login, with use or without", async () => {
+  it("ends 30 days after the login, used or not", async () => {
     const server = await testServer();
     const used = await server.join("alice");
     const unused = await server.join("bob");
@@ -67,7 +67,7 @@ describe("refreshing", () => {
     expect((await refresh(server, unused.cookie)).statusCode).toBe(401);
   });
 
-  it("ends after half an hour without use and after twelve hours with use, where that is set", async () => {
+  it("can be set to end after 30 idle minutes, or after 12 hours", async () => {
     const MINUTE = 60_000;
     const server = await testServer({ sessionIdle: 1800, sessionLifetime: 12 * 3600 });
     const unused = await server.join("bob");
@@ -99,7 +99,7 @@ describe("refreshing", () => {
     expect((await refresh(server, cookie)).statusCode).toBe(200);
   });
 
-  it("gives the role that the user has now", async () => {
+  it("returns the user's current role", async () => {
     const server = await testServer();
     const { id } = await server.join("alice");
     await server.services.accounts.users.update(
@@ -114,7 +114,7 @@ describe("refreshing", () => {
     });
   });
 
-  it("uses up no cookie where the user cannot be read", async () => {
+  it("keeps the cookie valid if the user cannot be read", async () => {
     const server = await testServer();
     const { cookie } = await server.join("alice");
     const setRole = (role: string) => server.database.queries.updateTable("users").set({ role }).execute();
@@ -152,7 +152,7 @@ describe("refreshing", () => {
 
 describe("routes that need no body", () => {
   it.each(["refresh", "logout", "logout-all"])(
-    "%s takes none or an empty one, and refuses any field",
+    "%s accepts a missing or empty body, and refuses any field",
     async (route) => {
       const server = await testServer();
       const { cookie, bearer } = await server.join("alice");
@@ -172,7 +172,7 @@ describe("routes that need no body", () => {
 });
 
 describe("logging out", () => {
-  it("ends this login and takes the cookie away", async () => {
+  it("ends this session and clears the cookie", async () => {
     const server = await testServer();
     const { cookie } = await server.join("alice");
     const other = cookieOf(await server.post("/api/auth/login", { username: "alice", password: PASSWORD }));

@@ -32,7 +32,7 @@ const listed = async (server: TestServer) => (await list(server)).items;
 const issuedAt = (token: string): number => decodeJwt(token).iat ?? 0;
 
 describe("the list of revoked tokens", () => {
-  it("voids all that a disabled user has, those of the very second too", async () => {
+  it("revokes all tokens of a disabled user, even those of the same second", async () => {
     const server = await testServer();
     const { id, accessToken } = await server.join("alice");
     expect(await listed(server)).toEqual([]);
@@ -40,7 +40,7 @@ describe("the list of revoked tokens", () => {
     expect(await listed(server)).toEqual([{ userId: id, notBefore: issuedAt(accessToken) + 1 }]);
   });
 
-  it("leaves the new token of somebody who logs in right after the change", async () => {
+  it("spares the token of a login right after the change", async () => {
     const server = await testServer();
     const { id } = await server.join("alice");
     server.clock.advance(1_500);
@@ -63,7 +63,7 @@ describe("the list of revoked tokens", () => {
     expect(await listed(server)).toEqual([expect.objectContaining({ userId: alice.id })]);
   });
 
-  it("names every session that ended, and until when a token of it may live", async () => {
+  it("lists each ended session, with the expiry of its last token", async () => {
     const server = await testServer();
     const alice = await server.join("alice");
     await server.join("bob");

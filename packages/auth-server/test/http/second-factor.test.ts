@@ -29,7 +29,7 @@ async function add(server: TestServer, who: Session, device: VirtualDevice, name
   return await call(server, "POST", "passkeys", who, { name, passkey: device.create(options) });
 }
 
-/** Somebody with a passkey, in the session that it was added in, and the recovery codes that came with it. */
+/** A user with a passkey: the session that added it, and the recovery codes. */
 async function withPasskey(server: TestServer, username: string, role?: "admin") {
   const session = await server.join(username, role);
   const device = new VirtualDevice();
@@ -44,7 +44,7 @@ function logIn(server: TestServer, username: string, secondFactor?: object): Pro
 }
 
 describe("a passkey", () => {
-  it("is asked for at each login once there is one, and lets its owner in", async () => {
+  it("is required at every login, and admits its owner", async () => {
     const server = await testServer();
     const { device } = await withPasskey(server, "alice");
     const first = await logIn(server, "alice");
@@ -82,7 +82,7 @@ describe("a passkey", () => {
     expect(await status(device.sign(await ask()))).toBe(200);
   });
 
-  it("of another page is not taken", async () => {
+  it("of another origin is refused", async () => {
     const server = await testServer({ pageOrigin: "https://bets.example" });
     const alice = await server.join("alice");
     const phisher = await add(server, alice, new VirtualDevice("https://bets.example.evil"));
@@ -110,7 +110,7 @@ describe("a passkey", () => {
     expect(refusalOf(uninvited)).toEqual(refused(400, "invalid_request"));
   });
 
-  it("cannot be changed from a session that was begun without it", async () => {
+  it("cannot be changed from a session that did not use it", async () => {
     const server = await testServer();
     const old = await server.join("alice");
     const phone = sessionOf(await logIn(server, "alice"));
@@ -129,7 +129,7 @@ describe("a passkey", () => {
 });
 
 describe("a recovery code", () => {
-  it("lets its owner in once, however it is typed", async () => {
+  it("works once, however it is typed", async () => {
     const server = await testServer();
     const { codes } = await withPasskey(server, "alice");
     expect(new Set(codes).size).toBe(10);
@@ -151,7 +151,7 @@ describe("a recovery code", () => {
     expect(hashOfCode(code)).not.toBe(hashOfCode(newRecoveryCode()));
   });
 
-  it("cannot be guessed again and again", async () => {
+  it("is rate limited", async () => {
     const server = await testServer();
     await withPasskey(server, "alice");
     const guess = () => logIn(server, "alice", { recoveryCode: newRecoveryCode() });
@@ -160,10 +160,10 @@ describe("a recovery code", () => {
   });
 });
 
-describe("where admins need a second factor", () => {
+describe("if admins need a second factor", () => {
   const ADMINS_ONLY = "/api/auth/users";
 
-  it("one without it is a bettor, at game nodes too, until a passkey is added", async () => {
+  it("an admin has a bettor's rights, also at game nodes, until a passkey is added", async () => {
     const server = await testServer({ adminsNeedSecondFactor: true });
     const boss = await server.join("boss", "admin");
     expect(decodeJwt(boss.accessToken)).toMatchObject({ role: "bettor" });
@@ -177,14 +177,14 @@ describe("where admins need a second factor", () => {
     expect(cookieOf(renewed)).not.toBe(boss.cookie);
   });
 
-  it("bettors and operators log in as ever", async () => {
+  it("bettors and operators need none", async () => {
     const server = await testServer({ adminsNeedSecondFactor: true });
     const { accessToken } = await server.join("operator1", "operator");
     expect(decodeJwt(accessToken)).toMatchObject({ role: "operator" });
   });
 });
 
-describe("somebody who has lost every passkey and code", () => {
+describe("a user who has lost every passkey and code", () => {
   it("can log in with the password after an admin's reset", async () => {
     const server = await testServer();
     const { session } = await withPasskey(server, "alice");

@@ -35,8 +35,8 @@ async function logIn(server: TestServer, username: string, headers = {}): Promis
 const statusOf = async (server: TestServer, { bearer }: Session) =>
   (await server.get("/api/auth/me", { headers: bearer })).statusCode;
 
-describe("one's own sessions", () => {
-  it("are shown with device, address and times, and the one that asks is marked", async () => {
+describe("a user's sessions", () => {
+  it("are listed with device, address and times, and the current one is marked", async () => {
     const server = await testServer();
     await server.join("bob");
     const first = await server.join("alice");
@@ -100,7 +100,7 @@ describe("one's own sessions", () => {
     expect(await listed(server, after)).toHaveLength(1);
   });
 
-  it("take their access tokens with them, however they end", async () => {
+  it("revoke their access tokens, however they end", async () => {
     const server = await testServer();
     const change = { currentPassword: PASSWORD, newPassword: "another-long-secret" };
     const { users } = server.services.accounts;
@@ -127,7 +127,7 @@ describe("one's own sessions", () => {
     }
   });
 
-  it("go on under a new token when they are renewed, with the old one good until it expires", async () => {
+  it("continue after a renewal, and the old access token stays valid", async () => {
     const server = await testServer();
     const session = await server.join("alice");
     const renewed = await server.post("/api/auth/refresh", undefined, {
@@ -162,7 +162,7 @@ describe("a device", () => {
     ["<script>alert(1)</script>", "an unknown device"],
     ["x".repeat(5_000), "x".repeat(64)],
     [undefined, "an unknown device"],
-  ])("that calls itself %s is %s", (userAgent, name) => {
+  ])("with the User-Agent %s is named %s", (userAgent, name) => {
     expect(deviceName(userAgent)).toBe(name);
   });
 });

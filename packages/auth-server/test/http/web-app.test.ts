@@ -46,7 +46,7 @@ describe("the web app", () => {
     "/.env",
     "/assets/..%2f..%2fpackage.json",
     "/..%2f..%2fetc%2fpasswd",
-  ])("is not what answers %s", async (url) => {
+  ])("is not served for %s", async (url) => {
     const { app } = await testServer({ webRoot });
     const response = await app.inject({ url, headers: HTML });
     expect(response.statusCode).toBe(404);
@@ -62,7 +62,7 @@ describe("the web app", () => {
     expect(refusalOf(await app.inject({ url: "/nowhere", headers }))).toEqual(refused(404, "not_found"));
   });
 
-  it("is not what a program gets for a page, nor what answers a write", async () => {
+  it("is not served to API clients or for writes", async () => {
     const { app } = await testServer({ webRoot });
     const asProgram = await app.inject({ url: "/games/17", headers: { accept: "application/json" } });
     expect(refusalOf(asProgram)).toEqual(refused(404, "not_found"));
@@ -124,7 +124,7 @@ describe("the web app", () => {
     expect(headers["strict-transport-security"]).toBeUndefined();
   });
 
-  it("may be absent: then there are only the interfaces", async () => {
+  it("is optional: the API works without it", async () => {
     const { app } = await testServer();
     const response = await app.inject({ url: "/", headers: HTML });
     expect(refusalOf(response)).toEqual(refused(404, "not_found"));

@@ -12,7 +12,7 @@ import { dataFolder } from "./process.ts";
 const HOUR = 3_600_000;
 
 describe("the keys on disk", () => {
-  it("come back as they were made", async () => {
+  it("are read back unchanged", async () => {
     const folder = join(await dataFolder(), "keys");
     expect(await readKeys(folder)).toEqual([]);
     const made = [await addKey(folder, START), await addKey(folder, unixMillis(START + 1))];
@@ -23,7 +23,7 @@ describe("the keys on disk", () => {
     }
   });
 
-  it("are not disturbed by what a killed process left behind, and that is cleared away when it is old", async () => {
+  it("ignore the leftovers of a killed process, which are deleted later", async () => {
     const folder = join(await dataFolder(), "keys");
     await readKeys(folder);
     const key = await addKey(folder, START);
@@ -63,7 +63,7 @@ describe("the keys on disk", () => {
 });
 
 describe("a secret on disk", () => {
-  it("is made once, however many ask for it at the same time, and is its owner's alone", async () => {
+  it("is created once under concurrent use, and only its owner can read it", async () => {
     const path = join(await dataFolder(), "keys", "some.secret");
     const made = await Promise.all(Array.from({ length: 8 }, () => readOrMakeSecret(path)));
     const [first] = made;
@@ -73,7 +73,7 @@ describe("a secret on disk", () => {
     expect(await readdir(join(path, ".."))).toEqual(["some.secret"]);
   });
 
-  it("is not taken where others could read it or where it is damaged, and never quoted", async () => {
+  it("is refused if it is damaged or readable by others, and never quoted", async () => {
     const path = join(await dataFolder(), "keys", "some.secret");
     await readOrMakeSecret(path);
     const text = await readFile(path, "utf8");

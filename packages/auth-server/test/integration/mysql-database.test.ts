@@ -122,7 +122,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     expect(await ask(plain)).toBe("");
     expect(await ask(at("localhost", trusting))).toMatch(/^TLSv1\.[23]$/);
     expect(await ask(at("127.0.0.1", trusting))).toMatch(/^TLSv1\.[23]$/);
-    // Authorities of the machine, and another one of somebody's own, know nothing of this server.
+    // Neither the system's authorities nor an unrelated one signed this certificate.
     expect(await ask(at("localhost", "tls=required"))).toBe("STORE_UNAVAILABLE");
     const strangerFile = join(await dataFolder(), "ca.pem");
     await writeFile(strangerFile, stranger.certificate);
@@ -132,7 +132,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     expect(await ask(at("localhost", trusting))).toBe("STORE_UNAVAILABLE");
   });
 
-  it("carries a server over TLS", async () => {
+  it("runs a server over TLS", async () => {
     const authority = new Authority();
     await mariadb.useCertificate(authority.issue("localhost"));
     const url = new URL(`${await mariadb.newDatabase()}?tls=required&tls-ca=${mariadb.authorityFile}`);
@@ -145,7 +145,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
   });
 
   it.each(["SIGTERM", "SIGKILL"] as const)(
-    "answers 503 while the database is away after %s, says that it is not ready, and recovers by itself",
+    "answers 503 and is not ready while the database is down after %s, then recovers",
     async (signal) => {
       const server = await serve({
         QUORUMBOOK_AUTH_DATA: await dataFolder(),
@@ -203,7 +203,7 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     });
   });
 
-  it("refuses a query while all connections are taken, and has all of them back afterwards", async () => {
+  it("refuses a query while the pool is exhausted, and leaks no connection", async () => {
     const database = await openWithoutTables();
     const takeAll = () =>
       Promise.all(Array.from({ length: 10 }, () => database.queries.startTransaction().execute()));

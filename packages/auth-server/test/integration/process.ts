@@ -59,7 +59,7 @@ export interface RunningServer {
   readonly url: string;
   post(path: string, body: unknown, headers?: Environment): Promise<Response>;
   get(path: string, headers?: Environment): Promise<Response>;
-  /** Sends the signal and answers the exit code, or null where the signal itself ended the process. */
+  /** Sends the signal. Returns the exit code, or null if the signal killed the process. */
   end(signal: NodeJS.Signals): Promise<number | null>;
 }
 

@@ -46,7 +46,7 @@ describe("the server as a process", () => {
     expect(contents).not.toContain(PASSWORD);
   });
 
-  it("keeps every account that it answered for, and no half of one, when it is killed", async () => {
+  it("keeps every acknowledged account, and no partial one, when it is killed", async () => {
     const folder = await dataFolder();
     const env = { QUORUMBOOK_AUTH_DATA: folder, QUORUMBOOK_RATE_LIMIT: "0" };
     const first = await serve(env);
@@ -66,7 +66,7 @@ describe("the server as a process", () => {
       const response = await second.post("/api/auth/login", { username, password: PASSWORD });
       expect(response.status, username).toBe(200);
     }
-    // Of the others each is there whole, so that its owner can log in, or free to be registered.
+    // Each other name either has a complete account or is still free.
     for (const username of names.filter((name) => !acknowledged.includes(name))) {
       const login = await second.post("/api/auth/login", { username, password: PASSWORD });
       const register = await second.post("/api/auth/register", { username, password: PASSWORD });
@@ -76,11 +76,11 @@ describe("the server as a process", () => {
     }
   });
 
-  it("keeps every login that it answered for when it is killed, each good for one more use", async () => {
+  it("keeps every acknowledged refresh token valid for one use when it is killed", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder(), QUORUMBOOK_RATE_LIMIT: "0" };
     const first = await serve(env);
     await first.post("/api/auth/register", { username: "alice", password: PASSWORD });
-    // Each client logs in and then renews again and again; what it holds is what it was last answered.
+    // Each client logs in, renews in a loop, and keeps the last cookie that it received.
     const clients = Array.from({ length: 12 }, () => ({ cookie: "", isWaiting: false }));
     let renewals = 0;
     const busy = clients.map(async (client) => {
@@ -116,7 +116,7 @@ describe("the server as a process", () => {
     expect(kept).toBeGreaterThan(0);
   });
 
-  it("honours after a restart the tokens that it gave out before", async () => {
+  it("accepts earlier tokens after a restart", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
     const first = await serve(env);
     const registered = await first.post("/api/auth/register", { username: "alice", password: PASSWORD });
@@ -126,7 +126,7 @@ describe("the server as a process", () => {
     expect((await second.get("/api/auth/me", bearer(accessToken))).status).toBe(200);
   });
 
-  it("makes the first admin that it is told to, once", async () => {
+  it("creates the configured first admin once", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder(), QUORUMBOOK_ADMIN: "boss:first-secret-1" };
     await (await serve(env)).end("SIGTERM");
     const server = await serve({ ...env, QUORUMBOOK_ADMIN: "boss:other-secret-2" });
@@ -136,7 +136,7 @@ describe("the server as a process", () => {
     expect(await response.json()).toMatchObject({ user: { username: "boss", role: "admin" } });
   });
 
-  it("promotes nobody who registered the admin's name first, but says so and does not start", async () => {
+  it("refuses to start if a bettor has the admin's name", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
     const server = await serve(env);
     await server.post("/api/auth/register", { username: "Boss", password: PASSWORD });
@@ -210,7 +210,7 @@ describe("the commands", () => {
     }
   });
 
-  it("create-admin makes an admin beside the running server", async () => {
+  it("create-admin works while the server runs", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
     const server = await serve(env);
     const { code, stdout } = await run(["create-admin", "--username", "boss", "--json"], env);
@@ -250,7 +250,7 @@ describe("the commands", () => {
     expect(stderr).toMatch(reason);
   });
 
-  it("rotate-keys gives the running server a new key, and old tokens stay good", async () => {
+  it("rotate-keys gives the running server a new key, and old tokens stay valid", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
     const server = await serve(env);
     const registered = await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
@@ -267,7 +267,7 @@ describe("the commands", () => {
       expect((await server.get("/api/auth/me", bearer(token))).status).toBe(200);
   });
 
-  it("rotate-keys --now voids what other keys signed, and keeps everybody logged in", async () => {
+  it("rotate-keys --now revokes old tokens, and keeps users logged in", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
     const server = await serve(env);
     const registered = await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
@@ -286,7 +286,7 @@ describe("the commands", () => {
     expect(both.code).toBe(1);
   });
 
-  it("rotate-keys leaves no half key and loses none, at whatever moment it is killed", async () => {
+  it("rotate-keys damages no key if it is killed at any moment", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
     const first = await serve(env);
     const registered = await first.post("/api/auth/register", { username: "alice", password: PASSWORD });
@@ -301,7 +301,7 @@ describe("the commands", () => {
       expect(now).toEqual(expect.arrayContaining(known));
       known = now;
     }
-    // The server that ran all along, and one that starts on what was left, take old tokens and give out new ones.
+    // Both the running server and a new one accept old tokens and issue new ones.
     const second = await serve(env);
     for (const server of [first, second]) {
       expect((await server.get("/api/auth/me", bearer(accessToken))).status).toBe(200);

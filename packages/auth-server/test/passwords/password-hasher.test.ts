@@ -4,13 +4,13 @@ import { createPasswordHasher, HASH_COST } from "../../src/passwords/password-ha
 import { CHEAP } from "../fixtures.ts";
 
 describe("the password hasher", () => {
-  it("hashes with argon2id at the cost that OWASP asks for at least, unless told otherwise", async () => {
+  it("uses argon2id with OWASP's minimum cost by default", async () => {
     const hasher = await createPasswordHasher();
     expect(HASH_COST).toEqual({ memoryKiB: 19_456, passes: 2, lanes: 1 });
     expect(await hasher.hash("secret")).toMatch(/^\$argon2id\$v=19\$m=19456,p=1,t=2\$/);
   });
 
-  it("takes every keyboard's space, and still opens older hashes of such a space", async () => {
+  it("treats all kinds of space alike, and still verifies older hashes", async () => {
     const hasher = await createPasswordHasher(CHEAP);
     expect(await hasher.verify(await hasher.hash("a\u00A0b c"), "a b\u3000c")).toBe(true);
     expect(await hasher.verify(await hash("a\u3000b", { memoryCost: 1024 }), "a\u3000b")).toBe(true);
@@ -21,19 +21,19 @@ describe("the password hasher", () => {
     expect(await hasher.hash("secret")).not.toBe(await hasher.hash("secret"));
   });
 
-  it("knows a password again, however its letters are composed", async () => {
+  it("verifies a password in any Unicode composition", async () => {
     const hasher = await createPasswordHasher(CHEAP);
     const composed = await hasher.hash("caf\u00e9 au lait");
     expect(await hasher.verify(composed, "cafe\u0301 au lait")).toBe(true);
     expect(await hasher.verify(composed, "cafe au lait")).toBe(false);
   });
 
-  it("takes no password for somebody who does not exist", async () => {
+  it("refuses every password of an unknown user", async () => {
     const hasher = await createPasswordHasher(CHEAP);
     expect(await hasher.verify(undefined, "")).toBe(false);
   });
 
-  it("calls a hash outdated when any part of its cost is below today's, and never when above", async () => {
+  it("reports a hash as outdated only if part of its cost is too low", async () => {
     const today = await createPasswordHasher({ memoryKiB: 128, passes: 2, lanes: 2 });
     const made = async (memoryKiB: number, passes: number, lanes: number) =>
       (await createPasswordHasher({ memoryKiB, passes, lanes })).hash("secret");

@@ -16,7 +16,7 @@ describe("the password policy", () => {
   });
 
   it.each(["correct horse", "Tr0ub4dor&3x", "ünïcödé pass", "🦊🐻🐼🦁🐯🐨🐸🐵🦄🐙", " spaces at both ends "])(
-    "takes %s, of whatever kinds of characters",
+    "accepts %s",
     (password) => {
       expect(passwordWeakness(password)).toBeUndefined();
     },

@@ -49,7 +49,7 @@ describe("the embedded store", () => {
   migrationContract(openWithoutTables);
   keyRepositoryContract(openWithoutTables);
 
-  it("records each migration and takes none twice", async () => {
+  it("records each migration and runs it once", async () => {
     const database = await openEmpty();
     await migrate(database);
     const recorded = await database.queries
@@ -80,7 +80,7 @@ describe("the embedded store", () => {
     await expect(migrate(database)).rejects.toMatchObject({ name: "StoreError", code: "STORE_FAILED" });
   });
 
-  it("says what failed in terms of the store, not of the driver", async () => {
+  it("translates the driver's errors into store errors", async () => {
     const database = await openEmpty();
     const coded = (errcode: number) => Object.assign(new Error("driver"), { errcode });
     const codes = {

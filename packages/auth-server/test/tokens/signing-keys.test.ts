@@ -47,7 +47,7 @@ describe("key rotation", () => {
     expect(() => publicJwk(key("no key", 0))).toThrow("no Ed25519 key");
   });
 
-  it("invalidates no token that was given out before it", async () => {
+  it("keeps earlier tokens valid", async () => {
     const clock = manualClock();
     const id = parseUserId("7");
     if (id === undefined) throw new Error("no id");

@@ -8,7 +8,7 @@ export interface FramePorts {
   after(milliseconds: number, work: () => void): () => void;
 }
 
-/** How long messages wait at most where no frame comes. */
+/** How long messages wait at most if no frame comes. */
 const HIDDEN_PAGE_MS = 250;
 
 export class FrameQueue<Message> {

@@ -38,7 +38,7 @@ interface TokenAnswer {
 
 /** A token is renewed when this share of its life is over. */
 const RENEW_AFTER_SHARE = 0.8;
-/** Pauses between attempts to take up a session while the server does not answer: it may be starting again. */
+/** Pauses between attempts to resume a session while the server is unreachable, for example during a restart. */
 const RESTORE_PAUSES_MS = [300, 1_000, 3_000, 5_000] as const;
 
 /** `unreachable` says nothing about the session. */
@@ -79,7 +79,7 @@ export class Session {
     if (this.#state.value.type === "unknown") this.#state.value = { type: "guest" };
   }
 
-  /** The access token of who is signed in at the call, renewed when near its end; null for a guest. */
+  /** The current user's access token, renewed if it expires soon; null for a guest. */
   async token(): Promise<string | null> {
     const era = this.#era;
     if (this.#token && this.#ports.now() >= this.#token.renewAt) await this.#refresh();
@@ -108,12 +108,12 @@ export class Session {
     try {
       await this.#post(options.everywhere ? "/api/auth/logout-all" : "/api/auth/logout", headers);
     } catch (cause) {
-      // The cookie then lives on until it expires; this page has forgotten its token and its hint all the same.
+      // The cookie then stays valid until it expires, but this page has dropped its token and hint.
       console.warn("sign-out did not reach the server", cause);
     }
   }
 
-  /** Forgets the session, which is over for all tabs: with a change of password, say. */
+  /** Drops a session that has ended for all tabs, for example after a change of password. */
   forget(): void {
     this.#ports.hint.set(null);
     this.#leave();
@@ -153,7 +153,7 @@ export class Session {
     try {
       const response = await this.#ports.exclusively(() => this.#post("/api/auth/refresh", {}));
       const answer = response.ok ? ((await response.json()) as TokenAnswer) : null;
-      // The cookie is another user's where somebody signed in in another tab.
+      // The cookie is another user's if somebody signed in in another tab.
       if (answer && era === this.#era) this.heardOf(userOf(answer.accessToken).id);
       // A user who signed out during the request stays signed out.
       if (era !== this.#era) return "ended";
@@ -172,8 +172,7 @@ export class Session {
   }
 
   #post(path: string, headers: Record<string, string>, body?: string): Promise<Response> {
-    // Kept alive when the page goes: a refresh that is cut off after the server has rotated the cookie, and before the
-    // browser has the new one, would end the session at the next load.
+    // The request must outlive the page. If the browser missed the new cookie, the next load would end the session.
     const init: RequestInit = { method: "POST", headers, credentials: "same-origin", keepalive: true };
     if (body !== undefined) init.body = body;
     return this.#ports.fetch(path, init);

@@ -1,11 +1,11 @@
-// A browser may block its storage, or have no room left. The page then works all the same, and forgets on reload.
+// Browser storage can be blocked or full. The page then keeps its values in memory until a reload.
 
 export class SafeStorage {
   readonly #open: () => Pick<Storage, "getItem" | "setItem" | "removeItem">;
   /** Values that the browser did not take. */
   readonly #unsaved = new Map<string, string | null>();
 
-  /** @param open returns the storage; even that throws where it is blocked */
+  /** @param open returns the storage; even that throws if it is blocked */
   constructor(open: () => Pick<Storage, "getItem" | "setItem" | "removeItem">) {
     this.#open = open;
   }

@@ -9,7 +9,7 @@ export interface Agreement {
   readonly compared: number;
 }
 
-/** @returns null where no two nodes can be compared */
+/** @returns null if no two nodes can be compared */
 export function agreementOf(nodes: readonly Pick<ClusterNode, "reachable" | "digest">[]): Agreement | null {
   const digests = nodes.flatMap(({ reachable, digest }) => (reachable && digest ? [digest] : []));
   const common = digests

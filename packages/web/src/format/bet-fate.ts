@@ -23,7 +23,7 @@ type FateGame = Pick<Game, "status" | "winner" | "winners" | "push" | "places"> 
   readonly outcomes: readonly Pick<Outcome, "key" | "label" | "withdrawn">[];
 };
 
-/** @returns null where the status says it all, or the game is not known to this page */
+/** @returns null if the status says it all, or the game is not known to this page */
 export function fateOf(
   bet: Pick<Bet, "status" | "outcome" | "grade" | "replacedBy">,
   game: FateGame | undefined,

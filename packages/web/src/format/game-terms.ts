@@ -8,7 +8,7 @@ import { parseMoneyOrZero, parsePercent } from "./typed-figures.ts";
 
 export type Terms = NonNullable<NewGame["pricing"]>;
 
-/** What is wrong with what was typed. */
+/** Why the input is invalid. */
 export type TermsFault = "figure" | "prior";
 
 /** The terms as filled in; empty fields leave the servers' defaults. */
@@ -55,7 +55,7 @@ export function asPricing({ virtualStake, margin, odds, stakeMin, ...others }: G
   };
 }
 
-/** How bettors would win for sure under these terms, in words; empty where no such way is known. */
+/** How bettors would win for sure under these terms, in words; empty if no such way is known. */
 export function sureWinUnder(
   terms: Terms,
   labels: readonly string[],

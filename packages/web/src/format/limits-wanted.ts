@@ -7,13 +7,13 @@ export const LIMIT_WINDOWS = ["day", "week", "month"] as const;
 
 type LimitAmounts = Pick<Limits, (typeof LIMIT_KINDS)[number]>;
 
-/** The limits that were last asked for: they hold, or will after their day. */
+/** The limits that were last requested. They apply now, or after 24 hours. */
 export function lastAskedFor(limits: Limits): LimitAmounts {
   return limits.pending ?? limits;
 }
 
 /**
- * @param filled what the fields hold now; a break only where one was picked
+ * @param filled what the fields hold now; a break only if one was picked
  * @param shown  the limits that they were filled with
  * @param latest the limits as they are just before the request
  */

@@ -75,7 +75,7 @@ function withoutCurrency(text: string, locale: string | undefined): string {
   return text;
 }
 
-/** Removes thousands separators. `1,000` alone is a thousand only where the reader's locale writes it so. */
+/** Removes thousands separators. `1,000` alone is a thousand only if the reader's locale writes it so. */
 function ungrouped(text: string, locale: string | undefined): string {
   const separator = /^[1-9]\d{0,2}([ .,])(?:\d{2,3}\1)*\d{3}(?:(?!\1)[.,]\d*)?$/.exec(text)?.[1];
   if (separator === undefined) return text;

@@ -1,13 +1,12 @@
-// A rough measure of how hard a password is to guess, while it is typed. The server has the last word, and the lists
-// of common ones.
+// Estimates a password's strength while it is typed. The server decides, and also refuses common passwords.
 
 export type Strength = "tooShort" | "weak" | "fair" | "good";
 
-/** As auth-server asks for. */
+/** The minimum of auth-server. */
 const LENGTH_MIN = 10;
 const FAIR_BITS = 38;
 const GOOD_BITS = 45;
-/** What a character adds that only goes on with a run (abc, 123) or repeats the last one. */
+/** Bits of a character that continues a run (abc, 123) or repeats the last one. */
 const RUN_BITS = 0.5;
 /** Bits of a character drawn from so many kinds: digits, one case, two cases, everything. */
 const BITS_BY_KINDS = [0, 3.3, 4.7, 5.7, 6.5] as const;
@@ -20,12 +19,12 @@ export function strengthOf(password: string): Strength {
   return bits < GOOD_BITS ? "fair" : "good";
 }
 
-/** Kinds times length, where runs and repetitions count for little: what people choose is no random text. */
+/** Bits per character times length. Runs and repetitions count little, because people do not choose at random. */
 function bitsOf(characters: readonly string[]): number {
   const kinds = [/\p{Ll}/u, /\p{Lu}/u, /\p{Nd}/u, /[^\p{L}\p{Nd}]/u].filter((kind) =>
     characters.some((character) => kind.test(character)),
   ).length;
-  // Words are likelier than letters: half of what random ones would be worth.
+  // People choose words, so a letter counts half as much as a random one.
   const each = (BITS_BY_KINDS[kinds] ?? 0) * 0.7;
   const seen = new Set<string>();
   let bits = 0;

@@ -1,7 +1,7 @@
 // What a game's pricing means to a bettor.
 import type { Game } from "@quorumbook/client";
 
-/** The odds shown are for the smallest stake; a larger one gets lower odds, which the server tells and asks about. */
+/** The odds shown are for the smallest stake. For a larger one, the server offers lower odds. */
 export function stakeMovesOdds({ strategy }: Pick<Game, "strategy">): boolean {
   return strategy === "ratio/post" || strategy === "cpmm" || strategy === "lmsr";
 }

@@ -37,10 +37,9 @@ export function formatClock(at: number): string {
 }
 
 /**
- * What is left until a time, at the precision that matters: `2 d 4 h`, `3 h 05 min`, `4:09`.
+ * Formats the remaining time: `2 d 4 h`, `3 h 05 min`, `4:09`.
  *
- * @param milliseconds how far the time lies ahead
- * @returns null where it has passed
+ * @returns null if the time has passed
  */
 export function formatRemaining(milliseconds: number): string | null {
   if (milliseconds <= 0) return null;

@@ -32,12 +32,12 @@ export type Change =
 
 export interface Outlook {
   readonly outcomes: readonly (Position & {
-    /** Decimal; null where it would not be offered. */
+    /** Decimal; null if it would not be offered. */
     readonly odds: number | null;
     readonly cap: number;
   })[];
   readonly margin: number;
-  /** The most that the house would lose then; 0 where it cannot. */
+  /** The most that the house would lose then; 0 if it cannot. */
   readonly worstCase: number;
   /** Of the bet that is placed or voided. */
   readonly payout?: number;

@@ -15,7 +15,7 @@ export class AccountStore {
   /** Answers to writes have only the balance, so the open stake may have an older seq. */
   #openStakeSeq = -1;
 
-  /** Takes a balance unless it is not newer than what is known. */
+  /** Stores a balance if it is newer than the current one. */
   apply(change: { balance: number; seq: number; openStake?: number }): void {
     const before = this.#money.peek() ?? { balance: 0, openStake: 0 };
     let { balance, openStake } = before;

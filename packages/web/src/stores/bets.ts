@@ -25,12 +25,12 @@ export class BetsStore {
     return [...this.#known.values()].map((known) => known.bet).sort((a, b) => b.id - a.id);
   });
 
-  /** @param asOf log index at which the bet was as it is told here */
+  /** @param asOf the log index of this state of the bet */
   put(bet: Bet | BetListing, asOf: number): void {
     if (this.#take(bet, asOf)) this.#changes.value += 1;
   }
 
-  /** Takes a bet that was just decided. It is news also if the page had not read it. */
+  /** Stores a bet that was just decided, and reports it even if the page had not read it. */
   settled(bet: Bet, asOf: number): void {
     if (!this.#known.has(bet.id)) this.onSettled(bet);
     this.put(bet, asOf);

@@ -32,7 +32,7 @@ export class CashOutDesk {
   readonly #states = signal<ReadonlyMap<number, CashOutState>>(new Map());
   /** Grows when the user changes, so that late answers for the earlier user are ignored. */
   #era = 0;
-  /** Takes a sale that was accepted, as of that log index. */
+  /** Called with an accepted sale and its log index. */
   onSold: (sold: CashedOut, asOf: number) => void = () => undefined;
 
   constructor(ports: CashOutPorts) {
@@ -57,7 +57,7 @@ export class CashOutDesk {
     );
   }
 
-  /** Sells the bet at the price that is offered, or that it has moved to; for no other. */
+  /** Sells the bet at exactly the price that is shown. */
   async sell(betId: number): Promise<void> {
     const state = this.#states.peek().get(betId);
     if (state?.type !== "offered" && state?.type !== "moved") return;

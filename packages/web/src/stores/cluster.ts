@@ -10,7 +10,7 @@ export interface Election {
   readonly leader: string | null;
 }
 
-/** How long commits took in a second, over all nodes; null where there were none. */
+/** How long commits took in a second, over all nodes; null if there were none. */
 export interface CommitPoint {
   /** Local milliseconds. */
   readonly at: number;
@@ -40,7 +40,7 @@ export class ClusterStore {
   /** Newest first. */
   readonly elections: ReadonlySignal<readonly Election[]> = this.#elections;
 
-  /** Takes the figures of one second. */
+  /** Stores the figures of one second. */
   putFigures(figures: ClusterFigures, at: number): void {
     this.#figures.value = figures;
     const { p50 = null, p99 = null, count = 0 } = figures.commitMs ?? {};

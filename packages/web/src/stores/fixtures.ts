@@ -30,7 +30,7 @@ export class FixturesStore {
     return this.#marketIds.has(gameId);
   }
 
-  /** Takes a fixture with its markets, unless a newer state of it is known. @param asOf the log index that it is of */
+  /** Stores a fixture with its markets, unless a newer state is stored. @param asOf its log index */
   put({ main, games, ...fixture }: Fixture & { readonly games?: readonly Game[] }, asOf: number): void {
     batch(() => {
       for (const game of games ?? (main ? [main] : [])) this.#games.put(game);

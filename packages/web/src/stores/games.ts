@@ -51,14 +51,14 @@ export class GamesStore {
     return [...this.#catalog.values()].sort((a, b) => b.id - a.id);
   });
 
-  /** The game, to be watched; also undefined is watched, until the game appears. */
+  /** Reads the game and subscribes to it, even if it is not in the store yet. */
   find(gameId: number): ReadonlySignal<LiveGame> | undefined {
     const known = this.#games.get(gameId);
     if (!known) void this.#catalogChanges.value;
     return known;
   }
 
-  /** The game as it is, unwatched. */
+  /** Reads the game without subscribing. */
   peek(gameId: number): LiveGame | undefined {
     return this.#games.get(gameId)?.peek();
   }
@@ -101,7 +101,7 @@ export class GamesStore {
     }
   }
 
-  /** Takes a whole game, as read or created, unless it is older than what is known. */
+  /** Stores a whole game, unless a newer state is stored. */
   put(game: Game): void {
     const known = this.#games.get(game.id);
     if (!known) {
@@ -128,7 +128,7 @@ export class GamesStore {
     this.#list(known.peek());
   }
 
-  /** Takes the prices that the answer to an own bet brings along. */
+  /** Stores the prices from the answer to the user's bet. */
   applyBet(game: BetGame): void {
     this.#reprice(game.id, game, true);
   }
@@ -235,7 +235,7 @@ function following(game: LiveGame, before: LiveGame): LiveGame {
   return { ...game, outcomes };
 }
 
-/** What came out, and why a game is suspended, belongs to the status that it had: nothing of it is kept. */
+/** Drops the result and the reason of a suspension, which belong to the old status. */
 function undecided(game: LiveGame): LiveGame {
   const bare: { -readonly [Field in keyof LiveGame]: LiveGame[Field] } = { ...game };
   delete bare.winner;

@@ -1,5 +1,5 @@
-// Bets on their way. An order is sent with one idempotency key until it is decided, whatever breaks meanwhile: a
-// repeat either finds out what became of it or places it, never both. Orders outlive a reload in the tab's storage.
+// Bets in flight. An order is repeated with one idempotency key until it is decided, so it is placed at most once. The
+// tab's storage keeps orders over a reload.
 import {
   type Answer,
   type Bet,
@@ -20,7 +20,7 @@ export interface Order {
 }
 
 export type Decision =
-  /** `placed` is the answer to the request, absent where the personal stream told of the bet first. */
+  /** `placed` is the answer to the request. It is absent if the personal stream reported the bet first. */
   | { readonly type: "placed"; readonly bet: Bet; readonly placed?: BetPlaced }
   | { readonly type: "refused"; readonly problem: Problem }
   /** The order is too old, or its user signed out. In the second case it stays stored until the user returns. */
@@ -39,9 +39,8 @@ export interface OrderPorts {
 }
 
 /**
- * An order that is older is not sent again, neither after a reload nor after a night in a closed laptop. The servers
- * remember a refusal for an hour; far below that, a repeat cannot place what was refused before, nor surprise a bettor
- * who has long gone on.
+ * Older orders are not sent again. This is far below the hour for which servers remember a refusal. So a repeat cannot
+ * place a refused bet, or surprise a bettor much later.
  */
 const REPEAT_WITHIN_MS = 10 * 60_000;
 
@@ -49,7 +48,7 @@ export class OrderDesk {
   readonly #ports: OrderPorts;
   readonly #open = new Map<string, { order: Order; decide: (decision: Decision) => void }>();
   #stored: readonly Order[];
-  /** Called when an order's answer is overdue and is being asked for again. */
+  /** Called when an order is sent again because its answer is overdue. */
   onChecking: (key: string) => void = () => undefined;
   /** Called when a bet in play waits. `decideAt` is server time in milliseconds. */
   onWaiting: (key: string, decideAt: number) => void = () => undefined;
@@ -66,7 +65,7 @@ export class OrderDesk {
     return { key: order.key, decision: this.#pursue(order, false) };
   }
 
-  /** Orders of this user that an earlier load of the page left undecided, now being asked for again. */
+  /** Resumes the user's undecided orders from an earlier page load. */
   resume(userId: string): { order: Order; decision: Promise<Decision> }[] {
     this.#save(this.#stored.filter((order) => this.#isRecent(order)));
     return this.#stored
@@ -74,7 +73,7 @@ export class OrderDesk {
       .map((order) => ({ order, decision: this.#pursue(order, true) }));
   }
 
-  /** The personal stream told of the bet before the request was answered. */
+  /** The personal stream reported the bet before the request was answered. */
   confirmed(key: string, bet: Bet): void {
     this.#open.get(key)?.decide({ type: "placed", bet });
   }
@@ -100,7 +99,7 @@ export class OrderDesk {
     const decision = await untilDecided(() => this.#send(order), this.#ports, {
       mayHaveHappened,
       goOn: ({ code }) => {
-        // Whoever signed in during the pause would pay for this bet.
+        // Another user who signed in during the pause would pay for this bet.
         const isOwn = this.#ports.userId() === order.userId;
         if (!isOwn || !this.#isRecent(order) || !this.#open.has(order.key)) return false;
         if (code !== BET_WAITING) this.onChecking(order.key);

@@ -16,7 +16,7 @@ export class PagedList<Item> {
   /** False until the first answer: an empty list then means "not known yet". */
   readonly isLoaded: ReadonlySignal<boolean> = this.#isLoaded;
   readonly isReadingOn: ReadonlySignal<boolean> = this.#isReadingOn;
-  /** Why the last reading gave nothing. */
+  /** Why the last read failed. */
   readonly trouble: ReadonlySignal<Problem | null> = this.#trouble;
 
   constructor(

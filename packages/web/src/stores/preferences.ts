@@ -1,4 +1,4 @@
-// How this reader wants things shown, kept in the browser.
+// The reader's display settings, stored in the browser.
 import { type Signal, effect, signal } from "@preact/signals";
 import type { AcceptPolicy } from "@quorumbook/client";
 import { ODDS_FORMATS, type OddsFormat } from "../format/odds.ts";

@@ -19,7 +19,7 @@ export class ServerClock {
     this.tick();
   }
 
-  /** Server time at this very moment. Whoever reads it is updated once a second, as with `now`. */
+  /** The exact server time. Like `now`, it updates its subscribers once a second. */
   exact(): number {
     void this.#now.value;
     return this.#local() + this.#offset;

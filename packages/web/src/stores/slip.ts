@@ -8,7 +8,7 @@ import type { Decision, Order } from "./orders.ts";
 export type EntryState =
   | { readonly type: "editing" }
   | { readonly type: "placing"; readonly key: string }
-  /** The answer is overdue; the same key is being asked for again. */
+  /** The answer is overdue, and the order is repeated with the same key. */
   | { readonly type: "checking"; readonly key: string }
   /** A bet in play, which the book decides at this server time. */
   | { readonly type: "waiting"; readonly key: string; readonly decideAt: number }
@@ -16,7 +16,7 @@ export type EntryState =
   | { readonly type: "moved"; readonly currentOdds: number | null }
   | { readonly type: "refused"; readonly problem: Problem }
   | { readonly type: "placed"; readonly bet: Bet }
-  /** It may have been placed, and is not asked for any more. */
+  /** It may have been placed, but the page has stopped asking. */
   | { readonly type: "unknown"; readonly key: string };
 
 export interface SlipEntry {
@@ -86,7 +86,7 @@ export class SlipStore {
     );
   }
 
-  /** The order that the entry stands for, or null while it is none: no stake, or already under way. */
+  /** The entry's order, or null if it has no stake or was already sent. */
   order(id: string, accept: AcceptPolicy): BetOrder | null {
     const entry = this.#entries.value.find((candidate) => entryId(candidate) === id);
     const stake = entry ? parseMoney(entry.stakeText) : null;
@@ -144,11 +144,10 @@ function isOver({ state }: SlipEntry): boolean {
 }
 
 /**
- * The odds that the bettor must agree to before the entry can be sent, or null where none need agreement.
+ * The new odds that the bettor must accept before the entry is sent, or null.
  *
- * @param current the odds now, null where the outcome is not offered
- * @param moves whether the stake moves its own odds: then those shown are for the smallest stake, and only the
- *   server says what this one gets
+ * @param current the current odds; null if the outcome is not offered
+ * @param moves whether the odds depend on the stake; then only the server can give them
  */
 export function oddsToAgree(
   entry: SlipEntry,
@@ -165,11 +164,10 @@ export function oddsToAgree(
 }
 
 /**
- * The odds that the entry would be placed at now, as far as this page knows: the current ones where the policy takes
- * them unasked, and else those that the bettor agreed to.
+ * The odds that the entry would get now: the current ones if the policy accepts them, otherwise the agreed ones.
  *
- * @param current the odds now, null where the outcome is not offered
- * @param moves whether the stake moves its own odds: then higher ones are for smaller stakes
+ * @param current the current odds; null if the outcome is not offered
+ * @param moves whether the odds depend on the stake; then higher odds are for smaller stakes
  */
 export function oddsOnOffer(
   entry: SlipEntry,

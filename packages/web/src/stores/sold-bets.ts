@@ -5,7 +5,7 @@ import type { Answer, BetListing, Page, Transaction } from "@quorumbook/client";
 export interface SoldBetsPorts {
   /** One page of own bets that were sold, newest first. */
   page(cursor: string | null): Promise<Answer<Page<BetListing>>>;
-  /** Takes what was read, as of that log index. */
+  /** Receives the bets that were read, with their log index. */
   take(bets: readonly BetListing[], asOf: number): void;
 }
 
@@ -19,7 +19,7 @@ export class SoldBets {
     this.#ports = ports;
   }
 
-  /** Reads on until the bets of these rows are known, where they were sold. A read that fails is left to the next. */
+  /** Reads pages until the sold bets of these rows are covered. The next call repeats a failed read. */
   async readFor(rows: readonly Transaction[]): Promise<void> {
     const paid = rows.filter((row) => row.cause === "payout").map((row) => row.betId ?? this.#lowest);
     const wanted = Math.min(this.#lowest, ...paid);

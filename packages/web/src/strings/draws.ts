@@ -1,4 +1,4 @@
-// The page that repeats a draw. Apart from the others', as few readers open it.
+// Texts of the page that repeats a draw. They load separately, because few readers open it.
 import type { DrawVerdict } from "@quorumbook/betting-core";
 import type { ClosingVerdict } from "../stores/draw-check.ts";
 

@@ -1,4 +1,4 @@
-// What stands around every page: navigation, connection, and words that are used everywhere.
+// Texts that all pages share: navigation, connection and common words.
 import type { Category, GameStatus } from "@quorumbook/client";
 import type { OddsFormat } from "../format/odds.ts";
 

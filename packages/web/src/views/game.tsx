@@ -78,7 +78,7 @@ function Totals({ game }: { game: LiveGame }) {
   );
 }
 
-/** The figure beside it says the same. */
+/** The figure next to it says the same. */
 function ShareBar({ share }: { share: number }) {
   return (
     <svg class="share" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true">

@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { commands } from "../client.ts";
 import { strings } from "../strings.ts";
 
-/** Leads to the page that repeats the draw, where the game's result is drawn. */
+/** Leads to the page that repeats the draw, if the game's result is drawn. */
 export function DrawLink({ gameId }: { gameId: number }) {
   const [isDrawn, setDrawn] = useState(false);
   useEffect(() => {

@@ -21,7 +21,7 @@ function queueOf() {
   return { queue, taken, frames, timers };
 }
 
-test("what comes between two frames is taken together, in its order", () => {
+test("messages between two frames are applied together, in order", () => {
   const { queue, taken, frames } = queueOf();
   queue.push(1);
   queue.push(2);
@@ -34,7 +34,7 @@ test("what comes between two frames is taken together, in its order", () => {
   expect(taken).toEqual([[1, 2, 3], [4]]);
 });
 
-test("a page in the background, which is given no frames, takes messages by the timer", () => {
+test("a background page without frames applies messages by a timer", () => {
   const { queue, taken, frames, timers } = queueOf();
   queue.push(1);
   timers[0]?.work();
@@ -43,14 +43,14 @@ test("a page in the background, which is given no frames, takes messages by the 
   expect(taken).toEqual([[1]]);
 });
 
-test("a page in the background asks for one frame, however long it is there", () => {
+test("a background page requests only one frame", () => {
   const { queue, taken, frames, timers } = queueOf();
   for (const message of [1, 2, 3]) {
     queue.push(message);
     timers.at(-1)?.work();
   }
   expect(frames.length).toBe(1);
-  // Seen again, it takes what waits with that frame, and asks for the next.
+  // When it is visible again, that frame applies the waiting messages.
   queue.push(4);
   frames.shift()?.();
   expect(taken).toEqual([[1], [2], [3], [4]]);
@@ -59,7 +59,7 @@ test("a page in the background asks for one frame, however long it is there", ()
   expect(frames.length).toBe(1);
 });
 
-test("a frame that comes first takes the timer back", () => {
+test("a frame cancels the timer", () => {
   const { queue, frames, timers } = queueOf();
   queue.push(1);
   frames[0]?.();

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readAnew } from "../../src/api/read-anew.ts";
 
-/** Lets everything happen that waits for nothing but its turn. */
+/** Lets pending promises settle. */
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function watched() {

@@ -46,7 +46,7 @@ describe("a session", () => {
     expect(session.user.value).toEqual({ id: "7", username: "Zoë-7", role: "bettor" });
   });
 
-  test("of a guest asks for nothing", async () => {
+  test("of a guest makes no request", async () => {
     const { session, paths } = sessionOf([]);
     await session.restore();
     expect(session.state.value).toEqual({ type: "guest" });
@@ -60,7 +60,7 @@ describe("a session", () => {
     expect(hints.userId).toBeNull();
   });
 
-  test("is taken up as soon as a server that was starting again answers", async () => {
+  test("is resumed as soon as a restarting server answers", async () => {
     const { session } = sessionOf([refusal(503), new TypeError("refused"), answer(tokenOf("7"))], "7");
     await session.restore();
     expect(session.user.value?.id).toBe("7");
@@ -73,7 +73,7 @@ describe("a session", () => {
     expect(hints.userId).toBe("7");
   });
 
-  test("renews its token before the end, once for all who ask at the same time", async () => {
+  test("renews its token before it expires, once for all callers", async () => {
     const { session, paths, clock } = sessionOf([answer(tokenOf("7")), answer(tokenOf("7", 2))]);
     await session.login("zoe", "a fine long password");
     clock.now = 890_000;
@@ -82,7 +82,7 @@ describe("a session", () => {
     expect(paths).toEqual(["/api/auth/login", "/api/auth/refresh"]);
   });
 
-  test("keeps who is signed in when the token is renewed, so that nothing starts over", async () => {
+  test("keeps the same user object when the token is renewed", async () => {
     const { session, clock } = sessionOf([answer(tokenOf("7")), answer(tokenOf("7", 2))]);
     await session.login("zoe", "a fine long password");
     const before = session.user.value;
@@ -98,14 +98,14 @@ describe("a session", () => {
     expect(paths).toEqual(["/api/auth/login"]);
   });
 
-  test("is over, and hands out no token, once the cookie that tabs share is another user's", async () => {
+  test("ends without a token if the shared cookie belongs to another user", async () => {
     const { session, hints, clock } = sessionOf([answer(tokenOf("7")), answer(tokenOf("8"))]);
     await session.login("zoe", "a fine long password");
     hints.userId = "8";
     clock.now = 890_000;
     expect(await session.token()).toBeNull();
     expect(session.state.value).toEqual({ type: "guest" });
-    // It is that user's in the other tab, and stays so.
+    // The other tab stays signed in as that user.
     expect(hints.userId).toBe("8");
   });
 
@@ -119,7 +119,7 @@ describe("a session", () => {
     expect(session.user.value?.id).toBe("8");
   });
 
-  test("is over as soon as another tab signs out or in as somebody else, and no sooner", async () => {
+  test("ends when another tab signs out or changes the user, and no sooner", async () => {
     for (const [heard, isOver] of [
       ["7", false],
       ["8", true],
@@ -146,7 +146,7 @@ describe("a session", () => {
     expect(hints.userId).toBeNull();
   });
 
-  test("ends on this page also when the server cannot be told", async () => {
+  test("ends on this page even if the server is unreachable", async () => {
     const { session, hints } = sessionOf([answer(tokenOf("7")), new TypeError("cut")]);
     await session.login("zoe", "a fine long password");
     await session.logout();

@@ -24,7 +24,7 @@ describe("two bettors and an admin", () => {
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await eventually(() => balance(anna).textContent()).toBe("80.00");
     await eventually(() => oddsOf(bert, gameId, "opt1")).toBeLessThan(before);
-    // The movement is told in text too, not by colour alone.
+    // The movement is shown as text too, not only by colour.
     await eventually(() => bert.getByTestId(`outcome-${gameId}-opt1`).textContent()).toContain("down");
     await eventually(() => bert.getByTestId(`outcome-${gameId}-opt2`).textContent()).toContain("up");
 
@@ -50,7 +50,7 @@ describe("two bettors and an admin", () => {
     await eventually(() => bert.getByTestId("bets").textContent()).toContain("Won");
   });
 
-  test("a price that moved is asked about, with neither answer chosen, and the bet gets the odds agreed to", async () => {
+  test("a moved price needs explicit acceptance, and the bet gets the accepted odds", async () => {
     const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);
     const gameId = await newGame();
@@ -88,7 +88,7 @@ describe("two bettors and an admin", () => {
   });
 });
 
-test("a wrong result is settled anew, and a void game gives the stakes back", async () => {
+test("a wrong result is corrected, and a void game returns the stakes", async () => {
   const anna = await open(BLANK);
   await register(anna);
   const settled = await newGame(["Yes", "No"]);
@@ -135,7 +135,7 @@ test("a wrong result is settled anew, and a void game gives the stakes back", as
   await eventually(() => suite.admin.getByTestId("audit").textContent()).toContain("typing error");
 });
 
-test("a virtual game's draw is shown in motion to who watches, at rest to who comes later, and says who won", async () => {
+test("a virtual game's result is animated for viewers, static for latecomers, and names the winner", async () => {
   const watcher = await open();
   const gameId = await newGame(["Alpha", "Bravo", "Charlie"], "Derby", { category: "virtual" });
   await watcher.goto(`/games/${gameId}`);
@@ -238,13 +238,13 @@ test("a bet that is in flight while the leader is killed gets through without a 
   await anna.goto("/bets");
   await eventually(() => anna.getByTestId("bets").locator("li").count()).toBe(1);
 
-  // Who watches the cluster sees the node go and the next leader come, without asking.
+  // The cluster page shows the lost node and the new leader without a reload.
   await eventually(() => watcher.getByText("Unreachable").count()).toBe(1);
   await eventually(() =>
     watcher.locator("li.node:not(.down)").getByText("leader", { exact: true }).count(),
   ).toBe(1);
 });
 
-test("through all of this no page threw, broke its content policy or asked another origin", () => {
+test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });

@@ -32,7 +32,7 @@ describe("a bettor", () => {
       .waitFor();
   });
 
-  test("is told of a stake above the cap or the balance before sending it", async () => {
+  test("is warned of a stake above the cap or the balance before sending it", async () => {
     const anna = await open(BLANK);
     const name = await register(anna);
     const gameId = await newGame();
@@ -105,7 +105,7 @@ describe("a bettor", () => {
     expect(await inAllLooks(anna)).toEqual([]);
   });
 
-  test("changes one limit, and the others stay as they were last asked for, on whatever page", async () => {
+  test("changes one limit without undoing changes from another page", async () => {
     const anna = await open(BLANK);
     await register(anna);
     const other = await anna.context().newPage();
@@ -128,7 +128,7 @@ describe("a bettor", () => {
     expect(await limit(other, "Stakes").inputValue()).toBe("20.00");
   });
 
-  test("proves a bet in the browser and takes the receipt along", async () => {
+  test("verifies a bet in the browser and downloads the receipt", async () => {
     const anna = await open(BLANK);
     await register(anna);
     const gameId = await newGame();
@@ -165,7 +165,7 @@ describe("a bettor", () => {
     const moved = await cashOut.getByText(`Price moved ${price} →`).textContent();
     const now = /→ (\d+\.\d\d)/.exec(moved ?? "")?.[1] ?? "";
     expect(now).not.toBe(price);
-    // Whoever presses Enter once more has agreed to nothing.
+    // A second Enter must not accept the new price.
     await eventually(() => cashOut.evaluate((box) => box === document.activeElement)).toBe(true);
     expect(await balance(anna).textContent()).toBe("90.00");
 
@@ -197,7 +197,7 @@ describe("a bettor", () => {
       .toContain(`Cash-out bet ${id}+${now}${left}`);
   });
 
-  test("is told in words where there is no price for a bet", async () => {
+  test("sees an explanation if a bet has no cash-out price", async () => {
     const anna = await open(BLANK);
     await register(anna);
     const gameId = await newGame(["Home", "Draw", "Away"]);
@@ -228,7 +228,7 @@ describe("a bettor", () => {
     await eventually(() => anna.getByTestId("bets").locator("li").count()).toBe(1);
   });
 
-  test("who accepts any odds sees those that the bet will get, not those of long ago", async () => {
+  test("who accepts any odds sees the current odds on the slip", async () => {
     const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);
     const gameId = await newGame(["Yes", "No"]);
@@ -247,9 +247,9 @@ describe("a bettor", () => {
     expect(await entry.locator(".odds").textContent()).toBe(now.toFixed(2));
   });
 
-  test("bets and deposits also where the address is not a secure one", async () => {
+  test("bets and deposits on a plain-http page", async () => {
     const anna = await open();
-    // All that browsers keep for secure addresses and a bet could want.
+    // Remove the APIs that browsers offer only on secure pages.
     await anna.addInitScript(() => {
       Reflect.deleteProperty(Crypto.prototype, "randomUUID");
       Reflect.deleteProperty(Crypto.prototype, "subtle");
@@ -325,7 +325,7 @@ describe("a bettor", () => {
     },
   );
 
-  test("has the focus on a new page, there and back", async () => {
+  test("gets the focus on the new page, also after going back", async () => {
     const anna = await open();
     const gameId = await newGame();
     const focused = () => anna.evaluate(() => document.activeElement?.localName);
@@ -353,7 +353,7 @@ describe("a bettor", () => {
     await anna.keyboard.type("4");
     await anna.keyboard.press("Enter");
     await anna.getByText(/Bet \d+ placed/).waitFor();
-    // The button that was pressed is gone; the keyboard goes on from the bet, and from the slip once that is gone too.
+    // The pressed button is gone. The focus moves to the bet, and then to the slip.
     const entry = anna.getByTestId(`slip-${gameId}:opt2`);
     await eventually(() => entry.evaluate((box) => box === document.activeElement)).toBe(true);
     await anna.keyboard.press("Tab");
@@ -436,7 +436,7 @@ describe("a bettor", () => {
     await entry.getByRole("textbox").fill("2");
     await placeButton(anna).tap();
     await entry.getByText(/placed/).waitFor();
-    // Whatever a finger is to hit is 44 pixels high, on the page and in the sheet.
+    // Every touch target is 44 pixels high, on the page and in the sheet.
     const small = await anna.evaluate(() =>
       [...document.querySelectorAll<HTMLElement>("button:not(.link), select, input, .top-nav a")]
         .filter((control) => control.checkVisibility() && control.getBoundingClientRect().height < 44)
@@ -565,6 +565,6 @@ describe("in a browser", () => {
   });
 });
 
-test("through all of this no page threw, broke its content policy or asked another origin", () => {
+test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });

@@ -439,6 +439,6 @@ test("everybody sees the reason of a suspension, the winners of a dead heat, and
   await eventually(() => anna.getByTestId("balance").textContent()).toBe("100.00");
 });
 
-test("through all of this no page threw, broke its content policy or asked another origin", () => {
+test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });

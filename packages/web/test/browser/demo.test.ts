@@ -6,7 +6,7 @@ import { eventually, startSuite } from "./support/suite.ts";
 const suite = startSuite({ demo: true });
 
 describe("a demonstration", () => {
-  test("shows bets go on while nodes are killed, paused and restarted, none lost and none doubled", async () => {
+  test("shows bets continue while nodes are killed, paused and restarted, none lost and none doubled", async () => {
     const operator = await suite.open();
     await signIn(operator, suite.system.admin.username, suite.system.admin.password);
     await operator.goto("/cluster");
@@ -83,6 +83,6 @@ describe("a demonstration", () => {
   });
 });
 
-test("through all of this no page threw, broke its content policy or asked another origin", () => {
+test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });

@@ -56,7 +56,7 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   expect(await guest.getByTestId("reveal").count()).toBe(0);
 
   await closeBetting(suite.admin, gameId);
-  // Nobody settles it by hand, an admin neither.
+  // Not even an admin can settle it by hand.
   await suite.admin.getByRole("button", { name: "Settle" }).click();
   await suite.admin.getByRole("radio", { name: "Red" }).check();
   await suite.admin.getByRole("button", { name: "Settle now" }).click();
@@ -89,7 +89,7 @@ test("a guest repeats a draw that two parties made, and sees every step of it", 
   await eventually(() => tone(guest)).toBe("good");
 });
 
-test("values from elsewhere are judged by themselves: right ones, forged ones, and what is none at all", async () => {
+test("pasted values are recognised as right, forged or malformed", async () => {
   const seeds = [randomBytes(32), randomBytes(32)];
   const gameId = await openDrawnGame(suite.admin, "Once more", seeds);
   await closeBetting(suite.admin, gameId);
@@ -137,6 +137,6 @@ test("a game that is settled by an admin says so", async () => {
   expect(await guest.getByTestId("draw-verdict").count()).toBe(0);
 });
 
-test("through all of this no page threw, broke its content policy or asked another origin", () => {
+test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });

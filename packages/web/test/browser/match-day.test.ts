@@ -251,6 +251,6 @@ test("without a majority the header says that bets are delayed, until a node is 
   await untilConnection(anna, "live");
 });
 
-test("no page threw, broke its content policy or asked another origin", () => {
+test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });

@@ -50,7 +50,7 @@ test("the nodes' figures and the chart of commits update without a request", asy
   }).toBe(true);
 });
 
-test("a state hash that the others have is green", async () => {
+test("a state hash is green if the other nodes agree", async () => {
   const { admin } = suite;
   await admin.goto("/cluster");
   await eventually(async () => {
@@ -76,7 +76,7 @@ test("leadership goes to the node whose button is pressed", async () => {
   expect(await card.getByRole("button", { name: "Make leader" }).count()).toBe(0);
 });
 
-test("a node is added without a vote, and taken out again, after asking", async () => {
+test("a learner is added, and removed after a confirmation", async () => {
   const { admin } = suite;
   await admin.goto("/cluster");
   await admin.getByText("Add a node").click();
@@ -129,6 +129,6 @@ test("a bettor sees the cluster, and neither buttons nor figures", async () => {
   expect(overflow).toBeLessThanOrEqual(0);
 });
 
-test("through all of this no page threw, broke its content policy or asked another origin", () => {
+test("no page threw, broke its content policy or contacted another origin", () => {
   expect(suite.faults()).toEqual([]);
 });

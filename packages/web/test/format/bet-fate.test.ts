@@ -9,7 +9,7 @@ const OUTCOMES = [
 ];
 const bet = (status: BetStatus, outcome = "opt1") => ({ status, outcome });
 
-test("a bet that was decided says by which result", () => {
+test("a settled bet names the result", () => {
   const settled = { status: "settled", winner: "opt2", outcomes: OUTCOMES } as const;
   expect(fateOf(bet("lost"), settled)).toEqual({ type: "result", winner: "Draw" });
   expect(fateOf(bet("won", "opt2"), settled)).toEqual({ type: "result", winner: "Draw" });
@@ -17,7 +17,7 @@ test("a bet that was decided says by which result", () => {
   expect(fateOf(bet("won"), shared)).toEqual({ type: "deadHeat", winners: ["Home", "Draw"] });
 });
 
-test("a void bet says whether its outcome, the game, the result or the house made it so", () => {
+test("a void bet names the cause: its outcome, the game, the result or the house", () => {
   const open = { status: "open", outcomes: OUTCOMES } as const;
   expect(fateOf(bet("void", "opt3"), open)).toEqual({ type: "withdrawn", label: "Away" });
   expect(fateOf(bet("void"), open)).toEqual({ type: "betVoid" });

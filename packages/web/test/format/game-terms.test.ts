@@ -9,7 +9,7 @@ const form = (fields: Record<string, string>): FormData => {
 };
 
 describe("the terms of a new game", () => {
-  test("are left to the servers where nothing is filled in", () => {
+  test("are left to the servers if nothing is filled in", () => {
     expect(readTerms(form({}), 2)).toEqual({});
   });
 
@@ -32,7 +32,7 @@ describe("the terms of a new game", () => {
   });
 
   test.each([["50, 50"], ["50 30 21"], ["50, thirty, 20"], ["33.333 33.333 33.334"], ["60,40,0,0"]])(
-    "do not take %s for the chances of three outcomes",
+    "refuse %s as the chances of three outcomes",
     (prior) => {
       expect(readTerms(form({ prior }), 3)).toBe("prior");
     },

@@ -14,7 +14,7 @@ test("an untouched field sends its latest value, not the one that was shown", ()
   });
 });
 
-test("a higher limit that was asked for stays asked for when another one is changed", () => {
+test("a pending higher limit is kept when another limit changes", () => {
   const pending = { ...NONE, deposit: { day: 300 }, at: "2026-01-02T00:00:00Z" };
   const limits = { ...NONE, deposit: { day: 100 }, pending };
   expect(limitsWanted({ ...NONE, deposit: { day: 300 }, loss: { day: 10 } }, limits, limits)).toEqual({
@@ -32,7 +32,7 @@ test("a changed field is sent, also when it was emptied", () => {
   });
 });
 
-test("a break from betting goes on, unless another one is picked", () => {
+test("a break from betting continues, unless another one is picked", () => {
   const latest = { ...NONE, excludedUntil: "2026-05-01T00:00:00Z" };
   const picked = { ...NONE, excludedUntil: "2026-06-01T00:00:00Z" };
   expect(limitsWanted(NONE, NONE, latest)).toEqual(latest);

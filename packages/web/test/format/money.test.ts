@@ -15,7 +15,7 @@ describe("money as text", () => {
     expect(formatMoney(100_000_000_001, { locale })).toBe("1,000,000,000.01");
   });
 
-  test("shows what is owed as negative, and a gain with a sign where asked", () => {
+  test("shows a debt as negative, and optionally a gain with a sign", () => {
     expect(formatMoney(-5, { locale })).toBe("-0.05");
     expect(formatMoney(1250, { locale, sign: true })).toBe("+12.50");
     expect(formatMoney(0, { locale, sign: true })).toBe("0.00");
@@ -52,7 +52,7 @@ describe("an amount as typed", () => {
     "1 2",
     "NaN",
     "∞",
-  ])("is never guessed: %o is no amount", (text) => {
+  ])("is never guessed: %o is refused", (text) => {
     expect(parseMoney(text, locale)).toBeNull();
   });
 

@@ -14,7 +14,7 @@ test.each([
   expect(formatRemaining(milliseconds)).toBe(text);
 });
 
-test("what has passed has no remaining time", () => {
+test("a past time has no remaining time", () => {
   expect(formatRemaining(0)).toBeNull();
   expect(formatRemaining(-5)).toBeNull();
 });

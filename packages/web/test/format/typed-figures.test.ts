@@ -6,7 +6,7 @@ test("odds are read with a point, a comma or as a fraction", () => {
 });
 
 test.each(["", "1", "0.5", "-2", "1e3", "1.23456", "5/0", "0/0", "1.2.3", "99999999"])(
-  "“%s” is no price",
+  "“%s” is not a price",
   (text) => {
     expect(parseOdds(text)).toBeNull();
   },

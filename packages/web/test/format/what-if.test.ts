@@ -26,7 +26,7 @@ function positionsOf(market: PaperMarket): Position[] {
 const someBets = fc.array(fc.tuple(fc.nat(2), fc.integer({ min: 10, max: 2_000 })), { maxLength: 12 });
 
 describe("the outlook", () => {
-  it("of a bet is what the line shows after that bet", () => {
+  it("of a bet equals the market after that bet", () => {
     fc.assert(
       fc.property(someBets, fc.nat(2), fc.integer({ min: 10, max: 2_000 }), (bets, at, stake) => {
         const { market, positions } = lineWith(bets);
@@ -61,7 +61,7 @@ describe("the outlook", () => {
     );
   });
 
-  it("of a void of the last bet is what the line showed before it", () => {
+  it("of voiding the last bet equals the market before it", () => {
     fc.assert(
       fc.property(someBets, (bets) => {
         const { taken, positions } = lineWith(bets);

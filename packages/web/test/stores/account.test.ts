@@ -9,7 +9,7 @@ test("a balance that is not newer is dropped", () => {
   expect(account.money.value).toEqual({ balance: 9_000, openStake: 1_000 });
 });
 
-test("the answer to an own bet tells the balance, and the message of the same seq the open stake", () => {
+test("a bet's answer sets the balance, and the message with the same seq sets the open stake", () => {
   const account = new AccountStore();
   account.apply({ balance: 10_000, openStake: 0, seq: 1 });
   account.apply({ balance: 9_000, seq: 2 });
@@ -17,7 +17,7 @@ test("the answer to an own bet tells the balance, and the message of the same se
   expect(account.money.value).toEqual({ balance: 9_000, openStake: 1_000 });
 });
 
-test("another user starts from nothing", () => {
+test("another user starts with an empty store", () => {
   const account = new AccountStore();
   account.apply({ balance: 9_000, openStake: 0, seq: 70 });
   account.clear();

@@ -90,7 +90,7 @@ test("without a price, the refusal is kept for display", async () => {
   expect(state()).toMatchObject({ type: "refused", problem: { code: "no_cash_out" } });
 });
 
-test("an outcome that is unknown is found out with the same key", async () => {
+test("an unknown outcome is resolved with the same key", async () => {
   const { desk, sent, taken } = deskOf([refused("outcome_unknown"), refused("no_leader"), accepted]);
   await desk.ask(BET);
   await desk.sell(BET);
@@ -98,7 +98,7 @@ test("an outcome that is unknown is found out with the same key", async () => {
   expect(taken).toHaveLength(1);
 });
 
-test("a sale that could not be found out keeps its key for the next press", async () => {
+test("an undecided sale keeps its key for the next press", async () => {
   const { desk, sent, state } = deskOf([refused("outcome_unknown"), refused("unauthenticated"), accepted]);
   await desk.ask(BET);
   await desk.sell(BET);
@@ -107,7 +107,7 @@ test("a sale that could not be found out keeps its key for the next press", asyn
   expect(sent.map(({ key }) => key)).toEqual(["key-1", "key-1", "key-1"]);
 });
 
-test("what another user asked for changes nothing", async () => {
+test("a late answer for the previous user changes nothing", async () => {
   const { promise, resolve } = Promise.withResolvers<Answer<CashedOut>>();
   const { desk, taken, state } = deskOf([promise]);
   await desk.ask(BET);

@@ -57,13 +57,13 @@ const kept = () => {
 };
 const here = { canVerify: true, wait: async () => undefined };
 
-test("a history that the signed one begins with is signed, whatever its size", async () => {
+test("every prefix of the signed history counts as signed", async () => {
   const { heads, source } = house();
   expect(heads.length).toBe(9);
   for (const head of heads) expect(await checkClosing(head, source(), kept(), here)).toBe("signed");
 });
 
-test("another root of the same size is not", async () => {
+test("another root of the same size does not count as signed", async () => {
   const { heads, source } = house();
   const [first, , , , fifth] = heads;
   const forged = { size: fifth?.size ?? 0, root: first?.root ?? "" };
@@ -71,7 +71,7 @@ test("another root of the same size is not", async () => {
   expect(await checkClosing({ ...forged, root: "zz" }, source(), kept(), here)).toBe("unsigned");
 });
 
-test("a signature that does not cover it yet is asked for again, but not for ever", async () => {
+test("a checkpoint that is too old is requested again, a limited number of times", async () => {
   const early = house();
   const last = early.heads.at(-1) ?? { size: 0, root: "" };
   expect(await checkClosing(last, early.source([4, early.size]), kept(), here)).toBe("signed");
@@ -90,7 +90,7 @@ test("a changed signing key is noticed", async () => {
   expect(await checkClosing(head, other.source(), key, here)).toBe("other-key");
 });
 
-test("where signatures cannot be checked, or nothing comes, nothing is claimed", async () => {
+test("there is no verdict without WebCrypto or without an answer", async () => {
   const { heads, source } = house();
   const head = heads[2] ?? { size: 0, root: "" };
   expect(await checkClosing(head, source(), kept(), { ...here, canVerify: false })).toBe("insecure");

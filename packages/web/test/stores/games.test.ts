@@ -38,7 +38,7 @@ const started = (first: Game = game()): GamesStore => {
 };
 
 describe("odds", () => {
-  test("move as told, with the direction of the movement", () => {
+  test("follow the messages, with the direction of the movement", () => {
     const store = started();
     store.apply(moved(2, 1.9));
     expect(store.peek(1)?.outcomes.map(({ odds, move }) => [odds, move?.direction])).toEqual([
@@ -62,7 +62,7 @@ describe("odds", () => {
     expect(store.peek(1)?.outcomes[0]).toMatchObject({ odds: 1.9, move: null });
   });
 
-  test("of the answer to an own bet hold at once, and the public message of it changes nothing", () => {
+  test("from a bet's answer apply at once, and the public message changes nothing", () => {
     const store = started();
     store.applyBet({
       id: 1,
@@ -99,7 +99,7 @@ describe("a game's status", () => {
     expect(store.peek(1)).toMatchObject({ status: "settled", winner: "opt2" });
   });
 
-  test("resumed after a suspension that hid the caps asks for the game, as the message has no caps", () => {
+  test("triggers a read after a resumption if the caps are unknown", () => {
     const closed = game().outcomes.map((outcome) => ({ ...outcome, cap: 0 }));
     const store = started(game({ status: "suspended", outcomes: closed, version: 2 }));
     const asked: number[] = [];
@@ -115,7 +115,7 @@ describe("an outcome that is withdrawn", () => {
   const gone = { type: "outcomeWithdrawn", index: 12, gameId: 1, version: 2, outcome: "opt1" } as const;
   const first = (store: GamesStore) => store.peek(1)?.outcomes[0];
 
-  test("has no odds, and stays withdrawn when the others are priced anew", () => {
+  test("has no odds, and stays withdrawn when the others are repriced", () => {
     const store = started();
     store.apply(gone);
     expect(first(store)).toMatchObject({ odds: null, cap: 0, withdrawn: true });
@@ -133,7 +133,7 @@ describe("an outcome that is withdrawn", () => {
     expect(first(store)).toMatchObject({ odds: null, cap: 0, withdrawn: true });
   });
 
-  test("while its game is being read has the game read again", () => {
+  test("during a read of its game triggers another read", () => {
     const store = new GamesStore();
     const asked: number[] = [];
     store.onIncomplete = (id) => asked.push(id);
@@ -145,7 +145,7 @@ describe("an outcome that is withdrawn", () => {
 });
 
 describe("the list of games", () => {
-  test("is watched by those who look for a game that is not there yet", () => {
+  test("notifies subscribers when a missing game arrives", () => {
     const store = new GamesStore();
     const seen: (string | undefined)[] = [];
     effect(() => {

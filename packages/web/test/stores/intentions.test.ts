@@ -35,13 +35,13 @@ function personWith(answers: Answer<string>[]) {
 const noLeader = (times: number): Answer<string>[] =>
   Array.from({ length: times }, () => refused("no_leader"));
 
-test("a lost answer is asked for under the same key, whatever is refused meanwhile", async () => {
+test("a request without an answer is repeated with the same key, despite refusals", async () => {
   const { press, keys } = personWith([refused("network_failed"), ...noLeader(5), accepted]);
   expect(await press()).toBe("accepted");
   expect(keys).toEqual(Array.from({ length: 7 }, () => "key-1"));
 });
 
-test("a person is told when it takes long, and pressing again goes on under the same key", async () => {
+test("a long wait is reported, and the next press reuses the key", async () => {
   const { press, keys, world } = personWith([refused("network_failed"), ...noLeader(30), accepted]);
   expect(await press()).toBe("undecided");
   expect(world.now).toBeLessThan(30_000);
@@ -80,7 +80,7 @@ test("the same request after an hour gets a new key", async () => {
   expect(keys).toEqual(["key-1", "key-2"]);
 });
 
-test("it is not sent again for another user, nor is the key kept", async () => {
+test("a change of user drops the request and its key", async () => {
   const { press, keys, world, intentions } = personWith([refused("network_failed"), accepted]);
   world.duringPause = () => intentions.clear();
   expect([await press(), await press()]).toEqual(["undecided", "accepted"]);

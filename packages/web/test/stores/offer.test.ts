@@ -61,7 +61,7 @@ async function readOffer() {
   };
 }
 
-test("what ended while the page had no stream leaves the list at the next reading", async () => {
+test("a game that ended while the stream was down leaves the list at the next read", async () => {
   const { book, offer, linesAt } = await readOffer();
   expect(linesAt(0).map(({ path }) => path)).toEqual(["/matches/1", "/matches/2", "/games/9"]);
   book.game = { ...GAME, status: "closed", version: 2 };

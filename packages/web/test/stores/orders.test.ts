@@ -64,7 +64,7 @@ describe("an order", () => {
     expect(kept()).toEqual([]);
   });
 
-  test("is asked for again with the same key while its outcome is open", async () => {
+  test("is repeated with the same key while its outcome is unknown", async () => {
     const { desk, sent, checks } = deskOf([
       refused("network_failed", 0),
       refused("outcome_unknown", 503),
@@ -107,7 +107,7 @@ describe("an order", () => {
     expect(kept()).toEqual([]);
   });
 
-  test("outlives a reload: it is stored before it is sent, and taken up by the same user", async () => {
+  test("is stored before it is sent, and resumed for the same user after a reload", async () => {
     const { promise: never } = Promise.withResolvers<Answer<BetPlaced>>();
     const before = deskOf([never]);
     before.desk.place("7", bet);
@@ -118,7 +118,7 @@ describe("an order", () => {
     expect(sent.map(({ key }) => key)).toEqual(["key-1"]);
   });
 
-  test("of long ago is not sent again: what was refused then must not be placed now", () => {
+  test("is not sent again once it is too old", () => {
     const old: Order = { key: "key-0", userId: "7", sentAt: 1_000_000 - 11 * 60_000, bet };
     expect(deskOf([], [old]).desk.resume("7")).toEqual([]);
   });
@@ -159,7 +159,7 @@ describe("an order", () => {
   });
 });
 
-test("a bet in play counts down, and is asked for with its key until it is decided", async () => {
+test("a bet in play counts down, and is repeated with its key until it is decided", async () => {
   const decideAt = "2027-08-14T14:31:12.250Z";
   const problem = { code: "bet_waiting", status: 202, detail: "", facts: { decideAt } };
   const { desk, sent, checks } = deskOf([{ ok: false, problem }, accepted]);

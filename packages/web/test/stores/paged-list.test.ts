@@ -4,7 +4,7 @@ import { PagedList } from "../../src/stores/paged-list.ts";
 
 const PAGE = 3;
 
-/** A ledger of rows 1 to `count`, told in pages of three, newest first. */
+/** A ledger of rows 1 to `count`, served in pages of three, newest first. */
 function ledgerOf(count: number) {
   const ledger = { count, asked: [] as (string | null)[], answers: [] as (() => void)[], isHeld: false };
   const list = new PagedList<number>(

@@ -86,20 +86,20 @@ describe("the receipt of a bet", () => {
     expect(await receipts.verify({ ...shown, stake: 1_251 })).toEqual({ type: "differs" });
   });
 
-  it("is not believed where it does not fit its signature", async () => {
+  it("is rejected if its signature does not match", async () => {
     const { key, receipt } = house();
     const bent = { ...receipt, leafIndex: 0 };
     expect(await receiptsOf({ key, receipt: bent }).verify(shown)).toEqual({ type: "unproven" });
     expect(await receiptsOf({ key, receipt: house().receipt }).verify(shown)).toEqual({ type: "unproven" });
   });
 
-  it("is not believed from a house that has changed its key", async () => {
+  it("is rejected if the house's key has changed", async () => {
     const kept = new Map<string, string>();
     expect(await receiptsOf(house(), kept).verify(shown)).toMatchObject({ type: "proven" });
     expect(await receiptsOf(house(), kept).verify(shown)).toEqual({ type: "other-key" });
   });
 
-  it("is not checked where the browser cannot", async () => {
+  it("is not checked without WebCrypto", async () => {
     expect(await receiptsOf(house(), new Map(), false).verify(shown)).toEqual({ type: "insecure" });
   });
 });

@@ -56,7 +56,7 @@ describe("the slip", () => {
     expect(slip.entries.value).toHaveLength(1);
   });
 
-  test("takes a decision for the order that is under way alone", () => {
+  test("ignores decisions on other orders", () => {
     const slip = picked();
     slip.sent(ID, "key-2");
     slip.decided("key-1", { type: "refused", problem: refusal("insufficient_balance") });
@@ -78,7 +78,7 @@ describe("the slip", () => {
     expect(slip.order(ID, "exact")?.odds).toBe(2.04);
   });
 
-  test("says so when an order cannot be found out, until the bet is heard of or the entry is taken off", () => {
+  test("shows an unknown outcome until the bet arrives or the entry is removed", () => {
     const slip = picked();
     slip.sent(ID, "key-1");
     slip.checking("key-1");
@@ -105,7 +105,7 @@ test.each<[AcceptPolicy, number | null, number]>([
   expect(entry && oddsOnOffer(entry, now, accept)).toBe(shown);
 });
 
-test("where the stake moves its odds, no higher ones are promised than those that were agreed to", () => {
+test("if the stake moves its odds, no higher ones are promised than those that were agreed to", () => {
   const entry = picked(2.1).entries.value[0];
   expect(entry && oddsOnOffer(entry, 2.2, "better", true)).toBe(2.1);
 });
@@ -124,7 +124,7 @@ describe("agreement to new odds", () => {
     expect(entry && oddsToAgree(entry, now, accept)).toBe(asked);
   });
 
-  test("where the stake moves its odds, is asked for what the server told, not for what a smaller stake gets", () => {
+  test("uses the server's odds if they depend on the stake", () => {
     const slip = picked(2.1);
     slip.sent(ID, "key-1");
     const told = refusal("odds_changed", { currentOdds: 1.98, version: 9 });

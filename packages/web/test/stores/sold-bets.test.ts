@@ -3,7 +3,7 @@ import type { Answer, BetListing, Page, Transaction } from "@quorumbook/client";
 import { SoldBets } from "../../src/stores/sold-bets.ts";
 
 const PAGE_SIZE = 2;
-/** In the place of a bet that the server looked at in vain: a page of such is empty, and not the last. */
+/** A bet that the server's filter skips. A page of them is empty, but not the last. */
 const NOT_SOLD = 0;
 
 /** Reads from a server that has these sold bets, newest first; the first `failures` reads fail. */
@@ -35,7 +35,7 @@ const row = (cause: Transaction["cause"], betId: number): Transaction => ({
   betId,
 });
 
-test("reads as far down as a payout goes, and no page twice", async () => {
+test("reads back to the oldest payout, and no page twice", async () => {
   const { reader, taken, reads } = readerOf([90, 80, 70, 60, 50, 40]);
   await reader.readFor([row("payout", 95), row("payout", 65), row("stake", 1)]);
   expect(taken).toEqual([90, 80, 70, 60]);
@@ -59,7 +59,7 @@ test("asks nothing for a statement without payouts", async () => {
   expect(reads()).toBe(0);
 });
 
-test("a read that failed is made again with the next rows", async () => {
+test("a failed read is repeated with the next rows", async () => {
   const { reader, taken } = readerOf([90, 80, 70], 1);
   await reader.readFor([row("payout", 85)]);
   expect(taken).toEqual([]);

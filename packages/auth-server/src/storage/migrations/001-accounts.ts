@@ -4,7 +4,7 @@ import { type Kysely, sql } from "kysely";
 import type { Migration } from "kysely/migration";
 import type { SqlDatabase } from "../schema.ts";
 
-/** What the two databases write differently. */
+/** SQL that differs between the two databases. */
 const DIALECTS = {
   sqlite: {
     // Without AUTOINCREMENT SQLite gives the id of a deleted row again; a user's id must never come back.
@@ -17,8 +17,8 @@ const DIALECTS = {
   mysql: {
     id: "integer unsigned not null auto_increment primary key",
     reference: "integer unsigned",
-    // Compared by code point, whatever the server's default collation is. What is kept here is ASCII, but what it
-    // is compared with need not be, and an ASCII column refuses such a comparison.
+    // Compare by code point, whatever the server's default collation. The stored text is ASCII, but a search text may
+    // not be, and an ASCII column refuses that comparison.
     exact: "character set utf8mb4 collate utf8mb4_bin",
     end: "engine = InnoDB",
     inlineIndexes: true,

@@ -18,7 +18,7 @@ export function sessions(kind: SqlDatabase["kind"]): Migration {
         device: `varchar(64) ${exact} not null default ''`,
         address: `varchar(64) ${exact} not null default ''`,
       });
-      // Of older sessions only the last use is known, by their newest token.
+      // Older sessions record only their last use, in their newest token.
       await sql`update refresh_families
         set started_at = expires_at - ${sql.lit(TOKEN_LIFE_MS)}, used_at = expires_at - ${sql.lit(TOKEN_LIFE_MS)}, ends_at = expires_at
         where ends_at = 0`.execute(db);

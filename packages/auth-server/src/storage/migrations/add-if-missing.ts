@@ -15,7 +15,7 @@ export async function addColumns(
   }
 }
 
-/** Makes the index of those columns unless it is there. */
+/** Creates the index unless it exists. */
 export async function addIndex(
   db: Kysely<unknown>,
   kind: SqlDatabase["kind"],

@@ -96,7 +96,7 @@ function textOf(limit: number | undefined): string {
   return limit === undefined ? "" : editableMoney(limit);
 }
 
-/** The limits as filled in, or null where a field holds no amount. */
+/** The limits as filled in, or null if a field holds no amount. */
 function readForm(form: FormData): LimitsWanted | null {
   const kinds = LIMIT_KINDS.map((kind) => readWindows(form, kind));
   const [deposit, stake, loss] = kinds;

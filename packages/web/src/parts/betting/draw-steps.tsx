@@ -131,11 +131,11 @@ const COLOURS = 6;
 interface SharesProps {
   readonly values: DrawValues;
   readonly game: LiveGame | undefined;
-  /** Null where none is drawn yet. */
+  /** Null if none is drawn yet. */
   readonly number: number | null;
 }
 
-/** The numbers that each outcome wins with, to scale, and where the drawn one fell. */
+/** Each outcome's range of numbers, to scale, with the drawn number marked. */
 function Shares({ values: { weights }, game, number, values }: SharesProps) {
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   const verdict = verifyDraw(values);

@@ -11,7 +11,7 @@ import { formatOdds } from "../../format/odds.ts";
 import { formatTime, formatTimeExact } from "../../format/time.ts";
 import { strings } from "../../strings.ts";
 
-/** Nobody tells more lines apart. The table has all outcomes. */
+/** More lines would be hard to tell apart. The table has all outcomes. */
 const LINES_MAX = 4;
 const READ_EVERY_MS = 2_000;
 

@@ -77,7 +77,7 @@ function Figures({ load }: { load: DemoFigures }) {
   );
 }
 
-/** What may be done to a node in its state. */
+/** The actions that each state of a node allows. */
 const ALLOWED: Record<DemoNode["state"], readonly DemoAction[]> = {
   up: ["kill", "pause", "restart"],
   paused: ["resume", "kill"],

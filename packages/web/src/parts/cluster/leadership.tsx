@@ -7,7 +7,7 @@ import { strings } from "../../strings/staff.ts";
 const WIDTH = 100;
 const HEIGHT = 28;
 const COLOURS = 6;
-/** A reign narrower than this share of the band has no room for its name on a phone. */
+/** A term narrower than this share of the band has no room for its name on a phone. */
 const NAME_WIDTH_MIN = 20;
 const percent = (share: number): string => `${share.toFixed(3)}%`;
 

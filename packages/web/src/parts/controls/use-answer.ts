@@ -8,7 +8,7 @@ interface Reading<Value> {
   readonly problem: Problem | null;
 }
 
-/** Reads a value now and whenever an input changes. A request that fails for a passing cause is repeated. */
+/** Reads a value now and whenever an input changes. A request that fails temporarily is repeated. */
 export function useAnswer<Value>(
   read: () => Promise<Answer<Value>>,
   inputs: readonly unknown[],

@@ -19,6 +19,6 @@ export function useClosing(closing: DrawValues["closing"] | undefined): ClosingV
       left = true;
     };
   }, [asked]);
-  // What was found of other values says nothing of these, not even until the next frame.
+  // Never show the verdict on earlier values, not even for one frame.
   return found?.of === asked ? found.verdict : null;
 }

@@ -4,7 +4,7 @@ import { useEffect, useRef } from "preact/hooks";
  * Focuses the box when the focused element inside it disappears. No button gets the focus, so a second Enter confirms
  * nothing.
  *
- * @param shown names what the box shows now: at a change the focus is looked after
+ * @param shown identifies the content; the focus is checked when it changes
  */
 export function useKeptFocus<Box extends HTMLElement>(shown: string | undefined) {
   const box = useRef<Box>(null);

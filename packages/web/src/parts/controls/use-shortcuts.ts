@@ -24,7 +24,7 @@ export function useShortcuts(): void {
   }, []);
 }
 
-/** Whether a key pressed there is a character of a field, and no command. */
+/** Whether keys pressed in this element are text input, not shortcuts. */
 export function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLInputElement ||

@@ -102,7 +102,7 @@ function example(): string {
   return `ref,competition,home,away,startsAt,type,line,odds\n${match},1x2,,1.95 3.6 4.1\n${match},total,2.5,1.9 1.95\n`;
 }
 
-/** What needs a look stands first. */
+/** Matches with problems come first. */
 function Preview({
   items,
   fixtures = [],

@@ -3,7 +3,7 @@ import { formatTimeOfDay } from "../../format/time.ts";
 import { strings } from "../../strings.ts";
 import { polling } from "../../sync.ts";
 
-/** Says what is wrong with the connection, in the room of the search field. Normal needs no sign. */
+/** Shows connection problems in place of the search field. */
 export function ConnectionNotice() {
   const [state, title, detail] = describe();
   return (

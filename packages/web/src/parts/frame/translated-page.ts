@@ -1,4 +1,4 @@
-// A browser that translates a page replaces its text nodes with <font> elements. Preact would go on changing the nodes
+// A browser that translates a page replaces its text nodes with <font> elements. Preact would keep changing the nodes
 // that are gone, and a bettor would accept a price that is out of date. So on a translated page each text gets an
 // element of its own, keyed by the text: a new text is then a new element, which the browser translates in turn.
 import { type ComponentChildren, Fragment, h, options } from "preact";

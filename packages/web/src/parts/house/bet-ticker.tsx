@@ -176,7 +176,7 @@ function Line(props: { bet: TakenBet; onVoid: () => void }) {
   );
 }
 
-/** What the bet came to, as far as this page knows; null while it is open, and can be voided. */
+/** The bet's result as far as the page has it; null while the bet is open. */
 function endOf(
   bet: TakenBet,
   game: LiveGame | undefined,

@@ -1,4 +1,4 @@
-// Each pick against the prices and limits of now. This spares the bettor a refusal; the book decides.
+// Checks each pick against the current prices and limits, to avoid a refusal. The book still decides.
 import { computed } from "@preact/signals";
 import { account, breakUntil, games, limits, preferences, rules, slip } from "../../client.ts";
 import { formatMoney, parseMoney } from "../../format/money.ts";

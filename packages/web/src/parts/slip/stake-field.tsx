@@ -10,7 +10,7 @@ import type { CheckedPick } from "./checked-picks.ts";
 
 /** Stakes at one press, in whole units. A currency without decimals has small units: there they are hundreds. */
 const AMOUNTS = [5, 10, 25, 50];
-/** A new price cannot be accepted for so long: the finger was on its way to something else. */
+/** A new price cannot be accepted during this time, to prevent an accidental tap. */
 const ACCEPT_AFTER_MS = 600;
 
 export function StakeField({ pick, label }: { pick: CheckedPick; label: string }) {

@@ -1,4 +1,4 @@
-// Links to what lists know by its id.
+// Links to customers, games and matches by id.
 import { useEffect } from "preact/hooks";
 import { commands, fixtures, games, offer } from "../../client.ts";
 import { UserNames } from "../../stores/user-names.ts";

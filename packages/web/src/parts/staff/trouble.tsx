@@ -18,7 +18,7 @@ export function Trouble({ of: trouble }: { of: Problem | string | null }) {
   );
 }
 
-/** Stands in for what has not been read yet. */
+/** A placeholder for data that are still loading. */
 export function Pending({ problem }: { problem: Problem | null }) {
   return problem ? <Trouble of={problem} /> : <p class="quiet">{strings.loading}</p>;
 }

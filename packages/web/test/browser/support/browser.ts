@@ -1,4 +1,4 @@
-// Chromium, and what a test does with a page again and again.
+// Launches Chromium, and has the steps that many tests share.
 import { existsSync } from "node:fs";
 import {
   type Browser,
@@ -25,7 +25,7 @@ export const DESKTOP = { viewport: { width: 1440, height: 900 } };
 
 let users = 0;
 
-/** @throws Error that says what to install where there is no Chromium */
+/** @throws Error that says what to install if there is no Chromium */
 export async function launchChromium(): Promise<Browser> {
   const executablePath =
     process.env["QUORUMBOOK_CHROMIUM"] ?? PROGRAMS.find((program) => existsSync(program));

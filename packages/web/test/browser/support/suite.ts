@@ -18,7 +18,7 @@ export interface Suite {
   readonly callAs: (username: string) => Call;
   /** A game that no other test touches. @returns its id */
   readonly newGame: (outcomes?: readonly string[], name?: string, more?: object) => Promise<number>;
-  /** What pages did that none may do, so far. */
+  /** The errors and policy violations of all pages so far. */
   readonly faults: () => string[];
 }
 
@@ -57,7 +57,7 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
       throw error;
     }
   });
-  // Pages of a test that is over would go on listening.
+  // Close the pages of a finished test, or they keep listening.
   afterEach(async () => {
     const others = watched
       .map(({ page }) => page)

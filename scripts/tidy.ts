@@ -6,6 +6,6 @@ import { readProject } from "./tidy/project-file.ts";
 await runCommand("tidy", async () => {
   const faults = tidy(readProject(projectRoot));
   for (const { path, line, message } of faults) process.stdout.write(`${path}:${line} ${message}\n`);
-  process.stdout.write(faults.length === 0 ? "tidy: nothing to say\n" : `tidy: ${faults.length} faults\n`);
+  process.stdout.write(faults.length === 0 ? "tidy: no problems\n" : `tidy: ${faults.length} faults\n`);
   return faults.length === 0 ? 0 : 1;
 });

@@ -3,7 +3,9 @@ import type { Focus, Mutant } from "@quorumbook/raft-store/testing";
 /** Where to look for a mutant. */
 export interface Search {
   readonly focus?: Focus;
-  /** Tried first. A change of the engine or of the simulator may make it another run: then enter the seed that the search finds. */
+  /**
+   * The seed to try first. If a change to the engine or simulator invalidates it, enter the seed that the search finds.
+   */
   readonly seed?: number;
 }
 

@@ -15,7 +15,7 @@ const HELP = `Shows that the simulator finds bugs: puts known ones in, one at a 
 Exit code 1: a mutant survived, so a bug like it would too.
 `;
 
-/** Runs without quiet stretches: most of what kills a mutant happens while much else does. */
+/** Runs without quiet periods, because most mutants show under heavy activity. */
 const DENSE: PlanChange = { busy: true, troubledMs: 15_000 };
 
 /** `npm run sim:mutants`. The table goes to `out`. */

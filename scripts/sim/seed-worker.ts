@@ -4,7 +4,7 @@ import { simulate } from "@quorumbook/raft-store/testing";
 import type { SeedTask } from "./seed-pool.ts";
 
 const port = parentPort;
-// Refusals are everyday here, and nobody reads their stacks.
+// Errors are frequent here, and their stack traces are never read.
 Error.stackTraceLimit = 0;
 if (port === null) throw new Error("started outside of a worker thread");
 port.on("message", ({ seed, mutants, change = {} }: SeedTask) => {

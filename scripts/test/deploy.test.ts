@@ -10,7 +10,7 @@ type Environment = Record<string, string>;
 
 const deploy = (path: string): string => readFileSync(join(projectRoot, "deploy", path), "utf8");
 
-/** Values in the places of secrets that an installation brings itself. */
+/** Placeholders for the secrets that an installation provides. */
 const SECRETS: Environment = {
   QUORUMBOOK_CLUSTER_SECRET: "a secret of the cluster, long enough",
   QUORUMBOOK_ADMIN: "root.admin:keeper of a hundred books",
@@ -92,7 +92,7 @@ describe("deploy/docker", () => {
     }
   });
 
-  it("lets nobody in but through nginx, and Grafana on loopback", () => {
+  it("publishes only nginx, and Grafana on loopback", () => {
     const published = Object.entries(services).flatMap(([name, { ports = [] }]) =>
       ports.map((port) => `${name} ${port}`),
     );

@@ -1,4 +1,4 @@
-// The examples of the library are programs that run, and say what they are meant to show.
+// Runs the library examples and checks their output.
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";

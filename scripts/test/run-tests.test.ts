@@ -28,7 +28,7 @@ describe("the count of a test run", () => {
     expect(countResults(report({ status: "failed", tests: [] }), 1)).toMatchObject({ passed: 0, failed: 1 });
   });
 
-  it("never says 0 failed of a run that failed", () => {
+  it("never reports 0 failures for a failed run", () => {
     expect(countResults(report({ status: "passed", tests: ["passed"] }), 1)).toMatchObject({ failed: 1 });
     expect(countResults(undefined, 137)).toMatchObject({ passed: 0, failed: 1 });
   });

@@ -24,8 +24,8 @@ const impure: readonly Ban[] = [
     "time comes with the command, or from the Clock port",
   ),
   ban("performance", /\bperformance\b/g, "time comes in as ticks, or from the Clock port"),
-  ban("Math.random", /\bMath\s*\.\s*random\b/g, "chance comes from a seeded generator that is passed in"),
-  ban("crypto", /\bcrypto\s*\.\s*(?:getRandomValues|randomUUID|random)/g, "chance is passed in"),
+  ban("Math.random", /\bMath\s*\.\s*random\b/g, "randomness comes from a seeded generator that is passed in"),
+  ban("crypto", /\bcrypto\s*\.\s*(?:getRandomValues|randomUUID|random)/g, "randomness is passed in"),
   ban("a timer", /\b(?:setTimeout|setInterval)\b/g, "ticks come in as inputs, or from the Timers port"),
   ban("process", /\bprocess\s*\.\s*(?:env|argv|exit|hrtime|memoryUsage)\b/g, "settings are passed in"),
   ban("fetch", /\bfetch\s*\(/g, "effects are data that the caller carries out"),
@@ -69,7 +69,7 @@ const inTests: readonly Ban[] = [
 ];
 
 export const bannedCalls: Rule = {
-  name: "nothing impure in pure code, nothing half-done anywhere",
+  name: "no impure calls in pure code, and no banned constructs anywhere",
   check: (files) => files.filter(({ path }) => isSource(path)).flatMap(faultsOf),
   canaries: [
     canary("packages/betting-core/src/a.ts", "const at = Date.now();"),

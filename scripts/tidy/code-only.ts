@@ -1,4 +1,4 @@
-/** Before a slash that begins a regular expression; after anything else a slash divides. */
+/** Tokens after which a slash starts a regular expression rather than a division. */
 const BEFORE_REGEXP = /(?:[(,=:[!&|?{};+~^%*<>]|^|\b(?:return|typeof|case|in|of))\s*$/;
 
 /**

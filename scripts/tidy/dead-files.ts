@@ -25,7 +25,7 @@ export const deadFiles: Rule = {
     }
     return [...sources.keys()]
       .filter((path) => !alive.has(path))
-      .map((path) => ({ path, line: 1, message: "nothing leads here; use it or delete it" }));
+      .map((path) => ({ path, line: 1, message: "not imported anywhere: use it or delete it" }));
   },
   canaries: [
     [projectFile("packages/web/src/forgotten.ts", "export const x = 1;\n")],

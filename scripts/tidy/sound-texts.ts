@@ -21,7 +21,7 @@ const patterns: readonly Pattern[] = [
 const OWN = /^scripts\/(tidy|test\/tidy)/;
 
 export const soundTexts: Rule = {
-  name: "texts are finished, and their links lead somewhere",
+  name: "texts have no unfinished work and no broken links",
   check: (files) => {
     const known = new Set(files.map(({ path }) => path));
     return files

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { CommandsAhead } from "../src/driver/commands/commands-ahead.ts";
 import { entries } from "./storage/fixtures.ts";
 
-/** Makes an object of its own each time, and cannot read "poison". */
+/** Returns a new object each time, and throws on "poison". */
 function ahead(): CommandsAhead<{ text: string }> {
   return new CommandsAhead({
     encode: ({ text }) => Buffer.from(text),
@@ -14,8 +14,8 @@ function ahead(): CommandsAhead<{ text: string }> {
   });
 }
 
-describe("commands decoded before their turn", () => {
-  test("are the objects that are taken", () => {
+describe("predecoded commands", () => {
+  test("are reused when their entries are applied", () => {
     const commands = ahead();
     const next = entries(5, 8);
     const told = commands.decode(next);
@@ -23,7 +23,7 @@ describe("commands decoded before their turn", () => {
     for (const [at, entry] of next.entries()) expect(commands.take(entry)).toBe(told[at]);
   });
 
-  test("do not stand in for what was not decoded", () => {
+  test("are not returned for other entries", () => {
     const commands = ahead();
     commands.decode(entries(5, 8, { data: "ahead" }));
     for (const index of [4, 9]) {
@@ -33,7 +33,7 @@ describe("commands decoded before their turn", () => {
     }
   });
 
-  test("end before what cannot be read, which fails in its turn", () => {
+  test("stop at an unreadable command, which fails when it is applied", () => {
     const commands = ahead();
     const [bad] = entries(6, 6, { data: "poison" });
     if (bad === undefined) throw new Error("no entry");
@@ -42,7 +42,7 @@ describe("commands decoded before their turn", () => {
     expect(() => commands.take(bad)).toThrow("cannot be read");
   });
 
-  test("end before an entry of the log's own", () => {
+  test("stop at an entry that is not a command", () => {
     const commands = ahead();
     const [own] = entries(6, 6);
     if (own === undefined) throw new Error("no entry");

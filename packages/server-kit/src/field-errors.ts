@@ -7,7 +7,7 @@ export interface FieldError {
   readonly message: string;
 }
 
-/** More errors than these help nobody, and a hostile body could make thousands. */
+/** Limits the response, because a hostile body could cause thousands of errors. */
 const ERRORS_MAX = 10;
 
 /** An error from a TypeBox validator. */

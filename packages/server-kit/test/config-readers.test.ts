@@ -10,7 +10,7 @@ import {
 import { describe, expect, it } from "vitest";
 
 describe("a setting", () => {
-  it("that is empty is as one that is not there", () => {
+  it("that is empty counts as unset", () => {
     const optional = optionalFrom([["PORT", "80", "where to listen"]]);
     expect(optional({ PORT: "" }, "PORT")).toBe("80");
     expect(optional({ PORT: "81" }, "PORT")).toBe("81");
@@ -27,7 +27,7 @@ describe("a setting", () => {
     ["factor", readFactor, "-1"],
     ["proxy", readProxies, "10.0.0.0/33"],
     ["level", readLogLevel, "loud"],
-  ])("that is no %s is refused by its name and value", (_what, read, value) => {
+  ])("that is not a valid %s is refused with its name and value", (_what, read, value) => {
     const refused = () => read("SETTING", value);
     expect(refused).toThrow(ConfigError);
     expect(refused).toThrow(`SETTING: "${value}"`);

@@ -22,7 +22,7 @@ describe("a refusal", () => {
     ]);
   });
 
-  it("of a stranger says how to prove oneself (RFC 9110 §15.5.2)", () => {
+  it("with status 401 carries a challenge (RFC 9110 §15.5.2)", () => {
     const refusal = { code: "stranger", detail: "Send a token." } as const;
     expect(problemHeaders(PROBLEMS, refusal, "Bearer")).toEqual([
       "content-type",

@@ -1,7 +1,10 @@
 import { pathToFileURL } from "node:url";
 import { type Programs, programs } from "./launcher/programs.ts";
 
-/** A command that runs the system, or a part of it, on this machine. It reads its own words, and has its own `--help`. */
+/**
+ * A command that runs the system, or a part of it, on this machine. It parses its own arguments, and has its own
+ * `--help`.
+ */
 export interface SystemCommand {
   readonly name: string;
   readonly usage: string;

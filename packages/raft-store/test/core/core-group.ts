@@ -1,5 +1,5 @@
-// A group of cores without driver, disk or network: a test moves every message and every write by hand, or lets
-// them run until nothing is left to do.
+// A group of cores without driver, disk or network. A test delivers each message and completes each write itself, or
+// runs the group until it is idle.
 import { configuration, NO_MEMBERS } from "../../src/core/configuration.ts";
 import type {
   CoreEvent,
@@ -54,7 +54,7 @@ export interface GroupOptions extends Partial<CoreOptions> {
   /** Started with an empty configuration: they wait to be added. */
   readonly joining?: readonly string[];
   readonly seed?: number;
-  /** Options of single nodes, asked for at each start. */
+  /** Per-node options, read at each start. */
   readonly optionsOf?: (id: string) => Partial<CoreOptions>;
 }
 
@@ -64,11 +64,11 @@ export class CoreGroup {
   mail: Mail[] = [];
   /** A message for which this is true is lost. */
   loses: (mail: Mail) => boolean = () => false;
-  /** Nodes whose disks do not answer. */
+  /** Nodes with stalled disks. */
   readonly stalled = new Set<string>();
   /** Nodes that run the previous release. */
   readonly older = new Set<string>();
-  /** What becomes of a message on its way: what another program would have said in its place. */
+  /** Rewrites messages in transit, to imitate another program. */
   alters: (mail: Mail) => Mail = (mail) => mail;
   readonly #options: GroupOptions;
   #session = 1;
@@ -91,7 +91,7 @@ export class CoreGroup {
     return this.node(id).core;
   }
 
-  /** The one that leads the highest term. */
+  /** The leader with the highest term. */
   get leader(): string | undefined {
     const leaders = [...this.nodes].filter(([, node]) => node.alive && node.core.status().role === "leader");
     leaders.sort(([, x], [, y]) => y.core.status().term - x.core.status().term);
@@ -145,7 +145,7 @@ export class CoreGroup {
     this.step(id, { type: "persisted", opId: write.opId });
   }
 
-  /** Delivers what is under way, those to dead nodes going nowhere. */
+  /** Delivers the messages in flight, and drops those to dead nodes. */
   deliver(only: (mail: Mail) => boolean = () => true): number {
     const batch = this.mail.filter(only);
     this.mail = this.mail.filter((mail) => !batch.includes(mail));
@@ -155,7 +155,7 @@ export class CoreGroup {
     return batch.length;
   }
 
-  /** Writes and messages, until nothing is left of either. */
+  /** Completes writes and delivers messages until none are left. */
   settle(): void {
     for (let round = 0; round < 1000; round++) {
       for (const [id, node] of this.nodes) if (node.alive) this.persist(id);
@@ -167,7 +167,7 @@ export class CoreGroup {
     throw new Error("the group does not come to rest");
   }
 
-  /** Time passes for `id` alone until it leads. */
+  /** Ticks only `id`, until it is the leader. */
   elect(id: string): void {
     for (let i = 0; i < 10 * ELECTION_TICKS; i++) {
       this.tick(id);
@@ -177,7 +177,7 @@ export class CoreGroup {
     throw new Error(`${id} does not get elected`);
   }
 
-  /** Time passes for all that live. */
+  /** Ticks all live nodes. */
   run(ticks: number): void {
     for (let i = 0; i < ticks; i++) {
       for (const [id, node] of this.nodes) if (node.alive) this.tick(id);
@@ -204,7 +204,7 @@ export class CoreGroup {
     this.loses = () => false;
   }
 
-  /** The process ends; of the writes under way none is performed. */
+  /** Kills the process. Its pending writes are lost. */
   crash(id: string): void {
     const node = this.node(id);
     node.alive = false;

@@ -53,7 +53,7 @@ test("a server votes for at most one candidate in a term, first come, first serv
   ]);
 });
 
-test("a vote leaves only once it is on disk, and holds over a crash (§5.1, §5.2)", () => {
+test("a vote is sent only once it is on disk, and survives a crash (§5.1, §5.2)", () => {
   const group = new CoreGroup({ preVote: false });
   const ask = {
     type: "RequestVote",
@@ -81,7 +81,7 @@ test("a candidate asks for votes only once its own is on disk, and counts its ow
   expect(group.core("a").status().role).toBe("leader");
 });
 
-test("the only voter leads at once: there is nobody to wait for", () => {
+test("a sole voter becomes leader without waiting", () => {
   const group = new CoreGroup({ ids: ["a"], learners: ["b"] });
   group.tick("b");
   group.tick("a");
@@ -94,21 +94,24 @@ test.each([
   ["an equal last term and a shorter log", [2], [2, 2], false],
   ["an equal log", [1, 2], [1, 2], true],
   ["a newer last term and a shorter log", [3], [1, 2, 2], true],
-])("a candidate with %s is given its due (§5.4.1)", (_, candidate, voter, granted) => {
-  const group = groupFrom(
-    { a: diskWith(candidate), b: diskWith(voter), c: diskWith([]) },
-    { preVote: false },
-  );
-  group.receive("b", "a", {
-    type: "RequestVote",
-    term: term(5),
-    lastLogIndex: logIndex(candidate.length),
-    lastLogTerm: term(candidate.at(-1) ?? 0),
-    transfer: false,
-  });
-  group.persist("b");
-  expect(group.mail[0]?.message).toMatchObject({ type: "RequestVoteReply", granted });
-});
+])(
+  "the up-to-date check decides the vote for a candidate with %s (§5.4.1)",
+  (_, candidate, voter, granted) => {
+    const group = groupFrom(
+      { a: diskWith(candidate), b: diskWith(voter), c: diskWith([]) },
+      { preVote: false },
+    );
+    group.receive("b", "a", {
+      type: "RequestVote",
+      term: term(5),
+      lastLogIndex: logIndex(candidate.length),
+      lastLogTerm: term(candidate.at(-1) ?? 0),
+      transfer: false,
+    });
+    group.persist("b");
+    expect(group.mail[0]?.message).toMatchObject({ type: "RequestVoteReply", granted });
+  },
+);
 
 test("a server that sees a higher term becomes a follower of that term (§5.1)", () => {
   const group = new CoreGroup();
@@ -144,7 +147,7 @@ test("PreVote: a server that is cut off does not raise its term, and does not di
   expect(group.core("c").status()).toMatchObject({ role: "follower", term: 1, leader: "a" });
 });
 
-test("a PreVote changes neither term nor vote of who answers it", () => {
+test("a PreVote changes neither the term nor the vote of its receiver", () => {
   const group = new CoreGroup();
   const before = group.core("b").view();
   group.receive("b", "a", {
@@ -216,7 +219,7 @@ test.each([
   [false, true],
   [false, false],
 ])(
-  "a leader is there within ten election time-outs of a heal: PreVote %s, CheckQuorum %s",
+  "a leader is elected within ten election time-outs of a heal: PreVote %s, CheckQuorum %s",
   (preVote, checkQuorum) => {
     for (let seed = 1; seed <= 20; seed++) {
       const group = new CoreGroup({ preVote, checkQuorum, seed });
@@ -256,7 +259,7 @@ test("leadership moves to a caught-up follower on request, without an election t
   expect(group.commands("b")).toEqual(["command 1"]);
 });
 
-test("a transfer to a member that does not come is given up, and writes continue (thesis §3.10)", () => {
+test("a transfer to an unreachable member expires, and writes continue (thesis §3.10)", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.isolate("b");
@@ -282,7 +285,7 @@ test("a leader whose process ends is replaced without waiting for an election ti
   }
 });
 
-test("the next in turn replaces it where the first has too short a log", () => {
+test("the second follower replaces a dead leader if the first one's log is too short", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.isolate("b");
@@ -311,7 +314,7 @@ test.each([
   expect(new Set(drawn)).toEqual(new Set(Array.from({ length: LOST_LEADER_TICKS }, (_, n) => first + n)));
 });
 
-test("a leader that has only lost a connection is not deposed: the others hear it, and refuse", () => {
+test("a leader that loses one connection is not deposed, because the other voters refuse", () => {
   const group = new CoreGroup();
   group.elect("a");
   seesGone(group, "b", "a");
@@ -333,7 +336,7 @@ test("a message from the leader cancels an early campaign", () => {
   expect(group.core("b").status()).toMatchObject({ role: "follower", leader: "a" });
 });
 
-test("a voter protects a leader that it hears, and none whose process it has seen go (thesis §4.2.3)", () => {
+test("a voter protects a live leader, but not one whose connections have closed (thesis §4.2.3)", () => {
   const ask = {
     type: "PreVote",
     term: term(2),
@@ -354,7 +357,7 @@ test("a voter protects a leader that it hears, and none whose process it has see
   ]);
 });
 
-test("without PreVote a lost connection is no reason to raise the term: the time-out decides", () => {
+test("without PreVote, a follower that loses its connection waits for the time-out", () => {
   const group = new CoreGroup({ preVote: false });
   group.elect("a");
   seesGone(group, "b", "a");

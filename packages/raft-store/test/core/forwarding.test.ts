@@ -47,7 +47,7 @@ test("a command is sent again in its term only, and the first copy counts", () =
   expect(group.commands("b")).toEqual(["x"]);
 });
 
-test("a command sent in another term than the leader's is ignored, as its sender will find out by itself", () => {
+test("the leader ignores a command forwarded in another term", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.propose("c", 1, "old");
@@ -62,7 +62,7 @@ test("a command sent in another term than the leader's is ignored, as its sender
   expect(group.commands(leader)).toEqual([]);
 });
 
-test("a refused command is not taken later in that term, even if a copy arrives", () => {
+test("a refused command is not appended later in that term, even if a copy arrives", () => {
   const group = new CoreGroup({ uncommittedBytesMax: 60 });
   group.elect("a");
   group.loses = ({ message }) => message.type === "AppendEntriesReply";
@@ -83,7 +83,7 @@ test("a refused command is not taken later in that term, even if a copy arrives"
   expect(group.commands("c")).toEqual(["fill up the log"]);
 });
 
-test("a refusal that was lost on the way is said again when the command comes again", () => {
+test("a lost refusal is repeated when the command is resent", () => {
   const group = new CoreGroup({ uncommittedBytesMax: 60 });
   group.elect("a");
   group.loses = ({ message }) => message.type === "AppendEntriesReply" || message.type === "ForwardRejected";
@@ -101,7 +101,7 @@ test("a refusal that was lost on the way is said again when the command comes ag
   expect(group.commands("c")).toEqual(["fill up the log"]);
 });
 
-test("numbers below settledBelow are never taken again", () => {
+test("seqs below settledBelow are ignored", () => {
   const group = new CoreGroup();
   group.elect("a");
   const propose = (seq: number, settledBelow: number) =>

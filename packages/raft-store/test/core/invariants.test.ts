@@ -17,7 +17,7 @@ const view: CoreView = {
 };
 const tick = { type: "tick" } as const;
 
-test("a state in order, and a step that changes nothing, pass", () => {
+test("a valid state and an empty step pass", () => {
   checkState(view);
   checkStep(view, tick, view);
 });
@@ -27,7 +27,7 @@ test.each([
   ["an apply beyond the commit", { deliveredIndex: logIndex(5) }],
   ["a snapshot beyond the apply", { snapshotIndex: logIndex(4) }],
   ["a compaction beyond the snapshot", { baseIndex: logIndex(3) }],
-])("%s stops the node, with the numbers", (_, over) => {
+])("%s stops the node, with details", (_, over) => {
   expect(() => checkState({ ...view, ...over })).toThrow(RaftInvariantError);
   expect(() => checkState({ ...view, ...over })).toThrow(/lastIndex=6/);
 });

@@ -31,7 +31,7 @@ function answeredAtOnce(group: CoreGroup, monotonicMs: number): boolean {
   return reads[0]?.outcome === "ready" && send.length === 0;
 }
 
-test("a leader that a majority has answered reads at once, until the lease is over", () => {
+test("a leader with a lease serves reads at once, until the lease ends", () => {
   const group = leased();
   expect(answeredAtOnce(group, LEASE_MS - 1)).toBe(true);
   expect(answeredAtOnce(group, LEASE_MS)).toBe(false);
@@ -54,7 +54,7 @@ test("a lease needs the answers of a majority", () => {
   expect(answeredAtOnce(group, LEASE_MS + 1)).toBe(false);
 });
 
-test("a lease does not rest on a member that does not keep it", () => {
+test("a lease does not count a member that makes no promise", () => {
   const group = new CoreGroup({ leaseMs: LEASE_MS });
   group.alters = (mail) =>
     mail.message.type === "AppendEntriesReply"
@@ -83,11 +83,11 @@ function afterTransfer(Group = CoreGroup): CoreGroup {
 
 test("a leader that has asked another to campaign never trusts its lease again in that term", async () => {
   expect(answeredAtOnce(afterTransfer(), 1001)).toBe(false);
-  // The bug that this is there to catch.
+  // The test must detect this mutant.
   expect(answeredAtOnce(afterTransfer(await mutatedGroup("lease-outlives-transfer")), 1001)).toBe(true);
 });
 
-/** Whether b, started again a moment after it answered the leader, would have c lead. */
+/** Whether b votes for c when it restarts just after replying to the leader. */
 function restartedVoterElects(Group = CoreGroup): boolean {
   const group = leased({}, Group);
   group.crash("b");
@@ -100,7 +100,7 @@ function restartedVoterElects(Group = CoreGroup): boolean {
   return group.leader === "c";
 }
 
-test("a voter that may have forgotten its leader gives no vote for an election time-out", async () => {
+test("a restarted voter grants no vote for one election time-out", async () => {
   expect(restartedVoterElects()).toBe(false);
   expect(restartedVoterElects(await mutatedGroup("lease-forgotten-on-restart"))).toBe(true);
 });
@@ -132,14 +132,14 @@ test.each([9, 10])(
   },
 );
 
-test("a voter that was started again gives no vote in the term that it was in either", () => {
+test("a restarted voter grants no vote in its current term either", () => {
   const group = leased();
   group.crash("b");
   group.restart("b");
   expect(votesAfterHigherTerm(group, 9)).toBe(false);
 });
 
-test("rounds are remembered for as long as a lease may rest on them", () => {
+test("rounds are kept while they can extend the lease", () => {
   const state = { round: 0, monotonicMs: 0, options: { leaseMs: LEASE_MS }, roundsSent: [] as SentRound[] };
   for (; state.monotonicMs < 1000; state.monotonicMs += 10) startRound(state as unknown as RaftState);
   expect(state.roundsSent.map(({ at }) => at)).toEqual([920, 930, 940, 950, 960, 970, 980, 990]);
@@ -152,7 +152,7 @@ test("followers under a lease do not campaign early when the leader's connection
   expect(group.mail.filter(({ from }) => from === "b")).toEqual([]);
 });
 
-test("the bound is stated where the tuning is, and refused where it leaves no lease", () => {
+test("the tuning determines the lease, and is refused if it allows none", () => {
   expect(DEFAULT_TUNING.leaseReads).toBe(false);
   expect(() => resolveTuning({ leaseReads: true, checkQuorum: false })).toThrow("needs checkQuorum");
   expect(() => resolveTuning({ leaseReads: true, maxClockDriftPpm: 490_000 })).toThrow("no room for a lease");
@@ -164,7 +164,7 @@ test("a lease is as long as the voters promise, less the drift of the leader's c
   expect(answeredAtOnce(group, 0.75 * LEASE_MS)).toBe(false);
 });
 
-/** After how many ticks a node campaigns whose last process promised its vote for 100. */
+/** The ticks until a node campaigns, after its previous process promised its vote for 100. */
 function ticksUntilCampaign(Group = CoreGroup): number {
   const group = new Group({ promisedTicksAtStart: 100 });
   let ticks = 0;

@@ -20,7 +20,7 @@ function alone(Group = CoreGroup): CoreGroup {
   return group;
 }
 
-test("a leader whose disk is nearly full refuses before it appends, reads on, and takes commands again later", async () => {
+test("a leader low on space refuses commands, still serves reads, and recovers when space is freed", async () => {
   const group = alone();
   space(group, "a", true);
   expect(propose(group, "a")).toMatchObject({ outcome: "refused", reason: "low-space" });
@@ -29,13 +29,13 @@ test("a leader whose disk is nearly full refuses before it appends, reads on, an
   space(group, "a", false);
   group.settle();
   expect(group.step("a", { type: "readIndex", id: 2 }).reads).toMatchObject([{ outcome: "ready" }]);
-  // The bug that this is there to catch.
+  // The test must detect this mutant.
   const mutated = alone(await mutatedGroup("low-space-ignored"));
   space(mutated, "a", true);
   expect(propose(mutated, "a")).toMatchObject({ outcome: "sent" });
 });
 
-test("it hands over to a voter that has room, and to nobody if none has", () => {
+test("a leader low on space transfers leadership only to a voter with space", () => {
   for (const [full, heir] of [
     [["b"], "c"],
     [["b", "c"], "a"],
@@ -50,7 +50,7 @@ test("it hands over to a voter that has room, and to nobody if none has", () => 
   }
 });
 
-test("it refuses while too few disks with room are left for a majority, and not for one of three", async () => {
+test("a leader refuses commands when a majority lacks space, but not for one follower of three", async () => {
   const outcome = (full: readonly string[], Group = CoreGroup) => {
     const group = new Group();
     group.elect("a");

@@ -4,7 +4,7 @@ import { unixMillis } from "../../src/units.ts";
 import { CoreGroup, ELECTION_TICKS, type GroupOptions } from "./core-group.ts";
 import { mutatedGroup } from "./mutated-group.ts";
 
-/** A group whose members say that they know version 2, but for those that do not. */
+/** A group in which all members except the given ones support version 2. */
 function upgradedBut(old: readonly string[], options: GroupOptions = {}, Group = CoreGroup): CoreGroup {
   const group = new Group({ machineVersionMax: 2, ...options });
   group.alters = (mail) =>
@@ -17,7 +17,7 @@ function upgradedBut(old: readonly string[], options: GroupOptions = {}, Group =
 const raise = (group: CoreGroup, id: string, version = 2) =>
   group.step(id, { type: "raiseVersion", id: 1, version, now: unixMillis(1) }).membership[0];
 
-test("the machine's version is raised at one place of the log, the same on every replica", () => {
+test("the machine version is raised at the same index on every replica", () => {
   const group = upgradedBut([]);
   group.elect("a");
   expect(raise(group, "b")).toMatchObject({ outcome: "refused", reason: "not-leader" });
@@ -30,7 +30,7 @@ test("the machine's version is raised at one place of the log, the same on every
   }
 });
 
-test("the first entry of a log says what the machine begins with, and no later one does", () => {
+test("only the first entry of a log carries the initial machine version", () => {
   const group = new CoreGroup({ machineVersionInitial: 2 });
   group.elect("a");
   group.crash("a");
@@ -40,7 +40,7 @@ test("the first entry of a log says what the machine begins with, and no later o
   expect(second?.data).toHaveLength(0);
 });
 
-test("it is not raised until every member, learners included, supports the version", () => {
+test("the version is not raised until every member, learners included, supports the version", () => {
   for (const old of ["c", "d"]) {
     const group = upgradedBut([old], { learners: ["d"] });
     group.elect("a");
@@ -53,7 +53,7 @@ test("it is not raised until every member, learners included, supports the versi
   }
 });
 
-test("it is not raised beyond what the leader's own program knows", () => {
+test("the version is not raised beyond what the leader supports", () => {
   const group = upgradedBut([]);
   group.elect("a");
   expect(raise(group, "a", 3)).toMatchObject({ outcome: "refused", reason: "unsupported" });

@@ -39,7 +39,7 @@ test("no change before the leader has committed in its own term, nor two at once
   });
 });
 
-test("a configuration whose entry is cut off is undone (§6)", () => {
+test("a configuration whose entry is truncated is undone (§6)", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.isolate("a");
@@ -69,13 +69,13 @@ test("a learner that has never answered is not promoted, however short the log i
   });
 });
 
-/** Members that a leader has not heard for long enough to notice. */
+/** Silences members for long enough that the leader notices. */
 function silent(group: CoreGroup, ...ids: string[]): void {
   for (const id of ids) group.crash(id);
   group.run(2 * ELECTION_TICKS + 1);
 }
 
-test("nobody is removed whose going leaves a majority that has never answered this leader", async () => {
+test("a removal is refused unless a majority of the remaining voters has replied to this leader", async () => {
   const outcome = (Group = CoreGroup) => {
     const group = new Group();
     group.elect("c");
@@ -88,7 +88,7 @@ test("nobody is removed whose going leaves a majority that has never answered th
   expect(outcome(await mutatedGroup("silent-voter-counted"))).toMatchObject({ outcome: "appended" });
 });
 
-test("a learner that has died gets no vote, though it had the whole log", () => {
+test("a dead learner is not promoted, even with a complete log", () => {
   const group = new CoreGroup({ learners: ["d"] });
   group.elect("a");
   silent(group, "d");
@@ -96,7 +96,7 @@ test("a learner that has died gets no vote, though it had the whole log", () => 
 });
 
 test.each(["remove", "demote"] as const)(
-  "no change for now to %s a member that answers, where those that are left could not commit it, nor undo it",
+  "the leader refuses to %s a live member if the remaining voters could not commit the change",
   (type) => {
     const group = new CoreGroup();
     group.elect("a");
@@ -125,7 +125,7 @@ test("a dead member of three is replaced by a new one", () => {
   expect(commitIndex).toBe(lastIndex);
 });
 
-test("leadership is not handed to a member that has died, though it has as much of the log as any", () => {
+test("leadership is not transferred to a dead member, even with a complete log", () => {
   const group = new CoreGroup();
   group.elect("a");
   silent(group, "b");
@@ -170,7 +170,7 @@ test("a leader that removes itself commits the change without its own vote, then
   expect(group.leader).not.toBe("a");
 });
 
-test("a member that may not campaign itself forgets a silent leader, and votes for whoever comes", () => {
+test("a member that cannot campaign stops protecting a silent leader, and votes", () => {
   const group = new CoreGroup({ learners: ["d"] });
   group.elect("a");
   expect(group.core("d").status().leader).toBe("a");
@@ -203,7 +203,7 @@ test.each([
   expect(change(group, id, what)).toMatchObject({ outcome: "refused", reason });
 });
 
-test("a server that lost sight of what is committed campaigns, though its latest configuration demotes it", () => {
+test("a demoted server campaigns until it sees its demotion committed", () => {
   const member = (id: string, voter: boolean) => ({ nodeId: nodeId(id), address: `${id}:1`, voter });
   const config = (index: number, ...members: ReturnType<typeof member>[]): Entry => ({
     ...(entriesOf([1], index - 1)[0] as Entry),
@@ -241,6 +241,6 @@ test("a server that lost sight of what is committed campaigns, though its latest
   for (let i = 0; i < 3 * ELECTION_TICKS; i++) {
     for (const { to, message } of core.step({ type: "tick" }).send) asked.add(`${message.type} ${to}`);
   }
-  // Whoever has the older log may be the only voter by it, and cannot win against this one.
+  // The only remaining voter may have an older log, and then cannot win against this node.
   expect([...asked]).toEqual(["PreVote a"]);
 });

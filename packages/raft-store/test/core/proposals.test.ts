@@ -28,7 +28,7 @@ function sentIn(t: number): {
   return { tracker, pending, seq };
 }
 
-test("its own entry applied means committed", () => {
+test("a command is committed when its entry is applied", () => {
   const { tracker, seq } = sentIn(3);
   expect(tracker.applied(entry(9, 3, seq))).toMatchObject({ owner: "caller", outcome: "committed" });
   expect(tracker.size).toBe(0);
@@ -40,7 +40,7 @@ test("another process's entry with the same number settles nothing", () => {
   expect(tracker.size).toBe(1);
 });
 
-test("an entry of a higher term, and none of its own before, means dropped: it waits to be sent again", () => {
+test("a command is requeued when an entry of a higher term is applied first", () => {
   const { tracker, seq } = sentIn(3);
   tracker.applied(entry(9, 3));
   expect(tracker.hasWaiting).toBe(false);
@@ -49,12 +49,12 @@ test("an entry of a higher term, and none of its own before, means dropped: it w
   expect(again?.seq).toBeGreaterThan(seq);
 });
 
-test("given up while it may be in some log: the outcome is unknown", () => {
+test("a command abandoned after it was sent has an unknown outcome", () => {
   const { tracker, pending } = sentIn(3);
   expect(tracker.abandon(pending)).toBe("unknown");
 });
 
-test("given up before it was sent, or when it is known to be dropped: nothing happened", () => {
+test("a command abandoned while unsent or dropped is refused", () => {
   const tracker = new ProposalTracker<string>(SESSION);
   expect(tracker.abandon(tracker.add(data, "caller"))).toBe("refused");
   const sent = sentIn(3);
@@ -62,7 +62,7 @@ test("given up before it was sent, or when it is known to be dropped: nothing ha
   expect(sent.tracker.abandon(sent.pending)).toBe("refused");
 });
 
-test("a refusal for want of a leader keeps the command waiting; an overload ends it", () => {
+test("a command waits after a no-leader refusal, and fails after an overload", () => {
   const tracker = new ProposalTracker<string>(SESSION);
   tracker.add(data, "caller");
   const first = tracker.takeWaiting(0)[0]?.seq ?? 0;
@@ -77,7 +77,7 @@ test("a refusal for want of a leader keeps the command waiting; an overload ends
   });
 });
 
-test("a restored snapshot leaves what it may include unknown, and what is newer waiting", () => {
+test("a restored snapshot makes the commands that it may include unknown; newer ones stay pending", () => {
   const old = sentIn(3);
   expect(old.tracker.restored({ index: logIndex(50), term: term(3) })).toEqual([
     { owner: "caller", outcome: "unknown" },
@@ -87,7 +87,7 @@ test("a restored snapshot leaves what it may include unknown, and what is newer 
   expect(recent.tracker.applied(entry(51, 4, recent.seq))).toMatchObject({ outcome: "committed" });
 });
 
-test("resends are of the asked-for term and age only, under the same number", () => {
+test("resends are selected by term and age, and keep their seq", () => {
   const { tracker, seq } = sentIn(3);
   expect(tracker.takeResends(term(3), -1, 5)).toEqual([]);
   expect(tracker.takeResends(term(4), 0, 5)).toEqual([]);

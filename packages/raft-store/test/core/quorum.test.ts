@@ -2,7 +2,7 @@ import { array, assert, nat, property } from "fast-check";
 import { expect, test } from "vitest";
 import { majority, quorumValue } from "../../src/core/quorum.ts";
 
-test("a majority is more than half, and two majorities meet (§5.2)", () => {
+test("a majority is more than half, and two majorities overlap (§5.2)", () => {
   expect([1, 2, 3, 4, 5].map(majority)).toEqual([1, 2, 2, 3, 3]);
 });
 

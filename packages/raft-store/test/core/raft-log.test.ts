@@ -26,7 +26,7 @@ function entries(from: number, count: number, ofTerm = 1): Entry[] {
   return Array.from({ length: count }, (_, i) => entry(from + i, ofTerm));
 }
 
-test("a packed log reads as one that is not, whatever is appended, packed, cut off and compacted", () => {
+test("a packed log equals an unpacked one after any appends, truncations and compactions", () => {
   const log = new RaftLog({ index: logIndex(0), term: term(0) }, []);
   let all: Entry[] = [];
   let base = { index: 0, term: 0 };
@@ -106,7 +106,7 @@ test("commands longer than a page are packed like others", () => {
   }
 });
 
-test("what a node finds at its start may be packed, and cut off as no leader has committed it", () => {
+test("recovered entries can be truncated although they are packed", () => {
   const found = new PackedEntries();
   for (const each of entries(8, 3000)) found.add(Run.of(each));
   const log = new RaftLog({ index: logIndex(7), term: term(1) }, found);

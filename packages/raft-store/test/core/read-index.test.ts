@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CoreGroup, diskWith, ELECTION_TICKS, groupFrom } from "./core-group.ts";
 
-test("a read point is given after a round of heartbeats, at the commit index of its asking (thesis §6.4)", () => {
+test("a read returns the commit index at the time of the request, after a heartbeat round (thesis §6.4)", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.propose("a", 1);
@@ -27,7 +27,7 @@ test("a read waits until the leader has committed in its own term, and is not dr
 test("a deposed leader gives no read point: its old answers do not count for a new round", () => {
   const group = new CoreGroup({ checkQuorum: false });
   group.elect("a");
-  // An answer to an earlier heartbeat is still under way when the question comes in.
+  // A reply to an earlier heartbeat is still in flight when the read arrives.
   group.tick("a");
   group.deliver(({ message }) => message.type === "AppendEntries");
   const late = group.mail;
@@ -49,7 +49,7 @@ test("a follower asks its leader and gets the leader's commit index (thesis §6.
   expect(group.node("c").reads).toEqual([{ id: 3, outcome: "ready", index: 2 }]);
 });
 
-test("an answer to a question of an earlier process of the same node is not taken", () => {
+test("a reply meant for an earlier process of the same node is ignored", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.step("c", { type: "readIndex", id: 1 });

@@ -113,7 +113,7 @@ test("a follower refuses an append whose predecessor it does not have (§5.3)", 
   expect(repliesOf(group)[0]).toMatchObject({ success: false, rejectedIndex: 2, hintIndex: 1, hintTerm: 1 });
 });
 
-test("a conflicting entry and all behind it are deleted, and the leader's taken (§5.3)", () => {
+test("a conflicting entry and all after it are replaced by the leader's (§5.3)", () => {
   const group = groupFrom({ a: diskWith([1, 3]), b: diskWith([1, 2, 2]), c: diskWith([]) });
   group.receive("b", "a", append({ prev: [1, 1], terms: [3], term: 3 }));
   group.persist("b");
@@ -128,13 +128,13 @@ test("an append that ends earlier than the log deletes nothing: it may merely be
   expect(group.terms("b")).toEqual([1, 1, 1]);
 });
 
-test("a follower commits no further than what the message showed to equal the leader's log (Figure 2)", () => {
+test("a follower commits only entries that the append has verified (Figure 2)", () => {
   const group = groupFrom({ a: diskWith([1, 1, 1]), b: diskWith([1, 1, 1]), c: diskWith([]) });
   group.receive("b", "a", append({ prev: [0, 0], terms: [1], term: 2, commit: 3 }));
   expect(group.core("b").status().commitIndex).toBe(1);
 });
 
-test("an append is acknowledged when it is on disk, not before, and no further than it reached", () => {
+test("an append is acknowledged only when it is durable, and only up to its last entry", () => {
   const group = groupFrom({ a: diskWith([1]), b: diskWith([1, 1, 1, 1]), c: diskWith([]) });
   group.receive("b", "a", append({ prev: [0, 0], terms: [1, 2], term: 2 }));
   expect(group.mail).toEqual([]);
@@ -187,7 +187,7 @@ test("a majority of followers commits without the leader's own disk, which is wr
   expect(group.commands("a")).toEqual(["x"]);
 });
 
-test("nothing is said in a new term before that term is on disk (§5.1)", () => {
+test("no message is sent in a new term before that term is on disk (§5.1)", () => {
   const group = new CoreGroup();
   group.elect("a");
   group.receive("b", "c", append({ prev: [1, 1], terms: [], term: 4 }));
@@ -239,7 +239,7 @@ test("a follower that diverged for thousands of entries is found in one probe fo
   expect(refusals).toBeLessThanOrEqual(6);
 });
 
-test("appends are pipelined up to the bounds on what is under way, and continue as answers come in", () => {
+test("appends are pipelined up to the in-flight limits, and continue as replies arrive", () => {
   const group = new CoreGroup({ inflightMessagesMax: 3 });
   group.elect("a");
   group.mail = [];
@@ -261,7 +261,7 @@ test("a lost append is noticed by the next heartbeat and sent again", () => {
   expect(group.commands("b")).toEqual(["x"]);
 });
 
-test("too many uncommitted bytes: proposals are refused, those that were taken stand (backpressure)", () => {
+test("above the limit on uncommitted bytes, new proposals are refused and accepted ones stay", () => {
   const group = new CoreGroup({ uncommittedBytesMax: 1000 });
   group.elect("a");
   group.isolate("a");
@@ -313,7 +313,7 @@ function withOlderDisk(Group = CoreGroup): CoreGroup {
   return group;
 }
 
-test("a follower that has forgotten what it had acknowledged is reported once, and gets it again", async () => {
+test("a follower that lost acknowledged entries is reported once, and receives them again", async () => {
   const group = withOlderDisk();
   expect(group.terms("b")).toEqual([1, 1, 1]);
   const told = group.node("a").events.filter(({ type }) => type === "LogRegressed");
@@ -321,7 +321,7 @@ test("a follower that has forgotten what it had acknowledged is reported once, a
   expect(withOlderDisk(await mutatedGroup("forgotten-log-counted")).terms("b")).toEqual([1, 1]);
 });
 
-test("a learner receives the log and counts for nothing (thesis §4.2.1)", () => {
+test("a learner receives the log but does not count toward a quorum (thesis §4.2.1)", () => {
   const group = new CoreGroup({ ids: ["a", "b", "c"], learners: ["d"] });
   group.elect("a");
   group.isolate("b", "c");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SeenSeqs } from "../../src/core/seen-seqs.ts";
 
-test("says of each number once that it is new, whatever the order and the repetitions, until it is settled", () => {
+test("each unsettled seq is new exactly once, despite reordering and duplicates", () => {
   const seen = new SeenSeqs();
   const known = new Set<number>();
   let settledBelow = 1;
@@ -18,7 +18,7 @@ test("says of each number once that it is new, whatever the order and the repeti
   }
 });
 
-test("a proposer's first number in a term may be any: what is below is settled", () => {
+test("a proposer's first seq in a term may be any number", () => {
   const seen = new SeenSeqs();
   seen.settle(1_000_000);
   expect(seen.add(1_000_000)).toBe(true);

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { SeqRing } from "../../src/core/seq-ring.ts";
 
-test("a ring finds what was put in by its number, in any order of deletions, and grows with the span that is left", () => {
+test("a ring finds items by seq after deletions in any order, and grows as needed", () => {
   const ring = new SeqRing<string>();
   const left = new Map<number, string>();
   let random = 7;
   for (let step = 0; step < 5000; step++) {
     random = (random * 48_271) % 0x7fff_ffff;
     if (random % 5 < 3) left.set(ring.push(`item ${step}`), `item ${step}`);
-    // Mostly the oldest go, now and then one from the middle, and the very first stays for long.
+    // Mostly delete the oldest, sometimes one from the middle, and keep the very first for long.
     const seqs = [...left.keys()];
     const gone = seqs[step < 3000 ? 1 + (random % 7) : random % 7];
     if (gone === undefined) continue;

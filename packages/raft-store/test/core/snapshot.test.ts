@@ -27,7 +27,7 @@ function leaderAhead(
   return { group, snapshot };
 }
 
-test("a follower that needs what is compacted gets a snapshot, then the entries behind it (§7)", () => {
+test("a follower that needs compacted entries gets a snapshot, then the entries after it (§7)", () => {
   const { group, snapshot } = leaderAhead();
   group.heal();
   group.run(3);
@@ -42,7 +42,7 @@ test("a follower that needs what is compacted gets a snapshot, then the entries 
   expect(group.core("b").status()).toMatchObject({ snapshotIndex: 11, firstIndex: 12, commitIndex: 12 });
 });
 
-test("the log behind a snapshot is needed from when a follower was sent it until it has followed", () => {
+test("the log after a sent snapshot is retained until the follower catches up", () => {
   const { group, snapshot } = leaderAhead();
   group.heal();
   group.run(3);
@@ -56,7 +56,7 @@ test("the log behind a snapshot is needed from when a follower was sent it until
   expect(group.node("a").snapshotsNeeded).toEqual(["b"]);
 });
 
-test("a stream that broke off is started again once the follower shows that it lives", () => {
+test("a failed stream restarts once the follower replies", () => {
   const { group } = leaderAhead();
   group.heal();
   group.run(2);
@@ -65,7 +65,7 @@ test("a stream that broke off is started again once the follower shows that it l
   expect(group.node("a").snapshotsNeeded).toEqual(["b", "b"]);
 });
 
-test("a follower within the tail that is kept needs no snapshot", () => {
+test("a follower within the trailing log needs no snapshot", () => {
   const group = new CoreGroup();
   group.elect("a");
   for (let seq = 1; seq <= 8; seq++) group.propose("a", seq);
@@ -80,7 +80,7 @@ test("a follower within the tail that is kept needs no snapshot", () => {
   expect(group.node("a").snapshotsNeeded).toEqual([]);
 });
 
-test("a follower that needs what is on the disk alone is sent it from there, one portion after another", () => {
+test("entries that are only on disk are sent from there, batch by batch", () => {
   const { group } = leaderAhead(logIndex(1));
   const written = group.node("a").disk.entries;
   group.heal();
@@ -100,7 +100,7 @@ test("a follower that needs what is on the disk alone is sent it from there, one
   expect(group.node("a").snapshotsNeeded).toEqual([]);
 });
 
-test("what was sent from the disk and lost is sent again: heartbeats still name what came before", () => {
+test("lost entries from the disk are resent, because heartbeats keep their previous position", () => {
   const { group } = leaderAhead(logIndex(1), { inflightMessagesMax: 1 });
   const written = group.node("a").disk.entries;
   group.heal();
@@ -126,7 +126,7 @@ test("what was sent from the disk and lost is sent again: heartbeats still name 
   expect(group.commands("b")).toHaveLength(10);
 });
 
-test("a follower is sent a snapshot where what it needs has gone from the disk as well", () => {
+test("a follower gets a snapshot if its entries are deleted from the disk too", () => {
   const { group } = leaderAhead(logIndex(1));
   group.heal();
   for (let round = 0; round < 30 && group.node("a").snapshotsNeeded.length === 0; round++) {
@@ -137,7 +137,7 @@ test("a follower is sent a snapshot where what it needs has gone from the disk a
   expect(group.node("a").snapshotsNeeded).toEqual(["b"]);
 });
 
-test("a snapshot at or behind what is committed is not installed (Figure 13)", () => {
+test("a snapshot at or before the commit index is not installed (Figure 13)", () => {
   const group = new CoreGroup();
   group.elect("a");
   for (let seq = 1; seq <= 5; seq++) group.propose("a", seq);
@@ -193,7 +193,7 @@ test("a snapshot from a deposed leader is refused (§7)", () => {
   expect(effects.events).toContainEqual({ type: "SnapshotRefused", index: 3, reason: "stale-term" });
 });
 
-test("an append that reaches back into what is compacted counts as matched up to the commit index", () => {
+test("an append that starts in the compacted log matches up to the commit index", () => {
   const group = groupFrom({
     a: diskWith([1, 1, 1]),
     b: { ...diskWith([]), snapshot: undefined, hardState: { currentTerm: term(1), votedFor: null } },
@@ -219,7 +219,7 @@ test("an append that reaches back into what is compacted counts as matched up to
   expect(group.mail[0]?.message).toMatchObject({ success: true, matchIndex: 3 });
 });
 
-test("a node that starts from a snapshot continues behind it", () => {
+test("a node that starts from a snapshot continues after it", () => {
   const { group, snapshot } = leaderAhead();
   const { disk } = group.node("a");
   disk.snapshot = snapshot;

@@ -53,6 +53,6 @@ test("the leader's digest is written while a member runs the previous release", 
   expect(written(group, { a: 1 })).toEqual([1]);
 });
 
-test("a digest entry that is cut short is not taken for one", () => {
+test("a truncated digest entry is rejected", () => {
   expect(() => decodeStateDigest(encodeStateDigest(digest).subarray(0, 7))).toThrow("cannot be read");
 });

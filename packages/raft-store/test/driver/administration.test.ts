@@ -8,7 +8,7 @@ import { entry } from "../storage/fixtures.ts";
 const [A, B] = [nodeId("a"), nodeId("b")];
 const promote = { type: "promote", nodeId: nodeId("d") } as const;
 
-/** An administration on node a, whose node is made of what a test says. */
+/** An `Administration` on node a, with a stub host. */
 function administration(leader: NodeId | null) {
   const inputs: Input[] = [];
   const sent: { to: NodeId; message: Administer | AdministerReply }[] = [];
@@ -29,7 +29,7 @@ function administration(leader: NodeId | null) {
   return { host, inputs, sent, it: new Administration(host) };
 }
 
-test("a change ends when its entry is applied, and fails when another is in its place", async () => {
+test("a change succeeds when its entry is applied, and fails if the entry is replaced", async () => {
   const { it, inputs } = administration(A);
   const [one, two] = [it.ask(promote, 100), it.ask(promote, 100)];
   expect(inputs.map((input) => input.type)).toEqual(["changeMembership", "changeMembership"]);
@@ -43,7 +43,7 @@ test("a change ends when its entry is applied, and fails when another is in its 
   await expect(two).rejects.toMatchObject({ code: "RAFT_NOT_LEADER", retry: "safe" });
 });
 
-test("a change that a snapshot came over has an unknown end", async () => {
+test("a change covered by a snapshot has an unknown outcome", async () => {
   const { it } = administration(A);
   const asked = it.ask(promote, 100);
   it.outcomes([{ id: 1, outcome: "appended", index: logIndex(5), term: term(2) }]);
@@ -72,7 +72,7 @@ test("a follower forwards a request to the leader once, and again only if it did
   expect(await asked).toBe(9);
 });
 
-test("a node that does not lead says so", () => {
+test("a non-leader replies not-leader", () => {
   const { it, sent } = administration(B);
   it.onRequest(B, { type: "Administer", session: 1, request: 2, operation: promote });
   expect(sent).toEqual([
@@ -112,7 +112,7 @@ test("a transfer ends when the target leads, and fails when another does or its 
   expect(await it.ask({ type: "transfer", to: host.nodeId }, 100)).toBe(0);
 });
 
-test("a deadline tells what is known: no leader, no way to it, not the leader, or nothing", async () => {
+test("a time-out distinguishes no leader, unreachable leader, wrong leader and unknown outcome", async () => {
   const { it, host } = administration(null);
   const unled = it.ask(promote, 20);
   it.expire(40, false);
@@ -134,7 +134,7 @@ test("a deadline tells what is known: no leader, no way to it, not the leader, o
   await told;
 });
 
-test("a stop tells who was not passed on that nothing has happened", async () => {
+test("a shutdown reports unsent requests as safe to retry", async () => {
   const { it, host } = administration(null);
   const unsent = it.ask(promote, 100);
   const expected = expect(unsent).rejects.toMatchObject({ code: "RAFT_SHUTDOWN" });

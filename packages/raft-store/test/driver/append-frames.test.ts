@@ -20,18 +20,18 @@ function append(more: Partial<AppendEntries> = {}): AppendEntries {
   };
 }
 
-test("an append to a second follower is the same frame, if it says the same", () => {
+test("an identical append to a second follower reuses the frame", () => {
   const frames = new AppendFrames();
   expect(frames.encode(append(), 4)).toBe(frames.encode(append({ entries: log.slice(0, 4) }), 4));
 });
 
-test("a follower that runs an older program is sent entries, and another runs", () => {
+test("a follower on the old protocol gets entries, one on the new protocol gets runs", () => {
   const frames = new AppendFrames();
   const [runs, old] = [4, 3].map((version) => Buffer.concat(frames.encode(append(), version)));
   expect([runs?.[0], old?.[0]]).toEqual([17, 5]);
 });
 
-test("whatever is different in an append is different in its frame", () => {
+test("appends that differ in any field get different frames", () => {
   const others: Partial<AppendEntries>[] = [
     { term: term(4) },
     { prevLogTerm: term(1) },

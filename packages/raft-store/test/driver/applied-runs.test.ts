@@ -73,7 +73,7 @@ function replica(
     { min: 1, max: 1, initial: 1 },
     handler,
   );
-  // The first list of a node is of one, as nobody knows yet what an entry costs.
+  // A node's first batch has one entry, because the cost per entry is not known yet.
   made.apply([entry(1, { type: "noop" })], "at-once");
   said.length = 0;
   return { apply: (entries) => made.apply(entries, "at-once"), said, errors };
@@ -121,7 +121,7 @@ test("a list ends at an entry that is not a command, at another time or term, an
   expect(said).toContain("digest 8: 6");
 });
 
-test("a command that cannot be read stops the node, and nothing behind it is applied", () => {
+test("a command that cannot be read stops the node, and nothing after it is applied", () => {
   const machine = new Lists();
   const { apply, said, errors } = replica(machine);
   apply([command(2), command(3)]);

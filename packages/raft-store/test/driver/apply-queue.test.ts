@@ -14,9 +14,9 @@ function queue(
   log: string[];
   errors: unknown[];
   expected: number[][];
-  /** Lengths of the lists in which entries were given to be applied. */
+  /** The sizes of the applied batches. */
   lists: number[];
-  /** From that entry on each costs so much. */
+  /** The cost per entry from that entry on. */
   slow: (from: number, costMs: number) => void;
   finishRestore: () => void;
 } {
@@ -57,24 +57,24 @@ function queue(
 }
 
 describe("the apply queue", () => {
-  test("applies at once what is little, in order", () => {
+  test("applies a few entries at once, in order", () => {
     const { queue: applies, log } = queue();
     applies.entries(entries(1, 3), "at-once");
     expect(log).toEqual(["1", "2", "3", "|"]);
   });
 
-  test("applies behind all else in its turn what nobody here waits for", async () => {
+  test("defers a follower's entries to the end of the turn", async () => {
     const { queue: applies, log, runtime, turn } = queue();
     applies.entries(entries(1, 2), "last");
     turn.endOfTurn(() => log.push("disk"));
-    // What is asked for at once does not overtake it.
+    // Entries to apply at once do not overtake deferred ones.
     applies.entries(entries(3, 3), "at-once");
     expect(log).toEqual([]);
     await runtime.endTurn();
     expect(log).toEqual(["disk", "1", "2", "3", "|"]);
   });
 
-  test("announces several that come next, each once and before its turn, but not one alone", async () => {
+  test("announces upcoming entries once, in advance, unless there is only one", async () => {
     const { queue: applies, log, runtime, expected } = queue(0.1);
     applies.entries(entries(1, 1), "at-once");
     expect(expected).toEqual([]);
@@ -98,7 +98,7 @@ describe("the apply queue", () => {
     );
   });
 
-  test("applies for no longer than that in one turn, whatever the entries cost and however they come", async () => {
+  test("keeps to its time budget per turn, for any entry cost and batching", async () => {
     for (const costMs of [0.01, 0.3, 1.5, 30]) {
       const { queue: applies, log, runtime } = queue(costMs);
       const turns: number[] = [];
@@ -116,7 +116,7 @@ describe("the apply queue", () => {
         began = runtime.nowMs;
         await runtime.endTurn();
       }
-      // One entry that takes longer than a turn may cannot be cut.
+      // A single entry that exceeds the budget cannot be interrupted.
       expect(Math.max(...turns)).toBeLessThan(4 + 2 * costMs);
       expect(log.filter((each) => each !== "|").map(Number)).toEqual(
         Array.from({ length: 900 }, (_, i) => i + 1),
@@ -125,7 +125,7 @@ describe("the apply queue", () => {
   });
 
   test.each([1, 12])(
-    "and whether they come by %i or not; in the next turn it is as if there had been none",
+    "keeps to the budget with batches of %i, and resets it in the next turn",
     async (each) => {
       const costMs = 0.3;
       const { queue: applies, log, runtime } = queue(costMs);
@@ -144,13 +144,13 @@ describe("the apply queue", () => {
     },
   );
 
-  test("applies so many in one turn at most, where the clock stands still", () => {
+  test("limits the entries per turn even if the clock stands still", () => {
     const { queue: applies, log } = queue();
     applies.entries(entries(1, 5_000), "at-once");
     expect(log.filter((one) => one !== "|")).toHaveLength(4_096);
   });
 
-  test("looks at the clock soon enough when entries that were quick become slow", async () => {
+  test("checks the clock soon enough when entries become slow", async () => {
     const { queue: applies, runtime, slow, log } = queue(0.001);
     slow(200, 1);
     const began = runtime.nowMs;
@@ -159,7 +159,7 @@ describe("the apply queue", () => {
     while (log.filter((each) => each !== "|").length < 400) await runtime.endTurn();
   });
 
-  test("gives a machine that takes lists long ones, as far as the turn's time reaches", async () => {
+  test("gives a batching machine large batches, within the time budget", async () => {
     const quick = queue(0.001, "lists");
     quick.queue.entries(entries(1, 300), "at-once");
     expect(quick.lists).toEqual([1, 64, 64, 64, 64, 43]);
@@ -173,7 +173,7 @@ describe("the apply queue", () => {
     );
   });
 
-  test("restores when the snapshot is durable, and applies what is behind it only then", async () => {
+  test("restores when the snapshot is durable, and only then applies later entries", async () => {
     const { queue: applies, log, runtime, finishRestore } = queue();
     applies.restore(snapshotMeta(10));
     applies.entries(entries(11, 12), "at-once");
@@ -186,7 +186,7 @@ describe("the apply queue", () => {
     expect(log).toEqual(["restore 10", "11", "12", "|"]);
   });
 
-  test("drops what waits before a snapshot that includes it", async () => {
+  test("drops queued entries that a snapshot includes", async () => {
     const { queue: applies, log, runtime, finishRestore } = queue();
     applies.restore(snapshotMeta(10));
     applies.entries(entries(11, 12), "at-once");

@@ -8,7 +8,7 @@ const OTHERS = [B, C];
 const NOW = 1_700_000_000_000;
 const HOUR = 3_600_000;
 
-/** What a node with this clock stamps when it has just heard of the others'. */
+/** The time stamp of a node with this clock, just after the others have reported theirs. */
 function stamped(own: number, ...others: readonly number[]): number {
   const time = new ClusterTime(1_000);
   for (const [at, wall] of others.entries()) time.heard(OTHERS[at]!, wall, 5_000);
@@ -16,32 +16,32 @@ function stamped(own: number, ...others: readonly number[]): number {
 }
 
 describe("the time that a node stamps", () => {
-  it("is its own clock's, as long as that is near the others'", () => {
+  it("is the local clock while that is close to the others", () => {
     expect(stamped(NOW)).toBe(NOW);
     expect(stamped(NOW, NOW - 900, NOW - 950)).toBe(NOW);
     expect(stamped(NOW, NOW + 900, NOW + 950)).toBe(NOW);
   });
 
-  it("is no more than the bound ahead of the middle clock, however far its own is", () => {
+  it("is at most the bound ahead of the median", () => {
     expect(stamped(NOW + HOUR, NOW, NOW + 5)).toBe(NOW + 5 + 1_000);
     expect(stamped(NOW + 1_000_000 * HOUR, NOW, NOW)).toBe(NOW + 1_000);
   });
 
-  it("is no more than the bound behind the middle clock", () => {
+  it("is at most the bound behind the median", () => {
     expect(stamped(NOW - HOUR, NOW, NOW + 5)).toBe(NOW - 1_000);
   });
 
-  it("is not moved by one of the others that is wrong", () => {
+  it("is not affected by one wrong peer", () => {
     expect(stamped(NOW, NOW + HOUR, NOW + 3)).toBe(NOW);
     expect(stamped(NOW, NOW - HOUR, NOW + 3)).toBe(NOW);
   });
 
-  it("is the earlier one's of two that differ", () => {
+  it("follows the earlier of two clocks", () => {
     expect(stamped(NOW + HOUR, NOW)).toBe(NOW + 1_000);
     expect(stamped(NOW, NOW + HOUR)).toBe(NOW);
   });
 
-  it("is counted on between reports, and a jump of the own clock is seen at once", () => {
+  it("advances between reports, and corrects a local clock jump at once", () => {
     const time = new ClusterTime(1_000);
     time.heard(B, NOW, 5_000);
     time.heard(C, NOW, 5_000);
@@ -50,7 +50,7 @@ describe("the time that a node stamps", () => {
     expect(time.offsetMs(NOW + HOUR, 5_500, OTHERS)).toBe(HOUR - 500);
   });
 
-  it("heeds neither who has been silent nor who has no vote", () => {
+  it("ignores silent members and learners", () => {
     const time = new ClusterTime(1_000);
     time.heard(B, NOW, 5_000);
     expect(time.now(NOW + HOUR, 15_000, OTHERS)).toBe(NOW + HOUR);
@@ -58,7 +58,7 @@ describe("the time that a node stamps", () => {
     expect(time.now(NOW + HOUR, 15_000, [C])).toBe(NOW + HOUR);
   });
 
-  it("is the own clock's without a bound", () => {
+  it("is the local clock when the bound is 0", () => {
     const time = new ClusterTime(0);
     time.heard(B, NOW, 5_000);
     expect(time.now(NOW + HOUR, 5_000, OTHERS)).toBe(NOW + HOUR);

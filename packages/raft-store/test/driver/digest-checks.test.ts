@@ -30,14 +30,14 @@ test("a replica with the logged digest continues; one that differs stops", () =>
   );
 });
 
-test("what this replica took no digest of cannot be compared with it", () => {
+test("a digest entry is skipped if the replica has no digest for its index", () => {
   const checks = applied(25, () => "x");
   checks.check(said(30, "y"));
   checks.restored();
   checks.check(said(20, "y"));
 });
 
-test("no more digests are kept than a few", () => {
+test("the number of retained digests is bounded", () => {
   const checks = applied(1000, () => "x");
   checks.check(said(10, "y"));
   expect(() => checks.check(said(1000, "y"))).toThrow("differently");

@@ -18,7 +18,7 @@ function frames() {
   return { it, messages, warnings, failures };
 }
 
-test("messages of a newer program are counted and skipped, and said once", () => {
+test("messages of a newer program are counted and skipped, with one warning", () => {
   const { it, messages, warnings, failures } = frames();
   it.take(B, Buffer.of(200, 1));
   it.take(B, Buffer.of(201));
@@ -29,7 +29,7 @@ test("messages of a newer program are counted and skipped, and said once", () =>
   expect(failures).toEqual([]);
 });
 
-test("an entry of a newer program stops the node, with what to do", () => {
+test("an entry of a newer program stops the node, with advice", () => {
   const { it, failures } = frames();
   const bytes = Buffer.concat(
     encodeMessage({
@@ -48,7 +48,7 @@ test("an entry of a newer program stops the node, with what to do", () => {
   expect((failures[0] as Error).message).toContain("start this node with the newer program that b runs");
 });
 
-test("what no program says is the connection's end", () => {
+test("a malformed message throws, which closes the connection", () => {
   const { it } = frames();
   expect(() => it.take(B, Buffer.of(11, 1))).toThrow(RangeError);
   expect(it.unknown).toBe(0);

@@ -5,13 +5,13 @@ import { logIndex } from "../../src/units.ts";
 const through = (cut: LogCut, mayGo: number, fetched: number): number =>
   cut.through(logIndex(mayGo), logIndex(fetched));
 
-test("what all have fetched is cut as far as the snapshot allows", () => {
+test("entries that all followers have are deleted as far as the snapshot allows", () => {
   const cut = new LogCut();
   expect(through(cut, 100, 150)).toBe(100);
   expect(through(cut, 200, 210)).toBe(200);
 });
 
-test("what a follower has still to fetch stays for one snapshot more, and no longer", () => {
+test("entries that a follower needs are kept for exactly one more snapshot", () => {
   const cut = new LogCut();
   expect(through(cut, 100, 40)).toBe(40);
   expect(through(cut, 200, 150)).toBe(150);

@@ -11,14 +11,14 @@ test("the version goes up where the log says so, and never down", () => {
   expect(version.current).toBe(2);
 });
 
-test("what the log began with counts, not what this program would begin one with", () => {
+test("the log's initial version overrides the option", () => {
   const version = new MachineVersion({ min: 1, max: 3, initial: 3 });
   expect(version.begun(encodeMachineVersion(1))).toBe(true);
   expect(version.current).toBe(1);
   expect(version.begun(encodeMachineVersion(1))).toBe(false);
 });
 
-test("a version that the program cannot be stops the node, and says which program to start", () => {
+test("an unsupported version stops the node, and says which program to start", () => {
   const old = new MachineVersion({ min: 1, max: 1, initial: 1 });
   expect(() => old.switched(encodeMachineVersion(2))).toThrow(
     expect.objectContaining({

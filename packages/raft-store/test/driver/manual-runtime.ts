@@ -23,7 +23,7 @@ export class ManualRuntime implements Runtime {
     },
   };
 
-  /** Runs what was put off to the end of the turn, and lets promises continue. */
+  /** Runs the end-of-turn callbacks, and lets promises settle. */
   async endTurn(): Promise<void> {
     for (const callback of this.#turn.splice(0)) callback();
     await new Promise<void>((resolve) => {

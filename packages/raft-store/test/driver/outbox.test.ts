@@ -8,7 +8,7 @@ import { entries } from "../storage/fixtures.ts";
 const B = nodeId("b");
 const C = nodeId("c");
 
-/** Entries `from` to `through`, the log agreed upon before them. */
+/** An append of the entries `from` to `through`. */
 function append(from: number, through: number, more: Partial<AppendEntries> = {}): AppendEntries {
   return {
     type: "AppendEntries",
@@ -39,7 +39,7 @@ function reply(matchIndex: number, more: Partial<AppendEntriesReply> = {}): Appe
   };
 }
 
-/** Its entries as the tests make them, be they runs. */
+/** Converts the message's entries to an array, for comparison. */
 function asArray(message: AppendEntries): AppendEntries {
   return {
     ...message,
@@ -64,7 +64,7 @@ describe("the messages of a turn to one member", () => {
     ]);
   });
 
-  test("news of a commit index goes with the entries of the same turn, whichever came first", () => {
+  test("a commit index update is merged with the entries of the same turn, in either order", () => {
     const news = append(3, 2, { leaderCommit: logIndex(2) });
     expect(sentAfter([news, append(3, 5, { leaderCommit: logIndex(2) })])).toEqual([
       append(3, 5, { leaderCommit: logIndex(2) }),
@@ -73,7 +73,7 @@ describe("the messages of a turn to one member", () => {
     expect(sentAfter([append(3, 5), after])).toEqual([append(3, 5, { leaderCommit: logIndex(4) })]);
   });
 
-  test("appends with a gap between them, of two terms, or too long together stay as they are", () => {
+  test("appends are not merged across a gap, across terms, or beyond the size limit", () => {
     const gap = [append(1, 2), append(4, 5)];
     expect(sentAfter(gap)).toEqual(gap);
     const terms = [append(1, 2), append(3, 4, { term: term(2) })];

@@ -4,7 +4,7 @@ import { nodeId } from "../../src/units.ts";
 
 const [a, b, c] = [nodeId("a"), nodeId("b"), nodeId("c")];
 
-test("a member may listen where the configuration says, or where the options of this start do", () => {
+test("a member is dialled at its configured address and at the one in the options", () => {
   const members = [
     { nodeId: a, address: "a:1" },
     { nodeId: b, address: "b:1" },

@@ -8,7 +8,7 @@ import { ManualRuntime } from "./manual-runtime.ts";
 
 const ENTRY_BYTES = entryBytes(entry(1, { data: "command" }));
 
-/** A replica whose snapshots are as large as so many entries; `apply` gives the indices at which one was due. */
+/** A replica with a given snapshot size, in entries. `apply` returns the indexes at which a snapshot was due. */
 function replica(snapshotEntries: number): {
   made: Replica;
   apply: (from: number, to: number) => Promise<number[]>;
@@ -61,18 +61,18 @@ function replica(snapshotEntries: number): {
   return { made, apply };
 }
 
-test("a snapshot is due when the log has grown by a share of the one before", async () => {
+test("a snapshot is due when the log has grown by a share of the previous snapshot's size", async () => {
   const { apply } = replica(100);
   expect(await apply(1, 170)).toEqual([10, 60, 110, 160]);
 });
 
-test("… which may be one that was restored", async () => {
+test("the size of a restored snapshot counts too", async () => {
   const { made, apply } = replica(100);
   await made.load(snapshotMeta(7));
   expect(await apply(8, 110)).toEqual([57, 107]);
 });
 
-test("a small state is written when the log has grown by the least that counts", async () => {
+test("a small state gets a snapshot after the minimum log growth", async () => {
   const { apply } = replica(6);
   expect(await apply(1, 35)).toEqual([10, 20, 30]);
 });

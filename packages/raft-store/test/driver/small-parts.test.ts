@@ -18,7 +18,7 @@ describe("the ticker", () => {
     expect(ticks).toBe(13);
   });
 
-  test("counts a long stall as one tick, and only after what has come in meanwhile was seen", async () => {
+  test("counts a long stall as one tick, delivered after pending input", async () => {
     const runtime = new ManualRuntime();
     let ticks = 0;
     new Ticker(runtime, 10, () => (ticks += 1)).start();
@@ -57,14 +57,14 @@ describe("deadlines", () => {
   });
 });
 
-describe("the trail of a log", () => {
-  test("allows nothing to be cut before there is more than is to be kept", () => {
+describe("the trailing log", () => {
+  test("allows no compaction until it exceeds the size to keep", () => {
     const trail = new Trail(1000);
     for (let i = 1; i <= 9; i++) trail.applied(logIndex(i), 100);
     expect(trail.compactThrough()).toBe(0);
   });
 
-  test("allows a cut that leaves what is to be kept, and little more", () => {
+  test("keeps the configured size, and little more", () => {
     const trail = new Trail(1000);
     for (let i = 1; i <= 100; i++) trail.applied(logIndex(i), 100);
     expect(trail.bytesSinceSnapshot).toBe(10_000);
@@ -90,7 +90,7 @@ describe("the lag of a follower", () => {
 });
 
 describe("the tuning", () => {
-  test("takes the defaults for what is not given, and refuses what cannot work", () => {
+  test("fills in defaults, and refuses invalid values", () => {
     expect(resolveTuning({ heartbeatMs: 100 })).toMatchObject({ heartbeatMs: 100, tickMs: 10 });
     expect(() => resolveTuning({ tickMs: 0 })).toThrow("tickMs must be a positive number");
     expect(() => resolveTuning({ tickMs: 200 })).toThrow("heartbeatMs must be at least tickMs");

@@ -8,7 +8,7 @@ function roomOn(space: { snapshotBytesMax: number }) {
   return { runtime, said, room: new SnapshotRoom(space, runtime.clock, () => said.push("no room")) };
 }
 
-test("a snapshot has room where one as large as the latest has, next to what the log needs", () => {
+test("a snapshot needs the size of the previous one, besides the log's reserve", () => {
   const space = { snapshotBytesMax: 100 };
   const { room, said } = roomOn(space);
   expect(room.has(100, false)).toBe(true);
@@ -21,7 +21,7 @@ test("a snapshot has room where one as large as the latest has, next to what the
   expect(said).toHaveLength(2);
 });
 
-test("after one that ran out of room the next waits a minute, or until somebody asks", () => {
+test("after running out of space, the next snapshot waits a minute unless it is requested", () => {
   const space = { snapshotBytesMax: 100 };
   const { room, runtime, said } = roomOn(space);
   expect(room.has(10, false)).toBe(true);

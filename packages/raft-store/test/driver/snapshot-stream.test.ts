@@ -40,7 +40,7 @@ async function storeWith(
 }
 
 type Room = Pick<SnapshotRoom, "has" | "ranOut">;
-/** On a disk without an end. */
+/** Unlimited disk space. */
 const SPACIOUS: Room = { has: () => true, ranOut: () => undefined };
 
 function worldOf(runtime: ManualRuntime): SnapshotSenderWorld {
@@ -129,7 +129,7 @@ describe("a snapshot's stream", () => {
     expect(received).toHaveLength(1);
   });
 
-  test("is given up when the bytes are damaged, and nothing is staged", async () => {
+  test("fails when the bytes are damaged, and nothing is staged", async () => {
     const { runtime, ended, received, warnings } = await stream((chunk, count) => {
       if (count !== 2) return chunk;
       const data = Uint8Array.from(chunk.data);
@@ -137,7 +137,7 @@ describe("a snapshot's stream", () => {
       return { ...chunk, data };
     });
     await turns(runtime, () => warnings.length > 0);
-    // Not at once: what is damaged here may be damaged there, and looked after meanwhile.
+    // The failure is delayed, so that the leader can check and replace its own copy.
     expect(ended).toEqual([]);
     runtime.advance(1000);
     expect(ended).toEqual([false]);
@@ -145,7 +145,7 @@ describe("a snapshot's stream", () => {
     expect(warnings[0]).toContain("damaged");
   });
 
-  test("is given up when the follower stays silent, and once only", async () => {
+  test("fails exactly once when the follower stays silent", async () => {
     const { runtime, sender, ended } = await stream(() => undefined);
     while (ended.length === 0) {
       runtime.advance(1000);
@@ -156,7 +156,7 @@ describe("a snapshot's stream", () => {
   });
 });
 
-/** A snapshot of so many bytes, none of which are looked at, and whoever receives it. */
+/** A stub store with a snapshot of the given size, and a receiver that ignores the data. */
 function storeOf(bytes: number): SnapshotStore {
   const receive = async (): Promise<SnapshotReceiver> => {
     let received = 0;
@@ -181,7 +181,7 @@ interface Link {
   readonly answersEveryMs?: number;
 }
 
-/** How long a snapshot takes over a link, in milliseconds, and how long anything waited before that. */
+/** The transfer time over a link, and the longest queueing delay, in milliseconds. */
 async function overLink(
   bytes: number,
   { roundTripMs, bytesPerMs, answersEveryMs = 1 }: Link,
@@ -223,13 +223,13 @@ async function overLink(
   return { tookMs: runtime.nowMs, waitedMsMax };
 }
 
-describe("a snapshot on a long way", () => {
+describe("a snapshot over a high-latency link", () => {
   test("travels at more than 20 MB a second, though each answer takes 50 ms", async () => {
     const { tookMs } = await overLink(16_000_000, { roundTripMs: 50, bytesPerMs: 1_000_000 });
     expect(tookMs).toBeLessThan(800);
   });
 
-  test("fills a narrow link and does not pile up before it, where the log would wait as well", async () => {
+  test("saturates a slow link without building a queue that would delay the log", async () => {
     const { tookMs, waitedMsMax } = await overLink(16_000_000, { roundTripMs: 20, bytesPerMs: 8_000 });
     expect(tookMs).toBeLessThan(2_800);
     expect(waitedMsMax).toBeLessThan(250);
@@ -317,8 +317,8 @@ class Follower {
   }
 }
 
-describe("a snapshot whose stream was broken off", () => {
-  test("continues where it was when the same leader sends it again, in another stream or another life", async () => {
+describe("an interrupted snapshot transfer", () => {
+  test("resumes when the same leader resends it, even after a restart", async () => {
     const target = await storeWith(undefined);
     const at = new Follower(target);
     const source = await storeWith(STATE);
@@ -334,7 +334,7 @@ describe("a snapshot whose stream was broken off", () => {
     expect(Buffer.concat(await Array.fromAsync(target.read())).toString()).toBe(STATE);
   });
 
-  test("begins again with another leader, whose bytes may differ, and what the old one still says is not taken", async () => {
+  test("restarts with a new leader, and ignores the old leader's chunks", async () => {
     const target = await storeWith(undefined);
     const at = new Follower(target);
     await at.stream(leader, await storeWith(STATE), { chunks: 1 });
@@ -354,7 +354,7 @@ describe("a snapshot whose stream was broken off", () => {
     expect(Buffer.concat(await Array.fromAsync(target.read())).toString()).toBe(theirs);
   });
 
-  test("arrives whole though the leader takes another snapshot meanwhile, which begins again", async () => {
+  test("completes although the leader takes a newer snapshot, whose transfer starts from zero", async () => {
     const target = await storeWith(undefined);
     const at = new Follower(target);
     const source = await storeWith(STATE);
@@ -377,7 +377,7 @@ describe("a snapshot whose stream was broken off", () => {
     expect(at.carried[1]).toBeGreaterThan(STATE.length);
   });
 
-  test("takes as long as its rate says, and a repeated chunk counts", async () => {
+  test("obeys the rate limit, counting repeated chunks", async () => {
     const at = new Follower(await storeWith(undefined));
     const source = await storeWith(STATE);
     const whole = (await source.openSource())?.bytes as number;
@@ -394,7 +394,7 @@ describe("a snapshot whose stream was broken off", () => {
   });
 });
 
-/** Counts open files, and takes its time to remove one, as another thread does. */
+/** Counts open files, and removes files with a delay, like the thread pool. */
 class BusyFileSystem extends MemoryFileSystem {
   openFiles = 0;
 
@@ -444,7 +444,7 @@ describe("the files of a snapshot's stream", () => {
     expect(happened).toEqual(["sent", "ended", "closed"]);
   });
 
-  test("one that is not wanted is gone before the next of its name is begun", async () => {
+  test("a refused file is removed before the next one with its name is created", async () => {
     const target = await storeWith(undefined, new BusyFileSystem());
     const at = new Follower(target);
     await at.stream(leader, await storeWith(STATE));
@@ -459,7 +459,7 @@ describe("the files of a snapshot's stream", () => {
     expect(Buffer.concat(await Array.fromAsync(target.read())).toString()).toBe(STATE);
   });
 
-  test("one that the disk has no room for is given up, and what there was of it is given back", async () => {
+  test("a partial file is removed when the disk is full", async () => {
     const disk = new BusyFileSystem();
     const room = {
       has: (bytes: number) => bytes < 10_000_000,
@@ -479,7 +479,7 @@ describe("the files of a snapshot's stream", () => {
     expect(at.received).toEqual([]);
   });
 
-  test("one that is not whole is closed and removed when the node stops, or has got there without it", async () => {
+  test("a partial file is closed and removed when the node stops or catches up", async () => {
     const disk = new BusyFileSystem();
     const at = new Follower(await storeWith(undefined, disk));
     await at.stream(leader, await storeWith(STATE), { chunks: 1 });

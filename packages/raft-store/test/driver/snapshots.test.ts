@@ -15,7 +15,7 @@ function noSpace(): Error {
   return Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
 }
 
-/** The snapshots of a node on a disk that a test may fill, and what the node hears of them. */
+/** The snapshots of a node on a disk that a test may fill, and the handler calls. */
 async function snapshotsOn(disk: MemoryFileSystem) {
   const store = new FileSnapshotStore(disk, "/snapshots");
   await store.open();
@@ -70,7 +70,7 @@ test("a snapshot for which there is no room leaves nothing behind, and the node 
   expect(await take(6)).toBe("taken 6");
 });
 
-test("a disk that fails otherwise ends the node", async () => {
+test("any other disk failure stops the node", async () => {
   const disk = new MemoryFileSystem();
   const { take } = await snapshotsOn(disk);
   disk.onWrite = () => {
@@ -90,7 +90,7 @@ test("a failing machine is not reported as a failing disk, and the node continue
   expect(await take(6)).toBe("taken 6");
 });
 
-test("a snapshot under way leaves what is left of a disk to the log", async () => {
+test("a running snapshot is aborted to leave the remaining space to the log", async () => {
   const disk = new MemoryFileSystem();
   const { snapshots, take } = await snapshotsOn(disk);
   let written = 0;
@@ -104,7 +104,7 @@ test("a snapshot under way leaves what is left of a disk to the log", async () =
   expect(await take(6, 2)).toBe("taken 6");
 });
 
-test("a snapshot that turns out larger than there is room for is given up before the disk is full", async () => {
+test("a snapshot that outgrows the available space is aborted before the disk is full", async () => {
   const disk = new MemoryFileSystem();
   const { take } = await snapshotsOn(disk);
   let written = 0;
@@ -113,7 +113,7 @@ test("a snapshot that turns out larger than there is room for is given up before
   expect(written).toBe(20);
 });
 
-test("a snapshot that the log has outgrown on its way is given up", async () => {
+test("a transfer is cancelled when the log grows faster", async () => {
   const { snapshots, take, runtime, heard } = await snapshotsOn(new MemoryFileSystem());
   await take(5, 3);
   snapshots.sendTo(nodeId("b"), term(1), 1000 << 20);
@@ -129,7 +129,7 @@ test("a snapshot that the log has outgrown on its way is given up", async () => 
   expect(snapshots.neededFrom).toBe(Number.POSITIVE_INFINITY);
 });
 
-test("a snapshot that a follower refuses is looked at, and one that is damaged is replaced, if need be by its like", async () => {
+test("a refused snapshot is verified, and replaced if corrupt, even at the same index", async () => {
   const disk = new MemoryFileSystem();
   const { snapshots, take, runtime, heard, sent } = await snapshotsOn(disk);
   const refuse = async (stream: number): Promise<void> => {

@@ -3,7 +3,7 @@ import { SpaceWatch } from "../../src/driver/disk/space-watch.ts";
 import type { Runtime } from "../../src/runtime.ts";
 import { MemoryFileSystem } from "../storage/memory-file-system.ts";
 
-/** A disk with so much room, and a watch over it whose next look a test makes happen. */
+/** A disk with the given free space, and a watch whose checks the test triggers. */
 function watched(reserveBytes: number) {
   const fileSystem = new MemoryFileSystem();
   const said: [low: boolean, freeBytes: number][] = [];
@@ -31,7 +31,7 @@ function watched(reserveBytes: number) {
   return { it, watch, said, failures, look };
 }
 
-test("low space is said at each look, and its end once", async () => {
+test("low space is reported at each check, and recovery once", async () => {
   const { watch, said, look } = watched(50);
   await watch.start();
   expect(said).toEqual([]);
@@ -43,7 +43,7 @@ test("low space is said at each look, and its end once", async () => {
   ]);
 });
 
-test("without a reserve nobody looks, and nobody after the end", async () => {
+test("there are no checks without a reserve, or after stop", async () => {
   const off = watched(0);
   await off.watch.start();
   expect(off.it.next).toBeUndefined();
@@ -53,7 +53,7 @@ test("without a reserve nobody looks, and nobody after the end", async () => {
   expect(it.next).toBeUndefined();
 });
 
-test("a file system that cannot say is a failed one", async () => {
+test("a failed space check is a storage failure", async () => {
   const { watch, failures, look } = watched(50);
   await watch.start();
   await look(-1);

@@ -53,7 +53,7 @@ function queueOver(log: LogStorage): {
 }
 
 describe("the storage queue", () => {
-  test("writes what comes in one turn together, and what gathers during a sync with the next", async () => {
+  test("groups the writes of one turn, and those that arrive during a sync", async () => {
     const { log, appends } = heldLog();
     const { runtime, queue, persisted } = queueOver(log);
     queue.persist(op(1), undefined);
@@ -99,7 +99,7 @@ describe("the storage queue", () => {
   test.each([
     ["large", [entry(1, { data: "x".repeat(3 << 20) })]],
     ["many and without data", Array.from({ length: 50_000 }, () => entry(1, { data: "" }))],
-  ])("writes some megabytes at once and the rest after them, where entries are %s", async (_, entries) => {
+  ])("limits a write to a few megabytes when entries are %s", async (_, entries) => {
     const { log, appends } = heldLog();
     const { runtime, queue, persisted } = queueOver(log);
     for (const opId of [1, 2, 3]) queue.persist(op(opId, { entries }), undefined);
@@ -111,7 +111,7 @@ describe("the storage queue", () => {
     expect(appends.map(({ writes }) => writes.length)).toEqual([2, 1]);
   });
 
-  test("tells the log that it may settle once no write has followed for some milliseconds, and not before", async () => {
+  test("settles the log only after a few idle milliseconds", async () => {
     const { log, appends, settledAfter } = heldLog();
     const { runtime, queue } = queueOver(log);
     queue.persist(op(1), undefined);
@@ -134,7 +134,7 @@ describe("the storage queue", () => {
     expect(settledAfter).toEqual([2]);
   });
 
-  test("leaves it to each write to confirm the one before, as long as they follow within milliseconds", async () => {
+  test("does not settle while writes follow each other closely", async () => {
     const { log, appends, settledAfter } = heldLog();
     const { runtime, queue } = queueOver(log);
     for (let write = 0; write < 10; write++) {
@@ -149,7 +149,7 @@ describe("the storage queue", () => {
     expect(settledAfter).toEqual([10]);
   });
 
-  test("settles no log that has failed", async () => {
+  test("does not settle a failed log", async () => {
     const { log, appends, settledAfter } = heldLog();
     const { runtime, queue } = queueOver(log);
     queue.persist(op(1), undefined);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { TurnEnd } from "../../src/driver/turn-end.ts";
 import { ManualRuntime } from "./manual-runtime.ts";
 
-test("flushes once a turn, and what the flush gives rise to is done in the same turn, behind it", async () => {
+test("flushes once per turn, then runs the callbacks that the flush queued", async () => {
   const runtime = new ManualRuntime();
   const done: string[] = [];
   const turn = new TurnEnd(runtime.scheduler, () => {
@@ -19,7 +19,7 @@ test("flushes once a turn, and what the flush gives rise to is done in the same 
   expect(done).toEqual(["flush", "asked for before", "disk", "last"]);
 });
 
-test("what a callback asks for is of the next turn", async () => {
+test("work queued by a callback runs in the next turn", async () => {
   const runtime = new ManualRuntime();
   let flushes = 0;
   const turn = new TurnEnd(runtime.scheduler, () => {

@@ -47,7 +47,7 @@ describe("a submitted command", () => {
     expect(all.bytes).toBe(0);
   });
 
-  test("that was never sent may be repeated at will, and the error says why it was not", async () => {
+  test("that was never sent is safe to retry, and the error gives the cause", async () => {
     const all = submissions();
     const leaderless = codeOf(submit(all, Buffer.from("c"), 100));
     all.expire(200, false);
@@ -57,7 +57,7 @@ describe("a submitted command", () => {
     expect(await late).toBe("RAFT_TIMEOUT");
   });
 
-  test("that was sent and not heard of again has an unknown outcome", async () => {
+  test("that was sent and times out has an unknown outcome", async () => {
     const all = submissions();
     const submitted = codeOf(submit(all, Buffer.from("c"), 100));
     all.propose(0, NOW);
@@ -79,7 +79,7 @@ describe("a submitted command", () => {
     expect(await submitted).toBe("resolved");
   });
 
-  test("beyond the bytes that may be in flight is refused before anything happens", async () => {
+  test("is refused at once above the in-flight limit", async () => {
     const all = submissions(1000);
     const first = codeOf(submit(all, Buffer.alloc(600), 1000));
     expect(await codeOf(submit(all, Buffer.alloc(600), 1000))).toBe("RAFT_OVERLOADED");
@@ -88,7 +88,7 @@ describe("a submitted command", () => {
     expect(all.bytes).toBe(0);
   });
 
-  test("is failed whatever another's submitter throws, and that is passed on", async () => {
+  test("still fails if another command's callback throws, and that error is reported", async () => {
     const thrown: unknown[] = [];
     const all = submissions(10_000, thrown);
     const bug = new Error("a bug of the submitter's");
@@ -102,7 +102,7 @@ describe("a submitted command", () => {
     expect(thrown).toEqual([bug]);
   });
 
-  test("whose fate a restored snapshot hides has an unknown outcome", async () => {
+  test("that a restored snapshot may include has an unknown outcome", async () => {
     const all = submissions();
     const submitted = codeOf(submit(all, Buffer.from("c"), 1000));
     all.propose(0, NOW);
@@ -113,7 +113,7 @@ describe("a submitted command", () => {
 });
 
 describe("a reader", () => {
-  test("waits for the leader's word and for its index, and shares the question of its turn", async () => {
+  test("waits until the leader's read index is applied, and shares one request per turn", async () => {
     const readers = new Readers();
     const both = [readers.barrier(1000), readers.barrier(1000)];
     expect(readers.ask()).toEqual({ type: "readIndex", id: 1 });
@@ -123,7 +123,7 @@ describe("a reader", () => {
     expect(await Promise.all(both)).toEqual([7, 7]);
   });
 
-  test("never joins a question that was asked before it came", async () => {
+  test("never joins an earlier request", async () => {
     const readers = new Readers();
     const early = readers.barrier(1000);
     readers.ask();

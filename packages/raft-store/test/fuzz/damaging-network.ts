@@ -7,7 +7,7 @@ import { damaged } from "./mutations.ts";
 /** The share of damaged pieces: small enough that a leader is sometimes elected. */
 const DAMAGED_PART = 0.004;
 
-/** Ways from one node to another, each a relay that damages some of what goes through it. */
+/** Relays between nodes that corrupt some of the traffic. */
 export class DamagingNetwork {
   damages = false;
   readonly #random: Random;

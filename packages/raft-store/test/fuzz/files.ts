@@ -1,4 +1,4 @@
-// Damage to the data of a node: it comes back with everything that it had acknowledged, or refuses with file and offset.
+// Corrupts a node's files. The node must recover all acknowledged data, or refuse to start with file and offset.
 import { type Random, below, seededRandom } from "../../src/core/random.ts";
 import { openDataDirectory } from "../../src/driver/disk/recover.ts";
 import { chance, derivedSeed, pick } from "../../src/sim/chance.ts";
@@ -9,13 +9,13 @@ import { entries, snapshotMeta } from "../storage/fixtures.ts";
 import { MemoryFileSystem } from "../storage/memory-file-system.ts";
 import { damaged, randomBytes } from "./mutations.ts";
 
-/** Faults tried on copies of one disk before the next is made. */
+/** The number of faults tried on each generated disk. */
 const FAULTS_A_DISK = 40;
 
 /**
- * One disk after another, each the work of a node with a history of its own; on copies of it, one fault at a time.
+ * Generates disks with random histories, and injects one fault into each copy of them.
  *
- * @throws Error naming the try if something was lost silently, or was refused without file, offset and advice
+ * @throws Error naming the attempt if something was lost silently, or was refused without file, offset and advice
  */
 export async function fuzzFiles(seed: number, tries: number): Promise<Verdicts> {
   const verdicts = { recovered: 0, refused: 0 };
@@ -35,7 +35,7 @@ export async function fuzzFiles(seed: number, tries: number): Promise<Verdicts> 
   return verdicts;
 }
 
-/** What a node leaves behind that wrote, cut, took snapshots and was started again, and closed or killed at the end. */
+/** Generates a disk by random writes, truncations, snapshots and restarts, ending in a close or a kill. */
 async function drawDisk(random: Random, segmentBytes: number): Promise<MemoryFileSystem> {
   const disk = new MemoryFileSystem();
   let last = 0;
@@ -64,7 +64,7 @@ async function drawDisk(random: Random, segmentBytes: number): Promise<MemoryFil
         await log.compact(logIndex(cutTo));
       } else {
         const truncate = chance(random, 0.15) && last > cutTo + 2 ? 1 + below(random, last - cutTo - 1) : 0;
-        // A suffix goes only for another leader's, so never what a snapshot covers.
+        // Only uncommitted entries are truncated, so never those in a snapshot.
         const from = truncate > 0 && cutTo === 0 ? last - truncate + 1 : last + 1;
         const to = from + below(random, 4);
         const data = "d".repeat(below(random, 200));

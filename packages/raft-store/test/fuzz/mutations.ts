@@ -1,4 +1,4 @@
-// What may become of bytes on their way or at rest. Everything is drawn from one seeded generator.
+// Seeded random corruption of bytes.
 import { below, type Random } from "../../src/core/random.ts";
 
 /** Bytes that differ from `bytes`, and what was done to them. Never changes its argument. */
@@ -16,7 +16,7 @@ export function damaged(random: Random, bytes: Uint8Array): { readonly bytes: Bu
       return { bytes: copy.subarray(0, at), how: `cut to ${at} bytes` };
     case 2: {
       const noise = randomBytes(random, length);
-      // Chance may draw what was there.
+      // The random bytes may equal the original ones.
       noise[0] = (copy[at] as number) ^ (1 + below(random, 255));
       noise.copy(copy, at);
       return { bytes: copy, how: `${length} bytes of noise at ${at}` };

@@ -1,5 +1,5 @@
-// A live cluster under load, whose every connection runs through a network that damages what it carries, and whose ports
-// are talked to by strangers. Nothing may be lost, nobody may end, and memory stays within bounds.
+// A live cluster under load, with corrupted connections and junk sent to its ports. No write may be lost, no node may
+// stop, and memory must stay bounded.
 import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
 import { connect } from "node:net";
@@ -21,7 +21,7 @@ import { freeAddress } from "@quorumbook/test-support";
 
 const IDS = ["a", "b", "c"] as const;
 const STRANGERS_AT_ONCE = 48;
-/** A write is in the memory of three nodes, and in the books of this program. */
+/** A write uses memory in three nodes and in this program's records. */
 const BYTES_A_WRITE_MAX = 6 << 10;
 const GROWTH_BYTES_MAX = 48 << 20;
 
@@ -31,7 +31,7 @@ export interface SocketTally {
   acknowledged: number;
   lost: number;
   doubled: number;
-  /** What is in memory after the garbage is collected, beyond what was there before. */
+  /** Memory growth after garbage collection. */
   grownMiB: number;
 }
 
@@ -125,10 +125,10 @@ function bytesInUse(): number {
   return heapUsed + external;
 }
 
-/** Somebody connects, says something, and sees the connection closed, or leaves. */
+/** Connects, sends junk, and disconnects or is disconnected. */
 async function talk(random: Random, address: string): Promise<void> {
   const port = Number(address.split(":").at(-1));
-  // Many addresses of its own, or the ports of one would run out: a closed connection keeps its own for a minute.
+  // Use many source addresses, or the ports run out: a closed connection holds its port for a minute.
   const localAddress = `127.0.${1 + below(random, 250)}.${1 + below(random, 250)}`;
   const socket = connect({ host: "127.0.0.1", port, localAddress });
   socket.on("error", () => socket.destroy());

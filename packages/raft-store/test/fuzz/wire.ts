@@ -1,5 +1,4 @@
-// Bytes that a node may be sent by anybody, or by a network that damages them: compared with the reader of frames, the
-// greeting and the codec of messages, without sockets and therefore by the million.
+// Fuzzes the frame reader, the handshake and the message codec. Without sockets, it can run millions of inputs.
 import assert from "node:assert/strict";
 import { below, type Random, seededRandom } from "../../src/core/random.ts";
 import {
@@ -17,7 +16,7 @@ import { logIndex, nodeId, term } from "../../src/units.ts";
 import { entry } from "../storage/fixtures.ts";
 import { damaged, randomBytes } from "./mutations.ts";
 
-/** As a peer's: far longer than any frame here, so that a false length is a claim on memory. */
+/** A realistic limit, far above any frame here, so that a corrupt length can claim memory. */
 const FRAME_BYTES_MAX = 1 << 20;
 const FRAMES_MAX = 6;
 
@@ -27,7 +26,7 @@ export interface WireTally {
   refused: number;
   /** Frames with a right checksum that are not a message. */
   undecodable: number;
-  /** Frames that reached the codec and were what somebody had sent. */
+  /** Frames that reached the codec unaltered. */
   delivered: number;
   greetingsRefused: number;
 }
@@ -86,7 +85,7 @@ function fuzzStream(random: Random, tally: WireTally): void {
 
 const REPLY_BYTES_OF_PROTOCOL_3 = 60;
 
-/** The checksum is right, the message is not: a bug of the sender's. It is refused, or it is some message, exactly. */
+/** A malformed message with a valid checksum, as from a buggy sender. It must be refused or round-trip exactly. */
 function fuzzForged(random: Random, tally: WireTally): void {
   const message = drawMessage(random);
   const body =
@@ -98,7 +97,7 @@ function fuzzForged(random: Random, tally: WireTally): void {
     decoded = decodeMessage(body);
   } catch (error) {
     assert.ok(error instanceof Error, "not an Error");
-    // What would end the process elsewhere: running out of stack or memory is a RangeError of another kind.
+    // Stack or memory exhaustion is a RangeError too, but must not count as a refusal.
     assert.doesNotMatch(error.message, /call stack|allocation|Invalid (array|typed array) length/);
     tally.undecodable += 1;
     return;
@@ -121,7 +120,7 @@ function fuzzForged(random: Random, tally: WireTally): void {
 const SELF = { clusterId: "c", nodeId: nodeId("a"), incarnation: "i-a", epoch: null, secret: "s" };
 const PEER = { ...SELF, nodeId: nodeId("b"), incarnation: "i-b" };
 
-/** Somebody without the secret, or whose words were altered on the way, is not admitted, on either side. */
+/** Neither side admits a peer that lacks the secret or whose handshake was altered. */
 async function fuzzGreeting(random: Random, tally: WireTally): Promise<void> {
   const listener = greetAsListener(SELF, {
     certifies: () => true,

@@ -1,7 +1,7 @@
 import type { Cluster } from "./cluster.ts";
 import type { Writers } from "./writers.ts";
 
-/** How far the ledgers of a cluster are from what its writers were told. All are zero in a cluster that keeps its word. */
+/** Differences between the ledgers and the writers' acknowledgements. All are zero in a correct cluster. */
 export interface Audit {
   /** Acknowledged, and not in every ledger. */
   readonly lost: number;
@@ -13,7 +13,7 @@ export interface Audit {
   readonly differing: number;
 }
 
-/** Reads every node's ledger, linearizably, and holds it against what was acknowledged. The writers have stopped. */
+/** Reads every node's ledger, linearizably, and compares it with the acknowledgements. The writers have stopped. */
 export async function audit(cluster: Cluster, writers: Writers): Promise<Audit> {
   const ledgers: number[][] = [];
   for (const node of cluster.nodes.values()) ledgers.push((await node.ask({ type: "read" })) as number[]);

@@ -39,7 +39,7 @@ function writing(old: StoreCluster, from: number): { stop(): Promise<number[]> }
 }
 
 describe("a backup taken while writing continues", () => {
-  test("makes a new cluster of three, whose members agree and continue, and let nobody else in", async () => {
+  test("restores a working cluster of three that refuses other nodes", async () => {
     const old = await cluster(["a", "b", "c"]);
     await old.startAll();
     await old.write(1, 200);

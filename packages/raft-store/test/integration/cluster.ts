@@ -9,7 +9,7 @@ import { freeAddress } from "@quorumbook/test-support";
 
 const PROGRAM = fileURLToPath(new URL("ledger-process.ts", import.meta.url));
 
-/** A request that the node refused, failed at, or did not live to answer. */
+/** A request that the node refused or failed, or that was pending when it died. */
 export class NodeFailure extends Error {
   readonly code: string;
   readonly retry: string;
@@ -88,7 +88,7 @@ export class NodeProcess {
   }
 }
 
-/** Three nodes in three processes, on loopback, with their data in a directory that goes with them. */
+/** Three nodes in three processes, on loopback, with their data in a temporary directory. */
 export class Cluster {
   readonly #directory: string;
   readonly #members: Readonly<Record<string, string>>;
@@ -172,7 +172,7 @@ export class Cluster {
   }
 }
 
-/** Looks again and again until there is something to see. The test's own time-out ends it. */
+/** Polls until there is a result. The test's time-out bounds the wait. */
 export async function until<T>(look: () => Promise<T | undefined>): Promise<T> {
   for (;;) {
     const seen = await look();

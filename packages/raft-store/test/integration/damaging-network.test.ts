@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fuzzSockets } from "../fuzz/sockets.ts";
 
-test("a cluster whose connections carry damaged bytes, and that strangers talk to, loses nothing and continues", async () => {
+test("a cluster loses nothing under corrupted traffic and junk connections", async () => {
   const tally = await fuzzSockets(1, 300);
   expect(tally).toMatchObject({ lost: 0, doubled: 0 });
   expect(tally.piecesDamaged).toBeGreaterThan(2);

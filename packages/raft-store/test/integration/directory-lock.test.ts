@@ -9,7 +9,7 @@ import { RaftStore } from "../../src/index.ts";
 import { Ledger } from "./ledger.ts";
 
 const PROGRAM = fileURLToPath(new URL("ledger-process.ts", import.meta.url));
-/** A network of its own, as a container has it. */
+/** A separate network namespace, like a container's. */
 const ELSEWHERE = ["--map-root-user", "--net"];
 const hasNamespaces = spawnSync("unshare", [...ELSEWHERE, "true"]).status === 0;
 
@@ -21,7 +21,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dataDir, { recursive: true, force: true }));
 
-/** What another process says that is started on the same data. */
+/** The output of a second process started on the same directory. */
 async function second(options: object, ...before: readonly string[]): Promise<string> {
   const given = [
     ...before,
@@ -39,7 +39,7 @@ async function second(options: object, ...before: readonly string[]): Promise<st
 }
 
 test.skipIf(!hasNamespaces)(
-  "a process in another container does not get at the data of one that runs (left out where unshare makes no network)",
+  "the lock excludes a process in another container (needs network namespaces)",
   async () => {
     const options = { clusterId: "test", nodeId: "a", dataDir, members: { a: await freeAddress() } };
     const store = await RaftStore.open({ ...options, machine: new Ledger() });
@@ -54,20 +54,17 @@ test.skipIf(!hasNamespaces)(
   },
 );
 
-test.skipIf(!hasFlock)(
-  "a process that copies its own data keeps them to itself (left out where there is no flock)",
-  async () => {
-    const options = { clusterId: "test", nodeId: "a", dataDir, members: { a: await freeAddress() } };
-    const store = await RaftStore.open({ ...options, machine: new Ledger() });
-    const copy = `${dataDir}.copy`;
-    try {
-      await cp(dataDir, copy, { recursive: true });
-      const elsewhere = { ...options, members: { a: await freeAddress() } };
-      expect(await second(elsewhere)).toContain("in use by another process");
-    } finally {
-      await rm(copy, { recursive: true, force: true });
-      await store.close();
-    }
-    await (await RaftStore.open({ ...options, machine: new Ledger() })).close();
-  },
-);
+test.skipIf(!hasFlock)("a process keeps the lock after copying its own directory (needs flock)", async () => {
+  const options = { clusterId: "test", nodeId: "a", dataDir, members: { a: await freeAddress() } };
+  const store = await RaftStore.open({ ...options, machine: new Ledger() });
+  const copy = `${dataDir}.copy`;
+  try {
+    await cp(dataDir, copy, { recursive: true });
+    const elsewhere = { ...options, members: { a: await freeAddress() } };
+    expect(await second(elsewhere)).toContain("in use by another process");
+  } finally {
+    await rm(copy, { recursive: true, force: true });
+    await store.close();
+  }
+  await (await RaftStore.open({ ...options, machine: new Ledger() })).close();
+});

@@ -47,7 +47,7 @@ describe("three processes", () => {
     expect(await audit(cluster, writers)).toEqual(NOTHING_AMISS);
   });
 
-  test("bring a follower back that the log has gone on without, by a snapshot", async () => {
+  test("send a snapshot to a follower that is behind the compacted log", async () => {
     cluster = await Cluster.start({
       snapshotAfterBytes: 200_000,
       trailingLogBytes: 50_000,
@@ -80,7 +80,7 @@ describe("three processes", () => {
     expect(await audit(cluster, writers)).toEqual(NOTHING_AMISS);
   });
 
-  test("notice by its connections that the leader was killed, and do not wait for the time-out", async () => {
+  test("detect a killed leader by its closed connections, before the time-out", async () => {
     const electionTimeoutMs = 12_000;
     cluster = await Cluster.start({ electionTimeoutMs });
     const leader = await cluster.leader();
@@ -90,7 +90,7 @@ describe("three processes", () => {
     const killedAt = performance.now();
     await cluster.kill(leader);
     await survivor.ask({ type: "submit", id: 2, pad: "", timeoutMs: 4 * electionTimeoutMs });
-    // Nobody may stand before that time by its time-out alone.
+    // No election time-out can expire before then.
     expect(performance.now() - killedAt).toBeLessThan(electionTimeoutMs);
     expect(await survivor.ask({ type: "read" })).toEqual([1, 2]);
   });

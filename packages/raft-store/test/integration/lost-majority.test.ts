@@ -10,7 +10,7 @@ afterEach(async () => {
   await Promise.all(open.splice(0).map((cluster) => cluster.end()));
 });
 
-/** Three of whom only "a" is left, with all that was acknowledged; two of them are gone. */
+/** A cluster of three in which only "a" survives, with all acknowledged writes. */
 async function bereft(): Promise<StoreCluster> {
   const cluster = await StoreCluster.make(["a", "b", "c"]);
   open.push(cluster);
@@ -24,7 +24,7 @@ async function bereft(): Promise<StoreCluster> {
 const ids = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
 describe("the survivor of a lost majority", () => {
-  test("leads alone by force, keeps what it had, and takes in others; the lost cannot come back as they were", async () => {
+  test("keeps its data, leads alone, accepts new members, and refuses the old ones", async () => {
     const cluster = await bereft();
     const a = cluster.members["a"] as string;
     const forced = await recoverLostMajority({

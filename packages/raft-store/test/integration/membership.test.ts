@@ -130,7 +130,7 @@ describe("an operator", () => {
     expect(longestMs).toBeLessThan(2_500);
   });
 
-  test("brings a newcomer in by a snapshot where the log has gone on without its beginning", async () => {
+  test("adds a member by snapshot when the log is compacted", async () => {
     const { leader, followers } = await startAll();
     for (let id = 1; id <= 20; id++) await leader.submit({ id, pad: "" });
     const taken = await leader.takeSnapshot();
@@ -161,7 +161,7 @@ describe("an operator", () => {
     expect(ledgers.get("d")?.ids).toHaveLength(20);
   });
 
-  test("hands leadership to the member named, to any, or to whoever has it", async () => {
+  test("transfers leadership to a named member, to any member, or to the current leader", async () => {
     const { leader, followers } = await startAll();
     const [first, second] = followers as [Store, Store];
     await second.transferLeadership(idOf(first));
@@ -190,7 +190,7 @@ describe("an operator", () => {
     await changes[0];
   });
 
-  test("without a majority learns that nobody leads, or that the end is not known", async () => {
+  test("gets no-leader or an unknown outcome without a majority", async () => {
     const { leader, followers } = await startAll();
     for (const store of followers) await store.close();
     await expect(leader.addLearner("e", "127.0.0.1:1", { timeoutMs: 100 })).rejects.toMatchObject({

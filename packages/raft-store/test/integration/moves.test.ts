@@ -43,7 +43,7 @@ test("a cluster may be started at other addresses, which its log then names", as
   }
 });
 
-test("a member may be started at another address that nobody else was told", async () => {
+test("a member can restart at an address that is not in the others' options", async () => {
   const nodes = await settled();
   await nodes.stop("c");
   const moved = { ...nodes.members, c: await freeAddress() };
@@ -53,7 +53,7 @@ test("a member may be started at another address that nobody else was told", asy
   await nodes.write(6, 10);
 });
 
-test("a member that was away while others were replaced elects a leader with those it never heard of", async () => {
+test("a member that was down during replacements elects a leader with the new members", async () => {
   const nodes = await settled();
   await nodes.stop("a");
   const d = await freeAddress();

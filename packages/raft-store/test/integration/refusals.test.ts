@@ -62,13 +62,13 @@ test("a command that cannot be read again never gets into the log, where it woul
   expect(heard.filter(({ type }) => type === "fatal")).toEqual([]);
 });
 
-test("a command that could never be in flight is too long, and not called safe to repeat", async () => {
+test("a command above the in-flight limit is refused as too large, not as retryable", async () => {
   const only = await open({ inFlightBytesMax: 10_000 });
   await expect(only.submit("x".repeat(9_800))).rejects.toThrow(/longer than the 9744 allowed/);
   expect((await only.submit("x".repeat(9_700))).result).toBe(1);
 });
 
-test("a machine that cannot be written is named as the fault, and the node continues", async () => {
+test("a snapshot failure is attributed to the machine, and the node continues", async () => {
   class Unwritable extends Counter {
     override snapshot(): never {
       throw new TypeError("a field is missing");
@@ -84,7 +84,7 @@ test("a machine that cannot be written is named as the fault, and the node conti
   });
 });
 
-test("a warning of the start reaches the first who listens", async () => {
+test("a startup warning reaches the first listener", async () => {
   await (await open()).submit("one");
   await store?.close();
   members = { ...members, b: await freeAddress() };

@@ -1,4 +1,4 @@
-// Replicas that would diverge: two programs in one cluster, and a machine that went its own way.
+// Replicas that would diverge: two programs in one cluster, and a machine with a different state.
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

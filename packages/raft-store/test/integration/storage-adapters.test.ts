@@ -48,7 +48,7 @@ async function written(): Promise<string> {
 }
 
 describe("a real data directory", () => {
-  test("with random damage in one of its files is whole when opened, or is refused", async () => {
+  test("with random corruption in one file opens intact or is refused", async () => {
     const data = await written();
     const copy = join(root, "copy");
     await cp(data, copy, { recursive: true });

@@ -74,7 +74,7 @@ export class StoreCluster {
         await store.readBarrier({ timeoutMs: 1000 });
         return store;
       } catch {
-        // It has lost its place meanwhile: look again.
+        // It has lost leadership meanwhile: retry.
         return undefined;
       }
     });

@@ -50,7 +50,7 @@ async function stop(nodeId: string): Promise<void> {
 const startAll = (): Promise<Store[]> => Promise.all(["a", "b", "c"].map((id) => start(id)));
 
 describe("a store", () => {
-  test("of one member commits alone, and finds everything again", async () => {
+  test("with one member commits alone, and recovers everything after a restart", async () => {
     members = { a: members["a"] as string };
     const first = await start("a");
     expect((await first.submit({ id: 1, pad: "" })).result).toBe(1);
@@ -70,7 +70,7 @@ describe("a store", () => {
     expect(times).toEqual(times.toSorted((x, y) => x - y));
   });
 
-  test("becomes ready, shows its members, and tells how far each is", async () => {
+  test("becomes ready, and reports its members and their progress", async () => {
     const stores = await startAll();
     await until(async () => (stores.every((store) => store.status().ready) ? true : undefined));
     const leader = stores.find((store) => store.status().role === "leader") as Store;
@@ -84,7 +84,7 @@ describe("a store", () => {
     await Promise.all(stores.map((store) => store.appliedAtLeast(index)));
   });
 
-  test("without a majority says what is known: nothing was appended, or nobody knows", async () => {
+  test("without a majority distinguishes safe failures from unknown outcomes", async () => {
     const stores = await startAll();
     await (stores[0] as Store).submit({ id: 1, pad: "" });
     const leader = stores.find((store) => store.status().role === "leader") as Store;
@@ -132,7 +132,7 @@ describe("a store", () => {
     );
   });
 
-  test("stops, and tells everybody, when a submitter throws at its time-out", async () => {
+  test("stops and fails all callers when a time-out callback throws", async () => {
     const store = await start("a");
     const fatal = new Promise<string>((resolve) => {
       store.on((event) => event.type === "fatal" && resolve(event.error.message));
@@ -170,7 +170,7 @@ describe("a store", () => {
     await expect(start("a")).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
   });
 
-  test("does not let a node back in under its old name that has lost its disk", async () => {
+  test("refuses a node that has lost its disk and reuses its id", async () => {
     await startAll();
     await (open.get("a") as Store).submit({ id: 1, pad: "" });
     await until(async () =>

@@ -76,7 +76,7 @@ const connected = (...ends: readonly End[]): Promise<true> =>
 
 const text = (value: string): Uint8Array[] => [Buffer.from(value)];
 
-/** A connection that speaks as it pleases; resolves to how many bytes it was sent once it is closed on. */
+/** A raw connection. Resolves to the number of bytes received when the server closes it. */
 async function stranger(address: string, speak: (socket: Socket) => void): Promise<number> {
   const socket = connect(parseAddress(address));
   let bytes = 0;
@@ -84,7 +84,7 @@ async function stranger(address: string, speak: (socket: Socket) => void): Promi
     bytes += chunk.length;
   });
   socket.on("error", () => {
-    // A reset is one way of being closed on.
+    // A reset counts as a close.
   });
   speak(socket);
   await new Promise((resolve) => socket.once("close", resolve));
@@ -136,7 +136,7 @@ describe("the TCP transport", () => {
     expect(other.transport.send(a, text("x"))).toBe(false);
   });
 
-  test("tries the next address where the peer does not answer, or somebody else does", async () => {
+  test("tries the next address if there is no answer, or the wrong node answers", async () => {
     const one = await end(a, await freeAddress());
     const other = await end(b, await freeAddress());
     const stranger = await end(nodeId("x"), await freeAddress());
@@ -147,7 +147,7 @@ describe("the TCP transport", () => {
     expect(one.warnings.join()).toContain("this node is x");
   });
 
-  test("refuses a copy of a peer that is connected and lives, and lets a restarted one in", async () => {
+  test("refuses a clone of a live peer, but admits a restarted peer", async () => {
     const { one, other, addresses } = await pair();
     await connected(one, other);
     const copy = await end(b, await freeAddress());
@@ -160,7 +160,7 @@ describe("the TCP transport", () => {
     await connected(copy);
   });
 
-  test("tells that a peer has gone once no connection to or from it is left", async () => {
+  test("reports a peer as gone when its last connection closes", async () => {
     const { one, other } = await pair();
     await connected(one, other);
     for (let i = 0; i < 100; i++) other.transport.send(a, text(`${i}`));
@@ -172,7 +172,7 @@ describe("the TCP transport", () => {
     expect(one.connected.size).toBe(0);
   });
 
-  test("has nothing to do with a peer that has a wrong secret, and says so", async () => {
+  test("refuses a peer with the wrong secret, with a warning", async () => {
     const addresses = new Map([
       [a, await freeAddress()],
       [b, await freeAddress()],
@@ -186,7 +186,7 @@ describe("the TCP transport", () => {
     expect(one.connected.size + other.connected.size).toBe(0);
   });
 
-  test("closes on garbage and on too long a frame, with a warning, and on nobody else", async () => {
+  test("closes only the connections that send garbage or oversized frames, with a warning", async () => {
     const { one, other, addresses } = await pair();
     await connected(one, other);
     const address = addresses.get(a) as string;
@@ -199,7 +199,7 @@ describe("the TCP transport", () => {
     expect(one.frames).toEqual(["b: still here"]);
   });
 
-  test("buffers no long frame for a stranger, and keeps no place for one that does not introduce itself", async () => {
+  test("limits the frame size and handshake time of unauthenticated peers", async () => {
     const one = await end(a, await freeAddress(), { silenceMsMax: 100 });
     const body = [Buffer.alloc(5000)];
     await stranger(one.transport.address(), (socket) =>
@@ -213,7 +213,7 @@ describe("the TCP transport", () => {
     expect(one.warnings[1]).toMatch(/^127\.0\.0\.1: .*no greeting in time/);
   });
 
-  test("closes on a peer whose frames are not messages, which may then try again", async () => {
+  test("disconnects a peer that sends malformed messages, and lets it reconnect", async () => {
     const { one, other } = await pair();
     await connected(one, other);
     one.transport.send(b, text("nonsense"));
@@ -225,7 +225,7 @@ describe("the TCP transport", () => {
     });
   });
 
-  test("gives up a connection that has fallen silent, and one that never says anything", async () => {
+  test("closes connections that fall silent or never send", async () => {
     const silent = createServer(() => {
       // Accepts and says nothing.
     });
@@ -246,7 +246,7 @@ describe("the TCP transport", () => {
     silent.close();
   });
 
-  test("gives up a connection on which a damaged length has made a frame without an end", async () => {
+  test("closes a connection whose frame never completes because of a corrupt length", async () => {
     const addresses = new Map([
       [a, await freeAddress()],
       [b, await freeAddress()],
@@ -258,7 +258,7 @@ describe("the TCP transport", () => {
       const far = connect(parseAddress(addresses.get(b) as string));
       far.pipe(near);
       near.on("data", (piece: Buffer) => {
-        // Half a megabyte is a length like another; with pings alone it takes days to come together.
+        // Half a megabyte is a valid length, but pings alone would take days to fill it.
         if (damage) piece[2] = 8;
         damage = false;
         far.write(piece);
@@ -288,7 +288,7 @@ describe("the TCP transport", () => {
     relay.close();
   });
 
-  test("keeps no more than its bound for a peer that does not read", async () => {
+  test("bounds the send buffer for a peer that does not read", async () => {
     const { one, other } = await pair();
     await connected(one, other);
     let sent = 0;

@@ -92,7 +92,7 @@ describe("nodes with certificates", () => {
     expect(one.connected).toBe(1);
   });
 
-  test("have nothing to do with a node that has none, in neither direction", async () => {
+  test("do not connect to a node without TLS, in either direction", async () => {
     const { one, other } = await pair([new Authority().issue("a"), undefined]);
     await warned(one, "no TLS connection");
     await warned(other, "malformed");
@@ -144,7 +144,7 @@ describe("nodes with certificates", () => {
     await closed;
   });
 
-  test("take new certificates without a restart, old connections continue, and one that is not theirs is refused", async () => {
+  test("reload certificates without dropping connections, and refuse another node's", async () => {
     const before = new Authority("before");
     const after = new Authority("after");
     const both = before.certificate + after.certificate;

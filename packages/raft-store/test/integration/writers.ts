@@ -1,9 +1,9 @@
 import { type Cluster, NodeFailure } from "./cluster.ts";
 
-/** After so long without an answer a client asks another node: a process that is stopped does not even refuse. */
+/** After this time-out a client tries another node, because a suspended process never replies. */
 const PATIENCE_MS = 1000;
 
-/** Clients that write without a pause, each one id after another, and keep account of what they were told. */
+/** Clients that continuously write new ids and record the outcomes. */
 export class Writers {
   readonly acknowledged = new Set<number>();
   readonly unknown = new Set<number>();
@@ -60,7 +60,7 @@ export class Writers {
           return;
         }
         if (error.retry === "same-key") {
-          // This machine knows no keys, so an id of unknown fate is not used again.
+          // This machine has no idempotency keys, so an id with an unknown outcome is not retried.
           this.unknown.add(id);
           id = this.#nextId++;
         } else {

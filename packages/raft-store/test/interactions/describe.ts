@@ -1,4 +1,4 @@
-// How a transcript says what cores do: one short line a fact.
+// Formats the cores' actions for a transcript, one line each.
 import type { Configuration } from "../../src/core/configuration.ts";
 import type { CoreEvent, Effects } from "../../src/core/effects.ts";
 import type { Entry } from "../../src/core/entry.ts";
@@ -44,7 +44,7 @@ export function message(of: Message): string {
   }
 }
 
-/** Where a node is: what Figure 2 calls its state. */
+/** A node's state, as in Figure 2. */
 export function state(id: string, node: TestNode): string {
   if (!node.alive) return `${id}: down`;
   const { role, leader, currentTerm, votedFor, commitIndex, durableIndex, lastIndex } = node.core.view();
@@ -55,7 +55,7 @@ export function state(id: string, node: TestNode): string {
   return `${id}: ${who}, term ${currentTerm}${vote}; log ${log(node)}, committed ${commitIndex}${unsynced}${writing}`;
 }
 
-/** The terms of the log, as in Figure 7; long stretches counted, what is compacted named. */
+/** The log's terms, as in Figure 7, with repeats counted and the compacted part marked. */
 function log({ core }: TestNode): string {
   const { base, lastIndex } = core.log;
   const runs: { term: number; count: number }[] = [];

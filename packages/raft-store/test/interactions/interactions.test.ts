@@ -7,13 +7,13 @@ import { scripts } from "./scripts.ts";
 describe.each(scripts().map(({ name, path }) => [name, readFileSync(path, "utf8")] as const))(
   "%s",
   (_, script) => {
-    test("goes as its transcript says; `npm run scenarios` writes what it does now, for you to read", () => {
+    test("matches its transcript (`npm run scenarios` regenerates it)", () => {
       expect(script).toBe(play(script));
       // Commands alone would pass for a transcript of nothing.
       expect(script.match(/^ {4}\S/gm)?.length ?? 0).toBeGreaterThan(1);
     });
 
-    test.each(killsOf(script))("goes otherwise with the bug %s", async (mutant) => {
+    test.each(killsOf(script))("differs with the mutant %s", async (mutant) => {
       const scenario = new URL("scenario.ts", import.meta.url).href;
       const mutated = await importMutated<{ play: typeof play }>(scenario, [mutant]);
       expect(mutated.play(script)).not.toBe(script);

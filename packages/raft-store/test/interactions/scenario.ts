@@ -18,7 +18,7 @@ class ScriptError extends Error {
   override readonly name = "ScriptError";
 }
 
-/** What `play` makes of the same script again is the same text, unless the core behaves differently. */
+/** Plays a script. The transcript changes only if the core's behaviour does. */
 export function play(script: string): string {
   const scene = new Scene();
   const lines: string[] = [];
@@ -30,7 +30,7 @@ export function play(script: string): string {
   return `${lines.join("\n").trimEnd()}\n`;
 }
 
-/** The bugs that a script says it shows: `# Kills: name, name`. */
+/** The mutants that a script must detect: `# Kills: name, name`. */
 export function killsOf(script: string): Mutant[] {
   const named = /^# Kills: (.+)$/m.exec(script)?.[1] ?? "";
   return named.split(", ").filter((name) => name !== "") as Mutant[];
@@ -233,7 +233,7 @@ class Scene {
     }
   }
 
-  /** Until it leads, its first entry on its way. */
+  /** Stops as soon as the node is leader, with its first entry still in flight. */
   #electBarely(group: ToldGroup, id: string): void {
     this.#timeOut(group, id);
     for (let i = 0; i < 6 && group.core(id).status().role !== "leader"; i++) {

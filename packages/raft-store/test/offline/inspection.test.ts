@@ -14,7 +14,7 @@ async function* noState(): AsyncIterable<Uint8Array> {
 }
 
 describe("verifying a data directory", () => {
-  test("tells what a sound one holds, and changes nothing", async () => {
+  test("reports the contents of an intact directory, and changes nothing", async () => {
     const disk = await nodeDisk();
     const before = contentOf(disk);
     const report = await verifyDataDir(DATA_DIR, { fileSystem: disk });
@@ -51,7 +51,7 @@ describe("verifying a data directory", () => {
     expect(report.log).toBeUndefined();
   });
 
-  test("names the end of the snapshot as the last entry where the log goes further, but would be dropped for it", async () => {
+  test("reports the snapshot's end as the last entry if it supersedes a longer log", async () => {
     const disk = new MemoryFileSystem();
     const { log, snapshots } = await openNode(disk);
     await log.append([{ entries: entries(1, 200, { term: 3 }) }]);
@@ -64,7 +64,7 @@ describe("verifying a data directory", () => {
     expect((await openNode(disk)).recovered).toMatchObject({ base: report.last, entries: { length: 0 } });
   });
 
-  test("says so if there is nothing, and if the identity is missing", async () => {
+  test("reports an empty directory and a missing identity", async () => {
     const disk = await nodeDisk();
     expect(await verifyDataDir("/elsewhere", { fileSystem: disk })).toMatchObject({ sound: true, files: [] });
     await disk.remove(`${DATA_DIR}/identity.json`);
@@ -97,7 +97,7 @@ describe("verifying a data directory", () => {
 });
 
 describe("reading a log", () => {
-  test("gives its entries in order from where it is asked to, and changes nothing", async () => {
+  test("returns the entries in order from the given index, and changes nothing", async () => {
     const disk = await nodeDisk();
     const before = contentOf(disk);
     const read = await Array.fromAsync(readLog(DATA_DIR, { from: 14 }, { fileSystem: disk }));

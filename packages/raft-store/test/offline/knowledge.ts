@@ -3,11 +3,11 @@ import type { DataDirectory } from "../../src/driver/disk/recover.ts";
 import { StorageDamage } from "../../src/storage/storage-damage.ts";
 import { plain } from "../storage/fixtures.ts";
 
-/** All that a node has acknowledged, as it would find it at its start. */
+/** The state that a node recovers at startup. */
 export interface Knowledge {
-  /** Its vote, its snapshot, and the entries behind. */
+  /** Its vote, its snapshot, and the entries after it. */
   readonly all: string;
-  /** The same without the snapshot, where there is none, or where the log alone tells everything from its beginning. */
+  /** The same without the snapshot, if there is none or the log is complete. */
   readonly byLogAlone?: string;
   readonly hasSnapshot: boolean;
 }
@@ -31,7 +31,7 @@ export async function knowledgeOf({
   };
 }
 
-/** Whether what was found is all there was. A snapshot may go where the log still begins at its beginning. */
+/** Whether everything was recovered. The snapshot may be missing if the log is complete. */
 function isWhole(found: Knowledge, whole: Knowledge): boolean {
   if (found.all === whole.all) return true;
   return !found.hasSnapshot && found.byLogAlone !== undefined && found.byLogAlone === whole.byLogAlone;
@@ -42,7 +42,7 @@ export interface Verdicts {
   refused: number;
 }
 
-/** Opens what is left: everything is there, or the refusal names file and offset and says what to do. Nothing else will do. */
+/** Opens a damaged disk. It must recover everything, or be refused with file, offset and advice. */
 export async function judge(
   open: () => Promise<DataDirectory>,
   whole: Knowledge,

@@ -91,7 +91,7 @@ describe.each(["closed", "killed"] as const)("the data of a node that was %s", (
   });
 });
 
-/** What a sound node refuses, and a node with a deliberate bug takes. */
+/** Damage that a correct node refuses and a mutant accepts. */
 async function lossBy(
   mutant: Mutant,
   inflict: (disk: MemoryFileSystem, segment: string) => void,
@@ -116,7 +116,7 @@ function flip(disk: MemoryFileSystem, path: string, at: number): void {
 const lastByte = (disk: MemoryFileSystem, path: string): number =>
   disk.bytes(path).findLastIndex((byte) => byte !== 0);
 
-describe("these tests see that something was lost if", () => {
+describe("these tests detect data loss if", () => {
   test.each([
     ["torn-tail-trusted", "a bit in the middle was flipped", (disk, segment) => flip(disk, segment, 200)],
     [

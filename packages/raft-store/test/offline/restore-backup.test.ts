@@ -72,7 +72,7 @@ describe("a backup", () => {
     expect(Buffer.concat(await Array.fromAsync(data.snapshots.read())).toString()).toBe(STATE);
   });
 
-  test("gives the members made from it one epoch, and other incarnations than each other's", async () => {
+  test("gives all restored members the same epoch and distinct incarnations", async () => {
     const bytes = await backup();
     const disk = new MemoryFileSystem();
     await restore(disk, bytes);

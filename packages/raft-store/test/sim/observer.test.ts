@@ -7,7 +7,7 @@ import { VirtualTime } from "../../src/sim/virtual-time.ts";
 import { nodeId, term } from "../../src/units.ts";
 import { CoreGroup, type Mail } from "../core/core-group.ts";
 
-/** A group whose every step is looked at. */
+/** A group whose steps are checked by the observer. */
 class ObservedGroup extends CoreGroup {
   readonly observer = new Observer(new VirtualTime(), new Trace());
 
@@ -25,7 +25,7 @@ test("an acknowledgement to a leader of the past is not compared with the log th
   group.isolate("a", "b");
   group.propose("a", 1);
   group.settle();
-  // A heartbeat of a's that b will see only when a has long ceased to lead.
+  // A heartbeat from a that reaches b long after a has stepped down.
   group.tick("a");
   const late = (mail: Mail): boolean => mail.from === "a" && mail.to === "b";
   const kept = group.mail.filter(late);

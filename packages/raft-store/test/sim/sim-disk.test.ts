@@ -99,7 +99,7 @@ test("the end of a process loses nothing that was written", async () => {
   expect(await world(contentOf(disk.mount(start()), "/d/a"))).toBe("written");
 });
 
-test("a full disk takes what fits and says so", async () => {
+test("a full disk writes what fits and then fails", async () => {
   const { disk, start } = machine({ spaceBytes: 6 });
   const fs = disk.mount(start());
   const file = await fs.open("/d/a", "create");

@@ -73,7 +73,7 @@ test("a dead process is noticed by its peers, and hears nothing any more", async
   expect(a.transport.send(B, [Uint8Array.of(2)])).toBe(false);
 });
 
-test("a broken connection loses what is under way and is made again", async () => {
+test("a broken connection loses the frames in flight and reconnects", async () => {
   const { network, a, b, run } = await pair({ latencyMsMin: 5, latencyMsMax: 6 });
   a.transport.send(B, [Uint8Array.of(1)]);
   network.reset(A, B);
@@ -83,7 +83,7 @@ test("a broken connection loses what is under way and is made again", async () =
   expect(b.log).toEqual(["+a", "-a", "!a", "+a", "a:2"]);
 });
 
-test("a paused process takes in late what came meanwhile, in order", async () => {
+test("a paused process receives its frames late, in order", async () => {
   const { a, b, run } = await pair();
   b.runtime.pause(300);
   a.transport.send(B, [Uint8Array.of(1)]);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { minimise, type PlanChange, simulate, type SimReport } from "../../src/sim/index.ts";
 
-test("a failing run is brought down to fewer kinds of fault, and fails still", async () => {
+test("a failing run shrinks to fewer fault classes and still fails", async () => {
   const dense: PlanChange = { busy: true, troubledMs: 5000 };
   const runOf = (seed: number, change: PlanChange): Promise<SimReport> =>
     simulate(seed, { mutants: new Set(["ack-before-sync"]), change });

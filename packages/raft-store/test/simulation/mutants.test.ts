@@ -18,7 +18,7 @@ test.each([...MUTANTS, ...SCRIPTED_MUTANTS])("the bug %s is valid code, with typ
   }
 });
 
-test("a bug whose line has changed is an error, not a bug that is never found", () => {
+test("a mutant whose source line has changed fails to load", () => {
   expect(() => mutated("one two", ["core/x", "three", ""])).toThrow(
     "core/x has 0 times, rather than once: three",
   );

@@ -39,7 +39,7 @@ class Machine {
     this.disk = new SimDisk(seededRandom(seed), { ...HEALTHY_DISK, survivalChoices: [0] });
   }
 
-  /** A process; `end` is its end, sudden. */
+  /** Starts a process; `end` kills it. */
   boot(): { fileSystem: FileSystem; log: SegmentLog; snapshots: FileSnapshotStore; end: () => void } {
     const runtime = new SimRuntime(this.time, { rate: 1, wallOffsetMs: 0 }, seededRandom(2));
     const fileSystem = this.disk.mount(runtime);
@@ -63,7 +63,7 @@ class Machine {
   }
 }
 
-test("what only the kernel's cache held when a process died is on the disk once the next process has opened it", async () => {
+test("recovery makes entries durable that a crash left in the page cache", async () => {
   const machine = new Machine();
   const first = machine.boot();
   await machine.until(first.log.open());
@@ -86,10 +86,10 @@ test("what only the kernel's cache held when a process died is on the disk once 
   expect([...(await machine.until(third.log.open())).entries]).toEqual([...recovered.entries]);
 });
 
-/** Names that were not synced may be lost or not: each of these is one way it may go. */
+/** Unsynced directory entries may or may not survive, so try several seeds. */
 const WAYS = Array.from({ length: 12 }, (_, seed) => seed);
 
-test("a snapshot whose name only the kernel's cache held is durable once the next process has opened it", async () => {
+test("recovery makes a snapshot's unsynced rename durable", async () => {
   for (const seed of WAYS) {
     const machine = new Machine(seed);
     const first = machine.boot();
@@ -108,7 +108,7 @@ test("a snapshot whose name only the kernel's cache held is durable once the nex
   }
 });
 
-test("an identity whose name only the kernel's cache held is durable once the next process has opened the data", async () => {
+test("recovery makes the identity file's unsynced rename durable", async () => {
   const identity = {
     clusterId: "c",
     nodeId: nodeId("a"),

@@ -12,11 +12,11 @@ test(`${SEEDS} seeds: every promise is kept under faults, and the healed cluster
     expect(report.failure, `npm run sim -- --seed ${seed}`).toBeUndefined();
     acknowledged += report.acknowledged;
   }
-  // Runs in which nothing happens would keep every promise.
+  // An idle run would pass every check.
   expect(acknowledged).toBeGreaterThan(50 * SEEDS);
 });
 
-test("the same seed is the same run, event for event; another seed is another", async () => {
+test("the same seed gives the same events, and another seed different ones", async () => {
   const [once, again, other] = [await simulate(8), await simulate(8), await simulate(9)];
   expect(again).toEqual(once);
   expect(other.hash).not.toBe(once.hash);

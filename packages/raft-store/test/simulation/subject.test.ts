@@ -82,7 +82,7 @@ test("a key-value store that keeps the rules of a state machine runs under fault
 });
 
 test.each<Bug>(["forgets-on-restore", "reads-clock", "loses-deletes"])(
-  "a key-value store that %s is found out",
+  "a key-value store that %s fails the simulation",
   async (bug) => {
     expect(await firstFailure(bug, 20)).toMatch(/state/);
   },

@@ -41,7 +41,7 @@ describe("a snapshot store", () => {
     expect(await textOf(store)).toBe("some state");
   });
 
-  test("does not know of what was staged and not published, and clears it away", async () => {
+  test("ignores and removes a snapshot that was staged but not published", async () => {
     const disk = new MemoryFileSystem();
     const store = await storeIn(disk);
     await publish(store, 10, "old");
@@ -51,7 +51,7 @@ describe("a snapshot store", () => {
     expect(await disk.list("/snapshots")).toHaveLength(1);
   });
 
-  test("removes the one before only when the later one is there", async () => {
+  test("removes the previous snapshot only after publishing the next", async () => {
     const disk = new MemoryFileSystem();
     const store = await storeIn(disk);
     await publish(store, 10, "old");
@@ -60,7 +60,7 @@ describe("a snapshot store", () => {
     expect(await textOf(store)).toBe("new");
   });
 
-  test("takes no snapshot that is older than what it has", async () => {
+  test("refuses a snapshot older than its latest", async () => {
     const disk = new MemoryFileSystem();
     const store = await storeIn(disk);
     const late = await store.stage(snapshotMeta(10), chunksOf("old"));
@@ -74,7 +74,7 @@ describe("a snapshot store", () => {
     expect(await textOf(store)).toBe("new");
   });
 
-  test("keeps a source readable that another snapshot has taken the place of", async () => {
+  test("keeps an open source readable after a newer snapshot replaces it", async () => {
     const store = await storeIn(new MemoryFileSystem());
     await publish(store, 10, "old state");
     const source = (await store.openSource()) as SnapshotSource;
@@ -86,14 +86,14 @@ describe("a snapshot store", () => {
     expect(await textOf(target)).toBe("old state");
   });
 
-  test("cuts chunks that are longer than a frame, and puts them together again", async () => {
+  test("splits chunks that exceed a frame, and reads them back", async () => {
     const store = await storeIn(new MemoryFileSystem());
     const long = "0123456789".repeat(250_000);
     await publish(store, 10, long, "end");
     expect((await textOf(store)).length).toBe(long.length + 3);
   });
 
-  test("gives out no damaged data, whichever bit is wrong", async () => {
+  test("detects a flip of any bit", async () => {
     const disk = new MemoryFileSystem();
     await publish(await storeIn(disk), 10, "some state");
     const path = `/snapshots/${(await disk.list("/snapshots"))[0]}`;
@@ -108,7 +108,7 @@ describe("a snapshot store", () => {
     }
   });
 
-  test("gives out no shortened data, wherever it ends", async () => {
+  test("detects truncation at any length", async () => {
     const disk = new MemoryFileSystem();
     await publish(await storeIn(disk), 10, "some state");
     const path = `/snapshots/${(await disk.list("/snapshots"))[0]}`;
@@ -123,7 +123,7 @@ describe("a snapshot store", () => {
     }
   });
 
-  test("refuses what a peer sends damaged, in part, or with more after its end", async () => {
+  test("refuses a received snapshot that is corrupt, incomplete or too long", async () => {
     const sender = await storeIn(new MemoryFileSystem());
     await publish(sender, 10, "some state");
     const bytes = await bytesOf((await sender.openSource()) as SnapshotSource);

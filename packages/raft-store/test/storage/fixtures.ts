@@ -25,7 +25,7 @@ export function entries(from: number, to: number, options: { term?: number; data
   return Array.from({ length: to - from + 1 }, (_, i) => entry(from + i, options));
 }
 
-/** The same entries as one run: what a leader takes at once has one time, and numbers without a gap. */
+/** The same entries as one run, with one time stamp and consecutive seqs. */
 export function run(from: number, to: number, options: { term?: number; data?: string } = {}): Run {
   return Run.joining(
     entry(from, options),
@@ -63,7 +63,7 @@ export function countingRandom(): { uint32(): number } {
   };
 }
 
-/** What the formats are on the disk, in hexadecimal digits, by name. */
+/** The golden encodings in hex, by name. */
 export function goldenBytes(): Record<string, string> {
   return JSON.parse(readFileSync(join(import.meta.dirname, "golden.json"), "utf8")) as Record<string, string>;
 }

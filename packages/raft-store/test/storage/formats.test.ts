@@ -54,9 +54,9 @@ function plainRecord(record: LogRecord): unknown {
   return "entries" in record ? plain(record.entries) : record;
 }
 
-describe("what is on the disk", () => {
+describe("the on-disk formats", () => {
   test.each(Object.entries(RECORDS))(
-    "the record %s is these bytes, and they are read as it",
+    "the record %s matches its golden bytes in both directions",
     (name, record) => {
       const bytes = encoded(record);
       expect(bytes.subarray(64).toString("hex")).toBe(golden[name]);
@@ -69,7 +69,7 @@ describe("what is on the disk", () => {
     expect(plainRecord(decoded(bytes))).toEqual(plain([one]));
   });
 
-  test("entries of a type to come, in a record that is whole, name the way out", () => {
+  test("an unknown entry type in an intact record asks for the newer program", () => {
     const bytes = encoded({ kind: "entries", entries: [entry(7)] });
     bytes[64 + 16 + 4 + 40] = 77;
     expect(() => decodeRecord(bytes, 64, bytes.readUInt32LE(68))).toThrow(
@@ -77,13 +77,13 @@ describe("what is on the disk", () => {
     );
   });
 
-  test.each([0, 2, 2 ** 31])("a record of %i entries that holds one is not read", (count) => {
+  test.each([0, 2, 2 ** 31])("a record that claims %i entries but holds one is rejected", (count) => {
     const bytes = encoded({ kind: "entries", entries: [entry(7)] });
     bytes.writeUInt32LE(count, 64 + 16);
     expect(() => decodeRecord(bytes, 64, bytes.readUInt32LE(68))).toThrow(RangeError);
   });
 
-  test("a record of one entry that holds two, and one of none that holds none, are not read", () => {
+  test("a record with a surplus entry, or with none, is rejected", () => {
     const two = encoded({ kind: "entries", entries: [entry(7), entry(8)] });
     two.writeUInt32LE(1, 64 + 16);
     expect(() => decodeRecord(two, 64, two.readUInt32LE(68))).toThrow(RangeError);
@@ -91,14 +91,14 @@ describe("what is on the disk", () => {
     expect(() => decodeRecord(two, 64, 16 + 4)).toThrow(RangeError);
   });
 
-  test("an entry whose data end behind its record is not read, though there are bytes", () => {
+  test("an entry that extends beyond its record is rejected", () => {
     const bytes = Buffer.concat([encoded({ kind: "entries", entries: [entry(7)] }), Buffer.alloc(64)]);
     const lengthAt = 64 + 16 + 4 + 41;
     bytes.writeUInt32LE(bytes.readUInt32LE(lengthAt) + 1, lengthAt);
     expect(() => decodeRecord(bytes, 64, bytes.readUInt32LE(68))).toThrow("in the middle of an entry's data");
   });
 
-  test("a run that is cut, or longer than its record, is not read", () => {
+  test("a run that is truncated or longer than its record is rejected", () => {
     const bytes = encoded({ kind: "runs", entries: new EntryRuns([run(7, 9)]) });
     const end = bytes.readUInt32LE(68);
     for (let length = 16; length < end; length++)
@@ -110,7 +110,7 @@ describe("what is on the disk", () => {
     }
   });
 
-  test("only commands are written as one: several others, or of a type to come, are not read", () => {
+  test("a run of several non-commands, or of an unknown type, is rejected", () => {
     const bytes = encoded({ kind: "runs", entries: new EntryRuns([run(7, 9)]) });
     const typeAt = 64 + 16 + 4 + 40;
     bytes[typeAt] = 0;
@@ -131,7 +131,7 @@ describe("what is on the disk", () => {
     fileBytes: 16 << 20,
   };
 
-  test("the header of a segment is these bytes, and they are read as it", () => {
+  test("a segment header matches its golden bytes in both directions", () => {
     const bytes = encodeSegmentHeader(HEADER);
     expect(bytes.toString("hex")).toBe(golden["segment header"]);
     expect(decodeSegmentHeader(bytes, "f")).toEqual(HEADER);
@@ -142,7 +142,7 @@ describe("what is on the disk", () => {
     expect(decodeSegmentHeader(bytes, "f")).toEqual({ ...HEADER, version });
   });
 
-  test("a snapshot is these bytes, and they are read as it", () => {
+  test("a snapshot matches its golden bytes in both directions", () => {
     const encoder = new SnapshotEncoder();
     const parts = [encoder.head(snapshotMeta(42)), encoder.data(Buffer.from("state")), encoder.end()];
     const bytes = Buffer.concat(parts.flat());

@@ -66,7 +66,7 @@ describe("a data directory", () => {
     await expect(open(disk)).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
   });
 
-  test("whose log begins behind what its snapshot holds is refused", async () => {
+  test("with a gap between snapshot and log is refused", async () => {
     const disk = new MemoryFileSystem();
     const first = await open(disk);
     await first.log.append([{ reset: { index: 10 as never, term: 1 as never }, entries: entries(11, 12) }]);
@@ -74,7 +74,7 @@ describe("a data directory", () => {
     await expect(open(disk)).rejects.toThrow("the log begins after entry 10, the snapshot ends at 0");
   });
 
-  test("with a snapshot that the log does not reach drops the log, as the installation had begun to", async () => {
+  test("with a snapshot ahead of the log completes the installation by dropping the log", async () => {
     const disk = new MemoryFileSystem();
     const first = await open(disk);
     await first.log.append([{ entries: entries(1, 3) }]);
@@ -112,7 +112,7 @@ describe("the first members", () => {
     ["a", "b", "c", "d", "e"].map((id) => ({ nodeId: nodeId(id), address: `${id}:2`, voter: true })),
   );
 
-  test("are those that the directory was begun with: another list is no way to change them", async () => {
+  test("are fixed when the directory is created, whatever list is given later", async () => {
     const disk = new MemoryFileSystem();
     await vote(disk);
     const { bootstrap, warning } = await open(disk, { bootstrap: five });
@@ -121,7 +121,7 @@ describe("the first members", () => {
     expect((await open(disk)).warning).toBeUndefined();
   });
 
-  test("may be put right as long as the node has promised nothing", async () => {
+  test("can be corrected until the node has a term or an entry", async () => {
     const disk = new MemoryFileSystem();
     await (await open(disk)).log.close();
     await (await open(disk, { bootstrap: five })).log.close();
@@ -145,7 +145,7 @@ describe("the first members", () => {
     expect((await open(disk, { bootstrap: moved })).bootstrap).toEqual(moved);
   });
 
-  test("stay who they were where the log names others, whose entry may yet be cut off", async () => {
+  test("are not replaced by a configuration entry, which may still be truncated", async () => {
     const disk = new MemoryFileSystem();
     const { log } = await open(disk);
     const data = Buffer.from(encodeConfiguration(five)).toString();
@@ -155,14 +155,14 @@ describe("the first members", () => {
     expect(bootstrap.members).toEqual(five.members.slice(0, 3));
   });
 
-  test("are nobody to a node that joins, which may not begin to vote because it is started otherwise", async () => {
+  test("are empty for a joining node, which cannot become a voter by changing its options", async () => {
     const disk = new MemoryFileSystem();
     await (await open(disk, { bootstrap: NO_MEMBERS })).log.close();
     await expect(open(disk)).rejects.toThrow("created to join a cluster");
     expect((await open(disk, { bootstrap: NO_MEMBERS })).bootstrap).toEqual(NO_MEMBERS);
   });
 
-  test("are noted at the next start of a directory from before they were", async () => {
+  test("are recorded at the next start of an older directory", async () => {
     const disk = new MemoryFileSystem();
     await (await open(disk)).log.close();
     const text = JSON.stringify({ version: 2, crc: 3_757_092_579, identity });
@@ -187,7 +187,7 @@ describe("a peer", () => {
     expect(await new Admission(disk, "/data", found).admit(peer, members)).toBeUndefined();
   });
 
-  test("that is being remembered when the node closes is on the disk then, and nobody is admitted after it", async () => {
+  test("is recorded before close returns, and none is admitted afterwards", async () => {
     const disk = new MemoryFileSystem();
     const admission = new Admission(disk, "/data", identity);
     const admitted = admission.admit({ nodeId: nodeId("b"), incarnation: "two" }, members);
@@ -239,7 +239,7 @@ describe("a peer", () => {
     expect(await new bug.Admission(disk, "/data", identity).admit(other, latest)).toBeDefined();
   });
 
-  test("of another history of the cluster is refused, whichever of the two has been restored", async () => {
+  test("with another epoch is refused, whichever side was restored", async () => {
     const disk = new MemoryFileSystem();
     const peer = { nodeId: nodeId("b"), incarnation: "two" };
     const first = new Admission(disk, "/data", identity);
@@ -250,7 +250,7 @@ describe("a peer", () => {
     expect(await restored.admit({ ...peer, epoch: "restored" }, members)).toBeUndefined();
   });
 
-  test("that is the first one met by a node that joins gives it its history, permanently", async () => {
+  test("permanently sets the epoch of a joining node that meets it first", async () => {
     const disk = new MemoryFileSystem();
     const joining = new Admission(disk, "/data", { ...identity, epoch: null });
     expect(

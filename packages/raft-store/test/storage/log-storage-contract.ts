@@ -9,7 +9,7 @@ export interface LogPlace {
   log(): LogStorage;
 }
 
-/** What every LogStorage keeps, whatever it is made of. */
+/** The contract of every `LogStorage`. */
 export function testLogStorage(name: string, place: () => LogPlace): void {
   async function reopened(at: LogPlace): Promise<Awaited<ReturnType<LogStorage["open"]>>> {
     const log = at.log();
@@ -53,7 +53,7 @@ export function testLogStorage(name: string, place: () => LogPlace): void {
       expect((await reopened(at)).hardState).toEqual(last);
     });
 
-    test("a conflicting suffix is gone, and what took its place is there", async () => {
+    test("a conflicting suffix is replaced", async () => {
       const at = place();
       await filled(at, async (log) => {
         await log.append([{ entries: entries(1, 5) }]);
@@ -76,7 +76,7 @@ export function testLogStorage(name: string, place: () => LogPlace): void {
       expect(plain((await reopened(at)).entries)).toEqual(plain(entries(1, 2, { term: 3 })));
     });
 
-    test("a reset forgets all entries, and the log continues behind it", async () => {
+    test("a reset deletes all entries, and the log continues after it", async () => {
       const at = place();
       await filled(at, async (log) => {
         await log.append([{ entries: entries(1, 5) }]);
@@ -89,7 +89,7 @@ export function testLogStorage(name: string, place: () => LogPlace): void {
       expect(plain(found.entries)).toEqual(plain([entry(101, { term: 7 })]));
     });
 
-    test("compaction keeps everything behind the index, and what is kept before it is whole", async () => {
+    test("compaction keeps all later entries, and any earlier ones that remain are intact", async () => {
       const at = place();
       await filled(at, async (log) => {
         for (let i = 1; i <= 40; i++) await log.append([{ entries: [entry(i, { data: "x".repeat(100) })] }]);
@@ -103,7 +103,7 @@ export function testLogStorage(name: string, place: () => LogPlace): void {
       );
     });
 
-    test("entries are read in portions, as they were written last, until they are compacted", async () => {
+    test("reads return the latest version of entries, in batches, until they are compacted", async () => {
       const at = place();
       const old = entries(1, 40, { data: "x".repeat(100) });
       const anew = entries(9, 60, { term: 2, data: "y".repeat(100) });

@@ -43,7 +43,7 @@ async function diskWithMany(): Promise<{ disk: MemoryFileSystem; written: Entry[
   return { disk, written };
 }
 
-/** Opens the log in a process that ends before its file system does one step more than so many. */
+/** Opens the log in a process that crashes after the given number of file system calls. */
 async function openUpToStep(disk: MemoryFileSystem, steps: number): Promise<void> {
   let left = steps;
   const counted = <Target extends object>(target: Target): Target =>
@@ -88,7 +88,7 @@ async function diskWith(
 /** Waits for the log's background work. */
 const turns = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
-/** The offset behind the last byte that is not 0, where the next record goes. */
+/** The offset after the last byte that is not 0, where the next record goes. */
 function endOf(bytes: Uint8Array): number {
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end -= 1;
@@ -105,7 +105,7 @@ function expectPrefix(found: RecoveredLog): void {
   expect(found.hardState).toEqual({ currentTerm: 1, votedFor: "a" });
 }
 
-test("a log that was once longer than it is takes no more segments with each start", async () => {
+test("a truncated log does not gain segments with each start", async () => {
   const disk = new MemoryFileSystem();
   const log = logIn(disk);
   await log.open();
@@ -140,13 +140,13 @@ describe("a segment log after a crash", () => {
     }
   });
 
-  test("does not take a checksum of all that follows at each number of a large write that was cut short", async () => {
+  test("scans a large torn write without a checksum at every offset", async () => {
     const bytes = 2 << 20;
     const disk = new MemoryFileSystem();
     const log = logIn(disk, 2 * bytes);
     await log.open();
     const from = endOf(disk.bytes("/log/000000000001.log"));
-    // Read as a record's head at any place, its durable mark, and a length to the middle of what is behind.
+    // At every offset, the data looks like a record header whose length reaches far into the file.
     const data = Buffer.alloc(bytes);
     const align = 7;
     for (let at = align; at + 8 <= bytes; at += 8) {
@@ -157,7 +157,7 @@ describe("a segment log after a crash", () => {
     disk.bytes("/log/000000000001.log").fill(0, from + bytes / 2);
     const began = process.cpuUsage();
     expect((await openIn(disk, 2 * bytes)).entries).toHaveLength(0);
-    // Each byte of it once is a millisecond; at each number it would be ten seconds.
+    // One pass takes a millisecond; a checksum at every offset would take ten seconds.
     expect(process.cpuUsage(began).user).toBeLessThan(2_000_000);
   });
 
@@ -172,7 +172,7 @@ describe("a segment log after a crash", () => {
     expect(plain((await openIn(disk)).entries)).toEqual(plain([...kept, next]));
   });
 
-  test("inside a recovery finds what there was before it", async () => {
+  test("during recovery still has all its entries", async () => {
     const { disk } = await diskWith(SETTLED, LAST);
     const before = plain((await openIn(disk.clone())).entries);
     // The new segment is a spare file until its content is durable; its name is the last step.
@@ -186,7 +186,7 @@ describe("a segment log after a crash", () => {
   });
 });
 
-describe("damage to what had been on the disk", () => {
+describe("corruption of durable data", () => {
   test("is refused with the file and the offset, whichever bit it is, or changes nothing", async () => {
     const { disk, path, lastAt } = await diskWith(SETTLED, LAST);
     const before = await openIn(disk.clone());
@@ -266,7 +266,7 @@ describe("damage to what had been on the disk", () => {
     await expect(openIn(gone)).rejects.toThrow("segment 2, which comes before it, is missing");
   });
 
-  test("that shortened a file, which is as long as it will be from its birth, is refused", async () => {
+  test("that shortens a preallocated file is refused", async () => {
     const { disk, path, lastAt } = await diskWith(SETTLED, LAST);
     for (let cut = lastAt; cut < disk.bytes(path).length; cut += 5) {
       const damaged = disk.clone();
@@ -275,7 +275,7 @@ describe("damage to what had been on the disk", () => {
     }
   });
 
-  test("a record copied to another place, or left there by another use of the disk, is not taken for one", async () => {
+  test("a misplaced or stale record is not accepted", async () => {
     const { disk, path, lastAt, end } = await diskWith(SETTLED, LAST);
     const bytes = disk.bytes(path);
     bytes.copyWithin(end, lastAt, end);
@@ -315,7 +315,7 @@ describe.each([2, 3])("a segment of version %i, written before there were runs",
 });
 
 describe("the files of a segment log", () => {
-  test("do without the room that was missing for a moment, long before it was needed", async () => {
+  test("survive a briefly full disk during preallocation", async () => {
     const disk = new MemoryFileSystem();
     const log = logIn(disk);
     await log.open();
@@ -331,7 +331,7 @@ describe("the files of a segment log", () => {
     expect((await openIn(disk)).entries).toHaveLength(60);
   });
 
-  test("are closed once, however often the log is", async () => {
+  test("are closed once, even if the log is closed repeatedly", async () => {
     const log = logIn(new MemoryFileSystem());
     await log.open();
     // Enough for the next segment to be made in advance.
@@ -361,7 +361,7 @@ describe("the files of a segment log", () => {
     expect(await names()).toBeLessThanOrEqual(before + 1);
   });
 
-  test("are whole wherever a process ends that opens them", async () => {
+  test("survive a crash at any step of opening", async () => {
     const { disk, written } = await diskWithMany();
     let steps = 0;
     for (let ended = true; ended; steps += 1) {
@@ -391,7 +391,7 @@ describe("the files of a segment log", () => {
     expect(found.entries.at(-1)?.index).toBe(60);
   });
 
-  test("a truncation that reaches back before the oldest segment left is replayed rightly", async () => {
+  test("a truncation that reaches back before the oldest segment left is replayed correctly", async () => {
     const disk = new MemoryFileSystem();
     const log = logIn(disk);
     await log.open();

@@ -21,7 +21,7 @@ const PAD_BYTES = 2000;
 /** Some twelve megabytes of log: more than is left on the disk. */
 const WRITES = 6000;
 
-/** Why there can be no small disk here; undefined if there can. */
+/** Why this machine cannot mount a small disk; undefined if it can. */
 export async function whyNoSmallDisk(): Promise<string | undefined> {
   if (process.getuid?.() !== 0) return "mounting a tmpfs needs root";
   const place = join("/tmp", `raft-store-mount-${process.pid}`);
@@ -61,7 +61,10 @@ export async function fillDisk(whose: "leader" | "follower"): Promise<DiskFilled
   });
 }
 
-/** With `lowSpaceBytes` a leader that has less hands over, and lives on; nobody's write is lost or refused permanently. */
+/**
+ * With `lowSpaceBytes`, a leader low on space transfers leadership and keeps running. No write is lost or refused
+ * forever.
+ */
 export async function runLow(): Promise<Omit<DiskFilled, "exit"> & { readonly tookOver: boolean }> {
   return await onSmallDisks({ lowSpaceBytes: RESERVE_BYTES }, async (cluster, writers) => {
     const before = await cluster.leader();
@@ -115,7 +118,7 @@ async function fill(directory: string, leftBytes: number): Promise<string> {
   try {
     await writeFile(path, Buffer.alloc(Math.max(0, bavail * bsize - leftBytes)));
   } catch (error) {
-    // The writers have used what was to be left.
+    // The writers have already used the remaining space.
     if ((error as NodeJS.ErrnoException).code !== "ENOSPC") throw error;
   }
   return path;

@@ -1,5 +1,5 @@
-// `npm run torture`: real processes, real sockets, real disks, and no mercy. Exit code 0 only if nothing was lost,
-// nothing was applied twice, and the cluster continued after every blow.
+// `npm run torture`: faults on real processes, sockets and disks. Exits with 0 only if nothing was lost or applied
+// twice, and the cluster recovered from every fault.
 import { parseArgs } from "node:util";
 import { DEFAULT_TUNING } from "../../src/config.ts";
 import { type Audit, NOTHING_AMISS } from "../integration/audit.ts";

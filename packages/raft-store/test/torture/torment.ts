@@ -19,10 +19,10 @@ const ROUND: readonly Blow[] = [
 ];
 const CLIENTS = 12;
 const PAD_BYTES = 100;
-/** Writes between a blow and the return of whom it hit, and between that and the next blow. */
+/** Writes between a fault and the node's return, and from then until the next fault. */
 const WRITES_AFTER_BLOW = 200;
 const WRITES_BEFORE_BLOW = 300;
-/** Far beyond any time-out: from here on it counts as an outage permanently. */
+/** Far beyond any time-out: a longer outage counts as permanent. */
 const STUCK_MS = 60_000;
 const STOPPED_MS = 5_000;
 

@@ -43,7 +43,7 @@ describe("frames", () => {
     }
   });
 
-  test("longer than allowed are refused before memory is spent on them", () => {
+  test("over the size limit are refused before they are buffered", () => {
     const header = Buffer.alloc(9);
     header.writeUInt32LE(1001, 0);
     expect(() => new FrameReader(1000).push(header)).toThrow("longer than the 1000 allowed");

@@ -19,7 +19,7 @@ function self(id: string, options: Partial<Self> = {}): Self {
   };
 }
 
-/** Lets the two talk until both are done; returns the last step of each. */
+/** Runs the handshake to its end, and returns each side's last step. */
 async function greet(
   dialer: Self,
   listener: Self,
@@ -41,7 +41,7 @@ async function greet(
   return last;
 }
 
-describe("two nodes that greet", () => {
+describe("two nodes in a handshake", () => {
   test("admit each other when cluster, ids and secret are right", async () => {
     expect(await greet(self("a"), self("b"))).toMatchObject({
       dialer: { admitted: "b" },
@@ -50,7 +50,7 @@ describe("two nodes that greet", () => {
     expect(await greet(self("a"), self("b"))).toMatchObject({ dialer: { admitted: "b" } });
   });
 
-  test("admit each other at neighbouring steps of a change of the secret, and at no others", async () => {
+  test("admit each other only at adjacent steps of a secret rotation", async () => {
     const steps = [
       { secret: "old" },
       { secret: "old", otherSecret: "new" },
@@ -65,7 +65,7 @@ describe("two nodes that greet", () => {
     }
   });
 
-  test("a newer program that still speaks this version is spoken to in it", async () => {
+  test("use this version with a newer program that still supports it", async () => {
     const called = greetAsListener(self("b"), {
       certifies: () => true,
       admit: async () => undefined,
@@ -93,12 +93,12 @@ describe("two nodes that greet", () => {
     expect(listener).toMatchObject({ refusal: expect.stringContaining("meant for c") as string });
   });
 
-  test("refuse whom the node itself does not admit, on either side", async () => {
+  test("refuse a peer that either node does not admit", async () => {
     const refused = await greet(self("a"), self("b"), { admit: async () => "other data than before" });
     expect(refused.dialer).toMatchObject({ refusal: "other data than before" });
   });
 
-  test("speak the newest version that both know, or not at all", async () => {
+  test("agree on the highest common version, or refuse", async () => {
     const called = greetAsListener(self("b"), {
       certifies: () => true,
       admit: async () => undefined,
@@ -111,7 +111,7 @@ describe("two nodes that greet", () => {
     });
   });
 
-  test("do not take a listener's own proof for the dialler's, nor one step for another", async () => {
+  test("refuse a reflected proof and an out-of-order message", async () => {
     const called = greetAsListener(self("b"), {
       certifies: () => true,
       admit: async () => undefined,

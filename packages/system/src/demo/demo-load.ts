@@ -14,7 +14,7 @@ import {
 } from "@quorumbook/client";
 import type { AdminCredentials } from "../launcher/create-admin.ts";
 
-/** Enough to show what a cluster on one machine does, and to leave it time for everything else. */
+/** Enough for visible load, without saturating one machine. */
 const BETTORS = 6;
 /** A bettor's pause between two bets, in ms. */
 const PAUSE_MS = 120;
@@ -22,7 +22,9 @@ const PAUSE_MS = 120;
 const CHECK_EVERY = 20;
 const DEPOSIT = 10_000_000;
 const STAKE = 100;
-/** Pause before a request is repeated, in ms: a demonstration shows an election, not a polite client. */
+/**
+ * The retry delay, in ms. It is short, so that the demo shows the election's duration and not the client's back-off.
+ */
 const AGAIN_MS = 250;
 const WINDOW_MS = 1_000;
 
@@ -36,8 +38,8 @@ interface Bettor {
 }
 
 /**
- * Bettors who bet through the entry point all the time, and compare the book with every answer: the season's trial
- * (`npm run season`) in a small and endless form, to look at.
+ * Simulated bettors who bet continuously through the entry point, and check the book against their answers. It is a
+ * small, endless version of `npm run season`.
  */
 export class DemoLoad {
   readonly #entry: string;
@@ -54,13 +56,13 @@ export class DemoLoad {
     doubled: 0,
     checked: 0,
   };
-  /** Set once the system stops: requests under way are then given up. */
+  /** Set when the system stops. Pending requests are then abandoned. */
   readonly #closed = new AbortController();
   #run: AbortController | undefined;
 
   /**
-   * @param makeAdmin makes an account that may open the game which is bet on
-   * @param onError called when a bettor gives up, which none should
+   * @param makeAdmin creates the account that opens the demo game
+   * @param onError called if a bettor fails unexpectedly
    */
   constructor(
     entry: string,
@@ -85,7 +87,7 @@ export class DemoLoad {
     };
   }
 
-  /** Begins, unless it runs. Rejects where accounts or the game cannot be made. */
+  /** Starts the load unless it is running. Rejects if the accounts or the game cannot be created. */
   async start(): Promise<void> {
     if (this.#run !== undefined) return;
     const run = new AbortController();
@@ -104,13 +106,13 @@ export class DemoLoad {
     }
   }
 
-  /** Ends it; bets under way are still decided. */
+  /** Stops the load after the pending bets are decided. */
   stop(): void {
     this.#run?.abort();
     this.#run = undefined;
   }
 
-  /** Ends it at once, because no node answers any more. */
+  /** Stops the load at once, because the nodes are shutting down. */
   close(): void {
     this.stop();
     this.#closed.abort();
@@ -176,7 +178,7 @@ export class DemoLoad {
     answered.add(decision.value.bet.id);
   }
 
-  /** The bettor's bets in the book since the last check must be those that were answered. None is under way now. */
+  /** Checks that the book's new bets are exactly the acknowledged ones. No bet is pending at this point. */
   async #check(bettor: Bettor): Promise<void> {
     const inBook: number[] = [];
     let cursor = "";

@@ -12,10 +12,10 @@ const ROLES_ALLOWED = new Set(["operator", "admin"]);
 
 /**
  * The demonstration's controls, for operators who are logged in: only `quorumbook start --demo` has them, and only the
- * built-in entry point of that system leads here.
+ * built-in entry point of that system routes to them.
  *
  * - `GET /api/demo` → `DemoState`
- * - `GET /api/demo/stream` → the same again and again, a JSON document a line, until the client goes
+ * - `GET /api/demo/stream` → a stream of `DemoState`, one JSON document per line
  * - `POST /api/demo/nodes/{nodeId}/{kill|pause|resume|restart}` → `{message}`
  * - `POST /api/demo/load/{start|stop}` → 204
  */
@@ -74,7 +74,7 @@ export class DemoServer {
     }
   }
 
-  /** Asks auth-server whose token it is: it knows of accounts that were disabled since. */
+  /** Asks auth-server about the token, because the account may have been disabled since it was issued. */
   async #roleOf(authorization: string | undefined): Promise<string | undefined> {
     if (authorization === undefined) return undefined;
     const url = `http://${HOST}:${this.#authPort}/api/auth/me`;
@@ -82,7 +82,7 @@ export class DemoServer {
       const answer = await httpJson(url, { headers: { authorization }, timeoutMs: 2_000 });
       return answer.status === 200 ? (answer.json as { role: string }).role : undefined;
     } catch (error) {
-      // Without auth-server nobody can be known.
+      // Without auth-server, no user can be authenticated.
       if (error instanceof Error && "code" in error) return undefined;
       throw error;
     }

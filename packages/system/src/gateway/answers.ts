@@ -1,6 +1,6 @@
 import type { ServerResponse } from "node:http";
 
-/** What the gateway itself refuses. Each says that nothing was done, so it may be problem+json. */
+/** The gateway's own refusals. Each guarantees that nothing was done, so it is sent as problem+json. */
 export const problems = {
   not_found: { status: 404, title: "Not found", detail: "There is nothing at this address." },
   payload_too_large: { status: 413, title: "Payload too large", detail: "The body is larger than 1 MiB." },

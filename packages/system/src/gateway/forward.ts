@@ -1,4 +1,4 @@
-// Sends a request on and its answer back. A second server is asked only if that cannot do anything twice.
+// Proxies a request. It tries a second server only if that cannot duplicate an effect.
 import { type IncomingMessage, request, type ServerResponse } from "node:http";
 import { sendOpenOutcome, sendProblem } from "./answers.ts";
 import { endToEndHeaders } from "./headers.ts";
@@ -121,7 +121,7 @@ export class Forwarding {
 function sendBack(answer: IncomingMessage, response: ServerResponse): void {
   response.writeHead(answer.statusCode ?? 502, answer.statusMessage, endToEndHeaders(answer));
   answer.pipe(response);
-  // A cut answer must look cut, not like a short but whole one.
+  // A truncated answer must not look complete.
   answer.once("error", () => response.destroy());
   response.once("close", () => {
     if (!answer.complete) answer.destroy();

@@ -11,7 +11,7 @@ import type { GatewaySettings } from "./settings.ts";
 import { passUpgrade } from "./upgrade.ts";
 import { only, type Targets, Upstream } from "./upstream.ts";
 
-/** The largest request body that is taken, in bytes; the servers behind have smaller limits of their own. */
+/** The maximum request body, in bytes. The upstream servers have their own, lower limits. */
 const BODY_BYTES_MAX = 1024 * 1024;
 /** Limits against clients that send slowly: for the headers, and for the whole request, in ms. */
 const HEADERS_TIMEOUT_MS = 10_000;
@@ -51,7 +51,7 @@ export class Gateway {
         keepAliveTimeout: IDLE_TIMEOUT_MS,
         connectionsCheckingInterval: 2_000,
         noDelay: true,
-        // A client may offer another protocol beside an ordinary request (curl --http2 does): it may be ignored.
+        // An ordinary request may offer a protocol upgrade (curl --http2 does), which can be ignored.
         shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === "websocket",
       },
       (request, response) => this.#take(request, response),
@@ -164,6 +164,6 @@ function collect(request: IncomingMessage, done: (body: Buffer | "too large") =>
   const end = () => done(chunks.length === 1 ? (chunks[0] ?? EMPTY) : Buffer.concat(chunks));
   request.on("data", take);
   request.once("end", end);
-  // A request cut short has nobody left to answer.
+  // The client has disconnected, so there is no answer to send.
   request.once("error", () => request.destroy());
 }

@@ -26,7 +26,7 @@ const SET_BY_GATEWAY = new Set([
   "x-request-id",
 ]);
 
-/** A message's headers as name, value, name, value, …, without those of its connection; doubled ones stay so. */
+/** A flat list of header names and values, without hop-by-hop headers. Duplicates are kept. */
 export function endToEndHeaders(message: IncomingMessage): string[] {
   const named = (message.headers.connection ?? "").toLowerCase().split(",");
   const dropped = new Set(named.map((name) => name.trim()));
@@ -48,7 +48,7 @@ export function requestIdOf({ headers }: IncomingMessage): string {
   return typeof given === "string" && REQUEST_ID.test(given) ? given : randomUUID();
 }
 
-/** The headers of a request as the server behind gets them: the real client's address instead of claimed ones. */
+/** The headers for the upstream server, with the client's real address instead of any that it claims. */
 export function forwardedHeaders(
   request: IncomingMessage,
   requestId: string,
@@ -59,7 +59,7 @@ export function forwardedHeaders(
   for (let at = 0; at + 1 < own.length; at += 2) {
     const name = own[at] ?? "";
     const lower = name.toLowerCase();
-    // The whole body is here before it is sent on, so its length is known, and nobody waits for "100 Continue".
+    // The body is already buffered, so its length is known and "100 Continue" is unnecessary.
     if (SET_BY_GATEWAY.has(lower) || lower === "content-length" || lower === "expect") continue;
     kept.push(name, own[at + 1] ?? "");
   }
@@ -70,7 +70,7 @@ export function forwardedHeaders(
   return kept;
 }
 
-/** Each load balancer appends its peer to X-Forwarded-For. The client is the last address that is no balancer. */
+/** Each load balancer appends its peer to X-Forwarded-For. The client is the last address that is not a balancer. */
 function clientOf({ socket, headers }: IncomingMessage, isBalancer: (peer: string) => boolean) {
   let address = socket.remoteAddress ?? "";
   const chain = headers["x-forwarded-for"];

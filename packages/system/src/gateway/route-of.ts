@@ -5,9 +5,9 @@ export type Route = "node" | "auth" | "demo" | "nowhere";
 const INTERNAL = /^\s*(metrics|healthz|readyz|internal)(?![a-z0-9_-])/i;
 
 /**
- * Decides by the path alone. A path that two servers could read differently (dot segments, doubled or encoded
- * slashes, backslashes, control characters, broken escapes) goes nowhere: what is decided here must be what the
- * server behind sees.
+ * Decides by the path alone. A path that two servers could read differently (dot segments, doubled or encoded slashes,
+ * backslashes, control characters, broken escapes) is refused, because the gateway and the upstream server must agree
+ * on the route.
  *
  * @param target the request target as received, query included
  */
@@ -23,7 +23,7 @@ export function routeOf(target: string): Route {
   const inner = segments.at(-1) === "" ? segments.slice(0, -1) : segments;
   if (inner.some((segment) => segment === "" || segment === "." || segment === "..")) return "nowhere";
   const [first = "", second] = inner;
-  // A second encoding is undone once more before the comparison, in case a server behind does so too.
+  // Decode twice before comparing, in case an upstream server does.
   if (INTERNAL.test(decode(first) ?? first)) return "nowhere";
   if (first === "api") return second === "auth" || second === "demo" ? second : "node";
   return first === "ws" && inner.length === 1 ? "node" : "auth";

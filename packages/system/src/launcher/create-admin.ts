@@ -8,7 +8,7 @@ export interface AdminCredentials {
   readonly password: string;
 }
 
-/** Arguments of Node and environment with which auth-server's program runs as a command beside the server. */
+/** The Node arguments and environment for running auth-server's commands. */
 export interface AuthCommand {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ export interface AuthCommand {
 
 const CREATE_MS = 30_000;
 
-/** Makes an admin account by auth-server's own command, beside the running server. */
+/** Creates an admin account with auth-server's command, while the server runs. */
 export async function createAdmin({ args, env }: AuthCommand, username: string): Promise<AdminCredentials> {
   const child = spawn(process.execPath, [...args, "create-admin", "--username", username, "--json"], {
     env: { ...env },

@@ -24,7 +24,7 @@ export interface Marker {
   readonly nodes: number;
   /** How many nodes have joined since; they have the numbers after the first ones. */
   readonly joined?: number;
-  /** What replicates the book, where it is not raft-store. */
+  /** The log engine, unless it is raft-store. */
   readonly log?: LogEngine;
   /** Whether the first admin was created. */
   readonly adminMade: boolean;
@@ -32,7 +32,7 @@ export interface Marker {
   readonly emptying?: boolean;
 }
 
-/** raft-store; NATS servers of this system's own; NATS servers elsewhere. */
+/** raft-store, NATS servers that this system starts, or external NATS servers. */
 export type LogEngine = "raft-store" | "nats" | "other-nats";
 
 const MARKER = "quorumbook.json";
@@ -179,7 +179,7 @@ function writeMarker(path: string, marker: Marker): void {
   writeFileAtomically(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
 }
 
-/** Replaces a file in one step, readable by its owner alone: whoever reads it sees the old or the new, never half. */
+/** Replaces a file atomically. Only its owner can read it. */
 export function writeFileAtomically(file: string, content: string): void {
   const draft = `${file}.${process.pid}`;
   writeFileSync(draft, content, { mode: 0o600 });

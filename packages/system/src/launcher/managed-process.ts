@@ -11,7 +11,7 @@ export interface ProcessSpec {
   /** Undefined: Node. */
   readonly program?: string;
   readonly args: readonly string[];
-  /** A program and its arguments that put Node into its place (`nsenter … --`), and become it. */
+  /** A command prefix that execs Node, such as `nsenter … --`. */
   readonly through?: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   /** Standard output and error are appended to it. */
@@ -21,13 +21,13 @@ export interface ProcessSpec {
 }
 
 /**
- * Where a process is in its life: `up` (started; not necessarily ready), `paused` by us, `waiting` to be restarted
- * after a crash, or `down` until somebody starts it.
+ * The state of a process: `up` (started; not necessarily ready), `paused` by us, `waiting` to be restarted after a
+ * crash, or `down` until somebody starts it.
  */
 export type ProcessState = "up" | "paused" | "waiting" | "down";
 
 export interface ProcessExit {
-  /** In words. */
+  /** A description for the operator. */
   readonly how: string;
   /** Null after a signal. */
   readonly code: number | null;
@@ -54,7 +54,7 @@ const STOP_GRACE_MS = 12_000;
 const LOG_BYTES_MAX = 16 * 1024 * 1024;
 const READY_PROBE_MS = 1_000;
 
-/** One operating system process: started, watched, started again when it crashes, stopped for good. */
+/** One supervised process, which is restarted when it crashes. */
 export class ManagedProcess {
   readonly spec: ProcessSpec;
   readonly #events: ProcessEvents;
@@ -64,7 +64,7 @@ export class ManagedProcess {
   #startedAt = 0;
   #crashesInARow = 0;
   #restartTimer: NodeJS.Timeout | undefined;
-  /** While this is set, an exit is no crash. */
+  /** While this is set, an exit does not count as a crash. */
   #expectExit = false;
   #lastExit: ProcessExit | undefined;
   #restarts = 0;
@@ -87,7 +87,7 @@ export class ManagedProcess {
     return this.#restarts;
   }
 
-  /** How it last ended; undefined before its first end. */
+  /** Its last exit, if any. */
   get lastExit(): ProcessExit | undefined {
     return this.#lastExit;
   }
@@ -127,7 +127,7 @@ export class ManagedProcess {
     this.#become("up");
   }
 
-  /** Whether it says that it can serve. */
+  /** Whether its readiness probe succeeds. */
   async isReady(): Promise<boolean> {
     if (this.#state !== "up") return false;
     try {
@@ -153,7 +153,7 @@ export class ManagedProcess {
     this.#signal("SIGHUP");
   }
 
-  /** SIGSTOP. False where there is nothing to pause. */
+  /** Sends SIGSTOP. Returns false if there is nothing to pause. */
   pause(): boolean {
     if (this.#child === undefined) return false;
     this.#signal("SIGSTOP");
@@ -161,7 +161,7 @@ export class ManagedProcess {
     return true;
   }
 
-  /** SIGCONT. False where there is nothing to resume. */
+  /** Sends SIGCONT. Returns false if there is nothing to resume. */
   resume(): boolean {
     if (this.#child === undefined) return false;
     this.#signal("SIGCONT");
@@ -169,7 +169,7 @@ export class ManagedProcess {
     return true;
   }
 
-  /** Ends it: gracefully where it can, by force after a while. It stays down until `start`. */
+  /** Stops the process gracefully, and kills it after a grace period. It stays down until `start`. */
   async stop(): Promise<void> {
     this.#expectExit = true;
     clearTimeout(this.#restartTimer);

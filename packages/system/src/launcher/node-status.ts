@@ -4,7 +4,7 @@ import type { NodeReport } from "./supervisor.ts";
 
 export type NodeRole = "leader" | "follower" | "candidate" | "learner" | "unknown";
 
-/** One row of `cluster status`: what the supervisor knows of a node, and what the node says of itself. */
+/** One row of `cluster status`: the supervisor's view of a node, and the node's own status. */
 export interface NodeStatus {
   readonly nodeId: string;
   /** Null while it is down. */
@@ -26,7 +26,7 @@ type NodeProcess = Pick<NodeReport, "name" | "pid" | "httpPort" | "raftPort">;
 /** How long a node may take to report its status. */
 const ANSWER_MS = 1_500;
 
-/** What `GET /api/cluster` of a game node answers, as far as it is used here. */
+/** The fields of `GET /api/cluster` that are used here. */
 interface ClusterView {
   readonly nodeId: string;
   readonly term: number;
@@ -75,7 +75,7 @@ async function readView(node: NodeProcess, host: string): Promise<ClusterView | 
     const answer = await httpJson(`http://${host}:${node.httpPort}/api/cluster`, { timeoutMs: ANSWER_MS });
     return answer.status === 200 ? (answer.json as ClusterView) : undefined;
   } catch (error) {
-    // No answer: the node is starting, paused or on its way out.
+    // No answer: the node is starting, paused or stopping.
     if (error instanceof Error && "code" in error) return undefined;
     throw error;
   }

@@ -46,9 +46,9 @@ export function allPorts(ports: Ports, nodes: number, natsServers = 0): Readonly
 }
 
 /**
- * Makes sure that nobody else listens on a port that is about to be used.
+ * Checks that the ports are free.
  *
- * @throws CommandError (exit 1) that names each such port and the way out
+ * @throws CommandError (exit 1) that names each busy port and what to do
  */
 export async function requireFreePorts(ports: Ports, nodes: number, natsServers = 0): Promise<void> {
   const taken: string[] = [];

@@ -3,7 +3,7 @@ import { startTimeOf } from "../lib/start-time.mjs";
 /** Identifies a process across runs. Process ids are reused, but not with the same start time. */
 export interface ProcessIdentity {
   readonly pid: number;
-  /** As `startTimeOf` tells it; null for a process that was gone before it could be asked for. */
+  /** From `startTimeOf`; null if the process had already exited. */
   readonly startedAt: string | null;
   /** The start time in the format of earlier releases. */
   readonly startedAtTicks?: number | null;
@@ -19,7 +19,7 @@ export function isAlive({ pid, startedAt, startedAtTicks }: ProcessIdentity): bo
   return known !== undefined && startTimeOf(pid) === known;
 }
 
-/** Sends a signal to this very process; false when it is gone. */
+/** Signals this exact process. Returns false if it has exited. */
 export function signalIfAlive(identity: ProcessIdentity, signal: NodeJS.Signals): boolean {
   if (!isAlive(identity)) return false;
   try {

@@ -38,9 +38,9 @@ export interface ProcessPlan {
 }
 
 /**
- * Says what runs with which settings on which ports; makes the folders that it names.
+ * Plans the processes with their settings and ports, and creates their folders.
  *
- * @param natsProgram where the settings ask for NATS servers
+ * @param natsProgram required if the settings ask for NATS servers
  */
 export function planProcesses(
   settings: Settings,

@@ -1,7 +1,7 @@
 import { pathToFileURL } from "node:url";
 import { productFile, sourceFlags } from "../lib/program-files.ts";
 
-/** The programs that make up the system; a test may put small stand-ins in their places. */
+/** The programs of the system. Tests can substitute stubs. */
 export interface Programs {
   readonly gateway: string;
   /** Runs nginx in the place of the gateway. */
@@ -20,7 +20,7 @@ export const programs: Programs = {
 /** The command `quorumbook` itself. */
 export const commandFile = productFile("main.js", "packages/system/src/main.ts");
 
-/** Flags of Node for a program that ends when the process that started it is gone. */
+/** Node flags that make a child exit with its parent. */
 export const childFlags: readonly string[] = [
   ...sourceFlags,
   // Node reads this as a URL: a plain path would break in a folder with #, % or ? in its name.

@@ -17,9 +17,9 @@ export interface Settings {
   readonly entryPoint: "gateway" | "nginx";
   /** What replicates the book. */
   readonly log: LogEngine;
-  /** Whether operators may kill, pause and restart nodes from the page, and have bettors to watch meanwhile. */
+  /** Enables the demo: simulated bettors, and controls on the page that kill, pause and restart nodes. */
   readonly demo: boolean;
-  /** Handed to the processes as they are: name → value. */
+  /** Variables passed to the processes unchanged. */
   readonly passedOn: Readonly<Record<string, string>>;
 }
 

@@ -43,7 +43,7 @@ const CRASHES_AT_START_MAX = 4;
 /** How long `restart` waits for the node to become ready. */
 const RESTART_READY_MS = 15_000;
 const OTHERS_START_MS = 1_000;
-/** How long processes that an earlier, killed supervisor left behind get to end by themselves, in ms. */
+/** The grace period for orphans of a killed supervisor, in ms. */
 const LEFT_BEHIND_MS = 6_000;
 
 /** Runs the processes of one system and keeps them running. */
@@ -87,7 +87,7 @@ export class Supervisor {
     this.#gateway = new ManagedProcess(plan.gateway, events);
   }
 
-  /** Writes the files by which `quorumbook cluster` and the season find and may command this system. */
+  /** Writes the files that `quorumbook cluster` and the trials use to find and control this system. */
   announce(): void {
     writeFileAtomically(tokenFile(this.#dataDir), this.token);
     this.#publish();
@@ -130,7 +130,7 @@ export class Supervisor {
     );
   }
 
-  /** Makes an admin account by the auth-server's own command, beside the running server. */
+  /** Creates an admin account with auth-server's command, while the server runs. */
   async createAdmin(username: string): Promise<AdminCredentials> {
     return createAdmin(this.#plan.authCommand, username);
   }

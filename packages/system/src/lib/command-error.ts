@@ -1,6 +1,6 @@
 import { exitCodes } from "./exit-codes.ts";
 
-/** An end of a command that its user should read as one sentence, not as a stack trace. */
+/** An expected failure of a command, printed as a message without a stack trace. */
 export class CommandError extends Error {
   readonly exitCode: number;
 

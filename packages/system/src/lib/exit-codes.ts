@@ -4,7 +4,7 @@ export const exitCodes = {
   failed: 1,
   /** Data that were read are damaged, or contradict themselves (EX_DATAERR). */
   damaged: 65,
-  /** A broken invariant or a failed disk: the process vouches for nothing any more (EX_SOFTWARE). */
+  /** A broken invariant or a failed disk (EX_SOFTWARE). */
   broken: 70,
   /** A setting that cannot be used; the message names it (EX_CONFIG). */
   config: 78,

@@ -1,6 +1,6 @@
 import { type Agent, request } from "node:http";
 
-/** A whole answer, its body read as JSON where it is JSON. */
+/** A complete HTTP response. */
 export interface HttpAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
@@ -16,7 +16,7 @@ export interface HttpCall {
   readonly headers?: Readonly<Record<string, string>>;
   /** Sent as JSON. */
   readonly body?: unknown;
-  /** From the call to the last byte of the answer, in ms; 10 000 unless told. */
+  /** From the call to the last byte of the answer, in ms; default 10 000. */
   readonly timeoutMs?: number;
   readonly agent?: Agent;
 }
@@ -69,7 +69,7 @@ export function httpJson(url: string, call: HttpCall = {}): Promise<HttpAnswer> 
   });
 }
 
-/** The value of a JSON text, or undefined where it is none: a cut or foreign answer is data here, not a defect. */
+/** Parses JSON, or returns undefined. A truncated or non-JSON response is expected here. */
 function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -7,7 +7,7 @@ export type Options = ReadonlyMap<string, string>;
 /** The largest seed: generators take 32 bits. */
 export const SEED_MAX = 2 ** 32 - 1;
 
-/** Reads `--name value` pairs, `--switch` and `--help`; anything else ends the command with a sentence. */
+/** Reads `--name value` pairs, `--switch` and `--help`; anything else is a usage error. */
 export function readOptions(
   argv: readonly string[],
   names: readonly string[],

@@ -1,5 +1,5 @@
-// Where the files of the product lie: in the checkout, whose TypeScript runs as it is, or in the installed package, which
-// has everything in one folder (scripts/build-package.mjs).
+// Locates the product's files: in the checkout, whose TypeScript runs as it is, or in the installed package, which has
+// everything in one folder (scripts/build-package.mjs).
 import { join } from "node:path";
 
 /** Whether this is the installed package, and not the checkout. */

@@ -3,8 +3,8 @@ import { exitCodes } from "./exit-codes.ts";
 import { cacheCompiledCode } from "./program-files.ts";
 
 /**
- * Runs a command's main function and turns its end into an exit code: the number that it returns, or for a
- * `CommandError` that error's, with its sentence on standard error. Anything else is a defect and keeps its stack.
+ * Runs a command's main function and sets the exit code from its result or `CommandError`. That error's message goes to
+ * standard error. Any other error is a bug, and is printed with its stack.
  */
 export async function runCommand(name: string, main: () => Promise<number>): Promise<void> {
   cacheCompiledCode();

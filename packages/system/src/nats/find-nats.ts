@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 
-/** Distributions keep servers where only root's PATH looks. */
+/** Distributions install servers in folders that are only on root's PATH. */
 const MORE_FOLDERS = ["/usr/sbin", "/usr/local/sbin", "/usr/local/bin", "/opt/homebrew/bin"];
 
 export interface NatsProgram {

@@ -11,7 +11,7 @@ import { streamLeader } from "./stream-leader.ts";
 
 const HOST = "127.0.0.1";
 const SERVERS = 3;
-/** Servers find each other, and elect one, in some seconds. */
+/** The servers need a few seconds to connect and elect a leader. */
 const START_MS = 30_000;
 
 export class NatsCluster {
@@ -25,8 +25,8 @@ export class NatsCluster {
   }
 
   /**
-   * @param ports nine that are free
-   * @param folder of all their data
+   * @param ports nine free ports
+   * @param folder the parent of their data folders
    */
   static async start(
     program: NatsProgram,
@@ -83,7 +83,7 @@ export class NatsCluster {
     await exited;
   }
 
-  /** Stops a server, and lets it go on. */
+  /** Pauses or resumes a server. */
   signal(name: string, signal: "SIGSTOP" | "SIGCONT"): void {
     this.#children.get(name)?.kill(signal);
   }

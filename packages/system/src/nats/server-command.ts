@@ -6,19 +6,19 @@ import type { NatsProgram } from "./find-nats.ts";
 export interface NatsServerSpec {
   readonly name: string;
   readonly host: string;
-  /** Of clients. */
+  /** The client port. */
   readonly port: number;
   readonly clusterPort: number;
-  /** HTTP: health and figures. */
+  /** The HTTP port for health and metrics. */
   readonly monitorPort: number;
-  /** Of its data and its configuration. */
+  /** The folder for data and configuration. */
   readonly folder: string;
 }
 
 export interface NatsClusterSpec {
   readonly name: string;
   readonly servers: readonly NatsServerSpec[];
-  /** Sync each message before it is acknowledged, where the program can; otherwise every two minutes, as it comes. */
+  /** Sync each message before acknowledging it, if the server supports that. Its default is every two minutes. */
   readonly syncAlways: boolean;
 }
 
@@ -48,7 +48,7 @@ cluster {
 `;
 }
 
-/** Writes the server's configuration, and says how it is run. */
+/** Writes the server's configuration, and returns its command. */
 export function serverCommand(
   cluster: NatsClusterSpec,
   server: NatsServerSpec,

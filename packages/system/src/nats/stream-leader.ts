@@ -2,7 +2,7 @@ import type { NatsServerSpec } from "./server-command.ts";
 
 const ANSWER_MS = 1_500;
 
-/** What `/jsz?streams=true` tells, as far as it is used here. */
+/** The fields of `/jsz?streams=true` that are used here. */
 interface JetStreamReport {
   readonly account_details?: readonly {
     readonly stream_detail?: readonly { readonly cluster?: { readonly leader?: string } }[];

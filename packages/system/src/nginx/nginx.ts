@@ -11,7 +11,7 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { until } from "../lib/until.ts";
 import { entryPointConfig, mainConfig } from "./render-config.ts";
 
-/** Distributions keep nginx where only root's PATH looks. */
+/** Distributions install nginx in a folder that is only on root's PATH. */
 const MORE_FOLDERS = ["/usr/sbin", "/usr/local/sbin", "/opt/homebrew/bin"];
 /** How long nginx may take to listen, in ms. */
 const START_MS = 10_000;
@@ -60,16 +60,15 @@ export class Nginx {
   }
 
   /**
-   * Starts it; resolves once it listens.
+   * Starts nginx, and resolves once it listens.
    *
-   * @param rememberIn a file in which the process is remembered, so that one whose starter was killed is ended by the
-   *   next start
-   * @throws CommandError with what nginx said, when it does not start
+   * @param rememberIn a file that records the process, so that the next start can stop an orphan
+   * @throws CommandError with nginx's message if it does not start
    */
   static async open(settings: GatewaySettings, path: string, rememberIn?: string): Promise<Nginx> {
     const program = requireNginx(path);
     if (rememberIn !== undefined) await endRemembered(rememberIn);
-    // Nginx's workers run as another user where it is started by root, and have to get at their temporary files.
+    // When root starts nginx, the workers run as another user and need access to their temporary files.
     const folder = mkdtempSync(join(tmpdir(), "quorumbook-nginx-"));
     chmodSync(folder, 0o711);
     try {

@@ -19,7 +19,7 @@ export function entryPointConfig({ host, port, nodes, auth, balancers }: Gateway
   );
 }
 
-/** As envsubst does it: `${NAME}` of the names given, and nothing else that begins with a dollar sign. */
+/** Like envsubst: replaces `${NAME}` for the given names only. */
 function fillIn(template: string, values: Readonly<Record<string, string>>): string {
   return template.replaceAll(/\$\{([A-Z_]+)\}/g, (whole, name: string) => values[name] ?? whole);
 }

@@ -1,4 +1,4 @@
-// The demonstration's bettors, before a system that stops in the middle of their bets.
+// The demo's bettors, against a system that stops while their bets are pending.
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -10,7 +10,7 @@ import { DemoLoad } from "../../src/demo/demo-load.ts";
 const QUIET_MS = 700;
 
 describe("the demonstration's bettors", () => {
-  it("ask nothing more once they are closed, though a bet is not decided", async () => {
+  it("stop sending once closed, even with a bet pending", async () => {
     let [bets, asked] = [0, 0];
     const server = createServer((request, response) => {
       asked += 1;

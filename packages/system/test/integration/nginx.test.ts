@@ -30,7 +30,7 @@ describe.skipIf(findNginx(path) === undefined)("with nginx on this machine", () 
       expect(b.seen).toHaveLength(4);
     });
 
-    it("hands a node's own refusal of a write on, and asks nobody else", async () => {
+    it("passes on a node's refusal of a write, without trying another node", async () => {
       const { a, b, url } = await systemBehind(open);
       a.handler = (_, response) => {
         response.writeHead(503, { "content-type": "application/problem+json", "retry-after": "1" });
@@ -60,7 +60,7 @@ describe.skipIf(findNginx(path) === undefined)("with nginx on this machine", () 
       "/%",
     ])("sends %s nowhere", async (target) => {
       const { a, b, auth, gateway } = await systemBehind(open);
-      // As it is: a URL would be put in order first.
+      // Send the raw path, because a URL would be normalised.
       const asked = request({ host: "127.0.0.1", port: gateway.port, path: target }).end();
       const [answer] = (await once(asked, "response")) as [IncomingMessage];
       answer.resume();

@@ -109,7 +109,7 @@ async function statuses(): Promise<NodeStatus[]> {
   return JSON.parse(output) as NodeStatus[];
 }
 
-/** The nginx that serves a data folder; none (process 0) while there is no file that tells. */
+/** The nginx process of a data folder; pid 0 until its file exists. */
 function nginxOf(folderOfData: string): ProcessIdentity {
   const file = join(folderOfData, "gateway/nginx.json");
   if (!existsSync(file)) return { pid: 0, startedAt: null };
@@ -205,7 +205,7 @@ describe("npm start", () => {
     const marker = readFileSync(join(dataDir, "quorumbook.json"), "utf8");
     first.child.kill("SIGKILL");
     await first.exit;
-    // At once: what the first has left behind may still be ending.
+    // Start at once, while the first run's processes may still be exiting.
     const second = await start();
     expect(readFileSync(join(dataDir, "quorumbook.json"), "utf8")).toBe(marker);
     expect(second.output).not.toContain("password");
@@ -226,7 +226,7 @@ describe("npm start", () => {
   it.each([
     ["still shows the password of the admin", "^$", "password: a stand-in's password"],
     ["ends as cleanly without the admin", ".", "stopped; the data are in"],
-  ])("%s when Ctrl-C comes while that is made", async (_, taken, said) => {
+  ])("%s when Ctrl-C arrives during its creation", async (_, taken, said) => {
     const hold = join(folder, "create-admin-runs");
     const system = run(startStandIns, [], { STAND_IN_HOLD: hold, STAND_IN_TAKEN: taken });
     expect(await until(() => existsSync(hold), 30_000)).toBe(true);
@@ -385,7 +385,7 @@ describe("npm run cluster", () => {
     expect((await command("status")).output).toMatch(/^node2 +\d+ +leader/m);
   });
 
-  it("kills the leader for good: it stays down, and is shown so, until restart", async () => {
+  it("kills the leader, which stays down until it is restarted", async () => {
     await start();
     const killed = await command("kill", "leader");
     expect(killed).toMatchObject({ code: 0, output: expect.stringContaining("node2") as string });

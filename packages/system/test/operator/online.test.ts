@@ -80,14 +80,14 @@ describe("a command on a running cluster", () => {
     expect(made.asked[0]?.body).toEqual({ username: "op", password: OPERATOR.QUORUMBOOK_PASSWORD });
   });
 
-  it("says which variables it needs where it has none, and asks nobody", async () => {
+  it("names the missing credentials without sending a request", async () => {
     const made = await service();
     const { error } = await runProgram(["snapshot", "--url", made.url]);
     expect(String(error)).toContain("QUORUMBOOK_TOKEN");
     expect(made.asked).toEqual([]);
   });
 
-  it("hands leadership to the voter with the most of the log unless told to whom", async () => {
+  it("transfers leadership to the most up-to-date voter by default", async () => {
     const made = await service({ "POST /api/cluster/leader": () => ({ body: THREE_NODES }) });
     await runProgram(["leader", "transfer", "--url", made.url], OPERATOR);
     await runProgram(["leader", "transfer", "node2", "--url", made.url], OPERATOR);
@@ -95,7 +95,7 @@ describe("a command on a running cluster", () => {
     expect(bodies).toEqual([{ nodeId: "node3" }, { nodeId: "node2" }]);
   });
 
-  it("has the book made another version", async () => {
+  it("raises the book's version", async () => {
     const made = await service({ "POST /api/cluster/version": () => ({ body: THREE_NODES }) });
     const { out, error } = await runProgram(["raise-version", "2", "--url", made.url], OPERATOR);
     expect(error).toBeUndefined();
@@ -117,7 +117,7 @@ describe("a command on a running cluster", () => {
     expect(tries).toBe(3);
   });
 
-  it("gives up on a learner that does not get there, and says that it stays one", async () => {
+  it("times out on a slow learner, and says that it stays a learner", async () => {
     const { url } = await service({
       "POST /api/cluster/members/node4/promote": () => problem(409, "not_caught_up"),
     });
@@ -125,7 +125,7 @@ describe("a command on a running cluster", () => {
     expect(String((await runProgram(words, OPERATOR)).error)).toContain("stays a learner");
   });
 
-  it("replaces a member by adding first, and goes on where an earlier try was broken off", async () => {
+  it("replaces a member by adding first, and resumes an interrupted attempt", async () => {
     let nodes: object[] = [...THREE_NODES.nodes];
     const made = await service({
       "GET /api/cluster": () => ({ body: { ...THREE_NODES, nodes } }),
@@ -159,13 +159,13 @@ describe("a command on a running cluster", () => {
     );
   });
 
-  it("does not take a gateway's page for a refusal", async () => {
+  it("does not mistake a gateway's error page for a refusal", async () => {
     const { url } = await service({ "POST /api/cluster/leader": () => gatewayPage(502) });
     const { error } = await runProgram(["leader", "transfer", "--url", url], OPERATOR);
     expect(String(error)).toContain("what became of the request is not known");
   });
 
-  it("waits until a node is ready, and says what is amiss where it does not become so", async () => {
+  it("waits until a node is ready, and reports the cause on time-out", async () => {
     let asked = 0;
     const { url } = await service({
       "GET /readyz": () =>
@@ -180,7 +180,7 @@ describe("a command on a running cluster", () => {
     );
   });
 
-  it("asks where QUORUMBOOK_URL says, and on this machine where that is empty", async () => {
+  it("uses QUORUMBOOK_URL, or this machine if it is empty", async () => {
     const { url } = await service();
     expect((await runProgram(["status"], { QUORUMBOOK_URL: url })).error).toBeUndefined();
     expect(entryPointFrom({ QUORUMBOOK_URL: "" })).toEqual(entryPointFrom({}));
@@ -195,7 +195,7 @@ describe("a command on a running cluster", () => {
 describe("a snapshot that takes longer than an entry point waits", () => {
   const SNAPSHOT = "POST /api/cluster/snapshot";
 
-  /** The nodes' latest snapshots at each look, the last of them from then on. */
+  /** The nodes' latest snapshots at each poll. The last value repeats. */
   function figures(...looks: readonly (readonly (number | null)[])[]): () => StubAnswer {
     let look = 0;
     return () => {
@@ -218,7 +218,7 @@ describe("a snapshot that takes longer than an entry point waits", () => {
     expect(made.routes.filter((route) => route === SNAPSHOT)).toHaveLength(1);
   });
 
-  it("is given up after as long as one likes to wait", async () => {
+  it("fails after the configured wait", async () => {
     const { url } = await service({
       [SNAPSHOT]: () => gatewayPage(504),
       "GET /api/cluster/figures": figures([40, 40, 40]),

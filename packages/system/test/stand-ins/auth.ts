@@ -5,7 +5,7 @@ import { until } from "../../src/lib/until.ts";
 
 if (process.argv[2] === "create-admin") {
   const username = process.argv[4] ?? "";
-  // A test that names a file here learns by it that the command runs, which goes on once the file is gone.
+  // If a test names a file here, the command creates it and waits until the test removes it.
   const hold = process.env["STAND_IN_HOLD"];
   if (hold !== undefined) {
     writeFileSync(hold, "");

@@ -1,5 +1,5 @@
-// A stand-in for a game node: keeps the process contract (ports, readiness, status, signals), and has no book.
-// What it does on request is what tests need of a node that misbehaves.
+// A stand-in for a game node: keeps the process contract (ports, readiness, status, signals), and has no book. Tests
+// can make it misbehave.
 import { createServer } from "node:http";
 
 const id = process.env["QUORUMBOOK_NODE_ID"] ?? "";

@@ -24,7 +24,7 @@ export async function loadBook(dataDir: string): Promise<Book> {
   const from = (snapshot?.index ?? 0) + 1;
   let version = book.version;
   for await (const { index, at, type, data } of readLog(dataDir, { from })) {
-    // Four bytes, little-endian: from here on the book is of that version.
+    // The book's version from this entry on: four bytes, little-endian.
     if (type === "version") version = new DataView(data.buffer, data.byteOffset).getUint32(0, true);
     if (type === "command") {
       book.applyAll([decodeLogged(data)], { index: logIndex(index), at: unixMillis(at), version });

@@ -143,7 +143,7 @@ describe("quorumbook verify", () => {
 });
 
 describe("quorumbook backup", () => {
-  it("waits for a snapshot that takes longer than an entry point, and has it from the node that wrote it", async () => {
+  it("waits for a snapshot beyond the entry point's time-out, and fetches it from the right node", async () => {
     const bytes = await readFile(join(folder, "book.backup"));
     const backups: StubAnswer[] = [
       { status: 404, body: { code: "not_found", title: "Not found" } },
@@ -192,7 +192,7 @@ describe("quorumbook replay", () => {
     expect(same.original).toMatchObject({ games: 2, bets: { taken: 20 } });
   });
 
-  it("tells what a larger cut would have made of it", async () => {
+  it("shows the results under a larger cut", async () => {
     const words = ["replay", dataDir, "--commission", "9000", "--json"];
     const [{ original, replayed }] = (await runProgram(words)).json as [
       { original: { houseResult: number }; replayed: { houseResult: number } },
@@ -217,7 +217,7 @@ describe("quorumbook restore and recover", () => {
     expect((await restore("x")).error).toMatchObject({ code: "RAFT_CONFIG_INVALID" });
   });
 
-  it("forces a survivor on only where the loss is accepted", async () => {
+  it("recovers a survivor only with --accept-data-loss", async () => {
     const copy = join(folder, "survivor");
     await cp(dataDir, copy, { recursive: true });
     const words = ["recover", "--data", copy, "--node", "a", "--members", `a=${await freeAddress()}`];
@@ -231,7 +231,7 @@ describe("quorumbook restore and recover", () => {
 });
 
 describe("quorumbook create-admin and rotate-keys", () => {
-  it("work beside the server's own data, and name the variable that is missing", async () => {
+  it("work on the server's data, and name a missing variable", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: join(folder, "auth") };
     const made = await runProgram(["create-admin", "root.admin", "--json"], env);
     expect(made.json).toMatchObject([{ username: "root.admin", password: expect.any(String) as string }]);

@@ -1,4 +1,4 @@
-// What only a process has: exit codes, streams that fail, a folder to stand in.
+// Behaviour that needs a real process: exit codes, failing streams, the working directory.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync } from "node:fs";
@@ -17,13 +17,13 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true }));
 
 describe("QUORUMBOOK_URL", () => {
-  it.each(["bets.example.org", "localhost:8080"])("that is %s is named as what is wrong", async (url) => {
+  it.each(["bets.example.org", "localhost:8080"])("that is %s is named in the error", async (url) => {
     const { code, err } = await runProcess([...COMMAND_LINE, "status"], { env: { QUORUMBOOK_URL: url } });
     expect(err).toBe(`quorumbook: QUORUMBOOK_URL: "${url}" must start with http:// or https://\n`);
     expect(code).toBe(78);
   });
 
-  it("that is wrong keeps nobody from help, or from what asks no cluster", async () => {
+  it("that is invalid does not affect help or local commands", async () => {
     const env = { QUORUMBOOK_URL: "bets.example.org" };
     const help = await runProcess([...COMMAND_LINE, "status", "--help"], { env });
     expect(help).toMatchObject({
@@ -37,7 +37,7 @@ describe("QUORUMBOOK_URL", () => {
 });
 
 describe("the exit code", () => {
-  it("tells damaged data from what could not be done", async () => {
+  it("distinguishes damaged data from other failures", async () => {
     const verify = (file: string) => runProcess([...COMMAND_LINE, "verify", "--backup", join(folder, file)]);
     const damaged = await verify("damaged.backup");
     expect(damaged.code).toBe(65);
@@ -45,7 +45,7 @@ describe("the exit code", () => {
     expect((await verify("missing.backup")).code).toBe(1);
   });
 
-  it("is a failure's where the disk has no room for the answer", async () => {
+  it("reports a failure if the output disk is full", async () => {
     const full = openSync("/dev/full", "w");
     const { code, err } = await runProcess([...COMMAND_LINE, "--help"], { stdout: full });
     closeSync(full);
@@ -53,7 +53,7 @@ describe("the exit code", () => {
     expect(code).toBe(1);
   });
 
-  it("is none's where the reader has gone", async () => {
+  it("reports no failure if the output pipe is closed", async () => {
     const [program, ...words] = COMMAND_LINE;
     const child = spawn(program, [...words, "--help"], { stdio: ["ignore", "pipe", "inherit"] });
     child.stdout.destroy();
@@ -62,7 +62,7 @@ describe("the exit code", () => {
 });
 
 describe("the command that docs/install.md puts on the PATH", () => {
-  it("takes a path from where it is called", async () => {
+  it("resolves paths from the caller's folder", async () => {
     const page = await readFile(join(projectRoot, "docs/install.md"), "utf8");
     const [, line = ""] = /a command `quorumbook` on the `PATH` that runs `(.+?)`/.exec(page) ?? [];
     const command = join(folder, "quorumbook");

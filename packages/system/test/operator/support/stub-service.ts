@@ -1,5 +1,4 @@
-// A service that answers the operators' routes as a script says: what the command line asks, and what it makes of
-// refusals, without a cluster.
+// A scripted stub of the operators' routes, for testing the command line without a cluster.
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -70,7 +69,7 @@ export class StubService {
   }
 }
 
-/** What an entry point says that had no answer in time, or a broken one. */
+/** An entry point's response after an upstream time-out or failure. */
 export function gatewayPage(status: number): StubAnswer {
   return { status, body: "No answer", headers: { "content-type": "text/plain" } };
 }
@@ -86,5 +85,5 @@ const rows = ["node1", "node2", "node3"].map((nodeId, at) => ({
   digest: { index: 100, value: "0123456789abcdef" },
 }));
 
-/** What `GET /api/cluster` says of three nodes that are well. */
+/** The response of `GET /api/cluster` for three healthy nodes. */
 export const THREE_NODES = { nodeId: "node2", leader: "node1", term: 7, nodes: rows };

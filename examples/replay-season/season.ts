@@ -26,12 +26,12 @@ export type Logged = readonly [Command, Entry];
 /**
  * The log of a season: every match is opened, bet on, closed and settled. The same in every run.
  *
- * @param terms what the games are priced by, beside the prior
+ * @param terms the games' pricing, except the prior
  */
 export function seasonLog(matches: readonly Match[], terms: Partial<Pricing>): Logged[] {
   const log: Logged[] = [];
   let seed = 1;
-  // A linear congruence is random enough for a crowd, and the same everywhere.
+  // A linear congruential generator is good enough here, and gives the same numbers everywhere.
   const chance = (): number => {
     seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0;
     return seed / 2 ** 32;

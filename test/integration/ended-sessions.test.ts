@@ -1,5 +1,5 @@
-// A token ends with its session, on every route of both servers. The routes are those that the servers describe, so
-// a new one is tried as well.
+// A token ends with its session, on every route of both servers. The routes come from the servers' OpenAPI documents,
+// so new ones are covered too.
 import { generateKeyPairSync } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -79,7 +79,7 @@ interface OpenApi {
   readonly paths: Readonly<Record<string, Readonly<Record<string, { security?: readonly object[] }>>>>;
 }
 
-/** All routes for which a server wants an access token, with nobody's id in the place of each parameter. */
+/** All routes that need an access token, with a nonexistent id for each parameter. */
 async function routesOf(server: string, page: string): Promise<readonly Route[]> {
   const { paths } = (await (await fetch(server + page)).json()) as OpenApi;
   return Object.entries(paths).flatMap(([path, methods]) =>
@@ -136,7 +136,7 @@ function post(
   return fetch(authUrl + path, { method, headers, body: JSON.stringify(body) });
 }
 
-/** The status that each route answers such a token with. The body is none that any route takes. */
+/** Each route's status for this token. The body is invalid for every route. */
 async function statusesFor(token: string, routes: readonly Route[]): Promise<ReadonlyMap<string, number>> {
   const statuses = new Map<string, number>();
   for (const { method, url } of routes) {
@@ -149,7 +149,7 @@ async function statusesFor(token: string, routes: readonly Route[]): Promise<Rea
   return statuses;
 }
 
-/** Resolves when the node answers the token so. @throws where that takes more than five seconds */
+/** Waits until the node answers the token with this status. @throws after five seconds */
 async function untilAnswered(token: string, status: 200 | 401): Promise<void> {
   const from = performance.now();
   const balance = async () => {
@@ -171,14 +171,14 @@ describe("a program that stays logged in", () => {
     expect(sessions.value.items).toMatchObject([{ device: "node", isThisOne: true }]);
     const id = sessions.value.items[0]?.id ?? "";
     expect((await client.commands.endSession(id)).ok).toBe(true);
-    // The next request finds the token refused, and logs in anew.
+    // The next request finds the token refused, and logs in again.
     const next = await client.commands.sessions();
     expect(next.ok && next.value.items).toMatchObject([{ isThisOne: true }]);
     expect(next.ok && next.value.items[0]?.id).not.toBe(id);
   });
 });
 
-describe("a token of a key that was given up", () => {
+describe("a token signed by a revoked key", () => {
   it("is refused by every route of both servers within five seconds, and its stream ends", async () => {
     const token = await logIn();
     const socket = await Socket.open(nodePort);
@@ -190,7 +190,7 @@ describe("a token of a key that was given up", () => {
       expect(status, route).toBe(401);
     await socket.next("authExpired");
     await socket[Symbol.asyncDispose]();
-    // One of the new key is taken.
+    // A token signed by the new key is accepted.
     await untilAnswered(await logIn(), 200);
   });
 });

@@ -20,11 +20,11 @@ const PATH = (process.env["PATH"] ?? "")
 const env = {
   PATH,
   HOME: process.env["HOME"] ?? tmpdir(),
-  // Where the installed Node is too old, the one that is fetched stays for the next run.
+  // If the installed Node is too old, the downloaded one is cached for the next run.
   XDG_CACHE_HOME: join(projectRoot, "node_modules/.cache/installed"),
 };
 const INSTALL = ["install", "--no-audit", "--no-fund", "--loglevel=error"];
-/** A git address has everything installed that building the package takes. */
+/** Installing from git also installs the build dependencies. */
 const INSTALL_MS = 500_000;
 const START_MS = 100_000;
 const MEGABYTE = 1_000_000;
@@ -152,7 +152,7 @@ async function start({ home, port }: { home: string; port: number }): Promise<Ch
   return npx;
 }
 
-/** Ends npx alone: what it has started must notice. */
+/** Stops only npx; its children must notice. */
 async function stop(npx: ChildProcess): Promise<void> {
   const closed = once(npx, "close");
   npx.kill("SIGTERM");
@@ -160,7 +160,7 @@ async function stop(npx: ChildProcess): Promise<void> {
   await closed;
 }
 
-test("its libraries have types that hold in a strict project, and refuse what is wrong", async () => {
+test("its types compile in a strict project, and reject misuse", async () => {
   const home = await install(tarball);
   const options = { strict: true, skipLibCheck: false, noEmit: true, module: "nodenext", target: "es2024" };
   const typeRoots = [join(projectRoot, "node_modules/@types")];

@@ -34,7 +34,7 @@ async function pack(name: string): Promise<Packed> {
   const { stdout } = await run("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", folder], {
     cwd: directory,
   });
-  // npm has given a list, and gives an object by name.
+  // Depending on its version, npm returns an array or an object by name.
   const [{ filename }] = Object.values(JSON.parse(stdout)) as [{ filename: string }];
   return { directory, tarball: join(folder, filename) };
 }
@@ -46,7 +46,7 @@ function packed(name: string): Packed {
 }
 
 describe.each(NAMES)("the package %s", (name) => {
-  test("holds what its sources make, a licence, and nothing that has no source any more", async () => {
+  test("contains its compiled sources and a licence, and no stale files", async () => {
     const { directory, tarball } = packed(name);
     const { stdout } = await run("tar", ["-tzf", tarball]);
     const files = stdout.split("\n").map((path) => path.replace(/^package\//, ""));
@@ -70,7 +70,7 @@ describe.each(NAMES)("the package %s", (name) => {
     );
   });
 
-  test("has nothing that publint would change", async () => {
+  test("passes publint", async () => {
     const { tarball } = packed(name);
     const bytes = readFileSync(tarball);
     const tarballBytes = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.length);
@@ -78,7 +78,7 @@ describe.each(NAMES)("the package %s", (name) => {
     expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
   });
 
-  test("has types that say what its modules are, wherever an ES module is imported", async () => {
+  test("has correct types for every ES module resolution", async () => {
     const { tarball } = packed(name);
     const result = await checkPackage(createPackageFromTarballData(new Uint8Array(readFileSync(tarball))));
     if (result.types === false) throw new Error("no types");
@@ -130,7 +130,7 @@ test("raft-store, installed from its tarball into an empty folder, runs a progra
 test.each([
   ["replicated-counter", "made the counter 155"],
   ["replicated-kv", "members now: b c d; d knows 8"],
-])("the example %s does what it says", async (name, last) => {
+])("the example %s prints the expected output", async (name, last) => {
   const program = join(projectRoot, "examples", name, "main.ts");
   const { stdout } = await run(process.execPath, ["--conditions=@quorumbook/source", program], {
     timeout: 60_000,

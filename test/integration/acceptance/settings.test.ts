@@ -1,5 +1,5 @@
-// What the environment sets: the life of tokens, limits on rates, the bankroll, the number of nodes, the first
-// admin; and what a stop and another start leave as it was.
+// Settings from the environment (token lifetime, rate limits, bankroll, node count, first admin), and what survives a
+// restart.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { bookIndex, expectRefusal, expectStatus, Http, type Problem } from "./support/http.ts";
 import {

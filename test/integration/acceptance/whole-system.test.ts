@@ -1,5 +1,5 @@
-// The whole system as a user starts it, spoken to through its entry point alone: the public interface, row by row.
-// One system serves all suites; each makes its own users and games.
+// Tests the public API of the whole system, started as a user would, through its entry point. The suites share one
+// system; each creates its own users and games.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { accountsSuite } from "./suites/accounts.ts";
 import { badRequestsSuite } from "./suites/bad-requests.ts";

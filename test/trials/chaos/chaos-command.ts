@@ -41,7 +41,7 @@ Faults:
 ${faults.map(({ name, says }) => `  ${name.padEnd(20)} ${says}`).join("\n")}
 `;
 
-/** The folder of a run that was made outside for what runs inside. */
+/** Passes the run's folder to the process inside the namespaces. */
 const FOLDER = "QUORUMBOOK_CHAOS_FOLDER";
 /** The usual exit code after SIGINT. */
 const BROKEN_OFF = 130;

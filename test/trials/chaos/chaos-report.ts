@@ -3,7 +3,7 @@ import { median } from "../crowd/outages.ts";
 import type { Felt } from "./events.ts";
 import type { ChaosOutcome } from "./run-chaos.ts";
 
-/** All times that a kind of fault was made. */
+/** The results for one kind of fault. */
 export interface KindReport {
   readonly fault: string;
   readonly count: number;
@@ -25,12 +25,12 @@ export interface ChaosReport extends Omit<ChaosOutcome, "felt"> {
   readonly seed: number;
   readonly seconds: number;
   readonly kinds: readonly KindReport[];
-  /** Kinds that could not be made here, and why. */
+  /** The faults that this machine cannot inject, with the reasons. */
   readonly leftOut: Readonly<Record<string, string>>;
   readonly passed: boolean;
 }
 
-/** Violations told to people; the document has all. */
+/** How many violations are printed. The JSON report has all. */
 const VIOLATIONS_SHOWN = 20;
 
 export function reportChaos(

@@ -18,17 +18,17 @@ import type { BettingSystem } from "../system/trial-system.ts";
 import { type AccountsDatabase, openAccountsDatabase } from "./accounts-database.ts";
 import { HUB, Machine, RAFT_PORT, type Site } from "./machine.ts";
 
-/** Where the entry point and auth-server are: in the middle, which no fault touches. */
+/** The hub of the entry point and auth-server, which no fault touches. */
 const MIDDLE = 254;
 const ENTRY_PORT = 8080;
 const AUTH_PORT = 8081;
 export const NODES = 3;
 /** How long everything may take until it is ready, in ms. */
 const READY_MS = 120_000;
-/** How long there may be no leader before a fault that is meant for it, in ms. */
+/** How long a fault that targets the leader waits for one, in ms. */
 const LEADER_MS = 30_000;
 
-/** Three machines around a middle with the entry point and auth-server in it. */
+/** Three hosts, connected to a hub that runs the entry point and auth-server. */
 export class ChaosSystem implements BettingSystem {
   readonly entry: string;
   readonly machines: readonly Machine[];
@@ -129,7 +129,7 @@ export class ChaosSystem implements BettingSystem {
     return createAdmin({ args: [...sourceFlags, programs.auth], env: this.#authEnv }, username);
   }
 
-  /** @throws CommandError when there is none for long */
+  /** @throws CommandError if no leader is elected in time */
   async leader(): Promise<Machine> {
     const leader = await until(async () => {
       const nodeId = leaderOf(await this.nodes())?.nodeId;
@@ -139,7 +139,7 @@ export class ChaosSystem implements BettingSystem {
     return leader;
   }
 
-  /** Somebody who may command nodes, logged in. */
+  /** A signed-in operator. */
   operator(): Promise<Session> {
     this.#operator ??= this.createAdmin("chaos-operator").then((admin) => Session.logIn(this.entry, admin));
     return this.#operator;
@@ -171,7 +171,7 @@ export class ChaosSystem implements BettingSystem {
   }
 }
 
-/** The switch that all cables lead to, with the middle's own address on it. */
+/** Creates the bridge that connects all hosts, with the hub's address. */
 async function layHub(network: string): Promise<void> {
   await runProgram("ip", "link", "set", "lo", "up");
   await runProgram("ip", "link", "add", HUB, "type", "bridge");

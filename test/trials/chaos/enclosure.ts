@@ -1,5 +1,5 @@
-// Runs the command once more in network, mount and process namespaces of its own. Whatever is made in there (bridges,
-// rules, mounts, loop devices, processes) is gone with the last process in it, however that ends: the kernel sees to it.
+// Runs the command again in new network, mount and PID namespaces. The kernel removes everything inside (bridges,
+// rules, mounts, loop devices, processes) when the last process exits, for any reason.
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { exitCodes, sourceFlags } from "@quorumbook/system/command";
@@ -12,7 +12,7 @@ export function isInside(env: NodeJS.ProcessEnv): boolean {
   return env[INSIDE] === "1";
 }
 
-/** Why namespaces cannot be had here; undefined if they can. */
+/** Why namespaces are unavailable; undefined if they work. */
 export function whyNoNamespaces(): string | undefined {
   if (process.platform !== "linux") return `namespaces need Linux, and this is ${process.platform}`;
   if (process.getuid?.() !== 0) return "namespaces need root";
@@ -26,8 +26,8 @@ export function whyNoNamespaces(): string | undefined {
 }
 
 /**
- * Runs a script inside, with this process's output. Its standard input is a pipe that ends when it has to end: at the
- * first signal; at a second one everything inside is killed.
+ * Runs a script inside, with this process's output. The first signal closes its standard input, which asks it to stop.
+ * A second signal kills everything inside.
  *
  * @returns its exit code
  */
@@ -40,7 +40,7 @@ export async function runInside(
   const child = spawn("unshare", command, {
     env: { ...env, [INSIDE]: "1" },
     stdio: ["pipe", "inherit", "inherit"],
-    // A group of its own: Ctrl-C is for us to pass on.
+    // A separate process group, so that only this process receives Ctrl-C.
     detached: true,
   });
   child.stdin.on("error", () => child.stdin.destroy());

@@ -1,7 +1,7 @@
 import type { Operation, Span, Write } from "../consistency/history.ts";
 import { longestWait, type Wait } from "../crowd/outages.ts";
 
-/** A fault that was made, with times in ms on the monotonic clock. */
+/** An injected fault, with times in ms on the monotonic clock. */
 export interface Event {
   readonly fault: string;
   readonly what: string;
@@ -13,7 +13,7 @@ export interface Event {
   readonly ownWaitMs?: number;
 }
 
-/** What clients noticed of a fault. */
+/** A fault's impact on clients. */
 export interface Felt {
   readonly fault: string;
   readonly what: string;
@@ -74,14 +74,14 @@ function requestsOf(operations: readonly Operation[]): readonly Span[] {
   });
 }
 
-/** Between one accepted write and the next. Somebody always begins a new one, so every such time was a wait. */
+/** The gaps between accepted writes. New writes start continuously, so every gap is a wait. */
 function waitsOf(writes: readonly Write[]): readonly Wait[] {
   const accepted = writes.filter(({ outcome }) => outcome.type === "accepted");
   const times = accepted.map(({ returnedAt }) => returnedAt).toSorted((a, b) => a - b);
   return times.slice(1).map((to, at) => ({ from: times[at] ?? 0, to }));
 }
 
-/** Keys whose outcome was once open, and how many of them were decided by asking again. */
+/** Counts the keys that had an unknown outcome, and those that a retry resolved. */
 export function countOpen(operations: readonly Operation[]): {
   readonly keys: number;
   readonly found: number;

@@ -8,19 +8,19 @@ import type { Means } from "./means.ts";
 /** One thing that can go wrong. */
 export interface Fault {
   readonly name: string;
-  /** For people, in a few words. */
+  /** A short description for the report. */
   readonly says: string;
   readonly needs: readonly Means[];
-  /** How long it is held, from and to, in ms. */
+  /** The minimum and maximum duration, in ms. */
   readonly holdMs: readonly [number, number];
   begin(system: ChaosSystem, random: Random): Promise<Begun>;
 }
 
 export interface Begun {
-  /** Whom it hit, and how. */
+  /** Describes the target and the parameters. */
   readonly what: string;
   readonly heal: () => Promise<void>;
-  /** Of requests that the fault sends itself; asked after `heal`. */
+  /** The longest wait among the fault's own requests. Read after `heal`. */
   readonly longestWaitMs?: () => Promise<number>;
 }
 

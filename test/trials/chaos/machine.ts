@@ -11,16 +11,16 @@ export const RAFT_PORT = 7000;
 const WIRE_PORT = 7100;
 /**
  * Room for the log of a long run, two snapshots, and the reserve below which a leader hands over. Each start of a node
- * begins a log file of 16 MiB, and all are kept until a snapshot; half an hour has some forty starts.
+ * begins a log file of 16 MiB, and all are kept until a snapshot; half an hour has about forty starts.
  */
 const DISK_MIB = 1024;
 const MIB = 1 << 20;
 const BOOKKEEPING_MIB = 4;
 export const HUB = "quorumbook";
 
-/** Where machines stand. */
+/** The environment that the hosts share. */
 export interface Site {
-  /** A temporary folder for everything; its name is nobody else's. */
+  /** A unique temporary folder. */
   readonly folder: string;
   /** The first three numbers of all addresses, as `10.77.0`. */
   readonly network: string;
@@ -30,7 +30,7 @@ export interface Site {
   readonly say: (line: string) => void;
 }
 
-/** A game node with a network namespace, a disk and a clock of its own, as far as they can be had. */
+/** A game node with its own network namespace, disk and clock, where those are available. */
 export class Machine {
   readonly nodeId: string;
   readonly address: string;
@@ -114,7 +114,7 @@ export class Machine {
     };
   }
 
-  /** What others send to it, it to them, or both, is dropped. */
+  /** Drops incoming packets, outgoing packets, or both. */
   async cutFrom(others: readonly Machine[], direction: "both" | "in" | "out"): Promise<void> {
     for (const { address } of others) {
       if (direction !== "out")
@@ -124,7 +124,7 @@ export class Machine {
     }
   }
 
-  /** Of what others send to it, this share is lost. */
+  /** Drops this share of incoming packets. */
   async lose(others: readonly Machine[], percent: number): Promise<void> {
     const share = ["-m", "statistic", "--mode", "random", "--probability", String(percent / 100)];
     for (const { address } of others) {
@@ -142,7 +142,7 @@ export class Machine {
     await runProgram("ip", "link", "set", `qb-${this.nodeId}`, state);
   }
 
-  /** Whatever peers send to it arrives so much later. */
+  /** Delays traffic from peers. */
   delay(delayMs: number, jitterMs: number): void {
     this.#wire?.stdin?.write(`${JSON.stringify({ delayMs, jitterMs })}\n`);
   }
@@ -161,12 +161,12 @@ export class Machine {
     rmSync(join(this.#disk, "filler"), { force: true });
   }
 
-  /** @param perSecond write requests that the disk takes; 0: as many as it can */
+  /** @param perSecond the limit on disk writes; 0 for none */
   slowDisk(perSecond: number): void {
     this.#throttle?.limit(this.#device, perSecond);
   }
 
-  /** Sets the node's wall clock off by so much; it sees that within a second. Its monotonic clock goes on. */
+  /** Offsets the node's wall clock within a second. Its monotonic clock is not affected. */
   setClock(offsetSeconds: number): void {
     writeFileSync(this.#clockFile, `${offsetSeconds < 0 ? "" : "+"}${offsetSeconds}\n`);
   }
@@ -231,7 +231,7 @@ export class Machine {
   }
 }
 
-/** The control group of a machine, for whoever tidies up afterwards. */
+/** The name of a host's control group, for cleanup. */
 export function throttleName({ folder }: Pick<Site, "folder">, number: number): string {
   return `${folder.slice(folder.lastIndexOf("/") + 1)}-node${number}`;
 }

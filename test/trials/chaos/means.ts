@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } 
 import { join } from "node:path";
 import { runProgram } from "../system/run-program.ts";
 
-/** What a fault may need beside a process to send signals to. */
+/** The capabilities that a fault may need, besides signals. */
 export const meansNames = ["network", "loss", "delay", "disk", "slow disk", "clock", "database"] as const;
 export type Means = (typeof meansNames)[number];
 
@@ -20,11 +20,11 @@ export function findFaketime(): string | undefined {
 }
 
 /**
- * Tries everything once.
+ * Probes each capability.
  *
  * @param enclosed why there are no namespaces here; undefined if this process runs in its own
  * @param folder where to try a mount
- * @returns what there is not, each with the reason
+ * @returns the missing ones, each with the reason
  */
 export async function findMissing(
   enclosed: string | undefined,
@@ -93,10 +93,10 @@ export async function findMissing(
   return missing;
 }
 
-/** A file system of its own in a file. @param mib its size; the file takes only what is written */
+/** Creates a file system in a sparse file. @param mib its size */
 export async function makeDisk(image: string, place: string, mib: number): Promise<void> {
   await runProgram("truncate", "-s", `${mib}M`, image);
-  // Without room that is kept for root, which the nodes are here.
+  // No reserved blocks, because the nodes run as root here.
   await runProgram("mkfs.ext4", "-q", "-F", "-m", "0", image);
   await runProgram("mount", "-o", "loop", image, place);
 }
@@ -110,12 +110,12 @@ export class WriteThrottle {
     mkdirSync(this.#folder);
   }
 
-  /** A process that writes its id here is a member, and its children are. */
+  /** A process joins the group, with its children, by writing its id here. */
   get membersFile(): string {
     return join(this.#folder, "cgroup.procs");
   }
 
-  /** @param device as `major:minor` @param perSecond write requests; 0: as many as it can */
+  /** @param device as `major:minor` @param perSecond the limit on writes; 0 for none */
   limit(device: string, perSecond: number): void {
     writeFileSync(join(this.#folder, "blkio.throttle.write_iops_device"), `${device} ${perSecond}`);
   }

@@ -24,7 +24,7 @@ export interface ChaosOutcome {
   readonly operations: number;
   readonly acknowledged: number;
   readonly streams: { readonly connections: number; readonly messages: number };
-  /** Keys whose outcome was once open; found by asking again; and left open on purpose. */
+  /** Keys that had an unknown outcome: all, those resolved by a retry, and those left unresolved on purpose. */
   readonly open: { readonly keys: number; readonly found: number };
   readonly digestsEqual: boolean;
   readonly violations: readonly string[];
@@ -34,7 +34,7 @@ export interface ChaosOutcome {
 const RECOVERY_MS = 60_000;
 /** Before the first fault of a round, in ms. */
 const BEFORE_MS = 1_000;
-/** With less time left no further round is begun, as there would be no fault in it. */
+/** No round starts with less time left, because no fault would fit into it. */
 const SHORTEST_ROUND_MS = 10_000;
 
 /** A client's ledger as it was at the end of its round. */
@@ -44,7 +44,7 @@ interface Kept {
   readonly hash: string;
 }
 
-/** Disturbs a system in rounds: each fault once a round, people at work all the while, everything checked after it. */
+/** Injects faults in rounds, under load. Each round runs every fault once, then all checks. */
 export async function runChaos(
   system: ChaosSystem,
   { minutes, seed, clients, faults }: ChaosOptions,
@@ -128,7 +128,7 @@ async function make(
   random: Random,
   say: (line: string) => void,
 ): Promise<Event> {
-  // Who leads is looked up before the time counts.
+  // Find the leader before the measurement starts.
   await system.leader();
   const begunAt = performance.now();
   const { what, heal, longestWaitMs } = await fault.begin(system, random);

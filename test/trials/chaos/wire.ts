@@ -1,11 +1,11 @@
-// The wire before a machine's Raft port, as a process in that machine's network namespace, which lasts as long as this
-// process does. Firewall rules turn the peers' connections to it; it passes every byte on, late if told so by a line of
-// JSON on standard input: {"delayMs": 50, "jitterMs": 30}. Bytes of one direction never overtake each other.
+// A delaying proxy in front of a host's Raft port. It runs in that host's network namespace, and keeps the namespace
+// alive. Firewall rules redirect the peers' connections to it. A JSON line on standard input sets the delay:
+// {"delayMs": 50, "jitterMs": 30}. Bytes stay in order.
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 
 const [address = "", port = "", behind = ""] = process.argv.slice(2);
-/** A reader that is slower than the wire holds up the writer from here on, as a real wire's window does. */
+/** Above this, a slow reader blocks the writer, like a TCP window. */
 const QUEUED_BYTES_MAX = 1 << 20;
 
 let delayMs = 0;
@@ -15,7 +15,7 @@ createInterface({ input: process.stdin })
   .on("line", (line) => {
     ({ delayMs, jitterMs } = JSON.parse(line) as { delayMs: number; jitterMs: number });
   })
-  // Whoever started this is gone.
+  // The parent has exited.
   .on("close", () => process.exit(0));
 
 const listener = createServer({ noDelay: true, allowHalfOpen: true }, (client) => {
@@ -23,15 +23,15 @@ const listener = createServer({ noDelay: true, allowHalfOpen: true }, (client) =
   pass(client, server);
   pass(server, client);
 });
-// The port is told for whoever left the choice to the system.
+// Print the port, in case the system chose it.
 listener.listen(Number(port), () => {
   process.stdout.write(`listening ${(listener.address() as AddressInfo).port}\n`);
 });
 
-/** One direction. An end arrives as an end, in its turn; a failure as one, at once. */
+/** Forwards one direction. An end of stream is delayed like data; an error is passed on at once. */
 function pass(from: Socket, to: Socket): void {
   let queued = 0;
-  // One line and one timer: of two timers the one that was set for later may fire first, by a fraction of a millisecond.
+  // One queue and one timer, because separate timers can fire out of order by a fraction of a millisecond.
   const line: { readonly dueAt: number; readonly act: () => void }[] = [];
   let lastDueAt = 0;
   const inTurn = (act: () => void): void => {

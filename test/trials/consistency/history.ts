@@ -19,7 +19,7 @@ export type Outcome =
   | { readonly type: "refused"; readonly code: string; readonly commandIndex: number }
   /** Refused before the log: this attempt did and will do nothing. */
   | { readonly type: "nothing"; readonly code: string }
-  /** Nothing is known. */
+  /** The outcome is unknown. */
   | { readonly type: "open"; readonly code: string };
 
 export type Move = "deposit" | "withdrawal" | "stake";

@@ -7,7 +7,7 @@ import { type Random, seededRandom } from "./random.ts";
 import type { Session } from "./session.ts";
 import type { Tally } from "./tally.ts";
 
-/** A bettor whose free money falls below this puts in more, in minor units. */
+/** A bettor deposits when the free balance falls below this, in minor units. */
 const POOR = 2_500;
 const DEPOSIT = 10_000;
 
@@ -15,8 +15,8 @@ const DEPOSIT = 10_000;
 export interface PlannedBet {
   readonly request: BetOrder;
   /**
-   * Why no honest book can take it; an acceptance is a fault. `beyond-funds` holds at the time of planning: a deposit
-   * or a payout that comes in while the bet is held up by a fail-over may make it good.
+   * Why the book must refuse it; an acceptance is a fault. `beyond-funds` holds at the time of planning: a deposit or a
+   * payout that comes in while the bet is held up by a fail-over may make it valid.
    */
   readonly hopeless: "off-tick" | "beyond-funds" | false;
 }

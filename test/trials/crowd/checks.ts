@@ -15,7 +15,7 @@ export interface Findings {
   doubled: number;
   /** Bets that a node has although their request was refused. */
   refusedButPresent: number;
-  /** Whether every sum of money came out to the minor unit. */
+  /** Whether all totals balance exactly. */
   conserved: boolean;
   /** Each fault in a sentence. */
   readonly faults: string[];
@@ -26,8 +26,8 @@ export function noFindings(): Findings {
 }
 
 /**
- * Compares one bettor's own books with what one node has of it. A bettor never uses the same stake twice in a game, so
- * game and stake tell which request a bet belongs to, also where its id is unknown.
+ * Compares a bettor's ledger with one node's records. A bettor never uses the same stake twice in a game, so game and
+ * stake identify the request, even if the bet's id is unknown.
  */
 export function checkAccount(
   node: string,
@@ -87,7 +87,7 @@ function requestIdentity({ gameId, stake }: Pick<BetOrder, "gameId" | "stake">):
   return `${gameId}:${stake}`;
 }
 
-/** How a bet at a node differs from what was acknowledged and what the result makes of it. */
+/** How a node's bet differs from its acknowledgement and its expected settlement. */
 function betDifference(acknowledged: Bet, bet: Bet, results: Results): string | undefined {
   const { gameId, outcome, stake, odds, potentialPayout, index, placedAt } = acknowledged;
   if (bet.gameId !== gameId) return `game ${bet.gameId}, not ${gameId}`;

@@ -1,8 +1,8 @@
 import type { Bet, BetOrder } from "@quorumbook/client";
 
 /**
- * What one bettor knows from the answers it got: the other side of the account that the nodes keep. Nothing here is
- * read from a node's books, so the two can be compared.
+ * A bettor's own record of the account, built only from answers. It is independent of the nodes' books, so the two can
+ * be compared.
  */
 export interface Ledger {
   readonly username: string;
@@ -38,7 +38,9 @@ export function oddsUnits(odds: number): number {
   return Math.round(odds * 10_000);
 }
 
-/** What a winning bet pays: stake × odds, rounded down. In BigInt: a second opinion on the book's arithmetic. */
+/**
+ * What a winning bet pays: stake × odds, rounded down. Uses BigInt, as an independent check of the book's arithmetic.
+ */
 export function payoutOf(stake: number, odds: number): number {
   return Number((BigInt(stake) * BigInt(oddsUnits(odds))) / 10_000n);
 }
@@ -66,7 +68,7 @@ export function balanceOf(ledger: Ledger, results: Results): number {
   return balance;
 }
 
-/** What an acceptance must be, given the request; each difference as a sentence. */
+/** Checks an acceptance against its request. Returns one message per difference. */
 export function acceptanceFaults(request: BetOrder, { bet }: Acceptance): string[] {
   const faults: string[] = [];
   const expect = (holds: boolean, what: string) => {

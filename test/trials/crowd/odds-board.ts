@@ -27,7 +27,7 @@ export class OddsBoard {
     return this.#games.get(gameId)?.outcomes ?? [];
   }
 
-  /** Takes odds, unless newer ones are known. */
+  /** Stores odds unless newer ones are known. */
   learn(game: Quote): void {
     const known = this.#games.get(game.id);
     if (known === undefined || game.version > known.version) {

@@ -1,4 +1,4 @@
-/** Numbers from a seed: the same seed gives the same season, as far as the order of answers allows. */
+/** A seeded generator: the same seed gives the same season, as far as the order of answers allows. */
 export interface Random {
   /** An integer of `min` … `max`, both included. */
   int(min: number, max: number): number;
@@ -6,7 +6,7 @@ export interface Random {
   chance(percent: number): boolean;
   /** One of a list that is not empty. */
   pick<T>(list: readonly T[]): T;
-  /** A position in the list of weights, each with its weight's share. */
+  /** A random index, chosen in proportion to the weights. */
   weighted(weights: readonly number[]): number;
 }
 

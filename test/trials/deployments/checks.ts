@@ -1,4 +1,4 @@
-// What people expect of every deployment.
+// The checks that every deployment must pass.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";

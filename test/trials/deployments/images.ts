@@ -1,4 +1,4 @@
-// What the images of the deployments do when they start, done with this checkout and this machine's programs.
+// Emulates the deployments' container images with this checkout and this machine's programs.
 import { chownSync, readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";

@@ -10,7 +10,7 @@ export interface Order extends Omit<Target, "random"> {
   readonly ms: number;
 }
 
-/** Attacks as ordered; resolves when that is over. */
+/** Runs the attack, and resolves when it ends. */
 export function attackBy(order: Order): Promise<void> {
   return new Promise((resolve, reject) => {
     const worker = new Worker(new URL(import.meta.url), { workerData: order });

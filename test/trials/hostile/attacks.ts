@@ -2,7 +2,7 @@ import { createHmac, randomBytes } from "node:crypto";
 import { connect, type Socket } from "node:net";
 import type { Random } from "../crowd/random.ts";
 
-/** Where an attack goes, and with what. */
+/** The target of an attack, and its credentials. */
 export interface Target {
   readonly host: string;
   readonly port: number;

@@ -22,14 +22,14 @@ export interface HostileOptions {
 export interface AttackReport extends Experience {
   readonly attack: string;
   readonly at: "entry point" | "node";
-  /** Of the largest game node when the attack ended, in MiB. */
+  /** The memory of the largest game node after the attack, in MiB. */
   readonly memoryMiB: number;
 }
 
 export interface HostileReport {
   readonly quiet: Experience;
   readonly attacks: readonly AttackReport[];
-  /** Of the largest game node, before and some seconds after all attacks, in MiB. */
+  /** The memory of the largest game node, before and some seconds after all attacks, in MiB. */
   readonly memoryMiB: { readonly before: number; readonly most: number; readonly after: number };
   readonly faults: readonly string[];
   readonly passed: boolean;

@@ -1,4 +1,4 @@
-/** A block of commands in a page, and the heading that it stands below. */
+/** A block of commands in a page, with its heading. */
 export interface DocCommands {
   readonly heading: string;
   /** Line of the page at which the commands begin. */

@@ -112,7 +112,7 @@ class Lifecycle {
     return { steps, bets: await this.#stopAndAudit(4, 7, 8), lost: 0, doubled: 0 };
   }
 
-  /** Ends the betting, and asks these nodes for every bet. @returns how many each has @throws where anything is off */
+  /** Ends the betting, and asks these nodes for every bet. @returns how many each has @throws on any mismatch */
   async #stopAndAudit(...machines: readonly number[]): Promise<number> {
     if (this.#bets === undefined || this.#admin === undefined) {
       throw new CommandError("the pages do not start a cluster");
@@ -126,7 +126,7 @@ class Lifecycle {
     return bettors.reduce((bets, { accepted }) => bets + accepted.length, 0);
   }
 
-  /** The disasters that a section is about. */
+  /** Causes the failures that a section recovers from. */
   async #before(heading: string): Promise<void> {
     switch (heading) {
       case "Replace a dead node":
@@ -192,7 +192,7 @@ class Lifecycle {
     return { code: shell.exitCode, output, complaints };
   }
 
-  /** Some nodes run the next release, the others this one: bets go on, and the book cannot be made the next version. */
+  /** During a rolling upgrade, bets continue and the book's version cannot be raised. */
   async #expectTwoPrograms(): Promise<void> {
     this.#bets?.take();
     await pause(SIDE_BY_SIDE_MS);
@@ -206,7 +206,7 @@ class Lifecycle {
     this.#say("the version cannot be raised yet: not every program knows it");
   }
 
-  /** A program that does not know the book's version must not go on with it. */
+  /** A program that does not support the book's version must stop. */
   async #expectOldProgramToStop(): Promise<void> {
     await this.#shell("systemctl stop quorumbook-node@node6");
     this.#machines.install("quorumbook-1");

@@ -24,7 +24,7 @@ const AUTH = { host: 9, port: 8081 } as const;
 const ENTRY = { host: 10, port: 8080 } as const;
 const NODE_PORT = 8090;
 const RAFT_PORT = 7000;
-/** Nodes that the entry point is told of beforehand; those that do not run are skipped. */
+/** The nodes configured at the entry point. It skips those that are down. */
 const NODES = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 
 /** From the folder of a release. */
@@ -37,7 +37,7 @@ const AUTH_UNIT = "quorumbook-auth";
 export class Machines {
   readonly folder = mkdtempSync(join(tmpdir(), "quorumbook-lifecycle-"));
   readonly entry: string;
-  /** Stands in the place of 10.0.0. */
+  /** Replaces the prefix 10.0.0. */
   readonly #network: string;
   readonly #systemctl: Server;
   readonly #processes = new Map<string, ManagedProcess>();
@@ -133,7 +133,7 @@ export class Machines {
     symlinkSync(release, link);
   }
 
-  /** Starts a node and waits for it to end by itself. @returns its exit code, and what it said last */
+  /** Starts a node and waits for it to end by itself. @returns its exit code, and its last output */
   async startAndAwaitExit(
     node: string,
   ): Promise<{ readonly code: number | null; readonly lastWords: string }> {
@@ -146,7 +146,7 @@ export class Machines {
     return { code, lastWords };
   }
 
-  /** The machine burns down: its process and its disk are gone. */
+  /** Destroys a host's process and disk. */
   async destroy(node: string): Promise<void> {
     await this.#processes.get(`quorumbook-node@${node}`)?.kill();
     rmSync(join(this.folder, "lib", node), { recursive: true, force: true });

@@ -6,8 +6,7 @@ const PACKAGES = ["betting-core", "raft-store", "server-kit", "node-server"] as 
 const VERSIONS = "packages/node-server/src/replication/book/book-versions.ts";
 
 /**
- * Makes a release of game nodes that comes after this one: the same program, but that it knows one more version of the
- * book. What it depends on is this one's.
+ * Creates a mock next release: the same game node and dependencies, with support for one more book version.
  *
  * @param folder does not exist yet
  */

@@ -13,7 +13,7 @@ const PACE_MS = 250;
 /** A bet that is not decided by then has failed, in ms. */
 const PATIENCE_MS = 60_000;
 
-/** What happened since the last look. */
+/** The progress since the last report. */
 export interface Progress {
   readonly acknowledged: number;
   readonly refused: number;
@@ -28,7 +28,7 @@ export class SteadyBets {
   readonly bettors: readonly Bettor[];
   readonly #gameId: number;
   readonly #tally: Tally;
-  /** The counts at the last look. */
+  /** The counts at the last report. */
   #before = { acknowledged: 0, refused: 0, repeated: 0 };
   #longestMs = 0;
   #end = new AbortController();
@@ -59,14 +59,14 @@ export class SteadyBets {
     this.#ended = Promise.all(this.bettors.map((bettor, at) => this.#work(bettor, at, signal)));
   }
 
-  /** Returns once nobody waits for an answer any more. @throws what went wrong for any of them */
+  /** Waits for the pending bets. @throws the error of any bettor */
   async stop(): Promise<void> {
     this.#end.abort();
     await this.#ended;
     this.#failOn();
   }
 
-  /** What happened since this was asked last. @throws what went wrong for any of them */
+  /** The progress since the last call. @throws the error of any bettor */
   take(): Progress {
     this.#failOn();
     const { acknowledged, refusals, repeats } = this.#tally;
@@ -108,7 +108,7 @@ export class SteadyBets {
     if (tookMs > PATIENCE_MS) {
       throw new CommandError(`a bet was not decided within ${PATIENCE_MS / 1000} s`);
     }
-    // The book may be full on one side; whatever else is refused should not be.
+    // An outcome may reach its cap. Any other refusal is a failure.
     if (decided.type === "refused" && decided.problem.status !== 422) {
       throw new CommandError(`a bet was refused: ${decided.problem.code}, ${decided.problem.detail}`);
     }

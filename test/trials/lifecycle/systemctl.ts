@@ -1,5 +1,4 @@
-// `systemctl` as the commands of docs/operating.md find it on the path during `npm run lifecycle`: hands its words to
-// whoever runs the machines.
+// A `systemctl` shim for the manual's commands during `npm run lifecycle`. It forwards its arguments to the trial.
 const response = await fetch(process.env["LIFECYCLE_SYSTEMCTL"] ?? "", {
   method: "POST",
   body: JSON.stringify(process.argv.slice(2)),

@@ -27,7 +27,7 @@ const HABITS = { overSocket: 50, replayed: 3, misused: 1 };
 const KILL_AFTER = 0.3;
 /** Matchdays between two lines of progress. */
 const PROGRESS_EVERY = 2;
-/** Kills without which a season with `--kill` counts as failed. */
+/** The minimum number of kills for a season with `--kill` to pass. */
 const KILLS_WANTED = { leaders: 5, followers: 1, nats: 0 };
 const KILLS_WANTED_ON_NATS = { ...KILLS_WANTED, nats: 3 };
 

@@ -5,11 +5,11 @@ import { fuzzFiles } from "./files.ts";
 import { fuzzSockets } from "./sockets.ts";
 import { fuzzWire } from "./wire.ts";
 
-const HELP = `Damages what nodes send and what they keep: noise, cuts, flipped bits, parts moved and repeated. No node may end by
-what it is sent, no altered frame may be taken for a whole one, and no acknowledged entry may be missing in silence.
+const HELP = `Corrupts network traffic and data files: noise, cuts, flipped bits, parts moved and repeated. No input may stop a node,
+no altered frame may be accepted, and no acknowledged entry may be lost silently.
 
   npm run fuzz                        20 000 tries, from seed 1
-  npm run fuzz -- --tries N           N streams; N/50 damaged data directories; N/100 strangers at a live cluster's ports
+  npm run fuzz -- --tries N           N streams; N/50 damaged data directories; N/100 junk connections to a live cluster
   npm run fuzz -- --seed S            from another seed; "fresh" draws it
   npm run fuzz -- --only wire         or files, or sockets
 `;

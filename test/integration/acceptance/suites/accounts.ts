@@ -1,4 +1,4 @@
-// auth-server: registering, logging in, sessions and roles; and the tokens that game nodes take or do not take.
+// auth-server: registering, logging in, sessions and roles; and the tokens that game nodes accept or refuse.
 import { createHmac, generateKeyPairSync, type KeyObject, randomUUID, sign } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
@@ -11,7 +11,7 @@ import { without } from "../support/without.ts";
 
 const name = (): string => `A.${randomUUID().slice(0, 10)}`;
 
-/** The Cookie header that gives back what a Set-Cookie gave. */
+/** Builds a Cookie header from a Set-Cookie header. */
 function cookieOf(answer: Answer<unknown>): string {
   const [cookie] = answer.headers["set-cookie"] ?? [];
   expect(cookie, "a refresh cookie").toBeDefined();
@@ -95,7 +95,7 @@ export function accountsSuite(world: () => World): void {
       expectRefusal(await http().get("/api/auth/login"), 404, "not_found");
     });
 
-    it("does not tell an unknown name from a wrong password or a disabled account", async () => {
+    it("gives the same answer for an unknown name, a wrong password and a disabled account", async () => {
       const { person } = await enter();
       const disabled = await enter();
       expectStatus(
@@ -117,13 +117,13 @@ export function accountsSuite(world: () => World): void {
       expectStatus(await refresh(disabled.cookie), 401);
     });
 
-    it("ends a disabled user's tokens at the nodes too, within seconds", async () => {
+    it("revokes a disabled user's tokens at the nodes too, within seconds", async () => {
       const { person } = await enter();
       expectStatus(await person.http.get("/api/balance"), 200);
       const disable = { disabled: true };
       expectStatus(await world().admin.http.send("PATCH", `/api/auth/users/${person.id}`, disable), 200);
       expectRefusal(await person.http.get("/api/auth/me"), 401, "unauthenticated");
-      // Each node hears of it by itself, and the entry point asks them in turn.
+      // Each node learns of the revocation separately, and the entry point rotates among them.
       let refusals = 0;
       await waitFor("every node refuses the token", async () => {
         refusals = (await person.http.get("/api/balance")).status === 401 ? refusals + 1 : 0;
@@ -201,7 +201,7 @@ export function accountsSuite(world: () => World): void {
       expectStatus(await http().post("/api/auth/login", { ...old, password: newPassword }), 200);
     });
 
-    it("lets admins, and nobody else, list users and change their roles", async () => {
+    it("lets only admins list users and change their roles", async () => {
       const { person } = await enter();
       const { admin } = world();
       const path = `/api/auth/users/${person.id}`;

@@ -6,7 +6,7 @@ import { waitFor } from "../support/wait-for.ts";
 import { without } from "../support/without.ts";
 
 const AMOUNTS_REFUSED = [0, -1, -1250, 1.5, 100_000_000_001, 1e16, 1e308, "1250", null, true, [1], { a: 1 }];
-/** Bytes of a body that no node takes, and of one that the entry point stops. */
+/** Body sizes above a node's limit, and above the entry point's. */
 const TOO_LARGE = [300 * 1024, 2 * 1024 * 1024];
 
 export function badRequestsSuite(world: () => World): void {
@@ -29,7 +29,7 @@ export function badRequestsSuite(world: () => World): void {
     });
     const limits = { deposit: {}, stake: {}, loss: {} };
 
-    /** Every write of the game nodes with a body that would do. */
+    /** Every write route of the game nodes, with a valid body. */
     const writes = (): readonly [Person, string, string, object][] => [
       [bettor, "POST", "/api/bets", bet()],
       [bettor, "POST", "/api/deposits", { amount: 1 }],
@@ -46,7 +46,7 @@ export function badRequestsSuite(world: () => World): void {
       [admin, "POST", "/api/admin/bankroll", { amount: 1, reason: "more" }],
     ];
 
-    it("refuses a field that no route knows, and names it", async () => {
+    it("refuses an unknown field, and names it", async () => {
       for (const [person, method, path, body] of writes()) {
         const answer = await person.http.send(method, path, { ...body, surprise: 1 }, { key: newKey() });
         const problem = expectRefusal(answer, 400, "invalid_request");
@@ -54,7 +54,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("refuses a query parameter that no route knows", async () => {
+    it("refuses an unknown query parameter", async () => {
       const reads = [
         "/api/games",
         `/api/games/${game.id}`,
@@ -250,7 +250,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("refuses limits that make no sense", async () => {
+    it("refuses invalid limits", async () => {
       const wrong: readonly Record<string, unknown>[] = [
         { deposit: { day: 0 } },
         { deposit: { day: -5 } },
@@ -301,7 +301,7 @@ export function badRequestsSuite(world: () => World): void {
       }
     });
 
-    it("asks for an Idempotency-Key on bets, deposits and withdrawals, and for one of the right form", async () => {
+    it("requires a valid Idempotency-Key on bets, deposits and withdrawals", async () => {
       for (const [path, body] of [
         ["/api/bets", bet()],
         ["/api/deposits", { amount: 1 }],
@@ -392,7 +392,7 @@ export function badRequestsSuite(world: () => World): void {
       expectRefusal(await bettor.http.get(`/api/bets/${missing}`), 404, "bet_not_found");
     });
 
-    it("leaves no trace of any of it", async () => {
+    it("changes nothing for any refused request", async () => {
       const before = await digestOnAllNodes(world());
       for (const raw of ["{", "[]"]) {
         await bettor.http.post("/api/bets", undefined, { raw, key: newKey() });
@@ -406,7 +406,7 @@ export function badRequestsSuite(world: () => World): void {
   });
 }
 
-/** Header values travel as Latin-1; what is not in it could not be sent at all. */
+/** Header values must be Latin-1, so other characters are encoded. */
 function encodeHeader(value: string): string {
   return Buffer.from(value, "utf8").toString("latin1");
 }
@@ -415,7 +415,7 @@ interface ClusterAnswer {
   readonly nodes: readonly { readonly digest: { readonly index: number; readonly value: string } | null }[];
 }
 
-/** The digest that all nodes report alike, once they do. */
+/** Waits until all nodes report the same digest. */
 async function digestOnAllNodes(world: World): Promise<unknown> {
   return waitFor("all nodes report one digest", async () => {
     const cluster = await world.anyone.get<ClusterAnswer>("/api/cluster?consistency=linearizable");

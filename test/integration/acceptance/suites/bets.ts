@@ -1,4 +1,4 @@
-// Bets: what an accepted one shows, every refusal with its facts and in its order, and whose odds count.
+// Bets: the accepted bet's fields, each refusal with its facts and precedence, and the odds policies.
 import { beforeAll, describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { commandIndex, expectRefusal, expectStatus } from "../support/http.ts";
@@ -19,7 +19,7 @@ import { expectForm } from "../support/shape.ts";
 
 export function betsSuite(world: () => World): void {
   describe("bets", () => {
-    it("show what was agreed, and what is left", async () => {
+    it("show the agreed terms and the remaining balance", async () => {
       const game = await world().game({ outcomes: ["Home", "Draw", "Away"] });
       const bettor = await world().bettor();
       const { odds } = game.outcomes[1]!;
@@ -176,7 +176,7 @@ export function betsSuite(world: () => World): void {
 
     const wrongInEveryWay = { outcome: "opt9", odds: 1.855, stake: 100_000_000_000 };
 
-    it("begin with the game, before its outcome", async () => {
+    it("name an unknown game before an unknown outcome", async () => {
       const body = { ...wrongInEveryWay, gameId: 4_000_000 };
       expectRefusal(await tryBet(excluded, body), 404, "game_not_found");
     });

@@ -1,4 +1,4 @@
-// The examples are programs: they do what they say.
+// Runs the examples against the system.
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
 import { promisify } from "node:util";

@@ -1,4 +1,4 @@
-// Nodes that are killed, paused and restarted while bets go on: what was acknowledged stays, exactly once.
+// Kills, pauses and restarts nodes during betting. Each acknowledged bet must exist exactly once.
 import { randomUUID } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
@@ -38,7 +38,7 @@ const statusForm = list(
 /** Bets as a careful client does: it repeats the key until the bet is decided. */
 class Punter {
   readonly acknowledged = new Map<number, Placed>();
-  /** What was answered under which key. */
+  /** The answers, by idempotency key. */
   readonly answers = new Map<string, Answer<Placed>>();
   readonly #person: Person;
   readonly #game: Game;
@@ -89,7 +89,7 @@ class Punter {
 export function faultsSuite(world: () => World): void {
   const cluster = (...args: readonly string[]) => world().system.cluster(...args);
   const find = (nodes: readonly NodeStatus[], id: string) => nodes.find(({ nodeId }) => nodeId === id)!;
-  /** Waits for a leader that fits, asking the nodes themselves: quicker than the command, which has its own tests. */
+  /** Waits for a matching leader. It asks the nodes directly, which is faster than the command (tested separately). */
   const leaderIs = (
     what: string,
     nodes: readonly NodeStatus[],
@@ -120,8 +120,8 @@ export function faultsSuite(world: () => World): void {
       for (const { nodeId } of nodes) expect(forPeople).toContain(nodeId);
     });
 
-    it("no acknowledged bet is lost or doubled while nodes die, sleep and come back", {
-      // Mostly the starts of processes, which on a busy machine take their time.
+    it("no acknowledged bet is lost or doubled while nodes are killed, paused and restarted", {
+      // Mostly process starts, which are slow on a busy machine.
       timeout: 240_000,
     }, async () => {
       const game = await world().game({ pricing: { virtualStake: 100_000_000, margin: 10_000_000 } });
@@ -216,7 +216,7 @@ export function faultsSuite(world: () => World): void {
       }
       expect((await world().read(game.id)).totalStaked).toBe(total * 10);
 
-      // However many fail-overs lie between: the same key, the same outcome, on every node.
+      // After any number of fail-overs, the same key gives the same outcome on every node.
       for (const [at, punter] of punters.entries()) {
         const answers = [...punter.answers];
         for (const [key, first] of [...answers.slice(0, 3), ...answers.slice(-3)]) {
@@ -246,7 +246,7 @@ export function faultsSuite(world: () => World): void {
         expect(items.length).toBeLessThanOrEqual(1_000);
         expect(items[0]!.odds).toEqual(game.outcomes.map(({ odds }) => odds));
         expect(items.at(-1)!.index).toBe(last);
-        // A client that was away all the time: what it missed, or where the node lacks it the game as it is.
+        // A client that was offline throughout gets the missed events, or a snapshot if the node lacks them.
         await using socket = await Socket.open(wsPort);
         await socket.ask({ type: "subscribe", games: [game.id], from: items[0]!.index }, "subscribed");
         await socket.settle();
@@ -259,7 +259,7 @@ export function faultsSuite(world: () => World): void {
       }
     });
 
-    it("without a majority there are reads and no writes, and the key tells later what became of them", {
+    it("without a majority reads work and writes fail, and a retry with the key resolves them later", {
       timeout: 240_000,
     }, async () => {
       const bettor = await world().bettor();
@@ -297,7 +297,7 @@ export function faultsSuite(world: () => World): void {
       expect(mine.filter(({ stake, outcome }) => stake === 10 && outcome === "opt1")).toMatchObject([
         resolved.body.bet,
       ]);
-      // No leader: nothing was written then, so nothing may come of it now.
+      // A no_leader refusal wrote nothing, so the bet must not appear now.
       if (rejected["code"] === "no_leader") expect(mine.filter(({ stake }) => stake === 20)).toEqual([]);
     });
 

@@ -1,4 +1,4 @@
-// Games: how they are made and shown, their odds and caps against an own computation, and their life.
+// Games: creation, display, lifecycle, and odds and caps compared with an independent calculation.
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { commandIndex, expectRefusal, expectStatus } from "../support/http.ts";
@@ -40,7 +40,7 @@ export function gamesSuite(world: () => World): void {
   const admin = () => world().admin.http;
 
   describe("games", () => {
-    it("are made as asked, and shown to anyone", async () => {
+    it("are created as requested, and are public", async () => {
       const startsAt = "2031-05-06T07:08:09Z";
       const asked = {
         question: "<b>Who</b> wins? 😀".padEnd(150, "é"),
@@ -246,7 +246,7 @@ export function gamesSuite(world: () => World): void {
           expect(now.totalStaked).toBe(taken.reduce((sum, bet) => sum + bet.stake, 0));
         };
         for (const [outcome, stake] of bets) await stakeOn(outcome, stake);
-        // Up to the cap on each outcome in turn, and one cent above it never.
+        // On each outcome, a stake at the cap is accepted and one cent more is refused.
         for (let outcome = 0; outcome < outcomes; outcome += 1) {
           const { odds, cap } = now.outcomes[outcome]!;
           if (odds === null) continue;
@@ -281,7 +281,7 @@ export function gamesSuite(world: () => World): void {
     });
   });
 
-  describe("the life of a game", () => {
+  describe("a game's lifecycle", () => {
     it("goes through suspended and open to closed, and a repeated step changes nothing", async () => {
       const game = await world().game();
       const bettor = await world().richBettor();

@@ -15,7 +15,7 @@ import {
 } from "../support/people.ts";
 import { type Message, Socket } from "../support/socket.ts";
 
-/** What a repeat has to give again; the game around the bet may be newer. */
+/** The part that a retry must repeat exactly. The game in the answer may be newer. */
 function outcomeOf(answer: Answer<Placed>): object {
   const { bet, balance, seq } = answer.body;
   return { status: answer.status, command: commandIndex(answer), bet, balance, seq };
@@ -178,7 +178,7 @@ export function idempotencySuite(world: () => World): void {
       expect(commandIndex(await tryBet(bettor, betOn(game, "opt1", 10), key))).toBe(commandIndex(excluded));
     });
 
-    it("forgets what was refused before the log", async () => {
+    it("does not remember requests refused before the log", async () => {
       const bettor = await world().bettor();
       const key = newKey();
       const body = betOn(game, "opt1", 100);
@@ -194,7 +194,7 @@ export function idempotencySuite(world: () => World): void {
       expectStatus(await tryBet(bettor, body, shared), 201);
     });
 
-    it("shows an accepted bet as it was accepted, whatever became of it", async () => {
+    it("replays the original acceptance, even after the bet's status has changed", async () => {
       const other = await world().game();
       const bettor = await world().bettor();
       const keys = [newKey(), newKey()];
@@ -248,7 +248,7 @@ export function idempotencySuite(world: () => World): void {
       expect(await balanceOf(bettor)).toMatchObject({ balance: 10_203 });
     });
 
-    it("holds for what admins do", async () => {
+    it("holds for admin commands", async () => {
       const { http } = world().admin;
       const key = newKey();
       const body = { question: "Once?", category: "real", outcomes: ["a", "b"] };

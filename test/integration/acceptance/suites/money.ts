@@ -1,4 +1,4 @@
-// Accounts, their ledger and limits, and the house's book, in which every cent is somewhere.
+// Accounts, their ledgers and limits, and the house's book, which must balance to the cent.
 import { describe, expect, it } from "vitest";
 import * as form from "../support/forms.ts";
 import { bookIndex, commandIndex, expectRefusal, expectStatus, Http } from "../support/http.ts";
@@ -88,7 +88,7 @@ export function moneySuite(world: () => World): void {
       expectStatus(await withdraw(1_500), 201);
     });
 
-    it("takes deposits and gives withdrawals", async () => {
+    it("accepts deposits and withdrawals", async () => {
       const bettor = await world().bettor();
       const before = await balanceOf(bettor);
       const put = await bettor.http.post<{ balance: number; seq: number; index: number }>(
@@ -208,7 +208,7 @@ export function moneySuite(world: () => World): void {
       expectRefusal(await http.post("/api/deposits", { amount: 1 }, { key: newKey() }), 403, "limit_reached");
     });
 
-    it("takes no bets and deposits while its owner is excluded, but gives withdrawals", async () => {
+    it("refuses bets and deposits during an exclusion, but allows withdrawals", async () => {
       const bettor = await world().bettor();
       const limits = { deposit: {}, stake: {}, loss: {} };
       const excludedUntil = new Date(Date.now() + 3_600_000).toISOString();
@@ -235,7 +235,7 @@ export function moneySuite(world: () => World): void {
   });
 
   describe("reads", () => {
-    it("show a write to whoever asks with its index, on any node", async () => {
+    it("see a write on any node when they pass its index", async () => {
       const bettor = await world().bettor();
       const ports = (await world().system.status()).map(({ httpPort }) => httpPort);
       for (let round = 1; round <= 5; round += 1) {
@@ -306,7 +306,7 @@ export function moneySuite(world: () => World): void {
       }
     });
 
-    it("keeps who did what and why", async () => {
+    it("records who did what and why", async () => {
       const { admin } = world();
       const game = await world().game();
       await world().act(game.id, "suspend", { reason: "a goal" });
@@ -340,7 +340,7 @@ export function moneySuite(world: () => World): void {
   });
 }
 
-/** At the end of everything: not a cent too many, nor one too few. */
+/** Checks at the very end that the book balances to the cent. */
 export function balancedBookSuite(world: () => World): void {
   describe("after everything", () => {
     it("the money equation holds on every node, and the exposure is the sum of the games'", async () => {

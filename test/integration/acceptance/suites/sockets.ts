@@ -127,7 +127,7 @@ export const messages: Readonly<Record<string, Form>> = {
   ),
 };
 
-/** Every message came in its form, and each stream in the order of the log. */
+/** Checks each message's shape, and that each stream is in log order. */
 function expectGoodConduct(socket: Socket): void {
   for (const message of socket.inbox) {
     if (message.type === "betRejected") {
@@ -176,7 +176,7 @@ export function socketsSuite(world: () => World): void {
       expectGoodConduct(socket);
     });
 
-    it("takes no bad token, and no bet without a good one", async () => {
+    it("refuses an invalid token, and bets without a valid one", async () => {
       const bettor = await world().bettor();
       const game = await world().game();
       await using socket = await open();
@@ -325,7 +325,7 @@ export function socketsSuite(world: () => World): void {
       await socket.next("gameSuspended");
       expect(socket.all(...publicTypes)).toHaveLength(1);
 
-      // A further subscription takes the place of the first.
+      // A second subscription replaces the first.
       await socket.ask({ type: "subscribe", games: [other.id] }, "subscribed");
       expect((await socket.next("snapshot"))["games"]).toMatchObject([{ id: other.id, status: "closed" }]);
       await world().act(mine.id, "close");
@@ -399,7 +399,7 @@ export function socketsSuite(world: () => World): void {
       expect((await socket.next("snapshot"))["games"]).toEqual([game]);
     });
 
-    it("merges a hot game's odds, and is in order all the same", { timeout: 60_000 }, async () => {
+    it("merges a busy game's odds changes, and keeps their order", { timeout: 60_000 }, async () => {
       const game = await world().game({ pricing: { virtualStake: 1_000_000, margin: 1_000_000 } });
       const calm = await world().game();
       const bettors = await Promise.all(Array.from({ length: 4 }, () => world().richBettor()));
@@ -424,7 +424,7 @@ export function socketsSuite(world: () => World): void {
       );
       for (const start of times) {
         const inASecond = times.filter((time) => time >= start && time < start + 1_000).length;
-        // One may have been under way a little longer than the one a second after it.
+        // Allow for one message that was delayed in transit.
         expect(inASecond).toBeLessThanOrEqual(22);
       }
       expectOrder(socket.all(...publicTypes));

@@ -1,4 +1,4 @@
-// The forms of the public interface: what each answer and message has, no more and no less.
+// The exact shapes of the public API's answers and messages.
 import { boolean, type Form, integer, list, number, object, oneOf, orNull, text } from "./shape.ts";
 
 export const id = integer(1);
@@ -196,7 +196,7 @@ export const cluster = object({
 export const user = object({ id: text(), username: text(), role: oneOf("bettor", "operator", "admin") });
 export const session = object({ user, accessToken: text(), expiresIn: integer(1) });
 
-/** What each refusal carries beside the fields that every problem has. */
+/** The extra fields of each refusal. */
 export const problemFacts: Readonly<Record<string, Readonly<Record<string, Form>>>> = {
   invalid_request: { errors: list(object({ path: text(/^/), message: text() })) },
   betting_closed: { gameStatus },

@@ -1,4 +1,4 @@
-// Requests as they go over the wire. Each answer is held against the conventions that all routes share.
+// A raw HTTP client. It checks each answer against the conventions that all routes share.
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
 import { expect } from "vitest";
 import type { LogBook } from "../tour/log-book.ts";
@@ -26,7 +26,7 @@ export interface Options {
   readonly token?: string;
   readonly key?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Sent as it is, whatever it is. */
+  /** Sent unchanged. */
   readonly raw?: string | Uint8Array;
 }
 
@@ -38,7 +38,7 @@ export class Http {
   readonly #token: string | undefined;
   readonly #logBook: LogBook | undefined;
 
-  /** @param logBook is told of every exchange */
+  /** @param logBook records every exchange */
   constructor(port: number, token?: string, logBook?: LogBook) {
     this.#port = port;
     this.#token = token;
@@ -123,7 +123,7 @@ function dropEmpty(headers: Readonly<Record<string, string>>): Record<string, st
 
 function holdsConventions(path: string, answer: Answer<Problem>): void {
   const what = `${path}: ${answer.status} ${answer.text.slice(0, 500)}`;
-  // A gateway's answer about a node that went away; what became of the request, it cannot know.
+  // The gateway lost its node, so the request's outcome is unknown.
   if ((answer.status === 502 || answer.status === 504) && !/json/.test(answer.headers["content-type"] ?? ""))
     return;
   if (answer.status >= 400) {
@@ -150,7 +150,7 @@ function holdsConventions(path: string, answer: Answer<Problem>): void {
   }
 }
 
-/** The index that the answer's content is of. */
+/** The log index that the answer reflects. */
 export function bookIndex(answer: Answer<unknown>): number {
   return Number(answer.headers["book-index"]);
 }

@@ -1,4 +1,4 @@
-// Who acts in these tests, and the few things that all of them do.
+// The test users and their common actions.
 import { randomUUID } from "node:crypto";
 import { type Answer, expectStatus, Http } from "./http.ts";
 import { defaults } from "./odds-oracle.ts";
@@ -74,7 +74,7 @@ export interface Person {
 export const WELCOME = 10_000;
 export const PASSWORD = "a-long-enough-Phrase-4711";
 
-/** What every suite works with. */
+/** The context shared by all suites. */
 export class World {
   readonly system: System;
   readonly anyone: Http;

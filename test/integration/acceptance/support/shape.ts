@@ -1,7 +1,7 @@
-// Exact forms of JSON values: a field too many is as wrong as one that is missing.
+// Exact shapes of JSON values. Extra fields are errors, like missing ones.
 import { expect } from "vitest";
 
-/** Says what is wrong with a value; nothing if it fits. */
+/** Returns the mismatches of a value; empty if it matches. */
 export type Form = (value: unknown, path: string) => readonly string[];
 
 const complain = (path: string, wanted: string, value: unknown): readonly string[] => [
@@ -44,7 +44,7 @@ export function list(form: Form): Form {
       : complain(path, "a list", value);
 }
 
-/** An object with exactly these fields; those in `optional` may be left out, but never be null for it. */
+/** An object with exactly these fields; those in `optional` may be absent, but not null instead. */
 export function object(
   required: Readonly<Record<string, Form>>,
   optional: Readonly<Record<string, Form>> = {},

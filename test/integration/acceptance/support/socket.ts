@@ -48,7 +48,7 @@ export class Socket implements AsyncDisposable {
     this.#socket.send(data);
   }
 
-  /** The next message that is wanted, after those that were waited for before; others in between are passed over. */
+  /** Waits for the next matching message, and skips others. */
   async next(wanted: Wanted, timeoutMs = 8_000): Promise<Message> {
     const fits = typeof wanted === "string" ? (one: Message) => one.type === wanted : wanted;
     const what = typeof wanted === "string" ? wanted : wanted.toString();
@@ -81,7 +81,7 @@ export class Socket implements AsyncDisposable {
     await this.ask({ type: "ping" }, "pong");
   }
 
-  /** What came so far is of no interest to `next`. */
+  /** Makes `next` skip all messages received so far. */
   skipToNow(): void {
     this.#read = this.inbox.length;
   }

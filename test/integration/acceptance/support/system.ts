@@ -11,7 +11,7 @@ import { freePorts } from "@quorumbook/test-support";
 export const ADMIN = { username: "root.admin", password: "acceptance-of-the-whole-9" } as const;
 
 const projectRoot = resolve(import.meta.dirname, "../../../..");
-/** From `npm start` to the sentence that it is ready; a cold machine may have to build the web app first. */
+/** The time limit for `npm start`. A cold machine may have to build the web app first. */
 const START_MS = 110_000;
 /** From the signal to the end of every process. */
 const STOP_MS = 20_000;
@@ -130,7 +130,7 @@ export class System {
     rmSync(this.#dataDir, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  /** `npm run -s cluster -- …`, from another shell so to speak; resolves with its standard output. */
+  /** Runs `npm run -s cluster -- …` and returns its standard output. */
   async cluster(...args: readonly string[]): Promise<string> {
     const { stdout } = await promisify(execFile)("npm", ["run", "-s", "cluster", "--", ...args], {
       cwd: projectRoot,
@@ -144,10 +144,7 @@ export class System {
   }
 }
 
-/**
- * `npm start` sets itself up where dependencies have changed, which replaces node_modules: not something to happen
- * underneath the runner of these tests, and whatever else works in this folder.
- */
+/** `npm start` replaces node_modules if the dependencies have changed. That must not happen under a running test. */
 async function requireCurrentInstall(): Promise<void> {
   await promisify(execFile)(process.execPath, ["scripts/bootstrap.mjs", "--check"], {
     cwd: projectRoot,
@@ -158,7 +155,7 @@ async function requireCurrentInstall(): Promise<void> {
   });
 }
 
-/** Without what the runner of these tests has put there: a user's shell has none of it. */
+/** The environment without the test runner's variables, as in a user's shell. */
 function outerEnvironment(): NodeJS.ProcessEnv {
   const env: NodeJS.ProcessEnv = {};
   for (const [name, value] of Object.entries(process.env)) {

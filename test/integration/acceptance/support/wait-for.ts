@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
-/** How often a condition is looked at, in ms. */
+/** The polling interval, in ms. */
 const POLL_MS = 20;
 
 /**

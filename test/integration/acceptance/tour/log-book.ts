@@ -1,4 +1,4 @@
-// What the tour has seen: every exchange is entered by route, code and header, every message by its type.
+// Records the routes, codes, headers and message types that the tour has covered.
 import type { Answer } from "../support/http.ts";
 import { AUTH_ROUTES, NODE_ROUTES } from "./rows.ts";
 

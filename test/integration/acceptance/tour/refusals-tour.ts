@@ -1,4 +1,4 @@
-// Every refusal that a healthy cluster can be brought to, each at the node that is asked.
+// Triggers every refusal that a healthy cluster can give, at one node.
 import { expectRefusal, expectStatus } from "../support/http.ts";
 import { betOn, type Game, newKey } from "../support/people.ts";
 import type { Stop } from "./stop.ts";
@@ -13,7 +13,7 @@ export async function tourRefusals(stop: Stop): Promise<void> {
   await ofMembers(stop);
 }
 
-/** The node waits two seconds for that index: time for everything else. */
+/** The node waits two seconds for that index, so run the other checks meanwhile. */
 export async function refuseTheFuture({ anyone }: Stop): Promise<void> {
   const headers = { "book-min-index": String(FAR) };
   expectRefusal(await anyone.get("/api/games", { headers }), 503, "replica_behind");

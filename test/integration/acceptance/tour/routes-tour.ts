@@ -1,4 +1,4 @@
-// Every route of a game node, in the order in which somebody would use them, and what it answers when all is well.
+// Calls every route of a game node successfully, in a realistic order.
 import { createHash } from "node:crypto";
 import { expect } from "vitest";
 import * as form from "../support/forms.ts";
@@ -22,7 +22,7 @@ export function holds(answer: Answer<unknown>, status: number, of: Form): void {
   expectForm(answer.body, of);
 }
 
-/** A write: answered at no less than the index of the entry that decided it. */
+/** A write's Book-Index must be at least the index of its entry. */
 export function wrote(answer: Answer<unknown>, status: number, of: Form): void {
   holds(answer, status, of);
   expect(bookIndex(answer)).toBeGreaterThanOrEqual(commandIndex(answer));
@@ -127,7 +127,7 @@ async function operator({ operator: http, name, leader }: Stop): Promise<void> {
   const added = await http.post<{ nodes: { nodeId: string }[] }>("/api/cluster/learners", spare);
   expectStatus(added, 201);
   expect(added.body.nodes.map(({ nodeId }) => nodeId)).toContain(spare.nodeId);
-  // Nobody is at that address: it cannot have caught up. Then it is taken out again, vote or none.
+  // No node runs at that address, so it cannot catch up. It is removed again either way.
   const promoted = await http.post(`/api/cluster/members/${spare.nodeId}/promote`, {});
   expectRefusal(promoted, 409, "not_caught_up");
   holds(await http.send("DELETE", `/api/cluster/members/${spare.nodeId}`), 200, form.cluster);

@@ -50,7 +50,7 @@ export async function tourSocket(stop: Stop): Promise<void> {
   }
   await ask({ type: "unsubscribe" }, "unsubscribed");
 
-  // A second connection asks for what the first one has heard: the same, marked.
+  // A second connection resumes, and gets the same messages marked as replayed.
   resumed.send({ type: "subscribe", games: "all", from: index });
   resumed.send({ type: "authenticate", token: adminToken, from: authenticated["index"] });
   await resumed.settle();

@@ -2,7 +2,7 @@ import type { Http } from "../support/http.ts";
 import type { NodeStatus } from "../support/system.ts";
 import type { LogBook } from "./log-book.ts";
 
-/** One of the nine: which node is asked, and by whom. */
+/** One of the tour's nine stops: the target node and its clients. */
 export interface Stop {
   /** Leader and asked node, for names that must not repeat. */
   readonly name: string;

@@ -110,14 +110,14 @@ export function tourSuite(world: () => World): void {
       const socketPage = docs("websocket.md");
       for (const name of [...CLIENT_MESSAGES, ...Object.keys(messages)]) expect(socketPage).toContain(name);
       for (const name of [...REQUEST_HEADERS, ...ANSWER_HEADERS]) {
-        // Headers whose meaning is HTTP's own need no page of ours.
+        // Standard HTTP headers need no documentation.
         if (name !== "www-authenticate" && name !== "retry-after") expect(page.toLowerCase()).toContain(name);
       }
     });
   });
 }
 
-/** Those of the wanted that are in none of the others. */
+/** The wanted items that are in none of the other lists. */
 function missing(wanted: Iterable<string>, ...found: readonly Iterable<string>[]): string[] {
   const all = new Set(found.flatMap((some) => [...some]));
   return [...new Set(wanted)].filter((one) => !all.has(one));
@@ -132,7 +132,7 @@ async function anOperator(world: World): Promise<Person> {
   return personOf(world.anyone, login.body);
 }
 
-/** An election or a change of members may be under way: asked again, until it leads. */
+/** Retries until the node leads, because an election or membership change may be running. */
 async function haveLead(operator: Person, nodeId: string): Promise<void> {
   await waitFor(
     `${nodeId} leads`,

@@ -23,7 +23,7 @@ network and disk. One seed is one run; the same seed is the same run, event for 
   npm run sim -- --seed S            one seed, with its last events, twice, to show that it is the same run
   npm run sim -- --threads K         on K threads (${threadsByDefault} unless given)
   npm run sim -- --without A,B       without these kinds of fault
-  npm run sim -- --for MS            troubled for so many virtual milliseconds, rather than a minute
+  npm run sim -- --for MS            inject faults for this many virtual milliseconds, rather than a minute
   npm run sim -- --busy              without quiet stretches
   npm run sim -- --focus NAME        with one rare situation made frequent, such as "elections"
   npm run sim -- --mutant NAME       with a deliberate bug; see npm run sim:mutants
@@ -98,7 +98,7 @@ export async function simCommand(
     return exitCodes.failed;
   }
   out(
-    `${total.runs} runs from seed ${from}: every promise kept. ${Math.round(total.virtualMs / 1000)} simulated seconds, ` +
+    `${total.runs} runs from seed ${from}: all checks passed. ${Math.round(total.virtualMs / 1000)} simulated seconds, ` +
       `${total.events} steps, ${total.acknowledged} acknowledged writes, in ${elapsed().toFixed(1)} s.\n${talliesText(tallies)}\n`,
   );
   return exitCodes.ok;
@@ -118,7 +118,7 @@ async function replay(
   const first = await simulate(seed, { mutants: new Set(mutants), change });
   const again = await simulate(seed, { mutants: new Set(mutants), change });
   if (first.hash !== again.hash) {
-    out(`seed ${seed} is not one run: ${first.hash} and then ${again.hash}\n`);
+    out(`seed ${seed} is not deterministic: ${first.hash} and then ${again.hash}\n`);
     return exitCodes.failed;
   }
   if (first.failure !== undefined) {
@@ -126,7 +126,7 @@ async function replay(
     return exitCodes.failed;
   }
   out(
-    `seed ${seed}: every promise kept. ${Math.round(first.virtualMs)} simulated milliseconds, ${first.events} steps, ` +
+    `seed ${seed}: all checks passed. ${Math.round(first.virtualMs)} simulated milliseconds, ${first.events} steps, ` +
       `${first.acknowledged} acknowledged writes, hash ${first.hash} both times.\n`,
   );
   return exitCodes.ok;

@@ -109,7 +109,7 @@ function faultsOf(file: ProjectFile): Fault[] {
     [...file.code.matchAll(pattern)].map(({ index }) => ({
       path: file.path,
       line: lineAt(file.text, index),
-      message: `${what} has no place here: ${instead}`,
+      message: `${what} is not allowed here: ${instead}`,
     })),
   );
 }

@@ -4,14 +4,14 @@ import { fileNames } from "./file-names.ts";
 import { importBoundaries } from "./import-boundaries.ts";
 import { noDiary } from "./no-diary.ts";
 import type { Fault, ProjectFile, Rule } from "./project-file.ts";
-import { soundTexts } from "./sound-texts.ts";
+import { finishedTexts } from "./finished-texts.ts";
 import { testedExamples } from "./tested-examples.ts";
 
 export const rules: readonly Rule[] = [
   importBoundaries,
   bannedCalls,
   deadFiles,
-  soundTexts,
+  finishedTexts,
   noDiary,
   testedExamples,
   fileNames,
@@ -24,19 +24,19 @@ export function tidy(files: readonly ProjectFile[]): Fault[] {
 
 export function brokenCanaries(rule: Rule): Fault[] {
   const path = (canary: readonly ProjectFile[]) => canary[0]?.path ?? "";
-  const told = (canary: readonly ProjectFile[]) => JSON.stringify(canary[0]?.text.trim() ?? "");
-  const survivors = rule.canaries.filter((canary) => rule.check(canary).length === 0);
-  const victims = rule.allowed.filter((sample) => rule.check(sample).length > 0);
+  const describeFiles = (canary: readonly ProjectFile[]) => JSON.stringify(canary[0]?.text.trim() ?? "");
+  const missed = rule.canaries.filter((canary) => rule.check(canary).length === 0);
+  const falseAlarms = rule.allowed.filter((sample) => rule.check(sample).length > 0);
   return [
-    ...survivors.map((canary) => ({
+    ...missed.map((canary) => ({
       path: path(canary),
       line: 1,
-      message: `the rule "${rule.name}" has let its canary live: ${told(canary)}`,
+      message: `the rule "${rule.name}" does not reject its canary: ${describeFiles(canary)}`,
     })),
-    ...victims.map((sample) => ({
+    ...falseAlarms.map((sample) => ({
       path: path(sample),
       line: 1,
-      message: `the rule "${rule.name}" rejects what it should allow: ${told(sample)}`,
+      message: `the rule "${rule.name}" rejects what it should allow: ${describeFiles(sample)}`,
     })),
   ];
 }

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Socket } from "./acceptance/support/socket.ts";
 
 const ADMIN = { username: "boss", password: "a-long-enough-secret" };
-const PATIENCE_MS = 5_000;
+const TIMEOUT_MS = 5_000;
 
 const nothing = (): void => undefined;
 const silent = {
@@ -157,7 +157,7 @@ async function untilAnswered(token: string, status: 200 | 401): Promise<void> {
     return (await fetch(`http://127.0.0.1:${nodePort}/api/balance`, { headers })).status;
   };
   await vi.waitUntil(async () => (await balance()) === status, { timeout: 20_000, interval: 50 });
-  expect(performance.now() - from).toBeLessThan(PATIENCE_MS);
+  expect(performance.now() - from).toBeLessThan(TIMEOUT_MS);
 }
 
 describe("a program that stays logged in", () => {

@@ -10,7 +10,7 @@ function timesOf(...ms: readonly number[]): BucketCounts {
 }
 
 describe("the times of commits", () => {
-  it("are those of the last whole second, and gone with the next", () => {
+  it("cover only the last full second", () => {
     let now = 5_000;
     const times = new CommitTimes(() => now);
     times.add(2);

@@ -14,10 +14,10 @@ import {
 import { requireNginx } from "@quorumbook/system";
 import { reportChaos, reportTable } from "./chaos-report.ts";
 import { ChaosSystem, NODES } from "./chaos-system.ts";
-import { isInside, onLeave, runInside, whyNoNamespaces } from "./enclosure.ts";
+import { isInside, onStopRequest, runInside, whyNoNamespaces } from "./enclosure.ts";
 import { type Fault, faults } from "./faults.ts";
 import { throttleName } from "./machine.ts";
-import { findMissing, removeThrottles } from "./means.ts";
+import { findMissing, removeThrottles } from "./capabilities.ts";
 import { runChaos } from "./run-chaos.ts";
 
 const HELP = `Three game nodes, each in a network namespace with a disk and a clock of its own, an entry point, and people who bet,
@@ -44,7 +44,7 @@ ${faults.map(({ name, says }) => `  ${name.padEnd(20)} ${says}`).join("\n")}
 /** Passes the run's folder to the process inside the namespaces. */
 const FOLDER = "QUORUMBOOK_CHAOS_FOLDER";
 /** The usual exit code after SIGINT. */
-const BROKEN_OFF = 130;
+const EXIT_INTERRUPTED = 130;
 
 /** `npm run chaos`. The document goes to `out`, everything for people to `tell`. */
 export async function chaosCommand(
@@ -79,7 +79,7 @@ export async function chaosCommand(
       : await perform(options, chosen, folder, enclosed, nginx, tell, json);
   // Repeat the cleanup, in case the inner process was killed.
   removeThrottlesOf(folder);
-  if (code === exitCodes.ok || code === BROKEN_OFF) rmSync(folder, { recursive: true, force: true });
+  if (code === exitCodes.ok || code === EXIT_INTERRUPTED) rmSync(folder, { recursive: true, force: true });
   else say(`logs and disks are kept in ${folder}`);
   return code;
 }
@@ -122,10 +122,10 @@ async function perform(
     say("interrupted");
     void system.close().then(() => {
       removeThrottlesOf(folder);
-      process.exit(BROKEN_OFF);
+      process.exit(EXIT_INTERRUPTED);
     });
   };
-  const stay = enclosed === undefined ? onLeave(leave) : () => undefined;
+  const stay = enclosed === undefined ? onStopRequest(leave) : () => undefined;
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, leave);
   try {
     const began = performance.now();

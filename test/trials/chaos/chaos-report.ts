@@ -1,6 +1,6 @@
 import { table } from "@quorumbook/system/command";
 import { median } from "../crowd/outages.ts";
-import type { Felt } from "./events.ts";
+import type { Impact } from "./events.ts";
 import type { ChaosOutcome } from "./run-chaos.ts";
 
 /** The results for one kind of fault. */
@@ -54,8 +54,8 @@ export function reportChaos(
   };
 }
 
-function kindOf(fault: string, felt: readonly Felt[]): KindReport {
-  const spread = (of: (one: Felt) => number): Spread => {
+function kindOf(fault: string, felt: readonly Impact[]): KindReport {
+  const spread = (of: (one: Impact) => number): Spread => {
     const values = felt.map(of);
     return { median: Math.round(median(values)), max: Math.round(Math.max(...values)) };
   };

@@ -87,7 +87,7 @@ export class ChaosSystem implements BettingSystem {
     site: Site,
     { nginx, withDatabase }: { readonly nginx: boolean; readonly withDatabase: boolean },
   ): Promise<ChaosSystem> {
-    if (!site.missing.has("network")) await layHub(site.network);
+    if (!site.missing.has("network")) await createBridge(site.network);
     const numbers = Array.from({ length: NODES }, (_, at) => at + 1);
     const settings = {
       PATH: process.env["PATH"] ?? "",
@@ -172,7 +172,7 @@ export class ChaosSystem implements BettingSystem {
 }
 
 /** Creates the bridge that connects all hosts, with the hub's address. */
-async function layHub(network: string): Promise<void> {
+async function createBridge(network: string): Promise<void> {
   await runProgram("ip", "link", "set", "lo", "up");
   await runProgram("ip", "link", "add", HUB, "type", "bridge");
   await runProgram("ip", "addr", "add", `${network}.${MIDDLE}/24`, "dev", HUB);

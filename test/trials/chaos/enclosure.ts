@@ -20,8 +20,8 @@ export function whyNoNamespaces(): string | undefined {
     execFileSync("unshare", [...FLAGS, "true"], { stdio: ["ignore", "ignore", "pipe"] });
     return undefined;
   } catch (error) {
-    const said = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : "";
-    return `unshare (util-linux) cannot create namespaces here: ${said || String(error)}`;
+    const errorText = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : "";
+    return `unshare (util-linux) cannot create namespaces here: ${errorText || String(error)}`;
   }
 }
 
@@ -57,7 +57,7 @@ export async function runInside(
 }
 
 /** Calls `leave` when the outer process asks for a stop or exits. Returns a function that stops listening. */
-export function onLeave(leave: () => void): () => void {
+export function onStopRequest(leave: () => void): () => void {
   process.stdin.once("close", leave);
   process.stdin.resume();
   return () => {

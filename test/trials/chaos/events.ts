@@ -8,13 +8,13 @@ export interface Event {
   readonly begunAt: number;
   readonly healedAt: number;
   /** When every node served again; never where one did not. */
-  readonly wholeAt: number;
+  readonly recoveredAt: number;
   /** The longest wait among the requests that the fault sent itself. */
   readonly ownWaitMs?: number;
 }
 
 /** A fault's impact on clients. */
-export interface Felt {
+export interface Impact {
   readonly fault: string;
   readonly what: string;
   readonly heldMs: number;
@@ -35,20 +35,20 @@ export function feel(
   events: readonly Event[],
   operations: readonly Operation[],
   place: string,
-): readonly Felt[] {
+): readonly Impact[] {
   const writes = operations.filter((operation): operation is Write => operation.type === "write");
   const waits = waitsOf(writes.filter(({ node }) => node === place));
   const requests = requestsOf(operations.filter(({ node }) => node === place));
   return events.map((event) => {
-    const { fault, what, begunAt, healedAt, wholeAt } = event;
-    const overlaps = ({ returnedAt, invokedAt }: Span) => returnedAt > begunAt && invokedAt < wholeAt;
+    const { fault, what, begunAt, healedAt, recoveredAt } = event;
+    const overlaps = ({ returnedAt, invokedAt }: Span) => returnedAt > begunAt && invokedAt < recoveredAt;
     const meanwhile = writes.filter(overlaps);
     return {
       fault,
       what,
       heldMs: healedAt - begunAt,
-      recoveryMs: wholeAt - healedAt,
-      outageMs: longestWait(waits, begunAt, wholeAt),
+      recoveryMs: recoveredAt - healedAt,
+      outageMs: longestWait(waits, begunAt, recoveredAt),
       waitedMs: requests
         .filter(overlaps)
         .reduce(
@@ -82,7 +82,7 @@ function waitsOf(writes: readonly Write[]): readonly Wait[] {
 }
 
 /** Counts the keys that had an unknown outcome, and those that a retry resolved. */
-export function countOpen(operations: readonly Operation[]): {
+export function countUnknown(operations: readonly Operation[]): {
   readonly keys: number;
   readonly found: number;
 } {

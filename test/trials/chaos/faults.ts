@@ -3,20 +3,20 @@ import type { Random } from "../crowd/random.ts";
 import { accountFaults } from "./account-faults.ts";
 import type { ChaosSystem } from "./chaos-system.ts";
 import type { Machine } from "./machine.ts";
-import type { Means } from "./means.ts";
+import type { Capability } from "./capabilities.ts";
 
 /** One thing that can go wrong. */
 export interface Fault {
   readonly name: string;
   /** A short description for the report. */
   readonly says: string;
-  readonly needs: readonly Means[];
+  readonly needs: readonly Capability[];
   /** The minimum and maximum duration, in ms. */
   readonly holdMs: readonly [number, number];
-  begin(system: ChaosSystem, random: Random): Promise<Begun>;
+  begin(system: ChaosSystem, random: Random): Promise<ActiveFault>;
 }
 
-export interface Begun {
+export interface ActiveFault {
   /** Describes the target and the parameters. */
   readonly what: string;
   readonly heal: () => Promise<void>;
@@ -230,9 +230,9 @@ export const faults: readonly Fault[] = [
 function forBoth(
   name: string,
   says: string,
-  needs: readonly Means[],
+  needs: readonly Capability[],
   holdMs: Fault["holdMs"],
-  begin: (victim: Machine, system: ChaosSystem, random: Random) => Promise<Begun>,
+  begin: (victim: Machine, system: ChaosSystem, random: Random) => Promise<ActiveFault>,
 ): Fault[] {
   const faultOf = (victim: Victim): Fault => ({
     name: `${name}-${victim}`,
@@ -249,7 +249,7 @@ function forBoth(
   return [faultOf("leader"), faultOf("follower")];
 }
 
-async function delay(machines: readonly Machine[], random: Random): Promise<Begun> {
+async function delay(machines: readonly Machine[], random: Random): Promise<ActiveFault> {
   const delayMs = random.int(10, 80);
   const jitterMs = random.int(0, delayMs);
   for (const one of machines) one.delay(delayMs, jitterMs);

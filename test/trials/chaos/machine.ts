@@ -4,7 +4,7 @@ import { closeSync, mkdirSync, openSync, rmSync, statfsSync, writeFileSync, writ
 import { join } from "node:path";
 import { childFlags, isSystemError, ManagedProcess, type NodeReport, programs } from "@quorumbook/system";
 import { runProgram } from "../system/run-program.ts";
-import { findFaketime, makeDisk, type Means, WriteThrottle } from "./means.ts";
+import { findFaketime, makeDisk, type Capability, WriteThrottle } from "./capabilities.ts";
 
 export const HTTP_PORT = 8090;
 export const RAFT_PORT = 7000;
@@ -24,7 +24,7 @@ export interface Site {
   readonly folder: string;
   /** The first three numbers of all addresses, as `10.77.0`. */
   readonly network: string;
-  readonly missing: ReadonlyMap<Means, string>;
+  readonly missing: ReadonlyMap<Capability, string>;
   /** Whether Raft connections go through wires that can delay them. */
   readonly wired: boolean;
   readonly say: (line: string) => void;
@@ -91,7 +91,7 @@ export class Machine {
       device = (await runProgram("findmnt", "-no", "MAJ:MIN", join(folder, "disk"))).trim();
     }
     const address = `${site.network}.${number}`;
-    const wire = site.missing.has("network") ? undefined : await layWire(address);
+    const wire = site.missing.has("network") ? undefined : await startDelayProxy(address);
     const machine = new Machine(site, number, env, wire, device);
     if (wire !== undefined) await machine.#connect(number);
     return machine;
@@ -261,7 +261,7 @@ function folderOf({ folder }: Site, nodeId: string): string {
   return join(folder, nodeId);
 }
 
-async function layWire(address: string): Promise<ChildProcess> {
+async function startDelayProxy(address: string): Promise<ChildProcess> {
   const script = join(import.meta.dirname, "wire.ts");
   const command = ["--net", "--", process.execPath, script, address, String(WIRE_PORT), String(RAFT_PORT)];
   const wire = spawn("unshare", command, { stdio: ["pipe", "pipe", "inherit"] });

@@ -7,9 +7,9 @@ import { ENTRY, RecordedCrowd } from "../consistency/recorded-crowd.ts";
 import { type Random, seededRandom } from "../crowd/random.ts";
 import type { Session } from "../crowd/session.ts";
 import type { ChaosSystem } from "./chaos-system.ts";
-import { countOpen, type Event, feel, type Felt } from "./events.ts";
+import { countUnknown, type Event, feel, type Impact } from "./events.ts";
 import type { Fault } from "./faults.ts";
-import { type Appointment, planRound } from "./schedule.ts";
+import { type ScheduledFault, planRound } from "./schedule.ts";
 
 export interface ChaosOptions {
   readonly minutes: number;
@@ -20,7 +20,7 @@ export interface ChaosOptions {
 
 export interface ChaosOutcome {
   readonly rounds: number;
-  readonly felt: readonly Felt[];
+  readonly felt: readonly Impact[];
   readonly operations: number;
   readonly acknowledged: number;
   readonly streams: { readonly connections: number; readonly messages: number };
@@ -38,7 +38,7 @@ const BEFORE_MS = 1_000;
 const SHORTEST_ROUND_MS = 10_000;
 
 /** A client's ledger as it was at the end of its round. */
-interface Kept {
+interface LedgerCheckpoint {
   readonly session: Session;
   readonly rows: number;
   readonly hash: string;
@@ -54,9 +54,9 @@ export async function runChaos(
   // Now, so that no fault has to wait for it.
   await system.operator();
   const endsAt = performance.now() + minutes * 60_000;
-  const kept: Kept[] = [];
+  const kept: LedgerCheckpoint[] = [];
   const total = { rounds: 0, operations: 0, acknowledged: 0, connections: 0, messages: 0, keys: 0, found: 0 };
-  const felt: Felt[] = [];
+  const felt: Impact[] = [];
   const violations: string[] = [];
   let digestsEqual = true;
   /** A node did not come back, so its book cannot be checked. */
@@ -71,10 +71,10 @@ export async function runChaos(
     const disturb = async (): Promise<void> => {
       try {
         await sleep(BEFORE_MS);
-        for (const appointment of planRound(faults, random)) {
+        for (const scheduled of planRound(faults, random)) {
           if (performance.now() >= endsAt || gone) break;
-          const event = await make(appointment, system, random, say);
-          if (event.wholeAt === Number.POSITIVE_INFINITY) {
+          const event = await injectFault(scheduled, system, random, say);
+          if (event.recoveredAt === Number.POSITIVE_INFINITY) {
             gone = true;
             violations.push(
               `after ${event.fault} (${event.what}) not every node served within ${RECOVERY_MS / 1000} s`,
@@ -106,7 +106,7 @@ export async function runChaos(
   } while (performance.now() < endsAt - SHORTEST_ROUND_MS);
   if (total.rounds > 1 && !gone) {
     say(`the books of all ${total.rounds} rounds are read once more …`);
-    violations.push(...(await compareKept(kept, system)));
+    violations.push(...(await compareCheckpoints(kept, system)));
   }
   const { rounds, operations, acknowledged, connections, messages, keys, found } = total;
   return {
@@ -122,8 +122,8 @@ export async function runChaos(
 }
 
 /** Begins a fault, holds it, heals it, and waits until every node serves. */
-async function make(
-  { fault, holdMs, calmMs }: Appointment,
+async function injectFault(
+  { fault, holdMs, calmMs }: ScheduledFault,
   system: ChaosSystem,
   random: Random,
   say: (line: string) => void,
@@ -136,13 +136,20 @@ async function make(
   await heal();
   const healedAt = performance.now();
   const whole = await until(() => system.isWhole(), RECOVERY_MS);
-  const wholeAt = whole === true ? performance.now() : Number.POSITIVE_INFINITY;
+  const recoveredAt = whole === true ? performance.now() : Number.POSITIVE_INFINITY;
   const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
   say(
-    `${fault.name}: ${what}; held ${seconds(healedAt - begunAt)}, whole ${seconds(wholeAt - healedAt)} later`,
+    `${fault.name}: ${what}; held ${seconds(healedAt - begunAt)}, whole ${seconds(recoveredAt - healedAt)} later`,
   );
   await sleep(calmMs);
-  return { fault: fault.name, what, begunAt, healedAt, wholeAt, ownWaitMs: (await longestWaitMs?.()) ?? 0 };
+  return {
+    fault: fault.name,
+    what,
+    begunAt,
+    healedAt,
+    recoveredAt,
+    ownWaitMs: (await longestWaitMs?.()) ?? 0,
+  };
 }
 
 function count(
@@ -162,12 +169,12 @@ function count(
   ).length;
   total.connections += segments.length;
   total.messages += segments.reduce((sum, { messages }) => sum + messages.length, 0);
-  const { keys, found } = countOpen(operations);
+  const { keys, found } = countUnknown(operations);
   total.keys += keys;
   total.found += found;
 }
 
-function keep(sessions: readonly Session[], { ledgers }: History): Kept[] {
+function keep(sessions: readonly Session[], { ledgers }: History): LedgerCheckpoint[] {
   return sessions.map((session) => {
     const [rows = []] = ledgers.get(session.username)?.values() ?? [];
     return { session, rows: rows.length, hash: hashOf(rows) };
@@ -175,7 +182,7 @@ function keep(sessions: readonly Session[], { ledgers }: History): Kept[] {
 }
 
 /** Each ledger must still begin with the rows that it had at the end of its round. */
-async function compareKept(kept: readonly Kept[], system: ChaosSystem): Promise<string[]> {
+async function compareCheckpoints(kept: readonly LedgerCheckpoint[], system: ChaosSystem): Promise<string[]> {
   const [one] = await system.origins();
   if (one === undefined) return [];
   // All digests are equal, so one node is enough.

@@ -1,7 +1,7 @@
 import type { Random } from "../crowd/random.ts";
 import type { Fault } from "./faults.ts";
 
-export interface Appointment {
+export interface ScheduledFault {
   readonly fault: Fault;
   readonly holdMs: number;
   /** Between its end, once all nodes serve again, and the next fault. */
@@ -11,7 +11,7 @@ export interface Appointment {
 const CALM_MS = [500, 1_500] as const;
 
 /** A round: each fault once, in an order and for durations that the seed draws. */
-export function planRound(faults: readonly Fault[], random: Random): readonly Appointment[] {
+export function planRound(faults: readonly Fault[], random: Random): readonly ScheduledFault[] {
   const left = [...faults];
   return faults.map(() => {
     const [fault] = left.splice(random.int(0, left.length - 1), 1);

@@ -20,7 +20,7 @@ function checkRealTime(operations: readonly Operation[]): string[] {
     for (; at < ended.length; at += 1) {
       const earlier = ended[at];
       if (earlier === undefined || earlier.returnedAt >= operation.invokedAt) break;
-      told = Math.max(told, toldBy(earlier));
+      told = Math.max(told, acknowledgedIndex(earlier));
     }
     if (operation.type === "read") {
       if (operation.linearizable && operation.index < told) {
@@ -76,7 +76,7 @@ function firstAttempts(operations: readonly Operation[]): ReadonlyMap<string, Wr
   return first;
 }
 
-function toldBy(operation: Operation): number {
+function acknowledgedIndex(operation: Operation): number {
   if (operation.type === "read") return operation.index;
   const { outcome } = operation;
   return outcome.type === "accepted" ? outcome.index : (decidedAt(operation) ?? 0);

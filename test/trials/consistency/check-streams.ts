@@ -25,8 +25,8 @@ function checkStream(stream: string, segments: readonly Segment[]): string[] {
   const faults: string[] = [];
   /** The longest list of messages seen for each index. A connection may be cut within an index. */
   const truth = new Map<number, { readonly texts: readonly string[]; readonly node: string }>();
-  const heard = segments.map((segment) => ({ segment, byIndex: byIndexOf(segment, stream, faults) }));
-  for (const { segment, byIndex } of heard) {
+  const received = segments.map((segment) => ({ segment, byIndex: byIndexOf(segment, stream, faults) }));
+  for (const { segment, byIndex } of received) {
     for (const [index, texts] of byIndex) {
       const known = truth.get(index);
       if (known === undefined || known.texts.length < texts.length) {
@@ -35,7 +35,7 @@ function checkStream(stream: string, segments: readonly Segment[]): string[] {
     }
   }
   const indexes = [...truth.keys()].toSorted((a, b) => a - b);
-  for (const { segment, byIndex } of heard) {
+  for (const { segment, byIndex } of received) {
     const { node, from, through } = segment;
     for (const index of indexes) {
       if (index <= from || index > Math.max(through, segment.messages.at(-1)?.index ?? 0)) continue;

@@ -7,7 +7,7 @@ const LIFE_MS_MAX = 4_000;
 const BACK_MAX = 4_000;
 const SIGN_OFF_MS = 2_000;
 
-interface Heard {
+interface Received {
   readonly type: string;
   readonly index?: number;
   readonly gameId?: number;
@@ -60,13 +60,13 @@ export class Listener {
     lifeMs: number,
   ): Promise<void> {
     const token = await session?.client.session.token();
-    const heard: Heard[] = [];
+    const received: Received[] = [];
     const socket = new WebSocket(url);
     const closed = new Promise<void>((resolve) => socket.addEventListener("close", () => resolve()));
     const signedOff = new Promise<void>((resolve) => {
       socket.addEventListener("message", ({ data }) => {
-        const message = JSON.parse(String(data)) as Heard;
-        heard.push(message);
+        const message = JSON.parse(String(data)) as Received;
+        received.push(message);
         if (message.type === "pong") resolve();
       });
     });
@@ -80,23 +80,23 @@ export class Listener {
       await Promise.race([closed, signedOff, pause(SIGN_OFF_MS)]);
     }
     socket.close();
-    this.#take(node, session?.username ?? "public", from, heard);
+    this.#take(node, session?.username ?? "public", from, received);
   }
 
-  #take(node: string, stream: string, from: number, heard: readonly Heard[]): void {
-    const begun = heard.find(({ type }) => type === "subscribed" || type === "authenticated");
+  #take(node: string, stream: string, from: number, received: readonly Received[]): void {
+    const begun = received.find(({ type }) => type === "subscribed" || type === "authenticated");
     if (begun === undefined) return;
-    const snapshot = heard.find(({ type }) => SNAPSHOTS.has(type));
-    const messages = heard
+    const snapshot = received.find(({ type }) => SNAPSHOTS.has(type));
+    const messages = received
       .filter(({ type }) => IN_STREAMS.test(type))
       .map((message) => ({ index: message.index ?? 0, text: unmarked(message) }));
     // A pong proves that all earlier messages arrived. A cut connection may have lost part of its last index, and part of
     // the replay, whatever index it started at.
-    const whole = heard.some(({ type }) => type === "pong");
+    const whole = received.some(({ type }) => type === "pong");
     const last = messages.at(-1)?.index ?? 0;
     const through = whole ? Math.max(begun.index ?? 0, last) : last - 1;
     this.segments.push({ node, stream, from: snapshot?.index ?? from, through, messages });
-    for (const message of heard) {
+    for (const message of received) {
       const { type, gameId, version } = message;
       if (type !== "oddsChanged" || gameId === undefined || version === undefined) continue;
       this.quotes.push({ node, gameId, version, text: unmarked(message) });
@@ -105,7 +105,7 @@ export class Listener {
 }
 
 /** Removes the mark of a replayed message, so that it compares equal to a live one. */
-function unmarked(message: Heard): string {
+function unmarked(message: Received): string {
   return JSON.stringify({ ...message, replay: undefined });
 }
 

@@ -8,7 +8,7 @@ import type { Session } from "./session.ts";
 import type { Tally } from "./tally.ts";
 
 /** A bettor deposits when the free balance falls below this, in minor units. */
-const POOR = 2_500;
+const LOW_BALANCE = 2_500;
 const DEPOSIT = 10_000;
 
 /** A bet to send, and whether it must be refused. */
@@ -89,7 +89,7 @@ export class Bettor implements Ledger {
   }
 
   /** `funds` plus the potential payouts of all bets, since a result may not be recorded here yet. */
-  #mostEverHeld(): number {
+  #balanceUpperBound(): number {
     const payouts = this.accepted.map(({ acceptance: { bet } }) => payoutOf(bet.stake, bet.odds));
     return this.funds + payouts.reduce((sum, payout) => sum + payout, 0);
   }
@@ -107,13 +107,13 @@ export class Bettor implements Ledger {
       return decided;
     }
     const acceptance = decided.value;
-    const mustNotBe =
-      hopeless === "off-tick" || (hopeless === "beyond-funds" && request.stake > this.#mostEverHeld());
+    const refusalReason =
+      hopeless === "off-tick" || (hopeless === "beyond-funds" && request.stake > this.#balanceUpperBound());
     this.accepted.push({ request, acceptance });
     this.index = Math.max(this.index, acceptance.index);
     this.#tally.acknowledged += 1;
     this.#tally.faults.push(...acceptanceFaults(request, acceptance));
-    if (mustNotBe) {
+    if (refusalReason) {
       this.#tally.faults.push(
         `bet ${acceptance.bet.id} was accepted, but must not be: ${JSON.stringify(request)}`,
       );
@@ -186,7 +186,7 @@ export class Bettor implements Ledger {
 
   /** Deposits if the known balance would not cover the stake and a reserve. */
   async #topUp(stake: number): Promise<void> {
-    if (this.#free() - stake >= POOR) return;
+    if (this.#free() - stake >= LOW_BALANCE) return;
     this.#depositing ??= this.deposit(DEPOSIT).finally(() => {
       this.#depositing = undefined;
     });

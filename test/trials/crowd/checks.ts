@@ -1,5 +1,5 @@
 import type { Bet, BetOrder, Book } from "@quorumbook/client";
-import { balanceOf, fateOf, type Ledger, oddsUnits, type Results } from "./ledger.ts";
+import { balanceOf, expectedSettlement, type Ledger, oddsUnits, type Results } from "./ledger.ts";
 
 /** What a node says about one bettor. */
 export interface NodeAccount {
@@ -73,7 +73,7 @@ export function checkAccount(
       ? "a second time for one request"
       : refusedRequests.has(identity)
         ? "though it was refused"
-        : "though nobody has asked for it";
+        : "though it was never requested";
     findings.faults.push(`${where}: bet ${extra.id} is there ${what}`);
   }
   const wanted = balanceOf(ledger, results);
@@ -99,7 +99,7 @@ function betDifference(acknowledged: Bet, bet: Bet, results: Results): string | 
   }
   if (bet.index !== index) return `index ${bet.index}, not ${index}`;
   if (bet.placedAt !== placedAt) return `time ${bet.placedAt}, not ${placedAt}`;
-  const { status, payout } = fateOf(acknowledged, results);
+  const { status, payout } = expectedSettlement(acknowledged, results);
   if (bet.status !== status) return `status ${bet.status}, not ${status}`;
   return bet.payout === payout ? undefined : `payout ${bet.payout}, not ${payout}`;
 }

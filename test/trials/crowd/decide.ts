@@ -3,9 +3,9 @@ import { type Answer, type Decision, type Problem, untilDecided } from "@quorumb
 import type { Tally } from "./tally.ts";
 
 /** How long one write may stay undecided before the trial is called failed, in ms. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 /** Shorter than Retry-After, because it sets the resolution of measured outages. */
-const AGAIN_MS = 150;
+const RETRY_MS = 150;
 /** A repeat can succeed, at another node or with a new token. */
 const PASSING = new Set(["unauthenticated", "internal_error"]);
 
@@ -23,12 +23,12 @@ export async function decide<Value>(
   send: () => Promise<Answer<Value>>,
   tally: Tally,
 ): Promise<Decided<Value>> {
-  const deadline = performance.now() + PATIENCE_MS;
+  const deadline = performance.now() + TIMEOUT_MS;
   const goOn = (problem: Problem): boolean => {
     tally.again(reasonOf(problem));
     return performance.now() < deadline;
   };
-  const ports = { wait: () => sleep(AGAIN_MS), random: Math.random };
+  const ports = { wait: () => sleep(RETRY_MS), random: Math.random };
   tally.began();
   try {
     for (;;) {
@@ -37,7 +37,7 @@ export async function decide<Value>(
       const { problem } = decision;
       if (decision.type === "refused" && !PASSING.has(problem.code)) return decision;
       if (!goOn(problem)) {
-        throw new Error(`${what} stayed undecided for ${PATIENCE_MS / 1000} s; last: ${reasonOf(problem)}`);
+        throw new Error(`${what} stayed undecided for ${TIMEOUT_MS / 1000} s; last: ${reasonOf(problem)}`);
       }
       await ports.wait();
     }

@@ -46,7 +46,7 @@ export function payoutOf(stake: number, odds: number): number {
 }
 
 /** The status and the payout that a bet must have. */
-export function fateOf(
+export function expectedSettlement(
   { gameId, outcome, stake, odds }: Bet,
   results: Results,
 ): Pick<Bet, "status" | "payout"> {
@@ -63,7 +63,7 @@ export function balanceOf(ledger: Ledger, results: Results): number {
   let balance = ledger.welcome;
   for (const amount of ledger.deposits) balance += amount;
   for (const { acceptance } of ledger.accepted) {
-    balance += (fateOf(acceptance.bet, results).payout ?? 0) - acceptance.bet.stake;
+    balance += (expectedSettlement(acceptance.bet, results).payout ?? 0) - acceptance.bet.stake;
   }
   return balance;
 }

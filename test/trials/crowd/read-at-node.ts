@@ -13,14 +13,14 @@ const PAGE = 200;
  * @param atLeast the least log index of the answer
  */
 export async function readAtNode<Value>(node: HttpClient, path: string, atLeast: number): Promise<Value> {
-  let said = "";
+  let lastError = "";
   for (let tried = 0; tried < TRIES; tried += 1) {
     const answer = await node.get<Value>(path, { minIndex: atLeast, retries: 0 });
     if (answer.ok) return answer.value;
-    said = `${answer.problem.code} ${answer.problem.detail}`;
+    lastError = `${answer.problem.code} ${answer.problem.detail}`;
     await sleep(TRY_EVERY_MS);
   }
-  throw new Error(`GET ${path}: ${said}`);
+  throw new Error(`GET ${path}: ${lastError}`);
 }
 
 /** Reads a whole list, page by page. */

@@ -43,15 +43,15 @@ export class Session {
   }
 
   async #enter(how: "register" | "login"): Promise<void> {
-    let said: Problem | null = null;
+    let lastError: Problem | null = null;
     for (let tried = 0; tried < TRIES; tried += 1) {
-      said = await this.client[how](this.username, this.#password);
-      if (said === null) return;
+      lastError = await this.client[how](this.username, this.#password);
+      if (lastError === null) return;
       // A registration whose answer was lost has made the account.
-      if (said.code === "username_taken" && tried > 0) return this.#enter("login");
-      if (/^invalid_|^username_taken$/.test(said.code)) break;
+      if (lastError.code === "username_taken" && tried > 0) return this.#enter("login");
+      if (/^invalid_|^username_taken$/.test(lastError.code)) break;
       await new Promise((resolve) => setTimeout(resolve, TRY_EVERY_MS));
     }
-    throw new Error(`${how} ${this.username}: ${said?.code} ${said?.detail}`);
+    throw new Error(`${how} ${this.username}: ${lastError?.code} ${lastError?.detail}`);
   }
 }

@@ -7,7 +7,7 @@ import { CommandError, until } from "@quorumbook/system/command";
 
 export const ADMIN = "chief:a quiet harbour at dawn";
 export const CLUSTER_SECRET = "a secret of more than thirty-two characters";
-const PATIENCE_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 
 /** Repeats a check until it passes. */
 export async function eventually<Value>(what: string, check: () => Promise<Value>): Promise<Value> {
@@ -19,7 +19,7 @@ export async function eventually<Value>(what: string, check: () => Promise<Value
       failure = error;
       return undefined;
     }
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
   if (passed === undefined) throw new CommandError(`${what}: ${String(failure)}`);
   return passed.value;
 }

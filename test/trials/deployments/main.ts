@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CommandError, exitCodes, readOptions, runCommand } from "@quorumbook/system/command";
-import { isInside, onLeave, runInside, whyNoNamespaces } from "../chaos/enclosure.ts";
+import { isInside, onStopRequest, runInside, whyNoNamespaces } from "../chaos/enclosure.ts";
 import { runProgram } from "../system/run-program.ts";
 import { tryCompose } from "./compose.ts";
 import { deployPath } from "./images.ts";
@@ -60,7 +60,7 @@ async function tryAll(chosen: typeof DEPLOYMENTS, folder: string): Promise<numbe
   // `ip netns` keeps its names in /run, which must not be the machine's.
   await runProgram("mount", "--no-mtab", "-t", "tmpfs", "tmpfs", "/run");
   await runProgram("ip", "link", "set", "lo", "up");
-  const stay = onLeave(() => process.exit(exitCodes.failed));
+  const stay = onStopRequest(() => process.exit(exitCodes.failed));
   try {
     for (const { name, network, run } of chosen) {
       const began = performance.now();

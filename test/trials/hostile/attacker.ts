@@ -11,7 +11,7 @@ export interface Order extends Omit<Target, "random"> {
 }
 
 /** Runs the attack, and resolves when it ends. */
-export function attackBy(order: Order): Promise<void> {
+export function runAttack(order: Order): Promise<void> {
   return new Promise((resolve, reject) => {
     const worker = new Worker(new URL(import.meta.url), { workerData: order });
     worker.once("error", reject);

@@ -37,7 +37,7 @@ export async function hostileCommand(
     const { before, most, after } = report.memoryMiB;
     say(`memory of the largest node: ${before} MiB before, ${most} at most, ${after} afterwards`);
     for (const fault of report.faults) say(`FAULT: ${fault}`);
-    say(report.passed ? "all nodes stood, and honest clients were served" : "it did not hold");
+    say(report.passed ? "all nodes stayed up, and honest clients were served" : "it did not hold");
     if (given.has("json")) out(`${JSON.stringify(report)}\n`);
     return report.passed;
   });

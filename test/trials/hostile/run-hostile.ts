@@ -8,9 +8,9 @@ import { registerPeople } from "../crowd/register-people.ts";
 import { Session } from "../crowd/session.ts";
 import { Tally } from "../crowd/tally.ts";
 import type { TrialSystem } from "../system/trial-system.ts";
-import { attackBy, type Order } from "./attacker.ts";
+import { runAttack, type Order } from "./attacker.ts";
 import { attacks } from "./attacks.ts";
-import { type Experience, Honest } from "./honest.ts";
+import { type ClientStats, HonestClients } from "./honest-clients.ts";
 
 export interface HostileOptions {
   /** How long each attack lasts. */
@@ -19,7 +19,7 @@ export interface HostileOptions {
   readonly seed: number;
 }
 
-export interface AttackReport extends Experience {
+export interface AttackReport extends ClientStats {
   readonly attack: string;
   readonly at: "entry point" | "node";
   /** The memory of the largest game node after the attack, in MiB. */
@@ -27,7 +27,7 @@ export interface AttackReport extends Experience {
 }
 
 export interface HostileReport {
-  readonly quiet: Experience;
+  readonly quiet: ClientStats;
   readonly attacks: readonly AttackReport[];
   /** The memory of the largest game node, before and some seconds after all attacks, in MiB. */
   readonly memoryMiB: { readonly before: number; readonly most: number; readonly after: number };
@@ -50,7 +50,7 @@ export async function runHostile(
   say: (line: string) => void,
 ): Promise<HostileReport> {
   const sessions = await registerPeople(system.entry, "honest", HONEST_CLIENTS);
-  const honest = new Honest(sessions, await openGame(system));
+  const honest = new HonestClients(sessions, await openGame(system));
   const nodes = await system.nodes();
   const pids = nodes.map(({ pid }) => pid);
   const memory = (): number => Math.max(...pids.map((pid) => (pid === null ? 0 : residentMiB(pid))));
@@ -73,7 +73,7 @@ export async function runHostile(
     for (const { name } of attacks) {
       const ms = seconds * 1_000;
       const order: Order = { attack: name, seed, ms, host: HOST, port, token, jwks, sockets };
-      const report = await suffer(order, at, honest, within(ms), memory);
+      const report = await measureAttack(order, at, honest, within(ms), memory);
       reports.push(report);
       say(`${name} at the ${at}: ${told(report)}, ${report.memoryMiB} MiB`);
     }
@@ -92,10 +92,10 @@ export async function runHostile(
   };
 }
 
-async function suffer(
+async function measureAttack(
   order: Order,
   at: AttackReport["at"],
-  honest: Honest,
+  honest: HonestClients,
   until: () => boolean,
   memory: () => number,
 ): Promise<AttackReport> {
@@ -103,7 +103,7 @@ async function suffer(
   const watch = setInterval(() => {
     most = Math.max(most, memory());
   }, 250);
-  const [experience] = await Promise.all([honest.use(until), attackBy(order)]);
+  const [experience] = await Promise.all([honest.use(until), runAttack(order)]);
   clearInterval(watch);
   return { attack: order.attack, at, ...experience, memoryMiB: most };
 }
@@ -142,6 +142,6 @@ function residentMiB(pid: number): number {
   return Math.round(Number(kib) / 1024);
 }
 
-function told({ requests, failures, p50, p99 }: Experience): string {
+function told({ requests, failures, p50, p99 }: ClientStats): string {
   return `${requests} honest requests, ${failures.length} failed, p50 ${p50} ms, p99 ${p99} ms`;
 }

@@ -11,7 +11,7 @@ const STAKE = 100;
 /** Between two bets of a bettor, in ms. */
 const PACE_MS = 250;
 /** A bet that is not decided by then has failed, in ms. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** The progress since the last report. */
 export interface Progress {
@@ -105,8 +105,8 @@ export class SteadyBets {
     const decided = await bettor.place({ request, hopeless: false });
     const tookMs = performance.now() - began;
     this.#longestMs = Math.max(this.#longestMs, tookMs);
-    if (tookMs > PATIENCE_MS) {
-      throw new CommandError(`a bet was not decided within ${PATIENCE_MS / 1000} s`);
+    if (tookMs > TIMEOUT_MS) {
+      throw new CommandError(`a bet was not decided within ${TIMEOUT_MS / 1000} s`);
     }
     // An outcome may reach its cap. Any other refusal is a failure.
     if (decided.type === "refused" && decided.problem.status !== 422) {

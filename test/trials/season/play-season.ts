@@ -6,7 +6,7 @@ import { auditNodes } from "../crowd/audit.ts";
 import { Bettor } from "../crowd/bettor.ts";
 import { noFindings } from "../crowd/checks.ts";
 import { House } from "../crowd/house.ts";
-import { fateOf, type Grade } from "../crowd/ledger.ts";
+import { expectedSettlement, type Grade } from "../crowd/ledger.ts";
 import { OddsBoard } from "../crowd/odds-board.ts";
 import { type Random, seededRandom } from "../crowd/random.ts";
 import { registerPeople } from "../crowd/register-people.ts";
@@ -181,7 +181,7 @@ class Season {
     for (const bettor of this.#bettors) {
       for (const { request, acceptance } of bettor.accepted) {
         if (request.gameId !== gameId) continue;
-        const payout = fateOf(acceptance.bet, this.#results).payout ?? 0;
+        const payout = expectedSettlement(acceptance.bet, this.#results).payout ?? 0;
         bettor.credit(payout);
         amounts.paid += payout;
         amounts.bookResult += request.stake - payout;

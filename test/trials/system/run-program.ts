@@ -7,8 +7,8 @@ export async function runProgram(program: string, ...args: readonly string[]): P
   try {
     return (await promisify(execFile)(program, args)).stdout;
   } catch (error) {
-    const said = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : "";
-    throw new CommandError(`${program} ${args.join(" ")}: ${said || String(error)}`, undefined, {
+    const errorText = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : "";
+    throw new CommandError(`${program} ${args.join(" ")}: ${errorText || String(error)}`, undefined, {
       cause: error,
     });
   }

@@ -6,7 +6,7 @@ import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "vitest";
 import { chaosCommand } from "../chaos/chaos-command.ts";
 import { reportChaos, reportTable } from "../chaos/chaos-report.ts";
-import { countOpen, type Event, feel } from "../chaos/events.ts";
+import { countUnknown, type Event, feel } from "../chaos/events.ts";
 import { faults } from "../chaos/faults.ts";
 import type { ChaosOutcome } from "../chaos/run-chaos.ts";
 import { planRound } from "../chaos/schedule.ts";
@@ -36,7 +36,7 @@ const event: Event = {
   what: "node1",
   begunAt: 100,
   healedAt: 300,
-  wholeAt: 400,
+  recoveredAt: 400,
 };
 
 describe("what clients felt of a fault", () => {
@@ -67,7 +67,7 @@ describe("what clients felt of a fault", () => {
   it("counts a key as found out once any attempt of it was decided", () => {
     const open: Outcome = { type: "open", code: "outcome_unknown" };
     const operations = [write(1, open), write(2, accepted, { key: "key-1" }), write(3, open)];
-    expect(countOpen(operations)).toEqual({ keys: 2, found: 1 });
+    expect(countUnknown(operations)).toEqual({ keys: 2, found: 1 });
   });
 });
 

@@ -17,7 +17,7 @@ import {
   TOTAL,
 } from "./desk.ts";
 
-it("a new book has the documented rules, and prices a game at some 103 percent", () => {
+it("a new book has the documented rules, and prices a game at about 103 percent", () => {
   const desk = deskWith(undefined, { rules: {} });
   expect(desk.book.rules()).toEqual({
     version: 2,

@@ -253,14 +253,14 @@ test("commands that were added later keep their bytes too", () => {
   }
 });
 
-test("the same life gives the digest that it has always given", () => {
+test("the golden commands give the golden digest", () => {
   const book = lived();
   checkBook(book);
   expect(book.digestParts()).toEqual(golden.parts);
   expect(book.digest()).toBe(golden.digest);
 });
 
-test("the history of that life has the root that it has always had", () => {
+test("the golden commands give the golden history root", () => {
   const { history } = lived();
   expect(hex(history.root())).toBe(golden.historyRoot);
 });
@@ -291,7 +291,7 @@ test.each([
   ["8: the life", version8],
   ["8: one with a draw and a voided bet", version8.later],
   ["8: one with a dead heat that is being written", version8.newest],
-])("a snapshot of version %s makes the book that it was taken of", async (_, { digest, snapshot }) => {
+])("a snapshot of version %s restores the original book", async (_, { digest, snapshot }) => {
   const restored = await restoreBook(snapshot.map(unhex));
   checkBook(restored);
   expect(restored.digest()).toBe(digest);

@@ -9,7 +9,7 @@ const VECTORS = 10_000;
 /** Of the bits of all golden vectors. Another value means that replicas of two versions could disagree on a price. */
 const GOLDEN = "845482f983fb35a5faed8ceeed5dca4a476f46665de1e8550f5a4cec44342830";
 
-test("10 000 golden vectors have the bits that they have always had", () => {
+test("10 000 golden vectors match bit for bit", () => {
   const random = new Random(20_240_801);
   const bits = new Float64Array(4 * VECTORS);
   for (let number = 0; number < VECTORS; number++) {

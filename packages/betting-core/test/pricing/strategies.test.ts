@@ -23,7 +23,7 @@ const BETS = 12;
 const share = { "ratio/pre": 1, "ratio/post": 1, cpmm: 1, lmsr: 0.3, tote: 1 };
 
 describe.each(STRATEGIES)("%s", (strategy) => {
-  test("odds, what a stake gets, and caps are the oracle's, to the last digit", {
+  test("displayed odds, odds for a stake, and caps match the oracle exactly", {
     timeout: PATIENCE_MS,
   }, () => {
     everyMarket(strategy, MARKETS * share[strategy], (market, random) => {

@@ -25,7 +25,7 @@ const upTo = (bits: number): fc.Arbitrary<number> =>
     fc.constantFrom(0, 2 ** bits - 1, 2 ** 31, 2 ** 32 - 1),
   );
 
-test("every field of a bet's row is what was written, whatever the others are", () => {
+test("each field of a bet's row round-trips independently of the others", () => {
   const row = fc.record({
     account: upTo(32),
     game: upTo(32),
@@ -116,7 +116,7 @@ test("a numbered bet of an unknown account is refused", () => {
   expect(applied?.outcome).toMatchObject({ rejection: { code: "invalid_request", path: "account" } });
 });
 
-test("a bet that no game can take is written in a form that every replica reads again", () => {
+test("an unacceptable bet is still encoded so that every replica can decode it", () => {
   const book = createBook({ openingBankroll: minorUnits(1_000_000) });
   const entry = (index: number) => ({ index: logIndex(index), at: unixMillis(START), version: 2 });
   book.apply(createGame(), entry(1));

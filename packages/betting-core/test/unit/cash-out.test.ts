@@ -169,7 +169,7 @@ describe("a bet that was sold", () => {
     },
   );
 
-  test("keeps its price where the game is voided or nothing is decided, and the house bears it", () => {
+  test("keeps its price after a void or a push, at the house's cost", () => {
     for (const command of [
       { type: "voidGame", actor: ADMIN, gameId: gameId(1) },
       { type: "settleGame", actor: ADMIN, gameId: gameId(1), push: true },
@@ -189,7 +189,7 @@ describe("a bet that was sold", () => {
     }
   });
 
-  test("gains no more than the margin bears if all stakes go back", () => {
+  test("gains no more than the margin covers if all stakes are refunded", () => {
     // A pool of profits: each bet is followed by others on the same outcome, and sold for more than its stake.
     const bench = new Bench();
     bench.game({ price: { commissionBp: 100, margin: minorUnits(3_000), virtualStake: amount(20_000) } });

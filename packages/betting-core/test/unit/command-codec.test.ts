@@ -7,7 +7,7 @@ import { ALICE } from "../fixtures.ts";
 import { run, script } from "../scripts.ts";
 
 describe("encoding", () => {
-  test("every command comes back as it was, and its bytes are canonical", () => {
+  test("every command round-trips, and its bytes are canonical", () => {
     fc.assert(
       fc.property(script, (life) => {
         for (const { command } of run(life)) {
@@ -21,7 +21,7 @@ describe("encoding", () => {
     );
   });
 
-  test("any text comes back as it was, lone surrogates too", () => {
+  test("any text round-trips, including lone surrogates", () => {
     fc.assert(
       fc.property(fc.string({ unit: "binary", minLength: 1, maxLength: 100 }), (reason) => {
         const text = `${reason}\ud83d`;

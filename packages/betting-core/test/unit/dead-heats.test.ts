@@ -53,7 +53,7 @@ test("the total equals the sum of the rounded payouts, also after bets have left
   );
 });
 
-test("a large game's bets are not looked at", () => {
+test("a large game's bets are not scanned", () => {
   const bench = new Bench(paced(createBook({ openingBankroll: minorUnits(100_000_000) }), 0));
   bench.game({ price: { margin: minorUnits(1_000_000) } });
   for (let number = 0; number < BETS_MIN * 3; number++) {

@@ -41,7 +41,7 @@ function drawOf(bench: Bench, id: GameId): DrawView {
   return draw;
 }
 
-test("the last seed to be shown draws the result and settles the game, and anybody can repeat the draw", () => {
+test("the last revealed seed settles the game, and anybody can reproduce the draw", () => {
   const bench = new Bench();
   const id = opened(bench);
   bench.accept<"placeBet">(bet({ gameId: id, stake: amount(500) }));
@@ -162,7 +162,7 @@ test("a drawn game's result cannot be chosen, neither before nor after", () => {
   bench.refuse({ type: "resettleGame", ...settle, reason: "no" }, "drawn_game");
 });
 
-test("seeds are taken between the close and the deadline, once each, and from no other commitment", () => {
+test("seeds are accepted once each, between close and deadline, and must match a commitment", () => {
   const bench = new Bench();
   const id = opened(bench);
   bench.refuse(reveal(gameId(9), HOUSE), "game_not_found");
@@ -182,7 +182,7 @@ test("seeds are taken between the close and the deadline, once each, and from no
   bench.refuse(reveal(plain, HOUSE), "unknown_seed");
 });
 
-test("a seed that is not shown in time voids the game, by log time and also after a restart", async () => {
+test("a seed that is not revealed in time voids the game, by log time and also after a restart", async () => {
   const bench = new Bench();
   const id = opened(bench);
   bench.accept<"placeBet">(bet({ gameId: id, actor: ALICE, stake: amount(500) }));
@@ -257,7 +257,7 @@ test("a commitment serves one draw of the book, or the house could open a game w
   }
 });
 
-test("a million numbers drawn are spread as evenly as chance would have it, for every number of outcomes", () => {
+test("a million draws are uniformly distributed, for every number of outcomes", () => {
   // 3, 7 and 10 000 do not divide 2^32: taking words modulo them without rejection would favour the small numbers,
   // though by too little for this test to see; that is what the next one is for.
   for (const [below, bound] of [
@@ -281,7 +281,7 @@ test("a million numbers drawn are spread as evenly as chance would have it, for 
   }
 }, 120_000);
 
-test("words above the largest fair one are thrown away, so that no modulo makes some outcomes likelier", () => {
+test("rejection sampling avoids modulo bias", () => {
   // With 3 · 2^30 chances a quarter of all words is refused: without rejection the first third would come up twice
   // as often as each other one.
   const below = 3 * 2 ** 30;
@@ -295,7 +295,7 @@ test("words above the largest fair one are thrown away, so that no modulo makes 
   for (const count of counts) expect(Math.abs(count - 10_000)).toBeLessThan(400);
 });
 
-test("outcomes come up by the chances of the prior, and one without a chance never does", () => {
+test("outcomes follow the prior's probabilities, and one with probability 0 never wins", () => {
   const draw: DrawView = {
     gameId: gameId(1),
     commitments: COMMITMENTS,

@@ -45,7 +45,7 @@ function decoded(bytes: Uint8Array): Command[] {
   }
 }
 
-test("extreme values are accepted or refused, and the book goes on", { timeout: PATIENCE_MS }, () => {
+test("extreme values are accepted or refused, and the book keeps working", { timeout: PATIENCE_MS }, () => {
   const cases = VERSION_2_LIFE.flatMap((command, at) =>
     variantsOf(command)
       .flatMap((variant) => decoded(encodeCommand(variant as Command)))

@@ -18,7 +18,7 @@ describe("a repeated bet", () => {
     expect(bench.book.totals().bets).toBe(2);
   });
 
-  test("shows the bet as it was accepted, whatever became of it since", () => {
+  test("returns the bet as accepted, even after its status has changed", () => {
     const bench = new Bench();
     const id = bench.game();
     const asked = bet({ key: "bet-0001" });
@@ -79,7 +79,7 @@ describe("a key", () => {
     expect(balance).toBe(10_007);
   });
 
-  test("that met a conflict still gives its first outcome", () => {
+  test("still returns its first outcome after a conflict", () => {
     const bench = new Bench();
     const asked = { type: "deposit", actor: ALICE, amount: amount(5), key: "key-0001" } as const;
     const first = bench.apply(asked);

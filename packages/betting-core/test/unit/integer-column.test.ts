@@ -19,7 +19,7 @@ const deed = fc.oneof(
 );
 
 describe("a packed column", () => {
-  test("gives back what was set, and so does what a snapshot kept, whatever is set afterwards", () => {
+  test("returns the stored values, and later writes do not affect a snapshot", () => {
     fc.assert(
       fc.property(fc.array(deed, { maxLength: 60 }), (deeds) => {
         const column = new IntegerColumn();
@@ -61,7 +61,7 @@ describe("a packed column", () => {
     expect(bytesFor((at) => -at)).toBe(8);
   });
 
-  test("begins a page as wide as the one before it had to become, until neighbours are alike again", () => {
+  test("starts a page at the previous page's width, until values are close again", () => {
     const column = new IntegerColumn();
     const widths = (each: (row: number) => number, from: number): number[] => {
       for (let at = 0; at < 2 * PAGE_ROWS; at++) column.set(from * PAGE_ROWS + at, each(at));
@@ -75,7 +75,7 @@ describe("a packed column", () => {
     expect(widths((at) => 100_000_000 + at, 2)).toEqual([4, 2, 2]);
   });
 
-  test("refuses a page that it cannot have written", () => {
+  test("refuses a malformed page", () => {
     const page = (base: number, width: number, bytes: number): Uint8Array => {
       const made = new Uint8Array(16 + bytes);
       new Float64Array(made.buffer, 0, 2).set([base, width]);

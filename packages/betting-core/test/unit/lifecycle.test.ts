@@ -48,7 +48,7 @@ describe("creating", () => {
     expect(refusal).toMatchObject({ house: 99_995_000, margin: 99_995_001 });
   });
 
-  test("refuses pricing that makes no sense, naming the field", () => {
+  test("refuses invalid pricing, naming the field", () => {
     const bench = new Bench();
     const path = (price: Parameters<typeof createGame>[0]): string =>
       bench.refuse(createGame(price), "invalid_request").path;
@@ -349,7 +349,7 @@ describe("house money", () => {
     expect(bench.book.totals().openingBankroll).toBe(100_000_000);
   });
 
-  test("a welcome is given even where the house has nothing left, and then no game can be opened", async () => {
+  test("a welcome gift is paid even by an empty house, which then cannot open games", async () => {
     const bench = new Bench();
     bench.game({ price: { margin: minorUnits(99_997_000) } });
     expect(bench.accept<"openAccount">({ type: "openAccount", actor: ALICE }).balance).toBe(10_000);
@@ -400,7 +400,7 @@ describe("house money", () => {
     }
   });
 
-  test("no sum can pass what a number holds exactly", () => {
+  test("no sum can exceed the safe integer range", () => {
     const bench = new Bench();
     bench.accept({ type: "deposit", actor: ALICE, amount: amount(100_000_000_000) });
     const rich = {

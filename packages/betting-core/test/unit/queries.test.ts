@@ -68,7 +68,7 @@ describe("pages", () => {
     expect(book.bets({ limit: 29 }).nextCursor).toBe(2);
   });
 
-  test("a cursor stays good while bets come in", () => {
+  test("a cursor stays valid while bets come in", () => {
     const bench = crowded();
     const first = bench.book.bets({ userId: ALICE, limit: 5 });
     bench.accept(bet({ gameId: gameId(2), stake: amount(10) }));

@@ -39,7 +39,7 @@ test("a receipt proves the bet that it names, and says what was agreed", async (
   if (verdict.valid) expect(verdict.bet.payout).toBe(Math.floor((1_002 * verdict.bet.odds) / odds(10_000)));
 });
 
-test("a bet that was voided since has the receipt that it always had: of what was agreed", async () => {
+test("a voided bet keeps its original receipt", async () => {
   const bench = new Bench();
   const id = bench.game();
   bench.accept<"placeBet">(bet({ gameId: id, stake: amount(1_000) }));
@@ -60,12 +60,12 @@ test("a bet that was voided since has the receipt that it always had: of what wa
     });
 });
 
-test("it travels as JSON", async () => {
+test("a receipt round-trips through JSON", async () => {
   const copy = JSON.parse(JSON.stringify(receipt)) as Receipt;
   expect(await verifyReceipt(copy, house.key)).toMatchObject({ valid: true });
 });
 
-test("another's signature, a forged one and another's key are told apart", async () => {
+test("a foreign signature, a forged signature and a wrong key are distinguished", async () => {
   expect(await verifyReceipt(receipt, stranger.key)).toEqual({ valid: false, fault: "unknown_key" });
   expect(await verifyReceipt(receipt, "no key")).toEqual({ valid: false, fault: "malformed" });
   const forged = {
@@ -75,13 +75,13 @@ test("another's signature, a forged one and another's key are told apart", async
   expect(await verifyReceipt(forged, house.key)).toEqual({ valid: false, fault: "bad_signature" });
 });
 
-test("signatures of witnesses beside the house's do no harm", async () => {
+test("additional witness signatures are accepted", async () => {
   const line = stranger.checkpointOf(note.slice(0, note.indexOf("\n\n") + 1)).split("\n\n")[1];
   expect(await openCheckpoint(`${note}${line}`, house.key)).toMatchObject({ size: 6 });
   expect(await openCheckpoint(`${note}${line}`, stranger.key)).toMatchObject({ size: 6 });
 });
 
-test("no byte of a receipt can be changed without its being refused", async () => {
+test("a receipt with any changed byte is refused", async () => {
   const text = JSON.stringify(receipt);
   let tried = 0;
   for (let at = 0; at < text.length; at++) {
@@ -100,7 +100,7 @@ test("no byte of a receipt can be changed without its being refused", async () =
   expect(tried).toBeGreaterThan(text.length / 2);
 });
 
-test("what is no receipt at all is malformed, and no exception", async () => {
+test("arbitrary input is reported as malformed, without an exception", async () => {
   for (const nothing of [
     null,
     7,

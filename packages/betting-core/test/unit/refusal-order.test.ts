@@ -66,7 +66,7 @@ describe("a bet is refused by the first test that it fails", () => {
   }
 });
 
-test("all faults at once are refused as an unknown game, and each that is mended shows the next", () => {
+test("with all faults at once the game is reported first, and each fix reveals the next", () => {
   const seen: string[] = [];
   let faults: readonly Code[] = BET_REJECTION_ORDER.filter(
     (code) => !["outcome_not_offered", "stake_too_small"].includes(code),

@@ -35,7 +35,7 @@ test("a pair of hashes is hashed as its 65 bytes would be, also into one of the 
   );
 });
 
-test("base64 and hexadecimal text come back as the bytes they were, in one form only", () => {
+test("base64 and hex round-trip, in canonical form only", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(toBase64(bytes)).toBe(Buffer.from(bytes).toString("base64"));

@@ -104,7 +104,7 @@ test("a restored book still closes its games when their time comes", async () =>
 });
 
 describe("bytes of a snapshot", () => {
-  test("may come cut in any way", async () => {
+  test("may be split into chunks anywhere", async () => {
     const { book } = small();
     const bytes = joined(await collect(book.snapshot().encode()));
     for (const size of [1, 7, 4_000, bytes.length]) {
@@ -145,7 +145,7 @@ describe("bytes of a snapshot", () => {
     expect(copy.games().items).toEqual(book.games().items);
   });
 
-  test("may come through one buffer that is filled again each time", async () => {
+  test("may arrive in one reused buffer", async () => {
     const { book } = withLongestTexts();
     const bytes = joined(await collect(book.snapshot().encode()));
     function* refilled(size: number): Generator<Uint8Array> {

@@ -25,7 +25,7 @@ test("a leaf is found at its place in a tree of any size, and nowhere else", () 
   }
 });
 
-test("a tree begins with each smaller one, and a history that was rewritten does not", () => {
+test("a tree is consistent with each of its prefixes, and a rewritten history is not", () => {
   for (let size = 1; size <= SIZE_MAX; size++) {
     const larger = { size, root: treeHash(leaves.slice(0, size)) };
     for (let from = 1; from <= size; from++) {
@@ -40,7 +40,7 @@ test("a tree begins with each smaller one, and a history that was rewritten does
   }
 });
 
-test("no flipped bit of a path, root or leaf is let pass", () => {
+test("any flipped bit in a path, root or leaf is detected", () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: SIZE_MAX }), fc.nat(), fc.nat(), (size, pick, bit) => {
       const place = pick % size;

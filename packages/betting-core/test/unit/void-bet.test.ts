@@ -50,7 +50,7 @@ function leaning(
   return { bench, game, first };
 }
 
-test("a bet that is voided leaves money, odds, caps and exposure as if it had never been", () => {
+test("a bet that is voided leaves money, odds, caps and exposure as if it had never been placed", () => {
   for (const strategy of STRATEGIES) {
     const bench = new Bench();
     const game = bench.game({ price: { strategy, commissionBp: 500 } });
@@ -124,7 +124,7 @@ test("a void is refused if its stake covers other payouts, in every strategy wit
   }
 });
 
-test("a market maker bears no more by a void than by bets, however wide the margin", () => {
+test("a market maker risks no more by a void than by bets, at any margin", () => {
   for (const strategy of ["cpmm", "lmsr"] as const) {
     const bench = new Bench();
     const game = bench.game({ price: { strategy, commissionBp: 0, margin: minorUnits(1_000_000) } });
@@ -156,7 +156,7 @@ test("after a forced void, only a void that adds to the excess needs force", () 
   checkBook(bench.book);
 });
 
-test("it is paid nothing more when the game is settled, settled again or voided, and stays void", () => {
+test("a void bet stays void and unpaid when the game is settled, resettled or voided", () => {
   for (const strategy of STRATEGIES) {
     const bench = new Bench();
     const game = bench.game({ price: { strategy, commissionBp: 500 } });
@@ -203,7 +203,7 @@ test("only an existing bet can be voided, once, and at version 1 only before the
   expect(bench.refuse(voidBet(late), "wrong_status").gameStatus).toBe("voided");
 });
 
-test("a preview made before it no longer holds, and a snapshot keeps it", async () => {
+test("a void invalidates earlier previews, and survives a snapshot", async () => {
   const bench = new Bench();
   const game = bench.game({ price: { strategy: "tote", commissionBp: 500 } });
   const id = placed(bench, game, "opt1", 700);
@@ -223,7 +223,7 @@ test("a preview made before it no longer holds, and a snapshot keeps it", async 
   checkBook(copy);
 });
 
-test("what a forced void costs is the house's, even where it has nothing left", async () => {
+test("the house pays for a forced void, even with an empty balance", async () => {
   const { bench, game, first } = leaning("ratio/pre", 5_000 + 2 * WELCOME);
   expect(bench.book.totals().house).toBe(0);
   const { excess } = bench.refuse(voidBet(first), "margin_exceeded");
@@ -237,7 +237,7 @@ test("what a forced void costs is the house's, even where it has nothing left", 
   expect(copy.houseStatement({ limit: 1 }).items[0]).toMatchObject({ cause: "result", house: 0 - excess });
 });
 
-test("what a pool pays in all is what its bets are paid, each rounded down, also in a copy", async () => {
+test("a pool's total payout is the sum of its rounded payouts, also in a copy", async () => {
   const stakes = fc.array(fc.tuple(fc.integer({ min: 10, max: 999 }), fc.boolean(), fc.boolean()), {
     minLength: 2,
     maxLength: 12,
@@ -270,7 +270,7 @@ test("what a pool pays in all is what its bets are paid, each rounded down, also
   );
 });
 
-test("its stake no longer counts as lost, and comes back once", () => {
+test("a void bet's stake does not count as lost, and is refunded once", () => {
   const bench = new Bench();
   const game = bench.game();
   const limits = { deposit: {}, stake: {}, loss: { day: minorUnits(1_000) } };

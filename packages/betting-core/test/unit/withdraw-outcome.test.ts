@@ -118,7 +118,7 @@ describe("an outcome that is withdrawn", () => {
     bench.refuse(withdraw("opt1", { gameId: drawn }), "drawn_game");
   });
 
-  test("is refused where its stakes covered what is promised on the others, unless forced", () => {
+  test("is refused without force if its stakes cover payouts on other outcomes", () => {
     const bench = new Bench();
     bench.game({ outcomes: ["a", "b", "c"], price: { commissionBp: 0, margin: minorUnits(1_000) } });
     bench.accept({ type: "deposit", actor: ALICE, amount: amount(1_000_000) });

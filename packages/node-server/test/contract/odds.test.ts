@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { oddsFromWire, oddsToWire } from "../../src/contract/odds.ts";
 
 describe("odds on the wire", () => {
-  it("become integers of 1/10 000 and come back as they were", () => {
+  it("become integers of 1/10 000 and round-trip", () => {
     fc.assert(
       fc.property(fc.integer({ min: 10_001, max: 10_000_000 }), (units) => {
         expect(oddsFromWire(oddsToWire(units))).toBe(units);

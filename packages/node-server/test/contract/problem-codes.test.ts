@@ -24,7 +24,7 @@ describe("docs/errors.md", () => {
     expect([...documented.keys()].filter((code) => !Object.hasOwn(PROBLEMS, code))).toEqual([]);
   });
 
-  it("says of each when it comes and what to do", () => {
+  it("gives a cause and advice for each code", () => {
     for (const [code, { when, what }] of documented) {
       expect(when.length, code).toBeGreaterThan(10);
       expect(what.length, code).toBeGreaterThan(3);

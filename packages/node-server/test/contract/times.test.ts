@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { timeFromWire, timeToWire } from "../../src/contract/times.ts";
 
 describe("times on the wire", () => {
-  it("come back as they were", () => {
+  it("round-trip", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 253_402_300_799_999 }), (millis) => {
         expect(timeFromWire(timeToWire(millis))).toBe(millis);

@@ -79,7 +79,7 @@ describe("a bet", () => {
     }
   });
 
-  it("is placed once a key: the repeat shows it as it was accepted", async () => {
+  it("is placed once per key, and a retry returns the original acceptance", async () => {
     const id = await node.openGame();
     const { odds } = await shown(id);
     const key = freshKey();
@@ -131,7 +131,7 @@ describe("a bet", () => {
 });
 
 describe("a bet is refused", () => {
-  it("in the order of the interface, with what the bettor needs to know", async () => {
+  it("in the documented order, with the relevant facts", async () => {
     const id = await node.openGame();
     const { odds, cap } = await shown(id);
     const place = (more: object, as = "ref") =>

@@ -15,7 +15,7 @@ afterAll(() => node.close());
 const learner = { nodeId: "node4", address: "127.0.0.1:8104" };
 
 describe("an operator", () => {
-  it("adds a learner, gives it a vote, and takes it out, and is shown the cluster each time", async () => {
+  it("adds, promotes and removes a member, and gets the cluster's state each time", async () => {
     const added = await node.post("/api/cluster/learners", learner, op);
     expect(added.status, added.text).toBe(201);
     conforms(ClusterAnswer, added.body);

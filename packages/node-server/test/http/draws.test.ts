@@ -35,7 +35,7 @@ async function closedGame() {
 }
 
 describe("a drawn game", () => {
-  it("is settled by its seeds, whoever shows them, as anybody can check", async () => {
+  it("is settled verifiably by its seeds, whoever reveals them", async () => {
     const { id, house, other, commitments } = await closedGame();
     const before = await node.get(`/api/games/${id}/draw`);
     conforms(DrawAnswer, before.body);

@@ -222,8 +222,8 @@ describe("reading games", () => {
   });
 });
 
-describe("the life of a game", () => {
-  it("goes from open over suspended and closed to settled, and pays", async () => {
+describe("a game's lifecycle", () => {
+  it("goes from open through suspended and closed to settled, and pays", async () => {
     const id = await node.openGame();
     const placed = await bet(id, "opt1", 1_000, "winner");
     expect(placed.status, placed.text).toBe(201);

@@ -86,7 +86,7 @@ describe("deposits and withdrawals", () => {
     expect(poor.bookIndex).toBeGreaterThanOrEqual(poor.commandIndex ?? Number.NaN);
   });
 
-  it("happen once a key: a repeat gives the first answer again", async () => {
+  it("happen once per key, and a retry returns the first answer", async () => {
     const key = freshKey();
     const first = await node.post("/api/deposits", { amount: 100 }, { as: "twice", key });
     await node.post("/api/deposits", { amount: 7 }, { as: "twice" });
@@ -120,7 +120,7 @@ describe("deposits and withdrawals", () => {
     expect(node.digest()).toBe(before);
   });
 
-  it("stand in the ledger, newest first", async () => {
+  it("appear in the ledger, newest first", async () => {
     await node.post("/api/deposits", { amount: 5 }, { as: "clerk" });
     await node.post("/api/withdrawals", { amount: 3 }, { as: "clerk" });
     const page = await node.get("/api/transactions", { as: "clerk" });

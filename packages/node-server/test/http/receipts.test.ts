@@ -56,7 +56,7 @@ describe("a receipt", () => {
     });
   });
 
-  it("is the bettor's own: for all others there is no such bet", async () => {
+  it("is visible only to the bet's owner", async () => {
     const { id } = await placed("ann", 500);
     expectProblem(await node.get(`/api/bets/${id}/receipt`, { as: "ben" }), 404, "bet_not_found");
     expectProblem(await node.get("/api/bets/99999/receipt", { as: "ann" }), 404, "bet_not_found");
@@ -66,7 +66,7 @@ describe("a receipt", () => {
 });
 
 describe("checkpoints", () => {
-  it("are signed by the key that the node names, and the later begins with the earlier", async () => {
+  it("are signed by the node's published key, and are consistent with each other", async () => {
     const before = await checkpoint();
     for (let number = 0; number < 3; number++) await placed("cyd", 100 + number);
     // A second later a checkpoint is signed anew; a receipt's bet is in one at once.

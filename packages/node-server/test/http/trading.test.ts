@@ -66,7 +66,7 @@ describe("a new book", () => {
 });
 
 describe("a book at version 1", () => {
-  it("keeps all that is new out of its log until it is raised", async () => {
+  it("refuses version 2 commands before the log until it is raised", async () => {
     const old = new MatchDay(await startMemoryNode({ atVersion1: true }));
     onTestFinished(() => old.node.close());
     const [game, key] = [{ ...GAME, startsAt: old.time(HOUR) }, freshKey()];

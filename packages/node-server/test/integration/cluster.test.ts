@@ -59,7 +59,7 @@ describe("three nodes", () => {
     });
   });
 
-  it("prove a bet alike: one key, one leaf, and a receipt from any of them", async () => {
+  it("give the same key and leaf for a bet, and each issues its receipt", async () => {
     const [first, ...others] = cluster.nodes;
     if (first === undefined) throw new Error("no nodes");
     const body = { gameId: await openGame(first), outcome: "opt1", stake: 321, odds: 1.01, accept: "any" };
@@ -185,7 +185,7 @@ describe("three nodes", () => {
     await cluster.commonDigest();
   });
 
-  it("stop in good order: sockets closed with 1001, exit code 0, and come back with the same book", async () => {
+  it("stop gracefully: sockets closed with 1001, exit code 0, and come back with the same book", async () => {
     const before = await cluster.commonDigest();
     const sockets = await Promise.all(cluster.nodes.map(({ httpPort }) => SocketClient.connect(httpPort)));
     const codes = await Promise.all(cluster.nodes.map((node) => node.end("SIGTERM")));

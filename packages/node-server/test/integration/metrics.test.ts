@@ -54,7 +54,7 @@ const expressions: readonly (readonly [where: string, expr: string])[] = [
 ];
 
 describe("the dashboard and the alerts", () => {
-  it("ask for something", () => {
+  it("contain queries", () => {
     expect(expressions.filter(([where]) => where === "dashboard").length).toBeGreaterThan(25);
     expect(expressions.filter(([where]) => where === "alerts").length).toBeGreaterThanOrEqual(10);
   });

@@ -43,7 +43,7 @@ async function flood(
   return refused;
 }
 
-describe("three nodes that are asked for more than they can do", () => {
+describe("three overloaded nodes", () => {
   it("refuse early, keep their leader, and take each repeated bet once", async () => {
     const { leader } = await cluster.roles();
     const { term } = await leader.cluster();

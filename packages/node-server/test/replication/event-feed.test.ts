@@ -174,7 +174,7 @@ describe("the event feed", () => {
     expect(feed.personalSince(eve, 1, NOTHING_SETTLED)).toBeUndefined();
   });
 
-  it("holds nothing of the time before a snapshot took the book's place", () => {
+  it("holds no events from before a restored snapshot", () => {
     const feed = new EventFeed();
     add(feed, entry(1, ["ann"]));
     feed.reset(10);
@@ -236,7 +236,7 @@ describe("the event feed", () => {
     );
   });
 
-  it("asks the book for a user's part in settlements, and puts it where it belongs", () => {
+  it("merges a user's settlement events from the book in order", () => {
     const feed = new EventFeed();
     add(feed, entry(1, ["ann"]));
     add(feed, settled(2));

@@ -56,7 +56,7 @@ async function answerAll(): Promise<void> {
   for (const answer of answers.splice(0)) await answer();
 }
 
-describe("the way into the log", () => {
+describe("admission to the log", () => {
   it("refuses commands above the limit at once, and answers those that wait", async () => {
     const waiting = ask(WAITING_AT_FIRST);
     expect(await Promise.all(ask(3))).toEqual(Array(3).fill("overloaded, retry after 1"));
@@ -66,7 +66,7 @@ describe("the way into the log", () => {
   });
 });
 
-describe("how many may wait", () => {
+describe("the limit on waiting commands", () => {
   const answer = (admission: Admission, count: number, waitedMs: number): void => {
     for (let i = 0; i < count; i += 1) {
       admission.enter();

@@ -16,7 +16,7 @@ function taken(limiter: RateLimiter, user: string, tries: number): number {
   return count;
 }
 
-it("a user may burst, and then goes on at the refill rate; others are not touched", () => {
+it("a user may burst, then is held to the refill rate; others are not affected", () => {
   let time = 0;
   const limiter = new RateLimiter(0.1, () => time);
   expect(taken(limiter, "ann", 500)).toBe(200);
@@ -65,7 +65,7 @@ it("each connection has its own limit on expensive messages", () => {
   expect(granted(200)).toBe(10);
 });
 
-it("strangers at one address share a limit, and users are not counted under it", () => {
+it("anonymous clients at one address share a limit, and users are not counted under it", () => {
   let time = 0;
   const limiter = new RateLimiter(1, () => time);
   const granted = (address: string, tries: number): number => {

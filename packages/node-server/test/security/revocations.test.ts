@@ -35,7 +35,7 @@ const fails = (): never => {
 };
 
 describe("revocations", () => {
-  it("void a user's tokens from before the moment, and nobody else's", async () => {
+  it("invalidate only that user's earlier tokens", async () => {
     const { list, hear } = revocations();
     expect(list.isRevoked({ ...ANN, issuedAt: 99 })).toBe(false);
     await hear(() => ({ items: [{ userId: "7", notBefore: 100 }] }));
@@ -44,7 +44,7 @@ describe("revocations", () => {
     expect(list.isRevoked({ ...ANN, userId: userId("8"), issuedAt: 99 })).toBe(false);
   });
 
-  it("void the tokens of a session that ended, and of no other", async () => {
+  it("invalidate only the tokens of the ended session", async () => {
     const { list, told, hear } = revocations();
     const of = (sessionId: string) => ({ ...ANN, issuedAt: 99, sessionId });
     await hear(() => ({ items: [], at: 1_000, sessions: [{ id: "s", userId: "7", until: 5_000 }] }));

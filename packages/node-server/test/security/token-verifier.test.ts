@@ -58,7 +58,7 @@ describe("a token", () => {
     expect(verifier.verify(token)).toBeInstanceOf(Promise);
   });
 
-  it("is refused from the moment it expires, remembered or not", async () => {
+  it("is refused from the moment it expires, cached or not", async () => {
     const token = await issuer.token("ann", "bettor", { expires: START / 1000 + 10 });
     await verifier.verify(token);
     time += 9_999;
@@ -113,7 +113,7 @@ describe("a token", () => {
     expect(await refusal(`${header}.${base64(claims)}.${signature}`)).toBe("unauthenticated");
   });
 
-  it("is refused with the signature of one that is remembered", async () => {
+  it("is refused with the signature of another, cached token", async () => {
     const token = await issuer.token("ann");
     await verifier.verify(token);
     const [header = "", claims = "", signature = ""] = token.split(".");
@@ -146,7 +146,7 @@ describe("a token", () => {
   });
 
   it.each(["", "x", "a.b", "a.b.c.d", "a b.c.d", `${"a".repeat(5_000)}.b.c`, "💥.💥.💥"])(
-    "is refused where it is none: %s",
+    "is refused if malformed: %s",
     async (token) => {
       expect(await refusal(token)).toBe("unauthenticated");
       expect(issuer.fetches).toBe(0);

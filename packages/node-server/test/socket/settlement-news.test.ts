@@ -59,7 +59,7 @@ class Node {
   }
 }
 
-describe("the news of a settlement", () => {
+describe("the notification of a settlement", () => {
   it("reaches a few users before the entry is over", () => {
     const node = new Node();
     node.cost = 0;

@@ -22,7 +22,7 @@ class Wire extends Duplex {
   }
 }
 
-it("what a connection is sent in one turn leaves in one write, and counts as unsent until then", async () => {
+it("a turn's messages to a connection share one write, and count as unsent until then", async () => {
   const http = new EventEmitter();
   const server = new WsSocketServer(http as Server, {
     admit: () => () => undefined,

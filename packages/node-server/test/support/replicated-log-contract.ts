@@ -55,7 +55,7 @@ export function replicatedLogContract(
       expect(seen.map(({ at }) => at)).toEqual(seen.map(({ at }) => at).sort((a, b) => a - b));
     });
 
-    it("lets the book tell a repeat by its key", async () => {
+    it("lets the book detect a retry by its key", async () => {
       const first = await log.submit(deposit(7, "key-00000001"), WAIT_MS);
       const repeat = await log.submit(deposit(7, "key-00000001"), WAIT_MS);
       expect(repeat.index).toBeGreaterThan(first.index);

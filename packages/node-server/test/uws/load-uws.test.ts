@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { chooseSockets } from "../../src/uws/choose-sockets.ts";
 import { loadUws } from "../../src/uws/load-uws.ts";
 
-it("carries the node wherever it is installed", () => {
+it("is used whenever it is installed", () => {
   const uws = loadUws();
   expect(loadUws()).toBe(uws);
   for (const choice of ["auto", "uws"] as const) {

@@ -25,7 +25,7 @@ const STAKE = 100;
 /**
  * The retry delay, in ms. It is short, so that the demo shows the election's duration and not the client's back-off.
  */
-const AGAIN_MS = 250;
+const RETRY_MS = 250;
 const WINDOW_MS = 1_000;
 
 interface Bettor {
@@ -206,7 +206,7 @@ export class DemoLoad {
     onRepeat: (outcomeIsOpen: boolean) => void = () => undefined,
   ): Promise<Decision<Value>> {
     const wait = async (): Promise<void> => {
-      await sleep(AGAIN_MS);
+      await sleep(RETRY_MS);
     };
     const goOn = (problem: Problem): boolean => {
       onRepeat(leavesOutcomeOpen(problem));

@@ -59,9 +59,9 @@ export class DemoServer {
 
   #stream(response: ServerResponse): void {
     response.writeHead(200, { "content-type": "application/x-ndjson", "cache-control": "no-store" });
-    const tell = () => response.write(`${JSON.stringify(this.#state())}\n`);
-    tell();
-    const timer = setInterval(tell, EVERY_MS);
+    const sendState = () => response.write(`${JSON.stringify(this.#state())}\n`);
+    sendState();
+    const timer = setInterval(sendState, EVERY_MS);
     response.once("close", () => clearInterval(timer));
   }
 

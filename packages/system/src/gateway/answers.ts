@@ -40,7 +40,7 @@ export function sendProblem(response: ServerResponse, code: ProblemCode): void {
 /**
  * Reports an unknown outcome. The answer is not problem+json: that tells a client to repeat with the same key.
  */
-export function sendOpenOutcome(response: ServerResponse, status: 502 | 504): void {
+export function sendUnknownOutcome(response: ServerResponse, status: 502 | 504): void {
   if (response.headersSent || response.destroyed) return;
   const body = `${status === 502 ? "Bad gateway: the server gave no final answer" : "Gateway time-out: the server did not answer in time"}; whether the request took effect is not known.\n`;
   response.writeHead(status, {

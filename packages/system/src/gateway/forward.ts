@@ -1,6 +1,6 @@
 // Proxies a request. It tries a second server only if that cannot duplicate an effect.
 import { type IncomingMessage, request, type ServerResponse } from "node:http";
-import { sendOpenOutcome, sendProblem } from "./answers.ts";
+import { sendUnknownOutcome, sendProblem } from "./answers.ts";
 import { endToEndHeaders } from "./headers.ts";
 import { answerTimeoutMs, holdsForAllCopies, kindOf, type RequestKind } from "./repeat-rules.ts";
 import type { Targets, Upstream } from "./upstream.ts";
@@ -84,12 +84,12 @@ export class Forwarding {
     sent.once("response", (answer) => {
       this.#open.delete(upstream);
       endWait("answered");
-      this.#take(answer);
+      this.#onResponse(answer);
     });
     sent.end(body.length > 0 ? body : undefined);
   }
 
-  #take(answer: IncomingMessage): void {
+  #onResponse(answer: IncomingMessage): void {
     const isOnlyCopy = this.#open.size === 0 && !this.#isInDoubt;
     if (isOnlyCopy || this.#kind === "read" || holdsForAllCopies(answer)) {
       this.#end();
@@ -106,7 +106,7 @@ export class Forwarding {
 
   #giveUp(status: 502 | 504): void {
     this.#end();
-    if (this.#isInDoubt) sendOpenOutcome(this.#response, status);
+    if (this.#isInDoubt) sendUnknownOutcome(this.#response, status);
     else sendProblem(this.#response, this.#targets.whenNone);
   }
 

@@ -54,7 +54,7 @@ export class Gateway {
         // An ordinary request may offer a protocol upgrade (curl --http2 does), which can be ignored.
         shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === "websocket",
       },
-      (request, response) => this.#take(request, response),
+      (request, response) => this.#handle(request, response),
     );
     this.#server.on("upgrade", (request: IncomingMessage, socket: Socket, head: Buffer) => {
       this.#upgraded.add(socket);
@@ -115,7 +115,7 @@ export class Gateway {
     }
   }
 
-  #take(request: IncomingMessage, response: ServerResponse): void {
+  #handle(request: IncomingMessage, response: ServerResponse): void {
     const requestId = requestIdOf(request);
     response.setHeader("x-request-id", requestId);
     const route = routeOf(request.url ?? "");
@@ -152,17 +152,17 @@ function collect(request: IncomingMessage, done: (body: Buffer | "too large") =>
   }
   const chunks: Buffer[] = [];
   let bytes = 0;
-  const take = (chunk: Buffer) => {
+  const onData = (chunk: Buffer) => {
     bytes += chunk.length;
     chunks.push(chunk);
     if (bytes <= BODY_BYTES_MAX) return;
-    request.off("data", take);
+    request.off("data", onData);
     request.off("end", end);
     request.resume();
     done("too large");
   };
   const end = () => done(chunks.length === 1 ? (chunks[0] ?? EMPTY) : Buffer.concat(chunks));
-  request.on("data", take);
+  request.on("data", onData);
   request.once("end", end);
   // The client has disconnected, so there is no answer to send.
   request.once("error", () => request.destroy());

@@ -133,10 +133,10 @@ function makeFolder(path: string): void {
 }
 
 function refuseForeignData(path: string): void {
-  const inTheWay = readdirSync(path).filter((name) => OWN_ENTRIES.test(name));
-  if (inTheWay.length === 0) return;
+  const conflicting = readdirSync(path).filter((name) => OWN_ENTRIES.test(name));
+  if (conflicting.length === 0) return;
   throw new CommandError(
-    `${path} has ${inTheWay.join(", ")} but no ${MARKER}: it is not a data folder of Quorumbook, ` +
+    `${path} has ${conflicting.join(", ")} but no ${MARKER}: it is not a data folder of Quorumbook, ` +
       "so it was left unchanged; choose another with QUORUMBOOK_DATA",
     exitCodes.config,
   );

@@ -101,7 +101,7 @@ export class ManagedProcess {
     clearTimeout(this.#restartTimer);
     this.#expectExit = false;
     this.#startedAt = performance.now();
-    setLargeLogAside(this.spec.logFile);
+    rotateLargeLog(this.spec.logFile);
     const log = openSync(this.spec.logFile, "a", 0o600);
     try {
       const { through = [], program = process.execPath, args } = this.spec;
@@ -124,7 +124,7 @@ export class ManagedProcess {
     } finally {
       closeSync(log);
     }
-    this.#become("up");
+    this.#setState("up");
   }
 
   /** Whether its readiness probe succeeds. */
@@ -144,8 +144,8 @@ export class ManagedProcess {
     this.#expectExit = true;
     clearTimeout(this.#restartTimer);
     this.#signal("SIGKILL");
-    await this.#gone(STOP_GRACE_MS);
-    this.#become("down");
+    await this.#waitForExit(STOP_GRACE_MS);
+    this.#setState("down");
   }
 
   /** Sends SIGHUP, which reloads its settings. */
@@ -157,7 +157,7 @@ export class ManagedProcess {
   pause(): boolean {
     if (this.#child === undefined) return false;
     this.#signal("SIGSTOP");
-    this.#become("paused");
+    this.#setState("paused");
     return true;
   }
 
@@ -165,7 +165,7 @@ export class ManagedProcess {
   resume(): boolean {
     if (this.#child === undefined) return false;
     this.#signal("SIGCONT");
-    this.#become("up");
+    this.#setState("up");
     return true;
   }
 
@@ -176,19 +176,19 @@ export class ManagedProcess {
     // A paused process handles SIGTERM only after SIGCONT.
     this.#signal("SIGTERM");
     this.#signal("SIGCONT");
-    if (!(await this.#gone(STOP_GRACE_MS))) {
+    if (!(await this.#waitForExit(STOP_GRACE_MS))) {
       this.#events.said(`${this.spec.name} did not stop within ${STOP_GRACE_MS / 1000} s; killing it`);
       this.#signal("SIGKILL");
-      await this.#gone(STOP_GRACE_MS);
+      await this.#waitForExit(STOP_GRACE_MS);
     }
-    this.#become("down");
+    this.#setState("down");
   }
 
   #signal(signal: NodeJS.Signals): void {
     this.#child?.kill(signal);
   }
 
-  async #gone(timeoutMs: number): Promise<boolean> {
+  async #waitForExit(timeoutMs: number): Promise<boolean> {
     return (await until(() => this.#child === undefined, timeoutMs)) === true;
   }
 
@@ -198,14 +198,14 @@ export class ManagedProcess {
     this.#identity = null;
     this.#lastExit = { how, code, lastWords: lastLine(this.spec.logFile) };
     if (this.#expectExit) {
-      this.#become("down");
+      this.#setState("down");
       return;
     }
     if (code === exitCodes.config) {
       // The same settings would be refused again.
       this.#events.said(`${this.spec.name} has an invalid setting: ${this.#lastExit.lastWords}`);
       this.#crashesInARow += 1;
-      this.#become("down");
+      this.#setState("down");
       return;
     }
     this.#crashesInARow = performance.now() - this.#startedAt > STABLE_MS ? 1 : this.#crashesInARow + 1;
@@ -213,27 +213,27 @@ export class ManagedProcess {
     this.#events.said(
       `${this.spec.name} crashed (${how}); restarting in ${waitMs} ms; its log: ${this.spec.logFile}`,
     );
-    this.#become("waiting");
+    this.#setState("waiting");
     this.#restartTimer = setTimeout(() => {
       this.#restarts += 1;
       this.start();
     }, waitMs);
   }
 
-  #become(state: ProcessState): void {
+  #setState(state: ProcessState): void {
     this.#state = state;
     this.#events.changed();
   }
 }
 
 /** How much of a log's last line is worth showing, in characters. */
-const LAST_WORDS_MAX = 500;
+const LAST_LINE_CHARS_MAX = 500;
 
 function lastLine(file: string): string {
   const lines = existsSync(file) ? readFileSync(file, "utf8").trimEnd().split("\n") : [];
-  return (lines.at(-1) ?? "").slice(0, LAST_WORDS_MAX);
+  return (lines.at(-1) ?? "").slice(0, LAST_LINE_CHARS_MAX);
 }
 
-function setLargeLogAside(file: string): void {
+function rotateLargeLog(file: string): void {
   if (existsSync(file) && statSync(file).size > LOG_BYTES_MAX) renameSync(file, `${file}.1`);
 }

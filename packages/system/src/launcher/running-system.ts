@@ -32,7 +32,7 @@ export function writeRunningSystem(dataDir: string, system: RunningSystem): void
   writeFileAtomically(runningFile(dataDir), `${JSON.stringify(system, null, 2)}\n`);
 }
 
-export function forgetRunningSystem(dataDir: string): void {
+export function removeRunningSystem(dataDir: string): void {
   rmSync(runningFile(dataDir), { force: true });
   rmSync(tokenFile(dataDir), { force: true });
 }

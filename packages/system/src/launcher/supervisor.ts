@@ -11,7 +11,7 @@ import { identityOf, isAlive, signalIfAlive } from "./process-identity.ts";
 import { addMember } from "./add-member.ts";
 import { HOST } from "./ports.ts";
 import type { NodeSpec, ProcessPlan } from "./process-plan.ts";
-import { forgetRunningSystem, readRunningSystem, tokenFile, writeRunningSystem } from "./running-system.ts";
+import { removeRunningSystem, readRunningSystem, tokenFile, writeRunningSystem } from "./running-system.ts";
 import { NODES_MAX } from "./settings.ts";
 
 /** One process, as the control interface reports it. */
@@ -44,7 +44,7 @@ const CRASHES_AT_START_MAX = 4;
 const RESTART_READY_MS = 15_000;
 const OTHERS_START_MS = 1_000;
 /** The grace period for orphans of a killed supervisor, in ms. */
-const LEFT_BEHIND_MS = 6_000;
+const ORPHAN_GRACE_MS = 6_000;
 
 /** Runs the processes of one system and keeps them running. */
 export class Supervisor {
@@ -52,7 +52,7 @@ export class Supervisor {
   readonly #plan: ProcessPlan;
   readonly #dataDir: string;
   readonly #ports: { readonly entry: number; readonly control: number };
-  readonly #say: (line: string) => void;
+  readonly #log: (line: string) => void;
   /** Records a new member, so that later starts include it. */
   readonly #onJoined: () => void;
   readonly #auth: ManagedProcess;
@@ -61,7 +61,7 @@ export class Supervisor {
   readonly #nodes: ManagedProcess[];
   readonly #specs: NodeSpec[];
   readonly #nats: readonly ManagedProcess[];
-  readonly #events = { changed: () => this.#publish(), said: (line: string) => this.#say(line) };
+  readonly #events = { changed: () => this.#publish(), said: (line: string) => this.#log(line) };
   /** Actions on a node, one at a time and in order. */
   readonly #pending = new Map<ManagedProcess, Promise<unknown>>();
   #stopping = false;
@@ -78,7 +78,7 @@ export class Supervisor {
     this.#plan = plan;
     this.#dataDir = dataDir;
     this.#ports = ports;
-    this.#say = say;
+    this.#log = say;
     const events = this.#events;
     this.#auth = new ManagedProcess(plan.auth, events);
     this.#nodes = plan.nodes.map((spec) => new ManagedProcess(spec, events));
@@ -107,7 +107,7 @@ export class Supervisor {
       for (const one of waiting) {
         if (await one.isReady()) {
           waiting.delete(one);
-          this.#say(`${one.spec.name} is ready (process ${one.identity?.pid})`);
+          this.#log(`${one.spec.name} is ready (process ${one.identity?.pid})`);
         } else {
           this.#failIfCrashing(one);
         }
@@ -274,7 +274,7 @@ export class Supervisor {
     await this.#gateway.stop();
     await Promise.all([...this.#nodes, this.#auth].map((one) => one.stop()));
     await Promise.all(this.#nats.map((one) => one.stop()));
-    forgetRunningSystem(this.#dataDir);
+    removeRunningSystem(this.#dataDir);
   }
 
   #all(): readonly ManagedProcess[] {
@@ -302,11 +302,11 @@ export async function endLeftBehind(dataDir: string, say: (line: string) => void
       signalIfAlive(identity, "SIGTERM");
       signalIfAlive(identity, "SIGCONT");
     }
-    await until(() => !left.some(isAlive), LEFT_BEHIND_MS);
+    await until(() => !left.some(isAlive), ORPHAN_GRACE_MS);
     for (const identity of left) signalIfAlive(identity, "SIGKILL");
-    await until(() => !left.some(isAlive), LEFT_BEHIND_MS);
+    await until(() => !left.some(isAlive), ORPHAN_GRACE_MS);
   }
-  forgetRunningSystem(dataDir);
+  removeRunningSystem(dataDir);
 }
 
 function reportOf(one: ManagedProcess): ProcessReport {

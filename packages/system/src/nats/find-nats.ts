@@ -22,8 +22,8 @@ export function findNats(path: string, moreFolders = MORE_FOLDERS): NatsProgram 
     .map((folder) => join(folder, "nats-server"))
     .find((file) => existsSync(file));
   if (found === undefined) return undefined;
-  const said = execFileSync(found, ["--version"], { encoding: "utf8" });
-  const [, version = "", major, minor] = /v((\d+)\.(\d+)\.\S+)/.exec(said) ?? [];
+  const output = execFileSync(found, ["--version"], { encoding: "utf8" });
+  const [, version = "", major, minor] = /v((\d+)\.(\d+)\.\S+)/.exec(output) ?? [];
   const canSyncAlways = Number(major) > 2 || (Number(major) === 2 && Number(minor) >= 10);
   return { path: found, version, canSyncAlways };
 }

@@ -41,7 +41,7 @@ export function requireNginx(path: string, moreFolders = MORE_FOLDERS): string {
 export class Nginx {
   readonly #child: ChildProcess;
   readonly #folder: string;
-  readonly #remembered: string | undefined;
+  readonly #pidFile: string | undefined;
   readonly #settings: GatewaySettings;
   readonly #program: string;
 
@@ -54,7 +54,7 @@ export class Nginx {
   ) {
     this.#child = child;
     this.#folder = folder;
-    this.#remembered = remembered;
+    this.#pidFile = remembered;
     this.#settings = settings;
     this.#program = program;
   }
@@ -62,22 +62,22 @@ export class Nginx {
   /**
    * Starts nginx, and resolves once it listens.
    *
-   * @param rememberIn a file that records the process, so that the next start can stop an orphan
+   * @param pidFile a file that records the process, so that the next start can stop an orphan
    * @throws CommandError with nginx's message if it does not start
    */
-  static async open(settings: GatewaySettings, path: string, rememberIn?: string): Promise<Nginx> {
+  static async open(settings: GatewaySettings, path: string, pidFile?: string): Promise<Nginx> {
     const program = requireNginx(path);
-    if (rememberIn !== undefined) await endRemembered(rememberIn);
+    if (pidFile !== undefined) await stopOrphan(pidFile);
     // When root starts nginx, the workers run as another user and need access to their temporary files.
     const folder = mkdtempSync(join(tmpdir(), "quorumbook-nginx-"));
     chmodSync(folder, 0o711);
     try {
       const arguments_ = configure(program, folder, settings);
       const child = spawn(program, arguments_, { stdio: ["ignore", "inherit", "inherit"] });
-      if (rememberIn !== undefined && child.pid !== undefined) {
-        writeFileSync(rememberIn, JSON.stringify(identityOf(child.pid)), { mode: 0o600 });
+      if (pidFile !== undefined && child.pid !== undefined) {
+        writeFileSync(pidFile, JSON.stringify(identityOf(child.pid)), { mode: 0o600 });
       }
-      const nginx = new Nginx(child, folder, rememberIn, settings, program);
+      const nginx = new Nginx(child, folder, pidFile, settings, program);
       const listens = await until(async () => {
         return child.exitCode !== null || (await isListening(settings.host, settings.port));
       }, START_MS);
@@ -113,7 +113,7 @@ export class Nginx {
     await ended;
     clearTimeout(cut);
     rmSync(this.#folder, { recursive: true, force: true });
-    if (this.#remembered !== undefined) rmSync(this.#remembered, { force: true });
+    if (this.#pidFile !== undefined) rmSync(this.#pidFile, { force: true });
   }
 }
 
@@ -131,8 +131,10 @@ function check(program: string, arguments_: readonly string[]): void {
   try {
     execFileSync(program, [...arguments_, "-t", "-q"], { stdio: ["ignore", "ignore", "pipe"] });
   } catch (error) {
-    const said = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : String(error);
-    throw new CommandError(`the nginx configuration is invalid: ${said}`, exitCodes.config, { cause: error });
+    const output = error instanceof Error && "stderr" in error ? String(error.stderr).trim() : String(error);
+    throw new CommandError(`the nginx configuration is invalid: ${output}`, exitCodes.config, {
+      cause: error,
+    });
   }
 }
 
@@ -147,7 +149,7 @@ function isListening(host: string, port: number): Promise<boolean> {
   });
 }
 
-async function endRemembered(file: string): Promise<void> {
+async function stopOrphan(file: string): Promise<void> {
   if (!existsSync(file)) return;
   const identity = JSON.parse(readFileSync(file, "utf8")) as ProcessIdentity;
   if (signalIfAlive(identity, "SIGTERM")) await until(() => !isAlive(identity), DRAIN_MS);

@@ -1,5 +1,5 @@
 import { CommanderError } from "commander";
-import { isForPeople } from "./lib/errors-for-people.ts";
+import { isUserError } from "./lib/is-user-error.ts";
 import { exitCodeOf } from "./lib/exit-code-of.ts";
 import { createProgram } from "./program.ts";
 
@@ -18,7 +18,7 @@ try {
 function report(error: unknown): number {
   // Commander has printed the message. Its exit code is 0 after --help, and 1 for bad arguments.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-  const words = error instanceof Error && !isForPeople(error) ? error.stack : messageOf(error);
+  const words = error instanceof Error && !isUserError(error) ? error.stack : messageOf(error);
   process.stderr.write(`quorumbook: ${words}\n`);
   return exitCodeOf(error);
 }

@@ -24,8 +24,7 @@ export function createShell(
   out: NodeJS.WritableStream,
   progress: NodeJS.WritableStream,
 ): Shell {
-  const local = (command: Command): Command =>
-    command.option("--json", "answer as JSON, one document a line");
+  const local = (command: Command): Command => command.option("--json", "print JSON, one document per line");
   return {
     env,
     local,

@@ -162,7 +162,7 @@ describe("a command on a running cluster", () => {
   it("does not mistake a gateway's error page for a refusal", async () => {
     const { url } = await service({ "POST /api/cluster/leader": () => gatewayPage(502) });
     const { error } = await runProgram(["leader", "transfer", "--url", url], OPERATOR);
-    expect(String(error)).toContain("what became of the request is not known");
+    expect(String(error)).toContain("the outcome of the request is unknown");
   });
 
   it("waits until a node is ready, and reports the cause on time-out", async () => {

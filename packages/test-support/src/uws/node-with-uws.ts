@@ -62,7 +62,8 @@ function fetchUws(folder: string): void {
   const [packed] = JSON.parse(execFileSync("npm", ["pack", PACKAGE, "--json"], options)) as [
     { readonly filename: string; readonly integrity: string },
   ];
-  if (packed.integrity !== INTEGRITY) throw new Error(`${PACKAGE} is not what it was: ${packed.integrity}`);
+  if (packed.integrity !== INTEGRITY)
+    throw new Error(`${PACKAGE} has an unexpected checksum: ${packed.integrity}`);
   const module = `uws_${process.platform}_${process.arch}_${process.versions.modules}.node`;
   const files = ["package.json", "uws.js", module].map((name) => `package/${name}`);
   execFileSync("tar", ["-xzf", packed.filename, ...files], options);

@@ -36,7 +36,7 @@ const statusForm = list(
 );
 
 /** Bets as a careful client does: it repeats the key until the bet is decided. */
-class Punter {
+class RetryingBettor {
   readonly acknowledged = new Map<number, Placed>();
   /** The answers, by idempotency key. */
   readonly answers = new Map<string, Answer<Placed>>();
@@ -126,7 +126,7 @@ export function faultsSuite(world: () => World): void {
     }, async () => {
       const game = await world().game({ pricing: { virtualStake: 100_000_000, margin: 10_000_000 } });
       const people = await Promise.all(Array.from({ length: 4 }, () => world().richBettor()));
-      const punters = people.map((person) => new Punter(person, game));
+      const punters = people.map((person) => new RetryingBettor(person, game));
       const going = Promise.allSettled(punters.map((punter) => punter.run()));
       const progress = async (what: string): Promise<void> => {
         const before = punters.map(({ acknowledged }) => acknowledged.size);

@@ -128,7 +128,7 @@ export const messages: Readonly<Record<string, Form>> = {
 };
 
 /** Checks each message's shape, and that each stream is in log order. */
-function expectGoodConduct(socket: Socket): void {
+function expectValidMessages(socket: Socket): void {
   for (const message of socket.inbox) {
     if (message.type === "betRejected") {
       const { requestId, code, detail } = message;
@@ -173,7 +173,7 @@ export function socketsSuite(world: () => World): void {
       const authenticated = await socket.ask({ type: "authenticate", token: bettor.token }, "authenticated");
       expect(authenticated).toMatchObject({ userId: bettor.id, role: "bettor" });
       await socket.ask({ type: "unsubscribe" }, "unsubscribed");
-      expectGoodConduct(socket);
+      expectValidMessages(socket);
     });
 
     it("refuses an invalid token, and bets without a valid one", async () => {
@@ -213,7 +213,7 @@ export function socketsSuite(world: () => World): void {
         const error = await fresh.next((one) => one.type === "error" || one.type === "betRejected");
         expect(error["code"], message.slice(0, 60)).toEqual(expect.any(String));
         await fresh.settle();
-        expectGoodConduct(fresh);
+        expectValidMessages(fresh);
       }
       for (let times = 0; times < 200 && socket.closeCode === undefined; times += 1) socket.sendRaw("{");
       expect(await socket.closed()).toBe(1008);
@@ -258,7 +258,7 @@ export function socketsSuite(world: () => World): void {
         "betRejected",
       );
       expect(late).toMatchObject({ code: "betting_closed", gameStatus: "suspended" });
-      expectGoodConduct(socket);
+      expectValidMessages(socket);
     });
   });
 
@@ -307,7 +307,7 @@ export function socketsSuite(world: () => World): void {
       });
       const voided = await world().act(old.id, "void");
       expect(await socket.next("gameVoided")).toMatchObject({ gameId: old.id, version: voided.body.version });
-      expectGoodConduct(socket);
+      expectValidMessages(socket);
       expectOrder(socket.all(...publicTypes));
       for (const message of socket.all(...publicTypes)) expect(message).not.toHaveProperty("replay");
     });
@@ -338,7 +338,7 @@ export function socketsSuite(world: () => World): void {
       await witness.ask({ type: "subscribe", games: [mine.id] }, "snapshot");
       await socket.settle();
       expect(socket.all("gameVoided")).toHaveLength(1);
-      expectGoodConduct(socket);
+      expectValidMessages(socket);
     });
 
     it("resumes at any node, without a gap or a repeat", async () => {
@@ -374,7 +374,7 @@ export function socketsSuite(world: () => World): void {
               .at(-1);
           expect(lastOdds(replayed)).toEqual(lastOdds(missed));
           expect(subscribed.index).toBeGreaterThanOrEqual(lived.at(-1)!.index!);
-          expectGoodConduct(socket);
+          expectValidMessages(socket);
         }
       }
     });
@@ -386,7 +386,7 @@ export function socketsSuite(world: () => World): void {
       const closed = await socket.next((one) => one.type === "gameClosed" && one["gameId"] === game.id);
       expect(closed).toMatchObject({ gameId: game.id, version: game.version + 1 });
       expect(await world().read(game.id)).toMatchObject({ status: "closed", version: closed["version"] });
-      expectGoodConduct(socket);
+      expectValidMessages(socket);
     });
 
     it("sends a snapshot if it cannot resume", async () => {
@@ -428,7 +428,7 @@ export function socketsSuite(world: () => World): void {
         expect(inASecond).toBeLessThanOrEqual(22);
       }
       expectOrder(socket.all(...publicTypes));
-      expectGoodConduct(socket);
+      expectValidMessages(socket);
     });
   });
 
@@ -475,7 +475,7 @@ export function socketsSuite(world: () => World): void {
           openStake: 0,
           cause: "settlement",
         });
-        expectGoodConduct(socket);
+        expectValidMessages(socket);
         expectOrder(socket.all(...personalTypes));
         const seqs = socket.all("balanceChanged").map((one) => one["seq"] as number);
         expect(new Set(seqs).size).toBe(seqs.length);
@@ -501,7 +501,7 @@ export function socketsSuite(world: () => World): void {
       expect(await socket.next("balanceChanged")).toMatchObject({ balance: 9_000, cause: "adjustment" });
       expectStatus(await bettor.http.post("/api/withdrawals", { amount: 9_000 }, { key: newKey() }), 201);
       expect(await socket.next("balanceChanged")).toMatchObject({ balance: 0, cause: "withdrawal" });
-      expectGoodConduct(socket);
+      expectValidMessages(socket);
     });
 
     it("resumes at any node with what was missed, once each", async () => {
@@ -528,7 +528,7 @@ export function socketsSuite(world: () => World): void {
           all.map((one) => without(one, "requestId", "replay", "game"));
         expect(plain(replayed)).toEqual(plain(missed));
         expect(authenticated.index).toBeGreaterThanOrEqual(lived.at(-1)!.index!);
-        expectGoodConduct(socket);
+        expectValidMessages(socket);
 
         await using future = await open(port);
         await future.ask(
@@ -539,7 +539,7 @@ export function socketsSuite(world: () => World): void {
         expect(snapshot).toMatchObject(without(await balanceOf(bettor), "userId", "withdrawable"));
         const openBets = snapshot["openBets"] as Bet[];
         expect(openBets.toSorted((a, b) => a.id - b.id)).toMatchObject(placed.map(({ bet }) => bet));
-        expectGoodConduct(future);
+        expectValidMessages(future);
       }
     });
 
@@ -566,7 +566,7 @@ export function socketsSuite(world: () => World): void {
       await other.next("betConfirmed");
       await other.settle();
       expect(other.all("bookChanged")).toEqual([]);
-      expectGoodConduct(admin);
+      expectValidMessages(admin);
     });
   });
 }

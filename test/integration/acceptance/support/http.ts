@@ -1,7 +1,7 @@
 // A raw HTTP client. It checks each answer against the conventions that all routes share.
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
 import { expect } from "vitest";
-import type { LogBook } from "../tour/log-book.ts";
+import type { Coverage } from "../tour/coverage.ts";
 import { problemFacts } from "./forms.ts";
 
 export interface Answer<Body = never> {
@@ -36,17 +36,17 @@ const ANSWER_MS = 15_000;
 export class Http {
   readonly #port: number;
   readonly #token: string | undefined;
-  readonly #logBook: LogBook | undefined;
+  readonly #coverage: Coverage | undefined;
 
   /** @param logBook records every exchange */
-  constructor(port: number, token?: string, logBook?: LogBook) {
+  constructor(port: number, token?: string, logBook?: Coverage) {
     this.#port = port;
     this.#token = token;
-    this.#logBook = logBook;
+    this.#coverage = logBook;
   }
 
   as(token: string): Http {
-    return new Http(this.#port, token, this.#logBook);
+    return new Http(this.#port, token, this.#coverage);
   }
 
   get<Body = never>(path: string, options?: Options): Promise<Answer<Body>> {
@@ -77,8 +77,8 @@ export class Http {
       ...options.headers,
     };
     const answer = await exchange(this.#port, method, path, payload, headers);
-    this.#logBook?.exchange(method, path, headers, answer);
-    holdsConventions(path, answer as Answer<Problem>);
+    this.#coverage?.exchange(method, path, headers, answer);
+    checkConventions(path, answer as Answer<Problem>);
     return answer as Answer<Body>;
   }
 }
@@ -121,7 +121,7 @@ function dropEmpty(headers: Readonly<Record<string, string>>): Record<string, st
   return Object.fromEntries(Object.entries(headers).filter(([, value]) => value !== ""));
 }
 
-function holdsConventions(path: string, answer: Answer<Problem>): void {
+function checkConventions(path: string, answer: Answer<Problem>): void {
   const what = `${path}: ${answer.status} ${answer.text.slice(0, 500)}`;
   // The gateway lost its node, so the request's outcome is unknown.
   if ((answer.status === 502 || answer.status === 504) && !/json/.test(answer.headers["content-type"] ?? ""))

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 /** Returns the mismatches of a value; empty if it matches. */
 export type Form = (value: unknown, path: string) => readonly string[];
 
-const complain = (path: string, wanted: string, value: unknown): readonly string[] => [
+const mismatch = (path: string, wanted: string, value: unknown): readonly string[] => [
   `${path === "" ? "the value" : path} should be ${wanted}, but is ${JSON.stringify(value)}`,
 ];
 
@@ -12,25 +12,25 @@ export function integer(min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INT
   return (value, path) =>
     Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max
       ? []
-      : complain(path, `an integer from ${min} to ${max}`, value);
+      : mismatch(path, `an integer from ${min} to ${max}`, value);
 }
 
 export function number(min: number): Form {
   return (value, path) =>
-    typeof value === "number" && value >= min ? [] : complain(path, `a number from ${min}`, value);
+    typeof value === "number" && value >= min ? [] : mismatch(path, `a number from ${min}`, value);
 }
 
 export function text(pattern = /./su): Form {
   return (value, path) =>
-    typeof value === "string" && pattern.test(value) ? [] : complain(path, `text like ${pattern}`, value);
+    typeof value === "string" && pattern.test(value) ? [] : mismatch(path, `text like ${pattern}`, value);
 }
 
 export const boolean: Form = (value, path) =>
-  typeof value === "boolean" ? [] : complain(path, "true or false", value);
+  typeof value === "boolean" ? [] : mismatch(path, "true or false", value);
 
 export function oneOf(...allowed: readonly unknown[]): Form {
   return (value, path) =>
-    allowed.includes(value) ? [] : complain(path, `one of ${JSON.stringify(allowed)}`, value);
+    allowed.includes(value) ? [] : mismatch(path, `one of ${JSON.stringify(allowed)}`, value);
 }
 
 export function orNull(form: Form): Form {
@@ -41,7 +41,7 @@ export function list(form: Form): Form {
   return (value, path) =>
     Array.isArray(value)
       ? value.flatMap((item: unknown, at) => form(item, `${path}[${at}]`))
-      : complain(path, "a list", value);
+      : mismatch(path, "a list", value);
 }
 
 /** An object with exactly these fields; those in `optional` may be absent, but not null instead. */
@@ -51,20 +51,20 @@ export function object(
 ): Form {
   return (value, path) => {
     if (typeof value !== "object" || value === null || Array.isArray(value)) {
-      return complain(path, "an object", value);
+      return mismatch(path, "an object", value);
     }
-    const complaints: string[] = [];
+    const mismatches: string[] = [];
     for (const [name, form] of Object.entries(required)) {
-      if (Object.hasOwn(value, name)) complaints.push(...form((value as never)[name], `${path}.${name}`));
-      else complaints.push(`${path}.${name} is missing`);
+      if (Object.hasOwn(value, name)) mismatches.push(...form((value as never)[name], `${path}.${name}`));
+      else mismatches.push(`${path}.${name} is missing`);
     }
     for (const [name, field] of Object.entries(value)) {
       if (Object.hasOwn(required, name)) continue;
       const form = optional[name];
-      if (form === undefined) complaints.push(`${path}.${name} should not be there`);
-      else complaints.push(...form(field, `${path}.${name}`));
+      if (form === undefined) mismatches.push(`${path}.${name} should not be there`);
+      else mismatches.push(...form(field, `${path}.${name}`));
     }
-    return complaints;
+    return mismatches;
   };
 }
 

@@ -17,7 +17,8 @@ export async function waitFor<T>(
   for (;;) {
     const value = await condition();
     if (value !== undefined && value !== false) return value;
-    if (performance.now() >= deadline) throw new Error(`waited ${timeoutMs} ms in vain until ${what}`);
+    if (performance.now() >= deadline)
+      throw new Error(`waited ${timeoutMs} ms without success until ${what}`);
     await sleep(POLL_MS);
   }
 }

@@ -8,13 +8,13 @@ const FAR = 9_000_000_000;
 
 export async function tourRefusals(stop: Stop): Promise<void> {
   await beforeTheLog(stop);
-  await ofBets(stop);
-  await ofGames(stop);
-  await ofMembers(stop);
+  await betRefusals(stop);
+  await gameRefusals(stop);
+  await memberRefusals(stop);
 }
 
 /** The node waits two seconds for that index, so run the other checks meanwhile. */
-export async function refuseTheFuture({ anyone }: Stop): Promise<void> {
+export async function refuseFutureIndex({ anyone }: Stop): Promise<void> {
   const headers = { "book-min-index": String(FAR) };
   expectRefusal(await anyone.get("/api/games", { headers }), 503, "replica_behind");
 }
@@ -36,7 +36,7 @@ async function beforeTheLog({ anyone, bettor }: Stop): Promise<void> {
   expectRefusal(await bettor.send("POST", "/api/deposits", undefined, text), 415, "unsupported_media_type");
 }
 
-async function ofBets({ bettor, admin, anyone }: Stop): Promise<void> {
+async function betRefusals({ bettor, admin, anyone }: Stop): Promise<void> {
   const open = async (pricing = {}): Promise<number> => {
     const body = { question: "Refused?", category: "real", outcomes: ["a", "b"], pricing };
     const made = await admin.post<Game>("/api/games", body);
@@ -75,7 +75,7 @@ async function ofBets({ bettor, admin, anyone }: Stop): Promise<void> {
   await refused(betOn({ id }, "opt1", 100), 409, "betting_closed");
 }
 
-async function ofGames({ admin }: Stop): Promise<void> {
+async function gameRefusals({ admin }: Stop): Promise<void> {
   const body = { question: "Refused?", category: "real", outcomes: ["a", "b"] };
   const pricing = { margin: 100_000_000_000 };
   expectRefusal(await admin.post("/api/games", { ...body, pricing }), 422, "house_underfunded");
@@ -88,7 +88,7 @@ async function ofGames({ admin }: Stop): Promise<void> {
   expectRefusal(await admin.post(`${game}/settle`, { winner: "opt2" }), 409, "already_settled");
 }
 
-async function ofMembers({ operator, leader }: Stop): Promise<void> {
+async function memberRefusals({ operator, leader }: Stop): Promise<void> {
   const address = "127.0.0.1:1";
   expectRefusal(
     await operator.post("/api/cluster/learners", { nodeId: leader, address }),

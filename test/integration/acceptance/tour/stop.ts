@@ -1,6 +1,6 @@
 import type { Http } from "../support/http.ts";
 import type { NodeStatus } from "../support/system.ts";
-import type { LogBook } from "./log-book.ts";
+import type { Coverage } from "./coverage.ts";
 
 /** One of the tour's nine stops: the target node and its clients. */
 export interface Stop {
@@ -14,5 +14,5 @@ export interface Stop {
   readonly admin: Http;
   readonly adminToken: string;
   readonly operator: Http;
-  readonly logBook: LogBook;
+  readonly logBook: Coverage;
 }

@@ -9,9 +9,9 @@ import type { NodeStatus } from "../support/system.ts";
 import { waitFor } from "../support/wait-for.ts";
 import { messages } from "../suites/sockets.ts";
 import { tourAuth } from "./auth-tour.ts";
-import { LogBook } from "./log-book.ts";
+import { Coverage } from "./coverage.ts";
 import { tourMarkets } from "./markets-tour.ts";
-import { refuseTheFuture, tourRefusals } from "./refusals-tour.ts";
+import { refuseFutureIndex, tourRefusals } from "./refusals-tour.ts";
 import { tourRoutes } from "./routes-tour.ts";
 import {
   ANSWER_HEADERS,
@@ -32,13 +32,13 @@ const docs = (name: string): string =>
 
 export function tourSuite(world: () => World): void {
   describe("the whole interface", () => {
-    const logBook = new LogBook();
+    const logBook = new Coverage();
     let status: readonly NodeStatus[];
     let operator: Person;
 
     beforeAll(async () => {
       status = await world().system.status();
-      operator = await anOperator(world());
+      operator = await createOperator(world());
     });
     it("of auth-server is as described", async () => {
       await tourAuth(world(), new Http(world().system.port, undefined, logBook));
@@ -46,7 +46,7 @@ export function tourSuite(world: () => World): void {
 
     for (const leader of NODES) {
       it(`is the same at every node while ${leader} leads`, { timeout: 90_000 }, async () => {
-        await haveLead(operator, leader);
+        await makeLeader(operator, leader);
         const waits: Promise<void>[] = [];
         for (const asked of NODES) {
           const node = status.find(({ nodeId }) => nodeId === asked)!;
@@ -64,7 +64,7 @@ export function tourSuite(world: () => World): void {
             operator: anyone.as(operator.token),
             logBook,
           };
-          waits.push(refuseTheFuture(stop));
+          waits.push(refuseFutureIndex(stop));
           await tourRoutes(stop);
           await tourMarkets(stop);
           await tourRefusals(stop);
@@ -123,7 +123,7 @@ function missing(wanted: Iterable<string>, ...found: readonly Iterable<string>[]
   return [...new Set(wanted)].filter((one) => !all.has(one));
 }
 
-async function anOperator(world: World): Promise<Person> {
+async function createOperator(world: World): Promise<Person> {
   const person = await world.bettor();
   const made = await world.admin.http.send("PATCH", `/api/auth/users/${person.id}`, { role: "operator" });
   expectStatus(made, 200);
@@ -133,7 +133,7 @@ async function anOperator(world: World): Promise<Person> {
 }
 
 /** Retries until the node leads, because an election or membership change may be running. */
-async function haveLead(operator: Person, nodeId: string): Promise<void> {
+async function makeLeader(operator: Person, nodeId: string): Promise<void> {
   await waitFor(
     `${nodeId} leads`,
     async () => {

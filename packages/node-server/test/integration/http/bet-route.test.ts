@@ -138,7 +138,7 @@ describe("a bet on its own route", () => {
     expect(statuses.at(-1)).toBe(429);
   });
 
-  it("is answered where the node stops meanwhile, and does not hold that up", {
+  it("is answered during a shutdown, without delaying it", {
     timeout: 20_000,
   }, async () => {
     const stopping = await startMemoryNode({ throughSocket: true });

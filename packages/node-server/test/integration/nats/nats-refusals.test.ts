@@ -132,7 +132,7 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     await rm(folder, { recursive: true, force: true });
   });
 
-  it("needs no more than the example allows it, and makes a stream that nothing can be taken out of", async () => {
+  it("needs only the example's permissions, and creates a stream that forbids deletion", async () => {
     const { log } = await open("node1");
     await log.submit(opening, 5_000);
     await log.takeSnapshot();
@@ -203,7 +203,7 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     await other.log.close();
   });
 
-  it("refuses a stream in memory, and one that drops what is old", async () => {
+  it("refuses an in-memory stream, and one that expires messages", async () => {
     const remake = (more: object) =>
       asOperator(async (manager) => {
         await manager.streams.delete("quorumbook_book").catch(() => undefined);

@@ -135,7 +135,7 @@ describe("a settlement that is still being written", () => {
     expect(payout).toMatchObject({ cause: "payout", balance: snapshot["balance"], gameId: game });
   });
 
-  it("is a new state for a user with more bets than one connection's buffer would take", async () => {
+  it("is sent as a snapshot to a user whose bets exceed the connection's buffer", async () => {
     const game = await node.openGame(["Yes", "No"], { pricing: { margin: 10_000_000 } });
     await node.log.submit({ type: "deposit", actor: userId("cyd"), amount: amount(1_000_000) });
     for (let number = 0; number <= SETTLED_BETS_MAX; number += 1)

@@ -79,7 +79,7 @@ describe("a connection", () => {
     await (await client()).settled();
   });
 
-  it("is refused to a page of another origin, and granted to one of this", async () => {
+  it("is refused cross-origin and accepted same-origin", async () => {
     const refused = SocketClient.connect(port, { origin: "http://evil.example" });
     await expect(refused).rejects.toThrow("403");
     await expect(SocketClient.connect(port, { origin: "null" })).rejects.toThrow("403");
@@ -166,7 +166,7 @@ describe("a connection", () => {
     await large.close();
   });
 
-  it("survives frames that are no WebSocket frames, and the node with it", async () => {
+  it("with malformed frames does not harm the node", async () => {
     const raw = connect(port, "127.0.0.1");
     raw.write(
       "GET /ws HTTP/1.1\r\nHost: 127.0.0.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n" +
@@ -659,7 +659,7 @@ describe("a bet over the socket", () => {
 });
 
 describe("when something extraordinary happens", () => {
-  it("a snapshot that takes the book's place gives every client the new state", async () => {
+  it("a restored snapshot sends every client the new state", async () => {
     const gameId = await node.openGame();
     const socket = await member("ann");
     await socket.ask({ type: "subscribe", games: [gameId] }, "snapshot");

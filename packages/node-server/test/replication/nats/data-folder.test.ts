@@ -35,7 +35,7 @@ async function restored(folder: DataFolder) {
   return { found, text };
 }
 
-it("gives back the stream and the snapshot that were kept, and nothing where there is none", async () => {
+it("returns the stored stream and snapshot, if any", async () => {
   const folder = await DataFolder.open(path);
   expect(await folder.identity()).toBeUndefined();
   expect((await restored(folder)).found).toBeUndefined();

@@ -3,7 +3,7 @@ import { EchoWatch } from "../../../src/replication/log/nats/echo-watch.ts";
 
 const dueAt = (watch: EchoWatch, ...seconds: number[]) => seconds.map((at) => watch.due(at * 1_000));
 
-it("asks for a new reader where what is stored does not come back, and in the end for another server", () => {
+it("requests a new reader, then another server, if stored messages are not delivered", () => {
   const watch = new EchoWatch();
   watch.sent(0);
   watch.stored(500);
@@ -19,7 +19,7 @@ it("keeps the reader where nothing is stored: the servers may be electing a lead
   expect(dueAt(watch, 3, 6, 9, 10)).toEqual([undefined, undefined, undefined, "server"]);
 });
 
-it("asks for nothing where all has come back, also before the servers said that it is stored", () => {
+it("does nothing if all messages are delivered, even before their acknowledgement", () => {
   const watch = new EchoWatch();
   watch.sent(0);
   watch.heard();

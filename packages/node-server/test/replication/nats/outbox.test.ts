@@ -47,7 +47,7 @@ it("batches the commands of one turn, and answers each", async () => {
   box.close();
 });
 
-it("keeps a few messages under way, and gathers meanwhile", async () => {
+it("limits the messages in flight, and batches commands meanwhile", async () => {
   const { box, attempts } = outbox();
   for (const text of ["a", "b", "c", "d", "e", "f"]) {
     box.submit(command(text), 1_000).catch(() => undefined);

@@ -14,7 +14,7 @@ it("drops a batch that its sender gave up before a later one", () => {
   expect(sessions.note("a", 1, 1)).toBe(false);
 });
 
-it("says the same after a snapshot as before", () => {
+it("behaves the same after a snapshot", () => {
   const notes = array(record({ session: constantFrom("a", "b"), seq: nat(20), floor: nat(20) }));
   assert(
     property(notes, notes, (before, after) => {

@@ -18,7 +18,7 @@ export function accountCommands(program: Command, shell: Shell): void {
     .local(
       program
         .command("create-admin")
-        .description("make an admin with a random password, printed once")
+        .description("create an admin with a random password, printed once")
         .argument("<name>", "3 to 32 of A-Z a-z 0-9 . _ -")
         .addHelpText("after", `${WHERE} QUORUMBOOK_PASSWORD, where set, is the password.`),
     )
@@ -35,12 +35,12 @@ export function accountCommands(program: Command, shell: Shell): void {
     .local(
       program
         .command("rotate-keys")
-        .description("start a new signing key; a running server takes it over by itself")
+        .description("create a new signing key; a running server picks it up automatically")
         .option("--lead <seconds>", "how long it is published before it signs", readCount, ROTATION_LEAD)
         .addOption(
           new Option(
             "--now",
-            "a key has leaked: the new one signs at once, all others end with what they signed",
+            "after a leak: use the new key at once, and revoke all other keys and their tokens",
           ).conflicts("lead"),
         )
         .addHelpText("after", WHERE),

@@ -33,7 +33,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     command("prices", "set the odds of a quoted game")
       .argument("<odds...>", "one for each outcome; - if it is not offered", addPrice)
       .option("--valid <seconds>", "suspend the game unless new prices come within this time", readCount)
-      .option("--if-version <number>", "refuse if the price version is another one", readCount),
+      .option("--if-version <number>", "refuse unless this is the current price version", readCount),
     setPrices,
   );
   for (const [action, description] of STATUS_CHANGES) {
@@ -62,7 +62,11 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     withApproval(command("withdraw", "take an outcome out and return its stakes"))
       .argument("<outcome>", "such as opt3")
-      .option("--deduction <percent>", "off earlier winnings: 5 to 90, or rule4", readDeduction)
+      .option(
+        "--deduction <percent>",
+        "deduction from earlier bets' winnings: 5 to 90, or rule4",
+        readDeduction,
+      )
       .requiredOption(...REASON)
       .option(...FORCE),
     withdraw,

@@ -14,7 +14,7 @@ interface KeyOptions {
 }
 
 export function keyCommands(program: Command, onDesk: OnDesk): void {
-  const keys = program.command("keys").description("create, list and end keys for feeds and bots");
+  const keys = program.command("keys").description("create, list and revoke keys for feeds and bots");
   onDesk(keys.command("list", { isDefault: true }).description("list the keys and their use"), listKeys);
   onDesk(
     keys
@@ -26,7 +26,10 @@ export function keyCommands(program: Command, onDesk: OnDesk): void {
       .option("--user <name>", "the account that it acts for (default: yours)"),
     createKey,
   );
-  onDesk(keys.command("end").description("end a key now").argument("<id>", "as the list shows it"), endKey);
+  onDesk(
+    keys.command("end").description("revoke a key now").argument("<id>", "as the list shows it"),
+    endKey,
+  );
 }
 
 async function listKeys({ desk, output }: Context): Promise<void> {

@@ -42,11 +42,11 @@ export function dataCommands(program: Command, shell: Shell): void {
       }
       const report = await verifyDataDir(path);
       if (!report.sound) {
-        output.answer(report, damageWords(report));
+        output.answer(report, formatDamage(report));
         throw new CommandError(`${path} is damaged`, exitCodes.damaged);
       }
       if (!options.book || report.files.length === 0) {
-        output.answer(report, soundWords(report));
+        output.answer(report, formatIntact(report));
         return;
       }
       output.progress("the files are sound; replaying the book …");
@@ -55,7 +55,7 @@ export function dataCommands(program: Command, shell: Shell): void {
       const { accounts, games, bets } = book.totals();
       output.answer(
         { ...report, book: { index: book.index, digest: book.digest(), accounts, games, bets } },
-        `${soundWords(report)}\nthe book agrees with itself at entry ${book.index}: ${accounts} accounts, ` +
+        `${formatIntact(report)}\nthe book is consistent at entry ${book.index}: ${accounts} accounts, ` +
           `${games} games, ${bets} bets; digest ${book.digest()}`,
       );
     });
@@ -121,7 +121,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         .option("--accept-data-loss", "accept that bets stored only on the lost members are gone")
         .addHelpText(
           "after",
-          "\nUse it only if a majority has lost its data for good. Run it on one survivor: the one with the highest last" +
+          "\nUse it only if a majority has lost its data permanently. Run it on one survivor: the one with the highest last" +
             "\nterm, then the highest last index (verify shows both). docs/recovery.md has the procedure.",
         ),
     )
@@ -145,7 +145,7 @@ export function dataCommands(program: Command, shell: Shell): void {
         const forced = await recoverLostMajority({ dataDir, nodeId, members, acceptDataLoss: true });
         output.answer(
           forced,
-          `${nodeId} goes on from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +
+          `${nodeId} continues from entry ${forced.index}, term ${forced.term}, as a cluster of its own (epoch ` +
             `${forced.epoch}); start it, then add members with empty folders`,
         );
       },
@@ -180,7 +180,7 @@ export function dataCommands(program: Command, shell: Shell): void {
     });
 }
 
-function soundWords({ identity, snapshot, log, last, advice }: DataDirReport): string {
+function formatIntact({ identity, snapshot, log, last, advice }: DataDirReport): string {
   const rows = [
     ["node", identity === undefined ? "none" : `${identity.nodeId} of cluster ${identity.clusterId}`],
     ["incarnation", identity?.incarnation ?? "–"],
@@ -196,7 +196,7 @@ function soundWords({ identity, snapshot, log, last, advice }: DataDirReport): s
   return `${table(rows)}\n${advice}`;
 }
 
-function damageWords({ damage, advice }: DataDirReport): string {
+function formatDamage({ damage, advice }: DataDirReport): string {
   const places = damage.map(({ file, offset, what }) => `${file}, offset ${offset}: ${what}`);
   return `${places.join("\n")}\n${advice}`;
 }

@@ -35,7 +35,7 @@ export interface WhatIf {
 }
 
 /** Replayed bettors never run out of money, so only the pricing can refuse a bet. */
-const PURSE = minorUnits(100_000_000_000);
+const BETTOR_FUNDS = minorUnits(100_000_000_000);
 
 /**
  * Replays each game that has one winner: the same stakes in the same order, at the odds of the other pricing.
@@ -95,7 +95,7 @@ function priorOf(odds: readonly number[]): number[] {
 }
 
 function replayGame(book: Book, game: GameView, change: PricingChange): PlayedGame {
-  const other = createBook({ openingBankroll: PURSE, welcomeBalance: minorUnits(0), rules: {} });
+  const other = createBook({ openingBankroll: BETTOR_FUNDS, welcomeBalance: minorUnits(0), rules: {} });
   const pricing = pricingOf(book, game, change);
   let index = 0;
   const next = () => ({ index: logIndex(++index), at: game.createdAt });
@@ -120,7 +120,7 @@ function replayGame(book: Book, game: GameView, change: PricingChange): PlayedGa
   const funded = new Set<UserId>();
   for (const bet of betsOf(book, game)) {
     const { userId, outcome, stake } = bet;
-    if (!funded.has(userId)) other.apply({ type: "deposit", actor: userId, amount: PURSE }, next());
+    if (!funded.has(userId)) other.apply({ type: "deposit", actor: userId, amount: BETTOR_FUNDS }, next());
     funded.add(userId);
     if (pricing.odds !== undefined) {
       const quoted = game.outcomes.map(({ key }) => (key === outcome ? bet.odds : 0));

@@ -32,11 +32,11 @@ export function replayCommand(program: Command, shell: Shell): void {
         ...(margin !== undefined && { margin }),
         ...(virtualStake !== undefined && { virtualStake }),
       });
-      shell.of(command).output.answer(result, whatIfWords(result, book.rules().currency.exponent));
+      shell.of(command).output.answer(result, formatWhatIf(result, book.rules().currency.exponent));
     });
 }
 
-function whatIfWords({ original, replayed }: WhatIf, decimals: number): string {
+function formatWhatIf({ original, replayed }: WhatIf, decimals: number): string {
   const money = (units: number): string => decimalText(units, decimals);
   const refused = Object.entries(replayed.bets.refused).map(([code, count]) => `${code} ${count}`);
   return table([

@@ -55,7 +55,7 @@ export class Refused extends CommandError {
 }
 
 /** The request timed out, here or in the entry point. Its outcome is unknown. */
-export class OutcomeOpen extends CommandError {}
+export class OutcomeUnknown extends CommandError {}
 
 export class ClusterApi {
   readonly #url: URL;
@@ -170,7 +170,7 @@ export class ClusterApi {
     } catch (error) {
       const { cause, name, message } = error as Error;
       const why = cause instanceof Error ? cause.message : message;
-      const Failure = name === "TimeoutError" ? OutcomeOpen : CommandError;
+      const Failure = name === "TimeoutError" ? OutcomeUnknown : CommandError;
       throw new Failure(`${url.origin} does not answer: ${why}`, undefined, { cause: error });
     }
   }
@@ -179,9 +179,9 @@ export class ClusterApi {
 async function refusalOf(response: Response): Promise<CommandError> {
   const text = await response.text();
   if (!(response.headers.get("content-type") ?? "").startsWith("application/problem+json")) {
-    const Failure = response.status === 502 || response.status === 504 ? OutcomeOpen : CommandError;
+    const Failure = response.status === 502 || response.status === 504 ? OutcomeUnknown : CommandError;
     return new Failure(
-      `status ${response.status}: ${text.slice(0, 200)}; what became of the request is not known`,
+      `status ${response.status}: ${text.slice(0, 200)}; the outcome of the request is unknown`,
     );
   }
   const { code, detail, title } = JSON.parse(text) as { code: string; detail?: string; title: string };

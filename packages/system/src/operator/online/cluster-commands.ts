@@ -4,7 +4,7 @@ import { readCount, readUrl } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import type { ClusterView } from "./api.ts";
 import { backupOf } from "./backup-of.ts";
-import { clusterWords } from "./cluster-words.ts";
+import { formatCluster } from "./format-cluster.ts";
 import { takeSnapshot } from "./take-snapshot.ts";
 import { waitUntilReady } from "./wait-until-ready.ts";
 import { writeBackup } from "./write-backup.ts";
@@ -20,7 +20,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .action(async (_, command) => {
       const { api, output } = shell.of(command);
       const view = await api.cluster();
-      output.answer(view, clusterWords(view));
+      output.answer(view, formatCluster(view));
       // For scripts and probes: nothing can be written without a leader.
       if (view.leader === null) throw new CommandError("there is no leader");
     });
@@ -52,7 +52,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
       const { api, output } = shell.of(command);
       const successor = node ?? successorIn(await api.cluster());
       const view = await api.transferLeadership(successor);
-      output.answer(view, `${successor} has been asked to lead\n\n${clusterWords(view)}`);
+      output.answer(view, `${successor} has been asked to lead\n\n${formatCluster(view)}`);
     });
 
   shell
@@ -65,7 +65,7 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .action(async (version: number, _, command) => {
       const { api, output } = shell.of(command);
       const view = await api.raiseVersion(version);
-      output.answer(view, `the book is of version ${version} at least\n\n${clusterWords(view)}`);
+      output.answer(view, `the book is at version ${version} at least\n\n${formatCluster(view)}`);
     });
 
   shell
@@ -111,6 +111,6 @@ function successorIn({ leader, nodes }: ClusterView): string {
     .filter(({ nodeId, role, reachable }) => nodeId !== leader && role !== "learner" && reachable)
     .toSorted((a, b) => (b.lastIndex ?? 0) - (a.lastIndex ?? 0));
   const [best] = candidates;
-  if (best === undefined) throw new CommandError("there is no other voter in reach");
+  if (best === undefined) throw new CommandError("no other voter is reachable");
   return best.nodeId;
 }

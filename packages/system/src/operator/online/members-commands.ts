@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
-import { clusterWords } from "./cluster-words.ts";
+import { formatCluster } from "./format-cluster.ts";
 import { promoteWhenCaughtUp } from "./wait-until-caught-up.ts";
 
 /** The default wait for a learner to catch up. */
@@ -13,7 +13,7 @@ export function membersCommands(program: Command, shell: Shell): void {
   shell.online(members.command("list").description("the members (as status)")).action(async (_, command) => {
     const { api, output } = shell.of(command);
     const view = await api.cluster();
-    output.answer(view, clusterWords(view));
+    output.answer(view, formatCluster(view));
   });
 
   shell
@@ -31,7 +31,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     .action(async (nodeId: string, address: string, _, command) => {
       const { api, output } = shell.of(command);
       const view = await api.addLearner(nodeId, address);
-      output.answer(view, `${nodeId} is a learner now\n\n${clusterWords(view)}`);
+      output.answer(view, `${nodeId} is a learner now\n\n${formatCluster(view)}`);
     });
 
   shell
@@ -45,7 +45,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     .action(async (nodeId: string, options: { readonly wait: number }, command) => {
       const { api, output } = shell.of(command);
       const view = await promoteWhenCaughtUp(api, nodeId, options.wait * 1000, output.progress);
-      output.answer(view, `${nodeId} has a vote now\n\n${clusterWords(view)}`);
+      output.answer(view, `${nodeId} has a vote now\n\n${formatCluster(view)}`);
     });
 
   shell
@@ -58,7 +58,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     .action(async (nodeId: string, _, command) => {
       const { api, output } = shell.of(command);
       const view = await api.remove(nodeId);
-      output.answer(view, `${nodeId} was removed: stop its process\n\n${clusterWords(view)}`);
+      output.answer(view, `${nodeId} was removed: stop its process\n\n${formatCluster(view)}`);
     });
 
   shell
@@ -92,7 +92,7 @@ export function membersCommands(program: Command, shell: Shell): void {
           output.progress(`${nodeId} has a vote`);
         }
         const view = nodes.some((node) => node.nodeId === old) ? await api.remove(old) : await api.cluster();
-        output.answer(view, `${nodeId} has replaced ${old}: stop ${old}'s process\n\n${clusterWords(view)}`);
+        output.answer(view, `${nodeId} has replaced ${old}: stop ${old}'s process\n\n${formatCluster(view)}`);
       },
     );
 }

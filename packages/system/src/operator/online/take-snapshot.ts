@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "../../lib/command-error.ts";
-import { type ClusterApi, OutcomeOpen, type TakenSnapshot } from "./api.ts";
+import { type ClusterApi, OutcomeUnknown, type TakenSnapshot } from "./api.ts";
 
 const PAUSE_MS = 500;
 
@@ -21,7 +21,7 @@ export async function takeSnapshot(
   try {
     return await api.takeSnapshot(applied);
   } catch (error) {
-    if (!(error instanceof OutcomeOpen)) throw error;
+    if (!(error instanceof OutcomeUnknown)) throw error;
     progress(`no answer yet; waiting until a node has written a snapshot up to entry ${applied} …`);
     for (;;) {
       const taken = (await api.snapshots()).find(({ index }) => index >= applied);

@@ -16,7 +16,7 @@ export async function promoteWhenCaughtUp(
   progress: (line: string) => void,
 ): Promise<ClusterView> {
   const deadline = performance.now() + timeoutMs;
-  let told = "";
+  let lastLine = "";
   for (;;) {
     try {
       return await api.promote(nodeId);
@@ -32,8 +32,8 @@ export async function promoteWhenCaughtUp(
       }
     }
     const line = await progressOf(api, nodeId);
-    if (line !== told) progress(line);
-    told = line;
+    if (line !== lastLine) progress(line);
+    lastLine = line;
     await pause(PAUSE_MS);
   }
 }

@@ -14,18 +14,18 @@ const ANSWER_MS = 2_000;
 export async function waitUntilReady(address: URL, timeoutMs: number): Promise<number> {
   const began = performance.now();
   for (;;) {
-    const said = await ask(address);
+    const reason = await probe(address);
     const waited = performance.now() - began;
-    if (said === undefined) return Math.round(waited);
+    if (reason === undefined) return Math.round(waited);
     if (waited >= timeoutMs) {
-      throw new CommandError(`${address.host} is not ready after ${timeoutMs / 1000} s: ${said}`);
+      throw new CommandError(`${address.host} is not ready after ${timeoutMs / 1000} s: ${reason}`);
     }
     await pause(PAUSE_MS);
   }
 }
 
 /** Why the node is not ready; undefined if it is. */
-async function ask(address: URL): Promise<string | undefined> {
+async function probe(address: URL): Promise<string | undefined> {
   try {
     const response = await fetch(new URL("/readyz", address), { signal: AbortSignal.timeout(ANSWER_MS) });
     return response.ok ? undefined : `status ${response.status}, ${await response.text()}`;

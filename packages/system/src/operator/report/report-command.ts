@@ -32,8 +32,12 @@ export function reportCommand(program: Command, shell: Shell): void {
     .option("--from <day>", "the first day, as YYYY-MM-DD", readDay)
     .option("--to <day>", "the last day", readDay)
     .option("--time-zone <name>", "where days begin, such as Europe/Rome", readTimeZone, "UTC")
-    .option("--index <log index>", "make an earlier report again (default: the newest entry)", readCount)
-    .option("--locale <language>", "of your spreadsheet, such as de (default: this machine's)", readLocale)
+    .option("--index <log index>", "reproduce an earlier report (default: the newest entry)", readCount)
+    .option(
+      "--locale <language>",
+      "your spreadsheet's language, such as de (default: this machine's)",
+      readLocale,
+    )
     .addOption(new Option("--out <file>", "write the CSV to a file").argParser(shell.readPath))
     .option("--backup <file>", "read a backup instead of the running cluster", shell.readPath)
     .addOption(

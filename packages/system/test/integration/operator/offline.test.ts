@@ -107,9 +107,7 @@ describe("quorumbook verify", () => {
         book: { digest, index: last, games: 2, bets: 20, accounts: 1 },
       },
     ]);
-    expect((await runProgram(["verify", dataDir])).out).toContain(
-      `the book agrees with itself at entry ${last}`,
-    );
+    expect((await runProgram(["verify", dataDir])).out).toContain(`the book is consistent at entry ${last}`);
   });
 
   it("checks a backup", async () => {
@@ -224,7 +222,7 @@ describe("quorumbook restore and recover", () => {
     expect(String((await runProgram(words)).error)).toContain("--accept-data-loss");
     const { out, error } = await runProgram([...words, "--accept-data-loss"]);
     expect(error).toBeUndefined();
-    expect(out).toMatch(/a goes on from entry \d+/);
+    expect(out).toMatch(/a continues from entry \d+/);
     const [report] = (await runProgram(["verify", copy, "--json"])).json;
     expect(report).toMatchObject({ sound: true, book: { digest } });
   });

@@ -2,7 +2,7 @@ import { CommanderError } from "commander";
 import { Writable } from "node:stream";
 import { createProgram } from "../../../src/operator/program.ts";
 
-export interface Ran {
+export interface RunResult {
   readonly out: string;
   readonly err: string;
   /** What it threw; undefined where all went well. */
@@ -15,7 +15,7 @@ export interface Ran {
 export async function runProgram(
   words: readonly string[],
   env: Readonly<Record<string, string>> = {},
-): Promise<Ran> {
+): Promise<RunResult> {
   const out = new Collected();
   const err = new Collected();
   let error: unknown;

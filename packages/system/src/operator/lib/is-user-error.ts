@@ -20,6 +20,6 @@ const KINDS = [
 ];
 
 /** Whether the message is enough for the user. Other errors are bugs, and are printed with their stack. */
-export function isForPeople(error: Error): boolean {
+export function isUserError(error: Error): boolean {
   return KINDS.some((kind) => error instanceof kind) || "syscall" in error;
 }

@@ -4,8 +4,16 @@ import { join } from "node:path";
 import { runProgram } from "../system/run-program.ts";
 
 /** The capabilities that a fault may need, besides signals. */
-export const meansNames = ["network", "loss", "delay", "disk", "slow disk", "clock", "database"] as const;
-export type Means = (typeof meansNames)[number];
+export const capabilityNames = [
+  "network",
+  "loss",
+  "delay",
+  "disk",
+  "slow disk",
+  "clock",
+  "database",
+] as const;
+export type Capability = (typeof capabilityNames)[number];
 
 const BLKIO = "/sys/fs/cgroup/blkio";
 const FAKETIME = [
@@ -29,14 +37,14 @@ export function findFaketime(): string | undefined {
 export async function findMissing(
   enclosed: string | undefined,
   folder: string,
-): Promise<ReadonlyMap<Means, string>> {
-  const missing = new Map<Means, string>();
+): Promise<ReadonlyMap<Capability, string>> {
+  const missing = new Map<Capability, string>();
   if (findFaketime() === undefined) missing.set("clock", "libfaketime is not installed");
   if (enclosed !== undefined) {
-    for (const means of meansNames) if (means !== "clock") missing.set(means, enclosed);
+    for (const means of capabilityNames) if (means !== "clock") missing.set(means, enclosed);
     return missing;
   }
-  const attempt = async (means: Means, trial: () => Promise<void>): Promise<void> => {
+  const attempt = async (means: Capability, trial: () => Promise<void>): Promise<void> => {
     try {
       await trial();
     } catch (error) {

@@ -5,7 +5,7 @@ import type { Session } from "../crowd/session.ts";
 /** Pause between two requests of one client, in ms. */
 const EVERY_MS = 50;
 
-export interface Experience {
+export interface ClientStats {
   readonly requests: number;
   /** Answers that no honest client should get. */
   readonly failures: readonly string[];
@@ -15,7 +15,7 @@ export interface Experience {
 }
 
 /** Ordinary clients that measure their latency. */
-export class Honest {
+export class HonestClients {
   readonly #sessions: readonly Session[];
   readonly #gameId: number;
   #times: number[] = [];
@@ -26,7 +26,7 @@ export class Honest {
     this.#gameId = game.id;
   }
 
-  async use(until: () => boolean): Promise<Experience> {
+  async use(until: () => boolean): Promise<ClientStats> {
     this.#times = [];
     this.#failures = [];
     await Promise.all(this.#sessions.map((session) => this.#work(session, until)));

@@ -2,7 +2,7 @@ import { table } from "../../lib/table.ts";
 import type { ClusterView } from "./api.ts";
 
 /** The cluster as a table, and one sentence on its health. */
-export function clusterWords(view: ClusterView): string {
+export function formatCluster(view: ClusterView): string {
   const rows = view.nodes.map((node) => [
     node.nodeId,
     node.role,

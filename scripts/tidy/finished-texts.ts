@@ -20,7 +20,7 @@ const patterns: readonly Pattern[] = [
 /** The rule's own words and examples. */
 const OWN = /^scripts\/(tidy|test\/tidy)/;
 
-export const soundTexts: Rule = {
+export const finishedTexts: Rule = {
   name: "texts have no unfinished work and no broken links",
   check: (files) => {
     const known = new Set(files.map(({ path }) => path));
@@ -65,7 +65,7 @@ function linkFaults({ path, text }: ProjectFile, known: ReadonlySet<string>): Fa
     const target = posix.join(posix.dirname(path), (link.split("#")[0] ?? "").replace(/\/$/, ""));
     const isPage = target.endsWith(".md") || isSource(target);
     const leads = isPage ? known.has(target) : !target.startsWith("..");
-    return leads ? [] : [{ path, line: lineAt(text, index), message: `the link to ${link} leads nowhere` }];
+    return leads ? [] : [{ path, line: lineAt(text, index), message: `the link to ${link} is broken` }];
   });
 }
 

@@ -8,7 +8,7 @@ const patterns = [...AUTH_ROUTES, ...NODE_ROUTES].map((row) => {
   return { row, method, path: new RegExp(`^${escaped}$`) };
 });
 
-export class LogBook {
+export class Coverage {
   /** Routes that were answered with success. */
   readonly routes = new Set<string>();
   readonly codes = new Set<string>();

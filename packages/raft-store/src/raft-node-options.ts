@@ -1,3 +1,4 @@
+import type { Answerer } from "./driver/messages/questions.ts";
 import type { ResolvedTuning } from "./config.ts";
 import type { CoreStatus, MemberStatus } from "./core/raft-core.ts";
 import type { DataDirectory } from "./driver/disk/recover.ts";
@@ -22,6 +23,7 @@ export interface RaftNodeOptions {
   readonly tuning: ResolvedTuning;
   /** See `RaftStoreOptions`. */
   readonly begin?: "majority" | "all" | undefined;
+  readonly answer?: Answerer | undefined;
 }
 
 export interface NodeStatus extends CoreStatus {

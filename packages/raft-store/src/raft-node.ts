@@ -10,6 +10,7 @@ import { Frames } from "./driver/messages/frames.ts";
 import { Lag } from "./driver/time/lag.ts";
 import { Neighbours } from "./driver/members/neighbours.ts";
 import { Outbox } from "./driver/messages/outbox.ts";
+import { Questions } from "./driver/messages/questions.ts";
 import { raftEventOf, type RaftListener } from "./driver/raft-events.ts";
 import { Readers } from "./driver/commands/readers.ts";
 import { type Backup, backupOf } from "./driver/snapshots/backup.ts";
@@ -68,6 +69,7 @@ export class RaftNode {
   readonly #compaction: Compaction;
   readonly #membership: OwnMembership;
   readonly #frames: Frames;
+  readonly #questions: Questions;
   readonly #listeners: Listeners;
   readonly #coreOptions: CoreOptions;
   #ticks = 0;
@@ -145,6 +147,13 @@ export class RaftNode {
       message: (from, message, sender) => this.#onMessage(from, message, sender),
       warn,
       failed: fail,
+    });
+    this.#questions = new Questions({
+      session,
+      scheduler: runtime.scheduler,
+      answer: options.answer,
+      isMember: (node) => this.#neighbours.others(() => true).includes(node),
+      send,
     });
     this.#administration = new Administration({
       nodeId,
@@ -231,6 +240,11 @@ export class RaftNode {
     await this.#compaction.space.look();
     if (this.#stopped) throw this.#stoppedError();
     return this.#compaction.request();
+  }
+
+  ask(member: NodeId, question: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+    if (this.#stopped) return Promise.reject(this.#stoppedError());
+    return this.#questions.ask(member, question, timeoutMs);
   }
 
   async backup(): Promise<Backup | undefined> {
@@ -335,7 +349,7 @@ export class RaftNode {
   #send(to: NodeId, message: WireMessage): boolean {
     const { transport } = this.#options;
     const version = transport.versionOf(to);
-    if (message.type === "DigestReport" && !isUpgraded(version)) return false;
+    if (!isUpgraded(version) && (message.type === "DigestReport" || message.type === "Question")) return false;
     return transport.send(to, this.#appends.encode(message, version));
   }
 
@@ -346,6 +360,8 @@ export class RaftNode {
     else if (message.type === "Administer") this.#administration.onRequest(from, message);
     else if (message.type === "AdministerReply") this.#administration.onReply(message);
     else if (message.type === "ClockReport") this.#stamps.receiveReport(from, message.wallMs);
+    else if (message.type === "Question") void this.#questions.onQuestion(from, message);
+    else if (message.type === "Answer") this.#questions.onAnswer(from, message);
     else this.#step({ type: "message", from, sender, message, now: this.#stamps.now, ...this.#leaseClock() });
   }
 
@@ -465,6 +481,7 @@ export class RaftNode {
     if (!reachable) this.#step({ type: "unreachable", nodeId });
     // Sent first, so that a candidate knows the clocks of its voters.
     else this.#stamps.sendReport(nodeId);
+    if (!reachable) this.#questions.onDisconnected(nodeId);
     this.#listeners.emit({ type: "reachable", nodeId, reachable });
   }
 
@@ -511,6 +528,7 @@ export class RaftNode {
     const stopped = new RaftError("RAFT_SHUTDOWN", "the node stopped");
     this.#submissions.failAll(stopped);
     this.#readers.failAll(stopped);
+    this.#questions.failAll(stopped);
     this.#administration.stop();
     this.#compaction.requests.refuse(
       new RaftError("RAFT_SHUTDOWN", "the node stopped before the snapshot was durable", {

@@ -1,3 +1,4 @@
+import type { Answerer } from "./driver/messages/questions.ts";
 import type { TlsCredentials } from "./transport/tcp-link.ts";
 import type { RaftTuning } from "./config.ts";
 import type { CommandCodec, StateMachine } from "./state-machine.ts";
@@ -32,6 +33,8 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly machineVersions?: { readonly min: number; readonly max: number; readonly initial?: number };
   /** MessagePack if none is given. */
   readonly codec?: CommandCodec<Command>;
+  /** Answers the other members' calls of `RaftStore.ask`. */
+  readonly answer?: Answerer;
   /** Shown by every node to every other when they connect. */
   readonly secret?: string;
   /**

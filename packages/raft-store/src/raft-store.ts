@@ -151,6 +151,7 @@ export class RaftStore<Command, Result> {
         machineVersions,
         tuning,
         begin: options.begin,
+        answer: options.answer,
       });
       await node.start();
       return new RaftStore(id, node, codec, { lock, transport }, tuning);
@@ -283,6 +284,17 @@ export class RaftStore<Command, Result> {
   /** This node's latest snapshot as a stream of bytes, for keeping elsewhere; undefined if there is none yet. */
   backup(): Promise<Backup | undefined> {
     return this.#node.backup();
+  }
+
+  /**
+   * Sends bytes to another member's `answer` function, and returns its result. Use it for data outside the log, such as
+   * files that the machine refers to. A question is delivered at most once. Each side may send 1 MiB.
+   *
+   * @throws RaftError `RAFT_TIMEOUT` with the reason if there is no answer, `RAFT_SHUTDOWN`; RangeError if the question is
+   *   too long
+   */
+  async ask(member: string, question: Uint8Array, options: WaitOptions = {}): Promise<Uint8Array> {
+    return this.#node.ask(memberId(member), question, options.timeoutMs ?? this.#timeoutMs);
   }
 
   /**

@@ -12,13 +12,14 @@ import type {
 } from "./administration-messages.ts";
 import type { ClockReport } from "./clock-message.ts";
 import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
+import type { Answer, Question } from "./question-messages.ts";
 import { WireReader } from "./wire-reader.ts";
 import { WireWriter } from "./wire-writer.ts";
 import { UnknownMessageError } from "./unknown-on-wire.ts";
 import type { SnapshotAck, SnapshotChunk } from "./snapshot-messages.ts";
 
 /** Everything a driver sends: the core's messages, and the driver's own for snapshots, for operators and of the time. */
-export type WireMessage = Message | SnapshotChunk | SnapshotAck | Administer | AdministerReply | ClockReport;
+export type WireMessage = Message | SnapshotChunk | SnapshotAck | Administer | AdministerReply | ClockReport | Question | Answer;
 
 /** The first byte of a message. Values are never reused. */
 const TYPE = {
@@ -39,6 +40,8 @@ const TYPE = {
   AdministerReply: 15,
   ClockReport: 16,
   DigestReport: 19,
+  Question: 20,
+  Answer: 21,
 } as const satisfies Record<WireMessage["type"], number>;
 
 /** An AppendEntries with runs. */
@@ -138,6 +141,11 @@ export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_M
     case "ClockReport":
       w.u64s(message.wallMs);
       break;
+    case "Question":
+    case "Answer":
+      w.u64s(message.session, message.request);
+      if (message.type === "Answer") w.flag(message.ok);
+      return [w.done(), message.data];
     default:
       message satisfies never;
   }
@@ -309,6 +317,10 @@ function readMessage(r: WireReader): WireMessage {
       };
     case TYPE.ClockReport:
       return { type: "ClockReport", wallMs: r.u64() };
+    case TYPE.Question:
+      return { type: "Question", session: r.u64(), request: r.u64(), data: r.rest() };
+    case TYPE.Answer:
+      return { type: "Answer", session: r.u64(), request: r.u64(), ok: r.flag(), data: r.rest() };
     default:
       throw new UnknownMessageError(`a message of unknown type ${type}`);
   }

@@ -100,6 +100,9 @@ test("a released program is replaced node by node under load, and may take its p
     const before = acknowledged.length;
     await replace(id, Store);
     await until(async () => acknowledged.length > before + 20 || undefined);
+    if (id !== "b") continue;
+    await expect(stores.get("b")?.ask("c", Buffer.of(1))).rejects.toThrow("too old");
+    expect(stores.get("c")?.status().unknownMessages).toBe(0);
   }
   over.abort();
   await Promise.all(writers);

@@ -164,6 +164,16 @@ describe("the codec of messages", () => {
     expect(comparable(decodeMessage(bytes))).toEqual(comparable(report));
   });
 
+  test.each([
+    [{ type: "Question" }, "14 0500000000000000 0800000000000000 64"],
+    [{ type: "Answer", ok: true }, "15 0500000000000000 0800000000000000 01 64"],
+  ] as const)("writes %o as these bytes, and reads it back", (kind, hex) => {
+    const message = { ...kind, session: 5, request: 8, data: Buffer.from("d") };
+    const bytes = Buffer.concat(encodeMessage(message, 4));
+    expect(bytes.toString("hex")).toBe(hex.replaceAll(" ", ""));
+    expect(comparable(decodeMessage(bytes))).toEqual(comparable(message));
+  });
+
   test("refuses a message that is cut anywhere, or continues after its end", () => {
     for (const [message] of MESSAGES) {
       // The data of a snapshot's chunk continue to the end of the frame, whose length the frame confirms.
@@ -177,7 +187,7 @@ describe("the codec of messages", () => {
 
   test("answers any bytes with a message or an error, quickly and without much memory", () => {
     fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), fc.integer({ min: 1, max: 19 }), (bytes, type) => {
+      fc.property(fc.uint8Array({ maxLength: 200 }), fc.integer({ min: 1, max: 21 }), (bytes, type) => {
         bytes[0] = type;
         try {
           expect(decodeMessage(bytes)).toHaveProperty("type");

@@ -148,6 +148,13 @@ it("finds a customer, and sets terms and rules", async () => {
   expect(await run("rules --json")).toMatchObject({ shareBp: 2500 });
 });
 
+it("erases a customer after a preview", async () => {
+  await new QuorumbookClient({ url: system.entry }).register("leaver", "a-long-enough-secret");
+  expect(await run("customer erase leaver --dry-run")).toContain("a balance of 0.00");
+  expect(await run("customer erase leaver --yes")).toContain("is erased");
+  expect(await run("customer find leaver")).toContain("No users found");
+});
+
 it("reads the day again from a stopped node", async () => {
   const { userId } = await run("customer show bettor-1 --json");
   const { index, items } = await run("report --json");

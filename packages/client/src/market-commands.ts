@@ -133,6 +133,10 @@ export class MarketCommands {
   changeUser(userId: string, change: Partial<Pick<UserRow, "role" | "disabled">>): Promise<Answer<UserRow>> {
     return this.#http.request("PATCH", `/api/auth/users/${encodeURIComponent(userId)}`, { body: change });
   }
+  /** Deletes the personal data of a disabled user. This cannot be undone. */
+  eraseUser(userId: string): Promise<Answer<void>> {
+    return this.#http.request("DELETE", `/api/auth/users/${encodeURIComponent(userId)}`);
+  }
   customer(userId: string): Promise<Answer<Customer>> {
     return this.#http.get(customerPath(userId));
   }

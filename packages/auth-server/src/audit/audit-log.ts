@@ -5,6 +5,7 @@ import type { UnixMillis, UserId } from "../units.ts";
 /** What somebody did, in the past tense. */
 export type AuditAction =
   | "user_created"
+  | "user_erased"
   | "role_changed"
   | "disabled_changed"
   | "password_changed"

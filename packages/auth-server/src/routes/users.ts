@@ -1,4 +1,4 @@
-// GET /api/auth/users and PATCH /api/auth/users/{id}: the admins' view of everybody.
+// Admins list, change and erase users.
 import { callerOf } from "../http/authenticate.ts";
 import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
@@ -6,6 +6,7 @@ import { readPage } from "../http/paging.ts";
 import { ProblemError } from "../http/problem.ts";
 import { originOf } from "../http/request-origin.ts";
 import {
+  NoContent,
   NoQuery,
   problemAnswers,
   toUserAnswer,
@@ -80,6 +81,34 @@ export function usersRoutes(app: App, services: Services): void {
         logAudit(request, { action: "disabled_changed", userId: changed.id, actor, disabled });
       }
       return toUserAnswer(changed);
+    },
+  );
+
+  app.delete(
+    "/users/:id",
+    {
+      config: { needs: "admin" },
+      schema: {
+        summary: "Erase the personal data of a disabled user; cannot be undone",
+        security: [{ accessToken: [] }],
+        querystring: NoQuery,
+        params: UserParams,
+        response: {
+          204: NoContent,
+          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", "not_found"),
+        },
+      },
+    },
+    async (request, reply) => {
+      const userId = parseUserId(request.params.id);
+      const actor = callerOf(request).user.id;
+      const result = userId && (await users.erase(userId, { actor, at: clock(), origin: originOf(request) }));
+      if (result === "not_disabled") {
+        throw new ProblemError({ code: "forbidden", detail: "Disable the account before you erase it." });
+      }
+      if (result !== "erased") throw new ProblemError({ code: "not_found", detail: "There is no such user." });
+      logAudit(request, { action: "user_erased", userId, actor });
+      return reply.code(204).send(null);
     },
   );
 }

@@ -3,6 +3,7 @@ import { type Selectable, sql, type Transaction } from "kysely";
 import { type UserId, unixMillis } from "../units.ts";
 import { type Credentials, type User, usernameKey } from "../users/user.ts";
 import type { NewUser, UserRepository } from "../users/user-repository.ts";
+import { ERASED, eraseUser } from "./erase-user.ts";
 import { guarded, inTransaction } from "./guard.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { revokeFamilies } from "./sql-refresh-token-repository.ts";
@@ -103,7 +104,7 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
       transaction(async (trx) => {
         const admins = await lockedAdmins(trx);
         const row = await trx.selectFrom("users").selectAll().where("id", "=", Number(id)).executeTakeFirst();
-        if (row === undefined) return "not_found";
+        if (row === undefined || row.password_hash === ERASED) return "not_found";
         const user = toUser(row);
         const next: User = { ...user, ...change };
         const others = admins.filter((admin) => isActiveAdmin(admin) && admin.id !== id);
@@ -125,6 +126,8 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
         if (lessTrusted) await revokeFamilies(trx, id, by.at);
         return next;
       }),
+
+    erase: (id, by) => transaction((trx) => eraseUser(trx, id, by)),
 
     revocations: (since) =>
       guarded(database, async () => {
@@ -181,6 +184,6 @@ function isActiveAdmin(user: User): boolean {
   return user.role === "admin" && !user.disabled;
 }
 
-function toCredentials(row: Selectable<UsersTable>): Credentials {
-  return { ...toUser(row), passwordHash: row.password_hash };
+function toCredentials(row: Selectable<UsersTable>): Credentials | undefined {
+  return row.password_hash === ERASED ? undefined : { ...toUser(row), passwordHash: row.password_hash };
 }

@@ -26,7 +26,7 @@ export function openSqliteDatabase(path: string): SqlDatabase {
   try {
     if (path !== ":memory:") makePrivate(path);
     file = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS, enableForeignKeyConstraints: true });
-    file.exec("pragma journal_mode = wal; pragma synchronous = full;");
+    file.exec("pragma journal_mode = wal; pragma synchronous = full; pragma secure_delete = on;");
   } catch (error) {
     throw new StoreError("STORE_FAILED", `${path} cannot be opened: ${messageOf(error)}`, { cause: error });
   }

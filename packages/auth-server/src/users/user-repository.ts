@@ -1,4 +1,4 @@
-// Port: accounts, which are never deleted. Every implementation passes test/contract/user-repository-contract.ts.
+// Port: accounts. Ids are never reused. Every implementation passes test/contract/user-repository-contract.ts.
 import type { By } from "../audit/audit-log.ts";
 import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
@@ -58,6 +58,8 @@ export interface UserRepository {
    * tokens: the next token must be asked for with the password.
    */
   update(id: UserId, change: UserChange, by: By): Promise<User | "not_found" | "last_admin">;
+  /** Deletes a disabled user's name, credentials, logins and addresses. Afterwards `update` does not find the user. */
+  erase(id: UserId, by: By): Promise<"erased" | "not_found" | "not_disabled">;
   /** The events that revoked all tokens of a user since `since`, in milliseconds since 1970. */
   revocations(since: number): Promise<readonly UserRevocation[]>;
   /** Resolves if the store can answer now. */

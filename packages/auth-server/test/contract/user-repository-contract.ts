@@ -242,6 +242,21 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
     });
   });
 
+  it("erases only a disabled user, once and permanently, and frees the name", async () => {
+    const alice = await made("alice");
+    await loggedIn(alice);
+    expect(await users.erase(nobody(), operator)).toBe("not_found");
+    expect(await users.erase(alice.id, operator)).toBe("not_disabled");
+    await users.update(alice.id, { disabled: true }, operator);
+    expect(await users.erase(alice.id, operator)).toBe("erased");
+    expect(await users.erase(alice.id, operator)).toBe("erased");
+    const entries = await audit.list({ userId: alice.id, limit: 9 });
+    expect(entries.map(({ action }) => action)).toEqual(["user_erased", "disabled_changed", "user_created"]);
+    expect(await users.findCredentials(`erased:${alice.id}`)).toBeUndefined();
+    expect(await users.update(alice.id, { disabled: false }, operator)).toBe("not_found");
+    expect((await made("alice")).id).not.toBe(alice.id);
+  });
+
   it("answers a ping", async () => {
     await expect(users.ping()).resolves.toBeUndefined();
   });

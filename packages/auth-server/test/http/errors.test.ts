@@ -153,6 +153,7 @@ describe("the description of the interface", () => {
       "delete /api/auth/keys/{id} 204 400 401 403 404",
       "delete /api/auth/passkeys/{id} 204 400 401 403 404",
       "delete /api/auth/sessions/{id} 204 400 401 404",
+      "delete /api/auth/users/{id} 204 400 401 403 404",
       "delete /api/auth/users/{id}/second-factors 204 400 401 403 404",
       "get /api/auth/.well-known/jwks.json 200 400",
       "get /api/auth/audit 200 400 401 403",

@@ -200,3 +200,31 @@ describe("changing a user", () => {
     expect(refusalOf(await patch(server, boss.id, body, boss))).toEqual(refused(400, "invalid_request"));
   });
 });
+
+it("erasing a user leaves the name and the address in no table", async () => {
+  const server = await testServer();
+  const { queries } = server.database;
+  const boss = await server.join("boss", "admin");
+  const send = (path: string, password: string) =>
+    server.post(`/api/auth/${path}`, { username: "alice", password }, { remoteAddress: "192.0.2.7" });
+  const alice = sessionOf(await send("register", PASSWORD));
+  await send("login", "a-wrong-password");
+  await send("login", PASSWORD);
+  const passkey = { credential_id: "a", public_key: "b", counter: 0, transports: "", created_at: 0 };
+  await queries.insertInto("passkeys").values({ ...passkey, user_id: Number(alice.id), name: "alice's phone" }).execute();
+  const erase = async (id: string, { bearer }: Session) =>
+    (await server.app.inject({ method: "DELETE", url: `${USERS}/${id}`, headers: bearer })).statusCode;
+  const allRows = async () => {
+    const tables = await queries.introspection.getTables();
+    return JSON.stringify(await Promise.all(tables.map(({ name }) => queries.selectFrom(name as "users").selectAll().execute())));
+  };
+  expect([await erase(alice.id, alice), await erase(alice.id, boss), await erase("99", boss)]).toEqual([403, 403, 404]);
+  await patch(server, alice.id, { disabled: true }, boss);
+  expect(await allRows()).toContain("192.0.2.7");
+  expect(await erase(alice.id, boss)).toBe(204);
+  expect(await allRows()).not.toMatch(/alice|192\.0\.2\.7/);
+  expect((await server.get(USERS, { headers: boss.bearer })).json().items).toMatchObject([
+    { username: `erased:${alice.id}`, disabled: true },
+    { username: "boss" },
+  ]);
+});

@@ -134,6 +134,7 @@ export const house = {
       passkey_removed: "Passkey removed",
       recovery_codes_made: "Recovery codes created",
       recovery_code_used: "Recovery code used",
+      user_erased: "Personal data erased",
       second_factor_reset: "All passkeys removed",
       key_created: "Key created",
       key_ended: "Key ended",

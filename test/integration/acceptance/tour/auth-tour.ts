@@ -75,4 +75,6 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   const again = await http.post<Session>("/api/auth/login", { ...credentials, password: newPassword });
   expectStatus(again, 200);
   expectStatus(await http.post("/api/auth/logout-all", undefined, { token: again.body.accessToken }), 204);
+  expectStatus(await http.send("PATCH", path, { disabled: true }, admin), 200);
+  expectStatus(await http.send("DELETE", path, undefined, admin), 204);
 }

@@ -86,6 +86,7 @@ export const AUTH_ROUTES = [
   "GET /api/auth/.well-known/jwks.json",
   "GET /api/auth/users",
   "PATCH /api/auth/users/{id}",
+  "DELETE /api/auth/users/{id}",
   "GET /api/auth/audit",
   "GET /api/auth/second-factors",
   "POST /api/auth/passkeys/options",

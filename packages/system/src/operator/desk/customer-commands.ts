@@ -4,7 +4,8 @@ import type { BetCorrection, CustomerTerms, LimitWindows } from "@quorumbook/cli
 import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
-import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
+import { Refused } from "../online/api.ts";
+import { confirm, type Context, type OnDesk, type PreviewOptions, withApproval, withPreview } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { readAmount, readOdds } from "./typed-values.ts";
 import { betsWords } from "./words.ts";
@@ -44,6 +45,7 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
     ),
     writeOff,
   );
+  onDesk(withPreview(command("erase", "disable the account and delete its personal data")), erase);
 
   const bet = program.command("bet").description("look up or correct one bet");
   onDesk(bet.command("show").description("show a bet").argument("<bet>", "its number", readCount), showBet);
@@ -148,6 +150,22 @@ async function writeOff(
   const id = await userIdOf(desk, name);
   const done = await desk.ask((commands, key) => commands.writeOff(id, reason, key));
   output.answer(done, `Written off: ${desk.money(done.written)}. Balance: ${desk.money(done.balance)}.`);
+}
+
+async function erase({ desk, output }: Context, name: string, options: PreviewOptions): Promise<void> {
+  const id = await userIdOf(desk, name);
+  const { balance, openStake } = await desk.ask((commands) => commands.customer(id)).catch((error: unknown) => {
+    // A user who only registered has no account in the book.
+    if (error instanceof Refused && error.code === "not_found") return { balance: 0, openStake: 0 };
+    throw error;
+  });
+  const words =
+    `User ${id} has a balance of ${desk.money(balance)} and open stakes of ${desk.money(openStake)}.\n` +
+    "Name, password, logins and addresses will be deleted. Nobody can use the account again.";
+  if (!(await confirm(output, options, { json: { id, balance, openStake }, words }))) return;
+  await desk.ask((commands) => commands.changeUser(id, { disabled: true }));
+  await desk.ask((commands) => commands.eraseUser(id));
+  output.answer({ id, erased: true }, `User ${id} is erased.`);
 }
 
 async function showBet({ desk, output }: Context, id: number): Promise<void> {

@@ -349,7 +349,8 @@ export class RaftNode {
   #send(to: NodeId, message: WireMessage): boolean {
     const { transport } = this.#options;
     const version = transport.versionOf(to);
-    if (!isUpgraded(version) && (message.type === "DigestReport" || message.type === "Question")) return false;
+    if (!isUpgraded(version) && (message.type === "DigestReport" || message.type === "Question"))
+      return false;
     return transport.send(to, this.#appends.encode(message, version));
   }
 

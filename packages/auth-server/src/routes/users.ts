@@ -106,7 +106,8 @@ export function usersRoutes(app: App, services: Services): void {
       if (result === "not_disabled") {
         throw new ProblemError({ code: "forbidden", detail: "Disable the account before you erase it." });
       }
-      if (result !== "erased") throw new ProblemError({ code: "not_found", detail: "There is no such user." });
+      if (result !== "erased")
+        throw new ProblemError({ code: "not_found", detail: "There is no such user." });
       logAudit(request, { action: "user_erased", userId, actor });
       return reply.code(204).send(null);
     },

@@ -30,7 +30,11 @@ export async function eraseUser(
     await trx.deleteFrom(table).where("user_id", "=", id).execute();
   }
   // Ended sessions stay until they expire: the revocation list is made from them.
-  await trx.updateTable("refresh_families").set({ device: "", address: "" }).where("user_id", "=", id).execute();
+  await trx
+    .updateTable("refresh_families")
+    .set({ device: "", address: "" })
+    .where("user_id", "=", id)
+    .execute();
   await trx.updateTable("program_keys").set({ name }).where("user_id", "=", id).execute();
   await eraseFromAudit(trx, id);
   await insertAudit(trx, { ...by, userId, action: "user_erased" });

@@ -211,14 +211,28 @@ it("erasing a user leaves the name and the address in no table", async () => {
   await send("login", "a-wrong-password");
   await send("login", PASSWORD);
   const passkey = { credential_id: "a", public_key: "b", counter: 0, transports: "", created_at: 0 };
-  await queries.insertInto("passkeys").values({ ...passkey, user_id: Number(alice.id), name: "alice's phone" }).execute();
+  await queries
+    .insertInto("passkeys")
+    .values({ ...passkey, user_id: Number(alice.id), name: "alice's phone" })
+    .execute();
   const erase = async (id: string, { bearer }: Session) =>
     (await server.app.inject({ method: "DELETE", url: `${USERS}/${id}`, headers: bearer })).statusCode;
   const allRows = async () => {
     const tables = await queries.introspection.getTables();
-    return JSON.stringify(await Promise.all(tables.map(({ name }) => queries.selectFrom(name as "users").selectAll().execute())));
+    return JSON.stringify(
+      await Promise.all(
+        tables.map(({ name }) =>
+          queries
+            .selectFrom(name as "users")
+            .selectAll()
+            .execute(),
+        ),
+      ),
+    );
   };
-  expect([await erase(alice.id, alice), await erase(alice.id, boss), await erase("99", boss)]).toEqual([403, 403, 404]);
+  expect([await erase(alice.id, alice), await erase(alice.id, boss), await erase("99", boss)]).toEqual([
+    403, 403, 404,
+  ]);
   await patch(server, alice.id, { disabled: true }, boss);
   expect(await allRows()).toContain("192.0.2.7");
   expect(await erase(alice.id, boss)).toBe(204);

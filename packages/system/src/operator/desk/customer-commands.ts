@@ -5,7 +5,14 @@ import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
 import { Refused } from "../online/api.ts";
-import { confirm, type Context, type OnDesk, type PreviewOptions, withApproval, withPreview } from "./desk-command.ts";
+import {
+  confirm,
+  type Context,
+  type OnDesk,
+  type PreviewOptions,
+  withApproval,
+  withPreview,
+} from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { readAmount, readOdds } from "./typed-values.ts";
 import { betsWords } from "./words.ts";
@@ -154,11 +161,13 @@ async function writeOff(
 
 async function erase({ desk, output }: Context, name: string, options: PreviewOptions): Promise<void> {
   const id = await userIdOf(desk, name);
-  const { balance, openStake } = await desk.ask((commands) => commands.customer(id)).catch((error: unknown) => {
-    // A user who only registered has no account in the book.
-    if (error instanceof Refused && error.code === "not_found") return { balance: 0, openStake: 0 };
-    throw error;
-  });
+  const { balance, openStake } = await desk
+    .ask((commands) => commands.customer(id))
+    .catch((error: unknown) => {
+      // A user who only registered has no account in the book.
+      if (error instanceof Refused && error.code === "not_found") return { balance: 0, openStake: 0 };
+      throw error;
+    });
   const words =
     `User ${id} has a balance of ${desk.money(balance)} and open stakes of ${desk.money(openStake)}.\n` +
     "Name, password, logins and addresses will be deleted. Nobody can use the account again.";

@@ -133,7 +133,7 @@ export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
   if (resolved.leaseReads && leaseMsOf(resolved) - driftMs <= heartbeatMs) {
     throw new RaftError(
       "RAFT_CONFIG_INVALID",
-      "electionTimeoutMs leaves no room for a lease: it has to be longer, or maxClockDriftPpm less",
+      "electionTimeoutMs is too short for a lease: raise it, or lower maxClockDriftPpm",
     );
   }
   const { digestEveryEntries } = resolved;

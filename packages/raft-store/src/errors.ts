@@ -79,10 +79,10 @@ export class RaftInvariantError extends Error {
 export function assertInvariant(
   condition: boolean,
   message: string,
-  numbers: Readonly<Record<string, unknown>> = {},
+  details: Readonly<Record<string, unknown>> = {},
 ): asserts condition {
   if (condition) return;
-  const detail = Object.entries(numbers)
+  const detail = Object.entries(details)
     .map(([name, value]) => `${name}=${String(value)}`)
     .join(" ");
   throw new RaftInvariantError(detail === "" ? message : `${message} (${detail})`);

@@ -39,7 +39,7 @@ const event: Event = {
   recoveredAt: 400,
 };
 
-describe("what clients felt of a fault", () => {
+describe("a fault's impact on clients", () => {
   it("is the longest time without an accepted write from its start until all nodes serve", () => {
     const operations = [50, 90, 250, 330, 390, 405, 900].map((at) => write(at));
     expect(feel([event], operations, "entry")).toMatchObject([
@@ -64,7 +64,7 @@ describe("what clients felt of a fault", () => {
     expect(feel([event], [write(90)], "entry")[0]?.outageMs).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it("counts a key as found out once any attempt of it was decided", () => {
+  it("counts a key as resolved once any attempt is decided", () => {
     const open: Outcome = { type: "open", code: "outcome_unknown" };
     const operations = [write(1, open), write(2, accepted, { key: "key-1" }), write(3, open)];
     expect(countUnknown(operations)).toEqual({ keys: 2, found: 1 });
@@ -146,8 +146,8 @@ describe("the command", () => {
   });
 });
 
-describe("a wire", () => {
-  it("passes everything on in order, as late as it is told to, and the end after it", async () => {
+describe("the delay proxy", () => {
+  it("forwards data and the end of stream in order, with the configured delay", async () => {
     const server = createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket));
     server.listen(0, "127.0.0.1");
     await once(server, "listening");

@@ -308,7 +308,7 @@ describe("a forged history is rejected:", () => {
   });
 });
 
-it("a connection cut in the middle of an index is no fault", () => {
+it("a connection cut in the middle of an index is not a fault", () => {
   const cut = { ...whole, node: "node2", through: 6, messages: whole.messages.slice(0, 2) };
   expect(checkHistory(withSegment(cut))).toEqual([]);
 });

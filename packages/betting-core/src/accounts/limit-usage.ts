@@ -72,7 +72,7 @@ export class LimitUsage {
       usage = { rows: [], summaries: new Map(), last: 0, windows };
       this.#byAccount.set(account, usage);
     }
-    this.#takeNew(usage, account, at);
+    this.#addNewRows(usage, account, at);
     this.#dropOld(usage, at);
     let sum = usage.windows[window][limit];
     if (limit === "loss") {
@@ -98,7 +98,7 @@ export class LimitUsage {
     return betStatusOf(this.#state, bet) === BET.void ? BigInt(this.#state.bets.stake.get(bet)) : 0n;
   }
 
-  #takeNew(usage: Usage, account: number, at: number): void {
+  #addNewRows(usage: Usage, account: number, at: number): void {
     const { cause, previous, at: times } = this.#ledger;
     const newest = this.#accounts.lastPosting.get(account);
     const oldest = at - WINDOW_MS.month;

@@ -110,7 +110,7 @@ export function voidAll(
     state.unindexBet(changed, bet);
     departures.append({ bet, game: id, index, at, forced: beyondMargin > 0, ...rare });
     emitSettled(state, bet);
-    if (odds !== undefined) takeAgain(state, changed, bet, odds);
+    if (odds !== undefined) placeReplacement(state, changed, bet, odds);
     state.emitBalance(account, late === true ? "adjustment" : "refund");
   }
   state.exposeGame(changed);
@@ -141,7 +141,7 @@ function refund(state: BookState, game: GameRecord, account: number, bet: number
 }
 
 /** Places the stake of a void bet again. After the result the new bet is paid at once. */
-function takeAgain(state: BookState, game: GameRecord, voided: number, odds: Odds): void {
+function placeReplacement(state: BookState, game: GameRecord, voided: number, odds: Odds): void {
   const account = state.ownerOf(voided);
   const position = state.bets.outcome.get(voided);
   const { gameId, stake, userId } = betViewAsPlaced(state, voided);

@@ -6,8 +6,8 @@ import { emptyGame, type GameRecord } from "../state/game-record.ts";
 
 type Derived = "generation" | "prices" | "worstCase" | "unhashed";
 /** These fields are left out when empty, as older formats lack them. */
-type Rare = "reason" | "cashedOut" | "withdrawn" | "desk" | "quotes";
-type StoredGame = Omit<GameRecord, Derived | Rare> & Partial<Pick<GameRecord, Rare>>;
+type OptionalField = "reason" | "cashedOut" | "withdrawn" | "desk" | "quotes";
+type StoredGame = Omit<GameRecord, Derived | OptionalField> & Partial<Pick<GameRecord, OptionalField>>;
 
 export function encodeGameRow(game: GameRecord | undefined): string | undefined {
   if (game === undefined) return undefined;

@@ -13,13 +13,13 @@ import type { LedgerFields } from "../state/ledger-table.ts";
 import { pagesUpTo, type StoredColumn, type Table, tablesOf } from "../state/tables.ts";
 
 type OldColumn = FixedColumn | IntegerColumn;
-type Make = () => OldColumn;
+type ColumnFactory = () => OldColumn;
 /** The value of a row, or undefined if it was never written; rows are asked for in ascending order. */
 type Read = (row: number) => number | undefined;
 
-const integer: Make = () => new IntegerColumn();
-const byte: Make = () => new FixedColumn(Uint8Array);
-const hash: Make = () => new FixedColumn(Int32Array);
+const integer: ColumnFactory = () => new IntegerColumn();
+const byte: ColumnFactory = () => new FixedColumn(Uint8Array);
+const hash: ColumnFactory = () => new FixedColumn(Int32Array);
 
 export interface Version9Tables {
   readonly tables: readonly Table[];
@@ -39,7 +39,7 @@ export function version9Tables(state: BookState): Version9Tables {
 
 function betsTable({ bets, ledger }: BookState): Table {
   const { count } = bets;
-  const column = (make: Make, field: RestoredField): StoredColumn => {
+  const column = (make: ColumnFactory, field: RestoredField): StoredColumn => {
     const read: Read = (bet) => (bet === 0 ? undefined : field.get(bet));
     return split(
       make,
@@ -73,7 +73,7 @@ function betsTable({ bets, ledger }: BookState): Table {
 
 function ledgerTable({ bets, ledger }: BookState): Table {
   const { count, stakes, columns } = ledger;
-  const column = (make: Make, name: keyof LedgerFields): StoredColumn => {
+  const column = (make: ColumnFactory, name: keyof LedgerFields): StoredColumn => {
     const freeze = (): Read => {
       const fields = ledger.joined({
         ...columns,
@@ -107,7 +107,7 @@ function ledgerTable({ bets, ledger }: BookState): Table {
 function keptTable({ bets, requests }: BookState, old: RequestRows): Table {
   const { kept, keptCount } = requests;
   const column = (
-    make: Make,
+    make: ColumnFactory,
     ofBet: (bet: number) => number,
     others: FixedColumn | IntegerColumn,
     into: OldColumn,
@@ -160,7 +160,7 @@ function spread({ bets, requests: { kept } }: BookState, old: RequestRows): void
  * @param end the row after the last
  */
 function split(
-  make: Make,
+  make: ColumnFactory,
   end: number,
   freeze: () => Read,
   set: (row: number, value: number) => void,

@@ -32,7 +32,9 @@ function quotedPoints({ points }: QuoteHistory, outcomes: number): OddsPoint[] {
 }
 
 function sampled(state: BookState, game: GameRecord): OddsPoint[] {
-  const samples = state.oddsSamples.of(game).map(([bet = 0, ...odds]) => pointOf(placing(state, bet), odds));
+  const samples = state.oddsSamples
+    .of(game)
+    .map(([bet = 0, ...odds]) => pointOf(placementOf(state, bet), odds));
   return [pointOf(opening(game), pricesOf(emptyGame(game.text, 0)).odds), ...samples];
 }
 
@@ -59,7 +61,7 @@ function play(state: BookState, game: GameRecord, visit: (moment: Moment, then: 
   played(opening(game));
   for (let place = 1; place <= state.order.countOf(game.text.id); place++) {
     const bet = state.order.betAt(game.text.id, place);
-    const moment = placing(state, bet);
+    const moment = placementOf(state, bet);
     replay.playMoves(moment.index - 1, played);
     replay.playBet(bet);
     played(moment);
@@ -68,7 +70,7 @@ function play(state: BookState, game: GameRecord, visit: (moment: Moment, then: 
 }
 
 function lastChangeOf(state: BookState, { text, lastBet, withdrawn }: GameRecord): Moment {
-  const moments = [placing(state, lastBet), ...state.departures.ofGame(text.id).slice(-1), ...withdrawn];
+  const moments = [placementOf(state, lastBet), ...state.departures.ofGame(text.id).slice(-1), ...withdrawn];
   return moments.reduce((last, moment) => (moment.index > last.index ? moment : last));
 }
 
@@ -76,7 +78,7 @@ function opening({ text }: GameRecord): Moment {
   return { index: text.createdIndex, at: text.createdAt };
 }
 
-function placing({ bets }: BookState, bet: number): Moment {
+function placementOf({ bets }: BookState, bet: number): Moment {
   return { index: bets.index.get(bet), at: bets.at.get(bet) };
 }
 

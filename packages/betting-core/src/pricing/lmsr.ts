@@ -35,7 +35,7 @@ export const lmsr: PricingStrategy = {
     const room = roomOf(market);
     const depth = depthOf(pricing, market.staked.length);
     for (let position = from; position < to; position++) {
-      const against = againstOf(market, position, depth);
+      const against = weightRatioOf(market, position, depth);
       const shown = oddsOnTick(wholeRate(gainOf(depth, against, SMALLEST_STAKE) * keptOf(pricing)), tick);
       const slack = caps[position] as number;
       odds[position] = shown;
@@ -51,7 +51,7 @@ export const lmsr: PricingStrategy = {
   oddsFor(market, position, stake, shown) {
     const { pricing } = market.text;
     const depth = depthOf(pricing, market.staked.length);
-    const gain = gainOf(depth, againstOf(market, position, depth), stake) * keptOf(pricing);
+    const gain = gainOf(depth, weightRatioOf(market, position, depth), stake) * keptOf(pricing);
     return Math.min(shown, oddsOnTick(wholeRate(gain / stake), pricing.tick));
   },
 };
@@ -63,7 +63,7 @@ function depthOf({ virtualStake, prior }: Pricing, outcomes: number): number {
 }
 
 /** r: the others' weight against the outcome's own. */
-function againstOf({ text, liabilities }: Market, position: number, depth: number): number {
+function weightRatioOf({ text, liabilities }: Market, position: number, depth: number): number {
   const own = liabilities[position] as number;
   const weight = text.virtual[position] as number;
   let against = 0;

@@ -24,17 +24,17 @@ export function fixtureExposure(state: BookState, fixture: FixtureRecord): Fixtu
     const { gameId, outcomes } = exposureView(game);
     return { gameId, outcomes: outcomes.map(({ key, staked, result }) => ({ key, staked, result })) };
   });
-  const rest = games.reduce((sum, game) => sum + (goesByScore(game) ? 0 : ownWorst(state, game)), 0);
-  if (!games.some(goesByScore)) return { markets, worst: { result: trusted(rest) } };
+  const rest = games.reduce((sum, game) => sum + (isDecidedByScore(game) ? 0 : worstCaseOf(state, game)), 0);
+  if (!games.some(isDecidedByScore)) return { markets, worst: { result: trusted(rest) } };
   const lists = games
-    .filter((game) => game.totalStaked > 0 && goesByScore(game))
+    .filter((game) => game.totalStaked > 0 && isDecidedByScore(game))
     .map((game) => byScore(state, game));
   const totals = SCORES.map((_, at) => lists.reduce((sum, results) => sum + (results[at] as number), rest));
   const least = Math.min(...totals);
   return { markets, worst: { score: SCORES[totals.indexOf(least)] as Score, result: trusted(least) } };
 }
 
-function goesByScore(game: MarketRecord): boolean {
+function isDecidedByScore(game: MarketRecord): boolean {
   return game.result === null && gradesAt(game, [0, 0]) !== undefined;
 }
 
@@ -60,7 +60,7 @@ function byScore(state: BookState, game: MarketRecord): number[] {
   return grading.ofScore.map((place) => results[place] as number);
 }
 
-function ownWorst(state: BookState, game: GameRecord): number {
+function worstCaseOf(state: BookState, game: GameRecord): number {
   if (game.result !== null) return settlementOf(state, game, game.result).bookResult;
   const { outcomes } = exposureView(game);
   return Math.min(

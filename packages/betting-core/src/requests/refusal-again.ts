@@ -40,7 +40,7 @@ import type { BetStatus } from "../views.ts";
 
 export function refusalAgain(state: BookState, command: Command, code: RejectionCode): Rejection {
   if (command.type === "putFixture" || "fixtureId" in command)
-    return fixtureRefusalAgain(state, command, code);
+    return replayFixtureRefusal(state, command, code);
   const gameId = gameOf(state, command);
   const game = state.games.get(gameId);
   const outcome = outcomeOf(command, game);
@@ -74,7 +74,7 @@ export function refusalAgain(state: BookState, command: Command, code: Rejection
     case "stake_above_cap":
       return { code, cap: trusted<MinorUnits>(capFor(state, account, openCap(game, position))) };
     case "limit_reached":
-      return limitAgain(state, command);
+      return replayLimitRefusal(state, command);
     case "insufficient_balance":
       if (command.type === "withdraw") return tooLittleToWithdraw(state, account);
       return { code, balance: trusted<MinorUnits>(balanceOrWelcome(state, account)) };
@@ -117,7 +117,7 @@ export function refusalAgain(state: BookState, command: Command, code: Rejection
   }
 }
 
-function fixtureRefusalAgain(
+function replayFixtureRefusal(
   state: BookState,
   command: PutFixture | ChangeFixture | RecordFacts,
   code: RejectionCode,
@@ -198,7 +198,7 @@ function openCap(game: GameRecord | undefined, position: number): number {
 }
 
 /** The limit that is reached now. If none is, `remaining` is the amount itself. */
-function limitAgain(state: BookState, command: Command): RejectionOf<"limit_reached"> {
+function replayLimitRefusal(state: BookState, command: Command): RejectionOf<"limit_reached"> {
   const account = state.accounts.find(command.actor);
   const code = "limit_reached";
   if (command.type === "deposit") {

@@ -49,7 +49,7 @@ export function replayOf(state: BookState, slot: Slot, command: Command): Applie
   return {
     outcome:
       result === RESULT.accepted
-        ? acceptedAgain(state, command, reference, posting, commandIndex)
+        ? replayAcceptance(state, command, reference, posting, commandIndex)
         : rejected(refusalAgain(state, command, REQUEST_RESULTS[result] as RejectionCode)),
     replayed: true,
     commandIndex,
@@ -62,7 +62,7 @@ function postingOf(state: BookState, command: Command, reference: number): numbe
   return command.type === "placeBet" ? state.bets.posting.get(reference) : reference;
 }
 
-function acceptedAgain(
+function replayAcceptance(
   state: BookState,
   command: Command,
   reference: number,

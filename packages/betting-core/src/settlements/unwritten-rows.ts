@@ -15,7 +15,7 @@ export function accountNow(state: BookState, account: number): AccountNow {
   const written = accounts.lastPosting.get(account);
   const known = settlements.known.get(account);
   if (known !== undefined && known.seq >= written) return known;
-  const now = look(state, account, written);
+  const now = readAccount(state, account, written);
   if (now.owed !== NOTHING) settlements.known.set(account, now);
   return now;
 }
@@ -24,10 +24,10 @@ export function accountNow(state: BookState, account: number): AccountNow {
 export function owedTo(state: BookState, account: number): readonly Owed[] {
   const now = accountNow(state, account);
   const written = state.accounts.lastPosting.get(account);
-  return now.written === written ? now.owed : look(state, account, written).owed;
+  return now.written === written ? now.owed : readAccount(state, account, written).owed;
 }
 
-function look(state: BookState, account: number, written: number): AccountNow {
+function readAccount(state: BookState, account: number, written: number): AccountNow {
   const { accounts, settlements } = state;
   let balance = accounts.balance.get(account);
   let openStake = accounts.openStake.get(account);
@@ -37,7 +37,7 @@ function look(state: BookState, account: number, written: number): AccountNow {
   );
   if (waiting.length === 0) return { balance, openStake, seq, owed: NOTHING, written };
   const owed: Owed[] = [];
-  for (const [at, { gain, released, newest }] of broughtBy(state, account, waiting).entries()) {
+  for (const [at, { gain, released, newest }] of owedBySettlement(state, account, waiting).entries()) {
     const settlement = waiting[at] as PendingSettlement;
     const last = newest === 0 ? undefined : rowsOf(state, settlement, newest).at(-1);
     if (last === undefined) continue;
@@ -50,7 +50,7 @@ function look(state: BookState, account: number, written: number): AccountNow {
 }
 
 /** What each settlement owes for the account's unprocessed bets. O(1) if it has sums. */
-function broughtBy(
+function owedBySettlement(
   state: BookState,
   account: number,
   waiting: readonly PendingSettlement[],

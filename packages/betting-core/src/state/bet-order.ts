@@ -54,13 +54,13 @@ export class BetOrder {
 
   /** @param place 1 for the oldest bet of the game, up to as many as it has */
   betAt(game: number, place: number): number {
-    this.#look(game, (place - 1) >>> STRIDE_BITS);
+    this.#loadStretch(game, (place - 1) >>> STRIDE_BITS);
     return this.#held[(place - 1) & (STRIDE - 1)] as number;
   }
 
   /** @returns 1 for the oldest bet of the game */
   placeOf(game: number, bet: number): number {
-    if (!this.#isHeld(game, bet)) this.#look(game, this.#stretchOf(game, bet));
+    if (!this.#isHeld(game, bet)) this.#loadStretch(game, this.#stretchOf(game, bet));
     // Callers mostly ask in ascending order, so the search continues from the last hit.
     if ((this.#held[this.#at] as number) > bet) this.#at = 0;
     while (this.#held[this.#at] !== bet) this.#at++;
@@ -89,7 +89,7 @@ export class BetOrder {
   }
 
   /** Loads a stretch of a game's bets into the cache, oldest first. */
-  #look(game: number, stretch: number): void {
+  #loadStretch(game: number, stretch: number): void {
     const { bets, lastBet, milestones } = this.#games[game] as Places;
     const length = Math.min(STRIDE, bets - (stretch << STRIDE_BITS));
     if (game === this.#game && stretch === this.#stretch && length === this.#length) return;

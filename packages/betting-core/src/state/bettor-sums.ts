@@ -73,7 +73,7 @@ export class BettorSums {
   of(game: number): GameSums | undefined {
     const sums = this.#games.get(game)?.sums;
     if (sums?.from !== 1) return undefined;
-    this.#takeNew(sums, game, this.#order.countOf(game));
+    this.#addNewBets(sums, game, this.#order.countOf(game));
     return sums;
   }
 
@@ -92,21 +92,21 @@ export class BettorSums {
     if (count < watched.again) return;
     watched.sums ??= new GameSums(outcomes, count, this.#order.betAt(game, count));
     const { sums } = watched;
-    this.#takeNew(sums, game, count);
-    this.#takeOld(sums, game, sweptPerStep);
+    this.#addNewBets(sums, game, count);
+    this.#addOldBets(sums, game, sweptPerStep);
     if (sums.numbers <= count * numbersPerBetMax) return;
     watched.sums = undefined;
     watched.again = count * 2;
   }
 
-  #takeNew(sums: GameSums, game: number, count: number): void {
+  #addNewBets(sums: GameSums, game: number, count: number): void {
     while (sums.to < count) {
       sums.lastBet = this.#order.betAt(game, ++sums.to);
       this.take(sums, sums.lastBet, 1);
     }
   }
 
-  #takeOld(sums: GameSums, game: number, betsMax: number): void {
+  #addOldBets(sums: GameSums, game: number, betsMax: number): void {
     const end = Math.max(1, sums.from - betsMax);
     while (sums.from > end) {
       sums.firstBet = this.#order.betAt(game, --sums.from);

@@ -45,7 +45,7 @@ export class GamesTable {
   }
 
   get digest(): DigestSum {
-    for (const id of this.#unhashed) this.#hashAgain(id);
+    for (const id of this.#unhashed) this.#rehash(id);
     return this.#sum;
   }
 
@@ -80,7 +80,7 @@ export class GamesTable {
     const game = this.#writable(this.#records.get(id) as GameRecord);
     const { text } = game;
     const sum = this.#sum;
-    this.#hashAgain(id);
+    this.#rehash(id);
     this.#hashes(game, (hash) => sum.remove(hash));
     change(game);
     game.prices = null;
@@ -131,7 +131,7 @@ export class GamesTable {
   }
 
   /** Puts back into the sum what `#unhash` took out. */
-  #hashAgain(id: number): void {
+  #rehash(id: number): void {
     if (!this.#unhashed.delete(id)) return;
     const game = this.#records.get(id) as GameRecord;
     this.#sum.add(hashGame(this.#hasher, game));

@@ -15,30 +15,30 @@ const DROPPED_BYTES_MAX = 16 << 20;
 
 export class UwsExchange implements Exchange {
   readonly #response: UwsResponse;
-  #gone = false;
+  #disconnected = false;
   #onGone: (() => void) | undefined;
 
   constructor(response: UwsResponse) {
     this.#response = response;
     response.onAborted(() => {
-      this.#gone = true;
+      this.#disconnected = true;
       this.#onGone?.();
     });
   }
 
   /** The client is gone: there is nobody to answer. */
   get isGone(): boolean {
-    return this.#gone;
+    return this.#disconnected;
   }
 
   /** Calls back if the client disconnects before the answer. */
   set onGone(callback: () => void) {
     this.#onGone = callback;
-    if (this.#gone) callback();
+    if (this.#disconnected) callback();
   }
 
   get remoteAddress(): string {
-    return this.#gone ? "" : Buffer.from(this.#response.getRemoteAddressAsText()).toString("latin1");
+    return this.#disconnected ? "" : Buffer.from(this.#response.getRemoteAddressAsText()).toString("latin1");
   }
 
   /**
@@ -67,7 +67,7 @@ export class UwsExchange implements Exchange {
   }
 
   answer(status: number, headers: readonly string[], body: string | Buffer, close = false): void {
-    if (this.#gone) return;
+    if (this.#disconnected) return;
     const response = this.#response;
     response.cork(() => {
       this.#writeHead(status, headers);
@@ -77,7 +77,7 @@ export class UwsExchange implements Exchange {
 
   /** Sends headers with a content length, but no body. */
   answerHead(status: number, headers: readonly string[], bytes: number): void {
-    if (this.#gone) return;
+    if (this.#disconnected) return;
     this.#response.cork(() => {
       this.#writeHead(status, headers);
       this.#response.endWithoutBody(bytes);
@@ -94,7 +94,7 @@ export class UwsExchange implements Exchange {
     const response = this.#response;
     let wake: () => void = () => undefined;
     this.#onGone = () => wake();
-    if (this.#gone) return;
+    if (this.#disconnected) return;
     response.onWritable(() => {
       wake();
       return true;
@@ -102,7 +102,7 @@ export class UwsExchange implements Exchange {
     response.cork(() => this.#writeHead(status, headers));
     let sent = 0;
     for await (const chunk of source) {
-      for (let rest = chunk; rest.byteLength > 0 && !this.#gone; ) {
+      for (let rest = chunk; rest.byteLength > 0 && !this.#disconnected; ) {
         const from = response.getWriteOffset();
         let complete = true;
         response.cork(() => {
@@ -113,19 +113,19 @@ export class UwsExchange implements Exchange {
         await new Promise<void>((resolve) => {
           wake = resolve;
         });
-        if (this.#gone) break;
+        if (this.#disconnected) break;
         const taken = response.getWriteOffset() - from;
         sent -= rest.byteLength - taken;
         rest = rest.subarray(taken);
       }
-      if (this.#gone) return;
+      if (this.#disconnected) return;
     }
     if (sent < bytes) this.cut();
   }
 
   /** The client must see that its answer is not whole. */
   cut(): void {
-    if (!this.#gone) this.#response.close();
+    if (!this.#disconnected) this.#response.close();
   }
 
   /** Write everything at once, because each write is a native call. */

@@ -54,7 +54,7 @@ export function addRequestHooks(app: FastifyInstance, services: Services): void 
     reply.raw.setHeader("book-id", services.bookId);
     const { access = "anyone", internal = false } = request.routeOptions.config;
     if (access === "anyone") {
-      settle(() => (internal ? undefined : takeOfAddress(request, services)), done);
+      settle(() => (internal ? undefined : limitByAddress(request, services)), done);
       return;
     }
     const admit = (identity: Identity): void => {
@@ -117,7 +117,7 @@ function withinBudget(request: FastifyRequest, services: Services, proceed: (err
 }
 
 /** @throws ProblemError `rate_limited` */
-function takeOfAddress(request: FastifyRequest, services: Services): void {
+function limitByAddress(request: FastifyRequest, services: Services): void {
   services.rates.takeOfAddress(addressOf(request, services));
 }
 

@@ -3,7 +3,7 @@
 import { Histogram, type HistogramConfiguration } from "prom-client";
 
 type Labels<Label extends string> = Partial<Record<Label, string | number>>;
-type Told<Label extends string> = Awaited<ReturnType<Histogram<Label>["get"]>>;
+type HistogramReport<Label extends string> = Awaited<ReturnType<Histogram<Label>["get"]>>;
 
 /** The values of one set of labels. */
 export class TimeTally {
@@ -46,11 +46,11 @@ export class TimeHistogram<Label extends string = never> extends Histogram<Label
     return tally;
   }
 
-  override async get(): Promise<Told<Label>> {
+  override async get(): Promise<HistogramReport<Label>> {
     return {
       name: this.#name,
       help: this.#help,
-      type: "histogram" as unknown as Told<Label>["type"],
+      type: "histogram" as unknown as HistogramReport<Label>["type"],
       aggregator: "sum",
       collect: () => undefined,
       values: this.#tallies.flatMap(({ labels, tally }) => this.#valuesOf(labels, tally)),
@@ -58,11 +58,11 @@ export class TimeHistogram<Label extends string = never> extends Histogram<Label
   }
 
   /** The registry calls this instead of `get` if it exists. */
-  getForPromString(): Promise<Told<Label>> {
+  getForPromString(): Promise<HistogramReport<Label>> {
     return this.get();
   }
 
-  #valuesOf(labels: Labels<Label>, { counts, sum }: TimeTally): Told<Label>["values"] {
+  #valuesOf(labels: Labels<Label>, { counts, sum }: TimeTally): HistogramReport<Label>["values"] {
     let count = 0;
     const buckets = [...this.#bounds, "+Inf"].map((le, at) => {
       count += counts[at] ?? 0;

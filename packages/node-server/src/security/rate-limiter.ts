@@ -55,7 +55,7 @@ export class RateLimiter {
   /** Work inside of measured work is not charged twice. */
   #isMeasuring = false;
   readonly #users = new Map<string, TokenBucket>();
-  readonly #dear = {
+  readonly #expensive = {
     cashOut: new Map<string, TokenBucket>(),
     proofs: new Map<string, TokenBucket>(),
     limits: new Map<string, TokenBucket>(),
@@ -77,18 +77,18 @@ export class RateLimiter {
 
   /** @throws ProblemError `rate_limited` if the user is over the limit */
   take(userId: string): void {
-    this.#takeOf(this.#users, userId, BURST, REFILL_PER_SECOND);
+    this.#chargeKey(this.#users, userId, BURST, REFILL_PER_SECOND);
   }
 
   /** @throws ProblemError `rate_limited` if the user or address is over the limit for this kind */
   takeDear(kind: DearRequest, userIdOrAddress: string): void {
     const { burst, refillPerSecond } = DEAR[kind];
-    this.#takeOf(this.#dear[kind], userIdOrAddress, burst, refillPerSecond);
+    this.#chargeKey(this.#expensive[kind], userIdOrAddress, burst, refillPerSecond);
   }
 
   /** @throws ProblemError `rate_limited` if the address is over its limit of requests or CPU time */
   takeOfAddress(address: string): void {
-    this.#takeOf(this.#addresses, address, ADDRESS_BURST, ADDRESS_REFILL_PER_SECOND);
+    this.#chargeKey(this.#addresses, address, ADDRESS_BURST, ADDRESS_REFILL_PER_SECOND);
     this.requireBudget(address);
   }
 
@@ -140,7 +140,7 @@ export class RateLimiter {
     if (this.#factor === 0) return () => undefined;
     const open = this.#sockets.get(address) ?? 0;
     if (open >= SOCKETS_OF_ADDRESS_MAX * this.#factor) throw limited(1);
-    this.#takeOf(this.#openings, address, SOCKET_BURST, SOCKET_REFILL_PER_SECOND);
+    this.#chargeKey(this.#openings, address, SOCKET_BURST, SOCKET_REFILL_PER_SECOND);
     this.#sockets.set(address, open + 1);
     return () => {
       const left = (this.#sockets.get(address) ?? 1) - 1;
@@ -157,12 +157,12 @@ export class RateLimiter {
   ofConnection(): () => void {
     if (this.#factor === 0) return () => undefined;
     const bucket = this.#bucket(CONNECTION_BURST, CONNECTION_REFILL_PER_SECOND);
-    return () => this.#takeFrom(bucket);
+    return () => this.#charge(bucket);
   }
 
-  #takeOf(buckets: Map<string, TokenBucket>, key: string, burst: number, refillPerSecond: number): void {
+  #chargeKey(buckets: Map<string, TokenBucket>, key: string, burst: number, refillPerSecond: number): void {
     if (this.#factor === 0) return;
-    this.#takeFrom(this.#bucketOf(buckets, key, burst, refillPerSecond));
+    this.#charge(this.#bucketOf(buckets, key, burst, refillPerSecond));
   }
 
   #bucketOf(
@@ -185,7 +185,7 @@ export class RateLimiter {
     return new TokenBucket(Math.max(1, burst * this.#factor), refillPerSecond * this.#factor, this.#now());
   }
 
-  #takeFrom(bucket: TokenBucket): void {
+  #charge(bucket: TokenBucket): void {
     const wait = bucket.take(this.#now());
     if (wait > 0) throw limited(wait);
   }

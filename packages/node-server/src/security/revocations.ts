@@ -77,7 +77,7 @@ export class Revocations {
       const answer = await fetchList(this.#question(url), signal);
       if (!guard.accepts(answer)) throw new Error(`${url.href} did not return a list of revocations`);
       const next = new Map(answer.items.map((item) => [userId(item.userId), item.notBefore] as const));
-      const fresh = new Set([...next].filter((item) => this.#isNews(item)).map(([user]) => user));
+      const fresh = new Set([...next].filter((item) => this.#isNew(item)).map(([user]) => user));
       for (const { id, userId: user, until } of answer.sessions ?? []) {
         if (!this.#ended.has(id)) fresh.add(userId(user));
         this.#ended.set(id, until);
@@ -101,7 +101,7 @@ export class Revocations {
     return question;
   }
 
-  #isNews([user, notBefore]: readonly [UserId, number]): boolean {
+  #isNew([user, notBefore]: readonly [UserId, number]): boolean {
     return notBefore > (this.#notBefore.get(user) ?? 0);
   }
 

@@ -50,7 +50,7 @@ export class Session implements ConnectionListener {
   readonly #bets: BetDesk;
   readonly watch: Watch;
   /** Charges the connection's limit on subscribing and authenticating. Throws if it is used up. */
-  readonly #takeAsk: () => void;
+  readonly #chargeRequest: () => void;
   /** While a token is verified, what came after it waits: messages take effect in the order they were sent. */
   #queue: ClientMessage[] | undefined;
   #strikes = 0;
@@ -72,7 +72,7 @@ export class Session implements ConnectionListener {
     this.#personal = new PersonalStream(this, this.#outbox, context);
     this.#bets = new BetDesk(this.#outbox, this.#personal, context);
     this.watch = new Watch(this.#outbox, this.#personal);
-    this.#takeAsk = services.rates.ofConnection();
+    this.#chargeRequest = services.rates.ofConnection();
     this.lastHeardAt = performance.now();
     broadcaster.sessions.add(this);
     this.tell(welcomeText(services.log.status().nodeId, services.bookId, services.gateway.index, now()));
@@ -99,9 +99,10 @@ export class Session implements ConnectionListener {
   onText(text: string, bytes: number): void {
     if (!this.#outbox.isOpen) return;
     try {
-      if (this.#personal.identity !== undefined || this.#queue !== undefined) this.#hear(text, bytes);
+      if (this.#personal.identity !== undefined || this.#queue !== undefined) this.#onText(text, bytes);
       // Past its address's budget, a stranger still gets a few messages a second: a neighbour may be the cause.
-      else if (!this.#budget.isUsedUp() || this.#mayAsk()) this.#budget.charge(() => this.#hear(text, bytes));
+      else if (!this.#budget.isUsedUp() || this.#isWithinLimit())
+        this.#budget.charge(() => this.#onText(text, bytes));
     } catch (error) {
       this.#fail(error);
     }
@@ -115,13 +116,13 @@ export class Session implements ConnectionListener {
     this.#context.broadcaster.sessions.delete(this);
   }
 
-  #hear(text: string, bytes: number): void {
+  #onText(text: string, bytes: number): void {
     if (bytes > MESSAGE_BYTES_MAX) {
       this.#strike("payload_too_large", `A message has at most ${MESSAGE_BYTES_MAX} bytes.`);
       return;
     }
     const parsed = parseClientMessage(text);
-    if ("message" in parsed) this.#take(parsed.message);
+    if ("message" in parsed) this.#onMessage(parsed.message);
     else if (parsed.isBet && parsed.requestId !== undefined) {
       const { requestId, detail, errors } = parsed;
       this.#bets.reject(requestId, { code: "invalid_request", detail, facts: { errors } });
@@ -147,21 +148,21 @@ export class Session implements ConnectionListener {
 
   // Requests of the client.
 
-  #take(message: ClientMessage): void {
+  #onMessage(message: ClientMessage): void {
     // Nothing would clean up a stream that starts after the connection has closed.
     if (!this.#outbox.isOpen) return;
-    if (this.#queue === undefined) this.#obey(message);
+    if (this.#queue === undefined) this.#dispatch(message);
     else if (this.#queue.length < QUEUE_MAX) this.#queue.push(message);
     else this.#outbox.close(POLICY_VIOLATION, "too many messages");
   }
 
-  #obey(message: ClientMessage): void {
+  #dispatch(message: ClientMessage): void {
     switch (message.type) {
       case "authenticate":
-        if (this.#mayAsk()) this.#authenticate(message);
+        if (this.#isWithinLimit()) this.#authenticate(message);
         break;
       case "subscribe":
-        if (this.#mayAsk()) this.#public.begin(message);
+        if (this.#isWithinLimit()) this.#public.begin(message);
         break;
       case "unsubscribe":
         this.#public.stop();
@@ -171,7 +172,7 @@ export class Session implements ConnectionListener {
         this.tell('{"type":"pong"}');
         break;
       case "watch":
-        if (this.#mayAsk()) this.#watch(message);
+        if (this.#isWithinLimit()) this.#watch(message);
         break;
       case "placeBet":
         void this.#bets.place(message);
@@ -191,9 +192,9 @@ export class Session implements ConnectionListener {
     }
   }
 
-  #mayAsk(): boolean {
+  #isWithinLimit(): boolean {
     try {
-      this.#takeAsk();
+      this.#chargeRequest();
       return true;
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
@@ -223,7 +224,7 @@ export class Session implements ConnectionListener {
       if (identity !== undefined && this.#outbox.isOpen) this.#personal.begin(identity, from);
       const waiting = this.#queue;
       this.#queue = undefined;
-      for (const message of waiting) this.#take(message);
+      for (const message of waiting) this.#onMessage(message);
     } catch (error) {
       this.#fail(error);
     }

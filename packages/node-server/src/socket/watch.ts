@@ -38,8 +38,8 @@ export class Watch {
    * @throws ProblemError `forbidden` if the role does not allow it
    */
   begin({ bets, cluster }: WatchMessage): void {
-    if (bets !== undefined && !this.#may("bets")) throw forbidden("bets");
-    if (cluster === true && !this.#may("cluster")) throw forbidden("cluster");
+    if (bets !== undefined && !this.#mayWatch("bets")) throw forbidden("bets");
+    if (cluster === true && !this.#mayWatch("cluster")) throw forbidden("cluster");
     this.#wanted = {
       ...(bets === undefined ? {} : { bets }),
       ...(cluster === true ? { cluster } : {}),
@@ -80,13 +80,13 @@ export class Watch {
     const [taken, left] = [this.#taken, this.#left];
     this.#taken = [];
     this.#left = 0;
-    if ((taken.length === 0 && this.#ended.length === 0) || !this.#may("bets")) return;
+    if ((taken.length === 0 && this.#ended.length === 0) || !this.#mayWatch("bets")) return;
     this.#outbox.send(betsTakenText(index, taken, left, this.#ended));
     this.#ended = [];
   }
 
   tellCluster(text: string): void {
-    if (this.#may("cluster")) this.#outbox.send(text);
+    if (this.#mayWatch("cluster")) this.#outbox.send(text);
   }
 
   #isWatched(bet: BetView): boolean {
@@ -95,7 +95,7 @@ export class Watch {
     return bets.userId === undefined || bets.userId === bet.userId;
   }
 
-  #may(what: keyof typeof MAY_WATCH): boolean {
+  #mayWatch(what: keyof typeof MAY_WATCH): boolean {
     const { identity } = this.#personal;
     return identity !== undefined && MAY_WATCH[what].has(identity.role);
   }

@@ -32,7 +32,9 @@ export function clusterFigures(
   const nodes = members.map((member): NodeFiguresAnswer => {
     if (member.nodeId === nodeId) return nodeFigures(own, 0);
     const said = heard.get(member.nodeId);
-    return said === undefined ? unheard(member.nodeId) : nodeFigures(said.report, Math.round(said.agoMs));
+    return said === undefined
+      ? missingFigures(member.nodeId)
+      : nodeFigures(said.report, Math.round(said.agoMs));
   });
   const current = [
     own,
@@ -52,7 +54,7 @@ function nodeFigures({ commits, ...report }: FiguresReport, heardAgoMs: number):
   return { ...report, heardAgoMs, commitMs: isCurrent(heardAgoMs) ? percentilesOf([commits]) : null };
 }
 
-function unheard(nodeId: string): NodeFiguresAnswer {
+function missingFigures(nodeId: string): NodeFiguresAnswer {
   return {
     nodeId,
     version: null,

@@ -14,7 +14,7 @@ import { runsOf } from "./run-list.ts";
 const NONE = 0 as LogIndex;
 
 /** Rejects an append of an earlier term. The deposed leader must learn the new term, with or without PreVote. */
-export function refuseStaleAppend(state: RaftState, from: NodeId, message: AppendEntries): void {
+export function rejectStaleAppend(state: RaftState, from: NodeId, message: AppendEntries): void {
   reject(state, from, message, NONE, state.currentTerm);
 }
 
@@ -30,23 +30,23 @@ export function handleAppendEntries(state: RaftState, from: NodeId, message: App
   state.electionElapsed = 0;
   state.campaignAt = undefined;
   promiseVote(state);
-  state.heardRound = Math.max(state.heardRound, message.round);
+  state.receivedRound = Math.max(state.receivedRound, message.round);
 
   // Entries up to our commit index are known to match (§5.4), so skip them. This also handles appends that start in the
   // compacted part of our log.
-  const known = message.prevLogIndex < state.commitIndex;
-  const prevIndex = known ? state.commitIndex : message.prevLogIndex;
+  const startsBeforeCommit = message.prevLogIndex < state.commitIndex;
+  const prevIndex = startsBeforeCommit ? state.commitIndex : message.prevLogIndex;
   const entries = message.entries.slice(prevIndex - message.prevLogIndex);
-  if (known) checkCommittedAgree(state, message);
+  if (startsBeforeCommit) checkCommittedEntriesMatch(state, message);
 
-  if (!known && state.log.termAt(message.prevLogIndex) !== message.prevLogTerm) {
+  if (!startsBeforeCommit && state.log.termAt(message.prevLogIndex) !== message.prevLogTerm) {
     // §5.3: reject, with a hint at the last index that may match. The leader then needs one probe per term at most.
     const hint = state.log.lastAtMost(message.prevLogIndex, message.prevLogTerm);
-    const agrees = hint.index < state.commitIndex ? commitPosition(state) : hint;
-    return reject(state, from, message, agrees.index, agrees.term);
+    const match = hint.index < state.commitIndex ? commitPosition(state) : hint;
+    return reject(state, from, message, match.index, match.term);
   }
 
-  takeEntries(state, entries);
+  appendNewEntries(state, entries);
   const last = (prevIndex + entries.length) as LogIndex;
   if (last > state.verifiedIndex) state.verifiedIndex = last;
   // Figure 2, rule 5: commit no further than this message has verified.
@@ -54,7 +54,7 @@ export function handleAppendEntries(state: RaftState, from: NodeId, message: App
 
   // New entries are acknowledged once they are durable. Heartbeats and new rounds get an immediate reply.
   const nothingToWaitFor = message.entries.length === 0 || last <= state.out.durableIndex;
-  if (nothingToWaitFor || state.heardRound > state.answeredRound) acknowledge(state, from, last);
+  if (nothingToWaitFor || state.receivedRound > state.answeredRound) acknowledge(state, from, last);
 }
 
 /** After a write completes, acknowledges the entries that have become durable. */
@@ -68,7 +68,7 @@ export function acknowledgeDurable(state: RaftState): void {
 export function acknowledge(state: RaftState, to: NodeId, verified: LogIndex): void {
   const matchIndex = Math.min(verified, state.out.durableIndex) as LogIndex;
   state.acknowledgedIndex = Math.max(state.acknowledgedIndex, matchIndex) as LogIndex;
-  state.answeredRound = state.heardRound;
+  state.answeredRound = state.receivedRound;
   state.out.message(to, {
     type: "AppendEntriesReply",
     machineVersion: state.machineVersionMax,
@@ -76,7 +76,7 @@ export function acknowledge(state: RaftState, to: NodeId, verified: LogIndex): v
     lowSpace: state.lowSpace,
     term: state.currentTerm,
     success: true,
-    round: state.heardRound,
+    round: state.receivedRound,
     matchIndex,
     rejectedIndex: NONE,
     hintIndex: NONE,
@@ -91,7 +91,7 @@ function reject(
   hintIndex: LogIndex,
   hintTerm: AppendEntries["term"],
 ): void {
-  state.answeredRound = state.heardRound;
+  state.answeredRound = state.receivedRound;
   state.out.message(to, {
     type: "AppendEntriesReply",
     machineVersion: state.machineVersionMax,
@@ -99,7 +99,7 @@ function reject(
     lowSpace: state.lowSpace,
     term: state.currentTerm,
     success: false,
-    round: state.heardRound,
+    round: state.receivedRound,
     matchIndex: NONE,
     rejectedIndex: message.prevLogIndex,
     hintIndex,
@@ -108,25 +108,25 @@ function reject(
 }
 
 /** Figure 2, rules 3 and 4: only a conflict truncates the log. A shorter append does not. */
-function takeEntries(state: RaftState, entries: EntryList): void {
-  const from = firstNew(state, entries);
+function appendNewEntries(state: RaftState, entries: EntryList): void {
+  const from = firstNewIndex(state, entries);
   if (from === undefined) return;
   const fresh = entries.slice(from - (runsOf(entries)[0] as Run).index);
-  if (from <= state.log.lastIndex) cutFrom(state, from);
+  if (from <= state.log.lastIndex) truncateLog(state, from);
   state.log.append(fresh);
   state.out.append(fresh);
   appendConfigurations(state, fresh);
 }
 
 /** The index of the first entry that is missing or has a different term. It may be in the middle of a run. */
-function firstNew({ log }: RaftState, entries: EntryList): LogIndex | undefined {
+function firstNewIndex({ log }: RaftState, entries: EntryList): LogIndex | undefined {
   for (const { index: first, lastIndex, term } of runsOf(entries)) {
     for (let index = first; index <= lastIndex; index++) if (log.termAt(index) !== term) return index;
   }
   return undefined;
 }
 
-function cutFrom(state: RaftState, index: LogIndex): void {
+function truncateLog(state: RaftState, index: LogIndex): void {
   assertInvariant(index > state.commitIndex, "a committed entry is never deleted", {
     index,
     commit: state.commitIndex,
@@ -143,14 +143,18 @@ function commitPosition(state: RaftState): { index: LogIndex; term: AppendEntrie
 }
 
 /** Leader Completeness (§5.4.3): the leader's entries must match ours at every committed index. */
-function checkCommittedAgree(state: RaftState, message: AppendEntries): void {
+function checkCommittedEntriesMatch(state: RaftState, message: AppendEntries): void {
   for (const entry of message.entries) {
     if (entry.index > state.commitIndex) return;
-    const here = state.log.termAt(entry.index);
-    assertInvariant(here === undefined || here === entry.term, "a leader holds every committed entry", {
-      index: entry.index,
-      committed: here,
-      sent: entry.term,
-    });
+    const localTerm = state.log.termAt(entry.index);
+    assertInvariant(
+      localTerm === undefined || localTerm === entry.term,
+      "a leader holds every committed entry",
+      {
+        index: entry.index,
+        committed: localTerm,
+        sent: entry.term,
+      },
+    );
   }
 }

@@ -5,7 +5,7 @@
 // `beginsWithAll`, commands wait until every member has it on disk. Then no node counts the vote of a member that has
 // lost a command.
 import type { NodeId, UnixMillis } from "../units.ts";
-import { bindsOther, type Cluster } from "./configuration.ts";
+import { bindsOtherIncarnation, type Cluster } from "./configuration.ts";
 import type { Sender } from "./effects.ts";
 import type { Message } from "./messages.ts";
 import { appendConfiguration } from "./own-entry.ts";
@@ -13,7 +13,7 @@ import { Progress } from "./progress.ts";
 import type { RaftState } from "./raft-state.ts";
 
 /** Messages that count toward a majority. */
-const COUNTED: ReadonlySet<Message["type"]> = new Set([
+const QUORUM_MESSAGES: ReadonlySet<Message["type"]> = new Set([
   "PreVoteReply",
   "RequestVoteReply",
   "AppendEntriesReply",
@@ -32,7 +32,7 @@ export function advanceCluster(state: RaftState): void {
 }
 
 /** Adds bindings for these voters, each to the incarnation that has replied to this leader. */
-export function withBound(state: RaftState, { bound, begun }: Cluster, voters: readonly NodeId[]): Cluster {
+export function bindVoters(state: RaftState, { bound, begun }: Cluster, voters: readonly NodeId[]): Cluster {
   const all = new Map(bound);
   for (const voter of voters) {
     const incarnation =
@@ -49,14 +49,16 @@ export function isImpostor(
   sender: Sender | undefined,
   message: Message,
 ): boolean {
-  return COUNTED.has(message.type) && bindsOther(state.configuration, from, sender?.incarnation);
+  return (
+    QUORUM_MESSAGES.has(message.type) && bindsOtherIncarnation(state.configuration, from, sender?.incarnation)
+  );
 }
 
 /** Records which process replies for a member. A learner with a new data directory has its progress reset. */
-export function noteSender(state: RaftState, from: NodeId, sender: Sender | undefined): void {
+export function recordSender(state: RaftState, from: NodeId, sender: Sender | undefined): void {
   let progress = state.progress.get(from);
   if (progress === undefined) return;
-  if (progress.answered && progress.sender?.incarnation !== sender?.incarnation) {
+  if (progress.hasReplied && progress.sender?.incarnation !== sender?.incarnation) {
     progress = new Progress(state.log.lastIndex);
     state.progress.set(from, progress);
   }
@@ -65,17 +67,18 @@ export function noteSender(state: RaftState, from: NodeId, sender: Sender | unde
 
 function firstEntry(state: RaftState): Cluster | undefined {
   if (state.options.incarnation === undefined) return undefined;
-  if (!allOthers(state, ({ isThere, sender }) => isThere && sender?.isUpgraded === true)) return undefined;
-  return withBound(state, { bound: new Map(), begun: state.hasBegun }, state.voters);
+  if (!everyFollower(state, ({ isAlive, sender }) => isAlive && sender?.isUpgraded === true))
+    return undefined;
+  return bindVoters(state, { bound: new Map(), begun: state.hasBegun }, state.voters);
 }
 
 function begunEntry(state: RaftState, cluster: Cluster): Cluster | undefined {
   const { index } = state.latestConfiguration;
-  const allHold =
-    state.out.durableIndex >= index && allOthers(state, ({ matchIndex }) => matchIndex >= index);
-  return allHold ? { ...cluster, begun: true } : undefined;
+  const isDurableOnAll =
+    state.out.durableIndex >= index && everyFollower(state, ({ matchIndex }) => matchIndex >= index);
+  return isDurableOnAll ? { ...cluster, begun: true } : undefined;
 }
 
-function allOthers(state: RaftState, holds: (progress: Progress) => boolean): boolean {
-  return [...state.progress.values()].every(holds);
+function everyFollower(state: RaftState, predicate: (progress: Progress) => boolean): boolean {
+  return [...state.progress.values()].every(predicate);
 }

@@ -21,7 +21,7 @@ export function advanceCommit(state: RaftState): void {
 /** Advances the commit index to `index`. A lower index is ignored. */
 export function commitTo(state: RaftState, index: LogIndex): void {
   if (index <= state.commitIndex) return;
-  assertInvariant(index <= state.log.lastIndex, "nothing is committed that is not there", {
+  assertInvariant(index <= state.log.lastIndex, "the commit index is within the log", {
     index,
     last: state.log.lastIndex,
   });

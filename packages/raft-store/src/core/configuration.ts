@@ -56,7 +56,11 @@ export function isVoter(config: Configuration, id: NodeId): boolean {
 }
 
 /** Whether the configuration binds the node to a different data directory. */
-export function bindsOther({ cluster }: Configuration, id: NodeId, incarnation: string | undefined): boolean {
+export function bindsOtherIncarnation(
+  { cluster }: Configuration,
+  id: NodeId,
+  incarnation: string | undefined,
+): boolean {
   const bound = cluster?.bound.get(id);
   return bound !== undefined && bound !== incarnation;
 }

@@ -32,7 +32,7 @@ export function campaign(state: RaftState): void {
  * The leader may be alive if only the connections broke. PreVote makes that harmless: a majority still receives its
  * heartbeats and refuses. Without PreVote, followers wait for the normal time-out.
  */
-export function loseLeader(state: RaftState, nodeId: NodeId): void {
+export function handleLeaderGone(state: RaftState, nodeId: NodeId): void {
   if (state.role !== "follower" || state.leader !== nodeId || !state.options.preVote) return;
   // The leader's lease depends on this node waiting.
   if (isPromised(state)) return;

@@ -29,7 +29,7 @@ export interface Entry {
 /** Consecutive entries: an array, or a list that creates them on demand. Offsets start at 0. */
 export interface EntryList extends Iterable<Entry> {
   readonly length: number;
-  at(place: number): Entry | undefined;
+  at(offset: number): Entry | undefined;
   slice(from?: number, to?: number): EntryList;
   /** The same entries as runs, if the list stores runs. See `runsOf`. */
   runs?(): readonly Run[];

@@ -4,10 +4,10 @@ import type { LogIndex } from "../units.ts";
 import { acknowledge } from "./append-entries.ts";
 import { commitTo } from "./commitment.ts";
 import type { Input } from "./effects.ts";
-import { forgetUnversionedStart } from "./machine-version.ts";
-import { forgetConfigurationsBefore, resetConfiguration } from "./membership-log.ts";
+import { compactUnversionedStart } from "./machine-version.ts";
+import { dropConfigurationsBefore, resetConfiguration } from "./membership-log.ts";
 import type { RaftState } from "./raft-state.ts";
-import { rememberPositions } from "./replication.ts";
+import { savePrevPositions } from "./replication.ts";
 import { becomeFollower } from "./roles.ts";
 
 /**
@@ -54,7 +54,10 @@ export function installSnapshot(
 }
 
 /** Compacts the log after the driver has made a local snapshot durable. */
-export function noteSnapshotTaken(state: RaftState, input: Extract<Input, { type: "snapshotTaken" }>): void {
+export function handleSnapshotTaken(
+  state: RaftState,
+  input: Extract<Input, { type: "snapshotTaken" }>,
+): void {
   const { snapshot, compactThrough, readableAfter = compactThrough } = input;
   // A newer snapshot from the leader may have been installed meanwhile.
   if (snapshot.index <= (state.snapshot?.index ?? 0)) return;
@@ -67,9 +70,9 @@ export function noteSnapshotTaken(state: RaftState, input: Extract<Input, { type
     snapshot: snapshot.index,
   });
   state.snapshot = snapshot;
-  rememberPositions(state, compactThrough);
-  forgetUnversionedStart(state);
+  savePrevPositions(state, compactThrough);
+  compactUnversionedStart(state);
   state.log.compact(compactThrough);
   state.readableAfter = Math.max(state.readableAfter, readableAfter) as LogIndex;
-  forgetConfigurationsBefore(state, snapshot.configurationIndex);
+  dropConfigurationsBefore(state, snapshot.configurationIndex);
 }

@@ -31,14 +31,14 @@ export function checkState(view: CoreView): void {
 }
 
 export function checkStep(before: CoreView, input: Input, after: CoreView): void {
-  const numbers = (): Record<string, unknown> => ({
+  const details = (): Record<string, unknown> => ({
     input: input.type === "message" ? input.message.type : input.type,
     ...Object.fromEntries(Object.entries(before).map(([name, value]) => [`before.${name}`, value])),
     ...after,
   });
   const holds = (condition: boolean, message: string): void => {
     // Build the details only on failure: this runs on every step.
-    if (!condition) assertInvariant(false, message, numbers());
+    if (!condition) assertInvariant(false, message, details());
   };
   holds(after.currentTerm >= before.currentTerm, "the term only grows");
   if (after.currentTerm === before.currentTerm) {

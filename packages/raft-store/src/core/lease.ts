@@ -43,7 +43,7 @@ export function isPromised(state: RaftState): boolean {
 }
 
 /** The leader counts a promise from the time when it sent the round. */
-export function notePromise(state: RaftState, progress: Progress, reply: AppendEntriesReply): void {
+export function recordPromisedVote(state: RaftState, progress: Progress, reply: AppendEntriesReply): void {
   const sent = state.roundsSent.findLast(({ round }) => round <= reply.round);
   if (sent === undefined) return;
   const until = sent.at + reply.promisedMs * (1 - (state.options.clockDrift ?? 0));

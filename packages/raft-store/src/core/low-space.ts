@@ -11,15 +11,15 @@ export function lacksSpace(state: RaftState): boolean {
   if (state.lowSpace) return true;
   const others = state.voters.flatMap((voter) => state.progress.get(voter) ?? []);
   if (!others.some(({ lowSpace }) => lowSpace)) return false;
-  const withRoom = others.filter(({ answers, lowSpace }) => answers && !lowSpace).length;
+  const withRoom = others.filter(({ recentlyActive, lowSpace }) => recentlyActive && !lowSpace).length;
   const own = state.voters.includes(state.nodeId) ? 1 : 0;
   return withRoom + own < majority(state.voters.length);
 }
 
 /** Records the driver's latest disk check. A leader low on space transfers leadership to a voter with space, if any. */
-export function noteSpace(state: RaftState, low: boolean): void {
+export function handleSpace(state: RaftState, low: boolean): void {
   state.lowSpace = low;
   if (!low || state.role !== "leader" || state.transfer !== undefined) return;
-  const heir = mostCaughtUp(state, (progress) => !progress.lowSpace && progress.matchIndex > 0);
-  if (heir !== undefined) beginTransfer(state, heir);
+  const successor = mostCaughtUp(state, (progress) => !progress.lowSpace && progress.matchIndex > 0);
+  if (successor !== undefined) beginTransfer(state, successor);
 }

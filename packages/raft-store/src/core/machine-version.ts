@@ -34,7 +34,7 @@ export function needsVersionSnapshot(state: RaftState): boolean {
 }
 
 /** Once there is a snapshot, a member without entries receives that, and not a log that names no version. */
-export function forgetUnversionedStart(state: RaftState): void {
+export function compactUnversionedStart(state: RaftState): void {
   if (state.snapshot === undefined || !startsUnversioned(state)) return;
   state.log.compact(FIRST_INDEX);
   state.readableAfter = FIRST_INDEX;

@@ -2,7 +2,7 @@
 import type { LogIndex } from "../units.ts";
 import { type Configuration, decodeConfiguration, isConfiguration } from "./configuration.ts";
 import type { EntryList } from "./entry.ts";
-import type { PlacedConfiguration, RaftState } from "./raft-state.ts";
+import type { IndexedConfiguration, RaftState } from "./raft-state.ts";
 import { runsOf } from "./run-list.ts";
 
 export function appendConfigurations(state: RaftState, entries: EntryList): void {
@@ -12,21 +12,21 @@ export function appendConfigurations(state: RaftState, entries: EntryList): void
 }
 
 export function truncateConfigurations(state: RaftState, from: LogIndex): void {
-  const kept = state.configurations.filter((placed) => placed.index < from);
+  const kept = state.configurations.filter((indexed) => indexed.index < from);
   if (kept.length === state.configurations.length) return;
   state.configurations = kept;
-  const latest = kept.at(-1) as PlacedConfiguration;
+  const latest = kept.at(-1) as IndexedConfiguration;
   state.out.event({ type: "ConfigurationChanged", ...latest });
 }
 
 /** Drops the configurations before the snapshot's. */
-export function forgetConfigurationsBefore(state: RaftState, index: LogIndex): void {
-  state.configurations = state.configurations.filter((placed) => placed.index >= index);
+export function dropConfigurationsBefore(state: RaftState, index: LogIndex): void {
+  state.configurations = state.configurations.filter((indexed) => indexed.index >= index);
 }
 
-export function resetConfiguration(state: RaftState, placed: PlacedConfiguration): void {
-  state.configurations = [placed];
-  state.out.event({ type: "ConfigurationChanged", ...placed });
+export function resetConfiguration(state: RaftState, indexed: IndexedConfiguration): void {
+  state.configurations = [indexed];
+  state.out.event({ type: "ConfigurationChanged", ...indexed });
 }
 
 function push(state: RaftState, index: LogIndex, configuration: Configuration): void {

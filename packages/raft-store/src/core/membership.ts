@@ -1,6 +1,6 @@
 // Membership changes, one server at a time (thesis §4.1–4.2, with the correction of 2015).
 import type { NodeId } from "../units.ts";
-import { withBound } from "./cluster.ts";
+import { bindVoters } from "./cluster.ts";
 import { configuration, type Configuration, memberOf, voters } from "./configuration.ts";
 import type { Input, MembershipChange, MembershipOutcome } from "./effects.ts";
 import { needsVersionSnapshot } from "./machine-version.ts";
@@ -22,16 +22,16 @@ export function changeMembership(
 ): void {
   const { id, change, now } = input;
   // An invalid change is reported before a temporary obstacle.
-  const next = changed(state.configuration, change);
+  const next = applyChange(state.configuration, change);
   const refusal =
     refusalOf(state, change) ??
-    (next === undefined ? "invalid" : (lagOf(state, change) ?? deadlockOf(state, next)));
+    (next === undefined ? "invalid" : (checkCaughtUp(state, change) ?? checkLiveMajority(state, next)));
   if (next === undefined || refusal !== undefined) {
     state.out.membership({ id, outcome: "refused", reason: refusal ?? "invalid" });
     return;
   }
   const { cluster } = state.configuration;
-  const bound = cluster && { cluster: withBound(state, cluster, voters(next)) };
+  const bound = cluster && { cluster: bindVoters(state, cluster, voters(next)) };
   const { index, term } = appendConfiguration(state, { ...next, ...bound }, now);
   state.out.membership({ id, outcome: "appended", index, term });
 }
@@ -45,15 +45,15 @@ export function dropRemovedMembers(state: RaftState): void {
     state.progress.delete(nodeId);
   }
   if (state.promotable) return;
-  const heir = mostCaughtUp(state);
-  if (heir !== undefined) state.out.message(heir, { type: "TimeoutNow", term: state.currentTerm });
+  const successor = mostCaughtUp(state);
+  if (successor !== undefined) state.out.message(successor, { type: "TimeoutNow", term: state.currentTerm });
   becomeFollower(state, state.currentTerm, null);
 }
 
 /** The responsive voter with the highest match index, excluding this node. */
 export function mostCaughtUp(
   state: RaftState,
-  fit: (progress: Progress) => boolean = () => true,
+  isEligible: (progress: Progress) => boolean = () => true,
 ): NodeId | undefined {
   let best: NodeId | undefined;
   let bestMatch = -1;
@@ -61,7 +61,7 @@ export function mostCaughtUp(
     const progress = state.progress.get(voter);
     const match = progress?.matchIndex ?? -1;
     if (voter === state.nodeId || match <= bestMatch) continue;
-    if (progress?.answers !== true || !fit(progress)) continue;
+    if (progress?.recentlyActive !== true || !isEligible(progress)) continue;
     best = voter;
     bestMatch = match;
   }
@@ -81,10 +81,10 @@ function isBinding({ configuration: latest, committedConfiguration }: RaftState)
   return latest.cluster?.begun !== committedConfiguration.cluster?.begun;
 }
 
-function lagOf(state: RaftState, change: MembershipChange): RefusedReason | undefined {
+function checkCaughtUp(state: RaftState, change: MembershipChange): RefusedReason | undefined {
   if (change.type !== "promote") return undefined;
   const learner = state.progress.get(change.nodeId);
-  const match = learner?.answers === true ? learner.matchIndex : 0;
+  const match = learner?.recentlyActive === true ? learner.matchIndex : 0;
   // A voter without entries would stop commits until it has caught up (thesis §4.2.1). A silent learner may not exist.
   return match === 0 || match + CAUGHT_UP_ENTRIES < state.log.lastIndex ? "not-caught-up" : undefined;
 }
@@ -93,14 +93,14 @@ function lagOf(state: RaftState, change: MembershipChange): RefusedReason | unde
  * Refuses a change unless a majority of the resulting voters is alive. A change takes effect when appended, so it could
  * otherwise be neither committed nor undone. A voter that has never replied may be the dead previous leader.
  */
-function deadlockOf(state: RaftState, next: Configuration): RefusedReason | undefined {
+function checkLiveMajority(state: RaftState, next: Configuration): RefusedReason | undefined {
   const all = voters(next);
-  const there = all.filter((voter) => voter === state.nodeId || state.progress.get(voter)?.isThere === true);
-  return there.length < majority(all.length) ? "not-caught-up" : undefined;
+  const alive = all.filter((voter) => voter === state.nodeId || state.progress.get(voter)?.isAlive === true);
+  return alive.length < majority(all.length) ? "not-caught-up" : undefined;
 }
 
 /** The configuration after `change`, or undefined if the change is invalid. */
-function changed(current: Configuration, change: MembershipChange): Configuration | undefined {
+function applyChange(current: Configuration, change: MembershipChange): Configuration | undefined {
   const { nodeId } = change;
   const member = memberOf(current, nodeId);
   const others = current.members.filter((other) => other.nodeId !== nodeId);

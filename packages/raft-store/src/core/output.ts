@@ -65,13 +65,13 @@ export class Output {
     assertInvariant(this.#runs.length === 0, "truncation comes before appending", { index });
     this.#truncateFrom = index;
     const before = (index - 1) as LogIndex;
-    this.#forget(before);
+    this.#capDurableIndex(before);
   }
 
   /** The snapshot replaces the log. Only committed entries of the old log still count as durable. */
   snapshot(snapshot: SnapshotMeta, committed: LogIndex): void {
     this.#snapshot = snapshot;
-    this.#forget(committed);
+    this.#capDurableIndex(committed);
   }
 
   proposal(outcome: ProposalOutcome): void {
@@ -185,7 +185,7 @@ export class Output {
     return { opId, term, hardState, snapshot, truncateFrom, entries };
   }
 
-  #forget(after: LogIndex): void {
+  #capDurableIndex(after: LogIndex): void {
     this.durableIndex = Math.min(this.durableIndex, after) as LogIndex;
     // A pending write may contain truncated entries. Its completion must not mark their replacements as durable (the
     // ABA problem of asynchronous log writes).

@@ -4,7 +4,7 @@ import { type Configuration, encodeConfiguration } from "./configuration.ts";
 import type { Entry, EntryType } from "./entry.ts";
 import { appendConfigurations } from "./membership-log.ts";
 import type { RaftState } from "./raft-state.ts";
-import { appendOwn, trackMembers } from "./roles.ts";
+import { appendAsLeader, trackMembers } from "./roles.ts";
 
 /** Appends one entry that no client proposed. */
 export function appendOwnEntry(state: RaftState, type: EntryType, data: Uint8Array, now: UnixMillis): Entry {
@@ -17,7 +17,7 @@ export function appendOwnEntry(state: RaftState, type: EntryType, data: Uint8Arr
     seq: 0,
     data,
   };
-  appendOwn(state, [entry]);
+  appendAsLeader(state, [entry]);
   return entry;
 }
 

@@ -41,7 +41,7 @@ class Page {
   }
 
   /** Empties the page for reuse. */
-  begin(first: number): this {
+  reset(first: number): this {
     this.first = first;
     this.count = 0;
     this.#runs = 0;
@@ -54,9 +54,9 @@ class Page {
     const { bounds } = run;
     const start = bounds[from] as number;
     const room = this.#data.length - used + start;
-    const most = Math.min(run.length, from + PAGE_ENTRIES - this.count);
+    const limit = Math.min(run.length, from + PAGE_ENTRIES - this.count);
     let to = from;
-    while (to < most && (bounds[to + 1] as number) <= room) {
+    while (to < limit && (bounds[to + 1] as number) <= room) {
       this.#ends[this.count + to - from] = used + (bounds[to + 1] as number) - start;
       to += 1;
     }
@@ -97,11 +97,11 @@ class Page {
     const which = this.#runOf(from);
     const first = this.#column(which, FIRST);
     const last = which + 1 < this.#runs ? this.#column(which + 1, FIRST) - 1 : this.first + this.count - 1;
-    const place = from - this.first;
+    const offset = from - this.first;
     const end = Math.min(through, last) - this.first + 1;
-    const start = this.#endBefore(place);
+    const start = this.#endBefore(offset);
     const bounds = [0];
-    for (let i = place; i < end; i++) bounds.push((this.#ends[i] as number) - start);
+    for (let i = offset; i < end; i++) bounds.push((this.#ends[i] as number) - start);
     const head = {
       index: from as LogIndex,
       term: this.#column(which, TERM) as Term,
@@ -126,18 +126,18 @@ class Page {
     return this.#rows[run * COLUMNS + column] as number;
   }
 
-  #endBefore(place: number): number {
-    return place <= 0 ? 0 : (this.#ends[place - 1] as number);
+  #endBefore(offset: number): number {
+    return offset <= 0 ? 0 : (this.#ends[offset - 1] as number);
   }
 
   /** The row of the run that `index` is in. */
   #runOf(index: number): number {
-    return whichHolds(this.#runs, index, (run) => this.#column(run, FIRST));
+    return findBlock(this.#runs, index, (run) => this.#column(run, FIRST));
   }
 }
 
 /** Binary search: the last of `count` ascending blocks whose first index is at most `index`. */
-export function whichHolds(count: number, index: number, firstOf: (which: number) => number): number {
+export function findBlock(count: number, index: number, firstOf: (which: number) => number): number {
   let low = 0;
   let high = count - 1;
   while (low < high) {
@@ -160,12 +160,12 @@ export class PackedEntries extends RunList {
   add(run: Run): void {
     if (this.length === 0) this.#first = run.index;
     this.length += run.length;
-    let taken = this.#pages.at(-1)?.add(run, 0) ?? 0;
-    while (taken < run.length) {
-      const bytes = run.dataAt(taken).length;
-      const made = bytes > PAGE_BYTES ? new Page(bytes) : (this.#spare.pop() ?? new Page(PAGE_BYTES));
-      this.#pages.push(made.begin(run.index + taken));
-      taken = made.add(run, taken);
+    let added = this.#pages.at(-1)?.add(run, 0) ?? 0;
+    while (added < run.length) {
+      const bytes = run.dataAt(added).length;
+      const page = bytes > PAGE_BYTES ? new Page(bytes) : (this.#spare.pop() ?? new Page(PAGE_BYTES));
+      this.#pages.push(page.reset(run.index + added));
+      added = page.add(run, added);
     }
   }
 
@@ -209,9 +209,9 @@ export class PackedEntries extends RunList {
     if (count <= 0) return;
     this.#first += count;
     this.length -= count;
-    const gone = this.#pages.filter((page) => page.first + page.count <= this.#first);
-    this.#pages = this.#pages.slice(gone.length);
-    this.#keepSpare(gone);
+    const dropped = this.#pages.filter((page) => page.first + page.count <= this.#first);
+    this.#pages = this.#pages.slice(dropped.length);
+    this.#recycle(dropped);
   }
 
   /** Drops the entries from `index` on. */
@@ -219,13 +219,13 @@ export class PackedEntries extends RunList {
     const left = Math.max(0, index - this.#first);
     if (left >= this.length) return;
     this.length = left;
-    const gone = this.#pages.filter((page) => left === 0 || page.first >= index);
-    this.#pages = this.#pages.slice(0, this.#pages.length - gone.length);
+    const dropped = this.#pages.filter((page) => left === 0 || page.first >= index);
+    this.#pages = this.#pages.slice(0, this.#pages.length - dropped.length);
     this.#pages.at(-1)?.truncateFrom(index);
-    this.#keepSpare(gone);
+    this.#recycle(dropped);
   }
 
-  #keepSpare(pages: readonly Page[]): void {
+  #recycle(pages: readonly Page[]): void {
     for (const page of pages) {
       if (page.bytes === PAGE_BYTES && this.#spare.length < SPARE_PAGES_MAX) this.#spare.push(page);
     }
@@ -233,6 +233,6 @@ export class PackedEntries extends RunList {
 
   #pageOf(index: number): Page {
     const pages = this.#pages;
-    return pages[whichHolds(pages.length, index, (which) => (pages[which] as Page).first)] as Page;
+    return pages[findBlock(pages.length, index, (which) => (pages[which] as Page).first)] as Page;
   }
 }

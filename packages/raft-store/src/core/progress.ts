@@ -19,7 +19,7 @@ export class Progress {
   /** The follower's next entries are being read from disk. */
   awaitsEntries = false;
   /** The position before `nextIndex`, if it has been compacted from memory. */
-  forgotten: LogPosition | undefined;
+  compactedPrev: LogPosition | undefined;
   /** In `snapshot`: the index the follower will have. */
   pendingSnapshot = 0 as LogIndex;
   /** The follower has replied since the last quorum check. A new leader assumes that it has. */
@@ -27,7 +27,7 @@ export class Progress {
   /** The value of `active` at the last quorum check. */
   activeBefore = false;
   /** The follower has replied to this leader at least once. */
-  answered = false;
+  hasReplied = false;
   /** The latest round in which the follower acknowledged `matchIndex`. */
   matchRound = 0;
   /** The follower has lost entries that it had acknowledged to this leader. */
@@ -54,13 +54,13 @@ export class Progress {
   }
 
   /** The follower has replied within the last two election time-outs, or this leader was elected within them. */
-  get answers(): boolean {
+  get recentlyActive(): boolean {
     return this.active || this.activeBefore;
   }
 
   /** Like `recentlyActive`, but requires an actual reply to this leader. */
-  get isThere(): boolean {
-    return this.answered && this.answers;
+  get isAlive(): boolean {
+    return this.hasReplied && this.recentlyActive;
   }
 
   get inflightMessages(): number {
@@ -118,23 +118,23 @@ export class Progress {
   }
 
   /**
-   * Handles a rejection of the append after `rejectedIndex`. The logs match up to `mayAgreeAt` at most. Stale
+   * Handles a rejection of the append after `rejectedIndex`. The logs match up to `matchHint` at most. Stale
    * rejections are ignored.
    */
-  reject(rejectedIndex: LogIndex, mayAgreeAt: LogIndex): void {
+  reject(rejectedIndex: LogIndex, matchHint: LogIndex): void {
     if (this.state === "snapshot" || rejectedIndex <= this.matchIndex) return;
     if (this.state === "replicate") return this.becomeProbe();
     if (rejectedIndex !== this.nextIndex - 1) return;
-    this.nextIndex = Math.max(this.matchIndex + 1, Math.min(rejectedIndex, mayAgreeAt + 1)) as LogIndex;
+    this.nextIndex = Math.max(this.matchIndex + 1, Math.min(rejectedIndex, matchHint + 1)) as LogIndex;
     this.probeSent = false;
   }
 
   /** Discards all acknowledgements, because the follower has lost entries that it had acknowledged. */
-  regress(mayAgreeAt: LogIndex): void {
+  regress(matchHint: LogIndex): void {
     this.regressed = true;
     this.matchIndex = 0 as LogIndex;
     this.becomeProbe();
-    this.nextIndex = (mayAgreeAt + 1) as LogIndex;
+    this.nextIndex = (matchHint + 1) as LogIndex;
   }
 
   #clearInflight(): void {

@@ -80,7 +80,7 @@ export class ProposalTracker<Owner> {
   add(data: Uint8Array, owner: Owner): Pending<Owner> {
     const command: Command<Owner> = { owner, data, state: "waiting", seq: 0, term: 0 as Term, sentAt: 0 };
     this.#size += 1;
-    this.#wait(command);
+    this.#enqueue(command);
     return command;
   }
 
@@ -183,7 +183,7 @@ export class ProposalTracker<Owner> {
     command.state = "settled";
     this.#size -= 1;
     // Without a leader the list is never emptied, so abandoned commands must not pile up in it.
-    if (this.#waiting.length > 2 * this.#waitingCount + GIVEN_UP_MAX)
+    if (this.#waiting.length > 2 * this.#waitingCount + ABANDONED_MAX)
       this.#waiting = this.#waiting.filter(({ state }) => state === "waiting");
   }
 
@@ -195,10 +195,10 @@ export class ProposalTracker<Owner> {
     this.#sent.delete(command.seq);
     command.seq = 0;
     command.term = 0 as Term;
-    this.#wait(command);
+    this.#enqueue(command);
   }
 
-  #wait(command: Command<Owner>): void {
+  #enqueue(command: Command<Owner>): void {
     command.state = "waiting";
     this.#waiting.push(command);
     this.#waitingCount += 1;
@@ -206,4 +206,4 @@ export class ProposalTracker<Owner> {
 }
 
 /** How many abandoned commands the waiting list tolerates before a cleanup. */
-const GIVEN_UP_MAX = 64;
+const ABANDONED_MAX = 64;

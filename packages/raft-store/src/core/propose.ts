@@ -4,7 +4,7 @@ import type { Input } from "./effects.ts";
 import { lacksSpace } from "./low-space.ts";
 import type { Forward, ForwardRejected, ForwardRejectedReason, Proposal } from "./messages.ts";
 import type { RaftState } from "./raft-state.ts";
-import { appendOwn } from "./roles.ts";
+import { appendAsLeader } from "./roles.ts";
 import { Run } from "./run.ts";
 import { EntryRuns } from "./run-list.ts";
 import { SeenSeqs } from "./seen-seqs.ts";
@@ -16,8 +16,8 @@ export function propose(state: RaftState, input: Extract<Input, { type: "propose
   const term = state.currentTerm;
   const { session } = state.options;
   if (state.role === "leader") {
-    const { taken, refused, reason } = take(state, session, settledBelow, proposals, now);
-    for (const seq of taken) state.out.proposal({ seq, outcome: "sent", term });
+    const { accepted, refused, reason } = appendProposals(state, session, settledBelow, proposals, now);
+    for (const seq of accepted) state.out.proposal({ seq, outcome: "sent", term });
     for (const seq of refused) state.out.proposal({ seq, outcome: "refused", term, reason });
   } else if (state.leader !== null) {
     state.out.message(state.leader, { type: "Forward", term, session, settledBelow, proposals });
@@ -36,16 +36,22 @@ export function propose(state: RaftState, input: Extract<Input, { type: "propose
 export function handleForward(state: RaftState, from: NodeId, message: Forward, now: UnixMillis): void {
   if (state.role !== "leader" || message.term !== state.currentTerm) return;
   const { session, settledBelow, proposals } = message;
-  const { refused, reason } = take(state, session, settledBelow, proposals, now);
+  const { refused, reason } = appendProposals(state, session, settledBelow, proposals, now);
   const seen = state.sessions.get(session);
   for (const seq of refused) seen?.refuse(seq, reason);
   if (seen?.hasRefused !== true) return;
   // Repeat earlier refusals too: a resend means that the sender did not receive them.
   const refusals = Map.groupBy(proposals, ({ seq }) => seen.refusalOf(seq));
-  for (const [why, those] of refusals) {
-    if (why === undefined) continue;
-    const seqs = those.map(({ seq }) => seq);
-    state.out.message(from, { type: "ForwardRejected", term: state.currentTerm, session, seqs, reason: why });
+  for (const [refusal, group] of refusals) {
+    if (refusal === undefined) continue;
+    const seqs = group.map(({ seq }) => seq);
+    state.out.message(from, {
+      type: "ForwardRejected",
+      term: state.currentTerm,
+      session,
+      seqs,
+      reason: refusal,
+    });
   }
 }
 
@@ -55,31 +61,31 @@ export function handleForwardRejected(state: RaftState, message: ForwardRejected
   for (const seq of message.seqs) state.out.proposal({ seq, outcome: "refused", term, reason });
 }
 
-interface Taken {
-  readonly taken: number[];
+interface AppendResult {
+  readonly accepted: number[];
   readonly refused: number[];
   readonly reason: ForwardRejectedReason;
 }
 
-function take(
+function appendProposals(
   state: RaftState,
   session: number,
   settledBelow: number,
   proposals: readonly Proposal[],
   now: UnixMillis,
-): Taken {
-  const fresh = unseen(state, session, settledBelow, proposals);
+): AppendResult {
+  const fresh = deduplicate(state, session, settledBelow, proposals);
   const seqs = fresh.map((proposal) => proposal.seq);
   // In both cases the proposer keeps the commands and sends them again.
   if (state.transfer !== undefined || !state.hasBegun)
-    return { taken: [], refused: seqs, reason: "transferring" };
-  if (lacksSpace(state)) return { taken: [], refused: seqs, reason: "low-space" };
+    return { accepted: [], refused: seqs, reason: "transferring" };
+  if (lacksSpace(state)) return { accepted: [], refused: seqs, reason: "low-space" };
   if (state.uncommittedBytes > state.options.uncommittedBytesMax) {
-    return { taken: [], refused: seqs, reason: "overloaded" };
+    return { accepted: [], refused: seqs, reason: "overloaded" };
   }
   const at = Math.max(now, state.log.lastAt ?? state.snapshot?.at ?? 0) as UnixMillis;
   for (let from = 0; from < fresh.length; ) {
-    const to = gapAfter(fresh, from);
+    const to = endOfRun(fresh, from);
     const head = {
       index: (state.log.lastIndex + 1) as LogIndex,
       term: state.currentTerm,
@@ -88,7 +94,7 @@ function take(
       session,
       seq: (fresh[from] as Proposal).seq,
     } as const;
-    appendOwn(
+    appendAsLeader(
       state,
       new EntryRuns([
         Run.joining(
@@ -99,11 +105,11 @@ function take(
     );
     from = to;
   }
-  return { taken: seqs, refused: [], reason: "overloaded" };
+  return { accepted: seqs, refused: [], reason: "overloaded" };
 }
 
 /** The end (exclusive) of the proposals with consecutive seqs that start at `from`. */
-function gapAfter(proposals: readonly Proposal[], from: number): number {
+function endOfRun(proposals: readonly Proposal[], from: number): number {
   const first = (proposals[from] as Proposal).seq;
   let to = from + 1;
   while (proposals[to]?.seq === first + to - from) to += 1;
@@ -114,7 +120,7 @@ function gapAfter(proposals: readonly Proposal[], from: number): number {
  * Drops proposals already seen in this term. Refused proposals count as seen: a later copy must not be appended after
  * its sender has received the refusal.
  */
-function unseen(
+function deduplicate(
   state: RaftState,
   session: number,
   settledBelow: number,

@@ -1,8 +1,8 @@
 // Raft as a deterministic function of its inputs: no clock, no disk, no socket, no Promise. All transitions happen
 // inside one synchronous `step`, so the term cannot change between a decision and its message.
 import type { LogIndex, NodeId, Term } from "../units.ts";
-import { handleAppendEntries, acknowledgeDurable, refuseStaleAppend } from "./append-entries.ts";
-import { advanceCluster, isImpostor, noteSender } from "./cluster.ts";
+import { handleAppendEntries, acknowledgeDurable, rejectStaleAppend } from "./append-entries.ts";
+import { advanceCluster, isImpostor, recordSender } from "./cluster.ts";
 import { advanceCommit } from "./commitment.ts";
 import type { CoreOptions, RecoveredState } from "./core-options.ts";
 import type { Effects, Input } from "./effects.ts";
@@ -13,23 +13,23 @@ import {
   handleRequestVote,
   handleRequestVoteReply,
   handleTimeoutNow,
-  loseLeader,
+  handleLeaderGone,
   protectsLeader,
 } from "./election.ts";
 import type { Entry, EntryList, SnapshotMeta } from "./entry.ts";
-import { installSnapshot, noteSnapshotTaken } from "./install-snapshot.ts";
+import { installSnapshot, handleSnapshotTaken } from "./install-snapshot.ts";
 import { checkState, checkStep, type CoreView } from "./invariants.ts";
 import { leaseEnd } from "./lease.ts";
-import { noteSpace } from "./low-space.ts";
-import { forgetUnversionedStart, needsVersionSnapshot, raiseMachineVersion } from "./machine-version.ts";
+import { handleSpace } from "./low-space.ts";
+import { compactUnversionedStart, needsVersionSnapshot, raiseMachineVersion } from "./machine-version.ts";
 import { changeMembership, dropRemovedMembers } from "./membership.ts";
 import type { Message } from "./messages.ts";
 import { handleForward, handleForwardRejected, propose } from "./propose.ts";
 import type { LogView } from "./raft-log.ts";
-import { type PlacedConfiguration, RaftState } from "./raft-state.ts";
-import { advanceReads, askReadIndex, handleReadIndex, handleReadIndexReply } from "./read-index.ts";
+import { type IndexedConfiguration, RaftState } from "./raft-state.ts";
+import { advanceReads, requestReadIndex, handleReadIndex, handleReadIndexReply } from "./read-index.ts";
 import {
-  fetchedByAll,
+  slowestFollowerIndex,
   handleAppendEntriesReply,
   handleEntriesRead,
   handleSnapshotSent,
@@ -72,7 +72,7 @@ export class RaftCore {
   /** @throws RaftInvariantError if the recovered state is inconsistent */
   constructor(options: CoreOptions, recovered: RecoveredState) {
     this.#state = new RaftState(options, recovered);
-    forgetUnversionedStart(this.#state);
+    compactUnversionedStart(this.#state);
     checkState(this.view());
   }
 
@@ -85,8 +85,8 @@ export class RaftCore {
     const state = this.#state;
     const before = this.view();
     state.monotonicMs = "monotonicMs" in input ? input.monotonicMs : undefined;
-    const restore = this.#take(input);
-    this.#follow();
+    const restore = this.#handle(input);
+    this.#advanceLeader();
     const committed = this.#deliver();
     state.log.pack(state.deliveredIndex);
     const after = this.view();
@@ -140,8 +140,8 @@ export class RaftCore {
   }
 
   /** The index that all responsive followers have reached. On a non-leader, the last index. */
-  get fetchedByAll(): LogIndex {
-    return fetchedByAll(this.#state);
+  get slowestFollowerIndex(): LogIndex {
+    return slowestFollowerIndex(this.#state);
   }
 
   /** A summary of the state, for checkers. */
@@ -170,12 +170,12 @@ export class RaftCore {
    * The configuration in force after `index`, which a snapshot at that index records. For an index before the latest
    * snapshot, returns that snapshot's configuration.
    */
-  configurationAt(index: LogIndex): PlacedConfiguration {
+  configurationAt(index: LogIndex): IndexedConfiguration {
     const oldest = this.#state.snapshot?.index ?? (0 as LogIndex);
     return this.#state.configurationAt(Math.max(index, oldest) as LogIndex);
   }
 
-  #take(input: Input): SnapshotMeta | undefined {
+  #handle(input: Input): SnapshotMeta | undefined {
     const state = this.#state;
     switch (input.type) {
       case "tick":
@@ -188,7 +188,7 @@ export class RaftCore {
         propose(state, input);
         return undefined;
       case "readIndex":
-        askReadIndex(state, input.id);
+        requestReadIndex(state, input.id);
         return undefined;
       case "persisted":
         state.out.persisted(input.opId, state.currentTerm, state.log.lastIndex);
@@ -201,7 +201,7 @@ export class RaftCore {
         handleSnapshotSent(state, input.to, input.index, input.ok);
         return undefined;
       case "snapshotTaken":
-        noteSnapshotTaken(state, input);
+        handleSnapshotTaken(state, input);
         return undefined;
       case "entriesRead":
         handleEntriesRead(state, input);
@@ -219,13 +219,13 @@ export class RaftCore {
         beginTransfer(state, input.to);
         return undefined;
       case "space":
-        noteSpace(state, input.low);
+        handleSpace(state, input.low);
         return undefined;
       case "unreachable":
         handleUnreachable(state, input.nodeId);
         return undefined;
       case "gone":
-        loseLeader(state, input.nodeId);
+        handleLeaderGone(state, input.nodeId);
         return undefined;
       default:
         return input satisfies never;
@@ -235,15 +235,15 @@ export class RaftCore {
   #receive({ from, sender, message, now }: Extract<Input, { type: "message" }>): void {
     const state = this.#state;
     if (isImpostor(state, from, sender, message)) return;
-    const campaigns = message.type === "PreVote" || message.type === "RequestVote";
-    if (campaigns && protectsLeader(state, message)) return;
+    const isVoteRequest = message.type === "PreVote" || message.type === "RequestVote";
+    if (isVoteRequest && protectsLeader(state, message)) return;
     // §5.1: adopt a higher term. PreVote is the exception, because its term has not started yet.
     const hypothetical = message.type === "PreVote" || (message.type === "PreVoteReply" && message.granted);
     if (message.term > state.currentTerm && !hypothetical) {
       becomeFollower(state, message.term, message.type === "AppendEntries" ? from : null);
     }
     if (message.type === "AppendEntriesReply" && message.term === state.currentTerm)
-      noteSender(state, from, sender);
+      recordSender(state, from, sender);
     this.#dispatch(from, message, now);
   }
 
@@ -256,7 +256,7 @@ export class RaftCore {
       case "RequestVote":
         return handleRequestVote(state, from, message);
       case "AppendEntries":
-        return stale ? refuseStaleAppend(state, from, message) : handleAppendEntries(state, from, message);
+        return stale ? rejectStaleAppend(state, from, message) : handleAppendEntries(state, from, message);
       // A read index stays valid after a change of term.
       case "ReadIndexReply":
         return handleReadIndexReply(state, message);
@@ -283,7 +283,7 @@ export class RaftCore {
   }
 
   /** The leader's work at the end of each step: commit, reads, transfer, replication. */
-  #follow(): void {
+  #advanceLeader(): void {
     const state = this.#state;
     if (state.role !== "leader") return;
     advanceCommit(state);

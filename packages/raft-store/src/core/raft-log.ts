@@ -2,7 +2,7 @@
 import { assertInvariant } from "../errors.ts";
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
 import type { Entry, EntryList, EntryType, LogPosition } from "./entry.ts";
-import { PackedEntries, whichHolds } from "./packed-entries.ts";
+import { PackedEntries, findBlock } from "./packed-entries.ts";
 import type { Run } from "./run.ts";
 import { EntryRuns, RunList, runsBetween, runsOf } from "./run-list.ts";
 
@@ -15,7 +15,7 @@ export interface LogView {
   entryAt(index: LogIndex): Entry | undefined;
 }
 
-interface Last {
+interface LogEnd {
   readonly lastIndex: LogIndex;
   readonly term: Term;
   readonly at: UnixMillis | undefined;
@@ -30,7 +30,7 @@ export class RaftLog implements LogView {
   /** The index of the last packed entry; the base's if none is packed. */
   #packedThrough: number;
   /** The run of the last entry, or the base if the log is empty. */
-  #last: Last;
+  #last: LogEnd;
 
   /** @param entries the entries after `base`; the log takes ownership of a `PackedEntries` */
   constructor(base: LogPosition, entries: EntryList) {
@@ -64,7 +64,7 @@ export class RaftLog implements LogView {
   termAt(index: LogIndex): Term | undefined {
     if (index === this.#base.index) return this.#base.term;
     if (index < this.#base.index || index > this.lastIndex) return undefined;
-    return index > this.#packedThrough ? this.#newestAt(index).term : this.#packed.termAt(index);
+    return index > this.#packedThrough ? this.#unpackedRunAt(index).term : this.#packed.termAt(index);
   }
 
   entryAt(index: LogIndex): Entry | undefined {
@@ -98,7 +98,7 @@ export class RaftLog implements LogView {
   /** The entries from `from` through `through`, stopping at the end of the first run. They must exist. */
   runAt(from: number, through: number): Run {
     if (from <= this.#packedThrough) return this.#packed.runAt(from, through);
-    const run = this.#newestAt(from);
+    const run = this.#unpackedRunAt(from);
     return run.cut(from - run.index, Math.min(run.lastIndex, through) - run.index + 1);
   }
 
@@ -113,7 +113,7 @@ export class RaftLog implements LogView {
     const offset = this.#packedThrough + 1;
     let bytes = from < offset ? this.#packed.bytesOf(from, Math.min(through, this.#packedThrough)) : 0;
     for (let index = Math.max(from, offset); index <= through; ) {
-      const run = this.#newestAt(index);
+      const run = this.#unpackedRunAt(index);
       const next = Math.min(run.lastIndex, through) + 1;
       bytes += run.bytesOf(index - run.index, next - run.index);
       index = next;
@@ -143,16 +143,16 @@ export class RaftLog implements LogView {
    * @param through an index that is committed
    */
   pack(through: LogIndex): void {
-    let whole = 0;
+    let packedRuns = 0;
     for (const run of this.#runs) {
       if (run.index > through) break;
       const count = Math.min(run.length, through - run.index + 1);
       this.#packed.add(run.cut(0, count));
       this.#packedThrough += count;
-      if (count < run.length) this.#runs[whole] = run.cut(count);
-      else whole += 1;
+      if (count < run.length) this.#runs[packedRuns] = run.cut(count);
+      else packedRuns += 1;
     }
-    this.#runs.splice(0, whole);
+    this.#runs.splice(0, packedRuns);
   }
 
   /** Drops the entries from `index` on, even inside a run. */
@@ -191,7 +191,7 @@ export class RaftLog implements LogView {
     this.#last = this.#findLast();
   }
 
-  #findLast(): Last {
+  #findLast(): LogEnd {
     const run = this.#runs.at(-1);
     if (run !== undefined) return run;
     const { index, term } = this.#base;
@@ -200,9 +200,9 @@ export class RaftLog implements LogView {
   }
 
   /** The unpacked run that contains `index`. */
-  #newestAt(index: number): Run {
+  #unpackedRunAt(index: number): Run {
     const runs = this.#runs;
-    return runs[whichHolds(runs.length, index, (which) => (runs[which] as Run).index)] as Run;
+    return runs[findBlock(runs.length, index, (which) => (runs[which] as Run).index)] as Run;
   }
 
   /** §5.4.1: by the term of the last entry, then by length. */
@@ -217,10 +217,10 @@ export class RaftLog implements LogView {
   lastAtMost(index: LogIndex, term: Term): LogPosition {
     let at = Math.min(index, this.lastIndex) as LogIndex;
     while (at > this.#base.index) {
-      const here = this.termAt(at) as Term;
-      if (here <= term) return { index: at, term: here };
+      const localTerm = this.termAt(at) as Term;
+      if (localTerm <= term) return { index: at, term: localTerm };
       // The term changes only between runs.
-      at = ((at > this.#packedThrough ? this.#newestAt(at).index : at) - 1) as LogIndex;
+      at = ((at > this.#packedThrough ? this.#unpackedRunAt(at).index : at) - 1) as LogIndex;
     }
     return this.#base;
   }

@@ -2,7 +2,13 @@
 // are functions in this directory, one file per topic.
 import { assertInvariant } from "../errors.ts";
 import { type LogIndex, type NodeId, type Term, logIndex, term as checkedTerm } from "../units.ts";
-import { bindsOther, type Configuration, decodeConfiguration, isVoter, voters } from "./configuration.ts";
+import {
+  bindsOtherIncarnation,
+  type Configuration,
+  decodeConfiguration,
+  isVoter,
+  voters,
+} from "./configuration.ts";
 import type { CoreOptions, RecoveredState } from "./core-options.ts";
 import type { SnapshotMeta } from "./entry.ts";
 import type { SentRound } from "./lease.ts";
@@ -15,7 +21,7 @@ import type { Role } from "./role.ts";
 import type { SeenSeqs } from "./seen-seqs.ts";
 
 /** A configuration and the index of its entry. Index 0 is the bootstrap configuration. */
-export interface PlacedConfiguration {
+export interface IndexedConfiguration {
   readonly index: LogIndex;
   readonly configuration: Configuration;
 }
@@ -24,11 +30,11 @@ export interface PlacedConfiguration {
 export interface LeaderRead {
   readonly index: LogIndex;
   readonly round: number;
-  readonly asker: ReadAsker;
+  readonly origin: ReadOrigin;
 }
 
 /** The origin of a read: this process or a follower. */
-export type ReadAsker =
+export type ReadOrigin =
   | { readonly type: "local"; readonly id: number }
   | { readonly type: "remote"; readonly from: NodeId; readonly session: number; readonly request: number };
 
@@ -51,7 +57,7 @@ export class RaftState {
   /** The last index delivered in `Effects.committed` or `Effects.restore`. */
   deliveredIndex: LogIndex;
   /** The latest snapshot's configuration and all later ones. The last is in force, committed or not (§6). */
-  configurations: PlacedConfiguration[];
+  configurations: IndexedConfiguration[];
 
   // Logical time.
   /** The monotonic clock of this step's input, in milliseconds. Only leases use it. */
@@ -76,7 +82,7 @@ export class RaftState {
   verifiedIndex = 0 as LogIndex;
   acknowledgedIndex = 0 as LogIndex;
   /** The highest round received from the leader of `currentTerm`, and the highest answered. */
-  heardRound = 0;
+  receivedRound = 0;
   answeredRound = 0;
   /** Reads forwarded to the leader: by request number, the driver's id and the tick at which they expire. */
   readonly forwardedReads = new Map<number, { readonly id: number; readonly expiresAt: number }>();
@@ -93,7 +99,7 @@ export class RaftState {
   /** This leader has sent TimeoutNow, so another node may be elected at any time. */
   timeoutNowSent = false;
   reads: LeaderRead[] = [];
-  readonly readsAwaitingCommit: ReadAsker[] = [];
+  readonly readsAwaitingCommit: ReadOrigin[] = [];
   readonly sessions = new Map<number, SeenSeqs>();
   /** Digests that voters have reported, by index, and the highest index that is decided (state-digest.ts). */
   readonly digests = new Map<LogIndex, Map<NodeId, Uint8Array>>();
@@ -148,8 +154,8 @@ export class RaftState {
     return this.latestConfiguration.configuration;
   }
 
-  get latestConfiguration(): PlacedConfiguration {
-    return this.configurations.at(-1) as PlacedConfiguration;
+  get latestConfiguration(): IndexedConfiguration {
+    return this.configurations.at(-1) as IndexedConfiguration;
   }
 
   get committedConfiguration(): Configuration {
@@ -176,10 +182,10 @@ export class RaftState {
   }
 
   /** The configuration in force after `index`, which is at or after the latest snapshot. */
-  configurationAt(index: LogIndex): PlacedConfiguration {
-    const placed = this.configurations.findLast((candidate) => candidate.index <= index);
-    assertInvariant(placed !== undefined, "a configuration is known for every index", { index });
-    return placed;
+  configurationAt(index: LogIndex): IndexedConfiguration {
+    const indexed = this.configurations.findLast((candidate) => candidate.index <= index);
+    assertInvariant(indexed !== undefined, "a configuration is known for every index", { index });
+    return indexed;
   }
 
   get voters(): NodeId[] {
@@ -192,10 +198,10 @@ export class RaftState {
    * known to be committed may predate this server's membership.
    */
   get promotable(): boolean {
-    if (bindsOther(this.configuration, this.nodeId, this.options.incarnation)) return false;
+    if (bindsOtherIncarnation(this.configuration, this.nodeId, this.options.incarnation)) return false;
     const { index } = this.configurationAt(this.commitIndex);
     return this.configurations.some(
-      (placed) => placed.index >= index && isVoter(placed.configuration, this.nodeId),
+      (indexed) => indexed.index >= index && isVoter(indexed.configuration, this.nodeId),
     );
   }
 }

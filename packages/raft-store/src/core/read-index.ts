@@ -4,10 +4,10 @@ import type { LogIndex, NodeId } from "../units.ts";
 import { holdsLease, startRound } from "./lease.ts";
 import type { ReadIndex, ReadIndexReply } from "./messages.ts";
 import { quorumValue } from "./quorum.ts";
-import type { RaftState, ReadAsker } from "./raft-state.ts";
+import type { RaftState, ReadOrigin } from "./raft-state.ts";
 
 /** Handles a local read request. A follower forwards it to the leader. */
-export function askReadIndex(state: RaftState, id: number): void {
+export function requestReadIndex(state: RaftState, id: number): void {
   if (state.role === "leader") return enqueue(state, { type: "local", id });
   if (state.leader === null) return state.out.read({ id, outcome: "refused" });
   const request = state.nextReadRequest++;
@@ -55,9 +55,9 @@ export function advanceReads(state: RaftState): void {
     const leased = holdsLease(state);
     // The round starts after the request arrived, so its replies prove leadership at a later time.
     if (!leased) startRound(state);
-    for (const asker of state.readsAwaitingCommit) {
-      if (leased) answer(state, asker, state.commitIndex);
-      else state.reads.push({ index: state.commitIndex, round: state.round, asker });
+    for (const origin of state.readsAwaitingCommit) {
+      if (leased) answer(state, origin, state.commitIndex);
+      else state.reads.push({ index: state.commitIndex, round: state.round, origin });
     }
     state.readsAwaitingCommit.length = 0;
   }
@@ -66,13 +66,13 @@ export function advanceReads(state: RaftState): void {
   const ready = state.reads.filter((read) => read.round <= confirmed);
   if (ready.length === 0) return;
   state.reads = state.reads.filter((read) => read.round > confirmed);
-  for (const { asker, index } of ready) answer(state, asker, index);
+  for (const { origin, index } of ready) answer(state, origin, index);
 }
 
-function answer(state: RaftState, asker: ReadAsker, index: LogIndex): void {
-  if (asker.type === "local") return state.out.read({ id: asker.id, outcome: "ready", index });
-  const { session, request } = asker;
-  state.out.message(asker.from, {
+function answer(state: RaftState, origin: ReadOrigin, index: LogIndex): void {
+  if (origin.type === "local") return state.out.read({ id: origin.id, outcome: "ready", index });
+  const { session, request } = origin;
+  state.out.message(origin.from, {
     type: "ReadIndexReply",
     term: state.currentTerm,
     session,
@@ -81,8 +81,8 @@ function answer(state: RaftState, asker: ReadAsker, index: LogIndex): void {
   });
 }
 
-function enqueue(state: RaftState, asker: ReadAsker): void {
-  state.readsAwaitingCommit.push(asker);
+function enqueue(state: RaftState, origin: ReadOrigin): void {
+  state.readsAwaitingCommit.push(origin);
 }
 
 /** The latest round that a majority of voters has acknowledged, counting the leader. */

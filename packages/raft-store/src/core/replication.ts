@@ -3,13 +3,13 @@ import type { LogIndex, NodeId, Term } from "../units.ts";
 import { advanceCommit } from "./commitment.ts";
 import type { Input } from "./effects.ts";
 import type { LogPart, LogPosition } from "./entry.ts";
-import { notePromise, startRound } from "./lease.ts";
+import { recordPromisedVote, startRound } from "./lease.ts";
 import type { AppendEntries, AppendEntriesReply } from "./messages.ts";
 import type { Progress } from "./progress.ts";
 import type { RaftState } from "./raft-state.ts";
 import { bytesOf } from "./run-list.ts";
 
-const BEGINNING: LogPosition = { index: 0 as LogIndex, term: 0 as Term };
+const LOG_START: LogPosition = { index: 0 as LogIndex, term: 0 as Term };
 
 /**
  * Sends each follower as many entries as flow control allows. Without entries, an empty append carries a new commit
@@ -32,28 +32,28 @@ export function handleAppendEntriesReply(state: RaftState, from: NodeId, message
   const progress = state.progress.get(from);
   if (state.role !== "leader" || progress === undefined) return;
   progress.active = true;
-  progress.answered = true;
+  progress.hasReplied = true;
   progress.lowSpace = message.lowSpace;
-  notePromise(state, progress, message);
+  recordPromisedVote(state, progress, message);
   progress.machineVersion = message.machineVersion;
   progress.ackedRound = Math.max(progress.ackedRound, message.round);
-  if (message.success) taken(state, progress, message.matchIndex);
-  else refused(state, from, progress, message);
+  if (message.success) handleAccepted(state, progress, message.matchIndex);
+  else handleRejected(state, from, progress, message);
   if (message.success && message.matchIndex === progress.matchIndex) {
     progress.matchRound = Math.max(progress.matchRound, message.round);
   }
 }
 
 /** The index that all responsive followers have reached. */
-export function fetchedByAll({ progress, log }: RaftState): LogIndex {
-  let fetched: number = log.lastIndex;
-  for (const { answers, state, matchIndex, nextIndex, pendingSnapshot } of progress.values()) {
-    if (!answers) continue;
+export function slowestFollowerIndex({ progress, log }: RaftState): LogIndex {
+  let slowest: number = log.lastIndex;
+  for (const { recentlyActive, state, matchIndex, nextIndex, pendingSnapshot } of progress.values()) {
+    if (!recentlyActive) continue;
     // After a snapshot is sent, probing starts at its end, before `matchIndex` reflects it.
-    const has = state === "probe" ? nextIndex - 1 : Math.max(matchIndex, pendingSnapshot);
-    fetched = Math.min(fetched, has);
+    const reached = state === "probe" ? nextIndex - 1 : Math.max(matchIndex, pendingSnapshot);
+    slowest = Math.min(slowest, reached);
   }
-  return fetched as LogIndex;
+  return slowest as LogIndex;
 }
 
 /** The stream of a snapshot to `to` has ended (§7). */
@@ -77,15 +77,15 @@ export function handleEntriesRead(state: RaftState, input: Extract<Input, { type
   if (part === undefined || progress.state === "snapshot" || progress.nextIndex !== after + 1) return;
   sendEntries(state, to, progress, part);
   const { index, term } = part.entries.at(-1) as LogPosition;
-  progress.forgotten = { index, term };
+  progress.compactedPrev = { index, term };
 }
 
 /** Remembers the positions that heartbeats need, before the log is compacted up to `through`. */
-export function rememberPositions({ log, progress }: RaftState, through: LogIndex): void {
+export function savePrevPositions({ log, progress }: RaftState, through: LogIndex): void {
   for (const each of progress.values()) {
     const index = (each.nextIndex - 1) as LogIndex;
     const term = index < through ? log.termAt(index) : undefined;
-    if (term !== undefined) each.forgotten = { index, term };
+    if (term !== undefined) each.compactedPrev = { index, term };
   }
 }
 
@@ -95,25 +95,30 @@ export function handleUnreachable(state: RaftState, follower: NodeId): void {
   if (progress?.state === "replicate") progress.becomeProbe();
 }
 
-function taken(state: RaftState, progress: Progress, matchIndex: LogIndex): void {
+function handleAccepted(state: RaftState, progress: Progress, matchIndex: LogIndex): void {
   const advanced = progress.acknowledge(matchIndex);
   if (progress.state === "probe" && matchIndex >= progress.nextIndex - 1) progress.becomeReplicate();
   if (progress.state === "snapshot" && matchIndex >= progress.pendingSnapshot) progress.becomeProbe();
   if (advanced) advanceCommit(state);
 }
 
-function refused(state: RaftState, from: NodeId, progress: Progress, message: AppendEntriesReply): void {
+function handleRejected(
+  state: RaftState,
+  from: NodeId,
+  progress: Progress,
+  message: AppendEntriesReply,
+): void {
   const { rejectedIndex, hintIndex, hintTerm, round } = message;
   // If the hint is compacted from memory, use it as it is. The follower checks the term of the next append.
-  const isHeld = hintIndex >= state.log.base.index;
-  const mayAgreeAt = isHeld ? state.log.lastAtMost(hintIndex, hintTerm).index : hintIndex;
+  const isInMemory = hintIndex >= state.log.base.index;
+  const matchHint = isInMemory ? state.log.lastAtMost(hintIndex, hintTerm).index : hintIndex;
   const { matchIndex } = progress;
   // The rejection is newer than the acknowledgement of `matchIndex`, so the follower has lost entries.
   if (progress.state !== "snapshot" && round > progress.matchRound && hintIndex < matchIndex) {
     if (!progress.regressed) state.out.event({ type: "LogRegressed", nodeId: from, matchIndex });
-    progress.regress(mayAgreeAt);
+    progress.regress(matchHint);
   } else {
-    progress.reject(rejectedIndex, mayAgreeAt);
+    progress.reject(rejectedIndex, matchHint);
   }
 }
 
@@ -129,25 +134,25 @@ function replicateTo(state: RaftState, follower: NodeId, progress: Progress): vo
     sendEntries(state, follower, progress, { after: { index, term }, entries });
     if (entries.length === 0) break;
   }
-  const newsOfCommit = progress.state === "replicate" && progress.sentCommit < state.commitIndex;
-  if (newsOfCommit || progress.sentRound < state.round) sendEmpty(state, follower, progress);
+  const hasNewCommit = progress.state === "replicate" && progress.sentCommit < state.commitIndex;
+  if (hasNewCommit || progress.sentRound < state.round) sendEmpty(state, follower, progress);
 }
 
 function mayAppend(state: RaftState, follower: NodeId, progress: Progress): boolean {
   if (progress.state === "snapshot") return false;
   if (progress.nextIndex <= state.log.base.index) {
     // Compacted entries are fetched only for a follower that is alive.
-    if (progress.active) askStorage(state, follower, progress);
+    if (progress.active) requestFromStorage(state, follower, progress);
     return false;
   }
   // A probe is sent even without entries, to find the match point.
   return (
-    hasRoom(state, progress) && (progress.state === "probe" || progress.nextIndex <= state.log.lastIndex)
+    hasWindow(state, progress) && (progress.state === "probe" || progress.nextIndex <= state.log.lastIndex)
   );
 }
 
 /** Whether flow control allows another append. */
-function hasRoom({ options }: RaftState, progress: Progress): boolean {
+function hasWindow({ options }: RaftState, progress: Progress): boolean {
   if (progress.state === "probe") return !progress.probeSent;
   return (
     progress.inflightMessages < options.inflightMessagesMax &&
@@ -156,9 +161,9 @@ function hasRoom({ options }: RaftState, progress: Progress): boolean {
 }
 
 /** The follower's next entries are not in memory. Requests them from disk, or a snapshot if they are deleted (§7). */
-function askStorage(state: RaftState, follower: NodeId, progress: Progress): void {
+function requestFromStorage(state: RaftState, follower: NodeId, progress: Progress): void {
   if (progress.nextIndex > state.readableAfter) {
-    if (progress.awaitsEntries || !hasRoom(state, progress)) return;
+    if (progress.awaitsEntries || !hasWindow(state, progress)) return;
     progress.awaitsEntries = true;
     state.out.entriesNeeded({ to: follower, after: (progress.nextIndex - 1) as LogIndex });
   } else if (state.snapshot !== undefined) {
@@ -169,11 +174,11 @@ function askStorage(state: RaftState, follower: NodeId, progress: Progress): voi
 
 function sendEmpty(state: RaftState, follower: NodeId, progress: Progress): void {
   // If the matching position is unknown, (0, 0) always matches.
-  const behindNext = (progress.nextIndex - 1) as LogIndex;
-  const { forgotten } = progress;
-  const term = forgotten?.index === behindNext ? forgotten.term : state.log.termAt(behindNext);
+  const prevIndex = (progress.nextIndex - 1) as LogIndex;
+  const { compactedPrev } = progress;
+  const term = compactedPrev?.index === prevIndex ? compactedPrev.term : state.log.termAt(prevIndex);
   const isKnown = progress.state !== "snapshot" && term !== undefined;
-  send(state, follower, progress, { after: isKnown ? { index: behindNext, term } : BEGINNING, entries: [] });
+  send(state, follower, progress, { after: isKnown ? { index: prevIndex, term } : LOG_START, entries: [] });
 }
 
 function sendEntries(state: RaftState, follower: NodeId, progress: Progress, part: LogPart): void {

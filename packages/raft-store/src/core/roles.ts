@@ -59,12 +59,12 @@ export function becomeLeader(state: RaftState): void {
     data: beginsLog ? encodeMachineVersion(machineVersionInitial) : new Uint8Array(0),
   };
   state.termStart = noop.index;
-  appendOwn(state, [noop]);
+  appendAsLeader(state, [noop]);
   trackMembers(state);
 }
 
 /** Appends entries to the leader's log and requests their write. */
-export function appendOwn(state: RaftState, entries: EntryList): void {
+export function appendAsLeader(state: RaftState, entries: EntryList): void {
   state.log.append(entries);
   state.out.append(entries);
   state.uncommittedBytes += bytesOf(entries);
@@ -92,7 +92,7 @@ function enterTerm(state: RaftState, term: Term, votedFor: NodeId | null): void 
   state.votedFor = votedFor;
   state.verifiedIndex = 0 as LogIndex;
   state.acknowledgedIndex = 0 as LogIndex;
-  state.heardRound = 0;
+  state.receivedRound = 0;
   state.answeredRound = 0;
   issueHardState(state);
 }
@@ -112,11 +112,11 @@ function leaveRole(state: RaftState): void {
   state.transferCandidacy = false;
   for (const read of state.forwardedReads.values()) state.out.read({ id: read.id, outcome: "refused" });
   state.forwardedReads.clear();
-  for (const { asker } of state.reads) {
-    if (asker.type === "local") state.out.read({ id: asker.id, outcome: "refused" });
+  for (const { origin } of state.reads) {
+    if (origin.type === "local") state.out.read({ id: origin.id, outcome: "refused" });
   }
-  for (const asker of state.readsAwaitingCommit) {
-    if (asker.type === "local") state.out.read({ id: asker.id, outcome: "refused" });
+  for (const origin of state.readsAwaitingCommit) {
+    if (origin.type === "local") state.out.read({ id: origin.id, outcome: "refused" });
   }
   state.reads = [];
   state.readsAwaitingCommit.length = 0;

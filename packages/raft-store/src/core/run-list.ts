@@ -8,8 +8,8 @@ export abstract class RunList implements EntryList {
   /** The entries at offsets [from, to), as runs. */
   abstract runs(from?: number, to?: number): readonly Run[];
 
-  at(place: number): Entry | undefined {
-    const from = place < 0 ? place + this.length : place;
+  at(offset: number): Entry | undefined {
+    const from = offset < 0 ? offset + this.length : offset;
     return from < 0 || from >= this.length ? undefined : this.runs(from, from + 1)[0]?.entryAt(0);
   }
 
@@ -18,7 +18,8 @@ export abstract class RunList implements EntryList {
   }
 
   *[Symbol.iterator](): Generator<Entry, void, void> {
-    for (const run of this.runs()) for (let place = 0; place < run.length; place++) yield run.entryAt(place);
+    for (const run of this.runs())
+      for (let offset = 0; offset < run.length; offset++) yield run.entryAt(offset);
   }
 }
 
@@ -74,7 +75,7 @@ export function runsOf(entries: EntryList): readonly Run[] {
 export function entriesOf(entries: EntryList): Entry[] {
   const all: Entry[] = [];
   for (const run of runsOf(entries)) {
-    for (let place = 0; place < run.length; place++) all.push(run.entryAt(place));
+    for (let offset = 0; offset < run.length; offset++) all.push(run.entryAt(offset));
   }
   return all;
 }

@@ -43,7 +43,7 @@ export class Run implements RunHead {
     for (const each of data) bounds.push((end += each.length));
     if (data.length === 1) return new Run(head, data[0] as Uint8Array, bounds);
     const joined = new Uint8Array(end);
-    for (const [place, each] of data.entries()) joined.set(each, bounds[place]);
+    for (const [offset, each] of data.entries()) joined.set(each, bounds[offset]);
     return new Run(head, joined, bounds);
   }
 
@@ -80,20 +80,20 @@ export class Run implements RunHead {
   }
 
   /** The data of one entry. */
-  dataAt(place: number): Uint8Array {
-    return this.#view(place, place + 1);
+  dataAt(offset: number): Uint8Array {
+    return this.#view(offset, offset + 1);
   }
 
   /** One entry without its data. */
-  headAt(place: number): RunHead {
+  headAt(offset: number): RunHead {
     const { term, at, type, session } = this;
-    return { index: (this.index + place) as LogIndex, term, at, type, session, seq: this.seq + place };
+    return { index: (this.index + offset) as LogIndex, term, at, type, session, seq: this.seq + offset };
   }
 
-  entryAt(place: number): Entry {
+  entryAt(offset: number): Entry {
     const { term, at, type, session } = this;
-    const index = (this.index + place) as LogIndex;
-    return { index, term, at, type, session, seq: this.seq + place, data: this.dataAt(place) };
+    const index = (this.index + offset) as LogIndex;
+    return { index, term, at, type, session, seq: this.seq + offset, data: this.dataAt(offset) };
   }
 
   /** The entries at offsets [from, to). The range must not be empty. */
@@ -102,8 +102,8 @@ export class Run implements RunHead {
     return new Run(this.headAt(from), this.data, this.bounds.slice(from, to + 1));
   }
 
-  #bound(place: number): number {
-    return this.bounds[place] as number;
+  #bound(offset: number): number {
+    return this.bounds[offset] as number;
   }
 
   #view(from: number, to: number): Uint8Array {

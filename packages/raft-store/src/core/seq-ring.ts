@@ -1,11 +1,11 @@
-const SLOTS_FIRST = 64;
+const INITIAL_SLOTS = 64;
 
 /**
  * A ring buffer indexed by consecutive sequence numbers from 1; unlike a Map, it needs no hashing. It grows to span the
  * oldest and the newest remaining item.
  */
 export class SeqRing<T> {
-  #slots: (T | undefined)[] = Array.from({ length: SLOTS_FIRST });
+  #slots: (T | undefined)[] = Array.from({ length: INITIAL_SLOTS });
   #oldest = 1;
   #next = 1;
 
@@ -17,18 +17,18 @@ export class SeqRing<T> {
   /** Returns the seq assigned to `item`. */
   push(item: T): number {
     if (this.#next - this.#oldest === this.#slots.length) this.#grow();
-    this.#slots[this.#place(this.#next)] = item;
+    this.#slots[this.#slotOf(this.#next)] = item;
     return this.#next++;
   }
 
   get(seq: number): T | undefined {
-    return seq >= this.#oldest && seq < this.#next ? this.#slots[this.#place(seq)] : undefined;
+    return seq >= this.#oldest && seq < this.#next ? this.#slots[this.#slotOf(seq)] : undefined;
   }
 
   delete(seq: number): void {
     if (this.get(seq) === undefined) return;
-    this.#slots[this.#place(seq)] = undefined;
-    while (this.#oldest < this.#next && this.#slots[this.#place(this.#oldest)] === undefined) this.#oldest++;
+    this.#slots[this.#slotOf(seq)] = undefined;
+    while (this.#oldest < this.#next && this.#slots[this.#slotOf(this.#oldest)] === undefined) this.#oldest++;
   }
 
   /** Oldest first. Items deleted during the iteration may or may not appear. */
@@ -45,7 +45,7 @@ export class SeqRing<T> {
     this.#slots = slots;
   }
 
-  #place(seq: number): number {
+  #slotOf(seq: number): number {
     return seq % this.#slots.length;
   }
 }

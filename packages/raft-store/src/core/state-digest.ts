@@ -75,7 +75,7 @@ function reportsAt({ digests }: RaftState, index: LogIndex): Map<NodeId, Uint8Ar
 }
 
 function isSilent(state: RaftState, voter: NodeId): boolean {
-  return state.progress.get(voter)?.answers === false;
+  return state.progress.get(voter)?.recentlyActive === false;
 }
 
 /** The previous release reports no digests. While a member runs it, the leader's digest is the reference. */

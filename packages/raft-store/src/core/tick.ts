@@ -11,7 +11,7 @@ import { expireTransfer } from "./transfer.ts";
 export function tick(state: RaftState): void {
   state.ticks++;
   state.electionElapsed++;
-  if (state.role === "leader") return lead(state);
+  if (state.role === "leader") return tickLeader(state);
   expireForwardedReads(state);
   // Campaigning means voting for itself, which the promise forbids.
   if (isPromised(state)) return;
@@ -27,7 +27,7 @@ export function tick(state: RaftState): void {
   campaign(state);
 }
 
-function lead(state: RaftState): void {
+function tickLeader(state: RaftState): void {
   if (diskStalled(state) || lostQuorum(state)) {
     becomeFollower(state, state.currentTerm, null);
     return;

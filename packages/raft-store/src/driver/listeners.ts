@@ -2,13 +2,13 @@ import type { Scheduler } from "../runtime.ts";
 import type { RaftEvent, RaftListener } from "./raft-events.ts";
 
 /** Warnings kept for the first listener. */
-const UNHEARD_MAX = 100;
+const EARLY_WARNINGS_MAX = 100;
 
 /** A node's listeners. The first one also receives earlier warnings, and every one receives an earlier failure. */
 export class Listeners {
   readonly #scheduler: Scheduler;
   readonly #listeners = new Set<RaftListener>();
-  readonly #unheard: RaftEvent[] = [];
+  readonly #earlyWarnings: RaftEvent[] = [];
   #fatal: RaftEvent | undefined;
 
   constructor(scheduler: Scheduler) {
@@ -18,7 +18,7 @@ export class Listeners {
   /** @returns a function that removes the listener */
   add(listener: RaftListener): () => void {
     this.#listeners.add(listener);
-    const missed = this.#unheard.splice(0);
+    const missed = this.#earlyWarnings.splice(0);
     if (this.#fatal !== undefined) missed.push(this.#fatal);
     for (const event of missed) this.#scheduler.endOfTurn(() => listener(event));
     return () => this.#listeners.delete(listener);
@@ -26,8 +26,12 @@ export class Listeners {
 
   emit(event: RaftEvent): void {
     if (event.type === "fatal") this.#fatal = event;
-    if (this.#listeners.size === 0 && event.type === "warning" && this.#unheard.length < UNHEARD_MAX)
-      this.#unheard.push(event);
+    if (
+      this.#listeners.size === 0 &&
+      event.type === "warning" &&
+      this.#earlyWarnings.length < EARLY_WARNINGS_MAX
+    )
+      this.#earlyWarnings.push(event);
     for (const listener of this.#listeners) listener(event);
   }
 

@@ -27,7 +27,7 @@ export type RaftListener = (event: RaftEvent) => void;
 
 const REASONS = {
   "stale-term": "its sender does not lead any more",
-  "behind-commit": "this node is already further",
+  "behind-commit": "this node has already committed that entry",
   done: "has ended: this node has stepped down",
   expired: "has timed out: this node still leads",
   impossible: "is not possible: it needs another voter that answers",
@@ -62,6 +62,6 @@ export function raftEventOf(event: Exclude<CoreEvent, { type: "DigestsTied" }>):
 function regressedText(node: NodeId, matchIndex: LogIndex): string {
   return (
     `${node} has forgotten entries that it had acknowledged, up to ${matchIndex}: its disk was put back to an earlier state. ` +
-    "It is sent them again. Never restore a member's disk: remove the member, and let a new one join"
+    "The leader sends them again. Never restore a member's disk: remove the member, and add a new one"
   );
 }

@@ -28,8 +28,8 @@ export function writeRun(into: Uint8Array, at: number, run: Run): number {
   into[at + TYPE_OFFSET] = byteOfType(run.type);
   writeU32(into, length, at + COUNT_OFFSET);
   let end = at + RUN_FIXED_BYTES;
-  for (let place = 0; place < length; place++, end += LENGTH_BYTES)
-    writeU32(into, (bounds[place + 1] as number) - (bounds[place] as number), end);
+  for (let i = 0; i < length; i++, end += LENGTH_BYTES)
+    writeU32(into, (bounds[i + 1] as number) - (bounds[i] as number), end);
   into.set(allData, end);
   return end + allData.length;
 }
@@ -56,8 +56,8 @@ export function readRun(from: Uint8Array, at: number): Run {
   if (start > from.length) throw new RangeError("the bytes end in the middle of a run");
   const bounds = [0];
   let end = 0;
-  for (let place = 0; place < length; place++) {
-    end += readU32(from, at + RUN_FIXED_BYTES + place * LENGTH_BYTES);
+  for (let i = 0; i < length; i++) {
+    end += readU32(from, at + RUN_FIXED_BYTES + i * LENGTH_BYTES);
     bounds.push(end);
   }
   if (end > from.length - start) throw new RangeError("the bytes end in the middle of a run's data");

@@ -27,7 +27,7 @@ export async function importMutated<Module>(url: string, mutants: Iterable<Mutan
 export function mutated(source: string, [file, from, to]: Replacement): string {
   const pattern = new RegExp(from.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&").replace(/\s+/g, "\\s+"), "g");
   const found = source.match(pattern)?.length ?? 0;
-  if (found !== 1) throw new Error(`${file} has ${found} times, rather than once: ${from}`);
+  if (found !== 1) throw new Error(`expected one match in ${file}, found ${found}: ${from}`);
   return source.replace(pattern, () => to);
 }
 

@@ -13,7 +13,7 @@ const found = {
   ],
   /** A follower acknowledges entries before its sync (§5.3). */
   "ack-before-sync": [
-    ["core/append-entries", "if (nothingToWaitFor || state.heardRound > state.answeredRound)", ""],
+    ["core/append-entries", "if (nothingToWaitFor || state.receivedRound > state.answeredRound)", ""],
     ["core/append-entries", "Math.min(verified, state.out.durableIndex)", "(verified)"],
   ],
   /** The leader counts its own copy before its sync. */
@@ -26,7 +26,7 @@ const found = {
   "no-log-matching-check": [
     [
       "core/append-entries",
-      "if (!known && state.log.termAt(message.prevLogIndex) !== message.prevLogTerm) {",
+      "if (!startsBeforeCommit && state.log.termAt(message.prevLogIndex) !== message.prevLogTerm) {",
       `if (prevIndex > state.log.lastIndex) {
         return reject(state, from, message, state.log.lastIndex, state.log.lastTerm);`,
     ],
@@ -35,11 +35,11 @@ const found = {
   "truncate-on-shorter-append": [
     [
       "core/append-entries",
-      "takeEntries(state, entries);",
+      "appendNewEntries(state, entries);",
       `const end = entries.at(-1)?.index ?? prevIndex;
        if ([...entries].every((entry) => state.log.termAt(entry.index) === entry.term)) {
-         if (end < state.log.lastIndex) cutFrom(state, end + 1);
-       } else takeEntries(state, entries);`,
+         if (end < state.log.lastIndex) truncateLog(state, end + 1);
+       } else appendNewEntries(state, entries);`,
     ],
   ],
   /** A conflict inside a run drops the whole run instead of its suffix. */
@@ -88,7 +88,11 @@ const found = {
   "read-without-own-commit": [["core/read-index", "state.commitIndex >= state.termStart", "true"]],
   /** A completed write marks entries as durable that have since replaced the written ones. */
   "stale-completion": [
-    ["core/output", "this.#forget(before);", "this.durableIndex = Math.min(this.durableIndex, before);"],
+    [
+      "core/output",
+      "this.#capDurableIndex(before);",
+      "this.durableIndex = Math.min(this.durableIndex, before);",
+    ],
   ],
   /** A received snapshot is installed over a newer commit. */
   "snapshot-over-commit": [
@@ -97,7 +101,7 @@ const found = {
   ],
   /** A forwarded command that arrives twice is appended twice. */
   "forward-not-deduplicated": [
-    ["core/propose", "unseen(state, session, settledBelow, proposals);", "proposals;"],
+    ["core/propose", "deduplicate(state, session, settledBelow, proposals);", "proposals;"],
   ],
   /** A proposal is sent again before its first copy is known to be dropped. */
   "resubmit-too-early": [
@@ -136,13 +140,13 @@ const found = {
     ["core/raft-core", "stale ? undefined : handleRequestVoteReply", "handleRequestVoteReply"],
   ],
   /** Entries of a deposed leader are accepted (§5.1). */
-  "old-append-taken": [["core/raft-core", "stale ? refuseStaleAppend(state, from, message) :", ""]],
+  "old-append-taken": [["core/raft-core", "stale ? rejectStaleAppend(state, from, message) :", ""]],
   /** The leader treats sent entries as acknowledged (§5.3). */
   "leader-counts-sent": [
     [
       "core/replication",
-      "taken(state, progress, message.matchIndex);",
-      `taken(state, progress, progress.state === "replicate" ? progress.nextIndex - 1 : message.matchIndex);`,
+      "handleAccepted(state, progress, message.matchIndex);",
+      `handleAccepted(state, progress, progress.state === "replicate" ? progress.nextIndex - 1 : message.matchIndex);`,
     ],
   ],
   /** A follower commits its own tail up to the leader's commit index, verified or not (Figure 2, rule 5). */
@@ -205,8 +209,8 @@ const found = {
   "compact-before-snapshot": [
     [
       "driver/snapshots/compaction",
-      "replica.snapshotBegun();",
-      "replica.snapshotBegun(); this.#cutLog(index);",
+      "replica.snapshotStarted();",
+      "replica.snapshotStarted(); this.#compactLog(index);",
     ],
   ],
   /** A snapshot includes changes made while it is encoded. */
@@ -246,9 +250,9 @@ const found = {
   "unknown-caller-refused": [
     [
       "driver/members/admission",
-      "const stranger =",
+      "const mismatch =",
       `const isKnown = latest.members.length === 0 || latest.members.some(({ nodeId }) => nodeId === peer.nodeId);
-       const stranger = !isKnown ? "not a member" :`,
+       const mismatch = !isKnown ? "not a member" :`,
     ],
   ],
   /** A member is dialled where the configuration says, and nowhere else. */
@@ -310,14 +314,14 @@ const found = {
   ],
   /** A voter that has not answered this leader counts as alive when members are changed. */
   "silent-voter-counted": [
-    ["core/progress", "return this.answered && this.answers;", "return this.answers;"],
+    ["core/progress", "return this.hasReplied && this.recentlyActive;", "return this.recentlyActive;"],
   ],
   /** Commands begin before all first members have the first cluster entry. */
-  "begun-by-majority": [["core/cluster", "return allHold ?", "return true ?"]],
+  "begun-by-majority": [["core/cluster", "return isDurableOnAll ?", "return true ?"]],
   /** Nodes with different lists of first members admit each other. */
-  "first-list-ignored": [["driver/members/admission", "?? this.#ofAnotherList(peer)", ""]],
+  "first-list-ignored": [["driver/members/admission", "?? this.#firstListMismatch(peer)", ""]],
   /** A promotion does not bind the new voter's incarnation. */
-  "promotion-unbound": [["core/membership", "withBound(state, cluster, voters(next))", "cluster"]],
+  "promotion-unbound": [["core/membership", "bindVoters(state, cluster, voters(next))", "cluster"]],
   /** The leader's digest is written, whatever the majority has. */
   "leaders-digest-written": [["core/state-digest", "&& hasOlderProgram(state)", ""]],
   /** A node starts the log with the machine version of its own options. */
@@ -334,12 +338,12 @@ const scripted = {
   "uncommitted-binding-refuses": [
     [
       "driver/members/admission",
-      "this.#known(peer.nodeId)",
-      "latest.cluster?.bound.get(peer.nodeId) ?? this.#known(peer.nodeId)",
+      "this.#knownIncarnation(peer.nodeId)",
+      "latest.cluster?.bound.get(peer.nodeId) ?? this.#knownIncarnation(peer.nodeId)",
     ],
   ],
   /** A follower's acknowledgements still count after it has lost the entries. */
-  "forgotten-log-counted": [["core/replication", "progress.regress(mayAgreeAt);", ""]],
+  "forgotten-log-counted": [["core/replication", "progress.regress(matchHint);", ""]],
   /** Any unreadable record is treated as the end of the log. */
   "torn-tail-trusted": [["storage/segment", "if (offset < mustReach) {", "if (false) {"]],
   /** Recovery ignores the durable mark. */

@@ -4,7 +4,7 @@ import { latestSnapshotName, snapshotPosition } from "../storage/file-snapshot-s
 import type { FileSystem } from "../storage/file-system.ts";
 import { recoverSegments } from "../storage/segment-recovery.ts";
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
-import { OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
+import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
 /** A log entry on disk, committed or not. */
 export interface LoggedEntry {
@@ -29,7 +29,7 @@ export interface LoggedEntry {
 export async function* readLog(
   dataDir: string,
   options: { readonly from?: number } = {},
-  { fileSystem }: Pick<OfflineWorld, "fileSystem"> = OFFLINE_WORLD,
+  { fileSystem }: Pick<OfflineEnvironment, "fileSystem"> = DEFAULT_ENVIRONMENT,
 ): AsyncGenerator<LoggedEntry, void, void> {
   const { from = 0 } = options;
   const { contents } = await recoverSegments(fileSystem, `${dataDir}/log`);

@@ -1,6 +1,6 @@
 import { latestSnapshotName, readSnapshotFile, verifySnapshotFile } from "../storage/file-snapshot-store.ts";
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
-import { OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
+import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
 /** The latest snapshot of a node's machine. */
 export interface StoredSnapshot {
@@ -22,7 +22,7 @@ export interface StoredSnapshot {
  */
 export async function readSnapshot(
   dataDir: string,
-  { fileSystem }: Pick<OfflineWorld, "fileSystem"> = OFFLINE_WORLD,
+  { fileSystem }: Pick<OfflineEnvironment, "fileSystem"> = DEFAULT_ENVIRONMENT,
 ): Promise<StoredSnapshot | undefined> {
   if (!(await fileSystem.list(dataDir)).includes(SNAPSHOTS)) return undefined;
   const directory = `${dataDir}/${SNAPSHOTS}`;

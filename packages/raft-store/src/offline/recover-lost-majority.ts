@@ -6,8 +6,8 @@ import { RaftError } from "../errors.ts";
 import { readIdentity, writeIdentity } from "../storage/identity.ts";
 import { randomName } from "../storage/random-name.ts";
 import { logIndex, type LogIndex, term, type Term, unixMillis } from "../units.ts";
-import { namedMembers } from "./named-members.ts";
-import { lockData, OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
+import { parseMembers } from "./parse-members.ts";
+import { lockData, DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
 /** Options for `recoverLostMajority`. */
 export interface RecoverLostMajorityOptions {
@@ -50,20 +50,20 @@ export interface ForcedConfiguration {
  */
 export async function recoverLostMajority(
   options: RecoverLostMajorityOptions,
-  world: OfflineWorld = OFFLINE_WORLD,
+  environment: OfflineEnvironment = DEFAULT_ENVIRONMENT,
 ): Promise<ForcedConfiguration> {
   const { dataDir } = options;
-  const { fileSystem, random } = world;
+  const { fileSystem, random } = environment;
   if (!options.acceptDataLoss) {
     throw new RaftError(
       "RAFT_CONFIG_INVALID",
       "acceptDataLoss must be true: acknowledged commands may be lost",
     );
   }
-  const { self, configuration } = namedMembers(options.members, options.nodeId);
+  const { self, configuration } = parseMembers(options.members, options.nodeId);
   const identity = await readIdentity(fileSystem, dataDir);
   if (identity === undefined) throw new RaftError("RAFT_CONFIG_INVALID", `${dataDir} holds no node's data`);
-  const lock = await lockData(world, dataDir);
+  const lock = await lockData(environment, dataDir);
   try {
     const data = await openDataDirectory({
       fileSystem,

@@ -10,8 +10,8 @@ import { randomName } from "../storage/random-name.ts";
 import { SegmentLog } from "../storage/segment-log.ts";
 import { logIndex, type LogIndex, type Term } from "../units.ts";
 import { BackupReader } from "./backup-reader.ts";
-import { namedMembers } from "./named-members.ts";
-import { lockData, OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
+import { parseMembers } from "./parse-members.ts";
+import { lockData, DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
 /** Options for `restoreBackup`. */
 export interface RestoreBackupOptions {
@@ -53,22 +53,25 @@ export interface RestoredBackup {
  */
 export async function restoreBackup(
   options: RestoreBackupOptions,
-  world: OfflineWorld = OFFLINE_WORLD,
+  environment: OfflineEnvironment = DEFAULT_ENVIRONMENT,
 ): Promise<RestoredBackup> {
   const { dataDir, clusterId } = options;
-  const { fileSystem, random } = world;
-  const { self, configuration } = namedMembers(options.members, options.nodeId);
+  const { fileSystem, random } = environment;
+  const { self, configuration } = parseMembers(options.members, options.nodeId);
   await fileSystem.makeDirectory(dataDir);
-  const lock = await lockData(world, dataDir);
+  const lock = await lockData(environment, dataDir);
   try {
-    await refuseUnlessEmpty(world, dataDir);
+    await refuseUnlessEmpty(environment, dataDir);
     const digest = createHash("sha256").update(JSON.stringify([clusterId, configuration.members]));
     const snapshots = new FileSnapshotStore(fileSystem, `${dataDir}/${SNAPSHOTS}`);
     await snapshots.open();
     const reader = new BackupReader(options.source, (bytes) => digest.update(bytes));
     let meta: SnapshotMeta;
     try {
-      meta = forNewCluster(await reader.readHead((from) => refuseItself(from, clusterId)), configuration);
+      meta = forNewCluster(
+        await reader.readHead((from) => refuseSameCluster(from, clusterId)),
+        configuration,
+      );
       await (await snapshots.stage(meta, reader.data())).publish();
     } catch (error) {
       // Removes what was staged.
@@ -101,7 +104,7 @@ export async function restoreBackup(
 
 const SNAPSHOTS = "snapshots";
 
-async function refuseUnlessEmpty({ fileSystem }: OfflineWorld, dataDir: string): Promise<void> {
+async function refuseUnlessEmpty({ fileSystem }: OfflineEnvironment, dataDir: string): Promise<void> {
   for (const name of await fileSystem.list(dataDir)) {
     if (name === LOCK_NAME) continue;
     // A failed restore of a corrupt backup leaves this directory empty.
@@ -113,7 +116,7 @@ async function refuseUnlessEmpty({ fileSystem }: OfflineWorld, dataDir: string):
   }
 }
 
-function refuseItself(from: string, clusterId: string): void {
+function refuseSameCluster(from: string, clusterId: string): void {
   if (from !== clusterId) return;
   throw new RaftError(
     "RAFT_CONFIG_INVALID",

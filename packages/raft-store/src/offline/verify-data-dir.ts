@@ -6,7 +6,7 @@ import { IDENTITY_NAME, type Identity, readIdentity } from "../storage/identity.
 import { recoverSegments } from "../storage/segment-recovery.ts";
 import { DAMAGE_ADVICE, StorageDamage } from "../storage/storage-damage.ts";
 import { logIndex, term } from "../units.ts";
-import { OFFLINE_WORLD, type OfflineWorld } from "./offline-world.ts";
+import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
 /** What a data directory holds, and where it is damaged. */
 export interface DataDirReport {
@@ -39,7 +39,7 @@ export interface DataDirReport {
  */
 export async function verifyDataDir(
   dataDir: string,
-  { fileSystem }: Pick<OfflineWorld, "fileSystem"> = OFFLINE_WORLD,
+  { fileSystem }: Pick<OfflineEnvironment, "fileSystem"> = DEFAULT_ENVIRONMENT,
 ): Promise<DataDirReport> {
   const damage: StorageDamage[] = [];
   const guarded = async <T>(check: () => Promise<T>): Promise<T | undefined> => {
@@ -65,26 +65,30 @@ export async function verifyDataDir(
   const noIdentity = identity === undefined && damage.length === 0;
   if (noIdentity && (has(SNAPSHOTS) || has(LOG))) {
     damage.push(
-      new StorageDamage(`${dataDir}/${IDENTITY_NAME}`, 0, "the file is missing, though there are data"),
+      new StorageDamage(
+        `${dataDir}/${IDENTITY_NAME}`,
+        0,
+        "the file is missing, but the directory contains data",
+      ),
     );
   }
   if (identity?.begun === true && damage.length === 0 && (recovery?.segments.length ?? 0) === 0)
     damage.push(new StorageDamage(`${dataDir}/${LOG}`, 0, "the log is missing"));
-  const isCut = log !== undefined && log.base.index > (snapshot?.index ?? 0);
-  if (isCut && damage.length === 0) {
+  const hasGap = log !== undefined && log.base.index > (snapshot?.index ?? 0);
+  if (hasGap && damage.length === 0) {
     const what = `the log begins after entry ${log.base.index}, the snapshot ends at ${snapshot?.index ?? 0}`;
     damage.push(new StorageDamage(`${dataDir}/${SNAPSHOTS}`, 0, what));
   }
   // A superseded log does not count, however long it is.
-  const isDropped = log !== undefined && snapshot !== undefined && !isCut && isSuperseded(log, snapshot);
+  const isDropped = log !== undefined && snapshot !== undefined && !hasGap && isSuperseded(log, snapshot);
   const ends = [snapshot, isDropped ? undefined : recovery?.contents.last].filter((end) => end !== undefined);
-  const last = ends.reduce((a, b) => (b.index > a.index ? b : a), NOTHING);
+  const last = ends.reduce((a, b) => (b.index > a.index ? b : a), LOG_START);
   return {
     sound: damage.length === 0,
     damage: damage.map(({ file, offset, what }) => ({ file, offset, what })),
     advice: adviceOn(damage.length > 0, files.length === 0),
     files,
-    ...(identity !== undefined && { identity: shown(identity) }),
+    ...(identity !== undefined && { identity: identitySummary(identity) }),
     ...(snapshot !== undefined && { snapshot }),
     ...(log !== undefined && {
       log: {
@@ -100,7 +104,7 @@ export async function verifyDataDir(
 
 const SNAPSHOTS = "snapshots";
 const LOG = "log";
-const NOTHING: LogPosition = { index: logIndex(0), term: term(0) };
+const LOG_START: LogPosition = { index: logIndex(0), term: term(0) };
 
 function adviceOn(damaged: boolean, empty: boolean): string {
   if (damaged) return DAMAGE_ADVICE;
@@ -108,7 +112,12 @@ function adviceOn(damaged: boolean, empty: boolean): string {
   return "Everything can be read as it was written.";
 }
 
-function shown({ clusterId, nodeId, incarnation, epoch }: Identity): DataDirReport["identity"] & object {
+function identitySummary({
+  clusterId,
+  nodeId,
+  incarnation,
+  epoch,
+}: Identity): DataDirReport["identity"] & object {
   return { clusterId, nodeId, incarnation, epoch };
 }
 

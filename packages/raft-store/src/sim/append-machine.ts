@@ -125,7 +125,7 @@ export class AppendMachine implements NodeMachine {
     const newline = whole.indexOf(NEWLINE);
     const end = newline === -1 ? whole.length : newline;
     const [appliedIndex, at, state, indexes] = JSON.parse(whole.toString("utf8", 0, end)) as Image;
-    await this.inner?.restore(recut(whole.subarray(end + 1)));
+    await this.inner?.restore(rechunk(whole.subarray(end + 1)));
     this.#image = undefined;
     this.#appliedIndex = appliedIndex;
     this.#at = at;
@@ -136,13 +136,13 @@ export class AppendMachine implements NodeMachine {
 }
 
 /** An `AppendMachine` that applies batches. */
-export class AppendMachineOfLists extends AppendMachine {
+export class BatchAppendMachine extends AppendMachine {
   applyRuns(runs: readonly Run[], version: number): number[] {
     return runs.flatMap((run) => Array.from(new EntryRuns([run]), (entry) => this.apply(entry, version)));
   }
 }
 
-async function* recut(bytes: Uint8Array): AsyncIterable<Uint8Array> {
+async function* rechunk(bytes: Uint8Array): AsyncIterable<Uint8Array> {
   for (let at = 0; at < bytes.length; at += RESTORED_CHUNK_BYTES) {
     yield await Promise.resolve(bytes.slice(at, at + RESTORED_CHUNK_BYTES));
   }

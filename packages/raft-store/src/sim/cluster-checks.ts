@@ -17,7 +17,7 @@ export interface CheckedProcess {
   readonly waitsFor: readonly NodeId[];
 }
 
-interface Known extends CheckedProcess {
+interface TrackedProcess extends CheckedProcess {
   ledTerm: number;
   lowSpace: boolean;
   /** The members that have replied to this leader in its term, and whether each has disk space. */
@@ -25,7 +25,7 @@ interface Known extends CheckedProcess {
 }
 
 export class ClusterChecks {
-  readonly #processes = new Map<string, Known>();
+  readonly #processes = new Map<string, TrackedProcess>();
   readonly #bound = new Map<string, string>();
   readonly #holds: (node: string, entry: Entry) => boolean;
   #first: Entry | undefined;
@@ -84,9 +84,9 @@ export class ClusterChecks {
     const entry = effects.persist?.entries.at(0);
     if (entry?.type === "command") this.#checkCommand(node, known);
     else if (entry !== undefined && isConfiguration(entry.type)) {
-      const isThere = (voter: NodeId): boolean => voter === node || known.hasRoom.has(voter);
+      const isAlive = (voter: NodeId): boolean => voter === node || known.hasRoom.has(voter);
       check(
-        isMajority(known, isThere),
+        isMajority(known, isAlive),
         `${node} changes the members, but no majority of them has answered it`,
       );
     }
@@ -101,7 +101,7 @@ export class ClusterChecks {
     }
   }
 
-  #checkCommand(node: string, known: Known): void {
+  #checkCommand(node: string, known: TrackedProcess): void {
     const hasRoom = !known.lowSpace && isMajority(known, (voter) => known.hasRoom.get(voter) !== false);
     check(hasRoom, `${node} takes a command, although it or a majority lacks room`);
     if (this.#hasCommands) return;
@@ -117,7 +117,7 @@ export class ClusterChecks {
 
 function checkMessage(
   node: string,
-  known: Known,
+  known: TrackedProcess,
   { from, sender, message }: Extract<Input, { type: "message" }>,
   effects: Effects,
 ): void {
@@ -131,11 +131,11 @@ function checkMessage(
     known.hasRoom.set(from, !message.lowSpace);
 }
 
-function isMajority(known: Known, holds: (voter: NodeId) => boolean): boolean {
+function isMajority(known: TrackedProcess, holds: (voter: NodeId) => boolean): boolean {
   const all = voters(latest(known));
   return 2 * all.filter(holds).length > all.length;
 }
 
-function latest({ core }: Known): Configuration {
+function latest({ core }: TrackedProcess): Configuration {
   return core.configurationAt(core.log.lastIndex).configuration;
 }

@@ -27,7 +27,7 @@ export class ClusterLog {
   }[] = [];
   readonly #leaders = new Map<number, string>();
   /** By term, who voted for whom. */
-  readonly #given = new Map<number, Map<string, string>>();
+  readonly #votesByTerm = new Map<number, Map<string, string>>();
   readonly #votes = new Map<string, { term: number; votedFor: string | null }>();
 
   /** The highest index applied anywhere. */
@@ -120,7 +120,7 @@ export class ClusterLog {
 
   /** §5.2: a leader has received the votes of a majority in its term. */
   elected(node: string, term: number, voters: readonly string[]): void {
-    const given = this.#given.get(term);
+    const given = this.#votesByTerm.get(term);
     const votes = voters.filter((voter) => voter === node || given?.get(voter) === node).length;
     if (votes * 2 > voters.length) return;
     throw new AgreementViolation(
@@ -148,8 +148,8 @@ export class ClusterLog {
     }
     this.#votes.set(node, { term, votedFor });
     if (votedFor === null) return;
-    const given = this.#given.get(term);
-    if (given === undefined) this.#given.set(term, new Map([[node, votedFor]]));
+    const given = this.#votesByTerm.get(term);
+    if (given === undefined) this.#votesByTerm.set(term, new Map([[node, votedFor]]));
     else given.set(node, votedFor);
   }
 }

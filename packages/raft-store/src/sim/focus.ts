@@ -1,5 +1,5 @@
 // A focus replaces parts of a drawn plan, so that a situation which is rare in ordinary runs happens in most.
-import type { Plan, Trouble } from "./plan.ts";
+import type { Plan, Fault } from "./plan.ts";
 import { HEALTHY_DISK } from "./sim-disk.ts";
 import { HEALTHY_LINK } from "./sim-network.ts";
 
@@ -16,7 +16,7 @@ const QUICK = {
   link: HEALTHY_LINK,
   disk: HEALTHY_DISK,
 } satisfies Partial<Plan>;
-const IDLE = { ...QUICK, clients: 1, thinkMs: 300, togetherMax: 1 };
+const IDLE = { ...QUICK, clients: 1, thinkMs: 300, burstMax: 1 };
 const UNRELIABLE = {
   ...HEALTHY_LINK,
   latencyMsMax: 8,
@@ -62,7 +62,7 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
   /** Followers receive snapshots that overlap their logs. */
   snapshots: {
     ...DEPOSED,
-    togetherMax: 12,
+    burstMax: 12,
     readProbability: 0,
     snapshotAfterBytes: 100,
     trailingLogBytes: 1,
@@ -71,7 +71,7 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
   /** A deposed leader has sent only a part of a run. */
   runs: {
     ...DEPOSED,
-    togetherMax: 12,
+    burstMax: 12,
     readProbability: 0,
     appendBytesMax: 1,
     pipelineMessagesMax: 1,
@@ -100,7 +100,7 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
     ...IDLE,
     clients: 3,
     thinkMs: 100,
-    togetherMax: 3,
+    burstMax: 3,
     readProbability: 0,
     calmMs: 60,
     aimAtLeader: 0,
@@ -140,6 +140,6 @@ export const FOCUSES: Readonly<Record<Focus, Partial<Plan>>> = {
 /** Every focus, by name. */
 export const FOCUS_NAMES = Object.keys(FOCUSES) as readonly Focus[];
 
-function only(...troubles: Trouble[]): Plan["weights"] {
-  return new Map(troubles.map((trouble) => [trouble, 1]));
+function only(...faults: Fault[]): Plan["weights"] {
+  return new Map(faults.map((fault) => [fault, 1]));
 }

@@ -13,14 +13,14 @@ export interface OpenOperation {
 export class HistoryViolation extends Error {}
 
 export class History {
-  #highestTold = 0;
+  #highestAcknowledged = 0;
   readonly #acknowledged = new Map<string, number>();
   readonly #refused = new Set<string>();
   readonly #open = new Set<OpenOperation>();
 
   /** A client begins an operation. A retry of a write that was left open has the same name. */
   begin(kind: OpenOperation["kind"], name: string): OpenOperation {
-    const operation = { kind, name, floor: this.#highestTold };
+    const operation = { kind, name, floor: this.#highestAcknowledged };
     this.#open.add(operation);
     return operation;
   }
@@ -53,7 +53,7 @@ export class History {
       if (this.#refused.has(name)) throw new HistoryViolation(`write ${name} refused, then acknowledged`);
       this.#acknowledged.set(name, index);
     }
-    this.#highestTold = Math.max(this.#highestTold, index);
+    this.#highestAcknowledged = Math.max(this.#highestAcknowledged, index);
   }
 
   /** The client learned that this attempt did nothing and will do nothing, and does not try again. */

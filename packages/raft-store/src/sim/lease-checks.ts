@@ -8,7 +8,7 @@ export class LeaseChecks {
   readonly #node: string;
   /** In simulator time, without clock drift. */
   #promisedUntilMs = 0;
-  #longestHeardMs = 0;
+  #longestPromiseMs = 0;
 
   constructor(node: string) {
     this.#node = node;
@@ -20,7 +20,7 @@ export class LeaseChecks {
     // A completed write releases messages that were decided earlier.
     if (input.type === "persisted") return;
     if (input.type === "message" && input.message.type === "AppendEntriesReply")
-      this.#longestHeardMs = Math.max(this.#longestHeardMs, input.message.promisedMs);
+      this.#longestPromiseMs = Math.max(this.#longestPromiseMs, input.message.promisedMs);
     for (const { message } of effects.send) {
       if (input.type === "message" && message.type === "AppendEntriesReply" && message.success)
         this.#promisedUntilMs = Math.max(this.#promisedUntilMs, trueMs + message.promisedMs);
@@ -34,6 +34,6 @@ export class LeaseChecks {
     if (core.status().members.filter(({ voter }) => voter).length === 1) return;
     const leftMs = core.leaseEnd - nowMs;
     check(leftMs > 0, `${this.#node} answers a read without a round and without a lease`);
-    check(leftMs <= this.#longestHeardMs, `${this.#node} has a longer lease than any voter has promised`);
+    check(leftMs <= this.#longestPromiseMs, `${this.#node} has a longer lease than any voter has promised`);
   }
 }

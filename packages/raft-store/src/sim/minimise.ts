@@ -11,7 +11,7 @@ export interface Minimised {
 }
 
 /** Removing a fault may delay the failure. A run that grows by more than this factor does not count as simpler. */
-const LONGER_AT_MOST = 1.5;
+const GROWTH_MAX = 1.5;
 
 /**
  * Removes fault classes and shortens the run, as long as it still fails.
@@ -30,8 +30,7 @@ export async function minimise(
   const fails = async (milder: PlanChange): Promise<boolean> => {
     runs += 1;
     const report = await run(milder);
-    if (report.failure === undefined || report.virtualMs > LONGER_AT_MOST * best.report.virtualMs)
-      return false;
+    if (report.failure === undefined || report.virtualMs > GROWTH_MAX * best.report.virtualMs) return false;
     best = { change: milder, report };
     return true;
   };

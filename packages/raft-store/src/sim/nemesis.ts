@@ -3,7 +3,7 @@ import { below, type Random } from "../core/random.ts";
 import { between, chance, pick } from "./chance.ts";
 import type { Fleet } from "./fleet.ts";
 import type { Operator } from "./operator.ts";
-import type { Plan, Trouble } from "./plan.ts";
+import type { Plan, Fault } from "./plan.ts";
 import type { SimNetwork } from "./sim-network.ts";
 import type { SimNode } from "./sim-node.ts";
 import { SIM_CLOCK_DRIFT, SIM_LOW_SPACE_BYTES } from "./sim-options.ts";
@@ -26,7 +26,7 @@ export class Nemesis {
   readonly #trace: Trace;
   readonly #tempo: Tempo;
   readonly #observer: Observer;
-  readonly #bag: Trouble[];
+  readonly #bag: Fault[];
   #stopped = false;
 
   constructor(
@@ -49,7 +49,7 @@ export class Nemesis {
     this.#trace = trace;
     this.#tempo = tempo;
     this.#observer = observer;
-    this.#bag = [...plan.weights].flatMap(([trouble, weight]) => Array<Trouble>(weight).fill(trouble));
+    this.#bag = [...plan.weights].flatMap(([fault, weight]) => Array<Fault>(weight).fill(fault));
   }
 
   start(): void {
@@ -91,23 +91,23 @@ export class Nemesis {
     const calmMs = between(this.#random, 0, 2 * this.#plan.calmMs);
     this.#time.after(this.#tempo.waitMs(this.#time.now, calmMs), () => {
       if (this.#stopped) return;
-      const trouble = pick(this.#random, this.#bag);
-      this.#trace.note(this.#time.now, "trouble", trouble);
-      this.#trace.tally(trouble);
-      this.#strike(trouble, this.#victim());
+      const fault = pick(this.#random, this.#bag);
+      this.#trace.note(this.#time.now, "trouble", fault);
+      this.#trace.tally(fault);
+      this.#inject(fault, this.#victim());
       this.#next();
     });
   }
 
-  #strike(trouble: Trouble, victim: SimNode): void {
-    switch (trouble) {
+  #inject(fault: Fault, victim: SimNode): void {
+    switch (fault) {
       case "kill":
       case "power-loss":
-        return this.#kill(victim, trouble === "power-loss");
+        return this.#kill(victim, fault === "power-loss");
       case "pause":
         return victim.pause(between(this.#random, 20, 700));
       case "graceful-restart":
-        return this.#meanwhile(this.#restart(victim));
+        return this.#inBackground(this.#restart(victim));
       case "isolate":
         return this.#cut(this.#links((from, to) => (from === victim) !== (to === victim)));
       case "deaf":
@@ -133,15 +133,15 @@ export class Nemesis {
       case "flap":
         return this.#flap(victim);
       case "membership":
-        return this.#meanwhile(this.#operator.swap(victim, this.#otherThan(victim)));
+        return this.#inBackground(this.#operator.swap(victim, this.#otherThan(victim)));
       case "transfer":
-        return this.#meanwhile(this.#operator.transfer(victim));
+        return this.#inBackground(this.#operator.transfer(victim));
       case "remove":
-        return this.#meanwhile(this.#operator.removeAndReturn(victim));
+        return this.#inBackground(this.#operator.removeAndReturn(victim));
       case "replace":
-        return this.#meanwhile(this.#operator.replace(victim));
+        return this.#inBackground(this.#operator.replace(victim));
       case "replace-while-away":
-        return this.#meanwhile(this.#replaceWhileAway(victim, this.#otherThan(victim)));
+        return this.#inBackground(this.#replaceWhileAway(victim, this.#otherThan(victim)));
       case "move":
         return this.#move([victim]);
       case "move-all":
@@ -151,9 +151,9 @@ export class Nemesis {
       case "rot":
         return this.#lose(victim, () => victim.rot());
       case "snapshot":
-        return this.#meanwhile(snapshotOf(victim));
+        return this.#inBackground(snapshotOf(victim));
       case "clock":
-        return this.#bendClock(victim);
+        return this.#skewClock(victim);
       case "disk-stall":
         return this.#disk(victim, { stallProbability: 0.5 });
       case "disk-error":
@@ -163,31 +163,29 @@ export class Nemesis {
         return this.#disk(victim, { spaceBytes: used + below(this.#random, 2000) });
       }
       case "disk-low":
-        return this.#leaveLittleRoom(
-          chance(this.#random, 0.5) ? [victim] : [victim, this.#otherThan(victim)],
-        );
+        return this.#limitSpace(chance(this.#random, 0.5) ? [victim] : [victim, this.#otherThan(victim)]);
       case "older-disk":
-        return this.#meanwhile(this.#operator.restoreDisk(victim));
+        return this.#inBackground(this.#operator.restoreDisk(victim));
       case "diverge":
         return victim.setDiverged(true);
       case "remove-after-election":
         this.#kill(this.#fleet.leader ?? victim, false);
-        return this.#meanwhile(this.#operator.removeAndReturn(this.#otherThan(victim)));
+        return this.#inBackground(this.#operator.removeAndReturn(this.#otherThan(victim)));
       case "raise-version":
-        return this.#meanwhile(this.#operator.raiseVersion(victim));
+        return this.#inBackground(this.#operator.raiseVersion(victim));
       default:
-        return trouble satisfies never;
+        return fault satisfies never;
     }
   }
 
-  #bendClock({ clock }: SimNode): void {
+  #skewClock({ clock }: SimNode): void {
     const drift = this.#plan.leaseReads ? SIM_CLOCK_DRIFT : 0.25;
     if (chance(this.#random, 0.5)) clock.rate = between(this.#random, 1 - drift, 1 + drift);
     else clock.wallOffsetMs += between(this.#random, -10_000, 10_000);
   }
 
   /** Lasts long enough for the nodes to notice: they check once a second. */
-  #leaveLittleRoom(nodes: readonly SimNode[]): void {
+  #limitSpace(nodes: readonly SimNode[]): void {
     for (const node of nodes) this.#disk(node, { spaceBytes: 0.9 * SIM_LOW_SPACE_BYTES }, 2000);
   }
 
@@ -218,7 +216,7 @@ export class Nemesis {
       node.move();
     }
     for (const node of nodes) {
-      node.tell(this.#fleet.addresses);
+      node.setAddresses(this.#fleet.addresses);
       node.start();
     }
   }
@@ -257,16 +255,16 @@ export class Nemesis {
   }
 
   /** Destroys or corrupts the victim's data, if the cluster can tolerate it. The host is restarted, then replaced. */
-  #lose(victim: SimNode, happen: () => void): void {
+  #lose(victim: SimNode, destroy: () => void): void {
     if (!this.#operator.mayLose(victim)) return;
-    happen();
+    destroy();
     this.#time.after(between(this.#random, 5, 900), () => victim.start());
     this.#time.after(between(this.#random, 1000, 4000), () => {
-      if (victim.lost) this.#meanwhile(this.#operator.replace(victim));
+      if (victim.lost) this.#inBackground(this.#operator.replace(victim));
     });
   }
 
-  #meanwhile(work: Promise<unknown>): void {
+  #inBackground(work: Promise<unknown>): void {
     work.catch((error: unknown) => this.#observer.violated(error as Error));
   }
 

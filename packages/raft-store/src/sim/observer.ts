@@ -13,19 +13,19 @@ import type { VirtualTime } from "./virtual-time.ts";
 import {
   checkRecovered,
   held,
-  newWatched,
+  newNodeRecord,
   onlyLastWriteMissing,
   perform,
-  type Watched,
-} from "./watched-machine.ts";
+  type NodeRecord,
+} from "./node-record.ts";
 
 /** Messages that carry the sender's current term, which must be durable before they are sent (§5.1). */
-const TERM_SPOKEN = new Set(["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"]);
+const CARRIES_TERM = new Set(["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"]);
 
 export class Observer {
-  readonly cluster = new ClusterChecks((node, { index, term }) => held(this.#watched.get(node), index, term));
+  readonly cluster = new ClusterChecks((node, { index, term }) => held(this.#records.get(node), index, term));
   readonly #log = new ClusterLog();
-  readonly #watched = new Map<string, Watched>();
+  readonly #records = new Map<string, NodeRecord>();
   readonly #leases = new Map<string, LeaseChecks>();
   readonly #applied: Entry[] = [];
   readonly #payloads = new Map<string, number>();
@@ -59,8 +59,8 @@ export class Observer {
 
   /** The host's disk was replaced. Delayed acknowledgements of the old disk's entries still count. */
   wiped(node: string): void {
-    const before = this.#watched.get(node);
-    this.#watched.set(node, { ...newWatched(), ...(before !== undefined && { before }) });
+    const before = this.#records.get(node);
+    this.#records.set(node, { ...newNodeRecord(), ...(before !== undefined && { before }) });
     this.#log.forget(node);
     this.#leases.delete(node);
   }
@@ -79,32 +79,32 @@ export class Observer {
    * @returns false if the last write is missing
    */
   recovered(node: string, core: RaftCore, rotten: boolean): boolean {
-    const watched = this.#watched.get(node) ?? newWatched();
-    this.#watched.set(node, watched);
+    const record = this.#records.get(node) ?? newNodeRecord();
+    this.#records.set(node, record);
     if (!this.#leases.has(node)) this.#leases.set(node, new LeaseChecks(node));
     try {
-      checkRecovered(node, watched, core);
+      checkRecovered(node, record, core);
     } catch (error) {
-      if (rotten && onlyLastWriteMissing(watched, core)) return false;
+      if (rotten && onlyLastWriteMissing(record, core)) return false;
       this.violated(error as Error);
     }
-    watched.pending = [];
-    watched.seen = [];
-    watched.checkedCommit = core.view().snapshotIndex;
-    watched.ledTerm = 0;
-    watched.durable.length = Math.min(watched.durable.length, core.log.lastIndex + 1);
+    record.pending = [];
+    record.seen = [];
+    record.checkedCommit = core.view().snapshotIndex;
+    record.ledTerm = 0;
+    record.durable.length = Math.min(record.durable.length, core.log.lastIndex + 1);
     for (let index = core.log.lastIndex; index > core.log.base.index; index--) {
-      watched.durable[index] = core.log.termAt(logIndex(index)) ?? 0;
+      record.durable[index] = core.log.termAt(logIndex(index)) ?? 0;
     }
-    watched.durableSnapshot = Math.max(watched.durableSnapshot, core.view().snapshotIndex);
-    this.#guard(() => this.#compareLog(node, watched, core));
+    record.durableSnapshot = Math.max(record.durableSnapshot, core.view().snapshotIndex);
+    this.#guard(() => this.#compareLog(node, record, core));
     return true;
   }
 
   /** Checks one step of a core. */
   stepped(node: string, core: RaftCore, input: Input, effects: Effects): void {
-    const watched = this.#watched.get(node);
-    if (watched === undefined || this.#violation !== undefined) return;
+    const record = this.#records.get(node);
+    if (record === undefined || this.#violation !== undefined) return;
     const view = core.view();
     this.#trace.note(
       this.#time.now,
@@ -122,17 +122,17 @@ export class Observer {
       view.lastIndex,
     );
     this.#guard(() => {
-      this.#checkSaid(node, watched, core, effects);
-      this.#checkInstall(node, watched, effects);
-      this.#compareLog(node, watched, core);
-      this.#checkMembership(node, watched, core, effects);
-      this.#followStorage(node, watched, core, input, effects);
-      this.#checkCommit(node, watched, core);
+      this.#checkSent(node, record, core, effects);
+      this.#checkInstall(node, record, effects);
+      this.#compareLog(node, record, core);
+      this.#checkMembership(node, record, core, effects);
+      this.#followStorage(node, record, core, input, effects);
+      this.#checkCommit(node, record, core);
       this.cluster.stepped(node, input, effects);
       this.#leases.get(node)?.stepped(core, input, effects, this.#time.now);
-      if (view.role !== "leader") watched.ledTerm = 0;
-      else if (watched.ledTerm !== view.currentTerm) {
-        watched.ledTerm = view.currentTerm;
+      if (view.role !== "leader") record.ledTerm = 0;
+      else if (record.ledTerm !== view.currentTerm) {
+        record.ledTerm = view.currentTerm;
         this.#log.leads(node, view.currentTerm);
         this.#log.elected(node, view.currentTerm, votersOf(core));
         this.#log.leaderHolds(node, view.currentTerm, core.log.base.index + 1, (index) =>
@@ -151,12 +151,12 @@ export class Observer {
   }
 
   /** Checks outgoing votes (one per term, across crashes, §5.2) and acknowledgements (§5.3). */
-  #checkSaid(node: string, watched: Watched, core: RaftCore, effects: Effects): void {
+  #checkSent(node: string, record: NodeRecord, core: RaftCore, effects: Effects): void {
     for (const { to, message } of effects.send) {
       if (message.type === "RequestVote") this.#log.hardState(node, message.term, node);
       if (message.type === "RequestVoteReply" && message.granted) this.#log.hardState(node, message.term, to);
-      if (!TERM_SPOKEN.has(message.type)) continue;
-      watched.spokenTerm = Math.max(watched.spokenTerm, message.term);
+      if (!CARRIES_TERM.has(message.type)) continue;
+      record.sentTerm = Math.max(record.sentTerm, message.term);
       if (message.type === "AppendEntriesReply" && message.success) {
         this.#checkAcknowledged(node, to, core, message.term, message.matchIndex);
       }
@@ -165,7 +165,7 @@ export class Observer {
 
   /** An acknowledged entry equals the leader's entry, as long as that node leads. */
   #checkAcknowledged(node: string, to: string, core: RaftCore, term: number, matchIndex: number): void {
-    const leader = this.#watched.get(to);
+    const leader = this.#records.get(to);
     if (leader === undefined || leader.ledTerm !== term || matchIndex < leader.base) return;
     const theirs = leader.seen[matchIndex];
     const ours = core.log.termAt(logIndex(matchIndex));
@@ -177,21 +177,21 @@ export class Observer {
   }
 
   /** A snapshot replaces only a log that conflicts with it or ends before it (Figure 13). */
-  #checkInstall(node: string, watched: Watched, { persist }: Effects): void {
+  #checkInstall(node: string, record: NodeRecord, { persist }: Effects): void {
     if (persist?.snapshot === undefined) return;
     const { index, term } = persist.snapshot;
-    if (watched.seen[index] !== term) return;
+    if (record.seen[index] !== term) return;
     throw new AgreementViolation(
       `${node} drops its log for a snapshot at ${index} that agrees with it (Figure 13)`,
     );
   }
 
   /** A leader changes one thing at a time, and nothing before it has committed in its own term (thesis §4.1). */
-  #checkMembership(node: string, watched: Watched, core: RaftCore, { persist }: Effects): void {
+  #checkMembership(node: string, record: NodeRecord, core: RaftCore, { persist }: Effects): void {
     if (persist === undefined) return;
     const { role, lastIndex, commitIndex, currentTerm } = core.view();
     if (persist.truncateFrom !== undefined) checkConfigurationInLog(node, core);
-    if (role !== "leader" || watched.ledTerm !== currentTerm) return;
+    if (role !== "leader" || record.ledTerm !== currentTerm) return;
     const changes = [...persist.entries].filter((entry) => isConfiguration(entry.type));
     for (const { index } of changes) {
       const before = core.configurationAt(logIndex(Math.min(index - 1, lastIndex))).index;
@@ -205,48 +205,48 @@ export class Observer {
   }
 
   /** Checks Log Matching for the entries that changed since this node's last step. */
-  #compareLog(node: string, watched: Watched, core: RaftCore): void {
+  #compareLog(node: string, record: NodeRecord, core: RaftCore): void {
     const { log } = core;
-    watched.seen.length = Math.min(watched.seen.length, log.lastIndex + 1);
-    watched.base = log.base.index;
-    watched.seen[log.base.index] = log.base.term;
+    record.seen.length = Math.min(record.seen.length, log.lastIndex + 1);
+    record.base = log.base.index;
+    record.seen[log.base.index] = log.base.term;
     for (let index = log.lastIndex; index > log.base.index; index--) {
       const entry = log.entryAt(logIndex(index)) as Entry;
-      if (watched.seen[index] === entry.term) return;
+      if (record.seen[index] === entry.term) return;
       const prevTerm = log.termAt(logIndex(index - 1)) ?? 0;
       this.#log.held(node, index, entry.term, prevTerm, fingerprint(entry));
-      watched.seen[index] = entry.term;
+      record.seen[index] = entry.term;
     }
   }
 
   /** Models the disk's contents from the issued and completed writes. */
-  #followStorage(node: string, watched: Watched, core: RaftCore, input: Input, effects: Effects): void {
+  #followStorage(node: string, record: NodeRecord, core: RaftCore, input: Input, effects: Effects): void {
     if (input.type === "persisted") {
-      watched.lastWrite = { from: watched.durable.length, term: watched.term };
-      while (watched.pending[0] !== undefined && watched.pending[0].opId <= input.opId) {
-        perform(watched, watched.pending.shift() as PersistOp);
+      record.lastWrite = { from: record.durable.length, term: record.term };
+      while (record.pending[0] !== undefined && record.pending[0].opId <= input.opId) {
+        perform(record, record.pending.shift() as PersistOp);
       }
     }
     if (input.type === "snapshotTaken") {
-      watched.durableSnapshot = Math.max(watched.durableSnapshot, input.snapshot.index);
+      record.durableSnapshot = Math.max(record.durableSnapshot, input.snapshot.index);
     }
-    if (effects.persist !== undefined) watched.pending.push(effects.persist);
+    if (effects.persist !== undefined) record.pending.push(effects.persist);
     const { durableIndex } = core.view();
     // Undefined while a snapshot is being installed over what was durable.
     const claimed = core.log.termAt(durableIndex);
-    const known = claimed !== undefined && durableIndex > watched.durableSnapshot;
-    if (known && watched.durable[durableIndex] !== claimed) {
+    const known = claimed !== undefined && durableIndex > record.durableSnapshot;
+    if (known && record.durable[durableIndex] !== claimed) {
       throw new AgreementViolation(
-        `${node} takes entry ${durableIndex} of term ${claimed} for durable; ` +
-          `the disk has term ${watched.durable[durableIndex] ?? "none"} there`,
+        `${node} treats entry ${durableIndex} of term ${claimed} as durable; ` +
+          `the disk has term ${record.durable[durableIndex] ?? "none"} there`,
       );
     }
   }
 
   /** All nodes agree on committed entries, and a leader commits only entries that are durable on a majority. */
-  #checkCommit(node: string, watched: Watched, core: RaftCore): void {
+  #checkCommit(node: string, record: NodeRecord, core: RaftCore): void {
     const { commitIndex, currentTerm, role } = core.view();
-    for (let index = watched.checkedCommit + 1; index <= commitIndex; index++) {
+    for (let index = record.checkedCommit + 1; index <= commitIndex; index++) {
       const entry = core.log.entryAt(logIndex(index));
       if (entry === undefined) continue;
       this.#log.applied(node, index, entry.term, fingerprint(entry), currentTerm);
@@ -254,14 +254,14 @@ export class Observer {
       this.cluster.committed(entry);
       if (role === "leader") this.#checkOnMajority(node, core, entry);
     }
-    const advanced = commitIndex > watched.checkedCommit;
+    const advanced = commitIndex > record.checkedCommit;
     if (advanced && role === "leader" && core.log.termAt(commitIndex) !== currentTerm) {
       throw new AgreementViolation(
         `${node}, leader of term ${currentTerm}, committed up to entry ${commitIndex} of another term (§5.4.2)`,
       );
     }
     if (advanced && role === "leader") checkMayLead(node, core);
-    watched.checkedCommit = Math.max(watched.checkedCommit, commitIndex);
+    record.checkedCommit = Math.max(record.checkedCommit, commitIndex);
   }
 
   /** Each `submit` call is committed at most once, despite forwarding and retries. */
@@ -280,7 +280,7 @@ export class Observer {
     // Use the latest configuration in the log, not the one that the node reports (§6).
     const { members } = core.configurationAt(core.view().lastIndex).configuration;
     const voters = members.filter((member) => member.voter);
-    const holders = voters.filter(({ nodeId }) => held(this.#watched.get(nodeId), index, term)).length;
+    const holders = voters.filter(({ nodeId }) => held(this.#records.get(nodeId), index, term)).length;
     if (holders * 2 > voters.length) return;
     throw new AgreementViolation(
       `${node} committed entry ${index} of term ${term}, which is on ${holders} of ${voters.length} disks`,
@@ -300,7 +300,7 @@ function checkConfigurationInLog(node: string, core: RaftCore): void {
     });
   if (same) return;
   throw new AgreementViolation(
-    `${node} goes by other members than those of entry ${index}, the latest in its log (§6)`,
+    `${node} does not use the latest configuration in its log, entry ${index} (§6)`,
   );
 }
 
@@ -314,7 +314,8 @@ function checkMayLead(node: string, core: RaftCore): void {
   const { commitIndex, lastIndex } = core.view();
   const configurations = [commitIndex, lastIndex].map((index) => core.configurationAt(index).configuration);
   const mayLead = configurations.some(({ members }) => members.some((m) => m.voter && m.nodeId === node));
-  if (!mayLead) throw new AgreementViolation(`${node} leads on, though it is no voter by what is committed`);
+  if (!mayLead)
+    throw new AgreementViolation(`${node} still leads after its removal as a voter was committed`);
 }
 
 function fingerprint(entry: Entry): string {

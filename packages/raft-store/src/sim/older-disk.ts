@@ -7,7 +7,7 @@ import type { SimNode } from "./sim-node.ts";
 const POWER_LOSS = { powerLoss: true, silently: false };
 
 /** @param wait lets some time pass; false if the faults have ended meanwhile */
-export async function bringBackOlderDisk(
+export async function rollBackDisk(
   victim: SimNode,
   fleet: Fleet,
   wait: () => Promise<boolean>,

@@ -6,14 +6,14 @@ import { RaftError } from "../errors.ts";
 import type { AdministrationRequest } from "../transport/administration-messages.ts";
 import { between, chance, pick } from "./chance.ts";
 import type { Fleet } from "./fleet.ts";
-import { bringBackOlderDisk } from "./older-disk.ts";
-import { changesMembers } from "./recovery.ts";
+import { rollBackDisk } from "./older-disk.ts";
+import { hasPendingChange } from "./recovery.ts";
 import type { SimNetwork } from "./sim-network.ts";
 import type { SimNode } from "./sim-node.ts";
 import type { Trace } from "./trace.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-const PATIENCE_MS = 1000;
+const REQUEST_TIMEOUT_MS = 1000;
 /** Machines that may join in one run. */
 const JOINS_MAX = 8;
 
@@ -47,7 +47,7 @@ export class Operator {
     if (!this.#fleet.nodes.every((node) => node === victim || this.#recognises(node, victim))) return false;
     // A pending change may cost the majority by itself.
     const leader = this.#fleet.leader?.process?.raft;
-    if (leader === undefined || !leader.core.hasBegun || changesMembers(leader.core)) return false;
+    if (leader === undefined || !leader.core.hasBegun || hasPendingChange(leader.core)) return false;
     const { members } = leader.status();
     const voters = members.filter(({ voter }) => voter);
     const left = voters.filter(({ nodeId }) => nodeId !== victim.id);
@@ -60,7 +60,7 @@ export class Operator {
     if (core === undefined) return false;
     const { configuration } = core.configurationAt(core.view().deliveredIndex);
     if (configuration.cluster !== undefined)
-      return !changesMembers(core) && memberOf(configuration, member.id) !== undefined;
+      return !hasPendingChange(core) && memberOf(configuration, member.id) !== undefined;
     return isVoter(configuration, member.id) && this.#network.haveMet(node.id, member.id);
   }
 
@@ -72,8 +72,8 @@ export class Operator {
   /** Restores a member's disk from a backup, which the documentation forbids. */
   async restoreDisk(victim: SimNode): Promise<void> {
     if (!this.mayLose(victim)) return;
-    await this.#alone(() =>
-      bringBackOlderDisk(victim, this.#fleet, async () => {
+    await this.#exclusively(() =>
+      rollBackDisk(victim, this.#fleet, async () => {
         await this.#wait(between(this.#random, 100, 600));
         return !this.#stopped;
       }),
@@ -82,7 +82,7 @@ export class Operator {
 
   /** A voter becomes a learner, a learner a voter; now and then two changes are asked for at once. */
   async swap(victim: SimNode, other: SimNode): Promise<void> {
-    await this.#alone(() => this.#swap(victim, other));
+    await this.#exclusively(() => this.#swap(victim, other));
   }
 
   async #swap(victim: SimNode, other: SimNode): Promise<void> {
@@ -110,9 +110,9 @@ export class Operator {
 
   /** Removes a member, leaves its process running for a while, and adds it again with its old data. */
   async removeAndReturn(victim: SimNode): Promise<void> {
-    await this.#alone(async () => {
+    await this.#exclusively(async () => {
       if (this.#fleet.nodes.some((node) => node.lost)) return;
-      if (!(await this.#insist({ type: "remove", nodeId: victim.id }))) return;
+      if (!(await this.#retryUntilDone({ type: "remove", nodeId: victim.id }))) return;
       await this.#wait(between(this.#random, 100, 3000));
       await this.#join(victim);
     });
@@ -120,14 +120,14 @@ export class Operator {
 
   /** Replaces a member with a new host. */
   async replace(victim: SimNode): Promise<void> {
-    await this.#alone(async () => {
+    await this.#exclusively(async () => {
       if (this.#joins >= JOINS_MAX || this.#fleet.full) return;
       this.#joins += 1;
       const fresh = this.#fleet.add();
       fresh.start();
       this.#trace.note(this.#time.now, "operator", "replaces", victim.id, fresh.id);
       if (!(await this.#join(fresh))) return;
-      if (!(await this.#insist({ type: "remove", nodeId: victim.id }))) return;
+      if (!(await this.#retryUntilDone({ type: "remove", nodeId: victim.id }))) return;
       this.#trace.tally("member replaced");
       this.#fleet.retire(victim);
     });
@@ -136,12 +136,12 @@ export class Operator {
   /** Learner first, voter once it has caught up (thesis §4.2.1). False: the run ended meanwhile. */
   async #join(node: SimNode): Promise<boolean> {
     return (
-      (await this.#insist({ type: "add-learner", nodeId: node.id, address: node.address })) &&
-      (await this.#insist({ type: "promote", nodeId: node.id }))
+      (await this.#retryUntilDone({ type: "add-learner", nodeId: node.id, address: node.address })) &&
+      (await this.#retryUntilDone({ type: "promote", nodeId: node.id }))
     );
   }
 
-  async #alone(work: () => Promise<void>): Promise<void> {
+  async #exclusively(work: () => Promise<void>): Promise<void> {
     if (this.#busy || this.#stopped) return;
     this.#busy = true;
     await work();
@@ -149,19 +149,20 @@ export class Operator {
   }
 
   /** Retries until the change has taken effect. Returns false if the run ends first. */
-  async #insist(operation: AdministrationRequest): Promise<boolean> {
+  async #retryUntilDone(operation: AdministrationRequest): Promise<boolean> {
     while (!this.#stopped) {
       const through = this.#someNode();
-      const how = through === undefined ? "nobody" : await this.#ask(through, operation);
+      const outcome = through === undefined ? "nobody" : await this.#ask(through, operation);
       // An earlier attempt with an unknown outcome may have made the change already.
-      if (how === "done" || (how === "RAFT_MEMBERSHIP_INVALID" && this.#holds(operation))) return true;
+      if (outcome === "done" || (outcome === "RAFT_MEMBERSHIP_INVALID" && this.#isInEffect(operation)))
+        return true;
       await this.#wait(between(this.#random, 50, 400));
     }
     return false;
   }
 
   /** Whether the leader's members match the request. */
-  #holds(operation: AdministrationRequest): boolean {
+  #isInEffect(operation: AdministrationRequest): boolean {
     const members = this.#fleet.leader?.process?.raft.status().members;
     if (members === undefined || operation.type === "transfer" || operation.type === "raise-version")
       return false;
@@ -175,17 +176,17 @@ export class Operator {
   async #ask(node: SimNode, operation: AdministrationRequest): Promise<string> {
     const { process } = node;
     if (process === undefined) return "nobody";
-    const asked = process.raft.administer(operation, PATIENCE_MS).then(
+    const asked = process.raft.administer(operation, REQUEST_TIMEOUT_MS).then(
       () => "done",
       (error: unknown) => {
         if (error instanceof RaftError) return error.code;
         throw error;
       },
     );
-    const how = await Promise.race([asked, process.ended.then(() => "ended")]);
-    this.#trace.note(this.#time.now, "wish", operation.type, how);
-    this.#trace.tally(how === "done" ? `${operation.type} done` : `${operation.type} refused`);
-    return how;
+    const outcome = await Promise.race([asked, process.ended.then(() => "ended")]);
+    this.#trace.note(this.#time.now, "wish", operation.type, outcome);
+    this.#trace.tally(outcome === "done" ? `${operation.type} done` : `${operation.type} refused`);
+    return outcome;
   }
 
   #someNode(): SimNode | undefined {

@@ -1,9 +1,9 @@
 // Changes to a seed's plan: fewer fault classes, or a shorter run. `minimise.ts` uses them to shrink a failure.
 import { type Focus, FOCUSES } from "./focus.ts";
-import { type Plan, TROUBLES, type Trouble } from "./plan.ts";
+import { type Plan, FAULTS, type Fault } from "./plan.ts";
 
 /** Fault classes that last for the whole run instead of being injected by the nemesis. */
-const LASTING = [
+const BACKGROUND_FAULTS = [
   "slow",
   "loss",
   "duplicate",
@@ -18,10 +18,10 @@ const LASTING = [
 ] as const;
 
 /** A kind of fault that can be disabled. */
-export type FaultClass = Trouble | (typeof LASTING)[number];
+export type FaultClass = Fault | (typeof BACKGROUND_FAULTS)[number];
 
 /** Everything that can go wrong in a run, by name. */
-export const FAULT_CLASSES: readonly FaultClass[] = [...TROUBLES, ...LASTING];
+export const FAULT_CLASSES: readonly FaultClass[] = [...FAULTS, ...BACKGROUND_FAULTS];
 
 /** Changes to the plan that the seed draws. */
 export interface PlanChange {
@@ -59,14 +59,14 @@ export function changedPlan(drawn: Plan, { without = [], troubledMs, busy, focus
       stallProbability: off("stall") ? 0 : disk.stallProbability,
       tearProbability: off("tear") ? 0 : disk.tearProbability,
     },
-    weights: new Map([...plan.weights].map(([trouble, weight]) => [trouble, off(trouble) ? 0 : weight])),
+    weights: new Map([...plan.weights].map(([fault, weight]) => [fault, off(fault) ? 0 : weight])),
   };
 }
 
 /** The kinds of fault that a plan has. */
 export function faultsOf(plan: Plan): FaultClass[] {
   const { link, disk, weights } = plan;
-  const lasting: Readonly<Record<(typeof LASTING)[number], boolean>> = {
+  const background: Readonly<Record<(typeof BACKGROUND_FAULTS)[number], boolean>> = {
     slow: link.slowProbability > 0,
     loss: link.lossProbability > 0,
     duplicate: link.duplicateProbability > 0,
@@ -80,7 +80,7 @@ export function faultsOf(plan: Plan): FaultClass[] {
     padding: plan.paddingMax > 0,
   };
   return [
-    ...TROUBLES.filter((trouble) => (weights.get(trouble) ?? 0) > 0),
-    ...LASTING.filter((name) => lasting[name]),
+    ...FAULTS.filter((fault) => (weights.get(fault) ?? 0) > 0),
+    ...BACKGROUND_FAULTS.filter((name) => background[name]),
   ];
 }

@@ -7,7 +7,7 @@ import { HEALTHY_LINK, type LinkFaults } from "./sim-network.ts";
 import type { TempoPlan } from "./tempo.ts";
 
 /** The faults that the nemesis injects. A plan's weights set how often each is chosen; 0 is never. */
-export const TROUBLES = [
+export const FAULTS = [
   /** The process is killed. Its unsynced writes survive in the page cache. */
   "kill",
   /** The machine loses its power. */
@@ -70,7 +70,7 @@ export const TROUBLES = [
   "raise-version",
 ] as const;
 
-export type Trouble = (typeof TROUBLES)[number];
+export type Fault = (typeof FAULTS)[number];
 
 export interface Plan {
   readonly nodes: number;
@@ -100,11 +100,11 @@ export interface Plan {
   readonly uncommittedBytesMax: number;
   readonly link: LinkFaults;
   readonly disk: DiskFaults;
-  readonly weights: ReadonlyMap<Trouble, number>;
+  readonly weights: ReadonlyMap<Fault, number>;
   /** The probability that a fault targets the leader rather than a random node. */
   readonly aimAtLeader: number;
   /** The maximum number of operations that a client starts at once. Simultaneous writes form one run in the log. */
-  readonly togetherMax: number;
+  readonly burstMax: number;
   readonly leaseReads: boolean;
   /**
    * How the cluster starts. `all` and `majority` are the option `begin`. In an `upgrade`, some processes speak the previous
@@ -159,9 +159,9 @@ export function drawPlan(random: Random): Plan {
       stallMs: between(random, 50, 900),
       tearProbability: sometimes(0.5),
     },
-    weights: new Map(TROUBLES.map((trouble) => [trouble, chance(random, 0.5) ? 0 : below(random, 10)])),
+    weights: new Map(FAULTS.map((fault) => [fault, chance(random, 0.5) ? 0 : below(random, 10)])),
     aimAtLeader: between(random, 0, 1),
-    togetherMax: pick(random, [1, 3, 12]),
+    burstMax: pick(random, [1, 3, 12]),
     leaseReads: chance(random, 0.25),
     start: pick(random, ["all", "all", "majority", "upgrade", "wrong-list"] as const),
   };

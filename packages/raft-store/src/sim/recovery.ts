@@ -15,7 +15,7 @@ const ROUND_MS = 200;
 
 export class LivenessViolation extends Error {}
 
-export interface RecoveryWorld {
+export interface RecoveryContext {
   readonly fleet: Fleet;
   readonly time: VirtualTime;
   readonly workload: Workload;
@@ -31,11 +31,11 @@ export interface RecoveryWorld {
  *
  * @returns those members' processes; none if a majority has lost its data, which Raft cannot survive
  */
-export async function recover(world: RecoveryWorld): Promise<readonly SimProcess[]> {
-  const { fleet, time, workload, history, observer } = world;
+export async function recover(context: RecoveryContext): Promise<readonly SimProcess[]> {
+  const { fleet, time, workload, history, observer } = context;
   const deadline = time.now + RECOVERY_MS;
-  for (let at = 0; at < 2 * RECOVERY_MS; at += ROUND_MS) time.after(at, () => lookAfter(fleet));
-  const agreed = await world.until(deadline, () => agree(fleet.required));
+  for (let at = 0; at < 2 * RECOVERY_MS; at += ROUND_MS) time.after(at, () => supervise(fleet));
+  const agreed = await context.until(deadline, () => agree(fleet.required));
   if (!agreed) {
     if (quorumLost(fleet)) return [];
     throw new LivenessViolation("no leader that all members follow, long after all is healed");
@@ -48,26 +48,26 @@ export async function recover(world: RecoveryWorld): Promise<readonly SimProcess
       .then(() => unserved.delete(node))
       .catch((error: unknown) => observer.violated(error as Error));
   }
-  if (!(await world.until(deadline, () => unserved.size === 0))) {
+  if (!(await context.until(deadline, () => unserved.size === 0))) {
     if (quorumLost(fleet)) return [];
     throw new LivenessViolation("a fresh write or read was not served, long after all is healed");
   }
-  if (!(await world.until(deadline, () => history.openOperations === 0))) {
+  if (!(await context.until(deadline, () => history.openOperations === 0))) {
     throw new LivenessViolation("a client was left without any answer");
   }
-  if (!(await world.until(deadline + RECOVERY_MS, () => equal(fleet.required)))) {
+  if (!(await context.until(deadline + RECOVERY_MS, () => equal(fleet.required)))) {
     throw new LivenessViolation("the machines do not converge");
   }
   return processesOf(fleet.required);
 }
 
 /** Restarts stopped nodes, because a pending sync may still fail. Retires nodes whose removal is committed. */
-function lookAfter(fleet: Fleet): void {
+function supervise(fleet: Fleet): void {
   for (const node of fleet.nodes) node.start();
   const status = fleet.leader?.process?.raft.status();
   const core = fleet.leader?.process?.raft.core;
   if (status === undefined || core === undefined) return;
-  if (changesMembers(core)) return;
+  if (hasPendingChange(core)) return;
   const members = new Set(status.members.map(({ nodeId }) => nodeId));
   for (const node of fleet.nodes.slice()) {
     if (node.lost || !members.has(node.id)) fleet.retire(node);
@@ -75,7 +75,7 @@ function lookAfter(fleet: Fleet): void {
 }
 
 /** Whether the core's log has an uncommitted membership change. */
-export function changesMembers(core: RaftCore): boolean {
+export function hasPendingChange(core: RaftCore): boolean {
   const { commitIndex, lastIndex } = core.view();
   return core.configurationAt(commitIndex).index !== core.configurationAt(lastIndex).index;
 }

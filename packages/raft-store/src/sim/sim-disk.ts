@@ -90,10 +90,10 @@ export class SimDisk {
         return names.sort((a, b) => (a < b ? -1 : 1));
       },
       open: async (path, mode) => {
-        const there = this.#names.get(path);
+        const existing = this.#names.get(path);
         if (mode === "read") {
-          if (there === undefined) throw systemError("ENOENT", `no such file: ${path}`);
-          return this.#file(runtime, there);
+          if (existing === undefined) throw systemError("ENOENT", `no such file: ${path}`);
+          return this.#file(runtime, existing);
         }
         const inode: Inode = { content: new Uint8Array(0), durable: new Uint8Array(0), pending: [] };
         this.#changeName({ kind: "link", path, inode });
@@ -133,7 +133,7 @@ export class SimDisk {
     }
     this.#names = new Map(this.#durableNames);
     for (const inode of new Set(this.#names.values())) {
-      for (const change of inode.pending) this.#keepSome(inode, change, survival);
+      for (const change of inode.pending) this.#persistPartially(inode, change, survival);
       inode.pending = [];
       inode.content = inode.durable.slice();
     }
@@ -269,7 +269,7 @@ export class SimDisk {
     else changes.push(nameChange);
   }
 
-  #keepSome(inode: Inode, pending: PendingChange, survival: number): void {
+  #persistPartially(inode: Inode, pending: PendingChange, survival: number): void {
     if (pending.kind === "truncate") {
       if (chance(this.#random, survival)) inode.durable = changed(inode.durable, pending);
       return;

@@ -227,7 +227,7 @@ export class SimNetwork {
       const reachable = !this.#cut.has(`${me}>${to}`) && !this.#cut.has(`${to}>${me}`);
       if (!reachable || other === undefined || this.#endpoints.get(me) !== from) return again();
       if (!finds(from, other) && !finds(other, from)) return again();
-      this.#greet(from, other).then(
+      this.#handshake(from, other).then(
         (admitted) => {
           const gone = this.#endpoints.get(me) !== from || this.#endpoints.get(to) !== other;
           if (gone || this.#connecting.get(pair) !== attempt || !admitted) return again();
@@ -245,7 +245,7 @@ export class SimNetwork {
   }
 
   /** Whether each end admits the other. */
-  async #greet(from: Endpoint, other: Endpoint): Promise<boolean> {
+  async #handshake(from: Endpoint, other: Endpoint): Promise<boolean> {
     const asked = [from.handler.admit(other.identity), other.handler.admit(from.identity)];
     return (await Promise.all(asked)).every((refusal) => refusal === undefined);
   }

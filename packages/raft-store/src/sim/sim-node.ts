@@ -8,7 +8,7 @@ import { RaftError } from "../errors.ts";
 import { RaftNode } from "../raft-node.ts";
 import { PROTOCOL_VERSION, PROTOCOL_VERSION_MIN } from "../transport/handshake.ts";
 import type { NodeId } from "../units.ts";
-import { AppendMachine, AppendMachineOfLists, DIVERGED_MARK } from "./append-machine.ts";
+import { AppendMachine, BatchAppendMachine, DIVERGED_MARK } from "./append-machine.ts";
 import { chance, derivedSeed, pick } from "./chance.ts";
 import type { Observer } from "./observer.ts";
 import type { Plan } from "./plan.ts";
@@ -105,7 +105,7 @@ export class SimNode {
   }
 
   /** Sets the addresses for its next start. */
-  tell(addresses: ReadonlyMap<NodeId, string>): void {
+  setAddresses(addresses: ReadonlyMap<NodeId, string>): void {
     this.#addresses = addresses;
   }
 
@@ -134,7 +134,7 @@ export class SimNode {
     if (this.#runtime === undefined) return;
     const { network, disk, time, trace } = this.options;
     trace.note(time.now, this.id, how.powerLoss ? "loses power" : "is killed");
-    this.#gone();
+    this.#onExit();
     network.processDied(this.id, how.silently);
     if (how.powerLoss) disk.losePower();
   }
@@ -148,7 +148,7 @@ export class SimNode {
     trace.note(time.now, this.id, "closes");
     try {
       await process.raft.close({ transfer: true });
-      if (this.#runtime === runtime) this.#gone();
+      if (this.#runtime === runtime) this.#onExit();
     } catch (error) {
       // A disk may fail while its files are closed.
       if (this.#runtime === runtime) this.#fail(error);
@@ -211,7 +211,7 @@ export class SimNode {
       promiseMs: promiseMsOf(tuning),
     });
     const { incarnation, epoch, firstList } = data.identity;
-    const Machine = chance(runtime.random, 0.5) ? AppendMachineOfLists : AppendMachine;
+    const Machine = chance(runtime.random, 0.5) ? BatchAppendMachine : AppendMachine;
     const machine = new Machine({
       inner: subject?.machine(),
       ballastBytes: plan.ballastBytes,
@@ -290,7 +290,7 @@ export class SimNode {
       time.after(RESTART_MS, () => this.start());
     } else if (!byDisk) observer.violated(error instanceof Error ? error : new Error(String(error)));
     this.#mustReboot = true;
-    this.#gone();
+    this.#onExit();
     network.processDied(this.id, false);
   }
 
@@ -301,11 +301,11 @@ export class SimNode {
     trace.tally(why);
     this.lost = true;
     this.beyondRepair = true;
-    this.#gone();
+    this.#onExit();
     network.processDied(this.id, false);
   }
 
-  #gone(): void {
+  #onExit(): void {
     this.options.observer.cluster.ended(this.id);
     this.#diverged = false;
     this.#runtime?.kill();

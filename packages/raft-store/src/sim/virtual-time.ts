@@ -57,7 +57,7 @@ export class VirtualTime {
 }
 
 /** Yield to the real event loop after this many turns, so that its timers and messages are not starved. */
-const BREATH = 20_000;
+const YIELD_EVERY = 20_000;
 let turns = 0;
 
 /**
@@ -71,7 +71,7 @@ export async function quiescent(): Promise<void> {
   await Promise.resolve();
   turns += 1;
   await new Promise<void>((resolve) => {
-    if (turns % BREATH === 0) setImmediate(resolve);
+    if (turns % YIELD_EVERY === 0) setImmediate(resolve);
     else process.nextTick(resolve);
   });
 }

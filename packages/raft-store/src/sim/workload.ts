@@ -87,7 +87,7 @@ export class Workload {
       const thinkMs = between(this.#random, 0, 2 * this.#plan.thinkMs);
       await this.#wait(this.#tempo.waitMs(this.#time.now, thinkMs));
       const kind = chance(this.#random, this.#plan.readProbability) ? "read" : "write";
-      const count = 1 + below(this.#random, this.#plan.togetherMax);
+      const count = 1 + below(this.#random, this.#plan.burstMax);
       const up = this.#up;
       const first = up.length === 0 ? undefined : pick(this.#random, up);
       await Promise.all(Array.from({ length: count }, () => this.#operation(kind, first)));
@@ -135,7 +135,7 @@ export class Workload {
         ? "x".repeat(below(this.#random, this.#plan.paddingMax + 1))
         : Buffer.from(this.#subject.command(this.#random)).toString("hex");
     const data = encodeCommand({ name, attempt, padding });
-    return orEnd(process, async () => {
+    return raceWithExit(process, async () => {
       try {
         const { entry, result } = await submit(process, data, between(this.#random, 50, 2000));
         // The answer must belong to the submitted command.
@@ -151,7 +151,7 @@ export class Workload {
   }
 
   async #read(process: SimProcess): Promise<Answer> {
-    return orEnd(process, async () => {
+    return raceWithExit(process, async () => {
       try {
         await process.raft.readBarrier(between(this.#random, 50, 2000));
         return { type: "done", index: process.machine.appliedIndex };
@@ -174,7 +174,7 @@ export class Workload {
 }
 
 /** A process that dies answers nothing more; its client notices the broken connection. */
-function orEnd(process: SimProcess, run: () => Promise<Answer>): Promise<Answer> {
+function raceWithExit(process: SimProcess, run: () => Promise<Answer>): Promise<Answer> {
   return Promise.race([run(), process.ended.then((): Answer => ({ type: "unknown" }))]);
 }
 

@@ -27,7 +27,7 @@ const RECORD_BYTES = 24;
  */
 export class DurableMark {
   readonly #file: File;
-  #turn = 1;
+  #nextSlot = 1;
   #waiting: Mark | undefined;
   #writing: Promise<void> | undefined;
   #failure: unknown;
@@ -94,8 +94,8 @@ export class DurableMark {
       while (this.#waiting !== undefined) {
         const mark = this.#waiting;
         this.#waiting = undefined;
-        await this.#file.write([encode(mark)], this.#turn * SLOT_BYTES);
-        this.#turn = 1 - this.#turn;
+        await this.#file.write([encode(mark)], this.#nextSlot * SLOT_BYTES);
+        this.#nextSlot = 1 - this.#nextSlot;
       }
     } catch (error) {
       this.#failure = error;
@@ -115,8 +115,8 @@ function encode({ sequence, end }: Mark): Buffer {
 }
 
 function decode(bytes: Buffer): Mark | undefined {
-  const sound =
+  const isValid =
     bytes.readUInt32LE(0) === checksum([bytes.subarray(4, RECORD_BYTES)]) &&
     bytes.readUInt32LE(4) === VERSION;
-  return sound ? { sequence: readU64(bytes, 8), end: readU64(bytes, 16) } : undefined;
+  return isValid ? { sequence: readU64(bytes, 8), end: readU64(bytes, 16) } : undefined;
 }

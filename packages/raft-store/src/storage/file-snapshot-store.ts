@@ -1,7 +1,7 @@
 import type { LogPosition, SnapshotMeta } from "../core/entry.ts";
 import { logIndex, term } from "../units.ts";
 import type { File, FileSystem } from "./file-system.ts";
-import { GatheredWrites } from "./gathered-writes.ts";
+import { BufferedWriter } from "./buffered-writer.ts";
 import { SnapshotDecoder, SnapshotEncoder } from "./snapshot-codec.ts";
 import type { SnapshotReceiver, SnapshotSource, SnapshotStore, StagedSnapshot } from "./snapshot-store.ts";
 import { StorageDamage } from "./storage-damage.ts";
@@ -37,7 +37,7 @@ export class FileSnapshotStore implements SnapshotStore {
     }
     if (latest !== undefined) {
       this.#latest = await this.#metaOf(latest);
-      if (nameOf(this.#latest) !== latest) throw new StorageDamage(this.#path(latest), 0, OTHER_HEAD);
+      if (nameOf(this.#latest) !== latest) throw new StorageDamage(this.#path(latest), 0, HEADER_MISMATCH);
     }
     return this.#latest;
   }
@@ -50,18 +50,18 @@ export class FileSnapshotStore implements SnapshotStore {
   async stage(meta: SnapshotMeta, chunks: AsyncIterable<Uint8Array>): Promise<StagedSnapshot> {
     const path = this.#path(`taking${TEMPORARY}`);
     const file = await this.#fileSystem.open(path, "create");
-    let whole = false;
+    let complete = false;
     try {
       const encoder = new SnapshotEncoder();
-      const writes = new GatheredWrites(file);
+      const writes = new BufferedWriter(file);
       await writes.add(encoder.head(meta));
       for await (const chunk of chunks) await writes.add(encoder.data(chunk));
       await writes.add(encoder.end());
       await writes.finish();
-      whole = true;
+      complete = true;
     } finally {
       await file.close();
-      if (!whole) await this.#fileSystem.remove(path).catch(() => undefined);
+      if (!complete) await this.#fileSystem.remove(path).catch(() => undefined);
     }
     return this.#staged(meta, path);
   }
@@ -237,7 +237,7 @@ export async function verifySnapshotFile(
   try {
     for await (const bytes of chunksOf(file)) decode(() => decoder.push(bytes));
     const meta = decode(() => decoder.finish());
-    if (nameOf(meta) !== name) throw new StorageDamage(path, 0, OTHER_HEAD);
+    if (nameOf(meta) !== name) throw new StorageDamage(path, 0, HEADER_MISMATCH);
     return meta;
   } finally {
     await file.close();
@@ -252,7 +252,7 @@ function decodeAt<T>(path: string, decoder: SnapshotDecoder, step: () => T): T {
   }
 }
 
-const OTHER_HEAD = "the snapshot's header does not match its file name";
+const HEADER_MISMATCH = "the snapshot's header does not match its file name";
 const NAME = /^\d{16}-\d{16}\.snapshot$/;
 
 /** The last entry that the snapshot of this name holds. */

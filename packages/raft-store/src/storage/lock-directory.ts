@@ -68,11 +68,11 @@ function lockedDatabase(directory: string): DatabaseSync {
 function isLockedByOther(descriptor: number): Promise<boolean> {
   return new Promise((resolve) => {
     const child = spawn("flock", ["-n", "-x", "3"], { stdio: ["ignore", "ignore", "pipe", descriptor] });
-    let complaint = "";
-    child.stderr?.on("data", (text: Buffer) => (complaint += text.toString()));
+    let errorText = "";
+    child.stderr?.on("data", (text: Buffer) => (errorText += text.toString()));
     child.on("error", () => resolve(false));
     // `flock` prints a message for every failure except a lock conflict.
-    child.on("close", (code) => resolve(code === 1 && complaint === ""));
+    child.on("close", (code) => resolve(code === 1 && errorText === ""));
   });
 }
 

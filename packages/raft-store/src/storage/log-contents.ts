@@ -107,7 +107,7 @@ export class LogContents {
   }
 
   /** Drops the entries up to `through`, or all if the log is shorter. */
-  forget(through: LogIndex): void {
+  compact(through: LogIndex): void {
     const count = Math.min(through - this.base.index, this.#entries.length);
     if (count <= 0) return;
     const index = logIndex(this.base.index + count);

@@ -25,7 +25,7 @@ export class MemoryLog implements LogStorage {
   }
 
   async compact(through: LogIndex): Promise<void> {
-    this.#contents.forget(through);
+    this.#contents.compact(through);
   }
 
   async close(): Promise<void> {

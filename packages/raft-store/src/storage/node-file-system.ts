@@ -60,12 +60,12 @@ class NodeFile implements File {
 
   write(chunks: readonly Uint8Array[], position: number): Promise<void> {
     return new Promise((resolve, reject) => {
-      const go = (rest: readonly Uint8Array[], at: number): void => {
+      const writeFrom = (rest: readonly Uint8Array[], at: number): void => {
         const done = (error: Error | null, written: number): void => {
           if (error !== null) return reject(error);
           const left = withoutPrefix(rest, written);
           if (left.length === 0) resolve();
-          else go(left, at + written);
+          else writeFrom(left, at + written);
         };
         const [first] = rest;
         if (first === undefined) resolve();
@@ -73,20 +73,20 @@ class NodeFile implements File {
         // pwritev(2) takes at most IOV_MAX (1024) buffers, and may write less than it was given.
         else writev(this.#fd, rest.slice(0, IOV_MAX), at, done);
       };
-      go(chunks, position);
+      writeFrom(chunks, position);
     });
   }
 
   truncate(length: number): Promise<void> {
-    return settled((done) => ftruncate(this.#fd, length, done));
+    return promisified((done) => ftruncate(this.#fd, length, done));
   }
 
   dataSync(): Promise<void> {
-    return settled((done) => fdatasync(this.#fd, done));
+    return promisified((done) => fdatasync(this.#fd, done));
   }
 
   close(): Promise<void> {
-    return settled((done) => close(this.#fd, done));
+    return promisified((done) => close(this.#fd, done));
   }
 
   #readSome(into: Uint8Array, position: number): Promise<number> {
@@ -98,7 +98,7 @@ class NodeFile implements File {
   }
 }
 
-function settled(call: (done: (error: Error | null) => void) => void): Promise<void> {
+function promisified(call: (done: (error: Error | null) => void) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     call((error) => (error === null || error === undefined ? resolve() : reject(error)));
   });

@@ -64,7 +64,7 @@ const ENTRY_TYPES_V1: readonly (EntryType | undefined)[] = [
 ];
 
 /** A record's location, which seeds its checksum. */
-export interface RecordPlace {
+export interface RecordLocation {
   readonly salt: number;
   readonly offset: number;
 }
@@ -102,7 +102,7 @@ function unpaddedBytes(record: LogRecord): number {
 }
 
 /** The index range of the entries in a sequence of records. */
-export interface HeldEntries {
+export interface EntryRange {
   /** The range of entries that were not truncated; empty if `last` is less. */
   readonly first: number;
   readonly last: number;
@@ -110,14 +110,14 @@ export interface HeldEntries {
   readonly highest: number;
 }
 
-export const NO_ENTRIES: HeldEntries = { first: 1, last: 0, highest: 0 };
+export const NO_ENTRIES: EntryRange = { first: 1, last: 0, highest: 0 };
 
 /** Extends the range by one record. */
-export function heldWith(held: HeldEntries, record: LogRecord): HeldEntries {
-  const { first, last, highest } = held;
+export function extendRange(range: EntryRange, record: LogRecord): EntryRange {
+  const { first, last, highest } = range;
   switch (record.kind) {
     case "hard-state":
-      return held;
+      return range;
     case "reset":
       return { ...NO_ENTRIES, highest };
     case "truncate":
@@ -139,7 +139,7 @@ export function encodeRecord(
   into: Buffer,
   at: number,
   record: LogRecord,
-  place: RecordPlace,
+  location: RecordLocation,
   durable: number,
 ): number {
   const body = at + RECORD_HEADER_BYTES;
@@ -173,24 +173,27 @@ export function encodeRecord(
   writeU32(into, end - at, at + 4);
   writeU32(into, durable, at + DURABLE_OFFSET);
   writeU32(into, KIND[record.kind], at + 12);
-  writeU32(into, crc32(into.subarray(at + 4, end), seedOf(place)), at);
+  writeU32(into, crc32(into.subarray(at + 4, end), seedOf(location)), at);
   const padded = at + aligned(end - at);
   into.fill(0, end, padded);
   return padded;
 }
 
 /**
- * Checks for an intact record at `place.offset` in the segment's bytes. Returns its length and its durable mark, or
+ * Checks for an intact record at `location.offset` in the segment's bytes. Returns its length and its durable mark, or
  * undefined.
  */
-export function recordAt(bytes: Buffer, place: RecordPlace): { length: number; durable: number } | undefined {
-  const { offset } = place;
+export function recordAt(
+  bytes: Buffer,
+  location: RecordLocation,
+): { length: number; durable: number } | undefined {
+  const { offset } = location;
   if (offset + RECORD_HEADER_BYTES > bytes.length) return undefined;
   const length = readU32(bytes, offset + 4);
   if (length < RECORD_HEADER_BYTES || length > bytes.length - offset) return undefined;
   const durable = readU32(bytes, offset + DURABLE_OFFSET);
   if (durable > offset) return undefined;
-  const crc = crc32(bytes.subarray(offset + 4, offset + length), seedOf(place));
+  const crc = crc32(bytes.subarray(offset + 4, offset + length), seedOf(location));
   return crc === readU32(bytes, offset) ? { length, durable } : undefined;
 }
 
@@ -248,20 +251,20 @@ function listAt<Item>(
   const count = readU32(bytes, body);
   let at = body + 4;
   for (let i = 0; i < count; i++) {
-    const item = readOfNow(read, bytes, at);
+    const item = readSupported(read, bytes, at);
     items.push(item);
     at += bytesOf(item);
   }
   if (at !== bytes.length || count === 0)
-    throw new RangeError(`${count} entries or runs end at ${at}, not where they should`);
+    throw new RangeError(`${count} entries or runs end at ${at}, but the record ends elsewhere`);
   return items;
 }
 
-function readOfNow<Item>(read: (bytes: Buffer, at: number) => Item, bytes: Buffer, at: number): Item {
+function readSupported<Item>(read: (bytes: Buffer, at: number) => Item, bytes: Buffer, at: number): Item {
   try {
     return read(bytes, at);
   } catch (error) {
-    if (error instanceof UnknownEntryError) throw newerProgram(error.message);
+    if (error instanceof UnknownEntryError) throw unsupportedError(error.message);
     throw error;
   }
 }
@@ -269,7 +272,7 @@ function readOfNow<Item>(read: (bytes: Buffer, at: number) => Item, bytes: Buffe
 function entryV1At(bytes: Buffer, offset: number, end: number): Entry {
   const body = offset + RECORD_HEADER_BYTES;
   const type = ENTRY_TYPES_V1[bytes[offset + 13] ?? 0];
-  if (type === undefined) throw newerProgram(`an entry of type ${bytes[offset + 13]}`);
+  if (type === undefined) throw unsupportedError(`an entry of type ${bytes[offset + 13]}`);
   return {
     index: logIndex(readU64(bytes, body)),
     term: term(readU64(bytes, body + 8)),
@@ -281,7 +284,7 @@ function entryV1At(bytes: Buffer, offset: number, end: number): Entry {
   };
 }
 
-function newerProgram(what: string): Error {
+function unsupportedError(what: string): Error {
   return new Error(
     `${what}, which this program does not know: start the node with the newer program that wrote it`,
   );
@@ -291,6 +294,6 @@ function positionAt(bytes: Buffer, offset: number): LogPosition {
   return { index: logIndex(readU64(bytes, offset)), term: term(readU64(bytes, offset + 8)) };
 }
 
-function seedOf(place: RecordPlace): number {
-  return (place.salt ^ place.offset) >>> 0;
+function seedOf(location: RecordLocation): number {
+  return (location.salt ^ location.offset) >>> 0;
 }

@@ -8,8 +8,8 @@ import type { File, FileSystem } from "./file-system.ts";
 import type { LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
 import {
   encodeRecord,
-  type HeldEntries,
-  heldWith,
+  type EntryRange,
+  extendRange,
   type LogRecord,
   NO_ENTRIES,
   recordBytes,
@@ -18,7 +18,7 @@ import {
   encodeSegmentHeader,
   SEGMENT_HEADER_BYTES,
   SEGMENT_VERSION,
-  SEGMENT_VERSION_OF_ENTRIES,
+  SEGMENT_VERSION_WITHOUT_RUNS,
   type SegmentHeader,
   segmentName,
 } from "./segment.ts";
@@ -37,7 +37,7 @@ export interface SegmentLogOptions {
 }
 
 const SEGMENT_BYTES_DEFAULT = 16 << 20;
-const WRITE_BYTES_FIRST = 64 << 10;
+const INITIAL_BUFFER_BYTES = 64 << 10;
 
 interface OpenSegment {
   readonly sequence: number;
@@ -45,7 +45,7 @@ interface OpenSegment {
   readonly file: File;
   /** Where the next record goes; everything before is durable. */
   end: number;
-  held: HeldEntries;
+  range: EntryRange;
 }
 
 /**
@@ -67,13 +67,13 @@ export class SegmentLog implements LogStorage {
   #sealed: SealedSegment[] = [];
   #current: OpenSegment | undefined;
   #mark: DurableMark | undefined;
-  #terms = new TermHistory(BEGINNING);
+  #terms = new TermHistory(LOG_START);
   #version = SEGMENT_VERSION;
   #upgrades = false;
   /** Written at the start of every segment, so that older segments can be removed. */
   #hardState: LogRecord = { kind: "hard-state", hardState: { currentTerm: term(0), votedFor: null } };
   /** Reused for every write, which saves page faults. */
-  #buffer = Buffer.alloc(WRITE_BYTES_FIRST);
+  #buffer = Buffer.alloc(INITIAL_BUFFER_BYTES);
   #compacting: Promise<void> = Promise.resolve();
   #closed: Promise<void> | undefined;
 
@@ -93,10 +93,10 @@ export class SegmentLog implements LogStorage {
     this.#sealed = [...recovery.segments];
     this.#hardState = { kind: "hard-state", hardState: recovered.hardState };
     this.#terms = recovery.contents.terms;
-    const begunIn = recovery.last?.header.version ?? SEGMENT_VERSION;
-    this.#version = Math.max(begunIn, SEGMENT_VERSION_OF_ENTRIES);
+    const lastVersion = recovery.last?.header.version ?? SEGMENT_VERSION;
+    this.#version = Math.max(lastVersion, SEGMENT_VERSION_WITHOUT_RUNS);
 
-    const current = await this.#beginAgain(recovery, recovered);
+    const current = await this.#startAfterRecovery(recovery, recovered);
     this.#current = current;
     this.#mark = await DurableMark.create(this.#fileSystem, this.#directory, {
       sequence: current.sequence,
@@ -113,7 +113,7 @@ export class SegmentLog implements LogStorage {
   }
 
   /** Starts the active segment after recovery. */
-  async #beginAgain(recovery: SegmentRecovery, recovered: RecoveredLog): Promise<OpenSegment> {
+  async #startAfterRecovery(recovery: SegmentRecovery, recovered: RecoveredLog): Promise<OpenSegment> {
     const { contents, segments, last, settledEnd, unsettled } = recovery;
     const isSmall = this.#isSmall(recovery);
     if (!isSmall && last !== undefined && sumOfBytes(last.records) <= this.#segmentBytes / 2) {
@@ -122,16 +122,16 @@ export class SegmentLog implements LogStorage {
     const first: SegmentRecovery["unsettled"] = isSmall
       ? { kind: "reset", after: recovered.base }
       : unsettled;
-    const repeated: LogRecord[] = [];
+    const copied: LogRecord[] = [];
     if (first !== undefined) {
-      repeated.push(first);
+      copied.push(first);
       const entries = contents.from(logIndex(first.after.index + 1));
-      if (entries.length > 0) repeated.push({ kind: this.#entriesAs, entries });
+      if (entries.length > 0) copied.push({ kind: this.#recordKind, entries });
     }
     const sequence = (segments.at(-1)?.sequence ?? 0) + 1;
     // The original of a copied record does not count: it may be in the kernel's cache only.
     const start = first?.after ?? contents.last;
-    return await this.#beginSegment(sequence, settledEnd, start, repeated);
+    return await this.#beginSegment(sequence, settledEnd, start, copied);
   }
 
   /** Replaces the last segment with a copy. */
@@ -143,8 +143,8 @@ export class SegmentLog implements LogStorage {
     const mark = { sequence, end: SEGMENT_HEADER_BYTES };
     await (await DurableMark.create(this.#fileSystem, this.#directory, mark)).close();
     // The latest hard state is written at the start of every segment.
-    const repeated = records.filter(({ kind }) => kind !== "hard-state");
-    const segment = await this.#beginSegment(sequence, previousEnd, start, repeated);
+    const copied = records.filter(({ kind }) => kind !== "hard-state");
+    const segment = await this.#beginSegment(sequence, previousEnd, start, copied);
     this.#sealed.pop();
     return segment;
   }
@@ -159,7 +159,7 @@ export class SegmentLog implements LogStorage {
     const bytes = sumOfBytes(records);
     if (isOutdated || current.end + bytes > this.#segmentBytes) {
       this.#current = await this.#beginSegment(current.sequence + 1, current.end, start, records);
-      this.#sealed.push({ sequence: current.sequence, held: current.held, end: current.end });
+      this.#sealed.push({ sequence: current.sequence, range: current.range, end: current.end });
       await current.file.close();
       await mark.commit({ sequence: this.#current.sequence, end: this.#current.end });
       return;
@@ -168,7 +168,7 @@ export class SegmentLog implements LogStorage {
     encodeRecords(this.#buffer, records, current.salt, current.end, current.end);
     await current.file.write([this.#buffer.subarray(0, bytes)], current.end);
     current.end += bytes;
-    current.held = records.reduce(heldWith, current.held);
+    current.range = records.reduce(extendRange, current.range);
     mark.note({ sequence: current.sequence, end: current.end });
     if (current.end > this.#segmentBytes / 4) this.#spare.prepare();
   }
@@ -183,12 +183,14 @@ export class SegmentLog implements LogStorage {
 
   async read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined> {
     const segments = this.#current === undefined ? this.#sealed : [...this.#sealed, this.#current];
-    const place = segments.findLastIndex(({ held }) => held.first <= after + 1 && after + 1 <= held.last);
-    const segment = segments[place];
+    const position = segments.findLastIndex(
+      ({ range }) => range.first <= after + 1 && after + 1 <= range.last,
+    );
+    const segment = segments[position];
     if (segment === undefined) return undefined;
     // Entries that were truncated and written again are in two segments: the newer one counts.
-    const newer = segments.slice(place + 1).filter(({ held }) => held.first <= held.last);
-    const through = Math.min(segment.held.last, ...newer.map(({ held }) => held.first - 1));
+    const newer = segments.slice(position + 1).filter(({ range }) => range.first <= range.last);
+    const through = Math.min(segment.range.last, ...newer.map(({ range }) => range.first - 1));
     return await this.#reader.read(segment, after, through, bytesMax);
   }
 
@@ -213,8 +215,8 @@ export class SegmentLog implements LogStorage {
     this.#mark = undefined;
   }
 
-  get #entriesAs(): "entries" | "runs" {
-    return this.#version === SEGMENT_VERSION_OF_ENTRIES ? "entries" : "runs";
+  get #recordKind(): "entries" | "runs" {
+    return this.#version === SEGMENT_VERSION_WITHOUT_RUNS ? "entries" : "runs";
   }
 
   #opened(): { readonly current: OpenSegment; readonly mark: DurableMark } {
@@ -240,7 +242,7 @@ export class SegmentLog implements LogStorage {
       records.push({ kind: "truncate", after: this.#terms.last });
     }
     for (const run of runsOf(entries)) this.#terms.push(run);
-    if (entries.length > 0) records.push({ kind: this.#entriesAs, entries });
+    if (entries.length > 0) records.push({ kind: this.#recordKind, entries });
     return records;
   }
 
@@ -263,7 +265,7 @@ export class SegmentLog implements LogStorage {
       salt,
       previousEnd,
       start,
-      bornDurable: end,
+      initialDurableEnd: end,
       fileBytes,
     });
     const encoded = Buffer.allocUnsafeSlow(bytes);
@@ -271,14 +273,14 @@ export class SegmentLog implements LogStorage {
     await file.write([header, encoded], 0);
     await this.#fileSystem.rename(this.#spare.path, `${this.#directory}/${segmentName(sequence)}`);
     await this.#fileSystem.syncDirectory(this.#directory);
-    return { sequence, salt, file, end, held: records.reduce(heldWith, NO_ENTRIES) };
+    return { sequence, salt, file, end, range: records.reduce(extendRange, NO_ENTRIES) };
   }
 
   /** Removes the oldest segments that contain no entry after `through`. */
   async #dropSealed(through: number): Promise<void> {
     for (;;) {
       const oldest = this.#sealed[0];
-      if (oldest === undefined || oldest.held.highest > through) return;
+      if (oldest === undefined || oldest.range.highest > through) return;
       await this.#fileSystem.remove(`${this.#directory}/${segmentName(oldest.sequence)}`);
       // One at a time: if a crash undid an earlier removal and not a later one, a segment would be missing.
       await this.#fileSystem.syncDirectory(this.#directory);
@@ -298,7 +300,7 @@ function encodeRecords(
   for (const record of records) at = encodeRecord(into, at, record, { salt, offset: from + at }, durable);
 }
 
-const BEGINNING: LogPosition = { index: logIndex(0), term: term(0) };
+const LOG_START: LogPosition = { index: logIndex(0), term: term(0) };
 
 function sumOfBytes(records: readonly LogRecord[]): number {
   let sum = 0;

@@ -4,7 +4,7 @@ import { logIndex, term } from "../units.ts";
 import { DurableMark } from "./durable-mark.ts";
 import type { FileSystem } from "./file-system.ts";
 import { LogContents } from "./log-contents.ts";
-import { type HeldEntries, heldWith, type LogRecord, NO_ENTRIES } from "./record-codec.ts";
+import { type EntryRange, extendRange, type LogRecord, NO_ENTRIES } from "./record-codec.ts";
 import {
   corrupt,
   decodeSegmentHeader,
@@ -31,7 +31,7 @@ export interface SegmentRecovery {
 
 export interface SealedSegment {
   readonly sequence: number;
-  readonly held: HeldEntries;
+  readonly range: EntryRange;
   /** Where its records end. */
   readonly end: number;
 }
@@ -74,16 +74,16 @@ export async function recoverSegments(fileSystem: FileSystem, directory: string)
     const bytes = await readFile(fileSystem, path);
     const segment = readSegment(bytes, header, known, path);
     const lastRecords: LogRecord[] = [];
-    let held = NO_ENTRIES;
+    let range = NO_ENTRIES;
     // Decode one record at a time, so that only one record's entries are in memory as objects.
     for (const [n, offset] of segment.offsets.entries()) {
       const record = readRecord(bytes, offset, segment.lengths[n] as number, path);
       if (next === undefined) lastRecords.push(record);
       if (next === undefined && n >= segment.settled) unsettled = withRecord(unsettled, record, contents);
       replay(record, contents, path, offset);
-      held = heldWith(held, record);
+      range = extendRange(range, record);
     }
-    segments.push({ sequence: header.sequence, held, end: next?.previousEnd ?? segment.settledEnd });
+    segments.push({ sequence: header.sequence, range, end: next?.previousEnd ?? segment.settledEnd });
     settledEnd = segment.settledEnd;
     records += segment.offsets.length;
     last = { header, records: lastRecords };
@@ -135,22 +135,23 @@ function replay(record: LogRecord, contents: LogContents, path: string, offset: 
 
 /** Updates `unsettled` with a record of the last write, before that record is replayed. */
 function withRecord(
-  so: SegmentRecovery["unsettled"],
+  current: SegmentRecovery["unsettled"],
   record: LogRecord,
   contents: LogContents,
 ): SegmentRecovery["unsettled"] {
   switch (record.kind) {
     case "hard-state":
-      return so;
+      return current;
     case "reset":
       return record;
     case "truncate":
-      return so === undefined || (so.kind === "truncate" && record.after.index < so.after.index)
+      return current === undefined ||
+        (current.kind === "truncate" && record.after.index < current.after.index)
         ? record
-        : so;
+        : current;
     case "entries":
     case "runs":
-      return so ?? { kind: "truncate", after: contents.last };
+      return current ?? { kind: "truncate", after: contents.last };
     default:
       return record satisfies never;
   }

@@ -38,7 +38,7 @@ export interface SegmentHeader {
   readonly salt: number;
   readonly previousEnd: number;
   readonly start: LogPosition;
-  readonly bornDurable: number;
+  readonly initialDurableEnd: number;
   readonly fileBytes: number;
 }
 
@@ -47,7 +47,7 @@ const MAGIC = Buffer.from("QBRAFTLG", "latin1");
 /** The format version of a new log. */
 export const SEGMENT_VERSION = 4;
 /** The last version without runs. */
-export const SEGMENT_VERSION_OF_ENTRIES = 3;
+export const SEGMENT_VERSION_WITHOUT_RUNS = 3;
 const OLDEST_VERSION = 2;
 
 export function segmentName(sequence: number): string {
@@ -69,7 +69,7 @@ export function encodeSegmentHeader(header: SegmentHeader): Buffer {
   bytes.writeUInt32LE(header.previousEnd, 28);
   writeU64(bytes, header.start.index, 32);
   writeU64(bytes, header.start.term, 40);
-  bytes.writeUInt32LE(header.bornDurable, 48);
+  bytes.writeUInt32LE(header.initialDurableEnd, 48);
   bytes.writeUInt32LE(header.fileBytes, 52);
   bytes.writeUInt32LE(checksum([bytes.subarray(12)]), 8);
   return bytes;
@@ -93,7 +93,7 @@ export function decodeSegmentHeader(bytes: Buffer, path: string): SegmentHeader 
     salt: bytes.readUInt32LE(24),
     previousEnd: bytes.readUInt32LE(28),
     start: { index: logIndex(readU64(bytes, 32)), term: term(readU64(bytes, 40)) },
-    bornDurable: bytes.readUInt32LE(48),
+    initialDurableEnd: bytes.readUInt32LE(48),
     fileBytes: bytes.readUInt32LE(52),
   };
 }
@@ -129,7 +129,7 @@ export function readSegment(
   const lengths: number[] = [];
   let settled = 0;
   let settledEnd = SEGMENT_HEADER_BYTES;
-  let durable = header.bornDurable;
+  let durable = header.initialDurableEnd;
   let offset = SEGMENT_HEADER_BYTES;
   const limit = known.end ?? bytes.length;
   while (offset < limit) {
@@ -145,7 +145,7 @@ export function readSegment(
     offset = Math.ceil((offset + found.length) / RECORD_ALIGNMENT) * RECORD_ALIGNMENT;
   }
   const mustReach =
-    known.end ?? Math.max(durable, known.durable ?? 0, markBehind(bytes, header.salt, offset));
+    known.end ?? Math.max(durable, known.durable ?? 0, highestMarkAfter(bytes, header.salt, offset));
   if (offset < mustReach) {
     throw corrupt(path, offset, `no valid record, although the file was written up to ${mustReach}`);
   }
@@ -165,7 +165,7 @@ export function readRecord(bytes: Buffer, offset: number, length: number, path: 
  * The highest durable mark in the intact records after `from`, and at least `from`. The remains of a torn write never
  * have a mark beyond the start of that write.
  */
-function markBehind(bytes: Buffer, salt: number, from: number): number {
+function highestMarkAfter(bytes: Buffer, salt: number, from: number): number {
   let largest = from;
   for (let offset = from; offset + RECORD_HEADER_BYTES <= bytes.length; offset += RECORD_ALIGNMENT) {
     // A cheap filter before the checksum. It skips the zeros that fill most of the tail, and most remains of a torn

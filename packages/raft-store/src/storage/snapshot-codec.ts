@@ -90,7 +90,7 @@ export class SnapshotDecoder {
   push(bytes: Uint8Array): Uint8Array[] {
     try {
       return this.#frames.push(asBuffer(bytes)).flatMap((each) => {
-        const data = this.#take(each);
+        const data = this.#decodeFrame(each);
         this.#offset += FRAME_HEADER_BYTES + each.body.length;
         return data;
       });
@@ -110,7 +110,7 @@ export class SnapshotDecoder {
     return this.#meta;
   }
 
-  #take({ kind, body }: Frame): Uint8Array[] {
+  #decodeFrame({ kind, body }: Frame): Uint8Array[] {
     if (this.#ended) throw new Error("unexpected data after its end");
     if ((this.#meta === undefined) !== (kind === Kind.head))
       throw new Error(`a frame of kind ${kind} is out of place`);

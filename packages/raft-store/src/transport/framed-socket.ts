@@ -7,7 +7,7 @@ export const FrameKind = { handshake: 1, message: 2, ping: 3, pong: 4 } as const
 export type FrameKind = (typeof FrameKind)[keyof typeof FrameKind];
 
 /** Handshake frames have a few hundred bytes. This limits what an unauthenticated peer can make us buffer. */
-export const GREETING_FRAME_BYTES_MAX = 4 << 10;
+export const HANDSHAKE_FRAME_BYTES_MAX = 4 << 10;
 
 export interface FramedSocketHandler {
   /** Every frame but pings and pongs. If it throws, the socket is destroyed with that reason. */
@@ -17,7 +17,7 @@ export interface FramedSocketHandler {
 }
 
 /** How many consecutive checks must find the peer silent, however far the clock has jumped. */
-const QUIET_WATCHES_MAX = 4;
+const SILENT_CHECKS_MAX = 4;
 /**
  * A frame that takes longer than `silenceMsMax` must grow by this much between checks. Otherwise a corrupt length could
  * start a huge frame that swallows all later frames, pings included, for hours.
@@ -37,12 +37,12 @@ export class FramedSocket {
   readonly #reader: FrameReader;
   readonly #handler: FramedSocketHandler;
   #closed = false;
-  #quietWatches = 0;
-  #slowWatches = 0;
+  #silentChecks = 0;
+  #slowChecks = 0;
   #frameBegan = 0;
   #frameBytes = 0;
-  #lastHeardMs: number;
-  #watch: Timer | undefined;
+  #lastReceivedMs: number;
+  #checkTimer: Timer | undefined;
 
   constructor(
     socket: Socket,
@@ -55,13 +55,13 @@ export class FramedSocket {
     this.#silenceMsMax = limits.silenceMsMax;
     this.#reader = new FrameReader(limits.frameBytesMax);
     this.#handler = handler;
-    this.#lastHeardMs = runtime.clock.monotonicMs();
+    this.#lastReceivedMs = runtime.clock.monotonicMs();
     socket.setNoDelay(true);
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     socket.on("error", (error) => this.close(error.message));
     socket.on("end", () => this.close("the peer closed the connection"));
     socket.on("close", () => this.close("the connection was closed"));
-    this.#scheduleWatch();
+    this.#scheduleCheck();
   }
 
   /** Accepts frames of this length from now on. */
@@ -70,7 +70,7 @@ export class FramedSocket {
   }
 
   /** Whether the peer is alive: resolves to true on its next data, or false when the connection closes. */
-  speaksAgain(): Promise<boolean> {
+  isAlive(): Promise<boolean> {
     return new Promise((resolve) => {
       this.#socket.once("data", () => resolve(true));
       this.#socket.once("close", () => resolve(false));
@@ -99,7 +99,7 @@ export class FramedSocket {
   close(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#watch?.cancel();
+    this.#checkTimer?.cancel();
     this.#socket.destroy();
     this.#handler.onClosed(reason);
   }
@@ -108,14 +108,14 @@ export class FramedSocket {
   finish(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#watch?.cancel();
+    this.#checkTimer?.cancel();
     this.#socket.end(() => this.#socket.destroy());
     this.#handler.onClosed(reason);
   }
 
   #onData(chunk: Buffer): void {
     if (this.#closed) return;
-    this.#lastHeardMs = this.#runtime.clock.monotonicMs();
+    this.#lastReceivedMs = this.#runtime.clock.monotonicMs();
     try {
       for (const frame of this.#reader.push(chunk)) {
         if (this.#closed) return;
@@ -127,33 +127,33 @@ export class FramedSocket {
     }
   }
 
-  #scheduleWatch(): void {
-    this.#watch = this.#runtime.scheduler.after(this.#silenceMsMax / 4, () => {
-      const silentMs = this.#runtime.clock.monotonicMs() - this.#lastHeardMs;
+  #scheduleCheck(): void {
+    this.#checkTimer = this.#runtime.scheduler.after(this.#silenceMsMax / 4, () => {
+      const silentMs = this.#runtime.clock.monotonicMs() - this.#lastReceivedMs;
       // A stall of this process looks like silence of the peer: the pings that were due were never sent. So each check
       // counts for at most a quarter of the time-out.
-      if (silentMs > this.#silenceMsMax && this.#quietWatches >= QUIET_WATCHES_MAX) {
-        this.close(`nothing heard for ${Math.round(silentMs)} ms`);
+      if (silentMs > this.#silenceMsMax && this.#silentChecks >= SILENT_CHECKS_MAX) {
+        this.close(`no data received for ${Math.round(silentMs)} ms`);
         return;
       }
-      if (this.#frameStandsStill()) {
+      if (this.#isFrameStalled()) {
         this.close("malformed: a frame stays incomplete");
         return;
       }
-      this.#quietWatches = silentMs < this.#silenceMsMax / 4 ? 0 : this.#quietWatches + 1;
+      this.#silentChecks = silentMs < this.#silenceMsMax / 4 ? 0 : this.#silentChecks + 1;
       this.send(FrameKind.ping, []);
-      this.#scheduleWatch();
+      this.#scheduleCheck();
     });
   }
 
   /** Whether the incomplete frame has barely grown during the last checks. */
-  #frameStandsStill(): boolean {
+  #isFrameStalled(): boolean {
     const { consumedBytes, pendingBytes } = this.#reader;
     const grown = consumedBytes === this.#frameBegan ? pendingBytes - this.#frameBytes : Infinity;
     this.#frameBegan = consumedBytes;
     this.#frameBytes = pendingBytes;
-    this.#slowWatches = pendingBytes > 0 && grown < FRAME_GROWTH_BYTES_MIN ? this.#slowWatches + 1 : 0;
-    return this.#slowWatches >= QUIET_WATCHES_MAX;
+    this.#slowChecks = pendingBytes > 0 && grown < FRAME_GROWTH_BYTES_MIN ? this.#slowChecks + 1 : 0;
+    return this.#slowChecks >= SILENT_CHECKS_MAX;
   }
 }
 

@@ -122,7 +122,7 @@ export interface Transcript {
 /** The hash includes the side, so that a proof cannot be reflected back to its sender. */
 export function proofOf(side: "dialer" | "listener", secret: string, transcript: Transcript): string {
   const { version, clusterId, dialer, dialerNonce, listener, listenerNonce } = transcript;
-  const said = [
+  const fields = [
     version,
     side,
     clusterId,
@@ -137,9 +137,9 @@ export function proofOf(side: "dialer" | "listener", secret: string, transcript:
   ];
   if (isUpgraded(version)) {
     for (const { address = "", process = "", firstList = "" } of [dialer, listener])
-      said.push(address, process, firstList);
+      fields.push(address, process, firstList);
   }
-  const text = JSON.stringify(said);
+  const text = JSON.stringify(fields);
   return createHmac("sha256", secret).update(text).digest("base64");
 }
 

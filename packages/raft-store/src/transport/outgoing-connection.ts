@@ -1,7 +1,7 @@
 import type { Runtime, Timer } from "../runtime.ts";
 import type { NodeId } from "../units.ts";
-import { FramedSocket, FrameKind, GREETING_FRAME_BYTES_MAX } from "./framed-socket.ts";
-import { type Greeting, greetAsDialer } from "./greeting.ts";
+import { FramedSocket, FrameKind, HANDSHAKE_FRAME_BYTES_MAX } from "./framed-socket.ts";
+import { type HandshakeSession, dialerHandshake } from "./handshake-session.ts";
 import { PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import type { TcpLink } from "./tcp-link.ts";
 import type { ResolvedTcpOptions } from "./tcp-options.ts";
@@ -31,14 +31,14 @@ export class OutgoingConnection {
 
   constructor(
     options: ResolvedTcpOptions,
-    world: { readonly runtime: Runtime; readonly link: TcpLink },
+    context: { readonly runtime: Runtime; readonly link: TcpLink },
     peer: NodeId,
     addresses: readonly [string, ...string[]],
     handler: TransportHandler,
   ) {
     this.#options = options;
-    this.#runtime = world.runtime;
-    this.#link = world.link;
+    this.#runtime = context.runtime;
+    this.#link = context.link;
     this.#peer = peer;
     this.#addresses = addresses;
     this.#address = addresses[0];
@@ -53,7 +53,7 @@ export class OutgoingConnection {
   }
 
   /** Replaces the peer's candidate addresses, the most likely first. */
-  moveTo(addresses: readonly [string, ...string[]]): void {
+  setAddresses(addresses: readonly [string, ...string[]]): void {
     if (addresses.join() === this.#addresses.join()) return;
     this.#addresses = addresses;
     if (this.#ready) return;
@@ -99,27 +99,27 @@ export class OutgoingConnection {
 
   #dial(): void {
     this.#redial = undefined;
-    const greeting = greetAsDialer(this.#options, this.#peer, (peer) => this.#handler.admit(peer));
+    const session = dialerHandshake(this.#options, this.#peer, (peer) => this.#handler.admit(peer));
     const tcp = this.#link.connect(this.#address, this.#peer, () =>
-      socket.send(FrameKind.handshake, [greeting.hello]),
+      socket.send(FrameKind.handshake, [session.hello]),
     );
     if (this.#link.secured) tcp.on("error", (error) => this.#onTlsError(error));
     // The peer sends only handshake frames on this connection.
     const { silenceMsMax } = this.#options;
-    const limits = { frameBytesMax: GREETING_FRAME_BYTES_MAX, silenceMsMax };
+    const limits = { frameBytesMax: HANDSHAKE_FRAME_BYTES_MAX, silenceMsMax };
     const socket = new FramedSocket(tcp, this.#runtime, limits, {
       onFrame: ({ kind, body }) => {
         if (kind !== FrameKind.handshake || this.#ready)
           throw new Error(`a frame of kind ${kind} is out of place`);
-        void this.#greet(socket, greeting, body);
+        void this.#onHandshake(socket, session, body);
       },
       onClosed: (reason) => this.#onClosed(reason),
     });
     this.#socket = socket;
   }
 
-  async #greet(socket: FramedSocket, greeting: Greeting, body: Uint8Array): Promise<void> {
-    const step = await greeting.take(body);
+  async #onHandshake(socket: FramedSocket, session: HandshakeSession, body: Uint8Array): Promise<void> {
+    const step = await session.receive(body);
     if (this.#socket !== socket) return;
     if (step.reply !== undefined) socket.send(FrameKind.handshake, [step.reply]);
     if ("refusal" in step) {

@@ -3,7 +3,7 @@ import { connect, createServer, isIP, type Server, type Socket } from "node:net"
 import * as tls from "node:tls";
 import { RaftError } from "../errors.ts";
 import { parseAddress } from "./tcp-options.ts";
-import { type GreetingPlaces, originOf } from "./greeting-places.ts";
+import { type HandshakeSlots, originOf } from "./handshake-slots.ts";
 
 /** A node's certificate, key and trusted issuers, in PEM. */
 export interface TlsCredentials {
@@ -53,14 +53,14 @@ export class TcpLink {
     this.#server?.setSecureContext(this.#credentials);
   }
 
-  createServer(places: GreetingPlaces, handler: LinkHandler): Server {
+  createServer(slots: HandshakeSlots, handler: LinkHandler): Server {
     const onConnection = (socket: Socket): void => {
       const origin = originOf(socket);
-      if (!places.take(origin)) {
+      if (!slots.take(origin)) {
         socket.destroy();
         return;
       }
-      socket.once("close", () => places.release(origin));
+      socket.once("close", () => slots.release(origin));
       if (this.#credentials === undefined) handler.onSocket(socket, () => true);
     };
     if (this.#credentials === undefined) return createServer(onConnection);

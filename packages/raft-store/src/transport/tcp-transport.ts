@@ -4,8 +4,8 @@ import type { Sender } from "../core/effects.ts";
 import { RaftError } from "../errors.ts";
 import type { Runtime } from "../runtime.ts";
 import type { NodeId } from "../units.ts";
-import { FramedSocket, FrameKind, GREETING_FRAME_BYTES_MAX } from "./framed-socket.ts";
-import { greetAsListener } from "./greeting.ts";
+import { FramedSocket, FrameKind, HANDSHAKE_FRAME_BYTES_MAX } from "./framed-socket.ts";
+import { listenerHandshake } from "./handshake-session.ts";
 import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import { OutgoingConnection } from "./outgoing-connection.ts";
 import { TcpLink, type TlsCredentials } from "./tcp-link.ts";
@@ -16,7 +16,7 @@ import {
   type TcpTransportOptions,
 } from "./tcp-options.ts";
 import type { PeerIdentity, Transport, TransportHandler } from "./transport.ts";
-import { GreetingPlaces, originOf } from "./greeting-places.ts";
+import { HandshakeSlots, originOf } from "./handshake-slots.ts";
 
 interface Caller {
   readonly socket: FramedSocket;
@@ -33,8 +33,8 @@ export class TcpTransport implements Transport {
   readonly #link: TcpLink;
   readonly #outgoing = new Map<NodeId, OutgoingConnection>();
   readonly #incoming = new Map<NodeId, Caller>();
-  readonly #strangers = new Set<FramedSocket>();
-  readonly #places = new GreetingPlaces();
+  readonly #unauthenticated = new Set<FramedSocket>();
+  readonly #slots = new HandshakeSlots();
   #server: Server | undefined;
   #handler: TransportHandler | undefined;
   /** Random at each start, which distinguishes this node from a clone. */
@@ -64,7 +64,7 @@ export class TcpTransport implements Transport {
   async start(handler: TransportHandler): Promise<void> {
     this.#handler = handler;
     const { host, port } = parseAddress(this.#options.listen);
-    const server = this.#link.createServer(this.#places, {
+    const server = this.#link.createServer(this.#slots, {
       onSocket: (socket, certifies) => this.#onSocket(socket, certifies),
       onRefused: (reason) => this.#handler?.onWarning(reason),
     });
@@ -109,7 +109,7 @@ export class TcpTransport implements Transport {
     this.#handler = undefined;
     for (const connection of this.#outgoing.values()) connection.close("this node is closing");
     const callers = [...this.#incoming.values()].map(({ socket }) => socket);
-    for (const socket of [...callers, ...this.#strangers]) socket.close("this node is closing");
+    for (const socket of [...callers, ...this.#unauthenticated]) socket.close("this node is closing");
     const server = this.#server;
     if (server?.listening === true) await new Promise<void>((resolve) => void server.close(() => resolve()));
   }
@@ -124,15 +124,15 @@ export class TcpTransport implements Transport {
       connection.close("the peer has left");
     }
     for (const id of new Set([...this.#peers.keys(), ...this.#incoming.keys()])) {
-      const named = this.#incoming.get(id)?.identity.address;
+      const advertised = this.#incoming.get(id)?.identity.address;
       const [first, ...others] = new Set([
-        ...(named === undefined ? [] : [named]),
+        ...(advertised === undefined ? [] : [advertised]),
         ...(this.#peers.get(id) ?? []),
       ]);
       if (first === undefined) continue;
       const connection = this.#outgoing.get(id);
       if (connection === undefined) this.#outgoing.set(id, this.#dial(id, [first, ...others], handler));
-      else connection.moveTo([first, ...others]);
+      else connection.setAddresses([first, ...others]);
     }
   }
 
@@ -148,8 +148,8 @@ export class TcpTransport implements Transport {
         if (!this.#incoming.has(peer)) handler.onGone(peer);
       },
     };
-    const world = { runtime: this.#runtime, link: this.#link };
-    return new OutgoingConnection(this.#self, world, id, addresses, watched);
+    const context = { runtime: this.#runtime, link: this.#link };
+    return new OutgoingConnection(this.#self, context, id, addresses, watched);
   }
 
   /** This node's identity for handshakes. */
@@ -160,14 +160,14 @@ export class TcpTransport implements Transport {
   }
 
   /** Whether another live process is connected under the same id. If so, one of them is a clone. */
-  async #isCopy({ nodeId, process }: PeerIdentity): Promise<boolean> {
+  async #isClone({ nodeId, process }: PeerIdentity): Promise<boolean> {
     const first = this.#incoming.get(nodeId);
     if (process === undefined || first?.identity.process === undefined) return false;
-    return first.identity.process !== process && (await first.socket.speaksAgain());
+    return first.identity.process !== process && (await first.socket.isAlive());
   }
 
   async #admit(peer: PeerIdentity): Promise<string | undefined> {
-    if (await this.#isCopy(peer)) {
+    if (await this.#isClone(peer)) {
       return (
         `two processes run as node ${peer.nodeId}, with the same data: ` +
         `the second, at ${peer.address}, is refused; end it, and give it a new id and an empty directory`
@@ -183,7 +183,7 @@ export class TcpTransport implements Transport {
     }
     const origin = originOf(socket);
     let caller: PeerIdentity | undefined;
-    const greeting = greetAsListener(this.#self, {
+    const session = listenerHandshake(this.#self, {
       certifies,
       admit: (identity) => {
         caller = identity;
@@ -192,29 +192,29 @@ export class TcpTransport implements Transport {
     });
     let peer: NodeId | undefined;
     let sender: Sender;
-    const greet = async (body: Uint8Array): Promise<void> => {
-      const step = await greeting.take(body);
+    const onHandshake = async (body: Uint8Array): Promise<void> => {
+      const step = await session.receive(body);
       if ("refusal" in step) this.#warnOnce(`${origin.address}: ${step.refusal}`);
       if (step.reply !== undefined) framed.send(FrameKind.handshake, [step.reply]);
       if ("refusal" in step) framed.finish("refused");
-      if ("admitted" in step && caller !== undefined && this.#strangers.has(framed)) {
+      if ("admitted" in step && caller !== undefined && this.#unauthenticated.has(framed)) {
         peer = step.admitted;
         sender = { incarnation: caller.incarnation, isUpgraded: isUpgraded(step.version) };
-        this.#places.admit(origin);
+        this.#slots.admit(origin);
         this.#onAdmitted({ identity: caller, socket: framed });
       }
     };
     const { silenceMsMax } = this.#options;
-    const limits = { frameBytesMax: GREETING_FRAME_BYTES_MAX, silenceMsMax };
+    const limits = { frameBytesMax: HANDSHAKE_FRAME_BYTES_MAX, silenceMsMax };
     const framed = new FramedSocket(socket, this.#runtime, limits, {
       onFrame: ({ kind, body }) => {
         if (peer !== undefined && kind === FrameKind.message) this.#handler?.onFrame(peer, body, sender);
-        else if (peer === undefined && kind === FrameKind.handshake) void greet(body);
+        else if (peer === undefined && kind === FrameKind.handshake) void onHandshake(body);
         else throw new Error(`a frame of kind ${kind} is out of place`);
       },
       onClosed: (reason) => {
         deadline.cancel();
-        this.#strangers.delete(framed);
+        this.#unauthenticated.delete(framed);
         if (peer !== undefined && this.#incoming.get(peer)?.socket === framed) {
           this.#incoming.delete(peer);
           if (this.#outgoing.get(peer)?.ready !== true) this.#handler?.onGone(peer);
@@ -226,14 +226,14 @@ export class TcpTransport implements Transport {
     });
     // A caller must finish its handshake in time, even if it keeps sending.
     const deadline = this.#runtime.scheduler.after(silenceMsMax, () => {
-      if (peer === undefined) framed.close("malformed: no greeting in time");
+      if (peer === undefined) framed.close("malformed: the handshake timed out");
     });
-    this.#strangers.add(framed);
+    this.#unauthenticated.add(framed);
   }
 
   #onAdmitted(caller: Caller): void {
     const { nodeId } = caller.identity;
-    this.#strangers.delete(caller.socket);
+    this.#unauthenticated.delete(caller.socket);
     caller.socket.allowFrames(this.#options.frameBytesMax);
     // A peer redials only after dropping its previous connection, even if that still looks open here.
     const before = this.#incoming.get(nodeId);

@@ -54,7 +54,7 @@ export class WireWriter {
   done(): Uint8Array {
     assertInvariant(this.#at <= this.#into.length, "a message fits its calculated size", {
       bytes: this.#at,
-      reckoned: this.#into.length,
+      expected: this.#into.length,
     });
     return this.#into.subarray(0, this.#at);
   }

@@ -164,7 +164,7 @@ export class CoreGroup {
       );
       if (this.deliver() === 0 && idle) return;
     }
-    throw new Error("the group does not come to rest");
+    throw new Error("the group never becomes idle");
   }
 
   /** Ticks only `id`, until it is the leader. */

@@ -271,7 +271,7 @@ test("a transfer to an unreachable member expires, and writes continue (thesis Â
 });
 
 /** Every connection of `id` to a node that has ended is closed. */
-const seesGone = (group: CoreGroup, id: string, gone: string) =>
+const reportGone = (group: CoreGroup, id: string, gone: string) =>
   group.step(id, { type: "gone", nodeId: nodeId(gone) });
 
 test("a leader whose process ends is replaced without waiting for an election time-out", () => {
@@ -279,7 +279,7 @@ test("a leader whose process ends is replaced without waiting for an election ti
     const group = new CoreGroup({ seed });
     group.elect("a");
     group.crash("a");
-    for (const id of ["b", "c"]) seesGone(group, id, "a");
+    for (const id of ["b", "c"]) reportGone(group, id, "a");
     group.run(LOST_LEADER_TICKS);
     expect(group.core("b").status()).toMatchObject({ role: "leader", term: 2 });
   }
@@ -293,7 +293,7 @@ test("the second follower replaces a dead leader if the first one's log is too s
   group.settle();
   group.heal();
   group.crash("a");
-  for (const id of ["b", "c"]) seesGone(group, id, "a");
+  for (const id of ["b", "c"]) reportGone(group, id, "a");
   group.run(3 * LOST_LEADER_TICKS);
   expect(group.core("c").status()).toMatchObject({ role: "leader", term: 2 });
 });
@@ -305,7 +305,7 @@ test.each([
   const drawn = Array.from({ length: 100 }, (_, seed) => {
     const group = new CoreGroup({ seed });
     group.elect("a");
-    seesGone(group, id, "a");
+    reportGone(group, id, "a");
     for (let n = 1; ; n++) {
       group.tick(id);
       if (group.core(id).status().role !== "follower") return n;
@@ -317,7 +317,7 @@ test.each([
 test("a leader that loses one connection is not deposed, because the other voters refuse", () => {
   const group = new CoreGroup();
   group.elect("a");
-  seesGone(group, "b", "a");
+  reportGone(group, "b", "a");
   group.loses = ({ from, to }) => from === "a" && to === "b";
   group.run(LOST_LEADER_TICKS);
   expect(group.core("b").status().role).toBe("pre-candidate");
@@ -329,7 +329,7 @@ test("a leader that loses one connection is not deposed, because the other voter
 test("a message from the leader cancels an early campaign", () => {
   const group = new CoreGroup();
   group.elect("a");
-  seesGone(group, "b", "a");
+  reportGone(group, "b", "a");
   group.tick("a");
   group.settle();
   group.tick("b", LOST_LEADER_TICKS);
@@ -347,10 +347,10 @@ test("a voter protects a live leader, but not one whose connections have closed 
   group.elect("a");
   group.receive("b", "c", ask);
   expect(group.mail).toEqual([]);
-  seesGone(group, "b", "c");
+  reportGone(group, "b", "c");
   group.receive("b", "c", ask);
   expect(group.mail).toEqual([]);
-  seesGone(group, "b", "a");
+  reportGone(group, "b", "a");
   group.receive("b", "c", ask);
   expect(group.mail.map(({ message }) => message)).toEqual([
     { type: "PreVoteReply", term: 2, granted: true },
@@ -360,7 +360,7 @@ test("a voter protects a live leader, but not one whose connections have closed 
 test("without PreVote, a follower that loses its connection waits for the time-out", () => {
   const group = new CoreGroup({ preVote: false });
   group.elect("a");
-  seesGone(group, "b", "a");
+  reportGone(group, "b", "a");
   group.tick("b", ELECTION_TICKS - 1);
   expect(group.core("b").status()).toMatchObject({ role: "follower", term: 1, leader: "a" });
 });

@@ -155,7 +155,9 @@ test("followers under a lease do not campaign early when the leader's connection
 test("the tuning determines the lease, and is refused if it allows none", () => {
   expect(DEFAULT_TUNING.leaseReads).toBe(false);
   expect(() => resolveTuning({ leaseReads: true, checkQuorum: false })).toThrow("needs checkQuorum");
-  expect(() => resolveTuning({ leaseReads: true, maxClockDriftPpm: 490_000 })).toThrow("no room for a lease");
+  expect(() => resolveTuning({ leaseReads: true, maxClockDriftPpm: 490_000 })).toThrow(
+    "too short for a lease",
+  );
 });
 
 test("a lease is as long as the voters promise, less the drift of the leader's clock", () => {

@@ -5,7 +5,7 @@ import { CoreGroup, ELECTION_TICKS, type GroupOptions } from "./core-group.ts";
 import { mutatedGroup } from "./mutated-group.ts";
 
 /** A group in which all members except the given ones support version 2. */
-function upgradedBut(old: readonly string[], options: GroupOptions = {}, Group = CoreGroup): CoreGroup {
+function upgradedExcept(old: readonly string[], options: GroupOptions = {}, Group = CoreGroup): CoreGroup {
   const group = new Group({ machineVersionMax: 2, ...options });
   group.alters = (mail) =>
     old.includes(mail.from) && mail.message.type === "AppendEntriesReply"
@@ -18,7 +18,7 @@ const raise = (group: CoreGroup, id: string, version = 2) =>
   group.step(id, { type: "raiseVersion", id: 1, version, now: unixMillis(1) }).membership[0];
 
 test("the machine version is raised at the same index on every replica", () => {
-  const group = upgradedBut([]);
+  const group = upgradedExcept([]);
   group.elect("a");
   expect(raise(group, "b")).toMatchObject({ outcome: "refused", reason: "not-leader" });
   expect(raise(group, "a")).toMatchObject({ outcome: "appended", index: 2 });
@@ -42,7 +42,7 @@ test("only the first entry of a log carries the initial machine version", () => 
 
 test("the version is not raised until every member, learners included, supports the version", () => {
   for (const old of ["c", "d"]) {
-    const group = upgradedBut([old], { learners: ["d"] });
+    const group = upgradedExcept([old], { learners: ["d"] });
     group.elect("a");
     group.run(3);
     expect(raise(group, "a")).toMatchObject({ outcome: "refused", reason: "unsupported" });
@@ -54,13 +54,13 @@ test("the version is not raised until every member, learners included, supports 
 });
 
 test("the version is not raised beyond what the leader supports", () => {
-  const group = upgradedBut([]);
+  const group = upgradedExcept([]);
   group.elect("a");
   expect(raise(group, "a", 3)).toMatchObject({ outcome: "refused", reason: "unsupported" });
 });
 
 test("the mutant version-raised-unasked is caught by the test above it", async () => {
-  const group = upgradedBut(["c"], {}, await mutatedGroup("version-raised-unasked"));
+  const group = upgradedExcept(["c"], {}, await mutatedGroup("version-raised-unasked"));
   group.elect("a");
   expect(raise(group, "a")).toMatchObject({ outcome: "appended" });
 });

@@ -316,8 +316,8 @@ function withOlderDisk(Group = CoreGroup): CoreGroup {
 test("a follower that lost acknowledged entries is reported once, and receives them again", async () => {
   const group = withOlderDisk();
   expect(group.terms("b")).toEqual([1, 1, 1]);
-  const told = group.node("a").events.filter(({ type }) => type === "LogRegressed");
-  expect(told).toEqual([{ type: "LogRegressed", nodeId: "b", matchIndex: 3 }]);
+  const reports = group.node("a").events.filter(({ type }) => type === "LogRegressed");
+  expect(reports).toEqual([{ type: "LogRegressed", nodeId: "b", matchIndex: 3 }]);
   expect(withOlderDisk(await mutatedGroup("forgotten-log-counted")).terms("b")).toEqual([1, 1]);
 });
 

@@ -50,9 +50,9 @@ test("the log after a sent snapshot is retained until the follower catches up", 
   group.settle();
   group.step("b", { type: "snapshotReceived", from: nodeId("a"), term: term(1), snapshot });
   group.step("a", { type: "snapshotSent", to: nodeId("b"), index: snapshot.index, ok: true });
-  expect(group.core("a").fetchedByAll).toBe(snapshot.index);
+  expect(group.core("a").slowestFollowerIndex).toBe(snapshot.index);
   group.run(3);
-  expect(group.core("a").fetchedByAll).toBe(group.core("a").status().lastIndex);
+  expect(group.core("a").slowestFollowerIndex).toBe(group.core("a").status().lastIndex);
   expect(group.node("a").snapshotsNeeded).toEqual(["b"]);
 });
 

@@ -114,9 +114,9 @@ test("a transfer ends when the target leads, and fails when another does or its 
 
 test("a time-out distinguishes no leader, unreachable leader, wrong leader and unknown outcome", async () => {
   const { it, host } = administration(null);
-  const unled = it.ask(promote, 20);
+  const leaderless = it.ask(promote, 20);
   it.expire(40, false);
-  await expect(unled).rejects.toMatchObject({ code: "RAFT_NO_LEADER" });
+  await expect(leaderless).rejects.toMatchObject({ code: "RAFT_NO_LEADER" });
   host.knows = B;
   host.connected = false;
   const unreached = it.ask(promote, 60);

@@ -49,19 +49,20 @@ const CODEC = {
 function replica(
   machine: StateMachine<string, string>,
   digestEveryEntries = 1000,
-): { apply: (entries: readonly Entry[]) => void; said: string[]; errors: unknown[] } {
+): { apply: (entries: readonly Entry[]) => void; reported: string[]; errors: unknown[] } {
   const runtime = new ManualRuntime();
-  const said: string[] = [];
+  const reported: string[] = [];
   const errors: unknown[] = [];
   const handler: ReplicaHandler = {
-    applied: ({ index }, result) => said.push(`${index}: ${String(result)}`),
+    applied: ({ index }, result) => reported.push(`${index}: ${String(result)}`),
     appliedRun: (run, results) => {
-      for (const [place, result] of results.entries()) said.push(`${run.index + place}: ${String(result)}`);
+      for (const [place, result] of results.entries())
+        reported.push(`${run.index + place}: ${String(result)}`);
     },
     progressed: () => undefined,
     restored: () => undefined,
     snapshotDue: () => undefined,
-    digested: ({ index, digest }) => said.push(`digest ${index}: ${Buffer.from(digest).toString()}`),
+    digested: ({ index, digest }) => reported.push(`digest ${index}: ${Buffer.from(digest).toString()}`),
     failed: (error) => errors.push(error),
   };
   const made = new Replica(
@@ -75,8 +76,8 @@ function replica(
   );
   // A node's first batch has one entry, because the cost per entry is not known yet.
   made.apply([entry(1, { type: "noop" })], "at-once");
-  said.length = 0;
-  return { apply: (entries) => made.apply(entries, "at-once"), said, errors };
+  reported.length = 0;
+  return { apply: (entries) => made.apply(entries, "at-once"), reported, errors };
 }
 
 const command = (index: number, data = `c${index}`, at = 7): Entry => ({
@@ -86,17 +87,17 @@ const command = (index: number, data = `c${index}`, at = 7): Entry => ({
 
 test("commands of one term and time are one list, and each is answered", () => {
   const machine = new Lists();
-  const { apply, said } = replica(machine);
+  const { apply, reported } = replica(machine);
   apply([2, 3, 4].map((index) => command(index)));
   expect(machine.runs).toEqual([
     { index: logIndex(2), term: term(1), at: unixMillis(7), version: 1, commands: ["c2", "c3", "c4"] },
   ]);
-  expect(said).toEqual(["2: c2 0", "3: c3 1", "4: c4 2"]);
+  expect(reported).toEqual(["2: c2 0", "3: c3 1", "4: c4 2"]);
 });
 
 test("a list ends at an entry that is not a command, at another time or term, and at a digest", () => {
   const machine = new Lists();
-  const { apply, said } = replica(machine, 8);
+  const { apply, reported } = replica(machine, 8);
   const digest = { index: logIndex(8), digest: Buffer.from("6") };
   apply([
     command(2),
@@ -118,23 +119,23 @@ test("a list ends at an entry that is not a command, at another time or term, an
     ["c9"],
     ["c11"],
   ]);
-  expect(said).toContain("digest 8: 6");
+  expect(reported).toContain("digest 8: 6");
 });
 
 test("a command that cannot be read stops the node, and nothing after it is applied", () => {
   const machine = new Lists();
-  const { apply, said, errors } = replica(machine);
+  const { apply, reported, errors } = replica(machine);
   apply([command(2), command(3)]);
   apply([command(4, "poison"), command(5)]);
-  expect(said).toEqual(["2: c2 0", "3: c3 1"]);
+  expect(reported).toEqual(["2: c2 0", "3: c3 1"]);
   expect(errors).toEqual([new Error("cannot be read")]);
 });
 
 test("a machine that leaves out a result stops the node", () => {
   const machine = new Lists();
   machine.applyRun = () => ["only one"];
-  const { apply, said, errors } = replica(machine);
+  const { apply, reported, errors } = replica(machine);
   apply([command(2), command(3)]);
-  expect(said).toEqual([]);
+  expect(reported).toEqual([]);
   expect(errors).toEqual([new Error("applyRun returned 1 results for 2 commands")]);
 });

@@ -11,7 +11,7 @@ const HOUR = 3_600_000;
 /** The time stamp of a node with this clock, just after the others have reported theirs. */
 function stamped(own: number, ...others: readonly number[]): number {
   const time = new ClusterTime(1_000);
-  for (const [at, wall] of others.entries()) time.heard(OTHERS[at]!, wall, 5_000);
+  for (const [at, wall] of others.entries()) time.record(OTHERS[at]!, wall, 5_000);
   return time.now(own, 5_000, OTHERS);
 }
 
@@ -43,8 +43,8 @@ describe("the time that a node stamps", () => {
 
   it("advances between reports, and corrects a local clock jump at once", () => {
     const time = new ClusterTime(1_000);
-    time.heard(B, NOW, 5_000);
-    time.heard(C, NOW, 5_000);
+    time.record(B, NOW, 5_000);
+    time.record(C, NOW, 5_000);
     expect(time.now(NOW + 400, 5_400, OTHERS)).toBe(NOW + 400);
     expect(time.now(NOW + HOUR, 5_500, OTHERS)).toBe(NOW + 500 + 1_000);
     expect(time.offsetMs(NOW + HOUR, 5_500, OTHERS)).toBe(HOUR - 500);
@@ -52,15 +52,15 @@ describe("the time that a node stamps", () => {
 
   it("ignores silent members and learners", () => {
     const time = new ClusterTime(1_000);
-    time.heard(B, NOW, 5_000);
+    time.record(B, NOW, 5_000);
     expect(time.now(NOW + HOUR, 15_000, OTHERS)).toBe(NOW + HOUR);
-    time.heard(B, NOW, 15_000);
+    time.record(B, NOW, 15_000);
     expect(time.now(NOW + HOUR, 15_000, [C])).toBe(NOW + HOUR);
   });
 
   it("is the local clock when the bound is 0", () => {
     const time = new ClusterTime(0);
-    time.heard(B, NOW, 5_000);
+    time.record(B, NOW, 5_000);
     expect(time.now(NOW + HOUR, 5_000, OTHERS)).toBe(NOW + HOUR);
     expect(time.offsetMs(NOW + HOUR, 5_000, OTHERS)).toBe(0);
   });

@@ -3,7 +3,7 @@ import { encodeStateDigest } from "../../src/core/state-digest.ts";
 import { DigestChecks } from "../../src/driver/commands/digest-checks.ts";
 import { logIndex } from "../../src/units.ts";
 
-const said = (index: number, digest: string): Uint8Array =>
+const digestEntry = (index: number, digest: string): Uint8Array =>
   encodeStateDigest({ index: logIndex(index), digest: Buffer.from(digest) });
 
 function applied(upTo: number, digestAt: (index: number) => string): DigestChecks {
@@ -23,22 +23,22 @@ test("a digest is taken at the multiples, and at no other index", () => {
 
 test("a replica with the logged digest continues; one that differs stops", () => {
   const checks = applied(25, (index) => `at${index}`);
-  checks.check(said(10, "at10"));
-  checks.check(said(20, "at20"));
-  expect(() => checks.check(said(20, "other"))).toThrow(
+  checks.check(digestEntry(10, "at10"));
+  checks.check(digestEntry(20, "at20"));
+  expect(() => checks.check(digestEntry(20, "other"))).toThrow(
     expect.objectContaining({ code: "RAFT_STATE_DIVERGED", message: expect.stringMatching(/other.*at20/) }),
   );
 });
 
 test("a digest entry is skipped if the replica has no digest for its index", () => {
   const checks = applied(25, () => "x");
-  checks.check(said(30, "y"));
+  checks.check(digestEntry(30, "y"));
   checks.restored();
-  checks.check(said(20, "y"));
+  checks.check(digestEntry(20, "y"));
 });
 
 test("the number of retained digests is bounded", () => {
   const checks = applied(1000, () => "x");
-  checks.check(said(10, "y"));
-  expect(() => checks.check(said(1000, "y"))).toThrow("differently");
+  checks.check(digestEntry(10, "y"));
+  expect(() => checks.check(digestEntry(1000, "y"))).toThrow("differently");
 });

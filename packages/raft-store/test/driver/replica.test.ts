@@ -33,7 +33,7 @@ function replica(snapshotEntries: number): {
     restored: () => undefined,
     snapshotDue: ({ index }, view) => {
       due.push(index);
-      made.snapshotBegun();
+      made.snapshotStarted();
       written = Array.fromAsync(view().encode());
     },
     digested: () => undefined,

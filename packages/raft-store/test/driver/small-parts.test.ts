@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { Deadlines } from "../../src/driver/time/deadlines.ts";
 import { Lag } from "../../src/driver/time/lag.ts";
 import { Ticker } from "../../src/driver/time/ticker.ts";
-import { Trail } from "../../src/driver/disk/trail.ts";
+import { TrailingLog } from "../../src/driver/disk/trailing-log.ts";
 import { resolveTuning } from "../../src/config.ts";
 import { logIndex } from "../../src/units.ts";
 import { ManualRuntime } from "./manual-runtime.ts";
@@ -59,18 +59,18 @@ describe("deadlines", () => {
 
 describe("the trailing log", () => {
   test("allows no compaction until it exceeds the size to keep", () => {
-    const trail = new Trail(1000);
+    const trail = new TrailingLog(1000);
     for (let i = 1; i <= 9; i++) trail.applied(logIndex(i), 100);
     expect(trail.compactThrough()).toBe(0);
   });
 
   test("keeps the configured size, and little more", () => {
-    const trail = new Trail(1000);
+    const trail = new TrailingLog(1000);
     for (let i = 1; i <= 100; i++) trail.applied(logIndex(i), 100);
     expect(trail.bytesSinceSnapshot).toBe(10_000);
     expect(trail.compactThrough()).toBeLessThanOrEqual(90);
     expect(trail.compactThrough()).toBeGreaterThanOrEqual(88);
-    trail.snapshotBegun();
+    trail.snapshotStarted();
     expect(trail.bytesSinceSnapshot).toBe(0);
     trail.restored();
     expect(trail.compactThrough()).toBe(0);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { Pacer } from "../../src/driver/snapshots/pacer.ts";
 import { SnapshotInbox } from "../../src/driver/snapshots/snapshot-inbox.ts";
-import type { SnapshotRoom } from "../../src/driver/snapshots/snapshot-room.ts";
-import { SnapshotSender, type SnapshotSenderWorld } from "../../src/driver/snapshots/snapshot-sender.ts";
+import type { SnapshotSpace } from "../../src/driver/snapshots/snapshot-space.ts";
+import { SnapshotSender, type SnapshotSenderContext } from "../../src/driver/snapshots/snapshot-sender.ts";
 import { FileSnapshotStore } from "../../src/storage/file-snapshot-store.ts";
 import type { File } from "../../src/storage/file-system.ts";
 import type {
@@ -39,11 +39,11 @@ async function storeWith(
   return store;
 }
 
-type Room = Pick<SnapshotRoom, "has" | "ranOut">;
+type Room = Pick<SnapshotSpace, "has" | "ranOut">;
 /** Unlimited disk space. */
 const SPACIOUS: Room = { has: () => true, ranOut: () => undefined };
 
-function worldOf(runtime: ManualRuntime): SnapshotSenderWorld {
+function contextOf(runtime: ManualRuntime): SnapshotSenderContext {
   let streams = 0;
   return { runtime, pacer: new Pacer(Number.POSITIVE_INFINITY), nextStream: () => ++streams };
 }
@@ -69,7 +69,7 @@ async function stream(
     throw error;
   };
   let chunks = 0;
-  const sender: SnapshotSender = new SnapshotSender(follower, term(3), worldOf(runtime), {
+  const sender: SnapshotSender = new SnapshotSender(follower, term(3), contextOf(runtime), {
     send: (_to, chunk) => {
       chunks += 1;
       const altered = alter(chunk, chunks);
@@ -195,7 +195,7 @@ async function overLink(
   const failed = (error: unknown): void => {
     throw error;
   };
-  const sender: SnapshotSender = new SnapshotSender(follower, term(3), worldOf(runtime), {
+  const sender: SnapshotSender = new SnapshotSender(follower, term(3), contextOf(runtime), {
     send: (_to, chunk) => {
       waitedMsMax = Math.max(waitedMsMax, freeAtMs - runtime.nowMs);
       freeAtMs = Math.max(runtime.nowMs, freeAtMs) + chunk.data.length / bytesPerMs;
@@ -427,7 +427,7 @@ describe("the files of a snapshot's stream", () => {
         }),
       close: async () => void happened.push("closed"),
     };
-    const sender = new SnapshotSender(follower, term(3), worldOf(runtime), {
+    const sender = new SnapshotSender(follower, term(3), contextOf(runtime), {
       refused: () => undefined,
       send: () => happened.push("sent"),
       ended: () => happened.push("ended"),

@@ -19,20 +19,20 @@ function noSpace(): Error {
 async function snapshotsOn(disk: MemoryFileSystem) {
   const store = new FileSnapshotStore(disk, "/snapshots");
   await store.open();
-  const heard: string[] = [];
+  const events: string[] = [];
   const sent: WireMessage[] = [];
   const runtime = new ManualRuntime();
   const handler: SnapshotsHandler = {
     send: (_to, message) => sent.push(message),
     received: () => undefined,
-    sent: (to, index, ok) => heard.push(`${to} has ${ok ? "" : "not "}got ${index}`),
-    taken: ({ index }) => heard.push(`taken ${index}`),
-    lackedRoom: () => heard.push("lacked room"),
-    machineFailed: (error) => heard.push(error.message),
-    damaged: (error) => heard.push(error.message),
+    sent: (to, index, ok) => events.push(`${to} has ${ok ? "" : "not "}got ${index}`),
+    taken: ({ index }) => events.push(`taken ${index}`),
+    outOfSpace: () => events.push("lacked room"),
+    machineFailed: (error) => events.push(error.message),
+    damaged: (error) => events.push(error.message),
     installed: () => undefined,
-    warn: (message) => heard.push(message),
-    failed: (error) => heard.push(`failed: ${(error as Error).message}`),
+    warn: (message) => events.push(message),
+    failed: (error) => events.push(`failed: ${(error as Error).message}`),
   };
   const queue = { task: (run: () => Promise<void>) => void run() } as StorageQueue;
   const snapshots = new Snapshots(store, queue, runtime, Number.POSITIVE_INFINITY, ROOM, handler);
@@ -43,7 +43,7 @@ async function snapshotsOn(disk: MemoryFileSystem) {
     at: (megabyte: number) => void = () => {},
     bytesMax = Number.POSITIVE_INFINITY,
   ) => {
-    const heardBefore = heard.length;
+    const eventsBefore = events.length;
     const encode = async function* (): AsyncGenerator<Uint8Array> {
       for (let megabyte = 0; megabyte < megabytes; megabyte++) {
         at(megabyte);
@@ -51,10 +51,10 @@ async function snapshotsOn(disk: MemoryFileSystem) {
       }
     };
     snapshots.take(snapshotMeta(index), () => ({ encode }), bytesMax);
-    while (heard.length === heardBefore) await runtime.endTurn();
-    return heard.at(-1);
+    while (events.length === eventsBefore) await runtime.endTurn();
+    return events.at(-1);
   };
-  return { snapshots, take, runtime, heard, sent };
+  return { snapshots, take, runtime, events, sent };
 }
 
 test("a snapshot for which there is no room leaves nothing behind, and the node continues", async () => {
@@ -82,10 +82,10 @@ test("any other disk failure stops the node", async () => {
 test("a failing machine is not reported as a failing disk, and the node continues", async () => {
   const disk = new MemoryFileSystem();
   const { take } = await snapshotsOn(disk);
-  const heard = await take(5, 3, (megabyte) => {
+  const events = await take(5, 3, (megabyte) => {
     if (megabyte === 1) throw new TypeError("no such field");
   });
-  expect(heard).toBe("the machine failed to make a snapshot: no such field");
+  expect(events).toBe("the machine failed to make a snapshot: no such field");
   expect([...disk.files.keys()]).toEqual([]);
   expect(await take(6)).toBe("taken 6");
 });
@@ -94,11 +94,11 @@ test("a running snapshot is aborted to leave the remaining space to the log", as
   const disk = new MemoryFileSystem();
   const { snapshots, take } = await snapshotsOn(disk);
   let written = 0;
-  const heard = await take(5, 100, (megabyte) => {
+  const events = await take(5, 100, (megabyte) => {
     written = megabyte;
-    if (megabyte === 10) snapshots.yieldRoom();
+    if (megabyte === 10) snapshots.abortForSpace();
   });
-  expect(heard).toBe("lacked room");
+  expect(events).toBe("lacked room");
   expect(written).toBeLessThan(13);
   expect([...disk.files.keys()]).toEqual([]);
   expect(await take(6, 2)).toBe("taken 6");
@@ -108,21 +108,21 @@ test("a snapshot that outgrows the available space is aborted before the disk is
   const disk = new MemoryFileSystem();
   const { take } = await snapshotsOn(disk);
   let written = 0;
-  const heard = await take(5, 100, (megabyte) => void (written = megabyte), 20 << 20);
-  expect(heard).toBe("lacked room");
+  const events = await take(5, 100, (megabyte) => void (written = megabyte), 20 << 20);
+  expect(events).toBe("lacked room");
   expect(written).toBe(20);
 });
 
 test("a transfer is cancelled when the log grows faster", async () => {
-  const { snapshots, take, runtime, heard } = await snapshotsOn(new MemoryFileSystem());
+  const { snapshots, take, runtime, events } = await snapshotsOn(new MemoryFileSystem());
   await take(5, 3);
   snapshots.sendTo(nodeId("b"), term(1), 1000 << 20);
   await runtime.endTurn();
-  snapshots.giveUpOutgrown(1003 << 20, 1 << 20);
-  snapshots.giveUpOutgrown(1009 << 20, 10 << 20);
+  snapshots.cancelSlowTransfers(1003 << 20, 1 << 20);
+  snapshots.cancelSlowTransfers(1009 << 20, 10 << 20);
   expect(snapshots.neededFrom).toBe(5);
-  snapshots.giveUpOutgrown(1004 << 20, 1 << 20);
-  expect(heard.slice(1)).toEqual([
+  snapshots.cancelSlowTransfers(1004 << 20, 1 << 20);
+  expect(events.slice(1)).toEqual([
     "the log grows faster than b takes a snapshot: it is sent a later one",
     "b has not got 5",
   ]);
@@ -131,7 +131,7 @@ test("a transfer is cancelled when the log grows faster", async () => {
 
 test("a refused snapshot is verified, and replaced if corrupt, even at the same index", async () => {
   const disk = new MemoryFileSystem();
-  const { snapshots, take, runtime, heard, sent } = await snapshotsOn(disk);
+  const { snapshots, take, runtime, events, sent } = await snapshotsOn(disk);
   const refuse = async (stream: number): Promise<void> => {
     snapshots.sendTo(nodeId("b"), term(1), 0);
     await runtime.endTurn();
@@ -142,15 +142,15 @@ test("a refused snapshot is verified, and replaced if corrupt, even at the same 
   };
   await take(5, 2);
   await refuse(1);
-  expect(heard.slice(1)).toEqual(["b has not got 5"]);
+  expect(events.slice(1)).toEqual(["b has not got 5"]);
   await take(6, 2);
   const [name] = disk.files.keys() as Iterable<string> as [string];
   const bytes = disk.bytes([...disk.files.keys()].find((path) => path.includes("6-")) ?? name);
   bytes[1_000_000] = 1;
   await refuse(2);
-  expect(heard.slice(3)).toEqual([expect.stringContaining("damaged"), "b has not got 6"]);
+  expect(events.slice(3)).toEqual([expect.stringContaining("damaged"), "b has not got 6"]);
   expect(await take(logIndex(6), 2)).toBe("taken 6");
   await refuse(3);
-  expect(heard.at(-2)).toBe("taken 6");
+  expect(events.at(-2)).toBe("taken 6");
   expect(sent).toHaveLength(3);
 });

@@ -6,7 +6,7 @@ import { MemoryFileSystem } from "../storage/memory-file-system.ts";
 /** A disk with the given free space, and a watch whose checks the test triggers. */
 function watched(reserveBytes: number) {
   const fileSystem = new MemoryFileSystem();
-  const said: [low: boolean, freeBytes: number][] = [];
+  const reported: [low: boolean, freeBytes: number][] = [];
   const failures: unknown[] = [];
   const it = { free: 100, next: undefined as (() => void) | undefined };
   fileSystem.freeBytes = async () => {
@@ -20,7 +20,7 @@ function watched(reserveBytes: number) {
     },
   };
   const watch = new SpaceWatch(fileSystem, "/data", reserveBytes, { scheduler } as unknown as Runtime, {
-    space: (low, freeBytes) => void said.push([low, freeBytes]),
+    space: (low, freeBytes) => void reported.push([low, freeBytes]),
     failed: (error) => void failures.push(error),
   });
   const look = async (free: number): Promise<void> => {
@@ -28,15 +28,15 @@ function watched(reserveBytes: number) {
     it.next?.();
     await new Promise((resolve) => setImmediate(resolve));
   };
-  return { it, watch, said, failures, look };
+  return { it, watch, reported, failures, look };
 }
 
 test("low space is reported at each check, and recovery once", async () => {
-  const { watch, said, look } = watched(50);
+  const { watch, reported, look } = watched(50);
   await watch.start();
-  expect(said).toEqual([]);
+  expect(reported).toEqual([]);
   for (const free of [49, 10, 50, 60]) await look(free);
-  expect(said).toEqual([
+  expect(reported).toEqual([
     [true, 49],
     [true, 10],
     [false, 50],

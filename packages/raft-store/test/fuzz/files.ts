@@ -3,14 +3,14 @@ import { type Random, below, seededRandom } from "../../src/core/random.ts";
 import { openDataDirectory } from "../../src/driver/disk/recover.ts";
 import { chance, derivedSeed, pick } from "../../src/sim/chance.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
-import { judge, knowledgeOf, type Verdicts } from "../offline/knowledge.ts";
+import { judge, recoveredDataOf, type Verdicts } from "../offline/recovered-data.ts";
 import { DATA_DIR, openNode } from "../offline/node-disk.ts";
 import { entries, snapshotMeta } from "../storage/fixtures.ts";
 import { MemoryFileSystem } from "../storage/memory-file-system.ts";
 import { damaged, randomBytes } from "./mutations.ts";
 
 /** The number of faults tried on each generated disk. */
-const FAULTS_A_DISK = 40;
+const FAULTS_PER_DISK = 40;
 
 /**
  * Generates disks with random histories, and injects one fault into each copy of them.
@@ -25,10 +25,10 @@ export async function fuzzFiles(seed: number, tries: number): Promise<Verdicts> 
     const disk = await drawDisk(made, segmentBytes);
     const open = (copy: MemoryFileSystem): ReturnType<typeof openNode> =>
       openNode(copy, { segmentBytes, random: seededRandom(7) });
-    const whole = await knowledgeOf(await open(disk.clone()));
-    for (let fault = 0; fault < FAULTS_A_DISK && i < tries; fault++, i++) {
+    const whole = await recoveredDataOf(await open(disk.clone()));
+    for (let fault = 0; fault < FAULTS_PER_DISK && i < tries; fault++, i++) {
       const copy = disk.clone();
-      const how = inflict(seededRandom(derivedSeed(seed, 1e9 + i)), copy);
+      const how = injectFault(seededRandom(derivedSeed(seed, 1e9 + i)), copy);
       await judge(() => open(copy), whole, verdicts, `files try ${i} of seed ${seed}: ${how}`);
     }
   }
@@ -87,7 +87,7 @@ async function* state(random: Random, last: number): AsyncIterable<Uint8Array> {
 }
 
 /** One fault; returns what it was. */
-function inflict(random: Random, disk: MemoryFileSystem): string {
+function injectFault(random: Random, disk: MemoryFileSystem): string {
   const path = pick(random, [...disk.files.keys()]);
   const bytes = disk.bytes(path);
   const put = (to: Uint8Array): void => void disk.files.set(path, { bytes: Uint8Array.from(to) });

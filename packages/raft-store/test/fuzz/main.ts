@@ -31,15 +31,15 @@ if (values.help === true || !Number.isSafeInteger(tries) || tries < 1 || !Number
 
 async function main(): Promise<void> {
   const wanted = (part: string): boolean => values.only === undefined || values.only === part;
-  if (wanted("wire")) await told("wire", () => fuzzWire(seed, tries));
-  if (wanted("files")) await told("files", () => fuzzFiles(seed, Math.ceil(tries / 50)));
+  if (wanted("wire")) await runPart("wire", () => fuzzWire(seed, tries));
+  if (wanted("files")) await runPart("files", () => fuzzFiles(seed, Math.ceil(tries / 50)));
   if (!wanted("sockets")) return;
-  const { lost, doubled } = await told("sockets", () => fuzzSockets(seed, Math.ceil(tries / 100)));
+  const { lost, doubled } = await runPart("sockets", () => fuzzSockets(seed, Math.ceil(tries / 100)));
   if (lost + doubled > 0) process.exitCode = 1;
 }
 
 /** A part that fails ends the program, with the number of the try and the seed. */
-async function told<T extends object>(part: string, work: () => Promise<T>): Promise<T> {
+async function runPart<T extends object>(part: string, work: () => Promise<T>): Promise<T> {
   const began = performance.now();
   const tally = await work();
   const counts = Object.entries(tally).map(([name, count]) => `${name} ${count}`);

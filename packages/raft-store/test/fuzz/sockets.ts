@@ -22,7 +22,7 @@ import { freeAddress } from "@quorumbook/test-support";
 const IDS = ["a", "b", "c"] as const;
 const STRANGERS_AT_ONCE = 48;
 /** A write uses memory in three nodes and in this program's records. */
-const BYTES_A_WRITE_MAX = 6 << 10;
+const BYTES_PER_WRITE_MAX = 6 << 10;
 const GROWTH_BYTES_MAX = 48 << 20;
 
 export interface SocketTally {
@@ -107,7 +107,7 @@ export async function fuzzSockets(seed: number, strangers: number): Promise<Sock
     tally.acknowledged = acknowledged.size;
     const grown = bytesInUse() - before;
     tally.grownMiB = Math.round(grown / 2 ** 20);
-    if (grown > GROWTH_BYTES_MAX + acknowledged.size * BYTES_A_WRITE_MAX)
+    if (grown > GROWTH_BYTES_MAX + acknowledged.size * BYTES_PER_WRITE_MAX)
       throw new Error(`memory has grown by ${tally.grownMiB} MiB with ${acknowledged.size} writes`);
     return tally;
   } finally {

@@ -10,7 +10,11 @@ import {
 } from "../../src/encoding/frame.ts";
 import { derivedSeed } from "../../src/sim/chance.ts";
 import { FrameKind } from "../../src/transport/framed-socket.ts";
-import { greetAsDialer, greetAsListener, type GreetingStep } from "../../src/transport/greeting.ts";
+import {
+  dialerHandshake,
+  listenerHandshake,
+  type HandshakeStep,
+} from "../../src/transport/handshake-session.ts";
 import { decodeMessage, encodeMessage, type WireMessage } from "../../src/transport/message-codec.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
 import { entry } from "../storage/fixtures.ts";
@@ -43,7 +47,7 @@ export async function fuzzWire(seed: number, tries: number): Promise<WireTally> 
     const random = seededRandom(derivedSeed(seed, i));
     try {
       const kind = below(random, 8);
-      if (kind === 0) await fuzzGreeting(random, tally);
+      if (kind === 0) await fuzzHandshake(random, tally);
       else if (kind <= 2) fuzzForged(random, tally);
       else fuzzStream(random, tally);
     } catch (error) {
@@ -77,7 +81,7 @@ function fuzzStream(random: Random, tally: WireTally): void {
   const whatWasSent = new Set(sent.map((frame) => frame.toString("latin1")));
   for (const { kind, body } of got) {
     const bytes = Buffer.concat([encodeFrameHeader(kind, [body]), body]);
-    assert.ok(whatWasSent.has(bytes.toString("latin1")), "a frame arrived that nobody had sent");
+    assert.ok(whatWasSent.has(bytes.toString("latin1")), "a frame arrived that was never sent");
     decodeMessage(Buffer.from(body));
     tally.delivered += 1;
   }
@@ -111,7 +115,7 @@ function fuzzForged(random: Random, tally: WireTally): void {
     const written = [3, 4].map((version) => Buffer.concat(encodeMessage(decoded, version)));
     assert.ok(
       written.some((bytes) => bytes.equals(said)),
-      "read as what it does not say",
+      "the message does not round-trip",
     );
   }
   tally.delivered += 1;
@@ -121,18 +125,18 @@ const SELF = { clusterId: "c", nodeId: nodeId("a"), incarnation: "i-a", epoch: n
 const PEER = { ...SELF, nodeId: nodeId("b"), incarnation: "i-b" };
 
 /** Neither side admits a peer that lacks the secret or whose handshake was altered. */
-async function fuzzGreeting(random: Random, tally: WireTally): Promise<void> {
-  const listener = greetAsListener(SELF, {
+async function fuzzHandshake(random: Random, tally: WireTally): Promise<void> {
+  const listener = listenerHandshake(SELF, {
     certifies: () => true,
     admit: async () => undefined,
   });
-  const dialer = greetAsDialer(PEER, nodeId("a"), async () => undefined);
+  const dialer = dialerHandshake(PEER, nodeId("a"), async () => undefined);
   const spoiled = below(random, 4);
   let word: Uint8Array | undefined = dialer.hello;
   for (let turn = 0; word !== undefined; turn++) {
     const altered = turn === spoiled;
     const side = turn % 2 === 0 ? listener : dialer;
-    const step: GreetingStep = await side.take(altered ? spoil(random, word) : word);
+    const step: HandshakeStep = await side.receive(altered ? spoil(random, word) : word);
     if ("refusal" in step) {
       tally.greetingsRefused += 1;
       return;

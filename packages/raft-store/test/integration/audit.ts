@@ -30,4 +30,4 @@ export async function audit(cluster: Cluster, writers: Writers): Promise<Audit> 
   return counts;
 }
 
-export const NOTHING_AMISS: Audit = { lost: 0, doubled: 0, uncalledFor: 0, differing: 0 };
+export const CLEAN_AUDIT: Audit = { lost: 0, doubled: 0, uncalledFor: 0, differing: 0 };

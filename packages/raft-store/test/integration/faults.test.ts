@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from "vitest";
-import { audit, NOTHING_AMISS } from "./audit.ts";
+import { audit, CLEAN_AUDIT } from "./audit.ts";
 import { Cluster, until } from "./cluster.ts";
 import { Writers } from "./writers.ts";
 
@@ -22,7 +22,7 @@ describe("three processes", () => {
     }
     await writers.progress(300);
     await writers.stop();
-    expect(await audit(cluster, writers)).toEqual(NOTHING_AMISS);
+    expect(await audit(cluster, writers)).toEqual(CLEAN_AUDIT);
   });
 
   test("come back from their snapshots and logs when all are killed at once", async () => {
@@ -44,7 +44,7 @@ describe("three processes", () => {
     const { snapshotIndex, lastIndex } = await cluster.node("n1").status();
     expect(snapshotIndex).toBeGreaterThan(1000);
     expect(lastIndex).toBeGreaterThanOrEqual(snapshotIndex);
-    expect(await audit(cluster, writers)).toEqual(NOTHING_AMISS);
+    expect(await audit(cluster, writers)).toEqual(CLEAN_AUDIT);
   });
 
   test("send a snapshot to a follower that is behind the compacted log", async () => {
@@ -62,7 +62,7 @@ describe("three processes", () => {
     await until(async () => (node.events.includes("snapshot-restored") ? true : undefined));
     await writers.progress(200);
     await writers.stop();
-    expect(await audit(cluster, writers)).toEqual(NOTHING_AMISS);
+    expect(await audit(cluster, writers)).toEqual(CLEAN_AUDIT);
   });
 
   test("continue without a paused leader, which follows when it resumes", async () => {
@@ -77,7 +77,7 @@ describe("three processes", () => {
     await writers.progress(300);
     await cluster.leader();
     await writers.stop();
-    expect(await audit(cluster, writers)).toEqual(NOTHING_AMISS);
+    expect(await audit(cluster, writers)).toEqual(CLEAN_AUDIT);
   });
 
   test("detect a killed leader by its closed connections, before the time-out", async () => {

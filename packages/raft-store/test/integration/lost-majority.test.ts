@@ -11,7 +11,7 @@ afterEach(async () => {
 });
 
 /** A cluster of three in which only "a" survives, with all acknowledged writes. */
-async function bereft(): Promise<StoreCluster> {
+async function soleSurvivor(): Promise<StoreCluster> {
   const cluster = await StoreCluster.make(["a", "b", "c"]);
   open.push(cluster);
   await cluster.startAll();
@@ -25,7 +25,7 @@ const ids = (count: number): number[] => Array.from({ length: count }, (_, i) =>
 
 describe("the survivor of a lost majority", () => {
   test("keeps its data, leads alone, accepts new members, and refuses the old ones", async () => {
-    const cluster = await bereft();
+    const cluster = await soleSurvivor();
     const a = cluster.members["a"] as string;
     const forced = await recoverLostMajority({
       dataDir: cluster.dataDir("a"),
@@ -69,7 +69,7 @@ describe("the survivor of a lost majority", () => {
   });
 
   test("may be given new voters at once, which start empty", async () => {
-    const cluster = await bereft();
+    const cluster = await soleSurvivor();
     const members = { a: cluster.members["a"] as string, d: await freeAddress(), e: await freeAddress() };
     await recoverLostMajority({ dataDir: cluster.dataDir("a"), nodeId: "a", members, acceptDataLoss: true });
     await cluster.start("d", { members, join: true });
@@ -87,7 +87,7 @@ describe("the survivor of a lost majority", () => {
   });
 
   test("is not touched without consent, while it runs, or under another name", async () => {
-    const cluster = await bereft();
+    const cluster = await soleSurvivor();
     const a = cluster.members["a"] as string;
     const options = { dataDir: cluster.dataDir("a"), nodeId: "a", members: { a } };
     const refused = { code: "RAFT_CONFIG_INVALID" };

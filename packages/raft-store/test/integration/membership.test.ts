@@ -64,7 +64,7 @@ async function startJoining(): Promise<{ store: Store; address: string }> {
 
 const idOf = (store: Store | undefined): string => store?.status().nodeId ?? "";
 
-async function insist<T>(act: () => Promise<T>, code: string): Promise<T> {
+async function retryUntilDone<T>(act: () => Promise<T>, code: string): Promise<T> {
   return await until(async () => {
     try {
       return await act();
@@ -93,7 +93,7 @@ describe("an operator", () => {
     expect(added).toBeGreaterThan(0);
     await newcomer.appliedAtLeast(added);
     expect(newcomer.status().members.find(({ nodeId }) => nodeId === "d")).toMatchObject({ voter: false });
-    await insist(() => second.promote("d"), "RAFT_NOT_CAUGHT_UP");
+    await retryUntilDone(() => second.promote("d"), "RAFT_NOT_CAUGHT_UP");
     const removed = await second.removeMember(idOf(leader));
     await until(async () => (newcomer.status().members.length === 3 ? true : undefined));
     expect(newcomer.status().members.every(({ nodeId, voter }) => voter && nodeId !== idOf(leader))).toBe(

@@ -29,7 +29,7 @@ class Counter implements StateMachine<unknown, number> {
 let dataDir = "";
 let members: Record<string, string> = {};
 let store: Store | undefined;
-let heard: RaftEvent[] = [];
+let events: RaftEvent[] = [];
 
 beforeEach(async () => {
   dataDir = await mkdtemp(join(tmpdir(), "raft-store-"));
@@ -43,8 +43,8 @@ afterEach(async () => {
 async function open(options: Partial<RaftStoreOptions<unknown, number>> = {}): Promise<Store> {
   const given = { clusterId: "test", nodeId: "a", dataDir, members, machine: new Counter(), ...options };
   store = await RaftStore.open<unknown, number>(given);
-  heard = [];
-  store.on((event) => heard.push(event));
+  events = [];
+  store.on((event) => events.push(event));
   return store;
 }
 
@@ -59,7 +59,7 @@ test("a command that cannot be read again never gets into the log, where it woul
   expect((await first.submit(nested(1000))).result).toBe(2);
   await first.close();
   expect((await (await open()).submit("three")).result).toBe(3);
-  expect(heard.filter(({ type }) => type === "fatal")).toEqual([]);
+  expect(events.filter(({ type }) => type === "fatal")).toEqual([]);
 });
 
 test("a command above the in-flight limit is refused as too large, not as retryable", async () => {
@@ -78,7 +78,7 @@ test("a snapshot failure is attributed to the machine, and the node continues", 
   await only.submit("one");
   await expect(only.takeSnapshot()).rejects.toMatchObject({ code: "RAFT_MACHINE_FAILED", retry: "no" });
   expect((await only.submit("two")).result).toBe(2);
-  expect(heard).toContainEqual({
+  expect(events).toContainEqual({
     type: "warning",
     message: expect.stringContaining("a field is missing") as string,
   });
@@ -89,7 +89,7 @@ test("a startup warning reaches the first listener", async () => {
   await store?.close();
   members = { ...members, b: await freeAddress() };
   await open();
-  await until(async () => (heard.some(({ type }) => type === "warning") ? true : undefined));
+  await until(async () => (events.some(({ type }) => type === "warning") ? true : undefined));
   const late: RaftEvent[] = [];
   store?.on((event) => late.push(event));
   await store?.submit("two");
@@ -99,7 +99,7 @@ test("a startup warning reaches the first listener", async () => {
 test("an asynchronous apply stops the node before a command is acknowledged", async () => {
   const only = await open({ machine: Object.assign(new Counter(), { apply: async () => 1 }) });
   await expect(only.submit("one")).rejects.toMatchObject({ code: "RAFT_OUTCOME_UNKNOWN" });
-  expect(heard.find((event) => event.type === "fatal")?.error.message).toContain("apply returned a promise");
+  expect(events.find((event) => event.type === "fatal")?.error.message).toContain("apply returned a promise");
 });
 
 test("a relative data directory stays the same when the process changes its working directory", async () => {

@@ -8,7 +8,7 @@ import { type DataDirectory, openDataDirectory } from "../../src/driver/disk/rec
 import { nodeFileSystem } from "../../src/storage/node-file-system.ts";
 import { SegmentLog } from "../../src/storage/segment-log.ts";
 import { nodeId } from "../../src/units.ts";
-import { judge, knowledgeOf } from "../offline/knowledge.ts";
+import { judge, recoveredDataOf } from "../offline/recovered-data.ts";
 import { DATA_DIR, nodeDisk } from "../offline/node-disk.ts";
 import { countingRandom, members } from "../storage/fixtures.ts";
 import { testLogStorage } from "../storage/log-storage-contract.ts";
@@ -52,7 +52,7 @@ describe("a real data directory", () => {
     const data = await written();
     const copy = join(root, "copy");
     await cp(data, copy, { recursive: true });
-    const whole = await knowledgeOf(await open(copy));
+    const whole = await recoveredDataOf(await open(copy));
     const names = (await readdir(data, { recursive: true, withFileTypes: true }))
       .filter((each) => each.isFile())
       .map((each) => join(each.parentPath, each.name).slice(data.length));

@@ -62,13 +62,13 @@ async function pair(
   ]);
   const one = await end(a, addresses.get(a) as string, options);
   const other = await end(b, addresses.get(b) as string, options);
-  one.transport.setPeers(placesOf(addresses));
-  other.transport.setPeers(placesOf(addresses));
+  one.transport.setPeers(addressesOf(addresses));
+  other.transport.setPeers(addressesOf(addresses));
   return { one, other, addresses };
 }
 
 /** One address for each peer. */
-const placesOf = (addresses: ReadonlyMap<NodeId, string>): Map<NodeId, string[]> =>
+const addressesOf = (addresses: ReadonlyMap<NodeId, string>): Map<NodeId, string[]> =>
   new Map([...addresses].map(([id, address]) => [id, [address]]));
 
 const connected = (...ends: readonly End[]): Promise<true> =>
@@ -116,7 +116,7 @@ describe("the TCP transport", () => {
     await until(async () => (one.connected.size === 0 ? true : undefined));
     expect(one.transport.send(b, text("lost"))).toBe(false);
     const again = await end(b, addresses.get(b) as string);
-    again.transport.setPeers(placesOf(addresses));
+    again.transport.setPeers(addressesOf(addresses));
     await connected(one, again);
     one.transport.send(b, text("hello again"));
     await until(async () => (again.frames.length > 0 ? true : undefined));
@@ -151,7 +151,7 @@ describe("the TCP transport", () => {
     const { one, other, addresses } = await pair();
     await connected(one, other);
     const copy = await end(b, await freeAddress());
-    copy.transport.setPeers(placesOf(addresses));
+    copy.transport.setPeers(addressesOf(addresses));
     await until(async () => (copy.warnings.length > 0 && one.warnings.length > 0 ? true : undefined));
     expect(copy.warnings[0]).toContain("two processes run as node b");
     expect(one.warnings[0]).toContain(copy.transport.address());
@@ -179,8 +179,8 @@ describe("the TCP transport", () => {
     ]);
     const one = await end(a, addresses.get(a) as string, { secret: "right" });
     const other = await end(b, addresses.get(b) as string, { secret: "wrong" });
-    one.transport.setPeers(placesOf(addresses));
-    other.transport.setPeers(placesOf(addresses));
+    one.transport.setPeers(addressesOf(addresses));
+    other.transport.setPeers(addressesOf(addresses));
     await until(async () => (one.warnings.length > 0 && other.warnings.length > 0 ? true : undefined));
     expect(one.warnings.join("\n")).toContain("does not know the cluster's secret");
     expect(one.connected.size + other.connected.size).toBe(0);
@@ -210,7 +210,7 @@ describe("the TCP transport", () => {
       const chatter = setInterval(() => socket.write(encodeFrameHeader(FrameKind.ping, [])), 10);
       socket.once("close", () => clearInterval(chatter));
     });
-    expect(one.warnings[1]).toMatch(/^127\.0\.0\.1: .*no greeting in time/);
+    expect(one.warnings[1]).toMatch(/^127\.0\.0\.1: .*the handshake timed out/);
   });
 
   test("disconnects a peer that sends malformed messages, and lets it reconnect", async () => {
@@ -274,7 +274,7 @@ describe("the TCP transport", () => {
     await new Promise((resolve) => relay.once("listening", resolve));
     const { port } = relay.address() as { port: number };
     one.transport.setPeers(new Map([[b, [`127.0.0.1:${port}`]]]));
-    other.transport.setPeers(placesOf(addresses));
+    other.transport.setPeers(addressesOf(addresses));
     await connected(one, other);
     damage = true;
     one.transport.send(b, text("swallowed"));

@@ -13,7 +13,7 @@ import { Authority } from "./certificates.ts";
 import { until } from "./cluster.ts";
 import { StoreCluster } from "./store-cluster.ts";
 import { freeAddress } from "@quorumbook/test-support";
-import { GreetingPlaces } from "../../src/transport/greeting-places.ts";
+import { HandshakeSlots } from "../../src/transport/handshake-slots.ts";
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -113,7 +113,7 @@ describe("nodes with certificates", () => {
     await other.transport.close();
     // A certificate of the right authority, for c: its holder listens where b did, and dials as b.
     const link = new TcpLink("c", authority.issue("c"), 2000);
-    const server = link.createServer(new GreetingPlaces(), {
+    const server = link.createServer(new HandshakeSlots(), {
       onSocket: (socket) => {
         socket.on("error", () => socket.destroy());
         socket.resume();

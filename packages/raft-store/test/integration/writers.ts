@@ -1,7 +1,7 @@
 import { type Cluster, NodeFailure } from "./cluster.ts";
 
 /** After this time-out a client tries another node, because a suspended process never replies. */
-const PATIENCE_MS = 1000;
+const TIMEOUT_MS = 1000;
 
 /** Clients that continuously write new ids and record the outcomes. */
 export class Writers {
@@ -12,7 +12,7 @@ export class Writers {
   readonly #running: Promise<void>[] = [];
   #nextId = 1;
   #stopping = false;
-  #surprise: unknown;
+  #unexpectedError: unknown;
   #lastAcknowledgedMs = performance.now();
   #longestGapMs = 0;
 
@@ -26,7 +26,7 @@ export class Writers {
   async progress(count: number): Promise<void> {
     const goal = this.acknowledged.size + count;
     while (this.acknowledged.size < goal) {
-      if (this.#surprise !== undefined) throw this.#surprise;
+      if (this.#unexpectedError !== undefined) throw this.#unexpectedError;
       await new Promise((resolve) => setTimeout(resolve, 2));
     }
   }
@@ -41,7 +41,7 @@ export class Writers {
   async stop(): Promise<void> {
     this.#stopping = true;
     await Promise.all(this.#running);
-    if (this.#surprise !== undefined) throw this.#surprise;
+    if (this.#unexpectedError !== undefined) throw this.#unexpectedError;
   }
 
   async #write(client: number): Promise<void> {
@@ -51,12 +51,12 @@ export class Writers {
       const node = nodes[turn % nodes.length];
       try {
         if (node !== undefined)
-          await patiently(node.ask({ type: "submit", id, pad: this.#pad, timeoutMs: 3000 }));
+          await withTimeout(node.ask({ type: "submit", id, pad: this.#pad, timeoutMs: 3000 }));
         this.#noteAcknowledged(id);
         id = this.#nextId++;
       } catch (error) {
         if (!(error instanceof NodeFailure) || error.retry === "no") {
-          this.#surprise = error;
+          this.#unexpectedError = error;
           return;
         }
         if (error.retry === "same-key") {
@@ -78,14 +78,14 @@ export class Writers {
   }
 }
 
-async function patiently(answer: Promise<unknown>): Promise<void> {
+async function withTimeout(answer: Promise<unknown>): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
-  const tired = new Promise<never>((_, reject) => {
-    const failure = new NodeFailure("PATIENCE", "same-key", `no answer for ${PATIENCE_MS} ms`);
-    timer = setTimeout(() => reject(failure), PATIENCE_MS);
+  const timedOut = new Promise<never>((_, reject) => {
+    const failure = new NodeFailure("PATIENCE", "same-key", `no answer for ${TIMEOUT_MS} ms`);
+    timer = setTimeout(() => reject(failure), TIMEOUT_MS);
   });
   try {
-    await Promise.race([answer, tired]);
+    await Promise.race([answer, timedOut]);
   } finally {
     clearTimeout(timer);
   }

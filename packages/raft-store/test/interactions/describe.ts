@@ -79,7 +79,7 @@ export function* outcomes(id: string, effects: Effects): Generator<string> {
     if (proposal.outcome === "refused") yield `${id}: refused, ${proposal.reason}`;
   for (const change of effects.membership)
     if (change.outcome === "refused") yield `${id}: change refused, ${change.reason}`;
-  for (const needy of effects.snapshotsNeeded) yield `${id}: ${needy} needs a snapshot`;
+  for (const follower of effects.snapshotsNeeded) yield `${id}: ${follower} needs a snapshot`;
   for (const { to, after } of effects.entriesNeeded)
     yield `${id}: ${to} needs what is on the disk behind ${after}`;
   if (effects.restore !== undefined) yield `${id}: takes over the snapshot at ${effects.restore.index}`;

@@ -37,7 +37,7 @@ export function killsOf(script: string): Mutant[] {
 }
 
 /** A group that records every step. */
-class ToldGroup extends CoreGroup {
+class RecordingGroup extends CoreGroup {
   quiet = false;
   told: string[] = [];
 
@@ -74,7 +74,7 @@ class Scene {
   readonly #disks = new Map<string, Partial<Disk>>();
   readonly #cut = new Set<string>();
   #kept: Mail[] = [];
-  #group: ToldGroup | undefined;
+  #group: RecordingGroup | undefined;
   #seq = 1;
   #asked = 1;
 
@@ -121,7 +121,7 @@ class Scene {
       else if (word === "one-entry-messages") options.appendBytesMax = 1;
       else kinds[kind]?.push(word);
     }
-    const group = new ToldGroup({ ...kinds, ...options } satisfies GroupOptions);
+    const group = new RecordingGroup({ ...kinds, ...options } satisfies GroupOptions);
     this.#group = group;
     group.loses = ({ from, to }) => this.#cut.has(`${from} ${to}`);
     for (const [id, disk] of this.#disks) {
@@ -131,7 +131,7 @@ class Scene {
     return [...states(group)].flatMap(([id, state]) => (this.#disks.has(id) ? [state] : []));
   }
 
-  #act(group: ToldGroup, verb: string, words: readonly string[]): void {
+  #act(group: RecordingGroup, verb: string, words: readonly string[]): void {
     const [first = "", second = "", third = ""] = words;
     switch (verb) {
       case "tick":
@@ -224,7 +224,7 @@ class Scene {
   }
 
   /** Time passes for one node until it asks for votes. */
-  #timeOut(group: ToldGroup, id: string): void {
+  #timeOut(group: RecordingGroup, id: string): void {
     for (let i = 0; i < 2 * ELECTION_TICKS; i++) {
       const { role, currentTerm } = group.core(id).view();
       group.tick(id);
@@ -234,7 +234,7 @@ class Scene {
   }
 
   /** Stops as soon as the node is leader, with its first entry still in flight. */
-  #electBarely(group: ToldGroup, id: string): void {
+  #electBarely(group: RecordingGroup, id: string): void {
     this.#timeOut(group, id);
     for (let i = 0; i < 6 && group.core(id).status().role !== "leader"; i++) {
       for (const one of group.nodes.keys()) if (group.node(one).alive) group.persist(one);
@@ -243,7 +243,7 @@ class Scene {
   }
 
   /** The latest snapshot of one node arrives whole at another. */
-  #stream(group: ToldGroup, from: string, to: string): void {
+  #stream(group: RecordingGroup, from: string, to: string): void {
     const { snapshot } = group.node(from).disk;
     if (snapshot === undefined) throw new ScriptError(`${from} has no snapshot`);
     const { term: leaderTerm } = group.core(from).status();
@@ -252,7 +252,7 @@ class Scene {
   }
 }
 
-function states(group: ToldGroup): Map<string, string> {
+function states(group: RecordingGroup): Map<string, string> {
   return new Map([...group.nodes].map(([id, node]) => [id, describe.state(id, node)]));
 }
 

@@ -2,19 +2,19 @@ import { describe, expect, test } from "vitest";
 import { importMutated } from "../../src/mutants/import-mutated.ts";
 import type { Mutant } from "../../src/mutants/mutants.ts";
 import type { MemoryFileSystem } from "../storage/memory-file-system.ts";
-import { judge, knowledgeOf, type Verdicts } from "./knowledge.ts";
+import { judge, recoveredDataOf, type Verdicts } from "./recovered-data.ts";
 import { nodeDisk, openNode } from "./node-disk.ts";
 
 /** Applies one fault after another to copies of a disk, and judges what a node makes of each. */
 async function exhaust(
   disk: MemoryFileSystem,
-  faults: Iterable<readonly [name: string, inflict: (copy: MemoryFileSystem) => void]>,
+  faults: Iterable<readonly [name: string, injectFault: (copy: MemoryFileSystem) => void]>,
 ): Promise<Verdicts> {
-  const whole = await knowledgeOf(await openNode(disk.clone()));
+  const whole = await recoveredDataOf(await openNode(disk.clone()));
   const verdicts = { recovered: 0, refused: 0 };
-  for (const [name, inflict] of faults) {
+  for (const [name, injectFault] of faults) {
     const copy = disk.clone();
-    inflict(copy);
+    injectFault(copy);
     await judge(() => openNode(copy), whole, verdicts, name);
   }
   return verdicts;
@@ -94,11 +94,11 @@ describe.each(["closed", "killed"] as const)("the data of a node that was %s", (
 /** Damage that a correct node refuses and a mutant accepts. */
 async function lossBy(
   mutant: Mutant,
-  inflict: (disk: MemoryFileSystem, segment: string) => void,
+  injectFault: (disk: MemoryFileSystem, segment: string) => void,
 ): Promise<unknown> {
   const disk = await nodeDisk("killed");
-  const whole = await knowledgeOf(await openNode(disk.clone()));
-  inflict(disk, [...disk.files.keys()].filter((path) => path.endsWith(".log")).at(-1) as string);
+  const whole = await recoveredDataOf(await openNode(disk.clone()));
+  injectFault(disk, [...disk.files.keys()].filter((path) => path.endsWith(".log")).at(-1) as string);
   const verdicts = { recovered: 0, refused: 0 };
   const sound = disk.clone();
   await judge(() => openNode(sound), whole, verdicts, "sound");
@@ -136,9 +136,9 @@ describe("these tests detect data loss if", () => {
     Mutant,
     string,
     (disk: MemoryFileSystem, segment: string) => void,
-  ])[])("%s, and %s", async (mutant, _fault, inflict) => {
-    expect(await lossBy(mutant, inflict)).toMatchObject({
-      message: `${mutant}: something was lost, and nobody told`,
+  ])[])("%s, and %s", async (mutant, _fault, injectFault) => {
+    expect(await lossBy(mutant, injectFault)).toMatchObject({
+      message: `${mutant}: silent data loss`,
     });
   });
 });

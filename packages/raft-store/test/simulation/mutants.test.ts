@@ -20,8 +20,8 @@ test.each([...MUTANTS, ...SCRIPTED_MUTANTS])("the bug %s is valid code, with typ
 
 test("a mutant whose source line has changed fails to load", () => {
   expect(() => mutated("one two", ["core/x", "three", ""])).toThrow(
-    "core/x has 0 times, rather than once: three",
+    "expected one match in core/x, found 0: three",
   );
-  expect(() => mutated("one one", ["core/x", "one", ""])).toThrow("has 2 times");
+  expect(() => mutated("one one", ["core/x", "one", ""])).toThrow("found 2");
   expect(mutated("a(\n  b,\n)", ["core/x", "( b, )", "$&"])).toBe("a$&");
 });

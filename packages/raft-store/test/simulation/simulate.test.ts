@@ -5,7 +5,7 @@ import { simulate } from "../../src/sim/simulate.ts";
 
 const SEEDS = 6;
 
-test(`${SEEDS} seeds: every promise is kept under faults, and the healed cluster serves again`, async () => {
+test(`${SEEDS} seeds: all invariants hold under faults, and the healed cluster serves again`, async () => {
   let acknowledged = 0;
   for (let seed = 1; seed <= SEEDS; seed++) {
     const report = await simulate(seed);

@@ -127,7 +127,7 @@ describe("the on-disk formats", () => {
     salt: 0xcafe_f00d,
     previousEnd: 4096,
     start: { index: logIndex(100), term: term(7) },
-    bornDurable: 128,
+    initialDurableEnd: 128,
     fileBytes: 16 << 20,
   };
 

@@ -117,7 +117,7 @@ describe("the first members", () => {
     await vote(disk);
     const { bootstrap, warning } = await open(disk, { bootstrap: five });
     expect(bootstrap.members).toEqual(five.members.slice(0, 3));
-    expect(warning).toMatch(/created with the members a, b, c,.*not by a, b, c, d, e:.*addLearner/);
+    expect(warning).toMatch(/created with the members a, b, c,.*ignores the list a, b, c, d, e:.*addLearner/);
     expect((await open(disk)).warning).toBeUndefined();
   });
 

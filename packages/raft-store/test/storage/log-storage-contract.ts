@@ -5,27 +5,27 @@ import { logIndex, nodeId, term } from "../../src/units.ts";
 import { entries, entry, plain } from "./fixtures.ts";
 
 /** A place for one log: `log` gives a new object over what is there, as after a restart. */
-export interface LogPlace {
+export interface LogFixture {
   log(): LogStorage;
 }
 
 /** The contract of every `LogStorage`. */
-export function testLogStorage(name: string, place: () => LogPlace): void {
-  async function reopened(at: LogPlace): Promise<Awaited<ReturnType<LogStorage["open"]>>> {
+export function testLogStorage(name: string, place: () => LogFixture): void {
+  async function reopened(at: LogFixture): Promise<Awaited<ReturnType<LogStorage["open"]>>> {
     const log = at.log();
     const recovered = await log.open();
     await log.close();
     return recovered;
   }
 
-  async function filled(at: LogPlace, use: (log: LogStorage) => Promise<void>): Promise<void> {
+  async function filled(at: LogFixture, use: (log: LogStorage) => Promise<void>): Promise<void> {
     const log = at.log();
     await log.open();
     await use(log);
     await log.close();
   }
 
-  describe(`${name} keeps the contract of a log storage`, () => {
+  describe(`${name} satisfies the LogStorage contract`, () => {
     test("a new log is empty, of term 0, without a vote", async () => {
       const { entries: found, ...state } = await reopened(place());
       expect(state).toEqual({
@@ -106,18 +106,18 @@ export function testLogStorage(name: string, place: () => LogPlace): void {
     test("reads return the latest version of entries, in batches, until they are compacted", async () => {
       const at = place();
       const old = entries(1, 40, { data: "x".repeat(100) });
-      const anew = entries(9, 60, { term: 2, data: "y".repeat(100) });
+      const rewritten = entries(9, 60, { term: 2, data: "y".repeat(100) });
       await filled(at, async (log) => {
         for (const each of old) await log.append([{ entries: [each] }]);
         await log.append([{ truncateFrom: logIndex(9), entries: [] }]);
-        for (const each of anew) await log.append([{ entries: [each] }]);
+        for (const each of rewritten) await log.append([{ entries: [each] }]);
         const read: Entry[] = [];
         for (let after = 0; after < 60; after = read.length) {
           const part = await log.read(logIndex(after), 1000);
           expect(part?.after).toEqual({ index: after, term: read.at(-1)?.term ?? 0 });
           read.push(...(part?.entries ?? []));
         }
-        expect(plain(read)).toEqual(plain([...old.slice(0, 8), ...anew]));
+        expect(plain(read)).toEqual(plain([...old.slice(0, 8), ...rewritten]));
         expect(await log.read(logIndex(60), 1000)).toBeUndefined();
         await log.compact(logIndex(59));
         expect(await log.read(logIndex(0), 1000)).toBeUndefined();

@@ -2,9 +2,9 @@
 // twice, and the cluster recovered from every fault.
 import { parseArgs } from "node:util";
 import { DEFAULT_TUNING } from "../../src/config.ts";
-import { type Audit, NOTHING_AMISS } from "../integration/audit.ts";
+import { type Audit, CLEAN_AUDIT } from "../integration/audit.ts";
 import { fillDisk, runLow, whyNoSmallDisk } from "./full-disk.ts";
-import { torment } from "./torment.ts";
+import { runFaults } from "./run-faults.ts";
 
 const HELP = `Three processes under load are killed (kill -9), stopped (SIGSTOP for 5 s) and killed all at once, for as long as
 asked; then a disk fills up. Every write that was acknowledged has to be in every ledger at the end, once.
@@ -30,24 +30,24 @@ async function main(seconds: number): Promise<number> {
     return 2;
   }
   const tell = (line: string): void => void process.stderr.write(`${line}\n`);
-  const { acknowledged, unknown, outagesMs, audit } = await torment(seconds * 1000, tell);
+  const { acknowledged, unknown, outagesMs, audit } = await runFaults(seconds * 1000, tell);
   say(`${acknowledged} writes acknowledged, ${unknown} of unknown outcome: ${auditText(audit)}`);
   const { electionTimeoutMs, heartbeatMs, lostLeaderMs } = DEFAULT_TUNING;
   say(
     `time-outs: election ${electionTimeoutMs} ms, heartbeat ${heartbeatMs} ms, lost leader ${lostLeaderMs} ms`,
   );
-  for (const [blow, times] of outagesMs) {
+  for (const [fault, times] of outagesMs) {
     const sorted = times.toSorted((a, b) => a - b);
     const at = (part: number): string => (sorted[Math.floor(part * (sorted.length - 1))] ?? 0).toFixed(0);
     say(
-      `${blow} × ${times.length}: no write for ${at(0.5)} ms in the median, ${at(0.9)} at p90, ${at(1)} at most`,
+      `${fault} × ${times.length}: no write for ${at(0.5)} ms in the median, ${at(0.9)} at p90, ${at(1)} at most`,
     );
   }
-  let kept = isKept(audit);
+  let kept = isClean(audit);
 
-  const hindrance = await whyNoSmallDisk();
-  if (hindrance !== undefined) {
-    say(`LEFT OUT: the full disk: ${hindrance}`);
+  const skipReason = await whyNoSmallDisk();
+  if (skipReason !== undefined) {
+    say(`LEFT OUT: the full disk: ${skipReason}`);
     return kept ? 0 : 1;
   }
   for (const whose of ["follower", "leader"] as const) {
@@ -56,22 +56,22 @@ async function main(seconds: number): Promise<number> {
       `the ${whose}'s disk full: it ended with ${filled.exit} (70: told, and stopped), the others went on, it came back; ` +
         `${filled.acknowledged} writes acknowledged: ${auditText(filled.audit)}`,
     );
-    kept &&= isKept(filled.audit) && filled.exit === 70;
+    kept &&= isClean(filled.audit) && filled.exit === 70;
   }
   const low = await runLow();
   say(
-    `the leader's disk nearly full: ${low.tookOver ? "another took over, and it lived on" : "NOBODY TOOK OVER"}; ` +
+    `the leader's disk nearly full: ${low.tookOver ? "it transferred leadership and kept running" : "NOBODY TOOK OVER"}; ` +
       `${low.acknowledged} writes acknowledged: ${auditText(low.audit)}`,
   );
-  return kept && isKept(low.audit) && low.tookOver ? 0 : 1;
+  return kept && isClean(low.audit) && low.tookOver ? 0 : 1;
 }
 
 function auditText({ lost, doubled, uncalledFor, differing }: Audit): string {
   return `${lost} lost, ${doubled} applied twice, ${uncalledFor} uncalled for, ${differing} ledgers differ`;
 }
 
-function isKept(audit: Audit): boolean {
-  return JSON.stringify(audit) === JSON.stringify(NOTHING_AMISS);
+function isClean(audit: Audit): boolean {
+  return JSON.stringify(audit) === JSON.stringify(CLEAN_AUDIT);
 }
 
 function say(line: string): void {

@@ -38,7 +38,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     },
     async (request, reply) => {
       const { nodeId, address } = request.body;
-      await tried(
+      await withRefusals(
         log.changeMembers({ type: "add-learner", nodeId, address }, request.deadline.within(REQUEST_WAIT_MS)),
       );
       readAt(reply, services);
@@ -59,7 +59,9 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     },
     async (request, reply) => {
       const nodeId = memberOf(services, request.params.id);
-      await tried(log.changeMembers({ type: "promote", nodeId }, request.deadline.within(REQUEST_WAIT_MS)));
+      await withRefusals(
+        log.changeMembers({ type: "promote", nodeId }, request.deadline.within(REQUEST_WAIT_MS)),
+      );
       readAt(reply, services);
       return reply.send(clusterNow(services));
     },
@@ -73,7 +75,9 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     },
     async (request, reply) => {
       const nodeId = memberOf(services, request.params.id);
-      await tried(log.changeMembers({ type: "remove", nodeId }, request.deadline.within(REQUEST_WAIT_MS)));
+      await withRefusals(
+        log.changeMembers({ type: "remove", nodeId }, request.deadline.within(REQUEST_WAIT_MS)),
+      );
       readAt(reply, services);
       return reply.send(clusterNow(services));
     },
@@ -83,7 +87,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     "/api/cluster/leader",
     { schema: { summary: "Hands leadership to a voter", body: LeaderBody, ...answer }, config },
     async (request, reply) => {
-      await tried(log.handOver(request.body.nodeId, request.deadline.within(REQUEST_WAIT_MS)));
+      await withRefusals(log.handOver(request.body.nodeId, request.deadline.within(REQUEST_WAIT_MS)));
       readAt(reply, services);
       return reply.send(clusterNow(services));
     },
@@ -100,7 +104,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
       config,
     },
     async (request, reply) => {
-      await tried(log.raiseVersion(request.body.version, request.deadline.within(REQUEST_WAIT_MS)));
+      await withRefusals(log.raiseVersion(request.body.version, request.deadline.within(REQUEST_WAIT_MS)));
       // The book changes its version with the next command. Reads after this answer must show that.
       if (services.machine.book.version < request.body.version) {
         await services.gateway.submit({ type: "expire", actor: SYSTEM }, request.deadline);
@@ -122,7 +126,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
       config,
     },
     async (_request, reply) => {
-      const index = await tried(log.takeSnapshot());
+      const index = await withRefusals(log.takeSnapshot());
       readAt(reply, services);
       return reply.send({ nodeId: log.status().nodeId, index });
     },
@@ -154,8 +158,8 @@ export function clusterAdminRoutes(app: App, services: Services): void {
       config: { access: "operator" },
     },
     async (request, reply) => {
-      const wanted = Number(request.headers["book-min-index"] ?? (await tried(newestIndex(log))));
-      const backup = await tried(backupIncluding(log, wanted));
+      const wanted = Number(request.headers["book-min-index"] ?? (await withRefusals(newestIndex(log))));
+      const backup = await withRefusals(backupIncluding(log, wanted));
       return reply
         .header("book-index", backup.index)
         .header("content-length", backup.bytes)
@@ -167,7 +171,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
 }
 
 /** Turns log errors into refusals. Keys have no effect here, so an unknown outcome gets other advice. */
-async function tried<T>(asked: Promise<T>): Promise<T> {
+async function withRefusals<T>(asked: Promise<T>): Promise<T> {
   try {
     return await asked;
   } catch (error) {

@@ -73,7 +73,7 @@ export class PersonalRows {
       return;
     }
     this.#others.push(requestId);
-    const numbers = this.#roomFor(start + NUMBERS_MAX);
+    const numbers = this.#ensureCapacity(start + NUMBERS_MAX);
     numbers[start + BET] = event.bet.id;
     numbers[start + BALANCE] = event.balance;
     numbers[start + OPEN_STAKE] = NO_BALANCE;
@@ -96,7 +96,7 @@ export class PersonalRows {
     return true;
   }
 
-  #roomFor(end: number): Float64Array {
+  #ensureCapacity(end: number): Float64Array {
     if (end > this.#numbers.length) {
       const larger = new Float64Array(2 * end);
       larger.set(this.#numbers);

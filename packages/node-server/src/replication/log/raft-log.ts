@@ -120,14 +120,14 @@ export class RaftLog implements ReplicatedLog {
         case "membership":
         case "reachable":
         case "ready":
-          this.#tell({ type: "changed" });
+          this.#emit({ type: "changed" });
           break;
         case "persisted":
-          this.#tell(event);
+          this.#emit(event);
           break;
         case "fatal":
           this.#fatal = { type: "fatal", error: event.error };
-          this.#tell(this.#fatal);
+          this.#emit(this.#fatal);
           break;
         case "warning":
           onWarning(event.message);
@@ -141,7 +141,7 @@ export class RaftLog implements ReplicatedLog {
     });
   }
 
-  #tell(event: LogEvent): void {
+  #emit(event: LogEvent): void {
     for (const listener of this.#listeners) listener(event);
   }
 

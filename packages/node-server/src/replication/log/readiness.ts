@@ -28,7 +28,7 @@ export class ReadinessWatch {
   readonly #options: ReadinessOptions;
   /** When the newest read point that this node has reached was asked for; ms, monotonic. */
   #currentAt = Number.NEGATIVE_INFINITY;
-  #told: Readiness = "starting";
+  #reported: Readiness = "starting";
   #timer: NodeJS.Timeout | undefined;
   #watching = false;
   #stopped = false;
@@ -69,8 +69,8 @@ export class ReadinessWatch {
     }
     if (!this.#watching) return;
     const now = this.readiness;
-    if (now !== this.#told) this.#options.onChange(now);
-    this.#told = now;
+    if (now !== this.#reported) this.#options.onChange(now);
+    this.#reported = now;
     const askEveryMs = this.#options.log.outageMsMax / ASKED_IN_AN_OUTAGE;
     this.#timer = setTimeout(
       () => void this.#watch(),

@@ -11,7 +11,7 @@ const TURN_MS = 4;
  * The maximum number of entries between two clock checks, since one entry may cost a hundred times more than the last.
  * With `applyRun` this is also the batch size, and larger batches are worth an occasional late turn.
  */
-const BETWEEN_LOOKS_MAX = { entries: 16, lists: 64 } as const;
+const CHECK_INTERVAL_MAX = { entries: 16, lists: 64 } as const;
 /** The maximum number of entries in one slice. */
 const SLICE_ENTRIES_MAX = 4096;
 /** Less time than this is carried over to the next turn, because resetting it would cost more. */
@@ -55,7 +55,7 @@ export class ApplyQueue {
   readonly #clock: Clock;
   readonly #turn: Pick<TurnEnd, "last">;
   readonly #handler: ApplyQueueHandler;
-  readonly #takes: keyof typeof BETWEEN_LOOKS_MAX;
+  readonly #mode: keyof typeof CHECK_INTERVAL_MAX;
   #work: Work[] = [];
   #scheduled = false;
   #restoring = false;
@@ -63,19 +63,19 @@ export class ApplyQueue {
   /** Time spent applying in this turn, plus any carried over (`SPENT_MS_MIN`). */
   #spentMs = 0;
   /** The average time per entry at the last clock check. */
-  #msEach = Number.POSITIVE_INFINITY;
+  #msPerEntry = Number.POSITIVE_INFINITY;
 
-  /** @param takes whether the machine applies single entries or lists */
+  /** @param mode whether the machine applies single entries or lists */
   constructor(
     clock: Clock,
     turn: Pick<TurnEnd, "last">,
     handler: ApplyQueueHandler,
-    takes: keyof typeof BETWEEN_LOOKS_MAX = "entries",
+    mode: keyof typeof CHECK_INTERVAL_MAX = "entries",
   ) {
     this.#clock = clock;
     this.#turn = turn;
     this.#handler = handler;
-    this.#takes = takes;
+    this.#mode = mode;
   }
 
   entries(entries: EntryList, when: ApplyWhen): void {
@@ -123,27 +123,27 @@ export class ApplyQueue {
   }
 
   #slice(): void {
-    const began = this.#clock.monotonicMs();
+    const startMs = this.#clock.monotonicMs();
     let count = 0;
-    let look = Math.max(1, this.#entriesUntilLook(0));
+    let nextCheck = Math.max(1, this.#entriesUntilCheck(0));
     for (let work = this.#work[0]; work !== undefined; work = this.#work[0]) {
       if (work.type === "restore") {
         if (work.ready) void this.#restore(work.meta);
         break;
       }
       while (work.next < work.entries.length) {
-        if (count === look) {
-          const spentMs = this.#clock.monotonicMs() - began;
-          this.#msEach = spentMs / count;
-          look += this.#entriesUntilLook(spentMs);
+        if (count === nextCheck) {
+          const spentMs = this.#clock.monotonicMs() - startMs;
+          this.#msPerEntry = spentMs / count;
+          nextCheck += this.#entriesUntilCheck(spentMs);
         }
-        if (look === count || count >= SLICE_ENTRIES_MAX) {
+        if (nextCheck === count || count >= SLICE_ENTRIES_MAX) {
           this.#handler.applied();
           this.#runLast();
           return;
         }
-        if (work.next === work.readTo) this.#read(work, look - count);
-        const until = Math.min(work.readTo, work.next + look - count);
+        if (work.next === work.readTo) this.#read(work, nextCheck - count);
+        const until = Math.min(work.readTo, work.next + nextCheck - count);
         const first = work.readTo - work.read.length;
         this.#handler.apply(work.read.slice(work.next - first, until - first));
         count += until - work.next;
@@ -153,17 +153,17 @@ export class ApplyQueue {
     }
     if (count === 0) return;
     this.#handler.applied();
-    const spentMs = this.#clock.monotonicMs() - began;
-    this.#msEach = spentMs / count;
+    const spentMs = this.#clock.monotonicMs() - startMs;
+    this.#msPerEntry = spentMs / count;
     this.#spend(spentMs);
   }
 
   /** How many entries to apply before the next clock check, based on their cost so far; 0 if the budget is spent. */
-  #entriesUntilLook(spentMs: number): number {
+  #entriesUntilCheck(spentMs: number): number {
     const left = TURN_MS - this.#spentMs - spentMs;
     if (left <= 0) return 0;
-    const halfWay = left / 2 / this.#msEach;
-    return Math.max(1, Math.min(BETWEEN_LOOKS_MAX[this.#takes], Math.floor(halfWay)));
+    const halfWay = left / 2 / this.#msPerEntry;
+    return Math.max(1, Math.min(CHECK_INTERVAL_MAX[this.#mode], Math.floor(halfWay)));
   }
 
   /** Adds to the turn's total. A turn may have several slices, triggered by messages and by completed writes. */
@@ -179,10 +179,10 @@ export class ApplyQueue {
   /** Reads the next entries: `list` of them for a machine that takes lists, otherwise one batch for `expect`. */
   #read(work: Extract<Work, { type: "entries" }>, list: number): void {
     const { entries, next } = work;
-    const count = this.#takes === "lists" ? list : ENTRIES_EXPECTED;
+    const count = this.#mode === "lists" ? list : ENTRIES_EXPECTED;
     work.readTo = Math.min(entries.length, next + count);
     work.read = entries.slice(next, work.readTo);
-    if (this.#takes === "lists") return;
+    if (this.#mode === "lists") return;
     const expected = entriesOf(work.read);
     if (expected.length > 1) this.#handler.expect(expected);
     work.read = expected;

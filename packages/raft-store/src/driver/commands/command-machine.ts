@@ -1,7 +1,7 @@
 import type { Entry } from "../../core/entry.ts";
 import type { Run } from "../../core/run.ts";
 import type { CommandCodec, StateMachine } from "../../state-machine.ts";
-import { CommandsAhead } from "./commands-ahead.ts";
+import { PredecodedCommands } from "./predecoded-commands.ts";
 import type { NodeMachine } from "./replica.ts";
 import { RaftError } from "../../errors.ts";
 
@@ -10,7 +10,7 @@ export function commandMachine<Command, Result>(
   machine: StateMachine<Command, Result>,
   codec: CommandCodec<Command>,
 ): NodeMachine {
-  const ahead = new CommandsAhead(codec);
+  const ahead = new PredecodedCommands(codec);
   const apply = (entry: Entry, version: number): Result => {
     const { index, term, at } = entry;
     return synchronous("apply", machine.apply({ index, term, at, command: ahead.take(entry), version }));
@@ -22,7 +22,7 @@ export function commandMachine<Command, Result>(
         const { index, term, at } = runs[0] as Run;
         const commands: Command[] = [];
         for (const run of runs) {
-          for (let place = 0; place < run.length; place++) commands.push(codec.decode(run.dataAt(place)));
+          for (let offset = 0; offset < run.length; offset++) commands.push(codec.decode(run.dataAt(offset)));
         }
         const results = synchronous(
           "applyRun",

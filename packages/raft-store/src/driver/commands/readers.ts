@@ -18,20 +18,20 @@ interface Reader {
 export class Readers {
   readonly #deadlines = new Deadlines<Reader>();
   /** Barriers that have not been requested yet. */
-  #unasked: Reader[] = [];
-  readonly #asked = new Map<number, Reader[]>();
+  #unsent: Reader[] = [];
+  readonly #sent = new Map<number, Reader[]>();
   readonly #waiting = new Set<Reader>();
   /** A lower bound on the indexes that readers wait for. */
-  #leastIndex = Number.POSITIVE_INFINITY;
-  #nextQuestion = 1;
+  #minIndex = Number.POSITIVE_INFINITY;
+  #nextRequestId = 1;
 
   get hasUnasked(): boolean {
-    return this.#unasked.length > 0;
+    return this.#unsent.length > 0;
   }
 
   barrier(deadlineMs: number): Promise<LogIndex> {
     return new Promise((resolve, reject) => {
-      this.#unasked.push(this.#reader(undefined, deadlineMs, resolve, reject));
+      this.#unsent.push(this.#reader(undefined, deadlineMs, resolve, reject));
     });
   }
 
@@ -43,18 +43,18 @@ export class Readers {
 
   /** Creates one request for all new barriers. */
   ask(): Extract<Input, { type: "readIndex" }> {
-    const id = this.#nextQuestion++;
-    this.#asked.set(id, this.#unasked);
-    this.#unasked = [];
+    const id = this.#nextRequestId++;
+    this.#sent.set(id, this.#unsent);
+    this.#unsent = [];
     return { type: "readIndex", id };
   }
 
   outcomes(outcomes: readonly ReadOutcome[], appliedIndex: LogIndex): void {
     for (const outcome of outcomes) {
-      const readers = this.#asked.get(outcome.id) ?? [];
-      this.#asked.delete(outcome.id);
+      const readers = this.#sent.get(outcome.id) ?? [];
+      this.#sent.delete(outcome.id);
       for (const reader of readers) {
-        if (outcome.outcome === "refused") this.#unasked.push(reader);
+        if (outcome.outcome === "refused") this.#unsent.push(reader);
         else this.#wait(reader, outcome.index);
       }
     }
@@ -62,12 +62,12 @@ export class Readers {
   }
 
   applied(appliedIndex: LogIndex): void {
-    if (appliedIndex < this.#leastIndex) return;
-    this.#leastIndex = Number.POSITIVE_INFINITY;
+    if (appliedIndex < this.#minIndex) return;
+    this.#minIndex = Number.POSITIVE_INFINITY;
     for (const reader of this.#waiting) {
       const index = reader.index as LogIndex;
       if (index > appliedIndex) {
-        this.#leastIndex = Math.min(this.#leastIndex, index);
+        this.#minIndex = Math.min(this.#minIndex, index);
         continue;
       }
       this.#waiting.delete(reader);
@@ -79,22 +79,22 @@ export class Readers {
   expire(nowMs: number, leaderKnown: boolean): void {
     const expired = new Set(this.#deadlines.expire(nowMs));
     if (expired.size === 0) return;
-    this.#unasked = this.#unasked.filter((reader) => !expired.has(reader));
-    for (const [id, readers] of this.#asked)
-      this.#asked.set(
+    this.#unsent = this.#unsent.filter((reader) => !expired.has(reader));
+    for (const [id, readers] of this.#sent)
+      this.#sent.set(
         id,
         readers.filter((reader) => !expired.has(reader)),
       );
     for (const reader of expired) {
       this.#waiting.delete(reader);
-      reader.reject(this.#late(reader, leaderKnown));
+      reader.reject(this.#timeoutError(reader, leaderKnown));
     }
   }
 
   failAll(error: RaftError): void {
-    const all = [...this.#unasked, ...[...this.#asked.values()].flat(), ...this.#waiting];
-    this.#unasked = [];
-    this.#asked.clear();
+    const all = [...this.#unsent, ...[...this.#sent.values()].flat(), ...this.#waiting];
+    this.#unsent = [];
+    this.#sent.clear();
     this.#waiting.clear();
     for (const reader of all) {
       this.#deadlines.remove(reader, reader.ticket);
@@ -116,10 +116,10 @@ export class Readers {
   #wait(reader: Reader, index: LogIndex): void {
     reader.index = index;
     this.#waiting.add(reader);
-    this.#leastIndex = Math.min(this.#leastIndex, index);
+    this.#minIndex = Math.min(this.#minIndex, index);
   }
 
-  #late({ index }: Reader, leaderKnown: boolean): RaftError {
+  #timeoutError({ index }: Reader, leaderKnown: boolean): RaftError {
     if (index !== undefined)
       return new RaftError("RAFT_REPLICA_BEHIND", `entry ${index} is not applied here yet`);
     if (!leaderKnown) return new RaftError("RAFT_NO_LEADER", "no leader was known before the deadline");

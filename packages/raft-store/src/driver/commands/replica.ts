@@ -12,7 +12,7 @@ import { logIndex, type LogIndex, term, unixMillis } from "../../units.ts";
 import { ApplyQueue, type ApplyQueueHandler, type ApplyWhen } from "./apply-queue.ts";
 import { DigestChecks } from "./digest-checks.ts";
 import { MachineVersion, type MachineVersions } from "../members/machine-versions.ts";
-import { Trail } from "../disk/trail.ts";
+import { TrailingLog } from "../disk/trailing-log.ts";
 import type { TurnEnd } from "../turn-end.ts";
 
 /** The state machine as the driver uses it: it applies encoded entries. */
@@ -53,13 +53,13 @@ export class Replica {
   readonly #random: Random;
   readonly #handler: ReplicaHandler;
   readonly #queue: ApplyQueue;
-  readonly #trail: Trail;
+  readonly #trailingLog: TrailingLog;
   readonly #version: MachineVersion;
   readonly #digests: DigestChecks | undefined;
   #position: Position = { index: logIndex(0), term: term(0), at: unixMillis(0) };
   #snapshotBytes = 0;
   /** The share of the configured log growth that triggers the next snapshot. */
-  #enough = 1;
+  #snapshotJitter = 1;
   #restoring = false;
   #stopped = false;
 
@@ -77,20 +77,20 @@ export class Replica {
     this.#tuning = tuning;
     this.#random = runtime.random;
     this.#handler = handler;
-    this.#trail = new Trail(tuning.trailingLogBytes);
+    this.#trailingLog = new TrailingLog(tuning.trailingLogBytes);
     this.#version = new MachineVersion(versions);
     if (machine.stateDigest !== undefined) {
       this.#digests = new DigestChecks(tuning.digestEveryEntries, machine.stateDigest.bind(machine));
     }
-    const takes = machine.applyRuns === undefined ? "entries" : "lists";
+    const mode = machine.applyRuns === undefined ? "entries" : "lists";
     const queueHandler: ApplyQueueHandler = {
       expect: (entries) => machine.expect?.(entries),
       apply: (entries) => this.#apply(entries),
-      restore: (meta) => this.#restoreAndTell(meta),
+      restore: (meta) => this.#restoreAndNotify(meta),
       applied: () => this.#onApplied(),
       failed: (error) => handler.failed(error),
     };
-    this.#queue = new ApplyQueue(runtime.clock, turn, queueHandler, takes);
+    this.#queue = new ApplyQueue(runtime.clock, turn, queueHandler, mode);
   }
 
   get appliedIndex(): LogIndex {
@@ -109,17 +109,17 @@ export class Replica {
 
   /** Bytes applied since the start. */
   get appliedBytes(): number {
-    return this.#trail.bytes;
+    return this.#trailingLog.bytes;
   }
 
   /** Bytes applied since the last snapshot began. */
   get bytesSinceSnapshot(): number {
-    return this.#trail.bytesSinceSnapshot;
+    return this.#trailingLog.bytesSinceSnapshot;
   }
 
   /** The last index that can be compacted while keeping `trailingLogBytes` for slow followers; 0 if none. */
   get compactThrough(): LogIndex {
-    return this.#trail.compactThrough();
+    return this.#trailingLog.compactThrough();
   }
 
   /** Restores the machine from the latest snapshot, which `meta` describes. */
@@ -128,7 +128,7 @@ export class Replica {
     if (this.#version.current !== FIRST_MACHINE_VERSION) this.#machine.onVersion?.(this.#version.current);
     await this.#machine.restore(this.#measured(this.#snapshots.read()));
     this.#position = { index: meta.index, term: meta.term, at: meta.at };
-    this.#trail.restored();
+    this.#trailingLog.restored();
     this.#digests?.restored();
   }
 
@@ -151,15 +151,15 @@ export class Replica {
     if (!this.#restoring) this.#handler.snapshotDue(this.#position, () => this.#snapshot());
   }
 
-  snapshotBegun(): void {
-    this.#trail.snapshotBegun();
+  snapshotStarted(): void {
+    this.#trailingLog.snapshotStarted();
     // Without randomness all members would write snapshots at the same time, and clients would wait longer.
-    this.#enough = 1 - below(this.#random, 1000) / 4000;
+    this.#snapshotJitter = 1 - below(this.#random, 1000) / 4000;
   }
 
   /** The current snapshot was aborted, so a snapshot is still due. */
-  snapshotGivenUp(): void {
-    this.#trail.snapshotGivenUp();
+  snapshotAborted(): void {
+    this.#trailingLog.snapshotAborted();
   }
 
   stop(): void {
@@ -181,9 +181,9 @@ export class Replica {
   }
 
   #applyEntry(entry: Entry): void {
-    const result = this.#take(entry);
+    const result = this.#dispatch(entry);
     this.#position = entry;
-    this.#trail.applied(entry.index, entryBytes(entry));
+    this.#trailingLog.applied(entry.index, entryBytes(entry));
     this.#handler.applied(entry, result);
   }
 
@@ -201,16 +201,16 @@ export class Replica {
   #applyList(runs: readonly Run[]): void {
     this.#version.check();
     const results = this.#machine.applyRuns?.(runs, this.#version.current) ?? [];
-    let told = 0;
+    let offset = 0;
     for (const run of runs) {
       this.#position = { index: run.lastIndex, term: run.term, at: run.at };
-      this.#trail.applied(run.lastIndex, run.bytes);
-      this.#handler.appliedRun(run, runs.length === 1 ? results : results.slice(told, told + run.length));
-      told += run.length;
+      this.#trailingLog.applied(run.lastIndex, run.bytes);
+      this.#handler.appliedRun(run, runs.length === 1 ? results : results.slice(offset, offset + run.length));
+      offset += run.length;
     }
   }
 
-  #take(entry: Entry): unknown {
+  #dispatch(entry: Entry): unknown {
     switch (entry.type) {
       case "command":
         this.#version.check();
@@ -235,7 +235,7 @@ export class Replica {
     }
   }
 
-  async #restoreAndTell(meta: SnapshotMeta): Promise<void> {
+  async #restoreAndNotify(meta: SnapshotMeta): Promise<void> {
     this.#restoring = true;
     await this.load(meta);
     this.#restoring = false;
@@ -260,7 +260,7 @@ export class Replica {
     this.#handler.progressed(this.#position.index);
     const { snapshotAfterBytes, snapshotAfterShare } = this.#tuning;
     const dueBytes = Math.max(snapshotAfterBytes, snapshotAfterShare * this.#snapshotBytes);
-    if (this.#trail.bytesSinceSnapshot < this.#enough * dueBytes) return;
+    if (this.#trailingLog.bytesSinceSnapshot < this.#snapshotJitter * dueBytes) return;
     this.#handler.snapshotDue(this.#position, () => this.#snapshot());
   }
 }

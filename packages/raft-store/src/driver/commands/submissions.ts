@@ -91,8 +91,8 @@ export class Submissions {
   appliedRun(run: Run, results: readonly unknown[]): void {
     // For another proposer's run only the term matters, so its first entry is enough.
     const count = run.session === this.#tracker.session ? run.length : 1;
-    for (let place = 0; place < count; place++)
-      this.#settle(this.#tracker.applied(run.headAt(place)), results[place]);
+    for (let offset = 0; offset < count; offset++)
+      this.#settle(this.#tracker.applied(run.headAt(offset)), results[offset]);
   }
 
   restored(last: LogPosition): void {
@@ -113,7 +113,7 @@ export class Submissions {
     for (const pending of due) {
       this.#abandon(pending, () =>
         leaderKnown
-          ? new RaftError("RAFT_TIMEOUT", "the command was not taken before the deadline")
+          ? new RaftError("RAFT_TIMEOUT", "the command was not accepted before the deadline")
           : new RaftError("RAFT_NO_LEADER", "no leader was known before the deadline"),
       );
     }
@@ -122,19 +122,19 @@ export class Submissions {
   /**
    * Fails all pending commands.
    *
-   * @param safe the error for commands that cannot take effect
+   * @param safeError the error for commands that cannot take effect
    */
-  failAll(safe: RaftError): void {
-    for (const pending of this.#tracker.pending()) this.#abandon(pending, () => safe);
+  failAll(safeError: RaftError): void {
+    for (const pending of this.#tracker.pending()) this.#abandon(pending, () => safeError);
   }
 
-  #abandon(pending: Pending<Waiter>, safe: () => RaftError): void {
-    const known = this.#tracker.abandon(pending);
-    if (known === undefined) return;
+  #abandon(pending: Pending<Waiter>, safeError: () => RaftError): void {
+    const outcome = this.#tracker.abandon(pending);
+    if (outcome === undefined) return;
     const { owner } = pending;
     this.#bytes -= owner.bytes;
     try {
-      owner.submitter.failed(known === "refused" ? safe() : unknownOutcome());
+      owner.submitter.failed(outcome === "refused" ? safeError() : unknownOutcome());
     } catch (error) {
       this.#onThrown(error);
     }
@@ -148,7 +148,7 @@ export class Submissions {
       case "committed":
         return submitter.applied(settlement.entry, result);
       case "refused":
-        return submitter.failed(refusedBy(settlement.reason));
+        return submitter.failed(refusalError(settlement.reason));
       case "unknown":
         return submitter.failed(unknownOutcome());
       default:
@@ -157,18 +157,18 @@ export class Submissions {
   }
 }
 
-function refusedBy(reason: RefusedReason): RaftError {
+function refusalError(reason: RefusedReason): RaftError {
   if (reason === "low-space")
     return new RaftError(
       "RAFT_LOW_SPACE",
       "the disk of the leader or of a majority is nearly full: make room",
     );
-  return new RaftError("RAFT_OVERLOADED", "the leader has too many bytes that are not committed");
+  return new RaftError("RAFT_OVERLOADED", "the leader has too many uncommitted bytes: try again later");
 }
 
 function unknownOutcome(): RaftError {
   return new RaftError(
     "RAFT_OUTCOME_UNKNOWN",
-    "the command was handed to a leader; whether it took effect is not known",
+    "the command was sent to a leader, and may or may not have taken effect",
   );
 }

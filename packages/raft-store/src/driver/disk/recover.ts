@@ -3,7 +3,7 @@ import type { RecoveredState } from "../../core/core-options.ts";
 import type { LogPosition, SnapshotMeta } from "../../core/entry.ts";
 import { RaftError } from "../../errors.ts";
 import type { Random } from "../../runtime.ts";
-import { addressesOf, firstMembers, foundedBy } from "../members/first-members.ts";
+import { addressesOf, firstMembers, bootstrapIdentity } from "../members/first-members.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FileSnapshotStore } from "../../storage/file-snapshot-store.ts";
 import { IDENTITY_NAME, type Identity, readIdentity, writeIdentity } from "../../storage/identity.ts";
@@ -71,7 +71,7 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
   const begun = {
     firstMembers: addressesOf(bootstrap),
     ...identity,
-    ...(areNew && foundedBy(bootstrap)),
+    ...(areNew && bootstrapIdentity(bootstrap)),
     begun: true,
   };
   if (!identity.begun || areNew || identity.firstMembers === undefined)
@@ -105,7 +105,11 @@ async function openIdentity(options: DataDirectoryOptions): Promise<Identity> {
   }
   const names = await fileSystem.list(directory);
   if (names.includes("log") || names.includes("snapshots")) {
-    throw new StorageDamage(`${directory}/${IDENTITY_NAME}`, 0, "the file is missing, though there are data");
+    throw new StorageDamage(
+      `${directory}/${IDENTITY_NAME}`,
+      0,
+      "the file is missing, but the directory contains data",
+    );
   }
   const incarnation = randomName(random);
 
@@ -115,7 +119,7 @@ async function openIdentity(options: DataDirectoryOptions): Promise<Identity> {
     incarnation,
     begun: false,
     peers: {},
-    ...foundedBy(options.bootstrap),
+    ...bootstrapIdentity(options.bootstrap),
   };
   await writeIdentity(fileSystem, directory, identity);
   return identity;

@@ -2,7 +2,7 @@ import type { Runtime, Timer } from "../../runtime.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 
 /** A leader at full speed writes tens of MB in this time, which is less than any useful reserve. */
-const LOOK_EVERY_MS = 1000;
+const CHECK_INTERVAL_MS = 1000;
 
 export interface SpaceWatchHandler {
   /** Called after each check that finds little space, and once when there is enough again. */
@@ -58,7 +58,7 @@ export class SpaceWatch {
   async #watch(): Promise<void> {
     await this.look();
     if (this.#stopped) return;
-    this.#timer = this.#runtime.scheduler.after(LOOK_EVERY_MS, () => void this.#watch());
+    this.#timer = this.#runtime.scheduler.after(CHECK_INTERVAL_MS, () => void this.#watch());
   }
 
   /** Checks the free space now. */
@@ -68,9 +68,9 @@ export class SpaceWatch {
       const free = await this.#fileSystem.freeBytes(this.#directory);
       if (this.#stopped) return;
       this.#free = free;
-      const was = this.#low;
+      const wasLow = this.#low;
       this.#low = free < this.#reserveBytes;
-      if (this.#low || was) this.#handler.space(this.#low, free);
+      if (this.#low || wasLow) this.#handler.space(this.#low, free);
     } catch (error) {
       if (!this.#stopped) this.#handler.failed(error);
     }

@@ -24,13 +24,13 @@ export interface AdministrationHost {
 }
 
 /** A request of this process. */
-interface Question {
+interface PendingRequest {
   readonly operation: AdministrationRequest;
   readonly ticket: number;
   /** The request has been sent and may take effect. */
   sent: boolean;
   /** Why the last attempt is repeated. */
-  putOff?: "not-leader" | "starting";
+  retryReason?: "not-leader" | "starting";
   readonly resolve: (index: LogIndex) => void;
   readonly reject: (error: RaftError) => void;
 }
@@ -51,7 +51,7 @@ const ERRORS: Readonly<Record<Exclude<AdministrationOutcome, "done">, readonly [
   invalid: ["RAFT_MEMBERSHIP_INVALID", "the present members do not allow this change"],
   "not-caught-up": [
     "RAFT_NOT_CAUGHT_UP",
-    "too few of the voters after this change answer, or the learner does not have enough of the log yet",
+    "too few of the resulting voters respond, or the learner is too far behind",
   ],
   transferring: ["RAFT_TRANSFERRING", "leadership is being handed over"],
   "transfer-failed": ["RAFT_TRANSFER_FAILED", "the member asked to lead did not take over"],
@@ -69,7 +69,7 @@ const ERRORS: Readonly<Record<Exclude<AdministrationOutcome, "done">, readonly [
  */
 export class Administration {
   readonly #host: AdministrationHost;
-  readonly #questions = new Map<number, Question>();
+  readonly #pending = new Map<number, PendingRequest>();
   readonly #deadlines = new Deadlines<number>();
   #nextRequest = 1;
   // Leader state.
@@ -87,7 +87,7 @@ export class Administration {
     const asked = new Promise<LogIndex>((resolve, reject) => {
       const request = this.#nextRequest++;
       const ticket = this.#deadlines.add(request, deadlineMs);
-      this.#questions.set(request, { operation, ticket, sent: false, resolve, reject });
+      this.#pending.set(request, { operation, ticket, sent: false, resolve, reject });
     });
     this.pump();
     return asked;
@@ -97,25 +97,25 @@ export class Administration {
   pump(): void {
     const leader = this.#host.leader();
     if (leader === null) return;
-    for (const [request, question] of this.#questions) {
-      if (question.sent) continue;
-      question.sent = true;
+    for (const [request, pending] of this.#pending) {
+      if (pending.sent) continue;
+      pending.sent = true;
       if (leader === this.#host.nodeId) {
-        this.#lead(question.operation, (outcome, index) => this.#settle(request, outcome, index));
+        this.#executeAsLeader(pending.operation, (outcome, index) => this.#settle(request, outcome, index));
       } else {
         const { session } = this.#host;
-        question.sent = this.#host.send(leader, {
+        pending.sent = this.#host.send(leader, {
           type: "Administer",
           session,
           request,
-          operation: question.operation,
+          operation: pending.operation,
         });
       }
     }
   }
 
   onRequest(from: NodeId, { session, request, operation }: Administer): void {
-    this.#lead(operation, (outcome, index = logIndex(0)) => {
+    this.#executeAsLeader(operation, (outcome, index = logIndex(0)) => {
       this.#host.send(from, { type: "AdministerReply", session, request, outcome, index });
     });
   }
@@ -138,7 +138,7 @@ export class Administration {
   /** An entry was applied here, and so is committed. */
   applied({ index, term }: LogPosition): void {
     if (this.#appended.length === 0) return;
-    this.#end(
+    this.#finishChanges(
       (change) => change.index <= index,
       (change) => (change.term === term ? "done" : "superseded"),
     );
@@ -146,7 +146,7 @@ export class Administration {
 
   /** A snapshot has replaced the entries up to `index`. */
   restored({ index }: LogPosition): void {
-    this.#end(
+    this.#finishChanges(
       (change) => change.index <= index,
       () => "unknown",
     );
@@ -168,25 +168,25 @@ export class Administration {
   /** Rejects the requests whose deadline has passed. */
   expire(nowMs: number, leaderKnown: boolean): void {
     for (const request of this.#deadlines.expire(nowMs)) {
-      const question = this.#questions.get(request);
-      this.#questions.delete(request);
-      question?.reject(late(question, leaderKnown));
+      const pending = this.#pending.get(request);
+      this.#pending.delete(request);
+      pending?.reject(timeoutError(pending, leaderKnown));
     }
   }
 
   /** Rejects all pending requests at shutdown. */
   stop(): void {
-    for (const [request, question] of this.#questions) {
-      this.#deadlines.remove(request, question.ticket);
+    for (const [request, pending] of this.#pending) {
+      this.#deadlines.remove(request, pending.ticket);
       const stopped = new RaftError("RAFT_SHUTDOWN", "the node stopped before the leader was asked");
-      question.reject(question.sent ? late(question, true) : stopped);
+      pending.reject(pending.sent ? timeoutError(pending, true) : stopped);
     }
-    this.#questions.clear();
+    this.#pending.clear();
   }
 
-  #lead(operation: AdministrationRequest, answer: Answer): void {
+  #executeAsLeader(operation: AdministrationRequest, answer: Answer): void {
     if (!this.#host.leads()) return answer("not-leader");
-    if (operation.type === "transfer") return this.#hand(operation.to, answer);
+    if (operation.type === "transfer") return this.#startTransfer(operation.to, answer);
     const id = this.#nextChange++;
     this.#proposed.set(id, answer);
     const now = this.#host.wallNow();
@@ -195,7 +195,7 @@ export class Administration {
     return this.#host.step({ type: "changeMembership", id, change: operation, now });
   }
 
-  #hand(to: NodeId | undefined, answer: Answer): void {
+  #startTransfer(to: NodeId | undefined, answer: Answer): void {
     if (to === this.#host.nodeId) return answer("done");
     if (this.#transfer !== undefined) return answer("transferring");
     this.#transfer = { to, answer, handedOver: false };
@@ -208,29 +208,29 @@ export class Administration {
     transfer?.answer(outcome);
   }
 
-  #end(
+  #finishChanges(
     ended: (change: { index: LogIndex; term: Term }) => boolean,
-    how: (change: { index: LogIndex; term: Term }) => AdministrationOutcome,
+    outcomeOf: (change: { index: LogIndex; term: Term }) => AdministrationOutcome,
   ): void {
-    const over = this.#appended.filter(ended);
-    if (over.length === 0) return;
+    const finished = this.#appended.filter(ended);
+    if (finished.length === 0) return;
     this.#appended = this.#appended.filter((change) => !ended(change));
-    for (const change of over) change.answer(how(change), change.index);
+    for (const change of finished) change.answer(outcomeOf(change), change.index);
   }
 
   #settle(request: number, outcome: AdministrationOutcome, index = logIndex(0)): void {
-    const question = this.#questions.get(request);
-    if (question === undefined) return;
+    const pending = this.#pending.get(request);
+    if (pending === undefined) return;
     if (outcome === "not-leader" || outcome === "starting") {
       // The request had no effect, so it is retried until its deadline.
-      question.sent = false;
-      question.putOff = outcome;
+      pending.sent = false;
+      pending.retryReason = outcome;
       return;
     }
-    this.#questions.delete(request);
-    this.#deadlines.remove(request, question.ticket);
-    if (outcome === "done") question.resolve(index);
-    else question.reject(errorOf(outcome));
+    this.#pending.delete(request);
+    this.#deadlines.remove(request, pending.ticket);
+    if (outcome === "done") pending.resolve(index);
+    else pending.reject(errorOf(outcome));
   }
 }
 
@@ -239,9 +239,9 @@ function errorOf(outcome: Exclude<AdministrationOutcome, "done">): RaftError {
   return new RaftError(code, message);
 }
 
-function late({ sent, putOff }: Question, leaderKnown: boolean): RaftError {
+function timeoutError({ sent, retryReason }: PendingRequest, leaderKnown: boolean): RaftError {
   if (sent) return errorOf("unknown");
-  if (putOff !== undefined) return errorOf(putOff);
+  if (retryReason !== undefined) return errorOf(retryReason);
   if (!leaderKnown) return new RaftError("RAFT_NO_LEADER", "no leader was known before the deadline");
   return new RaftError("RAFT_TIMEOUT", "the leader could not be reached before the deadline");
 }

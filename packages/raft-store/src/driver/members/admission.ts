@@ -19,7 +19,7 @@ export class Admission {
   #writing: Promise<void> = Promise.resolve();
   #closed = false;
   /** The incarnation of each peer that has connected to this process, member or not. */
-  readonly #met = new Map<NodeId, string>();
+  readonly #seen = new Map<NodeId, string>();
 
   constructor(fileSystem: FileSystem, directory: string, identity: Identity) {
     this.#fileSystem = fileSystem;
@@ -37,18 +37,19 @@ export class Admission {
    */
   async admit(peer: PeerIdentity, latest: Configuration): Promise<string | undefined> {
     if (this.#closed) return "this node is closing";
-    const stranger = this.#ofAnotherHistory(peer) ?? this.#ofAnotherList(peer);
-    if (stranger !== undefined) return stranger;
-    const known = this.#known(peer.nodeId);
+    const mismatch = this.#epochMismatch(peer) ?? this.#firstListMismatch(peer);
+    if (mismatch !== undefined) return mismatch;
+    const known = this.#knownIncarnation(peer.nodeId);
     if (known !== undefined && known !== peer.incarnation) {
       return (
         `${peer.nodeId} has another data directory than before (incarnation ${peer.incarnation}, known as ${known}): ` +
         "a member whose data is lost must join again with a new id"
       );
     }
-    this.#met.set(peer.nodeId, peer.incarnation);
+    this.#seen.set(peer.nodeId, peer.incarnation);
     // A joining node adopts the epoch of its first peer.
-    if (this.#identity.epoch === null) this.#remember({ epoch: epochOf(peer), firstList: peer.firstList });
+    if (this.#identity.epoch === null)
+      this.#updateIdentity({ epoch: epochOf(peer), firstList: peer.firstList });
     await this.membersChanged(latest);
     return undefined;
   }
@@ -56,8 +57,10 @@ export class Admission {
   /** Records the incarnations of the voters seen so far, unless the log binds them. Durable on return. */
   membersChanged(latest: Configuration): Promise<void> {
     const unknown =
-      latest.cluster === undefined ? voters(latest).filter((id) => this.#known(id) === undefined) : [];
-    return this.#rememberPeers([...this.#met].filter(([id]) => unknown.includes(id)));
+      latest.cluster === undefined
+        ? voters(latest).filter((id) => this.#knownIncarnation(id) === undefined)
+        : [];
+    return this.#storePeers([...this.#seen].filter(([id]) => unknown.includes(id)));
   }
 
   /** Records the bindings of a committed entry. An uncommitted one may be truncated, so it must not cause refusals. */
@@ -65,25 +68,25 @@ export class Admission {
     const { nodeId, incarnation } = this.#identity;
     // An entry that does not bind this node may be from before `recoverLostMajority`, which ends all bindings.
     if (cluster?.bound.get(nodeId) !== incarnation) return;
-    await this.#rememberPeers(
-      [...cluster.bound].filter(([id, bound]) => id !== nodeId && this.#known(id) !== bound),
+    await this.#storePeers(
+      [...cluster.bound].filter(([id, bound]) => id !== nodeId && this.#knownIncarnation(id) !== bound),
     );
   }
 
-  #known(id: NodeId): string | undefined {
+  #knownIncarnation(id: NodeId): string | undefined {
     const { peers } = this.#identity;
     return Object.hasOwn(peers, id) ? peers[id] : undefined;
   }
 
-  #rememberPeers(fresh: readonly (readonly [NodeId, string])[]): Promise<void> {
+  #storePeers(fresh: readonly (readonly [NodeId, string])[]): Promise<void> {
     if (fresh.length > 0 && !this.#closed) {
-      this.#remember({ peers: { ...this.#identity.peers, ...Object.fromEntries(fresh) } });
+      this.#updateIdentity({ peers: { ...this.#identity.peers, ...Object.fromEntries(fresh) } });
     }
     return this.#writing;
   }
 
-  #remember(news: Partial<Identity>): void {
-    this.#identity = { ...this.#identity, ...news };
+  #updateIdentity(changes: Partial<Identity>): void {
+    this.#identity = { ...this.#identity, ...changes };
     this.#writing = this.#writing.then(() =>
       writeIdentity(this.#fileSystem, this.#directory, this.#identity),
     );
@@ -96,7 +99,7 @@ export class Admission {
     await this.#writing.catch(() => undefined);
   }
 
-  #ofAnotherList(peer: PeerIdentity): string | undefined {
+  #firstListMismatch(peer: PeerIdentity): string | undefined {
     const { nodeId, firstList } = this.#identity;
     if (firstList === undefined || peer.firstList === undefined || firstList === peer.firstList)
       return undefined;
@@ -106,12 +109,12 @@ export class Admission {
     );
   }
 
-  #ofAnotherHistory(peer: PeerIdentity): string | undefined {
+  #epochMismatch(peer: PeerIdentity): string | undefined {
     const { epoch } = this.#identity;
     const theirs = epochOf(peer);
     if (epoch === null || theirs === null || epoch === theirs) return undefined;
     return (
-      `${peer.nodeId} belongs to another history of the cluster (epoch ${named(theirs)}, here ${named(epoch)}): ` +
+      `${peer.nodeId} belongs to another history of the cluster (epoch ${describeEpoch(theirs)}, here ${describeEpoch(epoch)}): ` +
       "one of the two was restored from a backup or recovered without a majority. Stop the node of the older history"
     );
   }
@@ -121,6 +124,6 @@ function epochOf(peer: PeerIdentity): string | null {
   return peer.epoch === undefined ? "" : peer.epoch;
 }
 
-function named(epoch: string): string {
+function describeEpoch(epoch: string): string {
   return epoch === "" ? "of the first start" : epoch;
 }

@@ -21,7 +21,9 @@ export function addressesOf({ members }: Configuration): Readonly<Record<NodeId,
 const LIST_CHARACTERS_MAX = 250;
 
 /** The identity fields derived from the first members. An empty list means that the node joins. */
-export function foundedBy(first: Configuration): Pick<Identity, "epoch" | "firstMembers" | "firstList"> {
+export function bootstrapIdentity(
+  first: Configuration,
+): Pick<Identity, "epoch" | "firstMembers" | "firstList"> {
   if (first.members.length === 0) return { epoch: null, firstMembers: {}, firstList: undefined };
   const ids = first.members.map(({ nodeId }) => nodeId).join(", ");
   const rest = ids.length > LIST_CHARACTERS_MAX ? `… (${checksum([Buffer.from(ids)])})` : "";
@@ -74,7 +76,7 @@ export function firstMembers(
   // If the members have changed since, the given list may be a later one, which is no mistake.
   if (latest !== undefined && !hasIds(latest, ids)) return { configuration: { members }, areNew: false };
   const warning =
-    `this node was created with the members ${ids.join(", ")}, and goes by them, not by ${names}: the members of a running ` +
+    `this node was created with the members ${ids.join(", ")}, and ignores the list ${names}: the members of a running ` +
     "cluster are changed by addLearner, promote and removeMember";
   return { configuration: { members }, areNew: false, warning };
 }

@@ -52,7 +52,7 @@ export class MachineVersion {
     const which = this.#current > max ? "a newer" : "an older";
     throw new RaftError(
       "RAFT_UPGRADE_REQUIRED",
-      `the log is at version ${this.#current} of the machine, this program knows ${min} to ${max}: ` +
+      `the log is at version ${this.#current} of the machine, this program supports ${min} to ${max}: ` +
         `start this node with ${which} program`,
     );
   }

@@ -8,7 +8,7 @@ import type { NodeId } from "../../units.ts";
 import { Admission } from "./admission.ts";
 import { peersOf } from "./peers.ts";
 
-export interface NeighboursOptions {
+export interface PeerTrackerOptions {
   readonly nodeId: NodeId;
   readonly core: Pick<RaftCore, "status" | "configurationAt" | "hasBegun">;
   readonly transport: Transport;
@@ -27,13 +27,13 @@ export interface NeighboursOptions {
 
 /** The other nodes on the network: which to dial, which to admit, and which are reachable. */
 export class Neighbours {
-  readonly #options: NeighboursOptions;
+  readonly #options: PeerTrackerOptions;
   readonly #admission: Admission;
   readonly #reachable = new Set<NodeId>();
   /** For each member at a new address, how many ticks it has been there. */
   readonly #moving = new Map<NodeId, number>();
 
-  constructor(options: NeighboursOptions) {
+  constructor(options: PeerTrackerOptions) {
     this.#options = options;
     this.#admission = new Admission(options.fileSystem, options.directory, options.identity);
   }

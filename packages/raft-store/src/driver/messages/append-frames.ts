@@ -15,7 +15,7 @@ export class AppendFrames {
   encode(message: WireMessage, version: number): readonly Uint8Array[] {
     if (message.type !== "AppendEntries") return encodeMessage(message, version);
     const last = this.#last;
-    if (last?.version === version && alike(last.message, message)) return last.frame;
+    if (last?.version === version && isSameAppend(last.message, message)) return last.frame;
     const frame = encodeMessage(message, version);
     this.#last = { message, version, frame };
     return frame;
@@ -28,7 +28,7 @@ export class AppendFrames {
 }
 
 /** A leader only appends (§5.3), so within a term the same start and length mean the same entries. */
-function alike(one: AppendEntries, other: AppendEntries): boolean {
+function isSameAppend(one: AppendEntries, other: AppendEntries): boolean {
   return (
     one.term === other.term &&
     one.prevLogIndex === other.prevLogIndex &&

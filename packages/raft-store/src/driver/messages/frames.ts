@@ -5,7 +5,7 @@ import { UnknownMessageError } from "../../transport/unknown-on-wire.ts";
 import type { NodeId } from "../../units.ts";
 import { upgradeRequired } from "../disk/failures.ts";
 
-export interface FramesHandler {
+export interface FrameHandler {
   message(from: NodeId, message: WireMessage, sender?: Sender): void;
   warn(message: string): void;
   failed(error: unknown): void;
@@ -13,10 +13,10 @@ export interface FramesHandler {
 
 /** Decodes frames and dispatches the messages. Unknown message types from a newer program are skipped and counted. */
 export class Frames {
-  readonly #handler: FramesHandler;
+  readonly #handler: FrameHandler;
   #unknown = 0;
 
-  constructor(handler: FramesHandler) {
+  constructor(handler: FrameHandler) {
     this.#handler = handler;
   }
 
@@ -31,13 +31,13 @@ export class Frames {
     try {
       message = decodeMessage(frame);
     } catch (error) {
-      this.#refuse(from, error);
+      this.#onDecodeError(from, error);
       return;
     }
     this.#handler.message(from, message, sender);
   }
 
-  #refuse(from: NodeId, error: unknown): void {
+  #onDecodeError(from: NodeId, error: unknown): void {
     if (error instanceof UnknownEntryError) return this.#handler.failed(upgradeRequired(from, error));
     if (!(error instanceof UnknownMessageError)) throw error;
     this.#unknown += 1;

@@ -4,7 +4,7 @@ import type { WireMessage } from "../../transport/message-codec.ts";
 import type { NodeId } from "../../units.ts";
 
 /** The size limit for merging appends. Above it, the cost of an extra frame is negligible. */
-const JOINED_BYTES_MAX = 256 << 10;
+const MERGED_BYTES_MAX = 256 << 10;
 
 /**
  * Messages of one turn, in order for each member. Consecutive appends are merged, and only the last acknowledgement is
@@ -21,9 +21,9 @@ export class Outbox {
       return;
     }
     const last = waiting.length - 1;
-    const joined = last < 0 ? undefined : join(waiting[last] as WireMessage, message);
-    if (joined === undefined) waiting.push(message);
-    else waiting[last] = joined;
+    const merged = last < 0 ? undefined : merge(waiting[last] as WireMessage, message);
+    if (merged === undefined) waiting.push(message);
+    else waiting[last] = merged;
   }
 
   /** Sends all messages and empties the outbox. */
@@ -36,21 +36,21 @@ export class Outbox {
 }
 
 /** Merges two messages into an equivalent one, if possible. */
-function join(earlier: WireMessage, later: WireMessage): WireMessage | undefined {
-  if (earlier.type === "AppendEntries" && later.type === "AppendEntries") return joinAppends(earlier, later);
+function merge(earlier: WireMessage, later: WireMessage): WireMessage | undefined {
+  if (earlier.type === "AppendEntries" && later.type === "AppendEntries") return mergeAppends(earlier, later);
   if (earlier.type === "AppendEntriesReply" && later.type === "AppendEntriesReply") {
     return supersedes(later, earlier) ? later : undefined;
   }
   return undefined;
 }
 
-function joinAppends(earlier: AppendEntries, later: AppendEntries): AppendEntries | undefined {
+function mergeAppends(earlier: AppendEntries, later: AppendEntries): AppendEntries | undefined {
   const continues = later.prevLogIndex === earlier.prevLogIndex + earlier.entries.length;
   if (earlier.term !== later.term || !continues) return undefined;
   if (earlier.entries.length === 0) return later;
   const { prevLogIndex, prevLogTerm, entries } = earlier;
   if (later.entries.length === 0) return { ...later, prevLogIndex, prevLogTerm, entries };
-  if (bytesOf(entries) + bytesOf(later.entries) > JOINED_BYTES_MAX) return undefined;
+  if (bytesOf(entries) + bytesOf(later.entries) > MERGED_BYTES_MAX) return undefined;
   return {
     ...later,
     prevLogIndex,

@@ -11,9 +11,9 @@ import type { Position, Replica } from "../commands/replica.ts";
 import { SpaceWatch } from "../disk/space-watch.ts";
 import type { StorageQueue } from "../disk/storage-queue.ts";
 import type { Listeners } from "../listeners.ts";
-import { LogCut } from "./log-cut.ts";
+import { LogRetention } from "./log-retention.ts";
 import { SnapshotRequests } from "./snapshot-requests.ts";
-import { SnapshotRoom } from "./snapshot-room.ts";
+import { SnapshotSpace } from "./snapshot-space.ts";
 import { Snapshots } from "./snapshots.ts";
 
 /** The other parts of the node. */
@@ -34,8 +34,8 @@ export class Compaction {
   readonly requests = new SnapshotRequests();
   readonly #options: RaftNodeOptions;
   readonly #host: CompactionHost;
-  readonly #room: SnapshotRoom;
-  readonly #logCut = new LogCut();
+  readonly #room: SnapshotSpace;
+  readonly #retention = new LogRetention();
   #lowSpace = false;
 
   constructor(options: RaftNodeOptions, host: CompactionHost) {
@@ -48,8 +48,8 @@ export class Compaction {
       space: (low, freeBytes) => this.#onSpace(low, freeBytes),
       failed,
     });
-    const roomFor = (what: string): SnapshotRoom =>
-      new SnapshotRoom(this.space, runtime.clock, () =>
+    const roomFor = (what: string): SnapshotSpace =>
+      new SnapshotSpace(this.space, runtime.clock, () =>
         warn(`the disk has no room for ${what} until you make room`),
       );
     this.#room = roomFor("a snapshot: the log grows");
@@ -60,13 +60,13 @@ export class Compaction {
       received: (from, term, snapshot) => step({ type: "snapshotReceived", from, term, snapshot }),
       sent: (to, index, ok) => step({ type: "snapshotSent", to, index, ok }),
       taken: (meta) => this.#onTaken(meta),
-      lackedRoom: (bytes) => {
+      outOfSpace: (bytes) => {
         this.#room.ranOut(bytes);
-        this.#giveUp(noRoomError());
+        this.#abort(noRoomError());
       },
       machineFailed: (error) => {
-        this.#room.putOff();
-        this.#giveUp(error);
+        this.#room.backOff();
+        this.#abort(error);
         warn(`${error.message}. The log grows until a snapshot succeeds`);
       },
       damaged: (error) => {
@@ -107,7 +107,7 @@ export class Compaction {
       this.requests.refuse(refusal);
       return;
     }
-    replica.snapshotBegun();
+    replica.snapshotStarted();
     const { machineVersion } = replica;
     const first = { index, term, at, configuration, configurationIndex };
     const meta = machineVersion === FIRST_MACHINE_VERSION ? first : { ...first, machineVersion };
@@ -122,28 +122,28 @@ export class Compaction {
     return this.#room.has(replica.snapshotBytes, this.requests.any) ? undefined : noRoomError();
   }
 
-  #giveUp(error: RaftError): void {
-    this.#host.replica.snapshotGivenUp();
+  #abort(error: RaftError): void {
+    this.#host.replica.snapshotAborted();
     this.requests.refuse(error);
   }
 
   #onTaken(meta: SnapshotMeta): void {
     const { core, replica, listeners, step } = this.#host;
-    this.snapshots.giveUpOutgrown(replica.appliedBytes, 2 * this.#options.tuning.snapshotAfterBytes);
+    this.snapshots.cancelSlowTransfers(replica.appliedBytes, 2 * this.#options.tuning.snapshotAfterBytes);
     const { neededFrom } = this.snapshots;
     const compactThrough = logIndex(Math.min(meta.index, replica.compactThrough));
     // Entries that followers still need stay on the disk only. If room is short, followers receive a snapshot instead.
-    const fetched = this.#lowSpace ? compactThrough : core.fetchedByAll;
-    const through = this.#logCut.through(logIndex(Math.min(compactThrough, neededFrom)), fetched);
+    const fetched = this.#lowSpace ? compactThrough : core.slowestFollowerIndex;
+    const through = this.#retention.through(logIndex(Math.min(compactThrough, neededFrom)), fetched);
     const readableAfter = logIndex(Math.min(through, neededFrom));
     step({ type: "snapshotTaken", snapshot: meta, compactThrough, readableAfter });
     listeners.emit({ type: "snapshot-taken", index: meta.index });
     this.requests.taken(meta.index);
     if (this.requests.any) replica.snapshotNow();
-    this.#cutLog(readableAfter);
+    this.#compactLog(readableAfter);
   }
 
-  #cutLog(through: LogIndex): void {
+  #compactLog(through: LogIndex): void {
     this.#options.data.log.compact(through).catch(this.#host.failed);
   }
 
@@ -154,7 +154,7 @@ export class Compaction {
       listeners.warn(`${freeBytes} bytes are free on the disk: ${what}`);
     }
     this.#lowSpace = low;
-    if (this.space.snapshotBytesMax < 0) this.snapshots.yieldRoom();
+    if (this.space.snapshotBytesMax < 0) this.snapshots.abortForSpace();
     // The log has stopped growing, so no snapshot would become due and shorten it.
     else if (low && replica.bytesSinceSnapshot > this.#options.tuning.lowSpaceBytes / 4)
       replica.snapshotNow();

@@ -4,7 +4,7 @@ import type { SnapshotReceiver, SnapshotStore, StagedSnapshot } from "../../stor
 import type { SnapshotAck, SnapshotChunk } from "../../transport/snapshot-messages.ts";
 import type { LogIndex, NodeId, Term } from "../../units.ts";
 import { isNoSpace } from "../disk/failures.ts";
-import type { SnapshotRoom } from "./snapshot-room.ts";
+import type { SnapshotSpace } from "./snapshot-space.ts";
 
 /** The limit on queued chunks: twice the sender's window. Further chunks are dropped, and the sender repeats them. */
 const WAITING_MAX = 32;
@@ -24,7 +24,7 @@ export interface SnapshotInboxHandler {
 export class SnapshotInbox {
   readonly #snapshots: SnapshotStore;
 
-  readonly #room: Pick<SnapshotRoom, "has" | "ranOut">;
+  readonly #room: Pick<SnapshotSpace, "has" | "ranOut">;
   readonly #handler: SnapshotInboxHandler;
   #current:
     | { readonly from: NodeId; readonly chunk: SnapshotChunk; readonly receiver: SnapshotReceiver }
@@ -36,13 +36,13 @@ export class SnapshotInbox {
   #work: Promise<void> = Promise.resolve();
   #waiting = 0;
   #discarding: Promise<void> | undefined;
-  #reached = 0 as LogIndex;
+  #appliedIndex = 0 as LogIndex;
   #stopped = false;
 
   constructor(
     snapshots: SnapshotStore,
 
-    room: Pick<SnapshotRoom, "has" | "ranOut">,
+    room: Pick<SnapshotSpace, "has" | "ranOut">,
     handler: SnapshotInboxHandler,
   ) {
     this.#snapshots = snapshots;
@@ -58,11 +58,11 @@ export class SnapshotInbox {
 
   /** Resolves when the chunk was written, or skipped. */
   async take(from: NodeId, chunk: SnapshotChunk): Promise<void> {
-    if (this.#waiting < WAITING_MAX) await this.#next(() => this.#take(from, chunk));
+    if (this.#waiting < WAITING_MAX) await this.#enqueue(() => this.#handleChunk(from, chunk));
   }
 
   /** Runs tasks one at a time. */
-  #next(run: () => Promise<void>): Promise<void> {
+  #enqueue(run: () => Promise<void>): Promise<void> {
     this.#waiting += 1;
     this.#work = this.#work
       .then(run)
@@ -75,9 +75,9 @@ export class SnapshotInbox {
 
   /** This node has applied the log up to `index`: a partial snapshot that ends earlier is dropped. */
   reached(index: LogIndex): void {
-    this.#reached = index;
+    this.#appliedIndex = index;
     if (this.#waiting > 0 || this.#current === undefined) return;
-    if (this.#current.chunk.snapshotIndex <= index) void this.#next(() => this.#drop());
+    if (this.#current.chunk.snapshotIndex <= index) void this.#enqueue(() => this.#drop());
   }
 
   /** Stops accepting chunks. Resolves when no file is in use. */
@@ -95,28 +95,28 @@ export class SnapshotInbox {
     this.#staged = undefined;
     const received = staged.chunk.offset + staged.chunk.data.length;
     // A refused snapshot means that this node is ahead of it, so the leader need not send another.
-    this.#answer(staged.from, staged.chunk, received, "received");
+    this.#acknowledge(staged.from, staged.chunk, received, "received");
     if (!installed)
       this.#discarding = staged.snapshot.discard().catch((error: unknown) => this.#handler.failed(error));
   }
 
-  async #take(from: NodeId, chunk: SnapshotChunk): Promise<void> {
+  async #handleChunk(from: NodeId, chunk: SnapshotChunk): Promise<void> {
     if (this.#stopped || this.#staged !== undefined) return;
     if (this.#current !== undefined && chunk.term < this.#current.chunk.term) return;
-    if (chunk.snapshotIndex <= this.#reached) {
+    if (chunk.snapshotIndex <= this.#appliedIndex) {
       // The last acknowledgement was lost, or log replication has overtaken the snapshot.
       await this.#drop();
-      this.#answer(from, chunk, chunk.bytes, "received");
+      this.#acknowledge(from, chunk, chunk.bytes, "received");
       return;
     }
 
     const receiver = await this.#receiverOf(from, chunk);
     if (receiver === undefined) {
-      this.#answer(from, chunk, 0, "failed");
+      this.#acknowledge(from, chunk, 0, "failed");
       return;
     }
     if (chunk.offset === receiver.received && !(await this.#write(from, chunk, receiver))) return;
-    this.#answer(from, chunk, receiver.received, "receiving");
+    this.#acknowledge(from, chunk, receiver.received, "receiving");
   }
 
   /** The receiver for this chunk's snapshot, or undefined if the disk lacks space. */
@@ -153,7 +153,7 @@ export class SnapshotInbox {
       // The received data is corrupt; our disk is fine.
       if (isDamaged) this.#handler.warn(`the snapshot from ${from} is damaged: ${error.message}`);
       else this.#room.ranOut(received);
-      this.#answer(from, chunk, 0, "failed");
+      this.#acknowledge(from, chunk, 0, "failed");
       return false;
     }
     if (!this.#stopped) this.#handler.received(from, chunk.term, this.#staged.snapshot);
@@ -166,7 +166,12 @@ export class SnapshotInbox {
     await current?.receiver.abort();
   }
 
-  #answer(to: NodeId, { term, stream }: SnapshotChunk, received: number, state: SnapshotAck["state"]): void {
+  #acknowledge(
+    to: NodeId,
+    { term, stream }: SnapshotChunk,
+    received: number,
+    state: SnapshotAck["state"],
+  ): void {
     this.#handler.send(to, { type: "SnapshotAck", term, stream, received, state });
   }
 }

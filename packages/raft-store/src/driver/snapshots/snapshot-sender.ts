@@ -7,9 +7,9 @@ import { StreamWindow } from "./stream-window.ts";
 
 const CHUNK_BYTES = 256 << 10;
 /** Chunks count as lost after this long without an acknowledgement. */
-const SILENCE_MS = 1000;
+const ACK_TIMEOUT_MS = 1000;
 /** The transfer fails after this many consecutive time-outs. */
-const SILENCES_MAX = 10;
+const TIMEOUTS_MAX = 10;
 /** The delay before the next attempt when a follower refuses a snapshot. */
 const REFUSED_MS = 1000;
 
@@ -22,7 +22,7 @@ export interface SnapshotSenderHandler {
   failed(error: unknown): void;
 }
 
-export interface SnapshotSenderWorld {
+export interface SnapshotSenderContext {
   readonly runtime: Runtime;
   readonly pacer: Pacer;
   /** Returns a stream id higher than all earlier ones. */
@@ -40,7 +40,7 @@ export interface SnapshotSenderWorld {
 export class SnapshotSender {
   readonly #to: NodeId;
   readonly #term: Term;
-  readonly #world: SnapshotSenderWorld;
+  readonly #context: SnapshotSenderContext;
   readonly #handler: SnapshotSenderHandler;
   readonly #window = new StreamWindow();
   readonly #firstStream: number;
@@ -48,10 +48,10 @@ export class SnapshotSender {
   #source: SnapshotSource | undefined;
   /** The offset of the next chunk; undefined until the follower has reported its offset. */
   #next: number | undefined;
-  #underWay: { readonly end: number; readonly sentMs: number }[] = [];
-  #silences = 0;
-  #silence: Timer | undefined;
-  #rest: Timer | undefined;
+  #inFlight: { readonly end: number; readonly sentMs: number }[] = [];
+  #timeouts = 0;
+  #ackTimer: Timer | undefined;
+  #pauseTimer: Timer | undefined;
   /** A chunk is being read, or waits for the rate limiter. */
   #busy = false;
   /** The number of pending file reads. */
@@ -60,12 +60,12 @@ export class SnapshotSender {
   #isRefused = false;
   #ended = false;
 
-  constructor(to: NodeId, term: Term, world: SnapshotSenderWorld, handler: SnapshotSenderHandler) {
+  constructor(to: NodeId, term: Term, context: SnapshotSenderContext, handler: SnapshotSenderHandler) {
     this.#to = to;
     this.#term = term;
-    this.#world = world;
+    this.#context = context;
     this.#handler = handler;
-    this.#firstStream = world.nextStream();
+    this.#firstStream = context.nextStream();
     this.#stream = this.#firstStream;
   }
 
@@ -84,14 +84,14 @@ export class SnapshotSender {
       this.#source = await snapshots.openSource();
       if (this.#ended) await this.#source?.close();
       else if (this.#source === undefined) this.#end(false);
-      else this.#ask();
+      else this.#probe();
     });
   }
 
   take({ term, stream, state, received }: SnapshotAck): void {
     if (this.#ended || this.#isRefused || term !== this.#term || stream < this.#firstStream) return;
-    this.#silences = 0;
-    this.#listen();
+    this.#timeouts = 0;
+    this.#resetAckTimer();
     if (state === "received") this.#end(true);
     else if (state === "failed") this.#refused();
     // Answers to an earlier attempt are ignored.
@@ -107,47 +107,47 @@ export class SnapshotSender {
     if (this.#next === undefined) {
       this.#next = received;
     } else {
-      const answered = this.#underWay.findIndex(({ end }) => end === received);
-      const chunk = this.#underWay[answered];
-      if (chunk === undefined) return this.#again();
-      this.#underWay.splice(0, answered + 1);
+      const answered = this.#inFlight.findIndex(({ end }) => end === received);
+      const chunk = this.#inFlight[answered];
+      if (chunk === undefined) return this.#restart();
+      this.#inFlight.splice(0, answered + 1);
       this.#window.answered(this.#nowMs() - chunk.sentMs);
     }
     void this.#guarded(() => this.#sendMore());
   }
 
-  #again(): void {
+  #restart(): void {
     this.#window.lost();
-    this.#stream = this.#world.nextStream();
-    this.#ask();
+    this.#stream = this.#context.nextStream();
+    this.#probe();
   }
 
-  #ask(): void {
+  #probe(): void {
     this.#next = undefined;
-    this.#underWay = [];
-    this.#listen();
+    this.#inFlight = [];
+    this.#resetAckTimer();
     this.#send(0, new Uint8Array(0));
   }
 
   async #sendMore(): Promise<void> {
     // Several answers may come in one turn, and only the last may free the window.
-    if (this.#busy || this.#due() === undefined) return;
+    if (this.#busy || this.#sendableOffset() === undefined) return;
     this.#busy = true;
-    for (let from = this.#due(); from !== undefined; from = this.#due()) {
-      await this.#pause(this.#world.pacer.reserve(this.#nowMs(), CHUNK_BYTES));
+    for (let from = this.#sendableOffset(); from !== undefined; from = this.#sendableOffset()) {
+      await this.#pause(this.#context.pacer.reserve(this.#nowMs(), CHUNK_BYTES));
       const data = await this.#read(this.#source as SnapshotSource, from, CHUNK_BYTES);
       // Another attempt may have begun meanwhile.
-      if (from !== this.#due()) continue;
+      if (from !== this.#sendableOffset()) continue;
       this.#next = from + data.length;
-      this.#underWay.push({ end: this.#next, sentMs: this.#nowMs() });
+      this.#inFlight.push({ end: this.#next, sentMs: this.#nowMs() });
       this.#send(from, data);
     }
     this.#busy = false;
   }
 
   /** The offset of the next chunk, or undefined if none may be sent now. */
-  #due(): number | undefined {
-    const isFull = this.#underWay.length >= this.#window.chunks;
+  #sendableOffset(): number | undefined {
+    const isFull = this.#inFlight.length >= this.#window.chunks;
     const isWhole = this.#next === undefined || this.#next >= this.bytes;
     return this.#ended || isFull || isWhole ? undefined : this.#next;
   }
@@ -178,27 +178,27 @@ export class SnapshotSender {
     }
   }
 
-  #listen(): void {
-    this.#silence?.cancel();
-    this.#silence = this.#world.runtime.scheduler.after(SILENCE_MS, () => {
-      this.#silences += 1;
-      if (this.#silences > SILENCES_MAX) this.#end(false);
-      else this.#again();
+  #resetAckTimer(): void {
+    this.#ackTimer?.cancel();
+    this.#ackTimer = this.#context.runtime.scheduler.after(ACK_TIMEOUT_MS, () => {
+      this.#timeouts += 1;
+      if (this.#timeouts > TIMEOUTS_MAX) this.#end(false);
+      else this.#restart();
     });
   }
 
   #refused(): void {
     this.#isRefused = true;
     this.#next = undefined;
-    this.#silence?.cancel();
-    this.#silence = this.#world.runtime.scheduler.after(REFUSED_MS, () => this.#end(false));
+    this.#ackTimer?.cancel();
+    this.#ackTimer = this.#context.runtime.scheduler.after(REFUSED_MS, () => this.#end(false));
     this.#handler.refused(this.#to);
   }
 
   async #pause(milliseconds: number): Promise<void> {
     if (milliseconds < 1 || this.#ended) return;
     await new Promise<void>((resolve) => {
-      this.#rest = this.#world.runtime.scheduler.after(milliseconds, resolve);
+      this.#pauseTimer = this.#context.runtime.scheduler.after(milliseconds, resolve);
     });
   }
 
@@ -213,14 +213,14 @@ export class SnapshotSender {
   #end(ok: boolean): void {
     if (this.#ended) return;
     this.#ended = true;
-    this.#silence?.cancel();
-    this.#rest?.cancel();
+    this.#ackTimer?.cancel();
+    this.#pauseTimer?.cancel();
     const source = this.#source;
     if (source !== undefined && this.#reads === 0) void this.#guarded(() => source.close());
     this.#handler.ended(this.#to, source?.meta.index ?? (0 as LogIndex), ok);
   }
 
   #nowMs(): number {
-    return this.#world.runtime.clock.monotonicMs();
+    return this.#context.runtime.clock.monotonicMs();
   }
 }

@@ -9,7 +9,7 @@ import type { LogIndex, NodeId, Term } from "../../units.ts";
 import { isNoSpace } from "../disk/failures.ts";
 import { checkSnapshot } from "./check-snapshot.ts";
 import { SnapshotInbox } from "./snapshot-inbox.ts";
-import type { SnapshotRoom } from "./snapshot-room.ts";
+import type { SnapshotSpace } from "./snapshot-space.ts";
 import { SnapshotSender } from "./snapshot-sender.ts";
 import { Pacer } from "./pacer.ts";
 import type { StorageQueue } from "../disk/storage-queue.ts";
@@ -25,7 +25,7 @@ export interface SnapshotsHandler {
   /** This node's own snapshot is durable and the latest. */
   taken(meta: SnapshotMeta): void;
   /** A local snapshot ran out of space after `bytes`. The partial file is removed. */
-  lackedRoom(bytes: number): void;
+  outOfSpace(bytes: number): void;
   /** The machine threw while it made the snapshot. The partial file is removed. */
   machineFailed(error: RaftError): void;
   /** The latest snapshot is damaged and should be replaced. */
@@ -36,7 +36,7 @@ export interface SnapshotsHandler {
   failed(error: unknown): void;
 }
 
-class RoomYielded extends Error {}
+class OutOfSpaceError extends Error {}
 
 /** Writes this node's snapshots, sends the latest to followers, and receives the leader's. */
 export class Snapshots {
@@ -55,9 +55,9 @@ export class Snapshots {
   #streams = 0;
   #checking = false;
   /** The index of the snapshot that was verified last. */
-  #soundIndex: LogIndex | undefined;
+  #verifiedIndex: LogIndex | undefined;
   #taking: Promise<void> | undefined;
-  #yielding = false;
+  #aborting = false;
   /** Bytes written of this node's current or last snapshot. */
   #written = 0;
   #stopped = false;
@@ -68,7 +68,7 @@ export class Snapshots {
     storage: StorageQueue,
     runtime: Runtime,
     bytesPerSecond: number,
-    roomForReceived: Pick<SnapshotRoom, "has" | "ranOut">,
+    roomForReceived: Pick<SnapshotSpace, "has" | "ranOut">,
     handler: SnapshotsHandler,
   ) {
     this.#store = store;
@@ -97,7 +97,7 @@ export class Snapshots {
 
   /** @param bytesMax the snapshot is aborted if it grows beyond this */
   take(meta: SnapshotMeta, machine: () => SnapshotView, bytesMax = Number.POSITIVE_INFINITY): void {
-    this.#yielding = false;
+    this.#aborting = false;
     this.#written = 0;
     let view: SnapshotView;
     try {
@@ -110,16 +110,16 @@ export class Snapshots {
   }
 
   /** Aborts the local snapshot in progress, to leave the remaining disk space to the log. */
-  yieldRoom(): void {
-    this.#yielding = true;
+  abortForSpace(): void {
+    this.#aborting = true;
   }
 
   /** @param logBytes the total log bytes so far */
   sendTo(to: NodeId, term: Term, logBytes: number): void {
     if (this.#senders.has(to)) return;
     this.#logBytesBefore.set(to, logBytes);
-    const world = { runtime: this.#runtime, pacer: this.#pacer, nextStream: () => ++this.#streams };
-    const sender = new SnapshotSender(to, term, world, {
+    const context = { runtime: this.#runtime, pacer: this.#pacer, nextStream: () => ++this.#streams };
+    const sender = new SnapshotSender(to, term, context, {
       send: (peer, chunk) => this.#handler.send(peer, chunk),
       refused: () => void this.#checkLatest(),
       ended: (peer, index, ok) => {
@@ -139,7 +139,7 @@ export class Snapshots {
    * @param logBytes the total log bytes so far
    * @param bytesMin log growth that is always tolerated, however small the snapshot
    */
-  giveUpOutgrown(logBytes: number, bytesMin: number): void {
+  cancelSlowTransfers(logBytes: number, bytesMin: number): void {
     for (const [to, sender] of this.#senders) {
       const grownBytes = logBytes - (this.#logBytesBefore.get(to) ?? 0);
       if (grownBytes <= Math.max(sender.bytes, bytesMin)) continue;
@@ -204,9 +204,9 @@ export class Snapshots {
       const source = await this.#store.openSource();
       const pause = (bytes: number): Promise<void> =>
         this.#pause(this.#pacer.reserve(this.#runtime.clock.monotonicMs(), bytes));
-      if (source !== undefined && source.meta.index !== this.#soundIndex) {
+      if (source !== undefined && source.meta.index !== this.#verifiedIndex) {
         await checkSnapshot(source, pause);
-        this.#soundIndex = source.meta.index;
+        this.#verifiedIndex = source.meta.index;
       } else await source?.close();
     } catch (error) {
       if (this.#stopped) return;
@@ -225,7 +225,7 @@ export class Snapshots {
     } catch (error) {
       this.#taking = undefined;
       if (this.#stopped) return;
-      if (error instanceof RoomYielded || isNoSpace(error)) this.#handler.lackedRoom(this.#written);
+      if (error instanceof OutOfSpaceError || isNoSpace(error)) this.#handler.outOfSpace(this.#written);
       else if (error instanceof RaftError && error.code === "RAFT_MACHINE_FAILED")
         this.#handler.machineFailed(error);
       else this.#handler.failed(error);
@@ -245,7 +245,7 @@ export class Snapshots {
     for await (const chunk of chunks) {
       if (this.#stopped) throw new Error("the node stops");
       this.#written += chunk.length;
-      if (this.#yielding || this.#written > bytesMax) throw new RoomYielded();
+      if (this.#aborting || this.#written > bytesMax) throw new OutOfSpaceError();
       yield chunk;
       bytes += chunk.length;
       if (bytes < PIECE_BYTES) continue;

@@ -1,9 +1,9 @@
 import type { NodeId } from "../../units.ts";
 
 /** Clock reports expire after this time. */
-const FRESH_MS = 10_000;
+const REPORT_TTL_MS = 10_000;
 
-interface Heard {
+interface ClockSample {
   /** The peer's wall clock minus our monotonic clock on receipt. Network delay can only make it too low. */
   readonly offsetMs: number;
   readonly atMs: number;
@@ -16,7 +16,7 @@ interface Heard {
  */
 export class ClusterTime {
   readonly #skewMsMax: number;
-  readonly #heard = new Map<NodeId, Heard>();
+  readonly #samples = new Map<NodeId, ClockSample>();
 
   /** @param skewMsMax the bound; 0 disables the correction */
   constructor(skewMsMax: number) {
@@ -24,8 +24,8 @@ export class ClusterTime {
   }
 
   /** Records a voter's clock report. */
-  heard(from: NodeId, wallMs: number, monotonicMs: number): void {
-    this.#heard.set(from, { offsetMs: wallMs - monotonicMs, atMs: monotonicMs });
+  record(from: NodeId, wallMs: number, monotonicMs: number): void {
+    this.#samples.set(from, { offsetMs: wallMs - monotonicMs, atMs: monotonicMs });
   }
 
   /**
@@ -44,9 +44,9 @@ export class ClusterTime {
     if (this.#skewMsMax === 0) return 0;
     const clocks = [ownMs];
     for (const voter of voters) {
-      const heard = this.#heard.get(voter);
-      if (heard !== undefined && monotonicMs - heard.atMs < FRESH_MS)
-        clocks.push(heard.offsetMs + monotonicMs);
+      const sample = this.#samples.get(voter);
+      if (sample !== undefined && monotonicMs - sample.atMs < REPORT_TTL_MS)
+        clocks.push(sample.offsetMs + monotonicMs);
     }
     clocks.sort((a, b) => a - b);
     return ownMs - (clocks[(clocks.length - 1) >> 1] ?? ownMs);

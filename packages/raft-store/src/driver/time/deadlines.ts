@@ -1,5 +1,5 @@
 /** The granularity of deadlines. Calls share buckets instead of having a timer each. */
-const GRAIN_MS = 20;
+const BUCKET_MS = 20;
 
 /** Items with deadlines, in time buckets. Adding and removing take constant time. */
 export class Deadlines<T> {
@@ -9,7 +9,7 @@ export class Deadlines<T> {
 
   /** Returns a ticket for `remove`. */
   add(item: T, atMs: number): number {
-    const ticket = Math.ceil(atMs / GRAIN_MS);
+    const ticket = Math.ceil(atMs / BUCKET_MS);
     const bucket = this.#buckets.get(ticket);
     if (bucket === undefined) this.#buckets.set(ticket, new Set([item]));
     else bucket.add(item);
@@ -24,7 +24,7 @@ export class Deadlines<T> {
 
   /** Removes and returns what has expired by now, earliest first. */
   expire(nowMs: number): T[] {
-    const due = Math.floor(nowMs / GRAIN_MS);
+    const due = Math.floor(nowMs / BUCKET_MS);
     if (this.#first > due) return [];
     const tickets = [...this.#buckets.keys()].filter((ticket) => ticket <= due).sort((a, b) => a - b);
     const expired = tickets.flatMap((ticket) => [...(this.#buckets.get(ticket) as Set<T>)]);

@@ -55,7 +55,7 @@ export class StampClock {
   }
 
   receiveReport(from: NodeId, wallMs: number): void {
-    this.#time.heard(from, wallMs, this.#clock.monotonicMs());
+    this.#time.record(from, wallMs, this.#clock.monotonicMs());
   }
 
   /** Sends this node's wall clock to one member. */
@@ -74,7 +74,7 @@ export class StampClock {
     if (isOff && !this.#isOff) {
       const which = offsetMs > 0 ? "ahead of" : "behind";
       this.#handler.warn(
-        `this clock is ${Math.abs(Math.round(offsetMs))} ms ${which} the others': entries get their time. Correct this clock`,
+        `this clock is ${Math.abs(Math.round(offsetMs))} ms ${which} the others': entries are stamped with the cluster's time. Correct this clock`,
       );
     }
     this.#isOff = isOff;

@@ -119,7 +119,7 @@ export class ClusterApi {
    * The node answers when the snapshot is durable. For a large book, the entry point times out first.
    *
    * @param minIndex the entry that it must include; a lagging node waits for it
-   * @throws OutcomeOpen if the node may still be writing it
+   * @throws OutcomeUnknown if the node may still be writing it
    */
   takeSnapshot(minIndex: number): Promise<TakenSnapshot> {
     const headers = { "book-min-index": String(minIndex) };

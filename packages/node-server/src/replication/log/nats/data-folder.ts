@@ -71,7 +71,7 @@ export class DataFolder {
     restore: (chunks: AsyncIterable<Uint8Array>) => Promise<void>,
   ): Promise<ReplicaState | undefined> {
     const path = join(this.#path, SNAPSHOT);
-    if (!(await isThere(path))) return undefined;
+    if (!(await exists(path))) return undefined;
     const parts = readParts(path);
     const head = await parts.next();
     if (head.done === true) throw new DataDamaged(path, "is empty");
@@ -156,7 +156,7 @@ async function writeAll(file: FileHandle, bytes: Uint8Array): Promise<void> {
   }
 }
 
-async function isThere(path: string): Promise<boolean> {
+async function exists(path: string): Promise<boolean> {
   try {
     await stat(path);
     return true;
@@ -167,5 +167,5 @@ async function isThere(path: string): Promise<boolean> {
 }
 
 async function readIfThere(path: string): Promise<string | undefined> {
-  return (await isThere(path)) ? readFile(path, "utf8") : undefined;
+  return (await exists(path)) ? readFile(path, "utf8") : undefined;
 }

@@ -77,7 +77,7 @@ export class NatsLog implements ReplicatedLog {
   /** Nodes that were seen to have another book. */
   readonly #differing = new Set<string>();
   #bytesSinceSnapshot = 0;
-  #digestTold = 0;
+  #digestReported = 0;
   #snapshotIndex: number;
   #snapshotting: Promise<number> | undefined;
 
@@ -100,7 +100,7 @@ export class NatsLog implements ReplicatedLog {
       describe: () => this.#describe(),
       appliedIndex: () => this.#replica.index,
     });
-    this.#heartbeat = setInterval(() => this.#beat(), HEARTBEAT_MS / 2);
+    this.#heartbeat = setInterval(() => this.#sendHeartbeat(), HEARTBEAT_MS / 2);
     void this.#run(identity);
   }
 
@@ -235,7 +235,7 @@ export class NatsLog implements ReplicatedLog {
           expected: identity,
           position: this.#replica.position,
           onWarning,
-          onConnection: () => this.#tell({ type: "changed" }),
+          onConnection: () => this.#emit({ type: "changed" }),
         },
         this.#stopping.signal,
       );
@@ -246,7 +246,7 @@ export class NatsLog implements ReplicatedLog {
       void this.#watchEnd(stream);
       await stream.read(
         () => this.#replica.position,
-        (message) => this.#take(message),
+        (message) => this.#onMessage(message),
       );
     } catch (error) {
       if (!this.#stopping.signal.aborted) this.#fail(error);
@@ -265,7 +265,7 @@ export class NatsLog implements ReplicatedLog {
       try {
         await this.#outbox.pass(READY_TRY_MS);
         this.#ready = true;
-        this.#tell({ type: "changed" });
+        this.#emit({ type: "changed" });
         // A node can lead only after it has announced that it is ready.
         this.#outbox.pass(READY_TRY_MS).catch(() => undefined);
       } catch (error) {
@@ -286,7 +286,7 @@ export class NatsLog implements ReplicatedLog {
     if (sent === "stored") {
       const now = performance.now();
       this.#echo.stored(now);
-      this.#tell({ type: "persisted", ms: now - began });
+      this.#emit({ type: "persisted", ms: now - began });
     } else {
       this.#sentAt.delete(seq);
     }
@@ -295,8 +295,8 @@ export class NatsLog implements ReplicatedLog {
 
   #describe() {
     const { index, value } = this.#machine.lastDigest;
-    const isNews = index > this.#digestTold;
-    if (isNews) this.#digestTold = index;
+    const isNews = index > this.#digestReported;
+    if (isNews) this.#digestReported = index;
     return {
       nodeId: this.#options.nodeId,
       appliedIndex: this.#replica.index,
@@ -305,7 +305,7 @@ export class NatsLog implements ReplicatedLog {
     };
   }
 
-  #take(message: StreamMessage): void {
+  #onMessage(message: StreamMessage): void {
     const taken = this.#replica.take(message);
     if (taken === undefined) return;
     const { head, results, rosterChanged, differs } = taken;
@@ -327,7 +327,7 @@ export class NatsLog implements ReplicatedLog {
     }
     const { index } = this.#replica;
     for (const wait of this.#waits) if (wait.index <= index) wait.reached();
-    if (rosterChanged) this.#tell({ type: "changed" });
+    if (rosterChanged) this.#emit({ type: "changed" });
     this.#bytesSinceSnapshot += message.data.length;
     if (this.#bytesSinceSnapshot < SNAPSHOT_EVERY_BYTES || this.#snapshotting !== undefined) return;
     // Without a snapshot the next start only takes longer. Try again after the same interval.
@@ -347,7 +347,7 @@ export class NatsLog implements ReplicatedLog {
   }
 
   /** An idle node sends empty batches. They show the others that it is alive, and test its own connection. */
-  #beat(): void {
+  #sendHeartbeat(): void {
     const stream = this.#stream;
     if (stream === undefined) return;
     const due = this.#echo.due(performance.now());
@@ -370,10 +370,10 @@ export class NatsLog implements ReplicatedLog {
     if (this.#fatal !== undefined) return;
     this.#fatal = { type: "fatal", error: error instanceof Error ? error : new Error(String(error)) };
     this.#outbox.close();
-    this.#tell(this.#fatal);
+    this.#emit(this.#fatal);
   }
 
-  #tell(event: LogEvent): void {
+  #emit(event: LogEvent): void {
     for (const listener of this.#listeners) listener(event);
   }
 }

@@ -141,7 +141,7 @@ export class Outbox {
         over: false,
       };
       this.#flights.set(flight.seq, flight);
-      void this.#carry(flight);
+      void this.#sendUntilApplied(flight);
     }
   }
 
@@ -157,7 +157,7 @@ export class Outbox {
   }
 
   /** Sends a batch until it has been applied here, or nobody waits for it any more. */
-  async #carry(flight: Flight): Promise<void> {
+  async #sendUntilApplied(flight: Flight): Promise<void> {
     while (!flight.over) {
       const message = flight.message ?? this.#encode(flight);
       // From here on, until it is known to be refused, it may be in the stream.

@@ -246,7 +246,7 @@ export class BookStream {
     const { name, created } = this.identity;
     const info = await this.#manager.streams.info(name).catch(() => undefined);
     if (info === undefined) return;
-    if (isAnother(this.identity, info)) throw anotherStream(name, created, info.created);
+    if (isAnother(this.identity, info)) throw wrongStreamError(name, created, info.created);
     const { last_seq: end } = info.state;
     const now = performance.now();
     this.#shortSince = end < position ? (this.#shortSince ?? now) : undefined;
@@ -338,7 +338,7 @@ async function find(
       const info = await manager.streams.info(name);
       if (!isMade(info)) throw new Error("the servers are still creating it");
       if (expected === undefined || !isAnother(expected, info)) return info;
-      throw anotherStream(name, expected.created, info.created);
+      throw wrongStreamError(name, expected.created, info.created);
     } catch (error) {
       if (error instanceof StreamUnusable) throw error;
       const isMissing = error instanceof JetStreamApiError && error.code === JetStreamApiCodes.StreamNotFound;
@@ -347,7 +347,9 @@ async function find(
           `this node's data are from the stream ${name}, which the servers do not have`,
         );
       }
-      const why = isMissing ? await make(manager, name, subject, settings.replicas) : String(error);
+      const why = isMissing
+        ? await tryCreateStream(manager, name, subject, settings.replicas)
+        : String(error);
       if (why !== undefined && why !== told) onWarning(`the stream ${name} is not available yet: ${why}`);
       told = why;
       if (why !== undefined) await new Promise((resolve) => setTimeout(resolve, TRY_EVERY_MS));
@@ -355,14 +357,14 @@ async function find(
   }
 }
 
-function anotherStream(name: string, expected: string, found: string): StreamUnusable {
+function wrongStreamError(name: string, expected: string, found: string): StreamUnusable {
   return new StreamUnusable(
     `this node's data are from the stream ${name} that was made at ${expected}; the one on the servers was made at ${found}`,
   );
 }
 
 /** @returns why it could not be made now, such as servers that are not up yet */
-async function make(
+async function tryCreateStream(
   manager: JetStreamManager,
   name: string,
   subject: string,

@@ -1,6 +1,6 @@
 import type { File } from "./file-system.ts";
 
-const GATHERED_BYTES = 64 << 10;
+const BUFFER_BYTES = 64 << 10;
 /** A short sync delays the log's own syncs less. */
 const SYNC_EVERY_BYTES = 4 << 20;
 
@@ -8,9 +8,9 @@ const SYNC_EVERY_BYTES = 4 << 20;
  * Buffers sequential writes to a new file. Each write is a round trip to the thread pool, which costs more than copying
  * a chunk of a few kilobytes.
  */
-export class GatheredWrites {
+export class BufferedWriter {
   readonly #file: File;
-  readonly #gathered = new Uint8Array(GATHERED_BYTES);
+  readonly #buffer = new Uint8Array(BUFFER_BYTES);
   #filled = 0;
   #writtenBytes = 0;
   #syncedBytes = 0;
@@ -23,11 +23,11 @@ export class GatheredWrites {
   async add(parts: readonly Uint8Array[]): Promise<void> {
     for (const part of parts) {
       for (let from = 0; from < part.length; ) {
-        const taken = part.subarray(from, from + GATHERED_BYTES - this.#filled);
-        this.#gathered.set(taken, this.#filled);
+        const taken = part.subarray(from, from + BUFFER_BYTES - this.#filled);
+        this.#buffer.set(taken, this.#filled);
         this.#filled += taken.length;
         from += taken.length;
-        if (this.#filled === GATHERED_BYTES) await this.#write();
+        if (this.#filled === BUFFER_BYTES) await this.#write();
       }
     }
   }
@@ -39,7 +39,7 @@ export class GatheredWrites {
   }
 
   async #write(): Promise<void> {
-    await this.#file.write([this.#gathered.subarray(0, this.#filled)], this.#writtenBytes);
+    await this.#file.write([this.#buffer.subarray(0, this.#filled)], this.#writtenBytes);
     this.#writtenBytes += this.#filled;
     this.#filled = 0;
     if (this.#writtenBytes - this.#syncedBytes < SYNC_EVERY_BYTES) return;

@@ -2,13 +2,13 @@ import type { Clock } from "../../runtime.ts";
 import type { SpaceWatch } from "../disk/space-watch.ts";
 
 /** The pause after a failed snapshot: each attempt may write hundreds of megabytes. */
-const AGAIN_MS = 60_000;
+const BACKOFF_MS = 60_000;
 
 /**
  * Decides whether the disk has room for a snapshot, this node's or the leader's. The log has priority, because a
  * snapshot can wait.
  */
-export class SnapshotRoom {
+export class SnapshotSpace {
   readonly #space: Pick<SpaceWatch, "snapshotBytesMax">;
   readonly #clock: Pick<Clock, "monotonicMs">;
   readonly #warn: () => void;
@@ -30,14 +30,14 @@ export class SnapshotRoom {
 
   /**
    * @param bytes its expected size; the latest snapshot stays on the disk meanwhile
-   * @param isWanted a caller requested it and may have freed space, so skip the back-off
+   * @param isRequested a caller requested it and may have freed space, so skip the back-off
    */
-  has(bytes: number, isWanted: boolean): boolean {
+  has(bytes: number, isRequested: boolean): boolean {
     if (this.#space.snapshotBytesMax < Math.max(bytes, this.#bytesMin)) {
-      this.#say();
+      this.#warnOnce();
       return false;
     }
-    if (!isWanted && this.#clock.monotonicMs() < this.#notBeforeMs) return false;
+    if (!isRequested && this.#clock.monotonicMs() < this.#notBeforeMs) return false;
     this.#warned = false;
     return true;
   }
@@ -45,16 +45,16 @@ export class SnapshotRoom {
   /** Records that a snapshot ran out of space after `bytes`. */
   ranOut(bytes: number): void {
     this.#bytesMin = bytes;
-    this.putOff();
-    this.#say();
+    this.backOff();
+    this.#warnOnce();
   }
 
   /** Delays the next snapshot, unless a caller requests one. */
-  putOff(): void {
-    this.#notBeforeMs = this.#clock.monotonicMs() + AGAIN_MS;
+  backOff(): void {
+    this.#notBeforeMs = this.#clock.monotonicMs() + BACKOFF_MS;
   }
 
-  #say(): void {
+  #warnOnce(): void {
     if (this.#warned) return;
     this.#warned = true;
     this.#warn();

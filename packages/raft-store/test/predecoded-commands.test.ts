@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { CommandsAhead } from "../src/driver/commands/commands-ahead.ts";
+import { PredecodedCommands } from "../src/driver/commands/predecoded-commands.ts";
 import { entries } from "./storage/fixtures.ts";
 
 /** Returns a new object each time, and throws on "poison". */
-function ahead(): CommandsAhead<{ text: string }> {
-  return new CommandsAhead({
+function ahead(): PredecodedCommands<{ text: string }> {
+  return new PredecodedCommands({
     encode: ({ text }) => Buffer.from(text),
     decode: (bytes) => {
       const text = Buffer.from(bytes).toString();
@@ -18,9 +18,9 @@ describe("predecoded commands", () => {
   test("are reused when their entries are applied", () => {
     const commands = ahead();
     const next = entries(5, 8);
-    const told = commands.decode(next);
-    expect(told).toHaveLength(4);
-    for (const [at, entry] of next.entries()) expect(commands.take(entry)).toBe(told[at]);
+    const announced = commands.decode(next);
+    expect(announced).toHaveLength(4);
+    for (const [at, entry] of next.entries()) expect(commands.take(entry)).toBe(announced[at]);
   });
 
   test("are not returned for other entries", () => {
@@ -37,8 +37,8 @@ describe("predecoded commands", () => {
     const commands = ahead();
     const [bad] = entries(6, 6, { data: "poison" });
     if (bad === undefined) throw new Error("no entry");
-    const told = commands.decode([...entries(5, 5), bad, ...entries(7, 7)]);
-    expect(told).toHaveLength(1);
+    const announced = commands.decode([...entries(5, 5), bad, ...entries(7, 7)]);
+    expect(announced).toHaveLength(1);
     expect(() => commands.take(bad)).toThrow("cannot be read");
   });
 

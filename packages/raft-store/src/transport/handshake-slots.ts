@@ -5,7 +5,7 @@ const PER_ADDRESS_MAX = 16;
 const TOTAL_MAX = 256;
 
 /** Limits unauthenticated connections, so that they cannot keep members from connecting. */
-export class GreetingPlaces {
+export class HandshakeSlots {
   /** The address of each connection that holds a slot. */
   readonly #taken = new Map<string, string>();
   /** Addresses that members have connected from. The total limit does not apply to them. */

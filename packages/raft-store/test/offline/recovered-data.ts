@@ -4,7 +4,7 @@ import { StorageDamage } from "../../src/storage/storage-damage.ts";
 import { plain } from "../storage/fixtures.ts";
 
 /** The state that a node recovers at startup. */
-export interface Knowledge {
+export interface RecoveredData {
   /** Its vote, its snapshot, and the entries after it. */
   readonly all: string;
   /** The same without the snapshot, if there is none or the log is complete. */
@@ -12,12 +12,12 @@ export interface Knowledge {
   readonly hasSnapshot: boolean;
 }
 
-export async function knowledgeOf({
+export async function recoveredDataOf({
   identity,
   recovered,
   snapshots,
   log,
-}: DataDirectory): Promise<Knowledge> {
+}: DataDirectory): Promise<RecoveredData> {
   const state = Buffer.concat(await Array.fromAsync(snapshots.read())).toString("latin1");
   await log.close();
   const { snapshot, hardState, base, entries } = recovered;
@@ -32,7 +32,7 @@ export async function knowledgeOf({
 }
 
 /** Whether everything was recovered. The snapshot may be missing if the log is complete. */
-function isWhole(found: Knowledge, whole: Knowledge): boolean {
+function isWhole(found: RecoveredData, whole: RecoveredData): boolean {
   if (found.all === whole.all) return true;
   return !found.hasSnapshot && found.byLogAlone !== undefined && found.byLogAlone === whole.byLogAlone;
 }
@@ -45,13 +45,13 @@ export interface Verdicts {
 /** Opens a damaged disk. It must recover everything, or be refused with file, offset and advice. */
 export async function judge(
   open: () => Promise<DataDirectory>,
-  whole: Knowledge,
+  whole: RecoveredData,
   verdicts: Verdicts,
   fault: string,
 ): Promise<void> {
   try {
-    const found = await knowledgeOf(await open());
-    if (!isWhole(found, whole)) throw new Error(`${fault}: something was lost, and nobody told`);
+    const found = await recoveredDataOf(await open());
+    if (!isWhole(found, whole)) throw new Error(`${fault}: silent data loss`);
     verdicts.recovered += 1;
   } catch (error) {
     if (!(error instanceof StorageDamage)) throw error;

@@ -28,27 +28,27 @@ export interface Self {
 }
 
 /** The result of a handshake message: an optional reply, and admission or refusal if the handshake is over. */
-export type GreetingStep =
+export type HandshakeStep =
   | { readonly reply?: Uint8Array }
   | { readonly reply?: Uint8Array; readonly admitted: NodeId; readonly version: number }
   | { readonly reply?: Uint8Array; readonly refusal: string };
 
-export interface Greeting {
+export interface HandshakeSession {
   /** Handles the next handshake message. Never rejects: a malformed message gets a refusal. */
-  readonly take: (bytes: Uint8Array) => Promise<GreetingStep>;
+  readonly receive: (bytes: Uint8Array) => Promise<HandshakeStep>;
 }
 
 type Admit = (peer: PeerIdentity) => Promise<string | undefined>;
 
 /** The listener's part: `hello` → `welcome`, `proof` → `ready`. */
-export function greetAsListener(
+export function listenerHandshake(
   self: Self,
-  world: { certifies(id: string): boolean; admit: Admit },
-): Greeting {
+  context: { certifies(id: string): boolean; admit: Admit },
+): HandshakeSession {
   const me = partyOf(self);
   const nonce = randomBytes(24).toString("base64");
   let transcript: Transcript | undefined;
-  return greeting(async (handshake) => {
+  return session(async (handshake) => {
     if (handshake.type === "hello" && transcript === undefined) {
       const { clusterId, from, to } = handshake;
       const version = agreedVersion(handshake);
@@ -59,9 +59,9 @@ export function greetAsListener(
         );
       }
       if (clusterId !== self.clusterId)
-        return refuse(`cluster ${clusterId}; this node is of cluster ${self.clusterId}`);
+        return refuse(`cluster ${clusterId}; this node belongs to cluster ${self.clusterId}`);
       if (to !== self.nodeId) return refuse(`a connection meant for ${to}; this node is ${self.nodeId}`);
-      if (!world.certifies(from.nodeId)) return refuse(`the certificate shown is not for ${from.nodeId}`);
+      if (!context.certifies(from.nodeId)) return refuse(`the certificate shown is not for ${from.nodeId}`);
       transcript = {
         version,
         clusterId,
@@ -77,7 +77,7 @@ export function greetAsListener(
       if (!isProved(self, "dialer", handshake.proof, transcript)) {
         return refuse(`${transcript.dialer.nodeId} does not know the cluster's secret`);
       }
-      const refusal = await world.admit(identityOf(transcript.dialer, transcript.version));
+      const refusal = await context.admit(identityOf(transcript.dialer, transcript.version));
       if (refusal !== undefined) return refuse(refusal);
       return {
         reply: encodeHandshake({ type: "ready" }),
@@ -85,26 +85,26 @@ export function greetAsListener(
         version: transcript.version,
       };
     }
-    return refuse(`a ${handshake.type} is out of place`);
+    return refuse(`unexpected handshake message: ${handshake.type}`);
   });
 }
 
 /** The dialler's part: sends `hello` first, then `welcome` → `proof`, and `ready` ends it. */
-export function greetAsDialer(
+export function dialerHandshake(
   self: Self,
   peer: NodeId,
   admit: Admit,
-): Greeting & { readonly hello: Uint8Array } {
+): HandshakeSession & { readonly hello: Uint8Array } {
   const me = partyOf(self);
   const nonce = randomBytes(24).toString("base64");
   let transcript: Transcript | undefined;
-  const { take } = greeting(async (handshake) => {
+  const { receive } = session(async (handshake) => {
     if (handshake.type === "refusal") return { refusal: `refused by ${peer}: ${handshake.reason}` };
     if (handshake.type === "welcome" && transcript === undefined) {
       if (handshake.from.nodeId !== peer)
         return { refusal: `${handshake.from.nodeId} answers at the address of ${peer}` };
       if (handshake.version < PROTOCOL_VERSION_MIN || handshake.version > PROTOCOL_VERSION)
-        return { refusal: `${peer} would speak version ${handshake.version} of the protocol` };
+        return { refusal: `${peer} chose the unsupported protocol version ${handshake.version}` };
       transcript = {
         version: handshake.version,
         clusterId: self.clusterId,
@@ -122,7 +122,7 @@ export function greetAsDialer(
     }
     if (handshake.type === "ready" && transcript !== undefined)
       return { admitted: peer, version: transcript.version };
-    return { refusal: `a ${handshake.type} is out of place` };
+    return { refusal: `unexpected handshake message: ${handshake.type}` };
   });
   const { clusterId } = self;
   const hello = encodeHandshake({
@@ -134,12 +134,12 @@ export function greetAsDialer(
     to: peer,
     nonce,
   });
-  return { hello, take };
+  return { hello, receive };
 }
 
-function greeting(step: (handshake: Handshake) => Promise<GreetingStep>): Greeting {
+function session(step: (handshake: Handshake) => Promise<HandshakeStep>): HandshakeSession {
   return {
-    take: async (bytes) => {
+    receive: async (bytes) => {
       try {
         return await step(decodeHandshake(bytes));
       } catch (error) {
@@ -155,7 +155,7 @@ function isProved(self: Self, side: "dialer" | "listener", proof: string, transc
   );
 }
 
-function refuse(reason: string): GreetingStep {
+function refuse(reason: string): HandshakeStep {
   return { reply: encodeHandshake({ type: "refusal", reason }), refusal: reason };
 }
 

@@ -4,7 +4,7 @@ import { logIndex, type LogIndex } from "../../units.ts";
 const POINTS = 16;
 
 /** Samples the log size at applied indexes, to find the compaction point that keeps about `keepBytes` of log. */
-export class Trail {
+export class TrailingLog {
   readonly #keepBytes: number;
   #points: { readonly index: LogIndex; readonly bytes: number }[] = [];
   #bytes = 0;
@@ -34,20 +34,20 @@ export class Trail {
       this.#points.shift();
   }
 
-  snapshotBegun(): void {
+  snapshotStarted(): void {
     this.#snapshotBytesBefore = this.#snapshotBytes;
     this.#snapshotBytes = this.#bytes;
   }
 
-  /** Undoes the last `snapshotBegun`. */
-  snapshotGivenUp(): void {
+  /** Undoes the last `snapshotStarted`. */
+  snapshotAborted(): void {
     this.#snapshotBytes = this.#snapshotBytesBefore;
   }
 
   /** A snapshot has replaced the log. */
   restored(): void {
     this.#points = [];
-    this.snapshotBegun();
+    this.snapshotStarted();
   }
 
   /** The highest sampled index with at least `keepBytes` applied after it; 0 if none. */

@@ -5,15 +5,18 @@ import type { DirectoryLock, FileSystem } from "../storage/file-system.ts";
 import { nodeFileSystem } from "../storage/node-file-system.ts";
 
 /** The environment of the offline tools. Tests can replace it. */
-export interface OfflineWorld {
+export interface OfflineEnvironment {
   readonly fileSystem: FileSystem;
   readonly random: Random;
 }
 
-export const OFFLINE_WORLD: OfflineWorld = { fileSystem: nodeFileSystem, random: nodeRuntime.random };
+export const DEFAULT_ENVIRONMENT: OfflineEnvironment = {
+  fileSystem: nodeFileSystem,
+  random: nodeRuntime.random,
+};
 
 /** Locks the directory. @throws RaftError `RAFT_CONFIG_INVALID` if another process holds it */
-export async function lockData({ fileSystem }: OfflineWorld, dataDir: string): Promise<DirectoryLock> {
+export async function lockData({ fileSystem }: OfflineEnvironment, dataDir: string): Promise<DirectoryLock> {
   try {
     return await fileSystem.lock(dataDir);
   } catch (cause) {

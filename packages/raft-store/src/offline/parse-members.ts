@@ -8,7 +8,7 @@ import { nodeId, type NodeId } from "../units.ts";
  *
  * @throws RaftError `RAFT_CONFIG_INVALID`
  */
-export function namedMembers(
+export function parseMembers(
   members: Readonly<Record<string, string>>,
   self: string,
 ): { readonly self: NodeId; readonly configuration: Configuration } {

@@ -4,10 +4,10 @@ import { type Audit, audit } from "../integration/audit.ts";
 import { Cluster } from "../integration/cluster.ts";
 import { Writers } from "../integration/writers.ts";
 
-export type Blow = "kill-leader" | "kill-follower" | "stop-leader" | "kill-all";
+export type Fault = "kill-leader" | "kill-follower" | "stop-leader" | "kill-all";
 
 /** Leader and followers in turn, and now and then something worse. */
-const ROUND: readonly Blow[] = [
+const ROUND: readonly Fault[] = [
   "kill-leader",
   "kill-follower",
   "kill-leader",
@@ -20,44 +20,44 @@ const ROUND: readonly Blow[] = [
 const CLIENTS = 12;
 const PAD_BYTES = 100;
 /** Writes between a fault and the node's return, and from then until the next fault. */
-const WRITES_AFTER_BLOW = 200;
-const WRITES_BEFORE_BLOW = 300;
+const WRITES_AFTER_FAULT = 200;
+const WRITES_BEFORE_FAULT = 300;
 /** Far beyond any time-out: a longer outage counts as permanent. */
 const STUCK_MS = 60_000;
 const STOPPED_MS = 5_000;
 
-export interface Torment {
+export interface FaultReport {
   readonly acknowledged: number;
   readonly unknown: number;
   /** For each kind of fault: the longest time without an acknowledged write, in milliseconds. */
-  readonly outagesMs: ReadonlyMap<Blow, readonly number[]>;
+  readonly outagesMs: ReadonlyMap<Fault, readonly number[]>;
   readonly audit: Audit;
 }
 
-export async function torment(forMs: number, tell: (line: string) => void): Promise<Torment> {
+export async function runFaults(forMs: number, tell: (line: string) => void): Promise<FaultReport> {
   // Small files and snapshots often, so that kills fall into every kind of write.
   const cluster = await Cluster.start({
     snapshotAfterBytes: 4 << 20,
     trailingLogBytes: 1 << 20,
     segmentBytes: 1 << 20,
   });
-  const outagesMs = new Map<Blow, number[]>();
+  const outagesMs = new Map<Fault, number[]>();
   try {
     const writers = new Writers(cluster, CLIENTS, PAD_BYTES);
     const until = performance.now() + forMs;
     for (let i = 0; performance.now() < until; i++) {
-      const blow = ROUND[i % ROUND.length] as Blow;
-      await inTime(writers.progress(WRITES_BEFORE_BLOW), `writes before ${blow}`);
+      const fault = ROUND[i % ROUND.length] as Fault;
+      await inTime(writers.progress(WRITES_BEFORE_FAULT), `writes before ${fault}`);
       writers.takeLongestGapMs();
-      const outageMs = await inTime(strike(cluster, writers, blow), blow);
-      const known = outagesMs.get(blow) ?? [];
-      outagesMs.set(blow, known);
+      const outageMs = await inTime(inject(cluster, writers, fault), fault);
+      const known = outagesMs.get(fault) ?? [];
+      outagesMs.set(fault, known);
       known.push(outageMs);
       tell(
-        `${blow}: ${outageMs.toFixed(0)} ms without a write, ${writers.acknowledged.size} acknowledged so far`,
+        `${fault}: ${outageMs.toFixed(0)} ms without a write, ${writers.acknowledged.size} acknowledged so far`,
       );
     }
-    await inTime(writers.progress(WRITES_BEFORE_BLOW), "the last writes");
+    await inTime(writers.progress(WRITES_BEFORE_FAULT), "the last writes");
     await writers.stop();
     return {
       acknowledged: writers.acknowledged.size,
@@ -71,29 +71,29 @@ export async function torment(forMs: number, tell: (line: string) => void): Prom
 }
 
 /** Causes the fault, checks that writes continue, and restores the node. Returns how long no write was acknowledged. */
-async function strike(cluster: Cluster, writers: Writers, blow: Blow): Promise<number> {
+async function inject(cluster: Cluster, writers: Writers, fault: Fault): Promise<number> {
   const ids = [...cluster.nodes.keys()];
   const leader = await cluster.leader();
-  if (blow === "kill-all") {
+  if (fault === "kill-all") {
     await Promise.all(ids.map((id) => cluster.kill(id)));
     await Promise.all(ids.map((id) => cluster.startNode(id)));
-    await writers.progress(WRITES_AFTER_BLOW);
+    await writers.progress(WRITES_AFTER_FAULT);
     return writers.takeLongestGapMs();
   }
-  if (blow === "stop-leader") {
+  if (fault === "stop-leader") {
     cluster.node(leader).signal("SIGSTOP");
-    const letGo = new Promise((resolve) => setTimeout(resolve, STOPPED_MS));
+    const recover = new Promise((resolve) => setTimeout(resolve, STOPPED_MS));
     await cluster.leader(ids.filter((id) => id !== leader));
-    await letGo;
+    await recover;
     const outageMs = writers.takeLongestGapMs();
     cluster.node(leader).signal("SIGCONT");
-    await writers.progress(WRITES_AFTER_BLOW);
+    await writers.progress(WRITES_AFTER_FAULT);
     return outageMs;
   }
   const followers = ids.filter((id) => id !== leader);
-  const hit = blow === "kill-leader" ? leader : (followers[writers.acknowledged.size % 2] as string);
+  const hit = fault === "kill-leader" ? leader : (followers[writers.acknowledged.size % 2] as string);
   await cluster.kill(hit);
-  await writers.progress(WRITES_AFTER_BLOW);
+  await writers.progress(WRITES_AFTER_FAULT);
   const outageMs = writers.takeLongestGapMs();
   await cluster.startNode(hit);
   return outageMs;

@@ -5,9 +5,9 @@ import { logIndex } from "../units.ts";
 import { AgreementViolation } from "./cluster-log.ts";
 
 /** The record of one machine, over all its processes. */
-export interface Watched {
+export interface NodeRecord {
   /** The record of the previous disk, before a wipe. */
-  readonly before?: Watched;
+  readonly before?: NodeRecord;
   /** Terms by index, as last seen in memory, so that only changes need checking. */
   seen: number[];
   /** The log's base. Earlier elements of `seen` may belong to a log that a snapshot has replaced. */
@@ -21,7 +21,7 @@ export interface Watched {
   term: number;
   votedFor: string | null;
   /** The highest term in which the node has sent a message. */
-  spokenTerm: number;
+  sentTerm: number;
   /** The first index of the last completed write, and the term before it. */
   lastWrite: { readonly from: number; readonly term: number };
   checkedCommit: number;
@@ -29,7 +29,7 @@ export interface Watched {
   ledTerm: number;
 }
 
-export function newWatched(): Watched {
+export function newNodeRecord(): NodeRecord {
   return {
     seen: [],
     base: 0,
@@ -38,7 +38,7 @@ export function newWatched(): Watched {
     pending: [],
     term: 0,
     votedFor: null,
-    spokenTerm: 0,
+    sentTerm: 0,
     lastWrite: { from: 0, term: 0 },
     checkedCommit: 0,
     ledTerm: 0,
@@ -46,29 +46,28 @@ export function newWatched(): Watched {
 }
 
 /** Whether storage has confirmed an entry, on this disk or an earlier one. */
-export function held(watched: Watched | undefined, index: number, term: number): boolean {
-  if (watched === undefined) return false;
+export function held(record: NodeRecord | undefined, index: number, term: number): boolean {
+  if (record === undefined) return false;
   return (
-    watched.durableSnapshot >= index || watched.durable[index] === term || held(watched.before, index, term)
+    record.durableSnapshot >= index || record.durable[index] === term || held(record.before, index, term)
   );
 }
 
 /** A write has completed. */
-export function perform(watched: Watched, op: PersistOp): void {
+export function perform(record: NodeRecord, op: PersistOp): void {
   const { hardState } = op;
   if (hardState !== undefined) {
-    watched.term = hardState.currentTerm;
-    watched.votedFor = hardState.votedFor;
+    record.term = hardState.currentTerm;
+    record.votedFor = hardState.votedFor;
   }
-  const from = op.truncateFrom ?? op.entries.at(0)?.index ?? watched.durable.length;
-  watched.lastWrite = { ...watched.lastWrite, from: Math.min(watched.lastWrite.from, from) };
+  const from = op.truncateFrom ?? op.entries.at(0)?.index ?? record.durable.length;
+  record.lastWrite = { ...record.lastWrite, from: Math.min(record.lastWrite.from, from) };
   if (op.snapshot !== undefined) {
-    watched.durableSnapshot = Math.max(watched.durableSnapshot, op.snapshot.index);
-    watched.durable.length = 0;
+    record.durableSnapshot = Math.max(record.durableSnapshot, op.snapshot.index);
+    record.durable.length = 0;
   }
-  if (op.truncateFrom !== undefined)
-    watched.durable.length = Math.min(watched.durable.length, op.truncateFrom);
-  for (const { index, term } of op.entries) watched.durable[index] = term;
+  if (op.truncateFrom !== undefined) record.durable.length = Math.min(record.durable.length, op.truncateFrom);
+  for (const { index, term } of op.entries) record.durable[index] = term;
 }
 
 /** The first index that this write may change on disk. */
@@ -78,44 +77,44 @@ function touchedFrom(op: PersistOp): number {
 }
 
 /** Checks that all completed writes survived, except entries that a write in flight at the crash may have removed. */
-export function checkRecovered(node: string, watched: Watched, core: RaftCore): void {
+export function checkRecovered(node: string, record: NodeRecord, core: RaftCore): void {
   const { log } = core;
   const { snapshotIndex, currentTerm, votedFor } = core.view();
-  if (currentTerm < watched.spokenTerm) {
+  if (currentTerm < record.sentTerm) {
     throw new AgreementViolation(
-      `${node} has spoken in term ${watched.spokenTerm}, and remembers term ${currentTerm} (§5.1)`,
+      `${node} sent messages in term ${record.sentTerm}, but recovered term ${currentTerm} (§5.1)`,
     );
   }
-  const voteLost = currentTerm === watched.term && watched.votedFor !== null && votedFor !== watched.votedFor;
-  if (currentTerm < watched.term || voteLost) {
+  const voteLost = currentTerm === record.term && record.votedFor !== null && votedFor !== record.votedFor;
+  if (currentTerm < record.term || voteLost) {
     throw new AgreementViolation(
-      `${node} lost its term or vote: ${watched.term} for ${watched.votedFor ?? "nobody"} was durable, ` +
+      `${node} lost its term or vote: ${record.term} for ${record.votedFor ?? "nobody"} was durable, ` +
         `it has ${currentTerm} for ${votedFor ?? "nobody"} (§5.1)`,
     );
   }
-  const unsure = Math.min(...watched.pending.map(touchedFrom), Number.MAX_SAFE_INTEGER);
-  if (watched.durableSnapshot > snapshotIndex) {
+  const unsure = Math.min(...record.pending.map(touchedFrom), Number.MAX_SAFE_INTEGER);
+  if (record.durableSnapshot > snapshotIndex) {
     throw new AgreementViolation(
-      `${node} lost its snapshot at ${watched.durableSnapshot}; it has ${snapshotIndex}`,
+      `${node} lost its snapshot at ${record.durableSnapshot}; it has ${snapshotIndex}`,
     );
   }
-  for (let index = watched.durable.length - 1; index > snapshotIndex; index--) {
-    if (index >= unsure || watched.durable[index] === undefined) continue;
-    if (log.termAt(logIndex(index)) === watched.durable[index]) continue;
+  for (let index = record.durable.length - 1; index > snapshotIndex; index--) {
+    if (index >= unsure || record.durable[index] === undefined) continue;
+    if (log.termAt(logIndex(index)) === record.durable[index]) continue;
     throw new AgreementViolation(
-      `${node} lost entry ${index} of term ${watched.durable[index]}, which was durable; ` +
+      `${node} lost entry ${index} of term ${record.durable[index]}, which was durable; ` +
         `it has term ${log.termAt(logIndex(index)) ?? "none"} there, and a snapshot at ${snapshotIndex}`,
     );
   }
 }
 
 /** Whether only the last completed write is missing. */
-export function onlyLastWriteMissing(watched: Watched, core: RaftCore): boolean {
+export function onlyLastWriteMissing(record: NodeRecord, core: RaftCore): boolean {
   const { log } = core;
   const { snapshotIndex, currentTerm } = core.view();
-  if (snapshotIndex < watched.durableSnapshot || currentTerm < watched.lastWrite.term) return false;
-  for (let index = watched.lastWrite.from - 1; index > snapshotIndex; index--) {
-    if (log.termAt(logIndex(index)) !== watched.durable[index]) return false;
+  if (snapshotIndex < record.durableSnapshot || currentTerm < record.lastWrite.term) return false;
+  for (let index = record.lastWrite.from - 1; index > snapshotIndex; index--) {
+    if (log.termAt(logIndex(index)) !== record.durable[index]) return false;
   }
   return true;
 }

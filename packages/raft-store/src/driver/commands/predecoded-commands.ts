@@ -5,7 +5,7 @@ import type { CommandCodec } from "../../state-machine.ts";
  * Commands that are decoded early, for the machine's `expect`. Committed entries never change, so these are never out of
  * date.
  */
-export class CommandsAhead<Command> {
+export class PredecodedCommands<Command> {
   readonly #codec: CommandCodec<Command>;
   #first = 0;
   #commands: Command[] = [];

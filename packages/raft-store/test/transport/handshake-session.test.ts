@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import {
-  greetAsDialer,
-  greetAsListener,
-  type GreetingStep,
+  dialerHandshake,
+  listenerHandshake,
+  type HandshakeStep,
   type Self,
-} from "../../src/transport/greeting.ts";
+} from "../../src/transport/handshake-session.ts";
 import { decodeHandshake, encodeHandshake, PROTOCOL_VERSION } from "../../src/transport/handshake.ts";
 import { nodeId } from "../../src/units.ts";
 
@@ -24,18 +24,18 @@ async function greet(
   dialer: Self,
   listener: Self,
   options: { to?: string; admit?: () => Promise<string | undefined> } = {},
-): Promise<{ dialer: GreetingStep; listener: GreetingStep }> {
+): Promise<{ dialer: HandshakeStep; listener: HandshakeStep }> {
   const admit = options.admit ?? (async () => undefined);
-  const calling = greetAsDialer(dialer, nodeId(options.to ?? listener.nodeId), admit);
-  const called = greetAsListener(listener, {
+  const calling = dialerHandshake(dialer, nodeId(options.to ?? listener.nodeId), admit);
+  const called = listenerHandshake(listener, {
     certifies: () => true,
     admit,
   });
-  const last: { dialer: GreetingStep; listener: GreetingStep } = { dialer: {}, listener: {} };
+  const last: { dialer: HandshakeStep; listener: HandshakeStep } = { dialer: {}, listener: {} };
   for (let next: Uint8Array | undefined = calling.hello; next !== undefined; ) {
-    last.listener = await called.take(next);
+    last.listener = await called.receive(next);
     if (last.listener.reply === undefined) break;
-    last.dialer = await calling.take(last.listener.reply);
+    last.dialer = await calling.receive(last.listener.reply);
     next = last.dialer.reply;
   }
   return last;
@@ -66,13 +66,13 @@ describe("two nodes in a handshake", () => {
   });
 
   test("use this version with a newer program that still supports it", async () => {
-    const called = greetAsListener(self("b"), {
+    const called = listenerHandshake(self("b"), {
       certifies: () => true,
       admit: async () => undefined,
     });
-    const hello = decodeHandshake(greetAsDialer(self("a"), nodeId("b"), async () => undefined).hello);
+    const hello = decodeHandshake(dialerHandshake(self("a"), nodeId("b"), async () => undefined).hello);
     const newer = { ...hello, version: PROTOCOL_VERSION + 1, versionMin: 1 } as typeof hello;
-    const { reply } = await called.take(encodeHandshake(newer));
+    const { reply } = await called.receive(encodeHandshake(newer));
     expect(decodeHandshake(reply as Uint8Array)).toMatchObject({
       type: "welcome",
       version: PROTOCOL_VERSION,
@@ -99,40 +99,40 @@ describe("two nodes in a handshake", () => {
   });
 
   test("agree on the highest common version, or refuse", async () => {
-    const called = greetAsListener(self("b"), {
+    const called = listenerHandshake(self("b"), {
       certifies: () => true,
       admit: async () => undefined,
     });
-    const hello = decodeHandshake(greetAsDialer(self("a"), nodeId("b"), async () => undefined).hello);
+    const hello = decodeHandshake(dialerHandshake(self("a"), nodeId("b"), async () => undefined).hello);
     expect(
-      await called.take(encodeHandshake({ ...hello, version: 99, versionMin: 98 } as typeof hello)),
+      await called.receive(encodeHandshake({ ...hello, version: 99, versionMin: 98 } as typeof hello)),
     ).toMatchObject({
       refusal: expect.stringContaining("versions 98 to 99") as string,
     });
   });
 
   test("refuse a reflected proof and an out-of-order message", async () => {
-    const called = greetAsListener(self("b"), {
+    const called = listenerHandshake(self("b"), {
       certifies: () => true,
       admit: async () => undefined,
     });
-    const { hello } = greetAsDialer(self("a"), nodeId("b"), async () => undefined);
-    const welcome = decodeHandshake((await called.take(hello)).reply ?? new Uint8Array());
+    const { hello } = dialerHandshake(self("a"), nodeId("b"), async () => undefined);
+    const welcome = decodeHandshake((await called.receive(hello)).reply ?? new Uint8Array());
     if (welcome.type !== "welcome") throw new Error("a welcome was expected");
     const mirrored = encodeHandshake({ type: "proof", proof: welcome.proof });
-    expect(await called.take(mirrored)).toMatchObject({
+    expect(await called.receive(mirrored)).toMatchObject({
       refusal: expect.stringContaining("secret") as string,
     });
-    expect(await called.take(hello)).toMatchObject({ refusal: "a hello is out of place" });
+    expect(await called.receive(hello)).toMatchObject({ refusal: "unexpected handshake message: hello" });
   });
 
   test("refuse what is not a handshake", async () => {
-    const called = greetAsListener(self("b"), {
+    const called = listenerHandshake(self("b"), {
       certifies: () => true,
       admit: async () => undefined,
     });
     for (const text of ["", "{", "[]", "null", '{"protocol":"quorumbook-raft","type":"hello","version":1}']) {
-      expect(await called.take(Buffer.from(text))).toHaveProperty("refusal");
+      expect(await called.receive(Buffer.from(text))).toHaveProperty("refusal");
     }
   });
 });

@@ -1,5 +1,5 @@
 // `npm test` and `npm run test:all`: runs the test groups one after another, and says what is left out.
-// Arguments go on to vitest. The last line is "N passed, N failed".
+// Arguments are passed to vitest. The last line is "N passed, N failed".
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";

@@ -17,7 +17,7 @@ const STATEMENT =
 export function importsOf(file: ProjectFile): Import[] {
   const found: Import[] = [];
   for (const match of file.code.matchAll(STATEMENT)) {
-    // The code has the string blanked out; its text stands at the same place in the file.
+    // The code has the string blanked out; its text is at the same offset in the file.
     const start = match.index + match[0].length;
     const quote = match.groups?.["quote"] ?? match.groups?.["dynamic"] ?? '"';
     const specifier = file.text.slice(start, file.text.indexOf(quote, start));

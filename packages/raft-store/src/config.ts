@@ -147,7 +147,7 @@ export function resolveTuning(tuning: RaftTuning): ResolvedTuning {
 export const COMMAND_OVERHEAD_BYTES = 256;
 
 /** The maximum size of a command. A larger one would exceed the in-flight limit on its own. */
-export function longestCommand({ commandBytesMax, inFlightBytesMax }: ResolvedTuning): number {
+export function commandSizeLimit({ commandBytesMax, inFlightBytesMax }: ResolvedTuning): number {
   return Math.min(commandBytesMax, inFlightBytesMax - COMMAND_OVERHEAD_BYTES);
 }
 

@@ -4,18 +4,18 @@ import type { CoreEvent, Effects, Input, Sender } from "./core/effects.ts";
 import type { SnapshotMeta } from "./core/entry.ts";
 import { type CoreOptions, RaftCore } from "./core/raft-core.ts";
 import { Administration } from "./driver/members/administration.ts";
-import { AppendFrames } from "./driver/messages/append-frames.ts";
+import { FrameCache } from "./driver/messages/frame-cache.ts";
 import { asStorageError } from "./driver/disk/failures.ts";
-import { Frames } from "./driver/messages/frames.ts";
-import { Lag } from "./driver/time/lag.ts";
-import { Neighbours } from "./driver/members/neighbours.ts";
+import { FrameDispatcher } from "./driver/messages/frame-dispatcher.ts";
+import { LagTracker } from "./driver/time/lag-tracker.ts";
+import { PeerTracker } from "./driver/members/peer-tracker.ts";
 import { Outbox } from "./driver/messages/outbox.ts";
 import { Questions } from "./driver/messages/questions.ts";
 import { raftEventOf, type RaftListener } from "./driver/raft-events.ts";
 import { Readers } from "./driver/commands/readers.ts";
 import { type Backup, backupOf } from "./driver/snapshots/backup.ts";
 import { Replica } from "./driver/commands/replica.ts";
-import { tiedError } from "./driver/commands/digest-checks.ts";
+import { noMajorityDigestError } from "./driver/commands/digest-checks.ts";
 import { coreOptionsOf } from "./driver/core-setup.ts";
 import { Listeners } from "./driver/listeners.ts";
 import { OwnMembership } from "./driver/members/own-membership.ts";
@@ -29,7 +29,7 @@ import { Ticker } from "./driver/time/ticker.ts";
 import { TurnEnd } from "./driver/turn-end.ts";
 import { RaftError } from "./errors.ts";
 import type { NodeStatus, RaftNodeOptions } from "./raft-node-options.ts";
-import { forgetOtherPromises } from "./storage/vote-promise.ts";
+import { removeOldPromises } from "./storage/vote-promise.ts";
 import type { AdministrationRequest } from "./transport/administration-messages.ts";
 import { isUpgraded } from "./transport/handshake.ts";
 import type { WireMessage } from "./transport/message-codec.ts";
@@ -43,11 +43,11 @@ const READY_RETRY_MS = 1000;
 /** A new cluster warns about missing members after this many election time-outs. */
 const WAITING_TIMEOUTS = 20;
 /** The request id of a membership change that the leader makes by itself. */
-const NOBODY_ASKED = 0;
+const INTERNAL_REQUEST_ID = 0;
 
 /**
- * Drives a core over a disk, a network and a machine. Everything that happens becomes an input of the core, and all
- * that it asks for is done in the order of core/README.md; no decision of Raft is made here.
+ * Connects a core to storage, transport and a machine. It turns events into inputs, and performs the effects in the
+ * order given in core/README.md. It makes no Raft decisions.
  */
 export class RaftNode {
   readonly #options: RaftNodeOptions;
@@ -55,25 +55,25 @@ export class RaftNode {
   readonly #loop: StepLoop;
   readonly #turn: TurnEnd;
   readonly #outbox = new Outbox();
-  readonly #appends = new AppendFrames();
+  readonly #frameCache = new FrameCache();
   readonly #storage: StorageQueue;
   readonly #replica: Replica;
   readonly #submissions: Submissions;
   readonly #readers = new Readers();
   readonly #snapshots: Snapshots;
-  readonly #lag = new Lag();
+  readonly #lag = new LagTracker();
   readonly #stamps: StampClock;
   readonly #ticker: Ticker;
   readonly #administration: Administration;
-  readonly #neighbours: Neighbours;
+  readonly #peers: PeerTracker;
   readonly #compaction: Compaction;
   readonly #membership: OwnMembership;
-  readonly #frames: Frames;
+  readonly #frames: FrameDispatcher;
   readonly #questions: Questions;
   readonly #listeners: Listeners;
   readonly #coreOptions: CoreOptions;
   #ticks = 0;
-  /** Writes that are under way, oldest first. */
+  /** Pending writes, oldest first. */
   readonly #persisting: { readonly opId: number; readonly sinceMs: number }[] = [];
   #closing = false;
   #stopped = false;
@@ -92,8 +92,8 @@ export class RaftNode {
     const step = (input: Input): void => this.#step(input);
     const send = (to: NodeId, message: WireMessage): boolean => this.#send(to, message);
     this.#stamps = new StampClock(runtime.clock, tuning.clockSkewMsMax, {
-      voters: () => this.#neighbours.others(({ voter }) => voter),
-      reachable: () => this.#neighbours.others((member) => this.#neighbours.isReachable(member.nodeId)),
+      voters: () => this.#peers.others(({ voter }) => voter),
+      reachable: () => this.#peers.others((member) => this.#peers.isReachable(member.nodeId)),
       send,
       warn,
     });
@@ -113,7 +113,7 @@ export class RaftNode {
       applied: (entry, result) => {
         this.#submissions.applied(entry, result);
         this.#administration.applied(entry);
-        if (isConfiguration(entry.type)) this.#noteMembership(entry.index);
+        if (isConfiguration(entry.type)) this.#onConfigurationApplied(entry.index);
       },
       appliedRun: (run, results) => {
         this.#submissions.appliedRun(run, results);
@@ -136,14 +136,14 @@ export class RaftNode {
     });
     this.#snapshots = this.#compaction.snapshots;
     this.#ticker = new Ticker(runtime, tuning.tickMs, () => {
-      // Without its clock a node that is not stopped neither leads nor follows.
+      // A failed tick must stop the node. Without ticks it could neither lead nor follow.
       try {
         this.#tick();
       } catch (error) {
         fail(error);
       }
     });
-    this.#frames = new Frames({
+    this.#frames = new FrameDispatcher({
       message: (from, message, sender) => this.#onMessage(from, message, sender),
       warn,
       failed: fail,
@@ -152,7 +152,7 @@ export class RaftNode {
       session,
       scheduler: runtime.scheduler,
       answer: options.answer,
-      isMember: (node) => this.#neighbours.others(() => true).includes(node),
+      isMember: (node) => this.#peers.others(() => true).includes(node),
       send,
     });
     this.#administration = new Administration({
@@ -164,31 +164,31 @@ export class RaftNode {
       step,
       send,
     });
-    this.#neighbours = new Neighbours({
+    this.#peers = new PeerTracker({
       ...options,
       core: this.#core,
       identity: data.identity,
       moveTicks: electionTicks,
-      moved: (member, address) => this.#noteMove(member, address),
+      moved: (member, address) => this.#proposeMove(member, address),
       failed: failStorage,
     });
   }
 
-  /** Restores the machine, opens the transport and begins to take part. */
+  /** Restores the machine, opens the transport and starts ticking. */
   async start(): Promise<void> {
     const { data, transport } = this.#options;
     const { snapshot } = data.recovered;
     if (snapshot !== undefined) {
       await this.#replica.load(snapshot);
-      this.#noteMembership(snapshot.index);
+      this.#onConfigurationApplied(snapshot.index);
     }
     this.#onConfiguration();
     await transport.start({
-      onFrame: (from, frame, sender) => this.#frames.take(from, frame, sender),
+      onFrame: (from, frame, sender) => this.#frames.dispatch(from, frame, sender),
       onConnected: (peer) => this.#onReachable(peer, true),
       onDisconnected: (peer) => this.#onReachable(peer, false),
       onGone: (peer) => this.#onGone(peer),
-      admit: (peer) => this.#neighbours.admit(peer),
+      admit: (peer) => this.#peers.admit(peer),
       onWarning: this.#listeners.warn,
     });
     if (data.warning !== undefined) this.#listeners.warn(data.warning);
@@ -203,7 +203,7 @@ export class RaftNode {
       return;
     }
     if (this.#membership.isRemoved) {
-      submitter.failed(outsideError());
+      submitter.failed(notMemberError());
       return;
     }
     this.#submissions.add(data, this.#nowMs() + timeoutMs, submitter);
@@ -211,7 +211,7 @@ export class RaftNode {
   }
 
   readBarrier(timeoutMs: number): Promise<LogIndex> {
-    return this.#membership.isRemoved ? Promise.reject(outsideError()) : this.#barrier(timeoutMs);
+    return this.#membership.isRemoved ? Promise.reject(notMemberError()) : this.#barrier(timeoutMs);
   }
 
   #barrier(timeoutMs: number): Promise<LogIndex> {
@@ -224,7 +224,7 @@ export class RaftNode {
   async appliedAtLeast(index: LogIndex, timeoutMs: number): Promise<void> {
     if (index <= this.#replica.appliedIndex) return;
     if (this.#stopped) throw this.#stoppedError();
-    if (this.#membership.isRemoved) throw outsideError();
+    if (this.#membership.isRemoved) throw notMemberError();
     await this.#readers.appliedAtLeast(index, this.#nowMs() + timeoutMs);
   }
 
@@ -234,10 +234,10 @@ export class RaftNode {
     return this.#administration.ask(operation, this.#nowMs() + timeoutMs);
   }
 
-  /** Resolves, once it is durable, with the index of a snapshot of at least what is applied now. */
+  /** Takes a snapshot that includes all entries applied so far. Resolves with its index once it is durable. */
   async takeSnapshot(): Promise<LogIndex> {
     // The caller may have just made room.
-    await this.#compaction.space.look();
+    await this.#compaction.space.check();
     if (this.#stopped) throw this.#stoppedError();
     return this.#compaction.request();
   }
@@ -258,7 +258,7 @@ export class RaftNode {
     const now = this.#nowMs();
     const members = status.members.map((member) => ({
       ...member,
-      reachable: this.#neighbours.isReachable(member.nodeId),
+      reachable: this.#peers.isReachable(member.nodeId),
       ...(member.matchIndex !== undefined && {
         lagMs: this.#lag.lagMs(now, member.matchIndex, status.lastIndex),
       }),
@@ -268,7 +268,7 @@ export class RaftNode {
     const { appliedIndex, machineVersion } = this.#replica;
     const unknownMessages = this.#frames.unknown;
     const clockOffsetMs = this.#stamps.offsetMs;
-    const { waitsFor } = this.#neighbours;
+    const { waitsFor } = this.#peers;
     return {
       ...status,
       members,
@@ -300,7 +300,7 @@ export class RaftNode {
     await this.#until(() => this.#submissions.size === 0);
     this.#stop();
     await this.#options.transport.close();
-    await this.#neighbours.close();
+    await this.#peers.close();
     await this.#snapshots.stop();
     await this.#storage.drained();
     await this.#options.data.snapshots.settled();
@@ -351,7 +351,7 @@ export class RaftNode {
     const version = transport.versionOf(to);
     if (!isUpgraded(version) && (message.type === "DigestReport" || message.type === "Question"))
       return false;
-    return transport.send(to, this.#appends.encode(message, version));
+    return transport.send(to, this.#frameCache.encode(message, version));
   }
 
   #onMessage(from: NodeId, message: WireMessage, sender: Sender | undefined): void {
@@ -386,15 +386,15 @@ export class RaftNode {
     this.#administration.expire(now, leader !== null);
     if (role === "leader") {
       this.#lag.sample(now, lastIndex);
-      this.#neighbours.followMoves();
+      this.#peers.detectMoves();
     }
     this.#stamps.tick();
     this.#afterStart();
     if (this.#ticks % RETRY_TICKS !== 0 || leader === null) return;
     if (role !== "leader") {
       const sentBy = this.#ticks - this.#coreOptions.electionTicks;
-      const again = this.#submissions.repeat(term, sentBy, this.#ticks, this.#stamps.now);
-      if (again !== undefined) this.#step(again);
+      const resend = this.#submissions.repeat(term, sentBy, this.#ticks, this.#stamps.now);
+      if (resend !== undefined) this.#step(resend);
     }
     this.#administration.pump();
     this.#flushSoon();
@@ -405,52 +405,52 @@ export class RaftNode {
     const { promisedTicksAtStart, electionTicks } = this.#coreOptions;
     if (this.#ticks === promisedTicksAtStart) {
       const { fileSystem, directory, tuning } = this.#options;
-      this.#storage.task(() => forgetOtherPromises(fileSystem, directory, promiseMsOf(tuning)));
+      this.#storage.task(() => removeOldPromises(fileSystem, directory, promiseMsOf(tuning)));
     }
     if (this.#ticks !== WAITING_TIMEOUTS * electionTicks) return;
-    const missing = this.#neighbours.waitsFor.join(", ");
+    const missing = this.#peers.waitsFor.join(", ");
     if (missing !== "") this.#listeners.warn(`the new cluster waits for ${missing}: start all first members`);
   }
 
   #flushSoon(): void {
-    if (this.#submissions.hasWaiting || this.#readers.hasUnasked) this.#turn.soon();
+    if (this.#submissions.hasWaiting || this.#readers.hasUnsent) this.#turn.soon();
   }
 
-  /** Proposes and asks once for all that came in during this turn, and sends what came of it; the disk follows. */
+  /** Submits this turn's commands and reads as one batch each, then sends the messages. The disk write follows. */
   #endTurn(): void {
     if (this.#stopped) return;
     if (this.#core.leader !== null) {
       if (this.#submissions.hasWaiting) this.#step(this.#submissions.propose(this.#ticks, this.#stamps.now));
-      if (this.#readers.hasUnasked) this.#step({ ...this.#readers.ask(), ...this.#leaseClock() });
+      if (this.#readers.hasUnsent) this.#step({ ...this.#readers.ask(), ...this.#leaseClock() });
     }
     this.#outbox.flush((to, message) => this.#send(to, message));
-    this.#appends.forget();
+    this.#frameCache.clear();
   }
 
-  /** Another configuration is in force. */
+  /** Called when a new configuration takes effect. */
   #onConfiguration(): void {
     const { cluster } = this.#core.configurationAt(this.#core.log.lastIndex).configuration;
     if (cluster !== undefined) this.#options.data.log.upgradeFormat?.();
-    this.#neighbours.configurationChanged();
+    this.#peers.configurationChanged();
   }
 
   /** The configuration at `index` is applied. */
-  #noteMembership(index: LogIndex): void {
+  #onConfigurationApplied(index: LogIndex): void {
     const { configuration } = this.#core.configurationAt(index);
     this.#membership.applied(configuration);
-    this.#neighbours.configurationCommitted(configuration);
+    this.#peers.configurationCommitted(configuration);
   }
 
-  #dismiss(): void {
+  #failCallersIfRemoved(): void {
     // Committed entries are still applied and answered.
     if (!this.#membership.isRemoved || this.#replica.appliedIndex < this.#core.status().commitIndex) return;
-    this.#submissions.failAll(outsideError());
-    this.#readers.failAll(outsideError());
+    this.#submissions.failAll(notMemberError());
+    this.#readers.failAll(notMemberError());
   }
 
   #onProgress(index: LogIndex): void {
     this.#readers.applied(index);
-    this.#dismiss();
+    this.#failCallersIfRemoved();
     this.#compaction.reached(index);
     this.#flushSoon();
   }
@@ -459,16 +459,16 @@ export class RaftNode {
     this.#submissions.restored(meta);
     this.#administration.restored(meta);
     this.#compaction.requests.taken(meta.index);
-    this.#noteMembership(meta.index);
+    this.#onConfigurationApplied(meta.index);
     this.#onProgress(meta.index);
     this.#listeners.emit({ type: "snapshot-restored", index: meta.index });
   }
 
   #onCoreEvent(event: CoreEvent): void {
-    if (event.type === "DigestsTied") throw tiedError(event.index, event.digests);
+    if (event.type === "DigestsTied") throw noMajorityDigestError(event.index, event.digests);
     if (event.type === "RoleChanged" && event.role !== "leader") this.#snapshots.cancelSending();
     if (event.type === "LeaderChanged") {
-      this.#dismiss();
+      this.#failCallersIfRemoved();
       this.#flushSoon();
     }
     this.#administration.onCoreEvent(event);
@@ -478,7 +478,7 @@ export class RaftNode {
 
   #onReachable(nodeId: NodeId, reachable: boolean): void {
     if (this.#stopped) return;
-    this.#neighbours.noteReachable(nodeId, reachable);
+    this.#peers.setReachable(nodeId, reachable);
     if (!reachable) this.#step({ type: "unreachable", nodeId });
     // Sent first, so that a candidate knows the clocks of its voters.
     else this.#stamps.sendReport(nodeId);
@@ -486,16 +486,16 @@ export class RaftNode {
     this.#listeners.emit({ type: "reachable", nodeId, reachable });
   }
 
-  #noteMove(member: NodeId, address: string): void {
+  #proposeMove(member: NodeId, address: string): void {
     const change = { type: "move", nodeId: member, address } as const;
-    this.#step({ type: "changeMembership", id: NOBODY_ASKED, change, now: this.#stamps.now });
+    this.#step({ type: "changeMembership", id: INTERNAL_REQUEST_ID, change, now: this.#stamps.now });
   }
 
   #onGone(nodeId: NodeId): void {
     if (!this.#stopped) this.#step({ type: "gone", nodeId });
   }
 
-  /** Ready: a barrier asked for after the start has been confirmed by the leader, and its index is applied here. */
+  /** The node is ready once its first read barrier completes. */
   async #becomeReady(): Promise<void> {
     while (!this.#stopped) {
       try {
@@ -504,7 +504,7 @@ export class RaftNode {
         this.#listeners.emit({ type: "ready", index });
         return;
       } catch (error) {
-        // No leader yet, or it is far ahead: there is nothing to do but to ask again.
+        // There is no leader yet, or this node is still catching up: retry.
         if (!(error instanceof RaftError && error.retry === "safe")) throw error;
       }
     }
@@ -543,7 +543,7 @@ export class RaftNode {
     return new RaftError("RAFT_SHUTDOWN", what, { cause: this.#failure });
   }
 
-  /** Looks once a tick, for at most two election time-outs. */
+  /** Polls the condition at each tick, for at most two election time-outs. */
   async #until(condition: () => boolean): Promise<void> {
     const { runtime, tuning } = this.#options;
     const deadline = this.#nowMs() + 2 * tuning.electionTimeoutMs;
@@ -558,17 +558,17 @@ export class RaftNode {
     return this.#options.runtime.clock.monotonicMs();
   }
 
-  /** Read before the step, so that it is never later than what the step finds. */
+  /** Read before the step, so that it is never later than the step's messages. */
   #leaseClock(): { monotonicMs?: number } {
     return this.#options.tuning.leaseReads ? { monotonicMs: this.#nowMs() } : {};
   }
 
-  /** What this node would stamp at this moment. */
+  /** The time stamp that this node would give an entry now. */
   now(): UnixMillis {
     return this.#stamps.now;
   }
 }
 
-function outsideError(): RaftError {
+function notMemberError(): RaftError {
   return new RaftError("RAFT_NO_LEADER", "this node is not a member of the cluster: use another node");
 }

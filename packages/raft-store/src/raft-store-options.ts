@@ -7,41 +7,42 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   /** Keeps clusters apart: a node talks only to nodes of the same cluster. */
   readonly clusterId: string;
   readonly nodeId: string;
-  /** A directory of this node's own. Made if it is not there. */
+  /** This node's data directory. Created if it does not exist. */
   readonly dataDir: string;
   /**
-   * The first members of the cluster and where they listen, `host:port`; the same ids on each of them, this one
-   * included. Only `addLearner`, `promote` and `removeMember` change the members. Addresses may change from start to
-   * start: this node listens at its own, says so to the others, and tries the rest where the log names no better.
+   * The first members of the cluster, including this node, with their `host:port`. All of them must list the same ids.
+   * Only `addLearner`, `promote` and `removeMember` change the members. Addresses may change between starts: this node
+   * listens on its own and announces it. It tries the others when the addresses in the log fail.
    */
   readonly members: Readonly<Record<string, string>>;
   /**
-   * For a node that is to join a running cluster, at every start until it is a member: `members` are then those that
-   * are there now, and where this node will listen. It waits to be added by `addLearner`, on any of them.
+   * Joins a running cluster. Set it at every start until the node is a member. `members` then lists the current members
+   * and this node. The node waits until `addLearner` is called on any member.
    */
   readonly join?: boolean;
   /**
-   * When a new cluster takes its first command: once a majority of the first members has met (the default), or once all have.
-   * With `all`, neither a wrong list of members nor a lost disk can cost a command. Later starts need a majority either way.
+   * When a new cluster accepts its first command: once a majority of the first members has connected (the default), or
+   * once all have. With `all`, neither a wrong list of members nor a lost disk can cost a command. Later starts need a
+   * majority either way.
    */
   readonly begin?: "majority" | "all";
   readonly machine: StateMachine<Command, Result>;
   /**
-   * The versions of the machine that this program can be, both included; 1 alone unless given. `initial` is what a new
-   * cluster begins with, 1 unless given: its log says so from then on. See `RaftStore.raiseMachineVersion`.
+   * The machine versions that this program supports, inclusive. `initial` is the version of a new cluster, which its
+   * log then records. All default to 1. See `RaftStore.raiseMachineVersion`.
    */
   readonly machineVersions?: { readonly min: number; readonly max: number; readonly initial?: number };
-  /** MessagePack if none is given. */
+  /** Default: MessagePack. */
   readonly codec?: CommandCodec<Command>;
   /** Answers the other members' calls of `RaftStore.ask`. */
   readonly answer?: Answerer;
-  /** Shown by every node to every other when they connect. */
+  /** A shared secret that authenticates the nodes to each other. */
   readonly secret?: string;
   /**
-   * A second secret that this node accepts and never shows. To change the secret, restart the nodes one by one three
+   * A second secret that this node accepts but never presents. To change the secret, restart the nodes one by one three
    * times: with the new secret here, with the two swapped, and without the old one.
    */
   readonly otherSecret?: string | undefined;
-  /** Encrypts all traffic between the members, who know each other by certificates; on all of them or on none. */
+  /** Mutual TLS for all traffic between members. Enable it on all members or on none. */
   readonly tls?: TlsCredentials;
 }

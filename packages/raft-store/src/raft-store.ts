@@ -1,5 +1,5 @@
 import { resolve as resolvePath } from "node:path";
-import { longestCommand, promiseMsOf, type ResolvedTuning, resolveTuning } from "./config.ts";
+import { commandSizeLimit, promiseMsOf, type ResolvedTuning, resolveTuning } from "./config.ts";
 import { commandMachine } from "./driver/commands/command-machine.ts";
 import { configuration, NO_MEMBERS } from "./core/configuration.ts";
 import type { Backup } from "./driver/snapshots/backup.ts";
@@ -30,21 +30,21 @@ export interface SubmitResult<Result> {
   readonly result: Result;
 }
 
-/** The callbacks of a command: exactly one of the two is called, once. What they throw stops the node. */
+/** The callbacks of a command: exactly one of the two is called, once. If one throws, the node stops. */
 export interface Submitter<Result> {
   /** The command is committed, and was applied on this node just now. */
   applied(where: Omit<SubmitResult<Result>, "result">, result: Result): void;
-  /** As `submit` would be rejected. */
+  /** Receives the error that `submit` would reject with. */
   failed(error: RaftError): void;
 }
 
-/** For how long to wait, in milliseconds; `RaftTuning.timeoutMs` unless given. */
+/** A time-out in milliseconds. Default: `RaftTuning.timeoutMs`. */
 export interface WaitOptions {
   readonly timeoutMs?: number;
 }
 
 /**
- * A state machine replicated to a few processes, in this one.
+ * One node of a replicated state machine.
  *
  * @example
  * const store = await RaftStore.open({ clusterId, nodeId: "a", dataDir, members, machine });
@@ -73,12 +73,12 @@ export class RaftStore<Command, Result> {
     this.#lock = owned.lock;
     this.#transport = owned.transport;
     this.#timeoutMs = tuning.timeoutMs;
-    this.#commandBytesMax = longestCommand(tuning);
+    this.#commandBytesMax = commandSizeLimit(tuning);
   }
 
   /**
-   * Opens the node's data, restores the machine from its last snapshot, and joins the cluster. On return the node takes part;
-   * it may not have heard of a leader yet, nor have applied what it missed (`status().ready`).
+   * Opens the node's data, restores the machine from its last snapshot, and joins the cluster. On return the node is
+   * running, but may not have found a leader or caught up yet (`status().ready`).
    *
    * @throws RaftError `RAFT_CONFIG_INVALID`, `RAFT_STORAGE_CORRUPT`, `RAFT_STORAGE_FAILED`
    */
@@ -164,11 +164,11 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Replicates a command. Resolves once it is on the disks of a majority and applied here, with what the machine said.
-   * Any node takes it; a follower hands it to the leader.
+   * Replicates a command. Resolves with the machine's result once the command is durable on a majority and applied
+   * here. Works on any node: a follower forwards it to the leader.
    *
-   * @throws RaftError with `retry: "safe"` if nothing was appended (`RAFT_NO_LEADER`, `RAFT_OVERLOADED`, `RAFT_TIMEOUT`,
-   *   `RAFT_SHUTDOWN`), or `RAFT_OUTCOME_UNKNOWN`; for a command that can never be taken as `submitWith`
+   * @throws RaftError with `retry: "safe"` if nothing was appended (`RAFT_NO_LEADER`, `RAFT_OVERLOADED`,
+   *   `RAFT_TIMEOUT`, `RAFT_SHUTDOWN`), or `RAFT_OUTCOME_UNKNOWN`; for an invalid command, the errors of `submitWith`
    */
   submit(command: Command, options: WaitOptions = {}): Promise<SubmitResult<Result>> {
     return new Promise((resolve, reject) => {
@@ -179,11 +179,11 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * As `submit`, with callbacks instead of a promise: for who has thousands of commands under way, or makes a promise of
-   * his own. `applied` is called in the turn in which the command is; `failed` may be before this returns.
+   * Like `submit`, with callbacks. Use it when a promise per command is too expensive, or to wrap it in your own.
+   * `applied` is called in the turn that applies the command. `failed` may be called before this returns.
    *
-   * @throws RangeError if the command is too long, TypeError if the codec cannot read what it writes of it, and whatever the
-   *   codec throws; nothing was appended, and never will be
+   * @throws RangeError if the command is too large, TypeError if the codec cannot decode its own output, or the codec's
+   *   error; in all cases the command is never appended
    */
   submitWith(command: Command, submitter: Submitter<Result>, options: WaitOptions = {}): void {
     const data = this.#codec.encode(command);
@@ -204,17 +204,21 @@ export class RaftStore<Command, Result> {
     return this.#node.readBarrier(options.timeoutMs ?? this.#timeoutMs);
   }
 
-  /** Resolves once this node has applied the entry at `index`: for a client to read what it wrote through another node. */
+  /**
+   * Resolves once this node has applied the entry at `index`. Lets a client read its own writes made through another
+   * node.
+   */
   async appliedAtLeast(index: number, options: WaitOptions = {}): Promise<void> {
     await this.#node.appliedAtLeast(logIndex(index), options.timeoutMs ?? this.#timeoutMs);
   }
 
   /**
-   * Adds a member that receives the log and has no vote; it must have been started with `join`. From any node. Resolves
-   * once the change is committed, with its index.
+   * Adds a member that receives the log and has no vote; it must have been started with `join`. Works on any node.
+   * Resolves once the change is committed, with its index.
    *
    * @param address where its transport listens, `host:port`
-   * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if it is a member already; `RAFT_CONFIG_IN_PROGRESS`, `RAFT_TRANSFERRING`,
+   * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if it is a member already; `RAFT_CONFIG_IN_PROGRESS`,
+   *   `RAFT_TRANSFERRING`,
    *   `RAFT_NOT_LEADER`, `RAFT_NO_LEADER`, `RAFT_TIMEOUT` (nothing has changed); `RAFT_OUTCOME_UNKNOWN`
    */
   async addLearner(member: string, address: string, options: WaitOptions = {}): Promise<LogIndex> {
@@ -227,17 +231,17 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Gives a learner its vote. From any node; resolves once that is committed.
+   * Promotes a learner to voter. Works on any node; resolves once the change is committed.
    *
-   * @throws RaftError as `addLearner`; `RAFT_NOT_CAUGHT_UP` while it lacks too much of the log
+   * @throws RaftError as `addLearner`; `RAFT_NOT_CAUGHT_UP` while the learner is too far behind
    */
   async promote(member: string, options: WaitOptions = {}): Promise<LogIndex> {
     return this.#administer({ type: "promote", nodeId: memberId(member) }, options);
   }
 
   /**
-   * Removes a member, which may be the leader. From any node; resolves once that is committed. Its process keeps running
-   * but is not `ready`. Its id must not be used for another data directory.
+   * Removes a member, which may be the leader. Works on any node; resolves once the change is committed. Its process
+   * keeps running but is not `ready`. Its id must not be used for another data directory.
    *
    * @throws RaftError as `addLearner`
    */
@@ -246,8 +250,8 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Has another voter lead: the one named, or the one with the most of the log. From any node; resolves once the old
-   * leader follows it. Asked for the one that leads, it does nothing.
+   * Transfers leadership to `member`, or to the most up-to-date voter. Works on any node; resolves once the old leader
+   * follows it. Does nothing if `member` is already the leader.
    *
    * @throws RaftError `RAFT_MEMBERSHIP_INVALID` if it is not a voter; `RAFT_TRANSFER_FAILED` if it did not take over
    *   within an election time-out; `RAFT_TRANSFERRING`; as `addLearner` otherwise
@@ -258,9 +262,9 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Makes the machine another version at one place of the log, the same for every replica; resolves once this is
-   * committed. From any node. Refused until every member, learners included, runs a program that knows the version:
-   * replace the programs one by one first, then raise. A version that is in force already, or was, changes nothing.
+   * Switches all replicas to a higher machine version at the same log index. Works on any node; resolves once the
+   * switch is committed. Every member, learners included, must support the version, so do a rolling upgrade first. The
+   * current version, or a lower one, changes nothing.
    *
    * @throws RaftError `RAFT_VERSION_UNSUPPORTED`; as `addLearner` otherwise
    */
@@ -276,7 +280,7 @@ export class RaftStore<Command, Result> {
     return this.#node.takeSnapshot();
   }
 
-  /** What this node would stamp on an entry at this moment, if it led: see `clockSkewMsMax`. Milliseconds since 1970. */
+  /** The time stamp that this node would give an entry now, in Unix milliseconds. See `clockSkewMsMax`. */
   now(): UnixMillis {
     return this.#node.now();
   }
@@ -298,17 +302,16 @@ export class RaftStore<Command, Result> {
   }
 
   /**
-   * Uses these certificates for every connection made from now on: for renewing them before they expire. Open
-   * connections stay.
+   * Uses renewed certificates for all new connections. Open connections are not affected.
    *
-   * @throws RaftError `RAFT_CONFIG_INVALID` if they are not this node's, or the store was opened without `tls`; those in
-   *   use stay
+   * @throws RaftError `RAFT_CONFIG_INVALID` if they are not this node's, or the store was opened without `tls`; the
+   *   current certificates stay in use
    */
   reloadTls(credentials: TlsCredentials): void {
     this.#transport.reloadTls(credentials);
   }
 
-  /** How this node sees itself and the others, as of now. */
+  /** This node's current view of itself and the cluster. */
   status(): StoreStatus {
     const {
       role,
@@ -351,14 +354,14 @@ export class RaftStore<Command, Result> {
     return this.#node.administer(operation, timeoutMs ?? this.#timeoutMs);
   }
 
-  /** Calls the listener with every event from now on; the result ends that. */
+  /** Subscribes to events. Returns a function that unsubscribes. */
   on(listener: RaftListener): () => void {
     return this.#node.on(listener);
   }
 
   /**
-   * Stops taking commands, lets those in flight finish, and leaves; with `transfer`, hands leadership on first. Further
-   * calls return the same promise.
+   * Stops accepting commands, waits for those in flight, and shuts down. With `transfer`, a leader transfers leadership
+   * first. Further calls return the same promise.
    */
   close(options: { readonly transfer?: boolean } = {}): Promise<void> {
     this.#closed ??= this.#close(options);
@@ -382,8 +385,8 @@ function assertReadable(codec: CommandCodec<unknown>, data: Uint8Array): void {
 }
 
 /**
- * A frame carries at most all that a process may have in flight, or a batch of entries and one more. Members whose limits
- * differ understand each other as long as none goes beyond what all of them take.
+ * A frame holds at most a process's in-flight commands, or a batch of entries plus one. Members with different limits
+ * interoperate as long as no frame exceeds the lowest limit.
  */
 function frameBytesMax({ inFlightBytesMax, appendBytesMax, commandBytesMax }: ResolvedTuning): number {
   return Math.max(FRAME_BYTES_MAX, inFlightBytesMax + appendBytesMax + commandBytesMax);

@@ -7,7 +7,7 @@ const TIMEOUT_MS = 120_000;
 /** Shorter than Retry-After, because it sets the resolution of measured outages. */
 const RETRY_MS = 150;
 /** A repeat can succeed, at another node or with a new token. */
-const PASSING = new Set(["unauthenticated", "internal_error"]);
+const TRANSIENT = new Set(["unauthenticated", "internal_error"]);
 
 export type Decided<Value> = Exclude<Decision<Value>, { type: "undecided" }>;
 
@@ -35,7 +35,7 @@ export async function decide<Value>(
       const decision = await untilDecided(send, ports, { safeRetries: Infinity, goOn });
       if (decision.type === "accepted") return decision;
       const { problem } = decision;
-      if (decision.type === "refused" && !PASSING.has(problem.code)) return decision;
+      if (decision.type === "refused" && !TRANSIENT.has(problem.code)) return decision;
       if (!goOn(problem)) {
         throw new Error(`${what} stayed undecided for ${TIMEOUT_MS / 1000} s; last: ${reasonOf(problem)}`);
       }

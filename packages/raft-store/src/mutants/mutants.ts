@@ -243,7 +243,7 @@ const found = {
   "time-goes-back": [["core/propose", "Math.max(now, state.log.lastAt ?? state.snapshot?.at ?? 0)", "(now)"]],
   /** A node whose disk was lost is admitted under its old name. */
   "incarnation-ignored": [
-    ["raft-node", "admit: (peer) => this.#neighbours.admit(peer),", "admit: async () => undefined,"],
+    ["raft-node", "admit: (peer) => this.#peers.admit(peer),", "admit: async () => undefined,"],
     ["core/raft-core", "isImpostor(state, from, sender, message)", "false"],
   ],
   /** A node refuses peers outside its configuration, which may be outdated (thesis §4.1). */

@@ -23,7 +23,7 @@ export async function recordPromise(
 }
 
 /** Removes the records of earlier processes. Call it only after their promises have ended. */
-export async function forgetOtherPromises(
+export async function removeOldPromises(
   fileSystem: FileSystem,
   directory: string,
   promiseMs: number,

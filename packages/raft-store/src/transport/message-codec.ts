@@ -15,7 +15,7 @@ import { isUpgraded, PROTOCOL_VERSION_MIN } from "./handshake.ts";
 import type { Answer, Question } from "./question-messages.ts";
 import { WireReader } from "./wire-reader.ts";
 import { WireWriter } from "./wire-writer.ts";
-import { UnknownMessageError } from "./unknown-on-wire.ts";
+import { UnknownMessageError } from "./unknown-message-error.ts";
 import type { SnapshotAck, SnapshotChunk } from "./snapshot-messages.ts";
 
 /** Everything a driver sends: the core's messages, and the driver's own for snapshots, for operators and of the time. */
@@ -55,21 +55,21 @@ const TYPE = {
 /** An AppendEntries with runs. */
 const APPEND_RUNS = 17;
 /** An AppendEntriesReply with `promisedMs`. Protocol 3 has a flag in its place, which names no time and so promises nothing. */
-const PROMISING_REPLY = 18;
+const REPLY_WITH_PROMISE = 18;
 
 const REJECT_REASONS: readonly ForwardRejectedReason[] = ["overloaded", "transferring", "low-space"];
 
 /**
- * A message as the chunks of a frame: a type byte, then the fields in the order of their declaration. Numbers are 8 bytes,
- * booleans and closed sets 1, lists are led by a 4-byte count, bytes by a 4-byte length.
+ * A message as the chunks of a frame: a type byte, then the fields in the order of their declaration. Numbers are 8
+ * bytes, booleans and closed sets 1, lists are led by a 4-byte count, bytes by a 4-byte length.
  *
- * @param version of the protocol that the receiver reads; without it, what every version reads
+ * @param version of the protocol that the receiver reads; by default the oldest supported
  */
 export function encodeMessage(message: WireMessage, version = PROTOCOL_VERSION_MIN): Uint8Array[] {
   if (message.type === "AppendEntries" && isUpgraded(version)) return [encodeRuns(message)];
   const w = new WireWriter(sizeOf(message));
   const promises = message.type === "AppendEntriesReply" && isUpgraded(version);
-  w.u8(promises ? PROMISING_REPLY : TYPE[message.type]);
+  w.u8(promises ? REPLY_WITH_PROMISE : TYPE[message.type]);
   switch (message.type) {
     case "PreVote":
       w.u64s(message.term, message.lastLogIndex, message.lastLogTerm);
@@ -250,7 +250,7 @@ function readMessage(r: WireReader): WireMessage {
     case APPEND_RUNS:
       return { ...readAppendHead(r), entries: new EntryRuns(r.list(RUN_FIXED_BYTES, () => r.run())) };
     case TYPE.AppendEntriesReply:
-    case PROMISING_REPLY:
+    case REPLY_WITH_PROMISE:
       return {
         type: "AppendEntriesReply",
         term: r.term(),
@@ -335,7 +335,7 @@ function readMessage(r: WireReader): WireMessage {
 }
 
 function readPromise(r: WireReader, type: number): number {
-  if (type === PROMISING_REPLY) return r.u64();
+  if (type === REPLY_WITH_PROMISE) return r.u64();
   r.flag();
   return 0;
 }

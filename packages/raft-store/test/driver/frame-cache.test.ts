@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { AppendEntries } from "../../src/core/messages.ts";
-import { AppendFrames } from "../../src/driver/messages/append-frames.ts";
+import { FrameCache } from "../../src/driver/messages/frame-cache.ts";
 import { decodeMessage } from "../../src/transport/message-codec.ts";
 import { logIndex, term } from "../../src/units.ts";
 import { entries, plain } from "../storage/fixtures.ts";
@@ -21,12 +21,12 @@ function append(more: Partial<AppendEntries> = {}): AppendEntries {
 }
 
 test("an identical append to a second follower reuses the frame", () => {
-  const frames = new AppendFrames();
+  const frames = new FrameCache();
   expect(frames.encode(append(), 4)).toBe(frames.encode(append({ entries: log.slice(0, 4) }), 4));
 });
 
 test("a follower on the old protocol gets entries, one on the new protocol gets runs", () => {
-  const frames = new AppendFrames();
+  const frames = new FrameCache();
   const [runs, old] = [4, 3].map((version) => Buffer.concat(frames.encode(append(), version)));
   expect([runs?.[0], old?.[0]]).toEqual([17, 5]);
 });
@@ -42,7 +42,7 @@ test("appends that differ in any field get different frames", () => {
     { entries: [] },
   ];
   for (const other of others) {
-    const frames = new AppendFrames();
+    const frames = new FrameCache();
     frames.encode(append(), 4);
     const decoded = decodeMessage(Buffer.concat(frames.encode(append(other), 4))) as AppendEntries;
     const { entries: sent, ...rest } = append(other);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Frames } from "../../src/driver/messages/frames.ts";
+import { FrameDispatcher } from "../../src/driver/messages/frame-dispatcher.ts";
 import { encodeMessage, type WireMessage } from "../../src/transport/message-codec.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
 import { entry } from "../storage/fixtures.ts";
@@ -10,7 +10,7 @@ function frames() {
   const messages: WireMessage[] = [];
   const warnings: string[] = [];
   const failures: unknown[] = [];
-  const it = new Frames({
+  const it = new FrameDispatcher({
     message: (_, message) => void messages.push(message),
     warn: (message) => void warnings.push(message),
     failed: (error) => void failures.push(error),
@@ -20,9 +20,9 @@ function frames() {
 
 test("messages of a newer program are counted and skipped, with one warning", () => {
   const { it, messages, warnings, failures } = frames();
-  it.take(B, Buffer.of(200, 1));
-  it.take(B, Buffer.of(201));
-  it.take(B, Buffer.concat(encodeMessage({ type: "TimeoutNow", term: term(1) })));
+  it.dispatch(B, Buffer.of(200, 1));
+  it.dispatch(B, Buffer.of(201));
+  it.dispatch(B, Buffer.concat(encodeMessage({ type: "TimeoutNow", term: term(1) })));
   expect(it.unknown).toBe(2);
   expect(warnings).toHaveLength(1);
   expect(messages).toHaveLength(1);
@@ -43,13 +43,13 @@ test("an entry of a newer program stops the node, with advice", () => {
     }),
   );
   bytes[1 + 5 * 8 + 4 + 5 * 8] = 99;
-  it.take(B, bytes);
+  it.dispatch(B, bytes);
   expect(failures).toMatchObject([{ code: "RAFT_UPGRADE_REQUIRED" }]);
   expect((failures[0] as Error).message).toContain("start this node with the newer program that b runs");
 });
 
 test("a malformed message throws, which closes the connection", () => {
   const { it } = frames();
-  expect(() => it.take(B, Buffer.of(11, 1))).toThrow(RangeError);
+  expect(() => it.dispatch(B, Buffer.of(11, 1))).toThrow(RangeError);
   expect(it.unknown).toBe(0);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { Deadlines } from "../../src/driver/time/deadlines.ts";
-import { Lag } from "../../src/driver/time/lag.ts";
+import { LagTracker } from "../../src/driver/time/lag-tracker.ts";
 import { Ticker } from "../../src/driver/time/ticker.ts";
 import { TrailingLog } from "../../src/driver/disk/trailing-log.ts";
 import { resolveTuning } from "../../src/config.ts";
@@ -79,7 +79,7 @@ describe("the trailing log", () => {
 
 describe("the lag of a follower", () => {
   test("is how long the leader has had an entry that it lacks", () => {
-    const lag = new Lag();
+    const lag = new LagTracker();
     lag.sample(0, 10);
     lag.sample(1000, 20);
     lag.sample(2000, 30);

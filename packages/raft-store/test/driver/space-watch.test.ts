@@ -23,19 +23,19 @@ function watched(reserveBytes: number) {
     space: (low, freeBytes) => void reported.push([low, freeBytes]),
     failed: (error) => void failures.push(error),
   });
-  const look = async (free: number): Promise<void> => {
+  const check = async (free: number): Promise<void> => {
     it.free = free;
     it.next?.();
     await new Promise((resolve) => setImmediate(resolve));
   };
-  return { it, watch, reported, failures, look };
+  return { it, watch, reported, failures, check };
 }
 
 test("low space is reported at each check, and recovery once", async () => {
-  const { watch, reported, look } = watched(50);
+  const { watch, reported, check } = watched(50);
   await watch.start();
   expect(reported).toEqual([]);
-  for (const free of [49, 10, 50, 60]) await look(free);
+  for (const free of [49, 10, 50, 60]) await check(free);
   expect(reported).toEqual([
     [true, 49],
     [true, 10],
@@ -54,8 +54,8 @@ test("there are no checks without a reserve, or after stop", async () => {
 });
 
 test("a failed space check is a storage failure", async () => {
-  const { watch, failures, look } = watched(50);
+  const { watch, failures, check } = watched(50);
   await watch.start();
-  await look(-1);
+  await check(-1);
   expect(failures).toHaveLength(1);
 });

@@ -117,7 +117,7 @@ describe("a reader", () => {
     const readers = new Readers();
     const both = [readers.barrier(1000), readers.barrier(1000)];
     expect(readers.ask()).toEqual({ type: "readIndex", id: 1 });
-    expect(readers.hasUnasked).toBe(false);
+    expect(readers.hasUnsent).toBe(false);
     readers.outcomes([{ id: 1, outcome: "ready", index: logIndex(7) }], logIndex(6));
     readers.applied(logIndex(7));
     expect(await Promise.all(both)).toEqual([7, 7]);
@@ -130,7 +130,7 @@ describe("a reader", () => {
     const late = codeOf(readers.barrier(1000));
     readers.outcomes([{ id: 1, outcome: "ready", index: logIndex(7) }], logIndex(7));
     expect(await early).toBe(7);
-    expect(readers.hasUnasked).toBe(true);
+    expect(readers.hasUnsent).toBe(true);
     readers.failAll(new RaftError("RAFT_SHUTDOWN", "the node stopped"));
     expect(await late).toBe("RAFT_SHUTDOWN");
   });
@@ -140,10 +140,10 @@ describe("a reader", () => {
     const read = codeOf(readers.barrier(100));
     readers.ask();
     readers.outcomes([{ id: 1, outcome: "refused" }], logIndex(0));
-    expect(readers.hasUnasked).toBe(true);
+    expect(readers.hasUnsent).toBe(true);
     readers.expire(200, false);
     expect(await read).toBe("RAFT_NO_LEADER");
-    expect(readers.hasUnasked).toBe(false);
+    expect(readers.hasUnsent).toBe(false);
   });
 
   test("is told that this replica is behind when the index is known and not reached", async () => {

@@ -47,7 +47,7 @@ const codec = {
   decode: (bytes: Uint8Array) => Number(Buffer.from(bytes).toString()),
 };
 
-test("a released program is replaced node by node under load, and may take its place back meanwhile", async () => {
+test("a rolling upgrade from the previous release works under load, and can be rolled back midway", async () => {
   const Released = await releasedStore();
   const ids = ["a", "b", "c"] as const;
   const members = Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await freeAddress()])));

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decodeMessage, encodeMessage, type WireMessage } from "../../src/transport/message-codec.ts";
 import { UnknownEntryError } from "../../src/encoding/entry-codec.ts";
-import { UnknownMessageError } from "../../src/transport/unknown-on-wire.ts";
+import { UnknownMessageError } from "../../src/transport/unknown-message-error.ts";
 import { logIndex, nodeId, term } from "../../src/units.ts";
 import { entry } from "../storage/fixtures.ts";
 
@@ -199,7 +199,7 @@ describe("the codec of messages", () => {
     );
   });
 
-  test("tells what a newer program may say from what nobody may say", () => {
+  test("distinguishes a newer program's messages from malformed ones", () => {
     expect(() => decodeMessage(Buffer.of(200, 1, 2, 3))).toThrow(UnknownMessageError);
     const bytes = Buffer.concat(encodeMessage(MESSAGES[4]?.[0] as WireMessage));
     const typeOfFirstEntry = 1 + 5 * 8 + 4 + 5 * 8;
@@ -209,7 +209,7 @@ describe("the codec of messages", () => {
     expect(() => decodeMessage(Buffer.of(11, 1))).toThrow(RangeError);
   });
 
-  test("does not believe a count that the message is too short for", () => {
+  test("rejects a count that exceeds the message's length", () => {
     const bytes = Buffer.concat(
       encodeMessage({ type: "ForwardRejected", term: term(1), session: 1, seqs: [1], reason: "overloaded" }),
     );

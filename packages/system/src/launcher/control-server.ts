@@ -7,14 +7,14 @@ import { DEMO_PREFIX, type DemoServer } from "../demo/demo-server.ts";
 import { nodeActions, type Supervisor } from "./supervisor.ts";
 
 /**
- * The supervisor's control interface, for other processes of the same user: the token lies in the data folder,
+ * The supervisor's control interface, for other processes of the same user: the token is stored in the data folder,
  * readable by its owner alone.
  *
  * - `GET /system` → what runs (`SystemReport`)
  * - `POST /nodes/{nodeId}/{kill|pause|resume|restart}` → `{message}` once it is done
  * - `POST /members/{voter|learner}` → `{message}` once one more node serves
  * - `POST /admins/{username}` → `{username, password}` of a new admin
- * - `/api/demo…`, where there is a demonstration: see demo-server.ts, with tokens of its own users
+ * - `/api/demo…`, with --demo: see demo-server.ts, which uses the users' tokens
  */
 export async function serveControl(supervisor: Supervisor, port: number, demo?: DemoServer): Promise<Server> {
   const server = createServer((request, response) => {

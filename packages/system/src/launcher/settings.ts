@@ -107,7 +107,7 @@ const passedOnChecks: Readonly<Record<string, (value: string) => string | undefi
       : "an address mysql://user:password@host/name",
 };
 
-/** @param nats whether this system is to have NATS servers of its own */
+/** @param nats whether this system starts its own NATS servers */
 function readLog(env: Environment, nats: boolean): LogEngine {
   const address = present(env, "QUORUMBOOK_LOG") ?? "raft-store";
   if (!nats) return address === "raft-store" ? "raft-store" : "other-nats";

@@ -25,8 +25,8 @@ function fillIn(template: string, values: Readonly<Record<string, string>>): str
 }
 
 /**
- * A whole configuration for an nginx that runs in the foreground from one folder of its own, next to whatever other
- * nginx the machine has.
+ * A complete configuration for an nginx that runs in the foreground from its own folder, independent of any other nginx
+ * on the machine.
  *
  * @param folder its pid file and temporary files
  */

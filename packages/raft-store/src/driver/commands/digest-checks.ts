@@ -57,7 +57,7 @@ export class DigestChecks {
 }
 
 /** Why a leader stops when no state has a majority. */
-export function tiedError(index: LogIndex, digests: ReadonlyMap<NodeId, Uint8Array>): RaftError {
+export function noMajorityDigestError(index: LogIndex, digests: ReadonlyMap<NodeId, Uint8Array>): RaftError {
   const each = [...digests].map(([node, digest]) => `${node}: ${readable(digest)}`).join(", ");
   return new RaftError(
     "RAFT_STATE_DIVERGED",

@@ -25,7 +25,7 @@ export class Readers {
   #minIndex = Number.POSITIVE_INFINITY;
   #nextRequestId = 1;
 
-  get hasUnasked(): boolean {
+  get hasUnsent(): boolean {
     return this.#unsent.length > 0;
   }
 

@@ -56,13 +56,13 @@ export class SpaceWatch {
   }
 
   async #watch(): Promise<void> {
-    await this.look();
+    await this.check();
     if (this.#stopped) return;
     this.#timer = this.#runtime.scheduler.after(CHECK_INTERVAL_MS, () => void this.#watch());
   }
 
   /** Checks the free space now. */
-  async look(): Promise<void> {
+  async check(): Promise<void> {
     if (this.#reserveBytes === 0 || this.#stopped) return;
     try {
       const free = await this.#fileSystem.freeBytes(this.#directory);

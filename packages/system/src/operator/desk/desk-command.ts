@@ -49,7 +49,7 @@ export function withApproval(command: Command): Command {
 /**
  * Shows a preview. In a dry run it is the answer. Otherwise a person at a terminal has to confirm it.
  *
- * @returns whether to go on
+ * @returns whether to continue
  */
 export async function confirm(
   output: Output,

@@ -1,7 +1,7 @@
 import type { Sender } from "../../core/effects.ts";
 import { decodeMessage, type WireMessage } from "../../transport/message-codec.ts";
 import { UnknownEntryError } from "../../encoding/entry-codec.ts";
-import { UnknownMessageError } from "../../transport/unknown-on-wire.ts";
+import { UnknownMessageError } from "../../transport/unknown-message-error.ts";
 import type { NodeId } from "../../units.ts";
 import { upgradeRequired } from "../disk/failures.ts";
 
@@ -12,7 +12,7 @@ export interface FrameHandler {
 }
 
 /** Decodes frames and dispatches the messages. Unknown message types from a newer program are skipped and counted. */
-export class Frames {
+export class FrameDispatcher {
   readonly #handler: FrameHandler;
   #unknown = 0;
 
@@ -26,7 +26,7 @@ export class Frames {
   }
 
   /** @throws RangeError or TypeError if the bytes are not a message; close the connection then */
-  take(from: NodeId, frame: Uint8Array, sender?: Sender): void {
+  dispatch(from: NodeId, frame: Uint8Array, sender?: Sender): void {
     let message: WireMessage;
     try {
       message = decodeMessage(frame);

@@ -26,7 +26,7 @@ export interface PeerTrackerOptions {
 }
 
 /** The other nodes on the network: which to dial, which to admit, and which are reachable. */
-export class Neighbours {
+export class PeerTracker {
   readonly #options: PeerTrackerOptions;
   readonly #admission: Admission;
   readonly #reachable = new Set<NodeId>();
@@ -43,7 +43,7 @@ export class Neighbours {
     return nodeId === this.#options.nodeId || this.#reachable.has(nodeId);
   }
 
-  noteReachable(nodeId: NodeId, reachable: boolean): void {
+  setReachable(nodeId: NodeId, reachable: boolean): void {
     if (reachable) this.#reachable.add(nodeId);
     else this.#reachable.delete(nodeId);
   }
@@ -80,7 +80,7 @@ export class Neighbours {
   }
 
   /** Runs on the leader at each tick, and reports members whose address has changed. */
-  followMoves(): void {
+  detectMoves(): void {
     const { core, transport, moveTicks, moved } = this.#options;
     for (const { nodeId, address } of core.status().members) {
       const found = transport.addressOf(nodeId);

@@ -3,7 +3,7 @@ const SAMPLES_MAX = 600;
 const SAMPLE_MS = 100;
 
 /** Samples when the leader's log reached each index, to express a follower's lag as a duration. */
-export class Lag {
+export class LagTracker {
   #samples: { readonly atMs: number; readonly lastIndex: number }[] = [];
 
   sample(atMs: number, lastIndex: number): void {

@@ -2,7 +2,7 @@ import type { AppendEntries } from "../../core/messages.ts";
 import { encodeMessage, type WireMessage } from "../../transport/message-codec.ts";
 
 /** Encodes messages as frames. An append that is identical for several followers, the usual case, is encoded once. */
-export class AppendFrames {
+export class FrameCache {
   #last:
     | { readonly message: AppendEntries; readonly version: number; readonly frame: readonly Uint8Array[] }
     | undefined;
@@ -22,7 +22,7 @@ export class AppendFrames {
   }
 
   /** Frees the last frame. */
-  forget(): void {
+  clear(): void {
     this.#last = undefined;
   }
 }

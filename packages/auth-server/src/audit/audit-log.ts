@@ -35,7 +35,7 @@ export interface By {
 }
 
 export interface AuditEvent extends By {
-  /** Whose account it was done to. */
+  /** The affected account. */
   readonly userId: UserId;
   readonly action: AuditAction;
   readonly before?: string | undefined;
@@ -64,7 +64,7 @@ export interface AuditLog {
    * repeats cannot fill the store.
    */
   record(event: AuditEvent, quietMs?: number): Promise<void>;
-  /** Newest first, at most `limit`: older than the entry `before`, of one account, where given. */
+  /** Newest first, at most `limit`: older than the entry `before`, of one account, if given. */
   list(page: {
     readonly limit: number;
     readonly before?: number | undefined;

@@ -65,7 +65,7 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
           .selectAll()
           .where("username_key", "=", usernameKey(username))
           .executeTakeFirst();
-        // MySQL's "=" overlooks blanks at the end.
+        // MySQL's "=" ignores trailing blanks.
         return row?.username_key === usernameKey(username) ? toCredentials(row) : undefined;
       }),
 

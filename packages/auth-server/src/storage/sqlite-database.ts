@@ -19,7 +19,7 @@ const UNIQUE_CODES = new Set([1555, 2067]); // CONSTRAINT_PRIMARYKEY, CONSTRAINT
  * WAL with synchronous=FULL: a committed transaction has been fsynced, so it survives loss of power, and a
  * reader never waits for a writer.
  *
- * @throws StoreError STORE_FAILED where the file cannot be opened or is no database
+ * @throws StoreError STORE_FAILED if the file cannot be opened or is no database
  */
 export function openSqliteDatabase(path: string): SqlDatabase {
   let file: DatabaseSync;
@@ -52,7 +52,7 @@ export function openSqliteDatabase(path: string): SqlDatabase {
   };
 }
 
-/** The file holds hashes of passwords: for its owner only. SQLite gives the files beside it the same mode. */
+/** The file holds password hashes, so only its owner may read it. SQLite gives its other files the same mode. */
 function makePrivate(path: string): void {
   const file = openSync(path, "a", 0o600);
   try {

@@ -27,21 +27,17 @@ export interface UserRevocation {
 }
 
 /**
- * For callers: what a method has answered is durable, and survives a crash of process and machine. Names are
- * unique without regard to case. For implementers: each method is one transaction.
+ * Each method is one transaction, and durable on return. Names are unique, ignoring case.
  *
  * @throws StoreError from every method
  */
 export interface UserRepository {
   create(user: NewUser): Promise<User | "username_taken">;
-  /**
-   * Makes the first admin. Where there is an admin already, nothing happens. A name that somebody else holds is
-   * never promoted: a stranger may have registered it first.
-   */
+  /** Creates the first admin, unless there is one. An existing account is never promoted: it may be a stranger's. */
   createFirstAdmin(user: Omit<NewUser, "role">): Promise<User | "admin_exists" | "username_taken">;
   findCredentials(username: string): Promise<Credentials | undefined>;
   findCredentialsById(id: UserId): Promise<Credentials | undefined>;
-  /** Newest first, at most `limit`, older than `before` where given. */
+  /** Newest first, at most `limit`, older than `before` if given. */
   list(page: {
     readonly before?: UserId | number | undefined;
     readonly limit: number;

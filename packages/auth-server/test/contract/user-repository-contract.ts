@@ -59,7 +59,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
   }
 
   describe("accounts", () => {
-    it("are found by id, and by name in whatever case, as they were made", async () => {
+    it("are found by id, and by name in any case", async () => {
       const alice = await made("Alice");
       expect(alice).toEqual({
         id: expect.stringMatching(/^[1-9]\d*$/),
@@ -90,7 +90,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
       expect(await users.findCredentials("alice")).toEqual({ ...alice, passwordHash: "hash of Alice" });
     });
 
-    it("are made once when many ask for one name together", async () => {
+    it("are created once if many register one name concurrently", async () => {
       const outcomes = await Promise.all(
         Array.from({ length: 8 }, (_, i) =>
           users.create({ username: "same", role: "bettor", passwordHash: `hash ${i}`, createdAt: at }),
@@ -140,18 +140,18 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
   describe("the first admin", () => {
     const boss = { username: "boss", passwordHash: "h", createdAt: at };
 
-    it("is made where there is none", async () => {
+    it("is created if there is none", async () => {
       await made("alice");
       expect(await users.createFirstAdmin(boss)).toMatchObject({ username: "boss", role: "admin" });
     });
 
-    it("is not made twice", async () => {
+    it("is not created twice", async () => {
       await users.createFirstAdmin(boss);
       expect(await users.createFirstAdmin({ ...boss, username: "boss2" })).toBe("admin_exists");
       expect(await users.findCredentials("boss2")).toBeUndefined();
     });
 
-    it("is never made of an account that somebody else opened", async () => {
+    it("is never an existing account", async () => {
       const stranger = await made("BOSS");
       expect(await users.createFirstAdmin(boss)).toBe("username_taken");
       expect(await findById(stranger.id)).toEqual(stranger);
@@ -159,7 +159,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
   });
 
   describe("a password hash", () => {
-    it("is upgraded only from the one that was read", async () => {
+    it("is upgraded only if it has not changed since it was read", async () => {
       const { id } = await made("alice");
       expect(await users.upgradePasswordHash(id, "hash of alice", "stronger")).toBe(true);
       expect(await users.upgradePasswordHash(id, "hash of alice", "late")).toBe(false);
@@ -186,7 +186,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
   });
 
   describe("a change by an admin", () => {
-    it("is kept, with a record of who made it and what was before", async () => {
+    it("is stored, with its actor and the old value", async () => {
       const admin = await made("admin", "admin");
       const alice = await made("alice");
       const by = { actor: admin.id, at: unixMillis(at + 5) };
@@ -226,7 +226,7 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
       expect(await audit.list({ userId: alice.id, limit: 9 })).toHaveLength(2);
     });
 
-    it("of nobody says so", async () => {
+    it("reports an unknown user", async () => {
       expect(await users.update(nobody(), { role: "admin" }, operator)).toBe("not_found");
     });
 

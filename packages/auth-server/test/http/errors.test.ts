@@ -7,7 +7,7 @@ import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";
 const LOGIN = "/api/auth/login";
 const json = { "content-type": "application/json" };
 
-describe("a request that no route can take", () => {
+describe("an invalid request", () => {
   it.each([
     ["GET", "/api/auth/nothing"],
     ["GET", "/api/auth/login"],
@@ -48,7 +48,7 @@ describe("a request that no route can take", () => {
   });
 
   it.each(["text/plain", "application/x-www-form-urlencoded", "multipart/form-data; boundary=x", "nonsense"])(
-    "of type %s is of no supported type",
+    "of type %s is refused as unsupported",
     async (type) => {
       const server = await testServer();
       const headers = { "content-type": type };
@@ -58,7 +58,7 @@ describe("a request that no route can take", () => {
     },
   );
 
-  it("with a body larger than any that makes sense is too large", async () => {
+  it("with an oversized body is refused", async () => {
     const server = await testServer();
     const body = { username: "alice", password: "x".repeat(20_000) };
     expect(refusalOf(await server.post(LOGIN, body))).toEqual(refused(413, "payload_too_large"));
@@ -69,7 +69,7 @@ describe("a request that no route can take", () => {
   });
 
   it.each(["/api/auth/me?x=1", "/api/auth/.well-known/jwks.json?v=2"])(
-    "with an unknown query, %s",
+    "with an unknown query is refused: %s",
     async (url) => {
       const server = await testServer();
       const { bearer } = await server.join("alice");
@@ -87,7 +87,7 @@ describe("a request that no route can take", () => {
   });
 });
 
-describe("a failure inside", () => {
+describe("an internal failure", () => {
   it("is not described to the client", async () => {
     const server = await testServer();
     Object.assign(server.services.accounts.users, {
@@ -99,7 +99,7 @@ describe("a failure inside", () => {
     expect(server.fatal).toEqual([]);
   });
 
-  it("of a store that is away is a 503 that is worth repeating", async () => {
+  it("of an unavailable store is a 503 that can be retried", async () => {
     const server = await testServer();
     const away = () => Promise.reject(new StoreError("STORE_UNAVAILABLE", "db.internal:3306 refused"));
     Object.assign(server.services.accounts.users, { findCredentials: away, ping: away });
@@ -115,7 +115,7 @@ describe("a failure inside", () => {
     expect(server.fatal).toEqual([]);
   });
 
-  it("of a store that cannot be relied on any more ends the process", async () => {
+  it("of a broken store ends the process", async () => {
     const server = await testServer();
     const failure = new StoreError("STORE_FAILED", "disk full");
     Object.assign(server.services.accounts.users, { create: () => Promise.reject(failure) });
@@ -138,7 +138,7 @@ describe("a failure inside", () => {
   });
 });
 
-describe("the description of the interface", () => {
+describe("the OpenAPI document", () => {
   it("names every route with its refusals", async () => {
     const server = await testServer();
     const document = (await server.get("/api/auth/openapi.json")).json();

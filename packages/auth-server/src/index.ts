@@ -4,5 +4,5 @@ export { readConfig, readStoreConfig, VARIABLES } from "./config.ts";
 export { CommandError, createAdmin } from "./create-admin.ts";
 export { KeyStoreError, StoreError } from "./errors.ts";
 export { createPasswordHasher } from "./passwords/password-hasher.ts";
-export { replaceKeysNow, ROTATION_LEAD, rotateKeys, wordsOf } from "./rotate-keys.ts";
+export { replaceKeysNow, ROTATION_LEAD, rotateKeys, describeRotation } from "./rotate-keys.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";

@@ -5,7 +5,7 @@ import { Command, InvalidArgumentError, Option } from "commander";
 import { readConfig, readStoreConfig, VARIABLES } from "./config.ts";
 import { CommandError, createAdmin } from "./create-admin.ts";
 import { KeyStoreError, StoreError } from "./errors.ts";
-import { replaceKeysNow, ROTATION_LEAD, rotateKeys, wordsOf } from "./rotate-keys.ts";
+import { replaceKeysNow, ROTATION_LEAD, rotateKeys, describeRotation } from "./rotate-keys.ts";
 import { createAuthServer } from "./serve.ts";
 
 const program = new Command("auth-server")
@@ -24,10 +24,12 @@ program
   .action(async (options: { username: string; passwordStdin?: true; json?: true }) => {
     // One newline at the end is the shell's, not the password's.
     const given = options.passwordStdin ? decodeText(readFileSync(0)).replace(/\n$/, "") : undefined;
-    const made = await createAdmin(readStoreConfig(process.env), options.username, given);
+    const result = await createAdmin(readStoreConfig(process.env), options.username, given);
     const text =
-      given === undefined ? `made ${made.username}, password ${made.password}` : `made ${made.username}`;
-    process.stdout.write(`${options.json ? JSON.stringify(made) : text}\n`);
+      given === undefined
+        ? `made ${result.username}, password ${result.password}`
+        : `made ${result.username}`;
+    process.stdout.write(`${options.json ? JSON.stringify(result) : text}\n`);
   });
 
 program
@@ -43,8 +45,8 @@ program
   .option("--json", "print {kid, signsFrom, withdrawn} as JSON")
   .action(async ({ lead, now, json }: { lead: number; now?: true; json?: true }) => {
     const config = readStoreConfig(process.env);
-    const made = now ? await replaceKeysNow(config) : await rotateKeys(config, lead);
-    process.stdout.write(`${json ? JSON.stringify(made) : wordsOf(made)}\n`);
+    const result = now ? await replaceKeysNow(config) : await rotateKeys(config, lead);
+    process.stdout.write(`${json ? JSON.stringify(result) : describeRotation(result)}\n`);
   });
 
 try {

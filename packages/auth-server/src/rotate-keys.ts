@@ -18,9 +18,9 @@ export interface Rotated {
 }
 
 /** The command's output. */
-export function wordsOf({ kid, signsFrom, withdrawn }: Rotated): string {
-  const gone = withdrawn.length === 0 ? "" : `; revoked, with their tokens: ${withdrawn.join(", ")}`;
-  return `key ${kid} signs from ${signsFrom}${gone}`;
+export function describeRotation({ kid, signsFrom, withdrawn }: Rotated): string {
+  const revokedText = withdrawn.length === 0 ? "" : `; revoked, with their tokens: ${withdrawn.join(", ")}`;
+  return `key ${kid} signs from ${signsFrom}${revokedText}`;
 }
 
 /** A mistyped folder must not look like a successful rotation. */
@@ -52,7 +52,7 @@ export async function rotateKeys(
 export async function replaceKeysNow({ dataDir }: Pick<AuthConfig, "dataDir">): Promise<Rotated> {
   const folder = keyFolderOf(dataDir);
   const leaked = await existingKeys(folder);
-  const made = await rotateKeys({ dataDir }, 0);
+  const rotation = await rotateKeys({ dataDir }, 0);
   await deleteKeys(folder, leaked);
-  return { ...made, withdrawn: leaked.map(({ kid }) => kid) };
+  return { ...rotation, withdrawn: leaked.map(({ kid }) => kid) };
 }

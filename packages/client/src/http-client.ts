@@ -65,7 +65,12 @@ const HISTORY_CHANGED: Problem = {
 export class HttpClient {
   /** Tells when the book was restored or replaced. */
   readonly history: BookHistory = new BookHistory(async () => {
-    const answer = await this.#once("GET", "/api/cluster?consistency=linearizable", { minIndex: 0 }, null);
+    const answer = await this.#sendOnce(
+      "GET",
+      "/api/cluster?consistency=linearizable",
+      { minIndex: 0 },
+      null,
+    );
     return answer.ok ? answer.index : undefined;
   });
   readonly #ports: HttpPorts;
@@ -108,7 +113,7 @@ export class HttpClient {
       // A write is never carried into another history, where its ids can mean other games.
       if (method !== "GET" && changes !== this.history.changes)
         return { ok: false, problem: HISTORY_CHANGED };
-      const answer = await this.#once<Value>(method, path, options, token);
+      const answer = await this.#sendOnce<Value>(method, path, options, token);
       if (answer.ok) return answer;
       if (answer.problem.code === "history_changed" && method === "GET" && retriesLeft-- > 0) continue;
       if (answer.problem.code === "replica_behind") await this.history.check();
@@ -130,7 +135,7 @@ export class HttpClient {
     return changes;
   }
 
-  async #once<Value>(
+  async #sendOnce<Value>(
     method: string,
     path: string,
     options: RequestOptions,

@@ -7,12 +7,12 @@ export interface PasswordSessionPorts {
   now(): number;
 }
 
-interface Renewed {
+interface TokenAnswer {
   readonly accessToken: string;
   readonly expiresIn: number;
 }
 
-interface Entered extends Renewed {
+interface LoginAnswer extends TokenAnswer {
   readonly user: User;
 }
 
@@ -42,7 +42,7 @@ export class PasswordSession {
 
   /** @returns the problem, or null */
   register(username: string, password: string): Promise<Problem | null> {
-    return this.#enter("/api/auth/register", username, password);
+    return this.#signIn("/api/auth/register", username, password);
   }
 
   /**
@@ -50,7 +50,7 @@ export class PasswordSession {
    * @returns the problem, or null
    */
   login(username: string, password: string, secondFactor?: SecondFactor): Promise<Problem | null> {
-    return this.#enter("/api/auth/login", username, password, secondFactor);
+    return this.#signIn("/api/auth/login", username, password, secondFactor);
   }
 
   /** The access token, renewed when near its end; null for a guest. */
@@ -101,14 +101,14 @@ export class PasswordSession {
     try {
       const response = await this.#post("/api/auth/refresh");
       if (!response.ok) return false;
-      this.#keep((await response.json()) as Renewed);
+      this.#storeToken((await response.json()) as TokenAnswer);
       return true;
     } catch {
       return false;
     }
   }
 
-  async #enter(
+  async #signIn(
     path: string,
     username: string,
     password: string,
@@ -117,10 +117,10 @@ export class PasswordSession {
     try {
       const response = await this.#post(path, { username, password, ...(secondFactor && { secondFactor }) });
       if (!response.ok) return await readProblem(response);
-      const entered = (await response.json()) as Entered;
-      this.#user = entered.user;
+      const answer = (await response.json()) as LoginAnswer;
+      this.#user = answer.user;
       this.#credentials = { username, password };
-      this.#keep(entered);
+      this.#storeToken(answer);
       return null;
     } catch (cause) {
       return networkProblem(cause);
@@ -144,7 +144,7 @@ export class PasswordSession {
     return response;
   }
 
-  #keep({ accessToken, expiresIn }: Renewed): void {
+  #storeToken({ accessToken, expiresIn }: TokenAnswer): void {
     const life = expiresIn * 1000 * RENEW_AFTER_SHARE;
     this.#token = { text: accessToken, renewAt: this.#ports.now() + life };
   }

@@ -26,6 +26,8 @@ export interface DecisionOptions {
   /** How many safe refusals are retried. An election takes a second or two. */
   readonly safeRetries?: number;
   /** Called after each pause, right before the repeat. Return false to stop. */
+  readonly shouldRetry?: (problem: Problem) => boolean;
+  /** @deprecated Use `shouldRetry`. */
   readonly goOn?: (problem: Problem) => boolean;
 }
 
@@ -35,14 +37,19 @@ const PAUSE_MS_MAX = 5_000;
 
 /**
  * Repeats a write under its key until its outcome is known. There is no time limit, because the write may have
- * happened. Only `goOn` ends it early.
+ * happened. Only `shouldRetry` ends it early.
  *
  * @param send one attempt, always with the same key and body
  */
 export async function untilDecided<Value>(
   send: () => Promise<Answer<Value>>,
   ports: DecisionPorts,
-  { mayHaveHappened = false, safeRetries = SAFE_RETRIES, goOn = () => true }: DecisionOptions = {},
+  {
+    mayHaveHappened = false,
+    safeRetries = SAFE_RETRIES,
+    goOn = () => true,
+    shouldRetry = goOn,
+  }: DecisionOptions = {},
 ): Promise<Decision<Value>> {
   let open = mayHaveHappened;
   let safeRefusals = 0;
@@ -61,6 +68,6 @@ export async function untilDecided<Value>(
     if (!leavesOutcomeOpen(problem) && !didNothing) return { type: "refused", problem };
     if (!open && ++safeRefusals > safeRetries) return { type: "refused", problem };
     await ports.wait(retryPause(pause, ports.random(), problem.retryAfter));
-    if (!goOn(problem)) return { type: "undecided", problem };
+    if (!shouldRetry(problem)) return { type: "undecided", problem };
   }
 }

@@ -62,15 +62,20 @@ test("nothing is sent if the caller stops during a pause", async () => {
   const wait = async (): Promise<void> => {
     isWanted = false;
   };
-  const decision = await untilDecided(send, { wait, random: () => 0.5 }, { goOn: () => isWanted });
+  const decision = await untilDecided(send, { wait, random: () => 0.5 }, { shouldRetry: () => isWanted });
   expect(decision.type).toBe("undecided");
   expect(sent).toBe(1);
 });
 
 test("the caller can stop it, and the outcome is undecided", async () => {
   const seen: Problem[] = [];
-  const goOn = (about: Problem): boolean => seen.push(about) < 3;
-  const { decision, sent } = await scripted([], { mayHaveHappened: true, goOn });
+  const shouldRetry = (about: Problem): boolean => seen.push(about) < 3;
+  const { decision, sent } = await scripted([], { mayHaveHappened: true, shouldRetry });
   expect(decision.type).toBe("undecided");
   expect(sent).toBe(3);
+});
+
+test("the deprecated option goOn still stops it", async () => {
+  const { decision } = await scripted([], { mayHaveHappened: true, goOn: () => false });
+  expect(decision.type).toBe("undecided");
 });

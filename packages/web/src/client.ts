@@ -11,7 +11,7 @@ import {
   type Watched,
 } from "@quorumbook/client";
 import { withLock } from "./api/lock.ts";
-import { readAnew } from "./api/read-anew.ts";
+import { throttleReads } from "./api/throttle-reads.ts";
 import { Session } from "./api/session.ts";
 import { SafeStorage } from "./api/storage.ts";
 import { AccountStore } from "./stores/account.ts";
@@ -179,7 +179,7 @@ export async function readGame(gameId: number): Promise<boolean> {
  */
 export function keepReading(read: () => Promise<boolean>): () => void {
   let isWanted = true;
-  const readNow: () => void = readAnew(
+  const readNow: () => void = throttleReads(
     async () => {
       if (!isWanted || (await read())) return;
       await untilConnected(READ_AGAIN_MS);

@@ -39,6 +39,9 @@ export function badAmountText(): string {
 
 /** The notice for an own bet that was just decided. */
 export function settledNotice({ id, status, grade, payout }: Bet): [Tone, string] {
-  const say = strings.settled[status === "lost" && grade === "halfLost" ? grade : status];
-  return [status === "won" || status === "cashedOut" ? "good" : "plain", say(id, formatMoney(payout ?? 0))];
+  const sentence = strings.settled[status === "lost" && grade === "halfLost" ? grade : status];
+  return [
+    status === "won" || status === "cashedOut" ? "good" : "plain",
+    sentence(id, formatMoney(payout ?? 0)),
+  ];
 }

@@ -38,7 +38,7 @@ export function followUser(onUser: (userId: string | null) => void): void {
       return id === null ? undefined : signedIn(id);
     });
   });
-  cashOuts.onSold = takePlaced;
+  cashOuts.onSold = applyPlaced;
   bets.onSettled = (bet) => {
     const [tone, text] = settledNotice(bet);
     notices.show(tone, text);
@@ -53,7 +53,7 @@ function signedIn(userId: string): () => void {
   const stopReading = keepReading(readOwn);
   for (const { order, decision } of orders.resume(userId)) {
     slip.restore(order, editableMoney(order.bet.stake));
-    void decision.then((decided) => takeDecision(order.key, decided));
+    void decision.then((decided) => applyDecision(order.key, decided));
   }
   return () => {
     stopReading();
@@ -94,15 +94,15 @@ export function placeEntry(id: string): void {
   if (!user || !order) return;
   const { key, decision } = orders.place(user.id, order);
   slip.sent(id, key);
-  void decision.then((decided) => takeDecision(key, decided));
+  void decision.then((decided) => applyDecision(key, decided));
 }
 
-function takeDecision(key: string, decision: Decision): void {
-  if (decision.type === "placed" && decision.placed) takePlaced(decision.placed);
+function applyDecision(key: string, decision: Decision): void {
+  if (decision.type === "placed" && decision.placed) applyPlaced(decision.placed);
   slip.decided(key, decision);
 }
 
-function takePlaced(
+function applyPlaced(
   placed: Omit<BetPlaced, "game"> & { game: BetPlaced["game"] | null },
   asOf = placed.bet.index,
 ): void {
@@ -114,7 +114,7 @@ function takePlaced(
 export function takePersonal(message: PersonalMessage): void {
   switch (message.type) {
     case "betConfirmed":
-      takePlaced(message);
+      applyPlaced(message);
       if (message.requestId !== undefined) {
         orders.confirmed(message.requestId, message.bet);
         // The slip may still show an order that the page has given up on.

@@ -56,6 +56,6 @@ export class RestlessHouse {
     const options = { body, key: newKey(), retries: 0, minIndex: 0 };
     const send = (): Promise<Answer<Value>> => this.#admin.client.http.post(path, options);
     const ports = { wait: () => sleep(EVERY_MS), random: Math.random };
-    return untilDecided(send, ports, { safeRetries: Infinity, goOn: () => !over() });
+    return untilDecided(send, ports, { safeRetries: Infinity, shouldRetry: () => !over() });
   }
 }

@@ -24,7 +24,7 @@ export async function decide<Value>(
   tally: Tally,
 ): Promise<Decided<Value>> {
   const deadline = performance.now() + TIMEOUT_MS;
-  const goOn = (problem: Problem): boolean => {
+  const shouldRetry = (problem: Problem): boolean => {
     tally.again(reasonOf(problem));
     return performance.now() < deadline;
   };
@@ -32,11 +32,11 @@ export async function decide<Value>(
   tally.began();
   try {
     for (;;) {
-      const decision = await untilDecided(send, ports, { safeRetries: Infinity, goOn });
+      const decision = await untilDecided(send, ports, { safeRetries: Infinity, shouldRetry });
       if (decision.type === "accepted") return decision;
       const { problem } = decision;
       if (decision.type === "refused" && !TRANSIENT.has(problem.code)) return decision;
-      if (!goOn(problem)) {
+      if (!shouldRetry(problem)) {
         throw new Error(`${what} stayed undecided for ${TIMEOUT_MS / 1000} s; last: ${reasonOf(problem)}`);
       }
       await ports.wait();

@@ -8,7 +8,7 @@ import type { Clock } from "../units.ts";
 const KEYS_MAX = 50_000;
 const WINDOW_MS = 60_000;
 /** An account's count resets after this time without a failure. */
-const PEACE_MS = 3_600_000;
+const RESET_AFTER_MS = 3_600_000;
 const DELAY_FIRST_MS = 1_000;
 const DELAY_MAX_MS = 60_000;
 
@@ -25,7 +25,7 @@ export interface AttemptLimiter {
   begin(keys: readonly AttemptKey[]): { end(outcome: "right" | "wrong"): void } | number;
 }
 
-interface Record {
+interface Attempts {
   /** Times of wrong attempts, oldest first. */
   wrong: number[];
   pending: number;
@@ -36,17 +36,17 @@ interface Record {
 
 /** @param limit wrong attempts per key and minute; 0 switches the limiter off */
 export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
-  const records = new Map<AttemptKey, Record>();
+  const records = new Map<AttemptKey, Attempts>();
 
-  function recordOf(key: AttemptKey): Record {
+  function recordOf(key: AttemptKey): Attempts {
     const now = clock();
     const record = records.get(key) ?? { wrong: [], pending: 0, streak: 0, lastWrong: 0 };
     record.wrong = record.wrong.filter((at) => at > now - WINDOW_MS);
-    if (record.lastWrong <= now - PEACE_MS) record.streak = 0;
+    if (record.lastWrong <= now - RESET_AFTER_MS) record.streak = 0;
     return record;
   }
 
-  function touch(key: AttemptKey, record: Record): void {
+  function touch(key: AttemptKey, record: Attempts): void {
     records.delete(key);
     if (record.wrong.length === 0 && record.pending === 0 && record.streak === 0) return;
     records.set(key, record);
@@ -63,14 +63,14 @@ export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
   }
 
   /** The time at which the sliding minute allows another attempt. */
-  function minuteFreeAt({ wrong, pending }: Record): number {
+  function minuteFreeAt({ wrong, pending }: Attempts): number {
     if (wrong.length + pending < limit) return 0;
     const oldest = wrong[Math.max(0, wrong.length + pending - limit)];
     return oldest === undefined ? clock() + 1000 : oldest + WINDOW_MS;
   }
 
   /** When the account has waited long enough. Past the limit its attempts come one at a time. */
-  function delayEndsAt({ streak, pending, lastWrong }: Record): number {
+  function delayEndsAt({ streak, pending, lastWrong }: Attempts): number {
     if (streak + pending < limit) return 0;
     if (pending > 0) return clock() + 1000;
     return lastWrong + Math.min(DELAY_MAX_MS, DELAY_FIRST_MS * 2 ** (streak - limit));
@@ -80,7 +80,7 @@ export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
     return limit === 0 ? 0 : Math.max(0, ...keys.map(waitOf));
   }
 
-  function countWrong(key: AttemptKey, record: Record): void {
+  function countFailure(key: AttemptKey, record: Attempts): void {
     record.wrong.push(clock());
     if (!key.startsWith("account ")) return;
     record.streak += 1;
@@ -103,7 +103,7 @@ export function attemptLimiter(limit: number, clock: Clock): AttemptLimiter {
           for (const key of keys) {
             const record = recordOf(key);
             record.pending = Math.max(0, record.pending - 1);
-            if (outcome === "wrong") countWrong(key, record);
+            if (outcome === "wrong") countFailure(key, record);
             touch(key, record);
           }
         },

@@ -53,7 +53,7 @@ export async function logIn(
   const outcome = await accounts.hashing.run(async (): Promise<VerifiedUser | LogInRefusal> => {
     const attempt = limiter.begin(own);
     if (typeof attempt === "number") return { refusal: "limited", retryAfter: attempt };
-    let verified: VerifiedUser | { readonly notLetIn: UserId | undefined };
+    let verified: VerifiedUser | { readonly refusedUserId: UserId | undefined };
     try {
       verified = await checkPassword(accounts, username, password);
     } catch (error) {
@@ -61,15 +61,15 @@ export async function logIn(
       attempt.end("right");
       throw error;
     }
-    attempt.end("notLetIn" in verified ? "wrong" : "right");
-    if (!("notLetIn" in verified)) {
+    attempt.end("refusedUserId" in verified ? "wrong" : "right");
+    if (!("refusedUserId" in verified)) {
       familiar.remember(name, address);
       return verified;
     }
     const counted = limiter.begin(shared);
     if (typeof counted === "number") return { refusal: "limited", retryAfter: counted };
     counted.end("wrong");
-    return { refusal: "wrong", userId: verified.notLetIn };
+    return { refusal: "wrong", userId: verified.refusedUserId };
   });
   return outcome === "full" ? { refusal: "full" } : outcome;
 }
@@ -104,11 +104,12 @@ async function checkPassword(
   accounts: Accounts,
   username: string,
   password: string,
-): Promise<VerifiedUser | { readonly notLetIn: UserId | undefined }> {
+): Promise<VerifiedUser | { readonly refusedUserId: UserId | undefined }> {
   const { users, hasher, devices } = accounts;
   const credentials = await users.findCredentials(username);
   const isRight = await hasher.verify(credentials?.passwordHash, password);
-  if (!isRight || credentials === undefined || credentials.disabled) return { notLetIn: credentials?.id };
+  if (!isRight || credentials === undefined || credentials.disabled)
+    return { refusedUserId: credentials?.id };
   let { passwordHash } = credentials;
   if (hasher.isOutdated(passwordHash)) {
     const upgraded = await hasher.hash(password);

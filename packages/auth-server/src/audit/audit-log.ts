@@ -26,7 +26,7 @@ export type AuditAction =
   | "approved";
 
 /** Who did it and when. */
-export interface By {
+export interface Attribution {
   /** Undefined for anonymous requests and the command line. */
   readonly actor: UserId | undefined;
   readonly at: UnixMillis;
@@ -34,7 +34,7 @@ export interface By {
   readonly origin?: Origin | undefined;
 }
 
-export interface AuditEvent extends By {
+export interface AuditEvent extends Attribution {
   /** The affected account. */
   readonly userId: UserId;
   readonly action: AuditAction;
@@ -51,7 +51,7 @@ export interface AuditEntry extends AuditEvent {
 }
 
 /** How long logins and refusals are kept. Changes to accounts are kept permanently. */
-export const VISITS_KEPT_MS = 90 * 24 * 3_600_000;
+export const ACCESS_EVENTS_KEPT_MS = 90 * 24 * 3_600_000;
 
 /**
  * Changes to accounts are recorded by the repositories that make them, in the same transaction.

@@ -29,17 +29,23 @@ export function recordFailedLogin(
   userId: UserId | undefined,
 ): void {
   logAudit(request, { action: "login_failed", userId, reason });
-  if (userId !== undefined) note(services, request, { action: "login_failed", userId, actor: undefined });
+  if (userId !== undefined)
+    storeEvent(services, request, { action: "login_failed", userId, actor: undefined });
 }
 
 /** Logs and stores a request that the user's role does not allow. */
 export function recordRefusal(services: Services, request: FastifyRequest, userId: UserId): void {
   const route = `${request.method} ${request.routeOptions.url ?? ""}`;
   logAudit(request, { action: "refused", userId, route });
-  note(services, request, { action: "refused", userId, actor: userId, after: route }, REFUSALS_EVERY_MS);
+  storeEvent(
+    services,
+    request,
+    { action: "refused", userId, actor: userId, after: route },
+    REFUSALS_EVERY_MS,
+  );
 }
 
-function note(
+function storeEvent(
   { accounts, audit }: Services,
   request: FastifyRequest,
   event: Omit<AuditEvent, "at" | "origin">,

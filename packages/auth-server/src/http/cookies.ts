@@ -1,7 +1,7 @@
 // The refresh token and the device cookie. Scripts cannot read them, and other sites cannot send them.
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { DEVICE_LIFETIME } from "../accounts/known-devices.ts";
-import type { Held } from "../tokens/refresh-tokens.ts";
+import type { SessionToken } from "../tokens/refresh-tokens.ts";
 import type { UnixMillis } from "../units.ts";
 
 const REFRESH = "quorumbook_refresh";
@@ -43,7 +43,7 @@ function readCookie(request: FastifyRequest, name: string): string | undefined {
 export function setRefreshCookie(
   request: FastifyRequest,
   reply: FastifyReply,
-  { token, expiresAt }: Pick<Held, "token" | "expiresAt">,
+  { token, expiresAt }: Pick<SessionToken, "token" | "expiresAt">,
   now: UnixMillis,
 ): void {
   setCookie(request, reply, REFRESH, token, Math.floor((expiresAt - now) / 1000));

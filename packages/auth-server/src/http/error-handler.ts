@@ -45,8 +45,8 @@ export function errorHandler(onFatal: (error: Error) => void) {
       reply.removeHeader("connection");
       reply.raw.shouldKeepAlive = true;
     }
-    const isForNobody = request.is404 && BODY_FAULTS.has(refusal.code);
-    return sendProblem(reply, isForNobody ? NOT_FOUND : refusal);
+    const hasNoRoute = request.is404 && BODY_FAULTS.has(refusal.code);
+    return sendProblem(reply, hasNoRoute ? NOT_FOUND : refusal);
   };
 }
 

@@ -1,6 +1,6 @@
 // Long-lived keys for feeds and bots. Only the hash of a key is stored.
 import { hash, randomBytes } from "node:crypto";
-import type { By } from "../audit/audit-log.ts";
+import type { Attribution } from "../audit/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { User } from "../users/user.ts";
 
@@ -29,7 +29,7 @@ export interface ProgramKey {
 export interface KeyRepository {
   create(
     key: Pick<ProgramKey, "keyHash" | "name" | "scope" | "user" | "expiresAt">,
-    by: By & { readonly actor: UserId },
+    by: Attribution & { readonly actor: UserId },
   ): Promise<ProgramKey>;
   /** Keys that nobody has ended, expired ones included, newest first. */
   list(page: {
@@ -40,7 +40,7 @@ export interface KeyRepository {
   findValid(keyHashes: readonly string[], at: UnixMillis): Promise<readonly ProgramKey[]>;
   addUses(keyHash: string, uses: number, at: UnixMillis): Promise<void>;
   /** Returns the key, or undefined if there is none to end. */
-  end(id: number, by: By): Promise<ProgramKey | undefined>;
+  end(id: number, by: Attribution): Promise<ProgramKey | undefined>;
 }
 
 /** The prefix lets nodes and secret scanners recognise a key. */

@@ -30,20 +30,24 @@ export async function createPasswordHasher(cost: HashCost = HASH_COST): Promise<
     parallelism: cost.lanes,
   } as const;
   const hashOf = (password: string) => hash(canonical(password), options);
-  const nobody = await hashOf(crypto.randomUUID());
+  const dummyHash = await hashOf(crypto.randomUUID());
   return {
     hash: hashOf,
     async verify(passwordHash, password) {
       // Older hashes were made from the spaces as they were typed.
       for (const form of new Set([canonical(password), password.normalize("NFC")])) {
-        if (await verify(passwordHash ?? nobody, form)) return passwordHash !== undefined;
+        if (await verify(passwordHash ?? dummyHash, form)) return passwordHash !== undefined;
       }
       return false;
     },
     isOutdated(passwordHash) {
-      const made = costOf(passwordHash);
-      if (made === undefined) return true;
-      return made.memoryKiB < cost.memoryKiB || made.passes < cost.passes || made.lanes < cost.lanes;
+      const storedCost = costOf(passwordHash);
+      if (storedCost === undefined) return true;
+      return (
+        storedCost.memoryKiB < cost.memoryKiB ||
+        storedCost.passes < cost.passes ||
+        storedCost.lanes < cost.lanes
+      );
     },
   };
 }
@@ -60,6 +64,6 @@ function costOf(passwordHash: string): HashCost | undefined {
   if (cost === undefined) return undefined;
   // Libraries differ in the order of the parameters.
   const parameters = new Map(cost.split(",").map((pair) => [pair.slice(0, 2), Number(pair.slice(2))]));
-  const of = (name: string) => parameters.get(`${name}=`) ?? 0;
-  return { memoryKiB: of("m"), passes: of("t"), lanes: of("p") };
+  const parameter = (name: string) => parameters.get(`${name}=`) ?? 0;
+  return { memoryKiB: parameter("m"), passes: parameter("t"), lanes: parameter("p") };
 }

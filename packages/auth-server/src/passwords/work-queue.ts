@@ -24,8 +24,8 @@ export function workQueue(limits: { readonly concurrent: number; readonly waitin
         return await work();
       } catch (error) {
         // Otherwise each waiting job would sit out the database's time-out, one after the other.
-        const isAway = error instanceof StoreError && error.code === "STORE_UNAVAILABLE";
-        if (isAway) for (const turn of turns.splice(0)) turn(false);
+        const isUnavailable = error instanceof StoreError && error.code === "STORE_UNAVAILABLE";
+        if (isUnavailable) for (const turn of turns.splice(0)) turn(false);
         throw error;
       } finally {
         const next = turns.shift();

@@ -13,13 +13,13 @@ export async function openSession(
   reply: FastifyReply,
   isProved = false,
 ) {
-  const held = await refreshTokens.begin(user, originOf(request), isProved);
-  if (held === undefined) throw new ProblemError(INVALID_CREDENTIALS);
+  const session = await refreshTokens.begin(user, originOf(request), isProved);
+  if (session === undefined) throw new ProblemError(INVALID_CREDENTIALS);
   // End the browser's previous session, because its cookie is about to be replaced.
   await refreshTokens.end(readRefreshCookie(request) ?? "");
-  setRefreshCookie(request, reply, held, accounts.clock());
+  setRefreshCookie(request, reply, session, accounts.clock());
   setDeviceCookie(request, reply, device);
   const { id, username } = user;
   const role = secondFactors.roleIn(user, isProved);
-  return { user: { id, username, role }, ...(await accessTokens.issue({ ...user, role }, held)) };
+  return { user: { id, username, role }, ...(await accessTokens.issue({ ...user, role }, session)) };
 }

@@ -23,7 +23,7 @@ import { parseUserId } from "../units.ts";
 import { unconfirmed } from "./unconfirmed.ts";
 
 const security = [{ accessToken: [] }];
-const OF_CONFIRMING = ["wrong_password", "rate_limited", "overloaded"] as const;
+const CONFIRMATION_REFUSALS = ["wrong_password", "rate_limited", "overloaded"] as const;
 
 export function secondFactorsRoutes(app: App, services: Services): void {
   const { accounts, secondFactors, wrongAttempts } = services;
@@ -84,7 +84,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
         body: ConfirmBody,
         response: {
           200: PasskeyOptionsAnswer,
-          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", ...OF_CONFIRMING),
+          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", ...CONFIRMATION_REFUSALS),
         },
       },
     },
@@ -174,7 +174,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
         body: ConfirmBody,
         response: {
           201: RecoveryCodesAnswer,
-          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", ...OF_CONFIRMING),
+          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", ...CONFIRMATION_REFUSALS),
         },
       },
     },

@@ -44,7 +44,7 @@ export async function creationOptions(
 }
 
 /** The new passkey, or undefined if the device's answer is invalid. */
-export async function readCreated(
+export async function verifyCreation(
   origin: string,
   response: RegistrationResponseJSON,
   takeChallenge: TakeChallenge,
@@ -85,7 +85,7 @@ export async function requestOptions(
 }
 
 /** The passkey that signed, with its new counter; undefined if none of them did. */
-export async function readSigned(
+export async function verifySignature(
   origin: string,
   response: AuthenticationResponseJSON,
   known: readonly StoredPasskey[],

@@ -1,6 +1,6 @@
 // Port: passkeys, recovery codes and challenges. Every implementation passes
 // test/contract/second-factor-repository-contract.ts.
-import type { By } from "../audit/audit-log.ts";
+import type { Attribution } from "../audit/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 
 /** The public side of a key that a device, a phone or a security key keeps (WebAuthn). */
@@ -32,19 +32,23 @@ export interface SecondFactorRepository {
   /** Oldest first. */
   passkeys(userId: UserId): Promise<readonly StoredPasskey[]>;
   /** "taken" if the key is known already. */
-  addPasskey(userId: UserId, passkey: NewPasskey, by: Omit<By, "actor">): Promise<"added" | "taken">;
+  addPasskey(userId: UserId, passkey: NewPasskey, by: Omit<Attribution, "actor">): Promise<"added" | "taken">;
   /** Removing the last one also removes the recovery codes. Returns false if the user has no such passkey. */
-  removePasskey(userId: UserId, id: number, by: Omit<By, "actor">): Promise<boolean>;
+  removePasskey(userId: UserId, id: number, by: Omit<Attribution, "actor">): Promise<boolean>;
   /** Removes all second factors of a user and ends the user's sessions. */
-  reset(userId: UserId, by: By): Promise<void>;
+  reset(userId: UserId, by: Attribution): Promise<void>;
   countUse(passkeyId: number, counter: number): Promise<void>;
   recoveryCodesLeft(userId: UserId): Promise<number>;
   /** All earlier codes are void. */
-  replaceRecoveryCodes(userId: UserId, hashes: readonly string[], by: Omit<By, "actor">): Promise<void>;
+  replaceRecoveryCodes(
+    userId: UserId,
+    hashes: readonly string[],
+    by: Omit<Attribution, "actor">,
+  ): Promise<void>;
   /** True once for each code. */
-  useRecoveryCode(userId: UserId, hash: string, by: Omit<By, "actor">): Promise<boolean>;
+  useRecoveryCode(userId: UserId, hash: string, by: Omit<Attribution, "actor">): Promise<boolean>;
   /** Stores a challenge until it expires, and deletes expired ones. */
-  keepChallenge(userId: UserId, challenge: string, at: UnixMillis, lifeMs: number): Promise<void>;
+  storeChallenge(userId: UserId, challenge: string, at: UnixMillis, lifeMs: number): Promise<void>;
   /** True once for each challenge that this user was given and that has not expired. */
   takeChallenge(userId: UserId, challenge: string, at: UnixMillis): Promise<boolean>;
 }

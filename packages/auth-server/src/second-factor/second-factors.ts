@@ -8,7 +8,13 @@ import type {
 import type { Origin } from "../sessions/session.ts";
 import type { Clock, UserId } from "../units.ts";
 import type { Role, User } from "../users/user.ts";
-import { CHALLENGE_LIFE_MS, creationOptions, readCreated, readSigned, requestOptions } from "./passkeys.ts";
+import {
+  CHALLENGE_LIFE_MS,
+  creationOptions,
+  verifyCreation,
+  verifySignature,
+  requestOptions,
+} from "./passkeys.ts";
 import { CODES, hashOfCode, newRecoveryCode } from "./recovery-codes.ts";
 import type { SecondFactorRepository } from "./second-factor-repository.ts";
 
@@ -55,7 +61,7 @@ export function createSecondFactors(
   clock: Clock,
 ): SecondFactors {
   const keep = async <Options extends { readonly challenge: string }>(userId: UserId, options: Options) => {
-    await repository.keepChallenge(userId, options.challenge, clock(), CHALLENGE_LIFE_MS);
+    await repository.storeChallenge(userId, options.challenge, clock(), CHALLENGE_LIFE_MS);
     return options;
   };
   const takeFor = (userId: UserId) => (challenge: string) =>
@@ -77,11 +83,11 @@ export function createSecondFactors(
       return await keep(user.id, await creationOptions(page, user, known));
     },
     async add(userId, page, { name, passkey, sessionId }, origin) {
-      const made = await readCreated(page, passkey, takeFor(userId));
-      if (made === undefined) return undefined;
+      const verified = await verifyCreation(page, passkey, takeFor(userId));
+      if (verified === undefined) return undefined;
       const outcome = await repository.addPasskey(
         userId,
-        { ...made, name, sessionId },
+        { ...verified, name, sessionId },
         { at: clock(), origin },
       );
       if (outcome === "taken") return undefined;
@@ -98,7 +104,7 @@ export function createSecondFactors(
         return await repository.useRecoveryCode(userId, hashOfCode(recoveryCode), { at: clock(), origin });
       }
       if (passkey === undefined) return false;
-      const signed = await readSigned(page, passkey, await repository.passkeys(userId), takeFor(userId));
+      const signed = await verifySignature(page, passkey, await repository.passkeys(userId), takeFor(userId));
       if (signed === undefined) return false;
       await repository.countUse(signed.id, signed.counter);
       return true;

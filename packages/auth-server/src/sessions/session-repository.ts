@@ -1,5 +1,5 @@
 // Port: sessions. Every implementation passes test/contract/session-repository-contract.ts.
-import type { By } from "../audit/audit-log.ts";
+import type { Attribution } from "../audit/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { User } from "../users/user.ts";
 import type { Session } from "./session.ts";
@@ -24,7 +24,7 @@ export interface SessionRepository {
   /** A user's active sessions, most recently used first. */
   list(userId: UserId, at: UnixMillis, limit: number): Promise<readonly Session[]>;
   /** Ends one of the user's own sessions. Returns false if there is none with that id. */
-  end(userId: UserId, id: string, by: Omit<By, "actor">): Promise<boolean>;
+  end(userId: UserId, id: string, by: Omit<Attribution, "actor">): Promise<boolean>;
   /** Sessions that were ended since `since`, in milliseconds since 1970. */
   endedSince(since: number): Promise<readonly EndedSession[]>;
 }

@@ -1,5 +1,5 @@
 import type { Transaction } from "kysely";
-import type { By } from "../audit/audit-log.ts";
+import type { Attribution } from "../audit/audit-log.ts";
 import type { UserId } from "../units.ts";
 import type { Schema } from "./schema.ts";
 import { insertAudit } from "./sql-audit.ts";
@@ -11,7 +11,7 @@ export const ERASED = "";
 export async function eraseUser(
   trx: Transaction<Schema>,
   userId: UserId,
-  by: By,
+  by: Attribution,
 ): Promise<"erased" | "not_found" | "not_disabled"> {
   const id = Number(userId);
   // Nobody can register a name with a colon.

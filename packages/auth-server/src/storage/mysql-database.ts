@@ -94,9 +94,9 @@ function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
     if (name !== "tls" && name !== "tls-ca")
       throw new ConfigError("DATABASE_URL", `has the unknown parameter "${name}". Use tls or tls-ca`);
   }
-  const wish = url.searchParams.get("tls") ?? (isThisMachine(url.hostname) ? "off" : "required");
-  if (wish === "off") return undefined;
-  if (wish !== "required") throw new ConfigError("DATABASE_URL", "tls is either required or off");
+  const tlsMode = url.searchParams.get("tls") ?? (isThisMachine(url.hostname) ? "off" : "required");
+  if (tlsMode === "off") return undefined;
+  if (tlsMode !== "required") throw new ConfigError("DATABASE_URL", "tls is either required or off");
   const file = url.searchParams.get("tls-ca");
   if (file === null && isAddress(url.hostname)) {
     // Without a name to check, any certificate of a public authority would pass.

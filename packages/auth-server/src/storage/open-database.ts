@@ -45,8 +45,8 @@ async function migrateWhenUp(database: SqlDatabase, onWait: (error: StoreError) 
       await migrate(database);
       return;
     } catch (error) {
-      const isAway = error instanceof StoreError && error.code === "STORE_UNAVAILABLE";
-      if (!isAway || attempt === ATTEMPTS_MAX) throw error;
+      const isUnavailable = error instanceof StoreError && error.code === "STORE_UNAVAILABLE";
+      if (!isUnavailable || attempt === ATTEMPTS_MAX) throw error;
       onWait(error);
       await pause(PAUSE_MS);
     }

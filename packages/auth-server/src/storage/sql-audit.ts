@@ -1,15 +1,20 @@
 // Who did what, in SQL; the same queries for SQLite and MySQL.
 import { sql, type Transaction } from "kysely";
-import { type AuditAction, type AuditEvent, type AuditLog, VISITS_KEPT_MS } from "../audit/audit-log.ts";
+import {
+  type AuditAction,
+  type AuditEvent,
+  type AuditLog,
+  ACCESS_EVENTS_KEPT_MS,
+} from "../audit/audit-log.ts";
 import { unixMillis } from "../units.ts";
 import { guarded, inTransaction } from "./guard.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 import { checkedId } from "./user-row.ts";
 
 /** Each new entry deletes up to this many expired ones of its kind, so no cleanup job is needed. */
-const FORGET_BATCH = 10;
+const DELETE_BATCH = 10;
 const VALUE_LENGTH_MAX = 64;
-const VISITS: ReadonlySet<AuditAction> = new Set(["logged_in", "login_failed", "refused"]);
+const ACCESS_EVENTS: ReadonlySet<AuditAction> = new Set(["logged_in", "login_failed", "refused"]);
 
 export function sqlAuditLog(database: SqlDatabase): AuditLog {
   return {
@@ -53,7 +58,7 @@ export function sqlAuditLog(database: SqlDatabase): AuditLog {
 
 /** Stores an entry in the transaction of the change that it describes. */
 export async function insertAudit(trx: Transaction<Schema>, event: AuditEvent): Promise<void> {
-  if (VISITS.has(event.action)) await forgetOld(trx, event);
+  if (ACCESS_EVENTS.has(event.action)) await deleteOld(trx, event);
   await trx
     .insertInto("user_audit")
     .values({
@@ -61,8 +66,8 @@ export async function insertAudit(trx: Transaction<Schema>, event: AuditEvent): 
       actor: event.actor === undefined ? null : Number(event.actor),
       user_id: Number(event.userId),
       action: event.action,
-      before_value: fitted(event.before),
-      after_value: fitted(event.after),
+      before_value: truncated(event.before),
+      after_value: truncated(event.after),
       device: event.origin?.device ?? null,
       address: event.origin?.address ?? null,
     })
@@ -70,7 +75,7 @@ export async function insertAudit(trx: Transaction<Schema>, event: AuditEvent): 
 }
 
 /** MySQL refuses a value that is longer than its column. */
-function fitted(value: string | undefined): string | null {
+function truncated(value: string | undefined): string | null {
   return value === undefined ? null : Array.from(value).slice(0, VALUE_LENGTH_MAX).join("");
 }
 
@@ -90,13 +95,13 @@ async function hasHappenedSince(
   return found !== undefined;
 }
 
-async function forgetOld(trx: Transaction<Schema>, { action, at }: AuditEvent): Promise<void> {
+async function deleteOld(trx: Transaction<Schema>, { action, at }: AuditEvent): Promise<void> {
   const old = await trx
     .selectFrom("user_audit")
     .select("id")
     .where("action", "=", action)
-    .where("at", "<", at - VISITS_KEPT_MS)
-    .limit(sql.lit(FORGET_BATCH))
+    .where("at", "<", at - ACCESS_EVENTS_KEPT_MS)
+    .limit(sql.lit(DELETE_BATCH))
     .execute();
   if (old.length === 0) return;
   const ids = old.map(({ id }) => id);

@@ -1,6 +1,6 @@
 // Keys for programs in SQL; the same queries for SQLite and MySQL.
 import { type InferResult, type Kysely, sql, type Transaction } from "kysely";
-import type { By } from "../audit/audit-log.ts";
+import type { Attribution } from "../audit/audit-log.ts";
 import type { KeyRepository, ProgramKey, Scope } from "../keys/program-key.ts";
 import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
 import { guarded, inTransaction } from "./guard.ts";
@@ -73,7 +73,7 @@ export async function endKeysOf(trx: Transaction<Schema>, userId: UserId, at: Un
   for (const row of rows) await endKey(trx, toKey(row), { actor: undefined, at });
 }
 
-async function endKey(trx: Transaction<Schema>, key: ProgramKey, by: By): Promise<ProgramKey> {
+async function endKey(trx: Transaction<Schema>, key: ProgramKey, by: Attribution): Promise<ProgramKey> {
   await trx.updateTable("program_keys").set({ ended_at: by.at }).where("id", "=", key.id).execute();
   await insertAudit(trx, { ...by, userId: key.user.id, action: "key_ended", before: labelOf(key) });
   return key;

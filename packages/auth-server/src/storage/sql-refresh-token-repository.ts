@@ -10,7 +10,7 @@ import type { Schema, SqlDatabase } from "./schema.ts";
 import { toUser } from "./user-row.ts";
 
 /** Each login deletes up to this many expired families, so no cleanup job is needed. */
-const FORGET_BATCH = 10;
+const DELETE_BATCH = 10;
 
 export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRepository {
   const transaction = <Result>(work: (trx: Transaction<Schema>) => Promise<Result>) =>
@@ -27,7 +27,7 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
     begin: ({ family, owner, device, address, endsAt, isProved }, { tokenHash, expiresAt }, at) =>
       transaction(async (trx) => {
         if (!(await isUnchanged(trx, owner))) return "outdated";
-        await forgetExpired(trx, at);
+        await deleteExpired(trx, at);
         const expires_at = Math.min(expiresAt, endsAt);
         await trx
           .insertInto("refresh_families")
@@ -159,13 +159,13 @@ async function renewalsSince(trx: Transaction<Schema>, family: string, since: nu
   return Number(renewals);
 }
 
-async function forgetExpired(trx: Transaction<Schema>, at: UnixMillis): Promise<void> {
+async function deleteExpired(trx: Transaction<Schema>, at: UnixMillis): Promise<void> {
   const expired = await trx
     .selectFrom("refresh_families")
     .select("family")
     .where("expires_at", "<=", at)
     .orderBy("expires_at")
-    .limit(sql.lit(FORGET_BATCH))
+    .limit(sql.lit(DELETE_BATCH))
     .execute();
   for (const { family } of expired) {
     await trx.deleteFrom("refresh_tokens").where("family", "=", family).execute();

@@ -1,6 +1,6 @@
 // Passkeys, recovery codes and challenges in SQL; the same queries for SQLite and MySQL.
 import type { Transaction } from "kysely";
-import type { AuditAction, By } from "../audit/audit-log.ts";
+import type { AuditAction, Attribution } from "../audit/audit-log.ts";
 import type { SecondFactorRepository } from "../second-factor/second-factor-repository.ts";
 import { type UserId, unixMillis } from "../units.ts";
 import { guarded, inTransaction } from "./guard.ts";
@@ -63,13 +63,16 @@ export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRe
 
     removePasskey: (userId, id, by) =>
       transaction(async (trx) => {
-        const mine = trx.selectFrom("passkeys").select(["id", "name"]).where("user_id", "=", Number(userId));
-        const all = await mine.execute();
-        const gone = all.find((row) => row.id === id);
-        if (gone === undefined) return false;
+        const ownPasskeys = trx
+          .selectFrom("passkeys")
+          .select(["id", "name"])
+          .where("user_id", "=", Number(userId));
+        const all = await ownPasskeys.execute();
+        const removed = all.find((row) => row.id === id);
+        if (removed === undefined) return false;
         await trx.deleteFrom("passkeys").where("id", "=", id).execute();
         if (all.length === 1) await deleteCodes(trx, userId);
-        await record(trx, "passkey_removed", userId, { ...by, before: gone.name });
+        await record(trx, "passkey_removed", userId, { ...by, before: removed.name });
         return true;
       }),
 
@@ -116,7 +119,7 @@ export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRe
         return true;
       }),
 
-    keepChallenge: (userId, challenge, at, lifeMs) =>
+    storeChallenge: (userId, challenge, at, lifeMs) =>
       guarded(database, async () => {
         await queries.deleteFrom("passkey_challenges").where("expires_at", "<=", at).execute();
         const row = { user_id: Number(userId), challenge, expires_at: at + lifeMs };
@@ -144,7 +147,7 @@ async function record(
   trx: Transaction<Schema>,
   action: AuditAction,
   userId: UserId,
-  by: Omit<By, "actor"> & { readonly before?: string; readonly after?: string },
+  by: Omit<Attribution, "actor"> & { readonly before?: string; readonly after?: string },
 ): Promise<void> {
   await insertAudit(trx, { ...by, actor: userId, userId, action });
 }

@@ -3,7 +3,7 @@ import { createLocalJWKSet, importJWK, type JWTVerifyGetKey, jwtVerify, SignJWT 
 import { JOSEError } from "jose/errors";
 import { type Clock, parseUserId, type UserId } from "../units.ts";
 import type { User } from "../users/user.ts";
-import type { Held } from "./refresh-tokens.ts";
+import type { SessionToken } from "./refresh-tokens.ts";
 import { type PublicJwk, publicJwk, publishedKeysAt, type SigningKey, signingKeyAt } from "./signing-keys.ts";
 
 export interface IssuedToken {
@@ -29,7 +29,7 @@ export interface AccessTokens {
   /** The longest life of a token, in seconds. */
   readonly lifetime: number;
   /** Issues a token that expires no later than its session. */
-  issue(user: User, session: Pick<Held, "sessionId" | "expiresAt">): Promise<IssuedToken>;
+  issue(user: User, session: Pick<SessionToken, "sessionId" | "expiresAt">): Promise<IssuedToken>;
   /** Returns undefined for every invalid token. */
   verify(token: string): Promise<Claim | undefined>;
   jwks(): { keys: PublicJwk[] };

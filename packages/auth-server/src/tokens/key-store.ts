@@ -20,7 +20,7 @@ export async function readKeys(folder: string): Promise<readonly SigningKey[]> {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await chmod(folder, 0o700);
     const names = (await readdir(folder)).filter((name) => name.endsWith(SUFFIX));
-    const keys = await Promise.all(names.map((name) => readKey(join(folder, name)).catch(unlessGone)));
+    const keys = await Promise.all(names.map((name) => readKey(join(folder, name)).catch(ignoreMissing)));
     return keys.filter((key) => key !== undefined);
   });
 }
@@ -55,7 +55,7 @@ export async function addKey(folder: string, signsFrom: UnixMillis): Promise<Sig
  */
 export async function deleteKeys(folder: string, dead: readonly SigningKey[]): Promise<void> {
   await asKeyStoreError(`old keys in ${folder} cannot be deleted`, async () => {
-    for (const { kid } of dead) await unlink(join(folder, `${kid}${SUFFIX}`)).catch(unlessGone);
+    for (const { kid } of dead) await unlink(join(folder, `${kid}${SUFFIX}`)).catch(ignoreMissing);
     for (const name of await readdir(folder)) {
       if (!name.endsWith(TEMPORARY)) continue;
       const { mtimeMs } = await stat(join(folder, name));
@@ -94,7 +94,7 @@ async function readKey(path: string): Promise<SigningKey> {
 }
 
 /** Another process has deleted the file meanwhile. */
-function unlessGone(error: NodeJS.ErrnoException): undefined {
+function ignoreMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code !== "ENOENT") throw error;
 }
 

@@ -1,5 +1,5 @@
 // Port: refresh tokens by their hash. Every implementation passes test/contract/refresh-token-repository-contract.ts.
-import type { By } from "../audit/audit-log.ts";
+import type { Attribution } from "../audit/audit-log.ts";
 import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { Credentials, User } from "../users/user.ts";
@@ -57,5 +57,5 @@ export interface RefreshTokenRepository {
   /** Ends the family of this token. Unknown tokens are ignored. */
   revokeFamilyOf(tokenHash: string, at: UnixMillis): Promise<void>;
   /** Ends all families at the user's request, and records that in the audit log. */
-  logOutEverywhere(userId: UserId, by: Omit<By, "actor">): Promise<void>;
+  logOutEverywhere(userId: UserId, by: Omit<Attribution, "actor">): Promise<void>;
 }

@@ -20,7 +20,7 @@ export interface SessionLimits {
 }
 
 /** A refresh token and its session. */
-export interface Held {
+export interface SessionToken {
   readonly token: string;
   readonly sessionId: string;
   readonly expiresAt: UnixMillis;
@@ -30,12 +30,12 @@ export interface Held {
 
 export interface RefreshTokens {
   /** Starts a session for a verified user. Returns undefined if the account has changed since. */
-  begin(owner: Credentials, origin: Origin, isProved: boolean): Promise<Held | undefined>;
+  begin(owner: Credentials, origin: Origin, isProved: boolean): Promise<SessionToken | undefined>;
   /**
    * Exchanges a token for the next. Returns undefined if it is unknown, expired, revoked or used. After "too_often"
    * the token stays valid.
    */
-  rotate(token: string): Promise<(Held & { readonly user: User }) | "too_often" | undefined>;
+  rotate(token: string): Promise<(SessionToken & { readonly user: User }) | "too_often" | undefined>;
   /** Ends the session that the token belongs to. */
   end(token: string): Promise<void>;
   endAll(userId: UserId, origin: Origin): Promise<void>;

@@ -13,9 +13,9 @@ const FORM = /^[A-Za-z0-9_-]{43}\n$/;
  *
  * @throws KeyStoreError if it cannot be read or written, or others can read it. The message never has the secret
  */
-export async function readOrMakeSecret(path: string): Promise<Buffer> {
+export async function readOrCreateSecret(path: string): Promise<Buffer> {
   try {
-    return (await readSecret(path)) ?? (await makeSecret(path));
+    return (await readSecret(path)) ?? (await createSecret(path));
   } catch (error) {
     if (error instanceof KeyStoreError) throw error;
     throw new KeyStoreError(`the secret ${path} cannot be read: ${messageOf(error)}`);
@@ -29,7 +29,7 @@ async function readSecret(path: string): Promise<Buffer | undefined> {
   return Buffer.from(text, "base64url");
 }
 
-async function makeSecret(path: string): Promise<Buffer> {
+async function createSecret(path: string): Promise<Buffer> {
   const folder = dirname(path);
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const temporary = `${folder}/.${randomUUID()}${TEMPORARY}`;
@@ -44,9 +44,9 @@ async function makeSecret(path: string): Promise<Buffer> {
   await link(temporary, path).catch(unlessCode("EEXIST"));
   await unlink(temporary);
   await syncFolder(folder);
-  const made = await readSecret(path);
-  if (made === undefined) throw new KeyStoreError(`${path} disappeared while it was created`);
-  return made;
+  const stored = await readSecret(path);
+  if (stored === undefined) throw new KeyStoreError(`${path} disappeared while it was created`);
+  return stored;
 }
 
 function unlessCode(code: string): (error: NodeJS.ErrnoException) => undefined {

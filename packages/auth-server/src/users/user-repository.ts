@@ -1,5 +1,5 @@
 // Port: accounts. Ids are never reused. Every implementation passes test/contract/user-repository-contract.ts.
-import type { By } from "../audit/audit-log.ts";
+import type { Attribution } from "../audit/audit-log.ts";
 import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { Credentials, Role, User } from "./user.ts";
@@ -48,14 +48,14 @@ export interface UserRepository {
   /** Replaces the hash only if it still is `from`, so that an upgrade never undoes a change of password. */
   upgradePasswordHash(id: UserId, from: string, to: string): Promise<boolean>;
   /** As {@link upgradePasswordHash}, and revokes every refresh token of the user in the same transaction. */
-  changePassword(id: UserId, from: string, to: string, by: Omit<By, "actor">): Promise<boolean>;
+  changePassword(id: UserId, from: string, to: string, by: Omit<Attribution, "actor">): Promise<boolean>;
   /**
    * Changes an account and keeps a record of it. Disabling, and any change of role, revokes the user's refresh
    * tokens: the next token must be asked for with the password.
    */
-  update(id: UserId, change: UserChange, by: By): Promise<User | "not_found" | "last_admin">;
+  update(id: UserId, change: UserChange, by: Attribution): Promise<User | "not_found" | "last_admin">;
   /** Deletes a disabled user's name, credentials, logins and addresses. Afterwards `update` does not find the user. */
-  erase(id: UserId, by: By): Promise<"erased" | "not_found" | "not_disabled">;
+  erase(id: UserId, by: Attribution): Promise<"erased" | "not_found" | "not_disabled">;
   /** The events that revoked all tokens of a user since `since`, in milliseconds since 1970. */
   revocations(since: number): Promise<readonly UserRevocation[]>;
   /** Resolves if the store can answer now. */

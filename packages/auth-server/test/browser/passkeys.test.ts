@@ -54,7 +54,7 @@ interface Answered {
 }
 
 /** Runs in the page. Registers, adds a passkey, and logs in with it; answers each status and the passkey's name. */
-async function livesWithPasskey(account: { username: string; password: string }) {
+async function registerAndLogIn(account: { username: string; password: string }) {
   const { navigator, PublicKeyCredential } = globalThis as unknown as PasskeyBrowser;
   const post = async (path: string, body: object, token?: string) => {
     const headers = {
@@ -104,7 +104,7 @@ it("a browser creates a passkey and logs in with it", async () => {
     },
   });
   await page.goto(await startServer());
-  expect(await page.evaluate(livesWithPasskey, ACCOUNT)).toEqual({
+  expect(await page.evaluate(registerAndLogIn, ACCOUNT)).toEqual({
     statuses: [201, 200, 201, 401, 200],
     codes: 10,
   });

@@ -1,6 +1,6 @@
 // The rules that every store of the audit log follows.
 import { beforeEach, expect, it } from "vitest";
-import { type AuditAction, type AuditLog, VISITS_KEPT_MS } from "../../src/audit/audit-log.ts";
+import { type AuditAction, type AuditLog, ACCESS_EVENTS_KEPT_MS } from "../../src/audit/audit-log.ts";
 import { type UserId, unixMillis } from "../../src/units.ts";
 import { START } from "../fixtures.ts";
 import type { Repositories } from "./user-repository-contract.ts";
@@ -69,9 +69,9 @@ export function auditLogContract(open: () => Promise<Repositories>): void {
 
   it("deletes logins after 90 days, and keeps changes to accounts", async () => {
     await audit.record(failed(1));
-    await audit.record(failed(1 + VISITS_KEPT_MS));
+    await audit.record(failed(1 + ACCESS_EVENTS_KEPT_MS));
     expect(await audit.list({ limit: 9 })).toHaveLength(4);
-    await audit.record(failed(2 + VISITS_KEPT_MS));
+    await audit.record(failed(2 + ACCESS_EVENTS_KEPT_MS));
     const left = (await audit.list({ limit: 9 })).map(({ action }) => action);
     expect(left).toEqual(["login_failed", "login_failed", "user_created", "user_created"]);
   });

@@ -78,7 +78,7 @@ export function secondFactorRepositoryContract(open: () => Promise<Repositories>
   });
 
   it("accepts a challenge once, from its user, until it expires", async () => {
-    for (const challenge of ["a", "b", "c"]) await factors.keepChallenge(alice, challenge, START, 10);
+    for (const challenge of ["a", "b", "c"]) await factors.storeChallenge(alice, challenge, START, 10);
     expect(await factors.takeChallenge(bob, "a", START)).toBe(false);
     expect(await factors.takeChallenge(alice, "a", START)).toBe(true);
     expect(await factors.takeChallenge(alice, "a", START)).toBe(false);

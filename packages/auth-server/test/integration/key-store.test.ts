@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { readConfig } from "../../src/config.ts";
 import { createAuthServer } from "../../src/serve.ts";
-import { readOrMakeSecret } from "../../src/tokens/secret-file.ts";
+import { readOrCreateSecret } from "../../src/tokens/secret-file.ts";
 import { addKey, deleteKeys, readKeys } from "../../src/tokens/key-store.ts";
 import { unixMillis, wallClock } from "../../src/units.ts";
 import { START } from "../fixtures.ts";
@@ -65,24 +65,24 @@ describe("the keys on disk", () => {
 describe("a secret on disk", () => {
   it("is created once under concurrent use, and only its owner can read it", async () => {
     const path = join(await dataFolder(), "keys", "some.secret");
-    const made = await Promise.all(Array.from({ length: 8 }, () => readOrMakeSecret(path)));
+    const made = await Promise.all(Array.from({ length: 8 }, () => readOrCreateSecret(path)));
     const [first] = made;
     expect(first).toHaveLength(32);
-    for (const secret of [...made, await readOrMakeSecret(path)]) expect(secret).toEqual(first);
+    for (const secret of [...made, await readOrCreateSecret(path)]) expect(secret).toEqual(first);
     expect((await stat(path)).mode & 0o777).toBe(0o600);
     expect(await readdir(join(path, ".."))).toEqual(["some.secret"]);
   });
 
   it("is refused if it is damaged or readable by others, and never quoted", async () => {
     const path = join(await dataFolder(), "keys", "some.secret");
-    await readOrMakeSecret(path);
+    await readOrCreateSecret(path);
     const text = await readFile(path, "utf8");
     await chmod(path, 0o640);
-    await expect(readOrMakeSecret(path)).rejects.toThrow(/mode must be 0600/);
+    await expect(readOrCreateSecret(path)).rejects.toThrow(/mode must be 0600/);
     await chmod(path, 0o600);
     for (const damaged of ["", text.slice(0, 20), `${text}${text}`]) {
       await writeFile(path, damaged);
-      const failure = await readOrMakeSecret(path).catch((error: unknown) => error);
+      const failure = await readOrCreateSecret(path).catch((error: unknown) => error);
       expect(failure).toMatchObject({ code: "KEY_STORE_FAILED" });
       expect(String(failure)).not.toContain(text.slice(0, 10));
     }

@@ -208,11 +208,11 @@ export class DemoLoad {
     const wait = async (): Promise<void> => {
       await sleep(RETRY_MS);
     };
-    const goOn = (problem: Problem): boolean => {
+    const shouldRetry = (problem: Problem): boolean => {
       onRepeat(leavesOutcomeOpen(problem));
       return !this.#closed.signal.aborted;
     };
-    return untilDecided(send, { wait, random: Math.random }, { safeRetries: Infinity, goOn });
+    return untilDecided(send, { wait, random: Math.random }, { safeRetries: Infinity, shouldRetry });
   }
 }
 

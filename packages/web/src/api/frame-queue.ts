@@ -13,25 +13,25 @@ const HIDDEN_PAGE_MS = 250;
 
 export class FrameQueue<Message> {
   readonly #ports: FramePorts;
-  readonly #take: (messages: readonly Message[]) => void;
+  readonly #apply: (messages: readonly Message[]) => void;
   #waiting: Message[] = [];
   #cancelTimer: () => void = () => undefined;
   /** A hidden page may keep all requests for frames until it is visible, so only one is made. */
-  #isFrameAsked = false;
+  #isFrameRequested = false;
 
-  constructor(ports: FramePorts, take: (messages: readonly Message[]) => void) {
+  constructor(ports: FramePorts, apply: (messages: readonly Message[]) => void) {
     this.#ports = ports;
-    this.#take = take;
+    this.#apply = apply;
   }
 
   push(message: Message): void {
     this.#waiting.push(message);
     if (this.#waiting.length > 1) return;
     this.#cancelTimer = this.#ports.after(HIDDEN_PAGE_MS, () => this.#flush());
-    if (this.#isFrameAsked) return;
-    this.#isFrameAsked = true;
+    if (this.#isFrameRequested) return;
+    this.#isFrameRequested = true;
     this.#ports.onFrame(() => {
-      this.#isFrameAsked = false;
+      this.#isFrameRequested = false;
       this.#cancelTimer();
       this.#flush();
     });
@@ -40,6 +40,6 @@ export class FrameQueue<Message> {
   #flush(): void {
     const messages = this.#waiting;
     this.#waiting = [];
-    if (messages.length > 0) this.#take(messages);
+    if (messages.length > 0) this.#apply(messages);
   }
 }

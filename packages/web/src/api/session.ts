@@ -60,7 +60,7 @@ export class Session {
   #token: Token | null = null;
   #refreshing: Promise<Renewal> | null = null;
   /** Grows at each sign-in and sign-out, so that late answers for an earlier user are ignored. */
-  #era = 0;
+  #generation = 0;
 
   constructor(ports: SessionPorts) {
     this.#ports = ports;
@@ -81,9 +81,9 @@ export class Session {
 
   /** The current user's access token, renewed if it expires soon; null for a guest. */
   async token(): Promise<string | null> {
-    const era = this.#era;
+    const generation = this.#generation;
     if (this.#token && this.#ports.now() >= this.#token.renewAt) await this.#refresh();
-    return era === this.#era ? (this.#token?.text ?? null) : null;
+    return generation === this.#generation ? (this.#token?.text ?? null) : null;
   }
 
   /** After a server refused a token: true if the same user has another one now. */
@@ -93,11 +93,11 @@ export class Session {
   }
 
   register(username: string, password: string): Promise<Problem | null> {
-    return this.#enter("/api/auth/register", { username, password });
+    return this.#signIn("/api/auth/register", { username, password });
   }
 
   login(username: string, password: string, secondFactor?: SecondFactor): Promise<Problem | null> {
-    return this.#enter("/api/auth/login", { username, password, secondFactor });
+    return this.#signIn("/api/auth/login", { username, password, secondFactor });
   }
 
   /** Ends this session, or all of this user's. The page is a guest's afterwards, whatever the server says. */
@@ -116,7 +116,7 @@ export class Session {
   /** Drops a session that has ended for all tabs, for example after a change of password. */
   forget(): void {
     this.#ports.hint.set(null);
-    this.#leave();
+    this.#signOut();
   }
 
   /**
@@ -124,17 +124,17 @@ export class Session {
    * who may be another person.
    */
   heardOf(userId: string | null): void {
-    if (this.user.peek() && this.user.peek()?.id !== userId) this.#leave();
+    if (this.user.peek() && this.user.peek()?.id !== userId) this.#signOut();
   }
 
-  async #enter(path: string, credentials: object): Promise<Problem | null> {
+  async #signIn(path: string, credentials: object): Promise<Problem | null> {
     try {
       const headers = { "content-type": "application/json" };
       const response = await this.#post(path, headers, JSON.stringify(credentials));
       if (!response.ok) return await readProblem(response);
       const answer = (await response.json()) as TokenAnswer;
-      this.#era += 1;
-      this.#become(answer);
+      this.#generation += 1;
+      this.#storeToken(answer);
       return null;
     } catch (cause) {
       return networkProblem(cause);
@@ -149,16 +149,16 @@ export class Session {
   }
 
   async #refreshOnce(): Promise<Renewal> {
-    const era = this.#era;
+    const generation = this.#generation;
     try {
       const response = await this.#ports.exclusively(() => this.#post("/api/auth/refresh", {}));
       const answer = response.ok ? ((await response.json()) as TokenAnswer) : null;
       // The cookie is another user's if somebody signed in in another tab.
-      if (answer && era === this.#era) this.heardOf(userOf(answer.accessToken).id);
+      if (answer && generation === this.#generation) this.heardOf(userOf(answer.accessToken).id);
       // A user who signed out during the request stays signed out.
-      if (era !== this.#era) return "ended";
+      if (generation !== this.#generation) return "ended";
       if (answer) {
-        this.#become(answer);
+        this.#storeToken(answer);
         return "renewed";
       }
       // 5xx and 429 do not mean that the session has ended, so the token is kept.
@@ -178,13 +178,13 @@ export class Session {
     return this.#ports.fetch(path, init);
   }
 
-  #leave(): void {
-    this.#era += 1;
+  #signOut(): void {
+    this.#generation += 1;
     this.#token = null;
     this.#state.value = { type: "guest" };
   }
 
-  #become(answer: TokenAnswer): void {
+  #storeToken(answer: TokenAnswer): void {
     const life = answer.expiresIn * 1000 * RENEW_AFTER_SHARE;
     this.#token = { text: answer.accessToken, renewAt: this.#ports.now() + life };
     const user = answer.user ?? userOf(answer.accessToken);

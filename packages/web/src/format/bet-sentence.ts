@@ -2,10 +2,10 @@ import type { BetListing, Game } from "@quorumbook/client";
 import { caller } from "../strings/caller.ts";
 import { formatMoney } from "./money.ts";
 
-type ItsGame = Pick<Game, "outcomes" | "winner" | "push" | "strategy">;
+type SentenceGame = Pick<Game, "outcomes" | "winner" | "push" | "strategy">;
 
 /** What became of a bet, as support reads it out to the customer. */
-export function betSentence(bet: BetListing, game: ItsGame): string {
+export function betSentence(bet: BetListing, game: SentenceGame): string {
   const { deduction = 0, replaces, status } = bet;
   const isDeducted = deduction > 0 && (status === "open" || status === "won");
   return [
@@ -17,7 +17,7 @@ export function betSentence(bet: BetListing, game: ItsGame): string {
     .join(" ");
 }
 
-function fate(bet: BetListing, game: ItsGame): string {
+function fate(bet: BetListing, game: SentenceGame): string {
   const paid = formatMoney(bet.payout ?? 0);
   switch (bet.status) {
     case "open": {
@@ -46,7 +46,7 @@ function payoutIfWon({ stake, potentialPayout, deduction = 0 }: BetListing): num
   return stake + Number((BigInt(potentialPayout - stake) * BigInt(100 - deduction)) / 100n);
 }
 
-function whyVoid(bet: BetListing, game: ItsGame): string {
+function whyVoid(bet: BetListing, game: SentenceGame): string {
   if (game.outcomes.some(({ key, withdrawn }) => key === bet.outcome && withdrawn))
     return caller.withdrawn(bet.label);
   if (bet.gameStatus === "voided") return caller.marketVoid;

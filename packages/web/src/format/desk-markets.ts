@@ -45,8 +45,10 @@ export function gradesText({ outcomes }: Pick<Game, "outcomes">, grades: readonl
 
 /** The full-time market of that type whose first price is nearest to evens. */
 export function mainLine(markets: readonly Game[], type: Game["type"]): Game | undefined {
-  const lean = ({ outcomes }: Game): number => Math.abs(1 / (outcomes[0]?.odds ?? 1) - 0.5);
-  return markets.filter((game) => game.type === type && !game.period).sort((a, b) => lean(a) - lean(b))[0];
+  const distanceFromEvens = ({ outcomes }: Game): number => Math.abs(1 / (outcomes[0]?.odds ?? 1) - 0.5);
+  return markets
+    .filter((game) => game.type === type && !game.period)
+    .sort((a, b) => distanceFromEvens(a) - distanceFromEvens(b))[0];
 }
 
 export function isUndecided({ status }: Pick<Game, "status">): boolean {

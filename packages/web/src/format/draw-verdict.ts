@@ -36,9 +36,9 @@ export function drawVerdict(
   }
   const drawn = labelOf(verdict.winner, game);
   // Compare with the winner that was paid, not with the one that the values claim.
-  const told = game?.winner ?? values.winner;
-  if (told !== undefined && told !== verdict.winner) {
-    return { tone: "bad", title: words.wrong(labelOf(told, game), drawn), text: words.wrongText };
+  const paidWinner = game?.winner ?? values.winner;
+  if (paidWinner !== undefined && paidWinner !== verdict.winner) {
+    return { tone: "bad", title: words.wrong(labelOf(paidWinner, game), drawn), text: words.wrongText };
   }
   if (closing === "unsigned" || closing === "other-key") {
     return { tone: "bad", title: words.notSigned[closing], text: words.closing[closing] };

@@ -37,8 +37,8 @@ export function readTerms(
     const spaced = list.split(/,?[\s;/]+/);
     const chances = (spaced.length === outcomes ? spaced : list.split(/[\s,;/]+/)).map(parsePercent);
     const prior = chances.filter((chance) => chance !== null);
-    const whole = prior.reduce((sum, chance) => sum + chance, 0);
-    if (prior.length !== chances.length || prior.length !== outcomes || whole !== 10_000) return "prior";
+    const total = prior.reduce((sum, chance) => sum + chance, 0);
+    if (prior.length !== chances.length || prior.length !== outcomes || total !== 10_000) return "prior";
     terms.prior = prior;
   }
   return terms;

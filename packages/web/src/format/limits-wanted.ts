@@ -8,7 +8,7 @@ export const LIMIT_WINDOWS = ["day", "week", "month"] as const;
 type LimitAmounts = Pick<Limits, (typeof LIMIT_KINDS)[number]>;
 
 /** The limits that were last requested. They apply now, or after 24 hours. */
-export function lastAskedFor(limits: Limits): LimitAmounts {
+export function requestedLimits(limits: Limits): LimitAmounts {
   return limits.pending ?? limits;
 }
 
@@ -18,7 +18,7 @@ export function lastAskedFor(limits: Limits): LimitAmounts {
  * @param latest the limits as they are just before the request
  */
 export function limitsWanted(filled: LimitsWanted, shown: Limits, latest: Limits): LimitsWanted {
-  const [before, now] = [lastAskedFor(shown), lastAskedFor(latest)];
+  const [before, now] = [requestedLimits(shown), requestedLimits(latest)];
   // Include a running break, or the request would ask to end it.
   const excludedUntil = filled.excludedUntil ?? latest.excludedUntil;
   const windowsOf = (kind: keyof LimitAmounts): LimitAmounts[typeof kind] =>

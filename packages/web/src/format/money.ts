@@ -95,12 +95,12 @@ function formatFor(locale: string | undefined, sign: boolean): Intl.NumberFormat
   const key = [locale, sign, code, exponent].join();
   const known = formats.get(key);
   if (known) return known;
-  const made = new Intl.NumberFormat(locale, {
+  const created = new Intl.NumberFormat(locale, {
     ...(code !== NO_CURRENCY && { style: "currency", currency: code }),
     minimumFractionDigits: exponent,
     maximumFractionDigits: exponent,
     signDisplay: sign ? "exceptZero" : "auto",
   });
-  formats.set(key, made);
-  return made;
+  formats.set(key, created);
+  return created;
 }

@@ -50,13 +50,13 @@ const decimals = new Map<string, Intl.NumberFormat>();
 function decimalFor(locale: string | undefined): Intl.NumberFormat {
   const known = decimals.get(locale ?? "");
   if (known) return known;
-  const made = new Intl.NumberFormat(locale, {
+  const created = new Intl.NumberFormat(locale, {
     minimumFractionDigits: 2,
     maximumFractionDigits: 4,
     useGrouping: false,
   });
-  decimals.set(locale ?? "", made);
-  return made;
+  decimals.set(locale ?? "", created);
+  return created;
 }
 
 /** The fractions that bookmakers quote, shortest first. Each stands for its decimal odds to two places: 5/6 is 1.83. */

@@ -25,15 +25,15 @@ function bitsOf(characters: readonly string[]): number {
     characters.some((character) => kind.test(character)),
   ).length;
   // People choose words, so a letter counts half as much as a random one.
-  const each = (BITS_BY_KINDS[kinds] ?? 0) * 0.7;
+  const bitsPerCharacter = (BITS_BY_KINDS[kinds] ?? 0) * 0.7;
   const seen = new Set<string>();
   let bits = 0;
   let before = 0;
   for (const character of characters) {
     const code = character.codePointAt(0) ?? 0;
-    const goesOn = Math.abs(code - before) <= 1;
+    const continuesRun = Math.abs(code - before) <= 1;
     // A character that was there before adds less than a new one.
-    bits += goesOn ? RUN_BITS : seen.has(character) ? each / 2 : each;
+    bits += continuesRun ? RUN_BITS : seen.has(character) ? bitsPerCharacter / 2 : bitsPerCharacter;
     seen.add(character);
     before = code;
   }

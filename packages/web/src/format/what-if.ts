@@ -50,18 +50,18 @@ export function outlookOf(pricing: Pricing, positions: readonly Position[], chan
       const at = positions.findIndex(({ key }) => key === change.key);
       const payout = PaperMarket.holding(pricing, positions).bet(at, change.stake);
       if (payout === 0) return null;
-      return { ...look(pricing, moved(positions, change.key, change.stake, payout)), payout };
+      return { ...computeOutlook(pricing, moved(positions, change.key, change.stake, payout)), payout };
     }
     case "voidBet": {
       const payout: number = payoutOf(minorUnits(change.stake), toOdds(oddsToUnits(change.odds)));
-      const its = positions.find(({ key }) => key === change.key);
-      if (!its || its.staked < change.stake || its.liability < payout) return null;
-      return { ...look(pricing, moved(positions, change.key, -change.stake, -payout)), payout };
+      const backed = positions.find(({ key }) => key === change.key);
+      if (!backed || backed.staked < change.stake || backed.liability < payout) return null;
+      return { ...computeOutlook(pricing, moved(positions, change.key, -change.stake, -payout)), payout };
     }
     case "margin":
-      return look({ ...pricing, margin: minorUnits(change.margin) }, positions);
+      return computeOutlook({ ...pricing, margin: minorUnits(change.margin) }, positions);
     case "commission":
-      return look({ ...pricing, commissionBp: change.commissionBp }, positions);
+      return computeOutlook({ ...pricing, commissionBp: change.commissionBp }, positions);
     case "voidGame":
       // All stakes go back: nothing is won, nothing lost, and nothing is offered any more.
       return {
@@ -81,7 +81,7 @@ export function outlookOf(pricing: Pricing, positions: readonly Position[], chan
   }
 }
 
-function look(pricing: Pricing, positions: readonly Position[]): Outlook {
+function computeOutlook(pricing: Pricing, positions: readonly Position[]): Outlook {
   const market = PaperMarket.holding(pricing, positions);
   const outcomes = positions.map((position, at) => {
     const units = market.odds[at] ?? 0;
@@ -98,12 +98,12 @@ function look(pricing: Pricing, positions: readonly Position[]): Outlook {
 /** The stake is the house's whatever happens; the payout goes out only if its outcome wins. */
 function moved(positions: readonly Position[], key: string, stake: number, payout: number): Position[] {
   return positions.map((position) => {
-    const isIts = position.key === key;
+    const isBacked = position.key === key;
     return {
       key: position.key,
-      staked: position.staked + (isIts ? stake : 0),
-      liability: position.liability + (isIts ? payout : 0),
-      result: position.result + stake - (isIts ? payout : 0),
+      staked: position.staked + (isBacked ? stake : 0),
+      liability: position.liability + (isBacked ? payout : 0),
+      result: position.result + stake - (isBacked ? payout : 0),
     };
   });
 }

@@ -27,7 +27,7 @@ export class BetsStore {
 
   /** @param asOf the log index of this state of the bet */
   put(bet: Bet | BetListing, asOf: number): void {
-    if (this.#take(bet, asOf)) this.#changes.value += 1;
+    if (this.#store(bet, asOf)) this.#changes.value += 1;
   }
 
   /** Stores a bet that was just decided, and reports it even if the page had not read it. */
@@ -37,7 +37,7 @@ export class BetsStore {
   }
 
   putAll(bets: readonly (Bet | BetListing)[], asOf: number): void {
-    const taken = bets.filter((bet) => this.#take(bet, asOf));
+    const taken = bets.filter((bet) => this.#store(bet, asOf));
     if (taken.length > 0) this.#changes.value += 1;
   }
 
@@ -46,7 +46,7 @@ export class BetsStore {
     this.#changes.value += 1;
   }
 
-  #take(bet: Bet | BetListing, asOf: number): boolean {
+  #store(bet: Bet | BetListing, asOf: number): boolean {
     const before = this.#known.get(bet.id);
     if (!before) {
       this.#known.set(bet.id, { bet, asOf });

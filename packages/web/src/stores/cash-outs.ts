@@ -31,7 +31,7 @@ export class CashOutDesk {
   readonly #ports: CashOutPorts;
   readonly #states = signal<ReadonlyMap<number, CashOutState>>(new Map());
   /** Grows when the user changes, so that late answers for the earlier user are ignored. */
-  #era = 0;
+  #generation = 0;
   /** Called with an accepted sale and its log index. */
   onSold: (sold: CashedOut, asOf: number) => void = () => undefined;
 
@@ -45,11 +45,11 @@ export class CashOutDesk {
 
   /** Asks what the bet can be sold for now. */
   async ask(betId: number): Promise<void> {
-    const era = this.#era;
-    this.#become(betId, { type: "asking" });
+    const generation = this.#generation;
+    this.#setState(betId, { type: "asking" });
     const answer = await this.#ports.quote(betId);
-    if (era !== this.#era || this.#states.peek().get(betId)?.type !== "asking") return;
-    this.#become(
+    if (generation !== this.#generation || this.#states.peek().get(betId)?.type !== "asking") return;
+    this.#setState(
       betId,
       answer.ok
         ? { type: "offered", price: answer.value.price }
@@ -64,24 +64,24 @@ export class CashOutDesk {
     const price = state.type === "offered" ? state.price : state.to;
     const earlier = state.type === "offered" ? state.key : undefined;
     const key = earlier ?? this.#ports.newKey();
-    const era = this.#era;
-    this.#become(betId, { type: "selling", price, isChecking: false });
+    const generation = this.#generation;
+    this.#setState(betId, { type: "selling", price, isChecking: false });
     const decision = await untilDecided(() => this.#ports.sell(betId, price, key), this.#ports, {
       mayHaveHappened: earlier !== undefined,
-      goOn: () => {
-        if (era !== this.#era) return false;
-        this.#become(betId, { type: "selling", price, isChecking: true });
+      shouldRetry: () => {
+        if (generation !== this.#generation) return false;
+        this.#setState(betId, { type: "selling", price, isChecking: true });
         return true;
       },
     });
-    if (era !== this.#era) return;
+    if (generation !== this.#generation) return;
     if (decision.type === "accepted") {
       this.dismiss(betId);
       this.onSold(decision.value, decision.index);
     } else if (decision.type === "undecided") {
-      this.#become(betId, { type: "offered", price, key, problem: decision.problem });
+      this.#setState(betId, { type: "offered", price, key, problem: decision.problem });
     } else {
-      this.#become(betId, afterRefusal(price, decision.problem));
+      this.#setState(betId, afterRefusal(price, decision.problem));
     }
   }
 
@@ -93,11 +93,11 @@ export class CashOutDesk {
   }
 
   clear(): void {
-    this.#era += 1;
+    this.#generation += 1;
     this.#states.value = new Map();
   }
 
-  #become(betId: number, state: CashOutState): void {
+  #setState(betId: number, state: CashOutState): void {
     this.#states.value = new Map(this.#states.peek()).set(betId, state);
   }
 }

@@ -21,7 +21,7 @@ export interface DemoPorts {
 const PATH = "/api/demo";
 /** Two minutes at two a second. */
 const POINTS_MAX = 240;
-const AGAIN_MS = 1_000;
+const RECONNECT_MS = 1_000;
 
 export class DemoStore {
   readonly #ports: DemoPorts;
@@ -36,27 +36,27 @@ export class DemoStore {
 
   /** Follows the demonstration, if there is one, until it is stopped. Reconnects after a break. */
   async follow(signal: AbortSignal): Promise<void> {
-    const first = await this.#ask("GET", "", signal);
+    const first = await this.#request("GET", "", signal);
     if (!first?.ok) return;
     while (!signal.aborted) {
-      const answer = await this.#ask("GET", "/stream", signal);
+      const answer = await this.#request("GET", "/stream", signal);
       if (answer?.ok && answer.body) await this.#read(answer.body, signal);
-      if (!signal.aborted) await this.#ports.wait(AGAIN_MS);
+      if (!signal.aborted) await this.#ports.wait(RECONNECT_MS);
     }
   }
 
   /** @returns the supervisor's message about the result */
   async act(nodeId: string, action: DemoAction): Promise<{ ok: boolean; text: string }> {
-    const answer = await this.#ask("POST", `/nodes/${encodeURIComponent(nodeId)}/${action}`);
-    const said = (await answer?.json().catch(() => ({}))) as
+    const answer = await this.#request("POST", `/nodes/${encodeURIComponent(nodeId)}/${action}`);
+    const reply = (await answer?.json().catch(() => ({}))) as
       | { message?: string; detail?: string }
       | undefined;
-    return { ok: answer?.ok ?? false, text: said?.message ?? said?.detail ?? "" };
+    return { ok: answer?.ok ?? false, text: reply?.message ?? reply?.detail ?? "" };
   }
 
   /** @returns whether it succeeded */
   async setLoad(running: boolean): Promise<boolean> {
-    const answer = await this.#ask("POST", `/load/${running ? "start" : "stop"}`);
+    const answer = await this.#request("POST", `/load/${running ? "start" : "stop"}`);
     return answer?.ok ?? false;
   }
 
@@ -66,7 +66,7 @@ export class DemoStore {
     this.#latencies.value = [];
   }
 
-  async #ask(method: string, path: string, signal?: AbortSignal): Promise<Response | undefined> {
+  async #request(method: string, path: string, signal?: AbortSignal): Promise<Response | undefined> {
     const token = await this.#ports.token();
     if (token === null) return undefined;
     const headers = { authorization: `Bearer ${token}`, accept: "application/json" };
@@ -89,14 +89,14 @@ export class DemoStore {
         if (done) return;
         const lines = (rest + value).split("\n");
         rest = lines.pop() ?? "";
-        for (const line of lines) this.#take(JSON.parse(line) as DemoState);
+        for (const line of lines) this.#store(JSON.parse(line) as DemoState);
       }
     } catch (cause) {
       if (!signal.aborted) console.debug("the demonstration's stream broke", cause);
     }
   }
 
-  #take(state: DemoState): void {
+  #store(state: DemoState): void {
     this.#state.value = state;
     const { latencyMs, acceptedPerSecond, running } = state.load;
     if (!running) return;

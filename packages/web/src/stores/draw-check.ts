@@ -27,8 +27,8 @@ export interface HistorySource {
 }
 
 /** A node signs at most once a second, so a very recent draw needs a few attempts. */
-const ASKED_MAX = 3;
-const ASK_EVERY_MS = 1_000;
+const ATTEMPTS_MAX = 3;
+const RETRY_MS = 1_000;
 
 /**
  * @param closing   size and root of the history when betting ended
@@ -46,7 +46,7 @@ export async function checkClosing(
   const key = await source.receiptKey();
   if (!key.ok) return "unknown";
   if (!houseKey.keep(key.value.key)) return "other-key";
-  for (let asked = 1; ; asked += 1) {
+  for (let attempt = 1; ; attempt += 1) {
     const newest = await source.checkpoint();
     if (!newest.ok) return "unknown";
     const signed = await openCheckpoint(newest.value.note, key.value.key);
@@ -59,7 +59,7 @@ export async function checkClosing(
       const isPart = verifyConsistency({ size: closing.size, root }, signed, hashes);
       return hashes.length === path.length && isPart ? "signed" : "unsigned";
     }
-    if (asked === ASKED_MAX) return "unsigned";
-    await wait(ASK_EVERY_MS);
+    if (attempt === ATTEMPTS_MAX) return "unsigned";
+    await wait(RETRY_MS);
   }
 }

@@ -106,7 +106,7 @@ export class GamesStore {
     const known = this.#games.get(game.id);
     if (!known) {
       this.#games.set(game.id, signal(asLive(game)));
-      this.#list(game);
+      this.#updateCatalog(game);
       // It changed while the answer was on its way.
       if (game.version < (this.#missed.get(game.id) ?? 0)) this.onIncomplete(game.id);
       this.#missed.delete(game.id);
@@ -114,7 +114,7 @@ export class GamesStore {
     }
     const before = known.peek();
     if (game.version < before.statusVersion && game.version < before.pricesVersion) return;
-    const prices = game.version >= before.pricesVersion ? following(asLive(game), before) : before;
+    const prices = game.version >= before.pricesVersion ? mergeWithEarlier(asLive(game), before) : before;
     const words = game.version >= before.statusVersion ? game : before;
     known.value = {
       ...words,
@@ -125,7 +125,7 @@ export class GamesStore {
       pricesVersion: prices.pricesVersion,
       statusVersion: Math.max(game.version, before.statusVersion),
     };
-    this.#list(known.peek());
+    this.#updateCatalog(known.peek());
   }
 
   /** Stores the prices from the answer to the user's bet. */
@@ -176,7 +176,7 @@ export class GamesStore {
     const before = known.peek();
     if (version <= before.statusVersion) return;
     known.value = {
-      ...undecided(before),
+      ...withoutResult(before),
       status,
       version: Math.max(before.version, version),
       statusVersion: version,
@@ -187,7 +187,7 @@ export class GamesStore {
       ...(reason === undefined ? {} : { reason }),
     };
     if (prices) this.#reprice(gameId, { version, outcomes: prices }, false);
-    this.#list(known.peek());
+    this.#updateCatalog(known.peek());
     // A game that was first seen while it took no bets showed caps of 0; the message of its resumption has none.
     if (status === "open" && !prices && before.outcomes.every((outcome) => outcome.cap === 0)) {
       this.onIncomplete(gameId);
@@ -204,7 +204,7 @@ export class GamesStore {
     this.onIncomplete(gameId);
   }
 
-  #list(game: CatalogEntry): void {
+  #updateCatalog(game: CatalogEntry): void {
     const listed = this.#catalog.get(game.id);
     if (
       listed?.status === game.status &&
@@ -227,7 +227,7 @@ function withdrawn(outcome: LiveOutcome): LiveOutcome {
 }
 
 /** Keeps movements and withdrawals: a game that was read just before a withdrawal may arrive after its message. */
-function following(game: LiveGame, before: LiveGame): LiveGame {
+function mergeWithEarlier(game: LiveGame, before: LiveGame): LiveGame {
   const outcomes = game.outcomes.map((outcome, position) => {
     const earlier = before.outcomes[position] ?? outcome;
     return earlier.withdrawn ? withdrawn(outcome) : { ...outcome, move: moveOf(earlier, outcome) };
@@ -236,7 +236,7 @@ function following(game: LiveGame, before: LiveGame): LiveGame {
 }
 
 /** Drops the result and the reason of a suspension, which belong to the old status. */
-function undecided(game: LiveGame): LiveGame {
+function withoutResult(game: LiveGame): LiveGame {
   const bare: { -readonly [Field in keyof LiveGame]: LiveGame[Field] } = { ...game };
   delete bare.winner;
   delete bare.winners;

@@ -8,7 +8,7 @@ export interface IntentionPorts extends DecisionPorts {
 }
 
 /** Longer than an election, and about as long as people wait for a busy button. */
-const TELL_AFTER_MS = 20_000;
+const REPORT_AFTER_MS = 20_000;
 /** After this time the same request counts as a new one: the page has shown the result of the first by then. */
 const REPEAT_WITHIN_MS = 10 * 60_000;
 
@@ -37,7 +37,7 @@ export class Intentions {
     open.set(wanted, { key, at });
     const decision = await untilDecided(() => send(key), this.#ports, {
       mayHaveHappened: isRepeat,
-      goOn: () => open === this.#open && this.#ports.now() - at < TELL_AFTER_MS,
+      shouldRetry: () => open === this.#open && this.#ports.now() - at < REPORT_AFTER_MS,
     });
     if (decision.type !== "undecided" && open.get(wanted)?.key === key) open.delete(wanted);
     return decision;

@@ -62,7 +62,7 @@ export class OrderDesk {
   place(userId: string, bet: BetOrder): { key: string; decision: Promise<Decision> } {
     const order: Order = { key: this.#ports.newKey(), userId, sentAt: this.#ports.now(), bet };
     this.#save([...this.#stored, order]);
-    return { key: order.key, decision: this.#pursue(order, false) };
+    return { key: order.key, decision: this.#track(order, false) };
   }
 
   /** Resumes the user's undecided orders from an earlier page load. */
@@ -70,7 +70,7 @@ export class OrderDesk {
     this.#save(this.#stored.filter((order) => this.#isRecent(order)));
     return this.#stored
       .filter((order) => order.userId === userId && !this.#open.has(order.key))
-      .map((order) => ({ order, decision: this.#pursue(order, true) }));
+      .map((order) => ({ order, decision: this.#track(order, true) }));
   }
 
   /** The personal stream reported the bet before the request was answered. */
@@ -83,7 +83,7 @@ export class OrderDesk {
     this.#open.get(key)?.decide({ type: "refused", problem });
   }
 
-  async #pursue(order: Order, mayHaveHappened: boolean): Promise<Decision> {
+  async #track(order: Order, mayHaveHappened: boolean): Promise<Decision> {
     const decision = await new Promise<Decision>((decide) => {
       this.#open.set(order.key, { order, decide });
       void this.#sendUntilDecided(order, mayHaveHappened).then(decide);
@@ -98,7 +98,7 @@ export class OrderDesk {
   async #sendUntilDecided(order: Order, mayHaveHappened: boolean): Promise<Decision> {
     const decision = await untilDecided(() => this.#send(order), this.#ports, {
       mayHaveHappened,
-      goOn: ({ code }) => {
+      shouldRetry: ({ code }) => {
         // Another user who signed in during the pause would pay for this bet.
         const isOwn = this.#ports.userId() === order.userId;
         if (!isOwn || !this.#isRecent(order) || !this.#open.has(order.key)) return false;

@@ -8,14 +8,14 @@ export class PagedList<Item> {
   readonly #items = signal<readonly Item[]>([]);
   readonly #cursor = signal<string | null>(null);
   readonly #isLoaded = signal(false);
-  readonly #isReadingOn = signal(false);
+  readonly #isLoadingMore = signal(false);
   readonly #trouble = signal<Problem | null>(null);
   readonly items: ReadonlySignal<readonly Item[]> = this.#items;
   /** Where the next page begins; null at the end. */
   readonly cursor: ReadonlySignal<string | null> = this.#cursor;
   /** False until the first answer: an empty list then means "not known yet". */
   readonly isLoaded: ReadonlySignal<boolean> = this.#isLoaded;
-  readonly isReadingOn: ReadonlySignal<boolean> = this.#isReadingOn;
+  readonly isLoadingMore: ReadonlySignal<boolean> = this.#isLoadingMore;
   /** Why the last read failed. */
   readonly trouble: ReadonlySignal<Problem | null> = this.#trouble;
 
@@ -41,12 +41,12 @@ export class PagedList<Item> {
   }
 
   /** Reads the page after the last one. */
-  async readOn(): Promise<void> {
+  async readMore(): Promise<void> {
     const from = this.#cursor.peek();
-    if (from === null || this.#isReadingOn.peek()) return;
-    this.#isReadingOn.value = true;
+    if (from === null || this.#isLoadingMore.peek()) return;
+    this.#isLoadingMore.value = true;
     const answer = await this.#read(from);
-    this.#isReadingOn.value = false;
+    this.#isLoadingMore.value = false;
     // The list started over during the request, so this page does not follow it.
     if (this.#cursor.peek() !== from) return;
     const page = this.#pageOf(answer);

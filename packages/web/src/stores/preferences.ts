@@ -25,16 +25,16 @@ export class Preferences {
   readonly notifications: Signal<"on" | "off">;
 
   constructor(storage: TextStorage) {
-    this.oddsFormat = kept(storage, "quorumbook.odds-format", ODDS_FORMATS, "decimal");
-    this.accept = kept(storage, "quorumbook.accept", ACCEPT_POLICIES, "exact");
-    this.language = kept(storage, "quorumbook.language", ["auto", ...LANGUAGES], "auto");
-    this.shortcuts = kept(storage, "quorumbook.shortcuts", SWITCH, "on");
-    this.notifications = kept(storage, "quorumbook.notifications", SWITCH, "off");
+    this.oddsFormat = storedSignal(storage, "quorumbook.odds-format", ODDS_FORMATS, "decimal");
+    this.accept = storedSignal(storage, "quorumbook.accept", ACCEPT_POLICIES, "exact");
+    this.language = storedSignal(storage, "quorumbook.language", ["auto", ...LANGUAGES], "auto");
+    this.shortcuts = storedSignal(storage, "quorumbook.shortcuts", SWITCH, "on");
+    this.notifications = storedSignal(storage, "quorumbook.notifications", SWITCH, "off");
   }
 }
 
 /** A signal that is saved in the storage. An invalid stored value gives the default. */
-function kept<Choice extends string>(
+function storedSignal<Choice extends string>(
   storage: TextStorage,
   key: string,
   choices: readonly Choice[],

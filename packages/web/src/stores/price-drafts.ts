@@ -15,14 +15,14 @@ export interface Draft {
 
 export class PriceDrafts {
   readonly #source: Pick<Commands, "setPrices" | "game">;
-  readonly #take: (game: Game) => void;
+  readonly #onAccepted: (game: Game) => void;
   readonly #drafts = new Map<number, Signal<Draft | undefined>>();
   /** Markets with a request on its way; true if the trader has asked for another since. */
   readonly #sending = new Map<number, boolean>();
 
-  constructor(source: Pick<Commands, "setPrices" | "game">, take: (game: Game) => void) {
+  constructor(source: Pick<Commands, "setPrices" | "game">, onAccepted: (game: Game) => void) {
     this.#source = source;
-    this.#take = take;
+    this.#onAccepted = onAccepted;
   }
 
   of(gameId: number): Draft | undefined {
@@ -52,12 +52,12 @@ export class PriceDrafts {
     if (!draft) return;
     if (this.#sending.has(game.id)) return void this.#sending.set(game.id, true);
     const odds = this.prices(game);
-    if (!odds) return this.#object(game.id, { objection: "notOdds" });
+    if (!odds) return this.#updateDraft(game.id, { objection: "notOdds" });
     // A trader who confirms overrides whatever is shown now: else a busy feed would always be ahead.
     const priceVersion = draft.objection === "overtaken" ? (game.priceVersion ?? 0) : draft.priceVersion;
     const running = odds.filter((_, position) => !game.outcomes[position]?.withdrawn);
     if (draft.objection !== "sureWin" && allowsSureWin(running, game.places)) {
-      return this.#object(game.id, { objection: "sureWin", priceVersion });
+      return this.#updateDraft(game.id, { objection: "sureWin", priceVersion });
     }
     this.#sending.set(game.id, false);
     const answer = await this.#source.setPrices(game.id, { odds, ifPriceVersion: priceVersion });
@@ -70,20 +70,20 @@ export class PriceDrafts {
 
   /** What was typed while the request was on its way stays a draft. */
   #accepted(game: Game, sent: Draft): void {
-    this.#take(game);
+    this.#onAccepted(game);
     const texts = this.of(game.id)?.texts ?? {};
     this.discard(game.id);
     for (const [key, text] of Object.entries(texts)) if (text !== sent.texts[key]) this.type(game, key, text);
   }
 
   async #refused(gameId: number, problem: Problem): Promise<void> {
-    if (problem.code !== "prices_changed") return this.#object(gameId, { objection: problem });
+    if (problem.code !== "prices_changed") return this.#updateDraft(gameId, { objection: problem });
     const current = await this.#source.game(gameId);
-    if (current.ok) this.#take(current.value);
-    this.#object(gameId, { objection: "overtaken" });
+    if (current.ok) this.#onAccepted(current.value);
+    this.#updateDraft(gameId, { objection: "overtaken" });
   }
 
-  #object(gameId: number, change: Partial<Draft>): void {
+  #updateDraft(gameId: number, change: Partial<Draft>): void {
     const slot = this.#slot(gameId);
     slot.value &&= { ...slot.value, ...change };
   }

@@ -54,7 +54,7 @@ export class SlipStore {
   toggle(gameId: number, outcome: string, odds: number): void {
     const id = entryId({ gameId, outcome });
     const known = this.#entries.value.find((entry) => entryId(entry) === id);
-    if (known && isUnderWay(known)) return;
+    if (known && isInFlight(known)) return;
     if (known && !isOver(known)) {
       this.remove(id);
       return;
@@ -68,7 +68,7 @@ export class SlipStore {
   }
 
   remove(id: string): void {
-    this.#entries.value = this.#entries.value.filter((entry) => entryId(entry) !== id || isUnderWay(entry));
+    this.#entries.value = this.#entries.value.filter((entry) => entryId(entry) !== id || isInFlight(entry));
   }
 
   clear(): void {
@@ -82,7 +82,7 @@ export class SlipStore {
   /** The bettor agrees to the odds as they are now. */
   acceptOdds(id: string, odds: number): void {
     this.#change(id, (entry) =>
-      isUnderWay(entry) || isOver(entry) ? entry : { ...entry, odds, state: { type: "editing" } },
+      isInFlight(entry) || isOver(entry) ? entry : { ...entry, odds, state: { type: "editing" } },
     );
   }
 
@@ -90,7 +90,7 @@ export class SlipStore {
   order(id: string, accept: AcceptPolicy): BetOrder | null {
     const entry = this.#entries.value.find((candidate) => entryId(candidate) === id);
     const stake = entry ? parseMoney(entry.stakeText) : null;
-    if (!entry || stake === null || isUnderWay(entry) || isOver(entry)) return null;
+    if (!entry || stake === null || isInFlight(entry) || isOver(entry)) return null;
     return { gameId: entry.gameId, outcome: entry.outcome, stake, odds: entry.odds, accept };
   }
 
@@ -130,12 +130,12 @@ export class SlipStore {
 }
 
 /** True while the entry's order is with the servers: it cannot be changed or taken back. */
-export function isUnderWay({ state }: SlipEntry): boolean {
+export function isInFlight({ state }: SlipEntry): boolean {
   return state.type === "placing" || state.type === "checking" || state.type === "waiting";
 }
 
 function isEditable(entry: SlipEntry): boolean {
-  return !isUnderWay(entry) && !isOver(entry);
+  return !isInFlight(entry) && !isOver(entry);
 }
 
 /** True once the entry is finished. Picking the same outcome again creates a new entry. */
@@ -155,10 +155,10 @@ export function oddsToAgree(
   accept: AcceptPolicy,
   moves = false,
 ): number | null {
-  const told = entry.state.type === "moved" ? entry.state.currentOdds : null;
+  const serverOdds = entry.state.type === "moved" ? entry.state.currentOdds : null;
   // The refusal may have newer odds than the stream.
   const shown = moves && current !== null && current > entry.odds ? entry.odds : current;
-  const now = shown !== null && shown !== entry.odds ? shown : (told ?? shown);
+  const now = shown !== null && shown !== entry.odds ? shown : (serverOdds ?? shown);
   if (now === null || now === entry.odds || accept === "any") return null;
   return accept === "better" && now > entry.odds ? null : now;
 }

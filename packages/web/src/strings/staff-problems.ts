@@ -24,9 +24,9 @@ export function problemText(problem: Problem): string {
   // The server's sentence says which right is missing.
   if (code === "forbidden") return detail;
   const errors = (facts["errors"] ?? []) as readonly { path: string; message: string }[];
-  const unsaid = errors.filter(({ message }) => !detail.includes(message));
-  if (unsaid.length === 0) return SENTENCES.get(code) ?? detail;
-  return unsaid
+  const unmentioned = errors.filter(({ message }) => !detail.includes(message));
+  if (unmentioned.length === 0) return SENTENCES.get(code) ?? detail;
+  return unmentioned
     .map(({ path, message }) => `${path.match(/[a-z]+/gi)?.at(-1) ?? "The input"} ${message}.`)
     .join(" ");
 }

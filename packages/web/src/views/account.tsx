@@ -83,8 +83,8 @@ function MoveMoney() {
     trouble.value = problem ? problemText(problem) : "";
     if (problem) return;
     text.value = "";
-    const said = direction === "deposit" ? strings.account.deposited : strings.account.withdrawn;
-    notices.show("good", said(formatMoney(amount)));
+    const confirmation = direction === "deposit" ? strings.account.deposited : strings.account.withdrawn;
+    notices.show("good", confirmation(formatMoney(amount)));
   };
 
   return (

@@ -6,7 +6,7 @@ import { Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { HouseRules } from "../parts/house/house-rules.tsx";
 import { LiabilityLadder } from "../parts/house/liability-ladder.tsx";
-import { ActionButton, type Entered } from "../parts/staff/action-dialog.tsx";
+import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
 import { ExportButton } from "../parts/staff/export-button.tsx";
 import { Subject } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
@@ -54,7 +54,7 @@ export function HousePage() {
   );
 }
 
-function addMoney({ form, reason, key }: Entered) {
+function addMoney({ form, reason, key }: ActionInput) {
   const amount = parseMoney(formText(form, "amount"));
   return amount === null ? strings.notMoney(columns.amount) : commands.addBankroll(amount, reason, key);
 }

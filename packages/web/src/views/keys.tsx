@@ -7,7 +7,7 @@ import { formatTime } from "../format/time.ts";
 import { Choice, Field } from "../parts/controls/field.tsx";
 import type { Column } from "../parts/controls/table.tsx";
 import { formTime, TimeInput } from "../parts/controls/time-input.tsx";
-import { ActionButton, type Entered } from "../parts/staff/action-dialog.tsx";
+import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
 import { CopyField } from "../parts/staff/copy-field.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { Screen } from "../parts/staff/panel.tsx";
@@ -78,7 +78,7 @@ export function KeysPage() {
   );
 }
 
-async function create({ form }: Entered) {
+async function create({ form }: ActionInput) {
   const username = formText(form, "user").trim();
   const user = username === "" ? null : await commands.userNamed(username);
   if (user?.ok === false) return user;

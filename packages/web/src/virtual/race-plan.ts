@@ -15,15 +15,15 @@ export function planRace(seed: number, runners: number, winner: number): readonl
     // Every other runner finishes behind the winner.
     const end = runner === winner ? 1 : 0.78 + random() * 0.17;
     const paces = Array.from({ length: STAGES - 1 }, () => 0.6 + random());
-    const whole = paces.reduce((sum, pace) => sum + pace, 0);
+    const total = paces.reduce((sum, pace) => sum + pace, 0);
     let done = 0;
-    const way = [0];
+    const progress = [0];
     for (const pace of paces) {
       done += pace;
-      way.push((done / whole) * end);
+      progress.push((done / total) * end);
     }
-    way[STAGES - 1] = end;
-    return way;
+    progress[STAGES - 1] = end;
+    return progress;
   });
 }
 

@@ -31,9 +31,9 @@ export function Race({ game, reveal, onEnd }: { game: LiveGame; reveal: Reveal; 
         { duration: RACE_MS, easing: "linear", fill: "both" },
       ),
     );
-    const over = setTimeout(onEnd, RACE_MS);
+    const endTimer = setTimeout(onEnd, RACE_MS);
     return () => {
-      clearTimeout(over);
+      clearTimeout(endTimer);
       for (const run of runs) run.cancel();
     };
   }, [reveal, game.id, game.winner]);

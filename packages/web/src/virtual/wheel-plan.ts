@@ -4,7 +4,7 @@
 const TURNS = 5;
 
 /** Degrees by which the wheel has turned when the field at `position` rests under the pointer at the top. */
-export function restOf(position: number, fields: number): number {
+export function restAngle(position: number, fields: number): number {
   return TURNS * 360 - (position * 360) / fields;
 }
 

@@ -3,7 +3,7 @@ import { shorten } from "../format/shorten.ts";
 import { hasWon } from "../format/winners.ts";
 import type { LiveGame, LiveOutcome } from "../stores/games.ts";
 import type { Reveal } from "./use-reveal.ts";
-import { fieldPath, restOf } from "./wheel-plan.ts";
+import { fieldPath, restAngle } from "./wheel-plan.ts";
 
 const RADIUS = 140;
 const NAME_AT = 92;
@@ -15,7 +15,7 @@ export function Wheel({ game, reveal, onEnd }: { game: LiveGame; reveal: Reveal;
   const rim = useRef<SVGGElement>(null);
   const fields = game.outcomes.length;
   const winner = game.outcomes.findIndex(({ key }) => key === game.winner);
-  const rest = winner < 0 ? 0 : restOf(winner, fields);
+  const rest = winner < 0 ? 0 : restAngle(winner, fields);
 
   useEffect(() => {
     if (reveal !== "running" || !rim.current) return undefined;
@@ -24,9 +24,9 @@ export function Wheel({ game, reveal, onEnd }: { game: LiveGame; reveal: Reveal;
       easing: "cubic-bezier(0.12, 0.7, 0.1, 1)",
       fill: "both",
     });
-    const over = setTimeout(onEnd, SPIN_MS);
+    const endTimer = setTimeout(onEnd, SPIN_MS);
     return () => {
-      clearTimeout(over);
+      clearTimeout(endTimer);
       spin.cancel();
     };
   }, [reveal, game.id, rest]);

@@ -155,7 +155,7 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
   expect(await later.getByTestId("virtual-show").getAttribute("data-reveal")).toBe("done");
 
   // Nobody wins a dead heat or a push alone, and there is no race to show.
-  const settleAnew = async (pick: () => Promise<void>): Promise<void> => {
+  const resettle = async (pick: () => Promise<void>): Promise<void> => {
     await suite.admin.getByRole("button", { name: "Correct the result" }).click();
     await pick();
     await suite.admin.getByRole("dialog").getByLabel("Reason").fill("photo finish");
@@ -165,13 +165,13 @@ test("a virtual game's result is animated for viewers, static for latecomers, an
   const dialog = suite.admin.getByRole("dialog");
   await show.getByRole("button", { name: "Show again" }).click();
   await eventually(() => show.getAttribute("data-reveal")).toBe("running");
-  await settleAnew(async () => {
+  await resettle(async () => {
     await dialog.getByRole("button", { name: "Dead heat" }).click();
     await dialog.getByLabel("Alpha").check();
     await dialog.getByLabel("Charlie").check();
   });
   await show.getByText("Dead heat of Alpha and Charlie.").waitFor();
-  await settleAnew(() => dialog.getByRole("button", { name: "Nothing decided" }).click());
+  await resettle(() => dialog.getByRole("button", { name: "Nothing decided" }).click());
   await show.getByText("Nothing was decided: all stakes went back.").waitFor();
   expect(await show.getAttribute("data-reveal")).toBe("done");
 });

@@ -387,9 +387,9 @@ describe("a bettor", () => {
   test("sees that bets are loading, and then a hint if there are none", async () => {
     const anna = await open(BLANK);
     await register(anna);
-    let letGo: () => void = () => undefined;
+    let release: () => void = () => undefined;
     const held = new Promise<void>((resolve) => {
-      letGo = resolve;
+      release = resolve;
     });
     await anna.route("**/api/bets?*", async (route) => {
       await held;
@@ -402,7 +402,7 @@ describe("a bettor", () => {
     await anna.goto("/bets");
     await anna.getByText("Loading your bets …").waitFor();
     expect(await anna.getByText("You have not bet yet").count()).toBe(0);
-    letGo();
+    release();
     await anna.getByText("You have not bet yet. Press a price to begin.").waitFor();
   });
 

@@ -2,7 +2,7 @@
 import type { Game } from "@quorumbook/client";
 import type { Page, Route } from "playwright-core";
 import { expect, test } from "vitest";
-import { becomeRich, bet, createGame, openTicker, register, signIn } from "./support/browser.ts";
+import { depositThousand, bet, createGame, openTicker, register, signIn } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite({ nodes: 1 });
@@ -21,7 +21,7 @@ async function place(page: Page, gameId: number, outcome: string, stake: string)
 }
 
 /** Stakes the cap of the second outcome. Without the earlier bets, the game then costs more than its margin. */
-async function betTheMost(page: Page, gameId: number): Promise<void> {
+async function betTheCap(page: Page, gameId: number): Promise<void> {
   const { outcomes } = await suite.call<Game>("GET", `/api/games/${gameId}?consistency=linearizable`);
   await place(page, gameId, "opt2", ((outcomes[1]?.cap ?? 0) / 100).toFixed(2));
 }
@@ -109,11 +109,11 @@ test("a bet that covers another is voided only once the admin says that the marg
   const anna = await open();
   await register(anna);
   const { admin } = suite;
-  await becomeRich(anna);
+  await depositThousand(anna);
   const gameId = await newGame(["Swift", "Thunder", "Comet"]);
   await openTicker(admin);
   const id = await place(anna, gameId, "opt1", "200");
-  await betTheMost(anna, gameId);
+  await betTheCap(anna, gameId);
 
   const dialog = admin.getByRole("dialog");
   const confirm = dialog.getByRole("button", { name: "Void this bet" });
@@ -347,11 +347,11 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   const [anna, guest] = await Promise.all([open(), open()]);
   await register(anna);
   const { admin } = suite;
-  await becomeRich(anna);
+  await depositThousand(anna);
   const gameId = await newGame(["Swift", "Thunder", "Comet"]);
   await guest.goto(`/games/${gameId}`);
   await place(anna, gameId, "opt1", "200");
-  await betTheMost(anna, gameId);
+  await betTheCap(anna, gameId);
 
   await admin.goto(`/admin/games/${gameId}`);
   const withdraw = admin.getByRole("button", { name: "Withdraw an outcome" });

@@ -30,19 +30,19 @@ describe("the outlook", () => {
     fc.assert(
       fc.property(someBets, fc.nat(2), fc.integer({ min: 10, max: 2_000 }), (bets, at, stake) => {
         const { market, positions } = lineWith(bets);
-        const then = outlookOf(PRICING, positions, { type: "bet", key: `opt${at + 1}`, stake });
+        const predicted = outlookOf(PRICING, positions, { type: "bet", key: `opt${at + 1}`, stake });
         const payout = market.bet(at, stake);
         if (payout === 0) {
-          expect(then).toBeNull();
+          expect(predicted).toBeNull();
           return;
         }
-        expect(then?.payout).toBe(payout);
-        expect(then?.outcomes.map(({ odds }) => Math.round((odds ?? 0) * 10_000))).toEqual(market.odds);
-        expect(then?.outcomes.map(({ cap }) => cap)).toEqual(market.caps.map((cap) => Math.max(0, cap)));
-        expect(then?.outcomes.map(({ result }) => result)).toEqual(
+        expect(predicted?.payout).toBe(payout);
+        expect(predicted?.outcomes.map(({ odds }) => Math.round((odds ?? 0) * 10_000))).toEqual(market.odds);
+        expect(predicted?.outcomes.map(({ cap }) => cap)).toEqual(market.caps.map((cap) => Math.max(0, cap)));
+        expect(predicted?.outcomes.map(({ result }) => result)).toEqual(
           positionsOf(market).map(({ result }) => result),
         );
-        expect(then?.worstCase).toBeLessThanOrEqual(PRICING.margin);
+        expect(predicted?.worstCase).toBeLessThanOrEqual(PRICING.margin);
       }),
       {
         // A bet that the book would not take.
@@ -68,11 +68,11 @@ describe("the outlook", () => {
         const last = taken.at(-1);
         if (last === undefined) return;
         const before = lineWith(taken.slice(0, -1).map(({ at, stake }) => [at, stake] as const));
-        const then = outlookOf(PRICING, positions, { type: "voidBet", ...last });
-        expect(then?.outcomes.map(({ result }) => result)).toEqual(
+        const predicted = outlookOf(PRICING, positions, { type: "voidBet", ...last });
+        expect(predicted?.outcomes.map(({ result }) => result)).toEqual(
           before.positions.map(({ result }) => result),
         );
-        expect(then?.outcomes.map(({ odds }) => Math.round((odds ?? 0) * 10_000))).toEqual(
+        expect(predicted?.outcomes.map(({ odds }) => Math.round((odds ?? 0) * 10_000))).toEqual(
           before.market.odds,
         );
       }),
@@ -87,17 +87,17 @@ describe("the outlook", () => {
     ]);
     const [first] = taken;
     if (first === undefined) throw new Error("no bet was taken");
-    const then = outlookOf(PRICING, positions, { type: "voidBet", ...first });
-    expect(then?.worstCase).toBeGreaterThan(PRICING.margin);
+    const predicted = outlookOf(PRICING, positions, { type: "voidBet", ...first });
+    expect(predicted?.worstCase).toBeGreaterThan(PRICING.margin);
     expect(outlookOf(PRICING, positions, { type: "voidBet", key: "opt3", stake: 1, odds: 2 })).toBeNull();
   });
 
   it("of another margin moves the caps by as much, and no odds", () => {
     const { positions } = lineWith([[0, 500]]);
     const now = outlookOf(PRICING, positions, { type: "margin", margin: PRICING.margin });
-    const then = outlookOf(PRICING, positions, { type: "margin", margin: PRICING.margin * 2 });
-    expect(then?.margin).toBe(10_000);
-    for (const [at, { cap, odds }] of (then?.outcomes ?? []).entries()) {
+    const predicted = outlookOf(PRICING, positions, { type: "margin", margin: PRICING.margin * 2 });
+    expect(predicted?.margin).toBe(10_000);
+    for (const [at, { cap, odds }] of (predicted?.outcomes ?? []).entries()) {
       expect(odds).toBe(now?.outcomes[at]?.odds);
       expect(cap).toBeGreaterThan(now?.outcomes[at]?.cap ?? Number.POSITIVE_INFINITY);
     }
@@ -120,9 +120,9 @@ describe("the outlook", () => {
 
   it("of a void of the game is nothing won and nothing lost", () => {
     const { positions } = lineWith([[0, 500]]);
-    const then = outlookOf(PRICING, positions, { type: "voidGame" });
-    expect(then?.worstCase).toBe(0);
-    for (const { result, cap, odds } of then?.outcomes ?? [])
+    const predicted = outlookOf(PRICING, positions, { type: "voidGame" });
+    expect(predicted?.worstCase).toBe(0);
+    for (const { result, cap, odds } of predicted?.outcomes ?? [])
       expect([result, cap, odds]).toEqual([0, 0, null]);
   });
 });

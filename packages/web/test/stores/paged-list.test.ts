@@ -24,11 +24,11 @@ function ledgerOf(count: number) {
 test("newer rows come on top of those that were read, also of later pages", async () => {
   const { ledger, list } = ledgerOf(8);
   await list.readNewest();
-  await list.readOn();
+  await list.readMore();
   ledger.count = 10;
   await list.readNewest();
   expect(list.items.value).toEqual([10, 9, 8, 7, 6, 5, 4, 3]);
-  await list.readOn();
+  await list.readMore();
   expect(list.items.value).toEqual([10, 9, 8, 7, 6, 5, 4, 3, 2, 1]);
   expect(list.cursor.value).toBeNull();
 });
@@ -38,14 +38,14 @@ test("the list starts over if more rows arrived than one page holds", async () =
   await list.readNewest();
   ledger.count = 9;
   await list.readNewest();
-  await list.readOn();
+  await list.readMore();
   expect(list.items.value).toEqual([9, 8, 7, 6, 5, 4]);
 });
 
 test("a page that is asked for twice is read once", async () => {
   const { ledger, list } = ledgerOf(9);
   await list.readNewest();
-  await Promise.all([list.readOn(), list.readOn()]);
+  await Promise.all([list.readMore(), list.readMore()]);
   expect(list.items.value).toEqual([9, 8, 7, 6, 5, 4]);
   expect(ledger.asked).toEqual([null, "6"]);
 });
@@ -54,14 +54,14 @@ test("a page that arrives after the list started over is dropped", async () => {
   const { ledger, list } = ledgerOf(9);
   await list.readNewest();
   ledger.isHeld = true;
-  const late = list.readOn();
+  const late = list.readMore();
   ledger.isHeld = false;
   ledger.count = 20;
   await list.readNewest();
   ledger.answers[0]?.();
   await late;
   expect(list.items.value).toEqual([20, 19, 18]);
-  await list.readOn();
+  await list.readMore();
   expect(list.items.value).toEqual([20, 19, 18, 17, 16, 15]);
 });
 
@@ -78,8 +78,8 @@ test("a failed reading is reported, keeps the rows, and can be repeated", async 
   );
   expect(list.isLoaded.value).toBe(false);
   await list.readNewest();
-  await list.readOn();
+  await list.readMore();
   expect([list.trouble.value, list.items.value]).toEqual([problem, [2]]);
-  await list.readOn();
+  await list.readMore();
   expect([list.trouble.value, list.items.value]).toEqual([null, [2, 1]]);
 });

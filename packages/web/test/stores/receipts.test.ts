@@ -88,8 +88,8 @@ describe("the receipt of a bet", () => {
 
   it("is rejected if its signature does not match", async () => {
     const { key, receipt } = house();
-    const bent = { ...receipt, leafIndex: 0 };
-    expect(await receiptsOf({ key, receipt: bent }).verify(shown)).toEqual({ type: "unproven" });
+    const tampered = { ...receipt, leafIndex: 0 };
+    expect(await receiptsOf({ key, receipt: tampered }).verify(shown)).toEqual({ type: "unproven" });
     expect(await receiptsOf({ key, receipt: house().receipt }).verify(shown)).toEqual({ type: "unproven" });
   });
 

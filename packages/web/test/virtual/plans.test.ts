@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { planRace } from "../../src/virtual/race-plan.ts";
-import { fieldPath, restOf } from "../../src/virtual/wheel-plan.ts";
+import { fieldPath, restAngle } from "../../src/virtual/wheel-plan.ts";
 
 const field = fc
   .integer({ min: 2, max: 32 })
@@ -34,8 +34,8 @@ describe("a wheel", () => {
     fc.assert(
       fc.property(field, ({ count, winner }) => {
         const centre = (winner * 360) / count;
-        expect(((restOf(winner, count) + centre) % 360).toFixed(6)).toBe("0.000000");
-        expect(restOf(winner, count)).toBeGreaterThan(3 * 360);
+        expect(((restAngle(winner, count) + centre) % 360).toFixed(6)).toBe("0.000000");
+        expect(restAngle(winner, count)).toBeGreaterThan(3 * 360);
       }),
     );
   });

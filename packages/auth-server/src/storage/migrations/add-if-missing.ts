@@ -9,9 +9,10 @@ export async function addColumns(
   columns: Readonly<Record<string, string>>,
 ): Promise<void> {
   const tables = await db.introspection.getTables();
-  const there = new Set(tables.find(({ name }) => name === table)?.columns.map(({ name }) => name));
+  const existing = new Set(tables.find(({ name }) => name === table)?.columns.map(({ name }) => name));
   for (const [name, definition] of Object.entries(columns)) {
-    if (!there.has(name)) await sql.raw(`alter table ${table} add column ${name} ${definition}`).execute(db);
+    if (!existing.has(name))
+      await sql.raw(`alter table ${table} add column ${name} ${definition}`).execute(db);
   }
 }
 
@@ -25,8 +26,8 @@ export async function addIndex(
   const name = [table, ...columns].join("_");
   // MySQL has no "if not exists" for an index.
   if (kind === "mysql" && (await hasIndexInMysql(db, table, name))) return;
-  const unlessThere = kind === "mysql" ? "" : "if not exists";
-  await sql.raw(`create index ${unlessThere} ${name} on ${table} (${columns.join(", ")})`).execute(db);
+  const ifNotExists = kind === "mysql" ? "" : "if not exists";
+  await sql.raw(`create index ${ifNotExists} ${name} on ${table} (${columns.join(", ")})`).execute(db);
 }
 
 async function hasIndexInMysql(db: Kysely<unknown>, table: string, name: string): Promise<boolean> {

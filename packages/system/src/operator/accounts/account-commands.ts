@@ -5,7 +5,7 @@ import {
   replaceKeysNow,
   ROTATION_LEAD,
   rotateKeys,
-  wordsOf,
+  describeRotation,
 } from "@quorumbook/auth-server";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
@@ -49,6 +49,6 @@ export function accountCommands(program: Command, shell: Shell): void {
       const { output } = shell.of(command);
       const config = readStoreConfig(shell.env);
       const made = now ? await replaceKeysNow(config) : await rotateKeys(config, lead);
-      output.answer(made, wordsOf(made));
+      output.answer(made, describeRotation(made));
     });
 }

@@ -66,7 +66,7 @@ export class Desk {
     const decision = await untilDecided(
       () => request(this.#commands, key),
       { wait, random: Math.random },
-      { goOn: () => performance.now() < deadline },
+      { shouldRetry: () => performance.now() < deadline },
     );
     if (decision.type === "accepted") return decision.value;
     if (decision.type === "refused") throw refusalOf(decision.problem);

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { breakUntil, commands, serverClock } from "../../client.ts";
-import { lastAskedFor } from "../../format/limits-wanted.ts";
+import { requestedLimits } from "../../format/limits-wanted.ts";
 import { formatTime } from "../../format/time.ts";
 import { problemText, strings } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
@@ -91,6 +91,6 @@ function Confirmation({ name, until, onClose }: Break & { onClose: () => void })
 async function startBreak(excludedUntil: string) {
   const latest = await commands.limits();
   if (!latest.ok) return latest;
-  const { deposit, stake, loss } = lastAskedFor(latest.value);
+  const { deposit, stake, loss } = requestedLimits(latest.value);
   return await commands.setLimits({ deposit, stake, loss, excludedUntil });
 }

@@ -4,7 +4,7 @@ import { whenOk } from "../../api/when-ok.ts";
 import type { LimitWindows, Limits, LimitsWanted } from "@quorumbook/client";
 import { commands, notices } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
-import { lastAskedFor, LIMIT_KINDS, LIMIT_WINDOWS, limitsWanted } from "../../format/limits-wanted.ts";
+import { requestedLimits, LIMIT_KINDS, LIMIT_WINDOWS, limitsWanted } from "../../format/limits-wanted.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
 import { formatTime } from "../../format/time.ts";
 import { badAmountText, problemText, strings } from "../../strings.ts";
@@ -25,7 +25,7 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
   // After saving, the fields show the stored limits.
   useEffect(() => form.current?.reset(), [current]);
   if (!current) return null;
-  const asked = lastAskedFor(current);
+  const requested = requestedLimits(current);
 
   const save = async (filled: LimitsWanted): Promise<void> => {
     const latest = await commands.limits();
@@ -69,9 +69,9 @@ export function LimitsForm({ onRead }: { onRead: () => void }) {
                     name={`${kind}.${window}`}
                     inputMode="decimal"
                     autocomplete="off"
-                    defaultValue={textOf(asked[kind][window])}
+                    defaultValue={textOf(requested[kind][window])}
                   />
-                  {current[kind][window] !== asked[kind][window] && (
+                  {current[kind][window] !== requested[kind][window] && (
                     <span class="hint">
                       {strings.limits.untilThen(formatMoney(current[kind][window] ?? 0))}
                     </span>

@@ -1,7 +1,7 @@
 import { effect } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import type { Transaction } from "@quorumbook/client";
-import { readAnew } from "../../api/read-anew.ts";
+import { throttleReads } from "../../api/throttle-reads.ts";
 import { account, bets, commands } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatTimeExact } from "../../format/time.ts";
@@ -36,11 +36,11 @@ export function Statement({ onRead }: { onRead: () => void }) {
       ),
   );
   const showMore = async (): Promise<void> => {
-    await ledger.readOn();
+    await ledger.readMore();
     setMost(most + ROWS_STEP);
   };
   useEffect(() => {
-    const read = readAnew(
+    const read = throttleReads(
       () => ledger.readNewest().then(onRead),
       () => Promise.resolve(),
     );
@@ -110,7 +110,7 @@ export function Statement({ onRead }: { onRead: () => void }) {
         <BusyButton
           type="button"
           class="button wide"
-          isBusy={ledger.isReadingOn.value}
+          isBusy={ledger.isLoadingMore.value}
           onClick={() => void showMore()}
         >
           {strings.loadMore}

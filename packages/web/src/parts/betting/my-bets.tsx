@@ -23,7 +23,7 @@ async function readBets(filter: Parameters<typeof commands.bets>[0]) {
 export function MyBets() {
   const words = strings.bets;
   const filter = useSignal<BetStatus | "all">("all");
-  const most = useSignal(STEP);
+  const shownMax = useSignal(STEP);
   const status = filter.value === "all" ? undefined : filter.value;
   const list = useMemo(
     () =>
@@ -38,8 +38,8 @@ export function MyBets() {
   const trouble = list.trouble.value;
   const none = status === undefined ? words.noneYet : words.none;
   const showMore = (): void => {
-    most.value += STEP;
-    if (most.value > list.items.value.length) void list.readOn();
+    shownMax.value += STEP;
+    if (shownMax.value > list.items.value.length) void list.readMore();
   };
   return (
     <div class="my-bets">
@@ -59,12 +59,12 @@ export function MyBets() {
         </p>
       )}
       <ul data-testid="bets">
-        {found.slice(0, most.value).map((bet) => (
+        {found.slice(0, shownMax.value).map((bet) => (
           <BetCard key={bet.id} bet={bet} />
         ))}
       </ul>
-      {(list.cursor.value !== null || found.length > most.value) && (
-        <BusyButton type="button" class="button wide" isBusy={list.isReadingOn.value} onClick={showMore}>
+      {(list.cursor.value !== null || found.length > shownMax.value) && (
+        <BusyButton type="button" class="button wide" isBusy={list.isLoadingMore.value} onClick={showMore}>
           {strings.loadMore}
         </BusyButton>
       )}

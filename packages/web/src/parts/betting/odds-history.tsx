@@ -1,7 +1,7 @@
 import { effect, untracked } from "@preact/signals";
 import type { OddsPoint } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { readAnew } from "../../api/read-anew.ts";
+import { throttleReads } from "../../api/throttle-reads.ts";
 import { whenOk } from "../../api/when-ok.ts";
 import { commands, games, preferences, wait } from "../../client.ts";
 import { chancePath } from "../../format/chance-path.ts";
@@ -73,7 +73,7 @@ function useHistory(gameId: number) {
   useEffect(() => {
     if (!isInView) return undefined;
     const read = () => whenOk(commands.oddsHistory(gameId, 0), ({ items }) => setPoints(items));
-    const moved = readAnew(read, () => wait(READ_EVERY_MS));
+    const moved = throttleReads(read, () => wait(READ_EVERY_MS));
     return effect(() => {
       void games.find(gameId)?.value;
       untracked(moved);

@@ -39,8 +39,8 @@ function moveFocus(event: KeyboardEvent): void {
   const group = event.currentTarget;
   if (step === undefined || !(group instanceof HTMLElement)) return;
   const buttons = [...group.querySelectorAll<HTMLButtonElement>("button:not(:disabled)")];
-  const here = buttons.indexOf(document.activeElement as HTMLButtonElement);
-  if (here < 0) return;
+  const focusedAt = buttons.indexOf(document.activeElement as HTMLButtonElement);
+  if (focusedAt < 0) return;
   event.preventDefault();
-  buttons[(here + step + buttons.length) % buttons.length]?.focus();
+  buttons[(focusedAt + step + buttons.length) % buttons.length]?.focus();
 }

@@ -22,15 +22,15 @@ export interface BarsChart {
 
 interface Shape {
   /** Whether the bars are horizontal. */
-  readonly isLying: boolean;
+  readonly isHorizontal: boolean;
   readonly isNarrow: boolean;
   readonly height: number;
 }
 
 function shapeFor(width: number, bars: number): Shape {
-  const isLying = width - VALUE_LABEL_WIDTH < bars * NAME.width;
-  const height = isLying ? bars * ROW.height + AXIS_HEIGHT : HEIGHT;
-  return { isLying, isNarrow: width < ROW.narrow, height };
+  const isHorizontal = width - VALUE_LABEL_WIDTH < bars * NAME.width;
+  const height = isHorizontal ? bars * ROW.height + AXIS_HEIGHT : HEIGHT;
+  return { isHorizontal, isNarrow: width < ROW.narrow, height };
 }
 
 /** The chart has no legend: the text next to it explains the bars and the line. */
@@ -43,7 +43,9 @@ export function drawBars(target: HTMLElement): BarsChart {
   const redraw = (): void => {
     const next = shapeFor(target.clientWidth, names.length);
     const isSame =
-      next.isLying === shape?.isLying && next.isNarrow === shape.isNarrow && next.height === shape.height;
+      next.isHorizontal === shape?.isHorizontal &&
+      next.isNarrow === shape.isNarrow &&
+      next.height === shape.height;
     if (chart && isSame) {
       chart.setData(data);
       return;
@@ -81,14 +83,14 @@ export function drawBars(target: HTMLElement): BarsChart {
 }
 
 function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly string[]): uPlot.Options {
-  const { isLying, isNarrow } = shape;
+  const { isHorizontal, isNarrow } = shape;
   const style = getComputedStyle(target);
   const ink = style.getPropertyValue("--muted");
   const grid = { stroke: style.getPropertyValue("--line"), width: 1 };
   const bars = uPlot.paths.bars?.({ size: [0.6, BAR_WIDTH_MAX], align: 0 });
-  const room = (target.clientWidth - VALUE_LABEL_WIDTH) / Math.max(1, names().length);
-  const standing = Math.floor(room / NAME.character);
-  const most = isLying ? (isNarrow ? ROW.mostNarrow : ROW.most) : standing;
+  const barWidth = (target.clientWidth - VALUE_LABEL_WIDTH) / Math.max(1, names().length);
+  const fittingLength = Math.floor(barWidth / NAME.character);
+  const most = isHorizontal ? (isNarrow ? ROW.mostNarrow : ROW.most) : fittingLength;
   const barSeries = (colour: string): uPlot.Series => ({
     fill: style.getPropertyValue(colour),
     stroke: style.getPropertyValue(colour),
@@ -103,17 +105,17 @@ function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly stri
       x: {
         time: false,
         // Horizontal bars begin at the top.
-        ori: isLying ? 1 : 0,
-        dir: isLying ? -1 : 1,
+        ori: isHorizontal ? 1 : 0,
+        dir: isHorizontal ? -1 : 1,
         range: (_chart, _min, max) => [0.4, Math.max(1, max) + 0.6],
       },
       // The axis always includes zero.
       y: {
-        ori: isLying ? 0 : 1,
+        ori: isHorizontal ? 0 : 1,
         range: (_chart, low, high) => {
           const [least, highest] = [Math.min(0, low), Math.max(0, high)];
-          const air = Math.max(1, highest - least) * 0.08;
-          return [least < 0 ? least - air : 0, highest > 0 ? highest + air : 0];
+          const headroom = Math.max(1, highest - least) * 0.08;
+          return [least < 0 ? least - headroom : 0, highest > 0 ? highest + headroom : 0];
         },
       },
     },
@@ -125,21 +127,21 @@ function optionsOf(target: HTMLElement, shape: Shape, names: () => readonly stri
     ],
     axes: [
       {
-        side: isLying ? 3 : 2,
+        side: isHorizontal ? 3 : 2,
         stroke: ink,
         grid: { show: false },
         ticks: { show: false },
-        size: isLying ? (isNarrow ? ROW.namesNarrow : ROW.names) : 36,
+        size: isHorizontal ? (isNarrow ? ROW.namesNarrow : ROW.names) : 36,
         splits: () => names().map((_, at) => at + 1),
         values: (_chart, ticks) => ticks.map((at) => shorten(names()[at - 1] ?? "", most)),
       },
       {
-        side: isLying ? 2 : 3,
+        side: isHorizontal ? 2 : 3,
         stroke: ink,
         grid,
         ticks: grid,
-        space: isLying ? 64 : 40,
-        size: isLying ? AXIS_HEIGHT : VALUE_LABEL_WIDTH,
+        space: isHorizontal ? 64 : 40,
+        size: isHorizontal ? AXIS_HEIGHT : VALUE_LABEL_WIDTH,
         values: (_chart, ticks) => ticks.map((amount) => formatMoney(Math.round(amount))),
       },
     ],

@@ -17,16 +17,16 @@ export function Bars({ names, values, limit }: BarsProps) {
   const show = (): void =>
     chart.current?.show(newest.current.names, newest.current.values, newest.current.limit);
   useEffect(() => {
-    let left = false;
+    let isUnmounted = false;
     const draw = async (): Promise<void> => {
       const { drawBars } = await import("./bars-chart.ts");
-      if (left || !box.current) return;
+      if (isUnmounted || !box.current) return;
       chart.current = drawBars(box.current);
       show();
     };
     void draw();
     return () => {
-      left = true;
+      isUnmounted = true;
       chart.current?.destroy();
       chart.current = null;
     };

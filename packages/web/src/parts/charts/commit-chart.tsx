@@ -8,8 +8,8 @@ import { useLines } from "./use-lines.ts";
 export function CommitChart() {
   const box = useRef<HTMLDivElement>(null);
   const points = cluster.commits.value;
-  const isThere = points.length > 1 && points.some(({ p50 }) => p50 !== null);
-  useLines(box, isThere, ["p50", "p99"], strings.demo.milliseconds, () => {
+  const isMounted = points.length > 1 && points.some(({ p50 }) => p50 !== null);
+  useLines(box, isMounted, ["p50", "p99"], strings.demo.milliseconds, () => {
     const now = cluster.commits.value;
     return {
       times: now.map(({ at }) => at),

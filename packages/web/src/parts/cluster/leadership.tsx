@@ -23,7 +23,7 @@ export function Leadership() {
   const nodes = [...(cluster.cluster.value?.nodes ?? [])].map(({ nodeId }) => nodeId);
   return (
     <svg class="leadership" height={HEIGHT} aria-hidden="true">
-      {reignsOf(seen, now).map(({ leader, term, from, to }) => {
+      {leaderTermsOf(seen, now).map(({ leader, term, from, to }) => {
         const [x, width] = [(from - first.at) * scale, (to - from) * scale];
         if (leader === null) {
           return (
@@ -61,7 +61,7 @@ export function Leadership() {
   );
 }
 
-interface Reign {
+interface LeaderTerm {
   readonly leader: string | null;
   readonly term: number;
   readonly from: number;
@@ -69,7 +69,7 @@ interface Reign {
 }
 
 /** @param seen elections, the oldest first */
-function reignsOf(seen: readonly Election[], now: number): readonly Reign[] {
+function leaderTermsOf(seen: readonly Election[], now: number): readonly LeaderTerm[] {
   return seen.map(({ at, leader, term }, position) => ({
     leader,
     term,

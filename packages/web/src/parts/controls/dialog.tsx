@@ -8,10 +8,10 @@ export function Dialog(props: { title: string; onClose: () => void; children: Co
   const box = useRef<HTMLDialogElement>(null);
   const heading = useId();
   useEffect(() => {
-    const way = wayTo(document.activeElement);
+    const ancestors = ancestorsOf(document.activeElement);
     box.current?.showModal();
     // Removing the dialog loses the focus. Wait a frame, so that the page shows the result of the action.
-    return () => requestAnimationFrame(() => returnFocus(way));
+    return () => requestAnimationFrame(() => returnFocus(ancestors));
   }, []);
   return (
     <dialog ref={box} aria-labelledby={heading} onClose={props.onClose}>
@@ -22,14 +22,14 @@ export function Dialog(props: { title: string; onClose: () => void; children: Co
 }
 
 /** The element and its ancestors, innermost first. */
-function wayTo(element: Element | null): readonly Element[] {
-  return element === null ? [] : [element, ...wayTo(element.parentElement)];
+function ancestorsOf(element: Element | null): readonly Element[] {
+  return element === null ? [] : [element, ...ancestorsOf(element.parentElement)];
 }
 
 /** Focuses the element that had the focus, or the first focusable one in its nearest remaining ancestor. */
-function returnFocus(way: readonly Element[]): void {
+function returnFocus(ancestors: readonly Element[]): void {
   if (document.activeElement !== document.body) return;
-  const here = way.find((element) => element.isConnected && element !== document.body);
-  const next = here?.matches(FOCUSABLE) ? here : here?.querySelector(FOCUSABLE);
+  const nearest = ancestors.find((element) => element.isConnected && element !== document.body);
+  const next = nearest?.matches(FOCUSABLE) ? nearest : nearest?.querySelector(FOCUSABLE);
   if (next instanceof HTMLElement) next.focus({ preventScroll: true });
 }

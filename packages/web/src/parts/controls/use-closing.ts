@@ -9,14 +9,14 @@ export function useClosing(closing: DrawValues["closing"] | undefined): ClosingV
   const asked = closing ? `${closing.size} ${closing.root}` : "";
   useEffect(() => {
     if (!closing) return undefined;
-    let left = false;
+    let isUnmounted = false;
     const check = async (): Promise<void> => {
       const verdict = await checkClosing(closing, commands, houseKey, { canVerify, wait });
-      if (!left) setFound({ of: asked, verdict });
+      if (!isUnmounted) setFound({ of: asked, verdict });
     };
     void check();
     return () => {
-      left = true;
+      isUnmounted = true;
     };
   }, [asked]);
   // Never show the verdict on earlier values, not even for one frame.

@@ -7,7 +7,7 @@ import { editablePercent, parseMoneyOrZero, parsePercent } from "../../format/ty
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Field } from "../controls/field.tsx";
-import { ActionButton, type Entered } from "../staff/action-dialog.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 
 const words = strings.customers;
@@ -79,7 +79,7 @@ export function HouseTerms({
   );
 }
 
-function sendTerms(userId: string, { form, reason, key }: Entered) {
+function sendTerms(userId: string, { form, reason, key }: ActionInput) {
   const [stakeText, shareText] = [formText(form, "stakeMax").trim(), formText(form, "share").trim()];
   const [stakeMax, shareBp] = [parseMoneyOrZero(stakeText), parsePercent(shareText)];
   if (stakeText !== "" && stakeMax === null) return strings.notMoney(words.stakeMax);

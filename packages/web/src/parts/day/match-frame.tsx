@@ -29,8 +29,8 @@ export function MatchFrame(props: { name: string; details: ComponentChildren; ch
 }
 
 function SameDay() {
-  const here = allLines.value.find((line) => line.path === router.path.value);
-  const day = (here ?? allLines.value[0])?.day;
+  const current = allLines.value.find((line) => line.path === router.path.value);
+  const day = (current ?? allLines.value[0])?.day;
   if (day === undefined) return null;
   return (
     <nav class="side same-day" aria-label={dayName(day)}>
@@ -38,7 +38,7 @@ function SameDay() {
       {allLines.value
         .filter((line) => line.day === day)
         .map((line) => (
-          <a key={line.path} href={line.path} aria-current={line === here ? "page" : undefined}>
+          <a key={line.path} href={line.path} aria-current={line === current ? "page" : undefined}>
             {day !== ANY_TIME && <small>{formatTimeOfDay(line.at)}</small>} {line.name}
           </a>
         ))}

@@ -8,7 +8,7 @@ import { isCorrection, placeOf, readFacts } from "../../format/typed-facts.ts";
 import { strings } from "../../strings/staff.ts";
 import { Choice, Field } from "../controls/field.tsx";
 import { Table } from "../controls/table.tsx";
-import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Signed } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
@@ -33,7 +33,7 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
   } = usePreview(JSON.stringify(facts), facts && (() => commands.previewFacts(fixture.id, facts)));
   const corrects = facts ? isCorrection(fixture.facts, facts) : hasResult(fixture);
 
-  const send = async ({ reason, key }: Entered) => {
+  const send = async ({ reason, key }: ActionInput) => {
     if (!facts || !preview) return prompt;
     const answer = await commands.recordFacts(
       fixture.id,

@@ -10,7 +10,7 @@ import { problemText, strings } from "../../strings/staff.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { Field } from "../controls/field.tsx";
 import { isTyping } from "../controls/use-shortcuts.ts";
-import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { marketsOf } from "./match-state.tsx";
 import { StopToggle } from "./stop-toggle.tsx";
 
@@ -30,8 +30,9 @@ export async function changeMatches(
       return;
     }
     fixtures.put(answer.value, answer.index);
-    const left = answer.value.games.filter(({ status }) => status === "suspended").length;
-    if (action === "resume" && left > 0) notices.show("plain", words.stillSuspended(answer.value.name, left));
+    const suspendedCount = answer.value.games.filter(({ status }) => status === "suspended").length;
+    if (action === "resume" && suspendedCount > 0)
+      notices.show("plain", words.stillSuspended(answer.value.name, suspendedCount));
   });
   const failure = failureOf(tally);
   if (failure) notices.show("bad", failure);
@@ -72,7 +73,7 @@ export function SuspendAll() {
   const [isAsking, setAsking] = useState(false);
   const [isResuming, setResuming] = useState(false);
   useEmergencyKey(() => setAsking(true));
-  const suspend = async ({ form }: Entered): Promise<Answer<number> | string> => {
+  const suspend = async ({ form }: ActionInput): Promise<Answer<number> | string> => {
     const tally = await stops.suspend(formText(form, "reason").trim());
     return failureOf(tally) ?? { ok: true, value: tally.done, index: 0 };
   };

@@ -15,19 +15,19 @@ export function lazyPage<Props extends object>(
     const [state, setState] = useState<"loading" | "here" | "failed">(Loaded ? "here" : "loading");
     useEffect(() => {
       if (state !== "loading") return undefined;
-      let left = false;
+      let isUnmounted = false;
       const fetchPage = async (): Promise<void> => {
         try {
           Loaded = await load();
-          if (!left) setState("here");
+          if (!isUnmounted) setState("here");
         } catch (cause) {
           console.warn("a page could not be loaded", cause);
-          if (!left) setState("failed");
+          if (!isUnmounted) setState("failed");
         }
       };
       void fetchPage();
       return () => {
-        left = true;
+        isUnmounted = true;
       };
     }, [state]);
     if (Loaded) return <Loaded {...props} />;

@@ -39,10 +39,10 @@ export function BetTicker() {
   }, [minStake, userId]);
   useEffect(() => () => watching.bets(null), []);
   /** Holds the list, so that another bet's "Void" does not move under the pointer. */
-  const look = (): void =>
+  const updateHold = (): void =>
     ticker.hold(voiding.peek() !== null || list.current?.matches(":hover, :focus-within") === true);
   // No event fires when the line under the pointer or with the focus disappears.
-  useEffect(look);
+  useEffect(updateHold);
 
   const find = async (): Promise<void> => {
     const wanted = name.value.trim();
@@ -112,11 +112,11 @@ export function BetTicker() {
         <ol
           ref={list}
           class="ticker"
-          onPointerEnter={look}
-          onPointerLeave={look}
-          onFocusIn={look}
+          onPointerEnter={updateHold}
+          onPointerLeave={updateHold}
+          onFocusIn={updateHold}
           onFocusOut={(event) => {
-            if (!event.currentTarget.contains(event.relatedTarget as Node | null)) look();
+            if (!event.currentTarget.contains(event.relatedTarget as Node | null)) updateHold();
           }}
         >
           {bets.map((bet) => (

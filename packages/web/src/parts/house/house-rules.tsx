@@ -8,7 +8,7 @@ import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice, Field } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
-import { ActionButton, type Entered } from "../staff/action-dialog.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
 
@@ -76,7 +76,7 @@ function RuleFields({ rules: { welcome, shareBp, pricing } }: { rules: Rules }) 
   );
 }
 
-function sendRules({ pricing }: Rules, { form, reason, key }: Entered) {
+function sendRules({ pricing }: Rules, { form, reason, key }: ActionInput) {
   const amount = parseMoneyOrZero(formText(form, "welcome"));
   if (amount === null) return strings.notMoney(words.welcome);
   const shareBp = parsePercent(formText(form, "share"));

@@ -10,7 +10,7 @@ import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Choice } from "../controls/field.tsx";
 import { Segmented } from "../controls/segmented.tsx";
-import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 
@@ -46,7 +46,7 @@ export function SettleDialog({
     verdict && (() => commands[isFirst ? "previewSettlement" : "previewResettlement"](game.id, verdict)),
   );
 
-  const send = async ({ reason, key }: Entered) => {
+  const send = async ({ reason, key }: ActionInput) => {
     if (!verdict || !preview) return words.pickWinner;
     const { previewHash } = preview;
     // A book at version 1 takes no hash with a correction.

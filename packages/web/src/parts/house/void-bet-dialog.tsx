@@ -9,7 +9,7 @@ import { strings } from "../../strings/staff.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { Facts } from "../controls/facts.tsx";
 import { Field } from "../controls/field.tsx";
-import { ActionDialog, type Entered } from "../staff/action-dialog.tsx";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { userName } from "../staff/links.tsx";
 
 interface VoidBetProps {
@@ -35,7 +35,7 @@ export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClos
   const [typed, setTyped] = useState("");
   const odds = parseOdds(typed);
   const game = games.find(bet.gameId)?.peek();
-  const send = ({ reason, force, key }: Entered) => {
+  const send = ({ reason, force, key }: ActionInput) => {
     if (typed !== "" && odds === null) return strings.notOdds;
     return commands.correctBet(
       bet.id,

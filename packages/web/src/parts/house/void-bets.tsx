@@ -6,7 +6,7 @@ import { formatMoney } from "../../format/money.ts";
 import { strings } from "../../strings/staff.ts";
 import { Choice } from "../controls/field.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
-import { ActionButton, type Entered } from "../staff/action-dialog.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { useState } from "preact/hooks";
 
 const words = strings.admin;
@@ -26,7 +26,7 @@ export function VoidBetsButton({ markets }: { markets: readonly Game[] }) {
       hint={words.voidBetsHint}
       isDangerous
       send={(entered) => voidBets(standing, entered)}
-      onDone={tell}
+      onDone={announce}
     >
       <Period />
       {standing.length > 1 && <Choice name="market" label={strings.columns.market} choices={choices} />}
@@ -47,7 +47,7 @@ function Period() {
 /** Stops at the first refusal. Sending it again is safe: a void bet stays void. */
 async function voidBets(
   markets: readonly Game[],
-  { form, reason, force, key }: Entered,
+  { form, reason, force, key }: ActionInput,
 ): Promise<Answer<VoidedBets>> {
   const only = Number(formText(form, "market"));
   const request = {
@@ -61,7 +61,7 @@ async function voidBets(
   for (const { id } of markets.filter((game) => only === 0 || game.id === only)) {
     const answer = await commands.voidBets(id, request, `${key}-${id}`);
     if (!answer.ok) {
-      if (sum.voided > 0) tell(sum);
+      if (sum.voided > 0) announce(sum);
       return answer;
     }
     sum.voided += answer.value.voided;
@@ -70,6 +70,6 @@ async function voidBets(
   return { ok: true, value: sum, index: 0 };
 }
 
-function tell({ voided, refunded }: VoidedBets): void {
+function announce({ voided, refunded }: VoidedBets): void {
   notices.show("plain", words.betsVoided(voided, formatMoney(refunded)));
 }

@@ -28,7 +28,7 @@ export function WhatIf({ game, positions }: { game: LiveGame; positions: readonl
   const odds = useSignal("");
   const words = strings.whatIf;
   const change = changeOf(kind.value, key.value, amount.value, odds.value);
-  const then = change && pricing && outlookOf(pricing, positions, change);
+  const predicted = change && pricing && outlookOf(pricing, positions, change);
   const needsBet = kind.value === "bet" || kind.value === "voidBet";
   return (
     <section class="panel" data-testid="what-if">
@@ -81,12 +81,12 @@ export function WhatIf({ game, positions }: { game: LiveGame; positions: readonl
           <Field name={words.odds} text={odds.value} onText={(text) => (odds.value = text)} />
         )}
       </div>
-      {change && pricing && !then && (
+      {change && pricing && !predicted && (
         <p class="trouble" role="status">
           {kind.value === "bet" ? words.notTaken : words.noSuchBet}
         </p>
       )}
-      {then && <Result game={game} positions={positions} then={then} />}
+      {predicted && <Result game={game} positions={positions} predicted={predicted} />}
     </section>
   );
 }
@@ -108,26 +108,26 @@ function Field({ name, text, onText }: { name: string; text: string; onText: (te
 function Result({
   game,
   positions,
-  then,
+  predicted,
 }: {
   game: LiveGame;
   positions: readonly Position[];
-  then: Outlook;
+  predicted: Outlook;
 }) {
   const words = strings.whatIf;
   const columns = strings.columns;
-  const isOver = then.worstCase > then.margin;
+  const isOver = predicted.worstCase > predicted.margin;
   const oddsText = (odds: number | null): string => (odds === null ? "–" : formatOdds(odds, "decimal"));
   return (
     <>
       <p role="status" class={isOver ? "trouble" : ""}>
-        {then.payout !== undefined && `${words.payout(formatMoney(then.payout))} `}
-        {words.worst(formatMoney(then.worstCase), formatMoney(then.margin))}
+        {predicted.payout !== undefined && `${words.payout(formatMoney(predicted.payout))} `}
+        {words.worst(formatMoney(predicted.worstCase), formatMoney(predicted.margin))}
         {isOver && ` ${words.over}`}
       </p>
       <Table
         testId="outlook"
-        rows={then.outcomes.map((row, at) => ({ ...row, at }))}
+        rows={predicted.outcomes.map((row, at) => ({ ...row, at }))}
         keyOf={({ key }) => key}
         columns={[
           { name: columns.outcome, kind: "title", cell: ({ at }) => game.outcomes[at]?.label },
@@ -137,7 +137,11 @@ function Result({
             cell: ({ at }) => <Signed amount={positions[at]?.result ?? 0} />,
           },
           { name: words.resultThen, kind: "number", cell: ({ result }) => <Signed amount={result} /> },
-          { name: columns.slack, kind: "number", cell: ({ result }) => formatMoney(then.margin + result) },
+          {
+            name: columns.slack,
+            kind: "number",
+            cell: ({ result }) => formatMoney(predicted.margin + result),
+          },
           { name: columns.odds, kind: "number", cell: ({ at }) => oddsText(game.outcomes[at]?.odds ?? null) },
           { name: words.oddsThen, kind: "number", cell: ({ odds }) => oddsText(odds) },
           { name: columns.cap, kind: "number", cell: ({ cap }) => formatMoney(cap) },

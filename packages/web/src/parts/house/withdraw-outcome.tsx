@@ -4,7 +4,7 @@ import { isUndecided } from "../../format/desk-markets.ts";
 import { formText } from "../../format/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Choice } from "../controls/field.tsx";
-import { ActionButton, type Entered } from "../staff/action-dialog.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 
 const words = strings.admin;
 const PERCENTS = Array.from({ length: 18 }, (_, step) => `${5 + step * 5}%`);
@@ -55,7 +55,7 @@ export function WithdrawButton({ markets }: { markets: readonly Game[] }) {
 /** Rule 4 goes by the odds to win, so the first market's deduction holds for the place markets too. */
 async function withdraw(
   races: readonly Game[],
-  { form, reason, force, key }: Entered,
+  { form, reason, force, key }: ActionInput,
 ): Promise<Answer<string> | string> {
   const outcome = formText(form, "outcome");
   if (outcome === "") return words.withdrawPick;

@@ -12,18 +12,18 @@ const ANNOUNCE_EVERY_MS = 4_000;
 export function PriceAnnouncer() {
   const [text, setText] = useState("");
   useEffect(() => {
-    const told = new Map<string, number | null>();
+    const announced = new Map<string, number | null>();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const announce = (): void => {
       timer = undefined;
-      setText(newPrices(told).join(". "));
+      setText(newPrices(announced).join(". "));
     };
     const dispose = effect(() => {
-      const changed = selections().filter(({ id, odds }) => told.has(id) && told.get(id) !== odds);
+      const changed = selections().filter(({ id, odds }) => announced.has(id) && announced.get(id) !== odds);
       const now = selections();
-      for (const id of told.keys()) if (!now.some((one) => one.id === id)) told.delete(id);
-      for (const { id, label, odds } of now.filter((one) => !told.has(one.id))) {
-        told.set(id, odds);
+      for (const id of announced.keys()) if (!now.some((one) => one.id === id)) announced.delete(id);
+      for (const { id, label, odds } of now.filter((one) => !announced.has(one.id))) {
+        announced.set(id, odds);
         setText(strings.slip.added(label, now.length));
       }
       if (changed.length > 0) timer ??= setTimeout(announce, ANNOUNCE_EVERY_MS);
@@ -58,11 +58,11 @@ function selections(): Selection[] {
     });
 }
 
-function newPrices(told: Map<string, number | null>): string[] {
+function newPrices(announced: Map<string, number | null>): string[] {
   return selections()
-    .filter(({ id, odds }) => told.get(id) !== odds)
+    .filter(({ id, odds }) => announced.get(id) !== odds)
     .map(({ id, label, odds }) => {
-      told.set(id, odds);
+      announced.set(id, odds);
       const price =
         odds === null ? strings.outcome.notOffered : formatOdds(odds, preferences.oddsFormat.peek());
       return strings.slip.announce(label, price);

@@ -2,7 +2,7 @@ import { useRef } from "preact/hooks";
 import { account, session, slip } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { router } from "../../routing.ts";
-import { entryId, isUnderWay } from "../../stores/slip.ts";
+import { entryId, isInFlight } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
 import { placeEntry, readLimits } from "../../sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";
@@ -59,7 +59,7 @@ function place(picks: readonly CheckedPick[]): void {
 function buttonOf(picks: readonly CheckedPick[]): { text: string; isReady: boolean; blocker?: CheckedPick } {
   const words = strings.slip;
   if (picks.length === 0)
-    return { text: slip.entries.value.some(isUnderWay) ? words.wait : words.pickMore, isReady: false };
+    return { text: slip.entries.value.some(isInFlight) ? words.wait : words.pickMore, isReady: false };
   for (const blocker of picks) {
     if (blocker.obstacle !== null) return { text: words.seeNote, isReady: false, blocker };
     if (blocker.movedTo !== null) return { text: words.priceMoved, isReady: false, blocker };

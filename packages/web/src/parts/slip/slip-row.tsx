@@ -2,7 +2,7 @@ import { games, offer, preferences, refreshes, serverClock, slip } from "../../c
 import { gameName, outcomeName } from "../../format/market-names.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { type EntryState, entryId, isUnderWay, type SlipEntry } from "../../stores/slip.ts";
+import { type EntryState, entryId, isInFlight, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { useReading } from "../controls/use-reading.ts";
@@ -34,7 +34,7 @@ export function SlipRow({ entry, pick }: { entry: SlipEntry; pick: CheckedPick |
         <button
           type="button"
           class="icon-button"
-          disabled={isUnderWay(entry)}
+          disabled={isInFlight(entry)}
           aria-label={strings.slip.remove(label)}
           onClick={() => slip.remove(entryId(entry))}
         >

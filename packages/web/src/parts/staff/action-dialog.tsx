@@ -10,7 +10,7 @@ import { type Sent, useSubmit } from "../controls/use-submit.ts";
 import { Trouble } from "./trouble.tsx";
 
 /** What the admin has entered. */
-export interface Entered {
+export interface ActionInput {
   readonly form: FormData;
   readonly reason: string;
   /** The admin accepts that the house may lose more than the margin. */
@@ -28,7 +28,7 @@ interface ActionProps<Value> {
   readonly isDangerous?: boolean;
   readonly isWide?: boolean;
   readonly disabled?: boolean;
-  readonly send: (entered: Entered) => Sent<Value>;
+  readonly send: (entered: ActionInput) => Sent<Value>;
   readonly onDone: (value: Value, index: number) => void;
   readonly onInput?: (form: FormData) => void;
   readonly children?: ComponentChildren;

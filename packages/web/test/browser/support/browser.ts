@@ -104,7 +104,7 @@ export async function signIn(page: Page, username: string, password: string): Pr
 }
 
 /** Deposits 1 000.00 more than an account begins with, on the account page. */
-export async function becomeRich(page: Page): Promise<void> {
+export async function depositThousand(page: Page): Promise<void> {
   await page.goto("/account");
   await page.getByLabel("Amount").fill("1000");
   await page.getByRole("button", { name: "Deposit" }).click();

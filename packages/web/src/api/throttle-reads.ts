@@ -5,19 +5,19 @@
  * @param rest resolves when the next reading may begin
  * @returns what to call at each movement
  */
-export function readAnew(read: () => Promise<void>, rest: () => Promise<void>): () => void {
+export function throttleReads(read: () => Promise<void>, rest: () => Promise<void>): () => void {
   let hasMoved = false;
-  let isAtWork = false;
+  let isReading = false;
   const work = async (): Promise<void> => {
-    isAtWork = true;
+    isReading = true;
     while (hasMoved) {
       hasMoved = false;
       await Promise.all([read(), rest()]);
     }
-    isAtWork = false;
+    isReading = false;
   };
   return () => {
     hasMoved = true;
-    if (!isAtWork) void work();
+    if (!isReading) void work();
   };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readAnew } from "../../src/api/read-anew.ts";
+import { throttleReads } from "../../src/api/throttle-reads.ts";
 
 /** Lets pending promises settle. */
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -8,7 +8,7 @@ function watched() {
   const begun = { readings: 0 };
   let answer: () => void = () => undefined;
   let wake: () => void = () => undefined;
-  const moved = readAnew(
+  const moved = throttleReads(
     () => {
       begun.readings += 1;
       return new Promise((resolve) => {

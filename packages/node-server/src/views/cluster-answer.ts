@@ -28,7 +28,11 @@ export function ownReport(
   };
 }
 
-export function clusterAnswer(log: ReplicatedLog, own: NodeAnswer, peers: PeerReports): ClusterAnswer {
+export function clusterAnswer(
+  log: Pick<ReplicatedLog, "status">,
+  own: NodeAnswer,
+  peers: PeerReports,
+): ClusterAnswer {
   const status = log.status();
   return {
     nodeId: status.nodeId,
@@ -55,9 +59,9 @@ function otherReport(member: LogMember, status: LogStatus, said: NodeAnswer | un
   };
 }
 
-/** Reports can be a second old. Only the log names the leader, so there are never two. */
+/** Reports can be a second old, so the log decides who leads and who was promoted. */
 function roleOf({ nodeId, voter }: LogMember, { leader }: LogStatus, said?: NodeAnswer): NodeAnswer["role"] {
   if (nodeId === leader) return "leader";
-  if (said === undefined) return voter ? "follower" : "learner";
+  if (said === undefined || said.role === "learner") return voter ? "follower" : "learner";
   return said.role === "leader" ? "follower" : said.role;
 }

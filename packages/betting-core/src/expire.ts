@@ -11,10 +11,14 @@ import type { BookState } from "./state/book-state.ts";
 import { type GameRecord, STOP } from "./state/game-record.ts";
 import { type GameId, SYSTEM, trusted } from "./units.ts";
 
+/** The rest waits for the next tick. Bets are refused from the deadline on in any case. */
+const STOPS_PER_TICK_MAX = 512;
+
 export function expire(state: BookState): AcceptedOutcome<"expire"> {
   const { games, waiting, requests, at } = state;
+  let stopsLeft = state.version === 1 ? Number.POSITIVE_INFINITY : STOPS_PER_TICK_MAX;
   let closedGames = 0;
-  for (let id = games.closing.due(at); id !== 0; id = games.closing.due(at)) {
+  for (let id = games.closing.due(at); id !== 0 && stopsLeft > 0; id = games.closing.due(at)) {
     const gameId = trusted<GameId>(id);
     changeStatus(
       state,
@@ -22,9 +26,11 @@ export function expire(state: BookState): AcceptedOutcome<"expire"> {
       STOP.clock,
     );
     closedGames++;
+    stopsLeft--;
   }
-  for (let id = games.expiring.due(at); id !== 0; id = games.expiring.due(at)) {
+  for (let id = games.expiring.due(at); id !== 0 && stopsLeft > 0; id = games.expiring.due(at)) {
     stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, "Prices are out of date");
+    stopsLeft--;
   }
   decideWaitingBets(state);
   voidOverdue(state);

@@ -197,3 +197,14 @@ describe("a bet in play", () => {
     expect(desk.book.totals().bets).toBe(300);
   });
 });
+
+it("a tick stops at most 512 markets, and those that are left take no bets meanwhile", () => {
+  const desk = deskWith();
+  for (let id = 1; id <= 600; id++) {
+    desk.accept("putFixture", match([market("bothScore", [1.9, 1.9])], { ref: `m${id}`, inPlay: id > 300 }));
+    desk.accept("setPrices", { gameId: id, odds: prices(1.9, 1.9), validMs: 1000 });
+  }
+  expect(desk.tick(KICK_OFF)).toHaveLength(512);
+  expect(desk.answer("placeBet", desk.slip(600, 1, 100))).toBe("betting_closed");
+  expect(desk.tick(KICK_OFF)).toHaveLength(88);
+});

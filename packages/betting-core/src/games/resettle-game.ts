@@ -6,7 +6,15 @@ import type { Outcome } from "../outcomes.ts";
 import { rejected } from "../rejected.ts";
 import type { BookState } from "../state/book-state.ts";
 import { decisionOf, resultFacts, sameResult } from "./decision.ts";
-import { giveResult, paidUnder, previewHashOf, settlementOf, stalePreview } from "./settlement.ts";
+import { overridden } from "./overridden.ts";
+import {
+  giveResult,
+  lossBeyondMargin,
+  paidUnder,
+  previewHashOf,
+  settlementOf,
+  stalePreview,
+} from "./settlement.ts";
 
 export function resettleGame(state: BookState, command: ResettleGame): Outcome<"resettleGame"> {
   const { gameId } = command;
@@ -27,12 +35,13 @@ export function resettleGame(state: BookState, command: ResettleGame): Outcome<"
 
   const reversed = paidUnder(state, game, replaced);
   giveResult(state, game, result, settlement.paid - reversed);
+  const excess = state.version === 1 ? 0 : lossBeyondMargin(game, settlement.bookResult);
   state.note(type, {
     actor: command.actor,
     gameId,
     reason: command.reason,
     before: { ...(undoesVoid ? { status: "voided" } : {}), ...resultFacts(replaced), paid: reversed },
-    after: { ...resultFacts(result), paid: settlement.paid },
+    after: { ...resultFacts(result), paid: settlement.paid, ...overridden(excess, excess) },
   });
   state.emitBook();
   state.reference = 1;

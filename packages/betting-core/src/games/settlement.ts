@@ -33,6 +33,11 @@ export function settlementOf(state: BookState, game: GameRecord, decision: GameR
   };
 }
 
+/** How much more than its margin a result costs. A correction can do that, if bets were voided under the old result. */
+export function lossBeyondMargin({ text }: GameRecord, bookResult: number): number {
+  return Math.max(0, -bookResult - text.pricing.margin);
+}
+
 /** What the standing bets of a game get under a ruling. */
 export function paidUnder(state: BookState, game: GameRecord, result: Ruling | null): number {
   if (result === null) return 0;

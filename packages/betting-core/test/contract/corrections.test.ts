@@ -153,12 +153,20 @@ describe("voiding", () => {
     expect(desk.statement("bob")).toEqual(["stake -1000", "adjustment 1000"]);
   });
 
-  it("after the result is tested against that result alone: a corrected score may exceed the margin", () => {
-    const desk = coveredBets();
-    desk.record({ state: "final", score: [0, 1] });
-    desk.accept("voidBet", { betId: 1, reason });
-    expect(desk.record(HOME_WIN, { reason }).bookResult).toBe(-2000);
-  });
+  it.each(["facts", "hand"])(
+    "after the result lets a correction by %s exceed the margin, on record",
+    (by) => {
+      const desk = coveredBets();
+      desk.record({ state: "final", score: [0, 1] });
+      desk.accept("voidBet", { betId: 1, reason });
+      const { bookResult } =
+        by === "facts"
+          ? desk.record(HOME_WIN, { reason })
+          : desk.accept("resettleGame", { gameId: 1, winner: "opt1", reason });
+      expect(bookResult).toBe(-2000);
+      expect(desk.book.audit().items[0]?.after).toMatchObject({ marginExceededBy: 1000 });
+    },
+  );
 
   it("after the result is refused in a pool", () => {
     const desk = deskWith(match([{ ...TOTAL, pricing: { strategy: "tote", prior: [5000, 5000] } }]));

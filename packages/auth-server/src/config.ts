@@ -38,6 +38,8 @@ export interface AuthConfig {
   readonly rateLimit: number;
   /** Whether an admin without a second factor may do no more than a bettor. */
   readonly adminsNeedSecondFactor: boolean;
+  /** False if some actions need two admins: a promoted account could belong to the same person. */
+  readonly adminsMayPromote: boolean;
   /** The page's origin, such as `https://bets.example`. If undefined, it is taken from the request. */
   readonly pageOrigin: string | undefined;
   /** New accounts of one address a minute. */
@@ -72,6 +74,7 @@ export const VARIABLES: Variables = [
     "0",
     "1: admins have only a bettor's rights until they log in with a passkey or recovery code",
   ],
+  ["QUORUMBOOK_SECOND_PERSON", "", "as on the game nodes; if set, only create-admin makes admins"],
   ["QUORUMBOOK_ORIGIN", "", "where the page is, https://bets.example; unset: what the entry point says"],
   ["QUORUMBOOK_REGISTRATIONS", "20", "new accounts of one address a minute, 1 or more"],
   ["QUORUMBOOK_WEB_ROOT", "", "folder of the built web app; unset: none is served"],
@@ -111,6 +114,7 @@ export function readConfig(env: Environment): AuthConfig {
       "QUORUMBOOK_ADMIN_SECOND_FACTOR",
       optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR"),
     ),
+    adminsMayPromote: optional(env, "QUORUMBOOK_SECOND_PERSON") === "",
     pageOrigin: readOrigin(optional(env, "QUORUMBOOK_ORIGIN")),
     registrations: readInteger(
       "QUORUMBOOK_REGISTRATIONS",

@@ -32,6 +32,7 @@ describe("the configuration", () => {
       sessionLifetime: 2_592_000,
       rateLimit: 1,
       adminsNeedSecondFactor: false,
+      adminsMayPromote: true,
       pageOrigin: undefined,
       registrations: 20,
       webRoot: undefined,

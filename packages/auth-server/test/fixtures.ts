@@ -62,6 +62,7 @@ type TestConfig = Partial<
     | "rateLimit"
     | "registrations"
     | "adminsNeedSecondFactor"
+    | "adminsMayPromote"
     | "pageOrigin"
     | "webRoot"
     | "trustedProxies"
@@ -84,6 +85,7 @@ export async function testServer(overrides: TestConfig = {}): Promise<TestServer
     sessionLifetime: 30 * 24 * 3600,
     rateLimit: 1,
     adminsNeedSecondFactor: false,
+    adminsMayPromote: true,
     pageOrigin: undefined,
     registrations: 20,
     webRoot: undefined,

@@ -41,6 +41,8 @@ export interface Services {
   readonly programKeys: KeyRepository;
   readonly audit: AuditLog;
   readonly secondFactors: SecondFactors;
+  /** Whether an admin may make another user an admin. */
+  readonly adminsMayPromote: boolean;
   /** The configured origin of the page, such as `https://bets.example`. */
   readonly pageOrigin: string | undefined;
   /** Wrong logins and wrong current passwords. */
@@ -60,6 +62,7 @@ export interface ServiceParts {
     | "sessionIdle"
     | "sessionLifetime"
     | "adminsNeedSecondFactor"
+    | "adminsMayPromote"
     | "pageOrigin"
     | "rateLimit"
   >;
@@ -106,6 +109,7 @@ export function createServices(parts: ServiceParts): Services {
       { adminsNeedOne: config.adminsNeedSecondFactor },
       clock,
     ),
+    adminsMayPromote: config.adminsMayPromote,
     pageOrigin: config.pageOrigin,
     wrongAttempts: attemptLimiter(Math.ceil(WRONG_LOGINS_MAX * config.rateLimit), clock),
     familiar: familiarAddresses(),

@@ -17,7 +17,7 @@ import {
   UsersQuery,
 } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
-import { parseUserId } from "../units.ts";
+import { parseUserId, type UserId } from "../units.ts";
 
 export function usersRoutes(app: App, services: Services): void {
   const { users, clock } = services.accounts;
@@ -66,6 +66,7 @@ export function usersRoutes(app: App, services: Services): void {
     async (request) => {
       const id = parseUserId(request.params.id);
       const actor = callerOf(request).user.id;
+      if (id !== undefined && request.body.role === "admin") await checkPromotion(services, id);
       const changed =
         id && (await users.update(id, request.body, { actor, at: clock(), origin: originOf(request) }));
       if (changed === undefined || changed === "not_found") {
@@ -112,4 +113,16 @@ export function usersRoutes(app: App, services: Services): void {
       return reply.code(204).send(null);
     },
   );
+}
+
+/** If actions need two admins, one of them must not be able to appoint the other. */
+async function checkPromotion({ accounts, adminsMayPromote }: Services, id: UserId): Promise<void> {
+  if (adminsMayPromote) return;
+  const user = await accounts.users.findCredentialsById(id);
+  if (user === undefined || user.role === "admin") return;
+  throw new ProblemError({
+    code: "forbidden",
+    detail:
+      "Some actions need two admins, so an admin cannot appoint another. Run quorumbook create-admin on the server.",
+  });
 }

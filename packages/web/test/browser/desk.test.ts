@@ -221,7 +221,7 @@ test("support corrects the odds of a bet, and sets a customer's terms", async ()
 });
 
 test("a corrected result has a preview, and a second admin approves the write-off of its debt", async () => {
-  const [ida, second] = [await newUser("ida"), await newUser("deputy")];
+  const [ida, second] = [await newUser("ida"), await newUser("double")];
   const [match] = await importMatches(call, [
     matchOf("Leeds", "Hull", { startsAt: inHours(-2), inPlay: true }),
   ]);
@@ -242,7 +242,11 @@ test("a corrected result has a preview, and a second admin approves the write-of
   await page.goto(`/admin/customers/${second.id}`);
   await press("Change access");
   await dialog.getByLabel("Role").selectOption("Admin");
+  await press("Save", dialog);
+  await dialog.getByText("an admin cannot appoint another").waitFor();
+  await dialog.getByLabel("Role").selectOption("Operator");
   await confirm("Save");
+  await suite.system.createAdmin("deputy");
   await page.goto(`/admin/customers/${ida.id}`);
   await press("Write off the debt");
   await dialog.getByLabel("Reason").fill("our mistake");
@@ -250,7 +254,7 @@ test("a corrected result has a preview, and a second admin approves the write-of
   const link = await dialog.getByLabel("Send this link").inputValue();
   expect(await balanceOf(ida.call)).toBe(-5_000);
   const deputy = await suite.open();
-  await signIn(deputy, "deputy", PASSWORD);
+  await signIn(deputy, "deputy", suite.system.admin.password);
   await deputy.goto(link);
   await deputy.getByRole("link", { name: "ida" }).waitFor();
   await expectAccessible(deputy);

@@ -14,6 +14,8 @@ export interface System {
   readonly admin: { readonly username: string; readonly password: string };
   /** `npm run cluster -- …` for this system. */
   cluster(...command: string[]): Promise<void>;
+  /** `quorumbook create-admin`, with the password of the first admin. */
+  createAdmin(username: string): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -45,7 +47,7 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
   const running = process.env["QUORUMBOOK_ENTRY_POINT"];
   if (running !== undefined) {
     const env = { ...process.env, PORT: new URL(running).port };
-    return { origin: running, admin, cluster: clusterCommand(env), stop: async () => undefined };
+    return { origin: running, admin, ...commandsOf(env, password), stop: async () => undefined };
   }
   const port = await freePorts();
   const data = await mkdtemp(join(tmpdir(), "quorumbook-browser-"));
@@ -83,15 +85,21 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
     await stop();
     throw error;
   }
-  return { origin, admin, cluster: clusterCommand(env), stop };
+  return { origin, admin, ...commandsOf(env, password), stop };
 }
 
-function clusterCommand(env: NodeJS.ProcessEnv): System["cluster"] {
-  return async (...command) => {
-    await run(process.execPath, [...NODE_ARGUMENTS, "packages/system/src/main.ts", "cluster", ...command], {
-      cwd: ROOT,
-      env,
-    });
+function commandsOf(env: NodeJS.ProcessEnv, password: string): Pick<System, "cluster" | "createAdmin"> {
+  const quorumbook = async (words: readonly string[], more = {}): Promise<void> => {
+    const options = { cwd: ROOT, env: { ...env, ...more } };
+    await run(process.execPath, [...NODE_ARGUMENTS, "packages/system/src/main.ts", ...words], options);
+  };
+  const accounts = {
+    QUORUMBOOK_AUTH_DATA: join(env["QUORUMBOOK_DATA"] ?? "data", "auth"),
+    QUORUMBOOK_PASSWORD: password,
+  };
+  return {
+    cluster: (...command) => quorumbook(["cluster", ...command]),
+    createAdmin: (username) => quorumbook(["create-admin", username], accounts),
   };
 }
 

@@ -4,7 +4,7 @@ import { checkBook, minorUnits, restoreBook } from "@quorumbook/betting-core";
 import { readSeason } from "../season/read-season.ts";
 import { replay, seasonLog } from "./season.ts";
 
-const log = seasonLog(readSeason(), { commissionBp: 500, margin: minorUnits(5_000) });
+const log = seasonLog(await readSeason(), { commissionBp: 500, margin: minorUnits(5_000) });
 const started = performance.now();
 const { book, result } = await replay(log);
 const seconds = (performance.now() - started) / 1_000;

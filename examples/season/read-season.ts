@@ -24,12 +24,12 @@ type Row<Column extends string = never> = TableRow<Column | (typeof MATCH_COLUMN
  *
  * @throws InputError that names the file, the row and the cause
  */
-export function readSeason(
+export async function readSeason(
   resultsFile = join(import.meta.dirname, "premier-league-2023-24.csv"),
   priorsFile = join(import.meta.dirname, "premier-league-2023-24-prior.csv"),
-): Match[] {
-  const priors = readByMatch(priorsFile, ["p_home_bp", "p_draw_bp", "p_away_bp"], readPrior);
-  const matches = readByMatch(resultsFile, ["home_goals", "away_goals"], (row, name): Match => {
+): Promise<Match[]> {
+  const priors = await readByMatch(priorsFile, ["p_home_bp", "p_draw_bp", "p_away_bp"], readPrior);
+  const matches = await readByMatch(resultsFile, ["home_goals", "away_goals"], (row, name): Match => {
     const { date, home, away } = row.cells;
     const advice = " Remove matches that were not played.";
     const score = [
@@ -44,14 +44,14 @@ export function readSeason(
   return [...matches.values()];
 }
 
-function readByMatch<const Column extends string, Value>(
+async function readByMatch<const Column extends string, Value>(
   file: string,
   columns: readonly Column[],
   read: (row: Row<Column>, name: string) => Value,
-): Map<string, Value> {
+): Promise<Map<string, Value>> {
   const values = new Map<string, Value>();
   try {
-    const { rows } = readTable(readFileSync(file), {
+    const { rows } = await readTable(readFileSync(file), {
       required: [...MATCH_COLUMNS, ...columns],
       others: "ignore",
     });

@@ -7,7 +7,7 @@ import { readSeason } from "../season/read-season.ts";
 
 const STRATEGIES: readonly PricingStrategyName[] = ["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"];
 
-const asPlayed = seasonLog(readSeason(), { commissionBp: 500 });
+const asPlayed = seasonLog(await readSeason(), { commissionBp: 500 });
 const money = (minor: number): string => (minor / 100).toFixed(2).padStart(11);
 
 console.log("strategy    bets taken      staked   house won  % of staked  worst game");

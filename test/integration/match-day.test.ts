@@ -29,7 +29,7 @@ const bet = (gameId: number, odds: number) => bettor.placeBet({ gameId, outcome:
 const balance = async () => (await run("customer show bettor-1 --json")).balance;
 
 beforeAll(async () => {
-  system = await startSystem(process.env, [], () => undefined);
+  system = await startSystem({ ...process.env, QUORUMBOOK_RATE_LIMIT: "1" }, [], () => undefined);
   const { username, password } = await system.createAdmin("trader");
   const admin = new QuorumbookClient({ url: system.entry });
   await admin.login(username, password);
@@ -67,6 +67,15 @@ it("names the row and column of a fixture that the book refuses", async () => {
   );
   expect(out).toContain("row 2, column startsAt (x): invalid_request");
   expect(String(error)).toContain("1 of 1 fixtures refused");
+});
+
+it("previews which matches of a long file the house cannot back", async () => {
+  const rows = MATCHES.map((n) => `big-${n},Cup,A,B,${kickOff},true,1x2,2 3 4,3000000`);
+  const file = saved("big.csv", ["ref,competition,home,away,startsAt,inPlay,type,odds,margin", ...rows]);
+  expect((await attempt(`import ${file} --dry-run`)).out).toContain(
+    "33 created, 0 changed, 0 same, 7 refused",
+  );
+  expect(String((await attempt("markets big-1")).error)).toContain('no fixture has the ref "big-1"');
 });
 
 it("takes bets unless everything is suspended", async () => {

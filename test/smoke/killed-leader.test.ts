@@ -11,7 +11,7 @@ import { startSystem } from "../trials/system/trial-system.ts";
 import { waitUntilBack } from "../trials/system/wait-until-back.ts";
 
 it("a bet is on all three nodes, once, though the one that led when it was placed was killed", async () => {
-  const system = await startSystem(process.env, [], () => undefined);
+  const system = await startSystem({ ...process.env, QUORUMBOOK_RATE_LIMIT: "0" }, [], () => undefined);
   try {
     const tally = new Tally();
     const admin = await Session.logIn(system.entry, await system.createAdmin("smoke-admin"));

@@ -294,8 +294,8 @@ export interface Book {
   fixtures(query?: FixturesQuery): Page<FixtureView>;
   /** Undefined if there is no such fixture. */
   fixtureExposure(id: number): FixtureExposureView | undefined;
-  /** What these commands would answer, one after another, at that time. New ids are those that they would get now. */
-  previewFixtures(commands: readonly CommandOf<"putFixture">[], at?: UnixMillis): Outcome<"putFixture">[];
+  /** Starts a dry run at that time. The function answers each command as if the earlier ones had been applied. */
+  previewFixtures(at?: UnixMillis): (command: CommandOf<"putFixture">) => Outcome<"putFixture">;
   /** What `recordFacts` would do at that time, or why it is refused. A correction needs no reason here. */
   previewFacts(id: number, facts: Facts, at?: UnixMillis): FactsPreviewView | Rejection;
   /** The users of all accounts, oldest account first. */

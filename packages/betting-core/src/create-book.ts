@@ -301,8 +301,8 @@ class ColumnBook implements Book {
     return fixture === undefined ? undefined : fixtureExposure(this.#state, fixture);
   }
 
-  previewFixtures(commands: readonly PutFixture[], at: UnixMillis = this.at): Outcome<"putFixture">[] {
-    return previewFixtures(this.#state, commands, Math.max(at, this.at));
+  previewFixtures(at: UnixMillis = this.at): (command: PutFixture) => Outcome<"putFixture"> {
+    return previewFixtures(this.#state, Math.max(at, this.at));
   }
 
   previewFacts(id: number, facts: Facts, at: UnixMillis = this.at): FactsPreviewView | Rejection {

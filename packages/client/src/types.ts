@@ -176,6 +176,8 @@ export type RulesChange = Wire<contract.RulesChange>;
 export type BetCorrection = Wire<contract.BetCorrection>;
 /** `from` and `to` are about `startsAt`; `q` finds fixtures that have all its words. */
 export interface FixtureFilter extends PageFilter {
+  /** Finds this one fixture, whatever the other filters say. */
+  readonly ref?: string | undefined;
   readonly competition?: string | undefined;
   readonly state?: FixtureState | undefined;
   readonly from?: string | undefined;

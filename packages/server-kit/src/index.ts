@@ -31,6 +31,7 @@ export {
   type ProblemTable,
   type Refusal,
 } from "./problem.ts";
+export { inSlices } from "./in-slices.ts";
 export { cleanText } from "./text/clean-text.ts";
 export { decodeText } from "./text/decode-text.ts";
 export { InputError } from "./text/input-error.ts";

@@ -3,7 +3,8 @@ import { cleanText, readDecimal, readTable, readWhole, writeTable } from "../src
 
 const COLUMNS = { required: ["home", "startsAt"], optional: ["line"] } as const;
 const CLEAN = "home,startsAt,line\n1. FC Köln,today,\nAtlético,tomorrow,2\n";
-const cellsOf = (file: string | Uint8Array) => readTable(file, COLUMNS).rows.map(({ cells }) => cells);
+const cellsOf = async (file: string | Uint8Array) =>
+  (await readTable(file, COLUMNS)).rows.map(({ cells }) => cells);
 
 describe("reading a table", () => {
   test.each<[string, string | Uint8Array]>([
@@ -22,15 +23,22 @@ describe("reading a table", () => {
     ["empty columns", CLEAN.replaceAll(/.+/g, ",$&,,")],
     ["a repeated header", CLEAN.replace("Atl", "home,startsAt,line\nAtl")],
     ["another order and spelling", "LINE\tStarts at\tHome\n\ttoday\t1. FC Köln\n2\ttomorrow\tAtlético"],
-  ])("gives the same rows with %s", (_, file) => {
-    expect(cellsOf(file)).toEqual([
+  ])("gives the same rows with %s", async (_, file) => {
+    expect(await cellsOf(file)).toEqual([
       { home: "1. FC Köln", startsAt: "today", line: "" },
       { home: "Atlético", startsAt: "tomorrow", line: "2" },
     ]);
   });
 
-  test("numbers rows as a spreadsheet does", () => {
-    const { rows } = readTable('Title\nhome,startsAt\n"two\nlines",a\n\nb,c', COLUMNS);
+  test("keeps letters and quoted lines whole in a long file", async () => {
+    const cells = await cellsOf(`home,startsAt\n${'"浦和\n""Köln""",on\n'.repeat(600)}`);
+    expect(cells).toEqual(
+      Array.from({ length: 600 }, () => ({ home: '浦和 "Köln"', startsAt: "on", line: "" })),
+    );
+  });
+
+  test("numbers rows as a spreadsheet does", async () => {
+    const { rows } = await readTable('Title\nhome,startsAt\n"two\nlines",a\n\nb,c', COLUMNS);
     expect(rows.map(({ row }) => row)).toEqual([3, 5]);
   });
 
@@ -45,9 +53,10 @@ describe("reading a table", () => {
     ["row 1, column lien: unknown column", CLEAN.replace("line", "lien")],
     ["row 1, column home: the header names this column twice", CLEAN.replace("line", "Home")],
     ['row 3: "5" is in a column without a name', CLEAN.replace("2", "2,5")],
+    ["row 2: a quoted cell", CLEAN.replace("1. FC", '"1." FC').repeat(20)],
     ["row 3: a quoted cell", CLEAN.replace("Atl", '"Atl')],
-  ])("refuses with: %s", (message, file) => {
-    expect(() => cellsOf(file)).toThrow(message);
+  ])("refuses with: %s", async (message, file) => {
+    await expect(cellsOf(file)).rejects.toThrow(message);
   });
 });
 

@@ -33,9 +33,9 @@ export interface SeasonOptions {
 const DEFAULT_BETS = 110;
 const DEFAULT_SEED = 2024;
 
-function readMatches(): Match[] {
+async function readMatches(): Promise<Match[]> {
   try {
-    return readSeason();
+    return await readSeason();
   } catch (error) {
     throw error instanceof InputError ? new CommandError(error.message) : error;
   }
@@ -58,7 +58,7 @@ export async function seasonCommand(
     bets: wholeNumber(given, "bets", DEFAULT_BETS, 1, 100_000),
     seed: wholeNumber(given, "seed", DEFAULT_SEED, 0, SEED_MAX),
   };
-  const matches = readMatches();
+  const matches = await readMatches();
   const say = (line: string) => tell(`season: ${line}\n`);
   const startFlags = ["nginx", "nats"].filter((name) => given.has(name)).map((name) => `--${name}`);
   return onSystem(env, startFlags, say, async (system) => {

@@ -59,7 +59,7 @@ export async function openSystem(
     say(`using the running system at http://${HOST}:${entryPort}`);
     return connected(running, entryPort, false, false, async () => undefined);
   }
-  return startSystem(env, options, say);
+  return startSystem({ ...env, QUORUMBOOK_RATE_LIMIT: "0" }, options, say);
 }
 
 function connected(
@@ -100,7 +100,6 @@ export async function startSystem(
       PORT: String(port),
       QUORUMBOOK_DATA: dataDir,
       QUORUMBOOK_NODES: String(NODES),
-      QUORUMBOOK_RATE_LIMIT: "0",
     },
     // The system exits when this pipe closes.
     stdio: ["pipe", "pipe", "inherit"],

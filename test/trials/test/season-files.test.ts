@@ -19,11 +19,11 @@ function read(results: string, chances = "4000,3000,3000") {
   return readSeason(join(folder, "results.csv"), join(folder, "prior.csv"));
 }
 
-it("a season saved by a spreadsheet reads like the plain file", () => {
+it("a season saved by a spreadsheet reads like the plain file", async () => {
   const saved =
     '\uFEFFResults\r\n\r\nAway;Home;Date;Away goals;Home goals;Crowd\r\nMainz;"Köln";2023-08-11;1;2;50000\r\n';
-  expect(read(saved)).toEqual(read(`${HEADER}${MATCH},2,1`));
-  expect(read(saved)).toMatchObject([{ home: "Köln", score: [2, 1], winner: "opt1" }]);
+  expect(await read(saved)).toEqual(await read(`${HEADER}${MATCH},2,1`));
+  expect(await read(saved)).toMatchObject([{ home: "Köln", score: [2, 1], winner: "opt1" }]);
 });
 
 it.each([
@@ -36,17 +36,15 @@ it.each([
   ["2023-08-11,Köln,,1,1", /row 2: .*two different teams/],
   ["2023-08-11,Mainz,Köln,1,1", /row 2: Mainz v Köln .* missing in .*prior.csv/],
   ["", /no rows/],
-])("the results %j are refused with place and cause", (rows, message) => {
-  expect(() => read(HEADER + rows)).toThrow(message);
+])("the results %j are refused with place and cause", async (rows, message) => {
+  await expect(read(HEADER + rows)).rejects.toThrow(message);
 });
 
-it("chances must sum to 10000", () => {
-  expect(() => read(`${HEADER}${MATCH},2,1`, "40,30,30")).toThrow(/prior.csv: row 2: .*sum to 10000/);
+it("chances must sum to 10000", async () => {
+  await expect(read(`${HEADER}${MATCH},2,1`, "40,30,30")).rejects.toThrow(/prior.csv: row 2: .*sum to 10000/);
 });
 
-it("the season's markets have wins, losses, pushes and halves", () => {
-  const grades = readSeason()
-    .flatMap(marketsOf)
-    .flatMap((market) => market.grades);
+it("the season's markets have wins, losses, pushes and halves", async () => {
+  const grades = (await readSeason()).flatMap(marketsOf).flatMap((market) => market.grades);
   expect(new Set(grades)).toEqual(new Set(["won", "lost", "void", "halfWon", "halfLost"]));
 });

@@ -9,8 +9,8 @@ import { Tally } from "../crowd/tally.ts";
 import { planBet } from "../season/bet-plan.ts";
 import { readSeason } from "../../../examples/season/read-season.ts";
 
-describe("the season's matches", () => {
-  const matches = readSeason();
+describe("the season's matches", async () => {
+  const matches = await readSeason();
 
   it("are 380, of 20 teams that each met each other twice", () => {
     expect(matches).toHaveLength(380);

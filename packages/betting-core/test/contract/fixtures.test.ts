@@ -120,7 +120,7 @@ describe("an import", () => {
     ];
     const commands = fixtures.map((fixture) => command("putFixture", fixture) as CommandOf<"putFixture">);
     const digest = desk.book.digest();
-    const preview = desk.book.previewFixtures(commands, unixMillis(START));
+    const preview = commands.map(desk.book.previewFixtures(unixMillis(START)));
     expect(desk.book.digest()).toBe(digest);
     expect(commands.map((each) => desk.apply(each).outcome)).toEqual(preview);
   });

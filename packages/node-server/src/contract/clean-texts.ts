@@ -15,7 +15,7 @@ interface Schema {
  */
 export function cleanTexts({ pattern, items, properties }: Schema, value: unknown, path = ""): unknown {
   if (pattern === TEXT_PATTERN) return cleanOne(value as string, path);
-  if (items !== undefined)
+  if (items !== undefined && hasText(items))
     return (value as unknown[]).map((item, at) => cleanTexts(items, item, `${path}/${at}`));
   if (properties === undefined) return value;
   return Object.fromEntries(
@@ -23,6 +23,13 @@ export function cleanTexts({ pattern, items, properties }: Schema, value: unknow
       name,
       cleanTexts(properties[name] ?? {}, field, `${path}/${name}`),
     ]),
+  );
+}
+
+/** Long lists without texts, such as the markets of a season, are not copied. */
+function hasText({ pattern, items, properties = {} }: Schema): boolean {
+  return (
+    pattern === TEXT_PATTERN || (items === undefined ? Object.values(properties) : [items]).some(hasText)
   );
 }
 

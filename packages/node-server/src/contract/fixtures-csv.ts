@@ -1,5 +1,12 @@
 // Reads fixtures from CSV with one market a row. The route and the command line both use it.
-import { InputError, readDecimal, readTable, readWhole, type TableRow } from "@quorumbook/server-kit";
+import {
+  InputError,
+  inSlices,
+  readDecimal,
+  readTable,
+  readWhole,
+  type TableRow,
+} from "@quorumbook/server-kit";
 import { FixtureRequest } from "./market-requests.ts";
 import { MarketType, Period } from "./scalars.ts";
 import { timeFromWire, timeToWire } from "./times.ts";
@@ -49,13 +56,13 @@ const fixtureGuard = compileGuard(FixtureRequest);
  *
  * @throws InputError that names row and column
  */
-export function readFixturesCsv(file: Uint8Array | string): CsvFixture[] {
-  const { rows, separator } = readTable(file, {
+export async function readFixturesCsv(file: Uint8Array | string): Promise<CsvFixture[]> {
+  const { rows, separator } = await readTable(file, {
     required: REQUIRED,
     optional: [...FIXTURE_COLUMNS, ...MARKET_COLUMNS],
   });
   const byRef = Map.groupBy(rows, (row) => required([row], "ref", REF));
-  return [...byRef.values()].map((group) => readFixture(group, separator));
+  return await Array.fromAsync(inSlices(byRef.values()), (group) => readFixture(group, separator));
 }
 
 /** The cell that a refusal is about. @param path JSON pointer into the fixture, such as `/markets/1/line` */
@@ -129,13 +136,13 @@ function oneOf(words: readonly string[]): CellType<string> {
 
 /** The value on which the rows agree; undefined if the cell is empty in all of them. */
 function optional<Value>(rows: readonly Row[], column: Column, type: CellType<Value>): Value | undefined {
-  let first: { value: Value; row: number } | undefined;
+  let first: { value: Value; text: string; row: number } | undefined;
   for (const { row, cells } of rows) {
-    if (cells[column] === "") continue;
+    if (cells[column] === "" || cells[column] === first?.text) continue;
     const value = type.read(cells[column]);
     const shown = `"${cells[column].slice(0, 80)}"`;
     if (value === undefined) throw new InputError(`${shown} must be ${type.expected}`, { row, column });
-    first ??= { value, row };
+    first ??= { value, text: cells[column], row };
     if (value !== first.value) {
       throw new InputError(`${shown} differs from row ${first.row}, which has the same ref`, { row, column });
     }

@@ -20,7 +20,7 @@ import {
 } from "./scalars.ts";
 
 /** Fixtures in one request. */
-const FIXTURES_MAX = 500;
+export const FIXTURES_MAX = 500;
 
 const Market = closed({
   type: MarketType,
@@ -47,6 +47,7 @@ export const ImportQuery = closed({
   echo: flag("the answer also has the fixtures as they were read"),
 });
 const fixtureFilter = {
+  ref: Type.Optional({ ...Text, description: "Finds this one fixture, whatever the other filters say" }),
   competition: Type.Optional(Text),
   state: Type.Optional(FixtureState),
   from: Type.Optional(Time),

@@ -79,7 +79,7 @@ export function rejectionProblem(rejection: Rejection): Refusal {
       const { balance, withdrawable } = rejection;
       const isLocked = withdrawable !== undefined && withdrawable < balance;
       const why = isLocked
-        ? ` You can withdraw ${withdrawable} now. A welcome gift must be staked first.`
+        ? ` You can withdraw ${withdrawable} now. The rest is a gift that must be staked first, or waits for funds from the house.`
         : "";
       return { code, detail: `The balance is ${balance}.${why}`, facts: { balance, withdrawable } };
     }

@@ -20,8 +20,8 @@ describe("fixtures from CSV", () => {
       "with a list of participants",
       PLAIN.replace("home,away", "participants").replaceAll("Köln,", "Köln | "),
     ],
-  ])("are the same %s", (_way, csv) => {
-    expect(readFixturesCsv(Buffer.from(csv)).map(({ fixture }) => fixture)).toStrictEqual([
+  ])("are the same %s", async (_way, csv) => {
+    expect((await readFixturesCsv(Buffer.from(csv))).map(({ fixture }) => fixture)).toStrictEqual([
       {
         ref: "m1",
         competition: "League",
@@ -45,7 +45,7 @@ describe("fixtures from CSV", () => {
     ["1.9 1.95", '"1,9 1,95"', "row 3, column odds"],
     ["1.9 1.95", "0.9 1.95", "row 3, column odds"],
     ["50000", "500.50", "row 2, column margin"],
-  ])("are refused if %s becomes %s", (good, bad, message) => {
-    expect(() => readFixturesCsv(PLAIN.replace(good, bad))).toThrow(message);
+  ])("are refused if %s becomes %s", async (good, bad, message) => {
+    await expect(readFixturesCsv(PLAIN.replace(good, bad))).rejects.toThrow(message);
   });
 });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { AuditPage, StatementPage } from "../../src/contract/answers.ts";
 import {
   ExposedFixturesPage,
@@ -94,6 +94,45 @@ describe("an import", () => {
       fixtures: [{ markets: [{}, { line: 2.5 }] }],
     });
     expectProblem(await postCsv("/api/games", csv("2,5")), 415, "unsupported_media_type");
+  });
+
+  it("lets other work run while it previews a long file", async () => {
+    const { startsAt } = day.match();
+    const rows = Array.from({ length: 200 }, (_, at) => `long-${at},Cup,A,B,${startsAt}`);
+    let [clock, turnBegan, longestTurn] = [0, 0, 0];
+    const { book } = node.node.services.machine;
+    const [start, find] = [performance.now(), book.fixture.bind(book)];
+    vi.spyOn(performance, "now").mockImplementation(() => start + clock);
+    // On this clock the preview of a fixture takes a millisecond.
+    vi.spyOn(book, "fixture").mockImplementation((ref) => {
+      longestTurn = Math.max(longestTurn, ++clock - turnBegan);
+      return find(ref);
+    });
+    let nextTurn = setImmediate(function onTurn() {
+      turnBegan = clock;
+      nextTurn = setImmediate(onTurn);
+    });
+    onTestFinished(() => {
+      clearImmediate(nextTurn);
+      vi.restoreAllMocks();
+    });
+    await postCsv("/api/fixtures?dryRun=true", ["ref,competition,home,away,startsAt", ...rows].join("\n"));
+    expect(clock).toBe(200);
+    expect(longestTurn).toBeLessThan(20);
+  });
+
+  it("names the first fixture that the schema refuses, or that there are too many", async () => {
+    const [good, bad] = [day.match(), day.match({ venue: "Wembley" })];
+    for (const [body, path] of [
+      [{ fixtures: [good, good, bad, bad] }, "/fixtures/2/venue"],
+      [{ fixtures: [good], dryRun: true }, "/dryRun"],
+      [{ fixtures: Array.from({ length: 501 }, () => good) }, "/fixtures"],
+    ] as const) {
+      expect((await day.admin("POST", "/api/fixtures", body)).body).toMatchObject({
+        status: 400,
+        errors: [{ path }],
+      });
+    }
   });
 
   it("takes 1 MiB and no more", async () => {

@@ -1,5 +1,7 @@
 // The one reader of tables: CSV as spreadsheets and people save it.
-import { CsvError, parse } from "csv-parse/sync";
+import { finished } from "node:stream/promises";
+import { CsvError, parse } from "csv-parse";
+import { inSlices } from "../in-slices.ts";
 import { cleanText } from "./clean-text.ts";
 import { decodeText } from "./decode-text.ts";
 import { InputError } from "./input-error.ts";
@@ -28,31 +30,36 @@ export interface Table<Name extends string> {
 
 /** The header must be among the first lines, after any titles. */
 const HEADER_WITHIN_LINES = 50;
+/** The parser needs a few milliseconds for this much, if all lines are short. */
+const CHUNK_BYTES = 256;
 
 /**
  * Finds columns by name, whatever their order, case, blanks and underscores. Skips titles above the header, empty
- * rows and repeated headers. The separator is the first comma, semicolon or tab of the header.
+ * rows and repeated headers. The separator is the first comma, semicolon or tab of the header. A long file does not
+ * block the event loop.
  *
  * @throws InputError that names the row and the cause
  */
-export function readTable<const Name extends string>(
+export async function readTable<const Name extends string>(
   file: Uint8Array | string,
   columns: Columns<Name>,
-): Table<Name> {
+): Promise<Table<Name>> {
   const names = [...columns.required, ...(columns.optional ?? [])];
   const lines = decodeText(file).split("\n");
   const headerRow = findHeader(lines, names, columns.required);
   const separator = /[,;\t]/.exec(lines[headerRow - 1] ?? "")?.[0] ?? ",";
-  const [header = [], ...records] = splitCells(lines.slice(headerRow - 1).join("\n"), separator, headerRow);
+  const records = await splitCells(lines.slice(headerRow - 1).join("\n"), separator, headerRow);
+  const header = records.shift() ?? [];
   const places = placeColumns(header, names, columns, headerRow);
-  const rows = records.flatMap((record, at) => {
+  const rows: TableRow<Name>[] = [];
+  for await (const [at, record] of inSlices(records.entries())) {
     const row = headerRow + 1 + at;
     const isHeader = header.every((title, place) => title === (record[place] ?? ""));
-    if (isHeader || record.every((cell) => cell === "")) return [];
+    if (isHeader || record.every((cell) => cell === "")) continue;
     refuseStrayCell(record, header, row);
     const cells = Object.fromEntries(names.map((name) => [name, record[places.get(name) ?? -1] ?? ""]));
-    return [{ row, cells: cells as Record<Name, string> }];
-  });
+    rows.push({ row, cells: cells as Record<Name, string> });
+  }
   if (rows.length === 0) throw new InputError("the file has a header but no rows");
   return { separator, columns: [...places.keys()], rows };
 }
@@ -79,16 +86,31 @@ function findHeader(lines: readonly string[], names: readonly string[], required
   );
 }
 
-function splitCells(text: string, separator: string, firstRow: number): string[][] {
+async function splitCells(text: string, separator: string, firstRow: number): Promise<string[][]> {
   const lenient = { relax_column_count: true, relax_quotes: true, trim: separator !== "\t" };
+  const parser = parse({ delimiter: separator, record_delimiter: "\n", ...lenient });
+  const records: string[][] = [];
+  parser.on("data", (record: string[]) => records.push(record.map(cleanText)));
+  // A pipe would collect the chunks and parse many at once.
+  const feed = async (): Promise<void> => {
+    for await (const chunk of inSlices(chunksOf(Buffer.from(text)))) {
+      await new Promise((parsed) => parser.write(chunk, parsed));
+      if (parser.destroyed) return;
+    }
+    parser.end();
+  };
   try {
-    const records = parse(text, { delimiter: separator, record_delimiter: "\n", ...lenient });
-    return records.map((record) => record.map(cleanText));
+    await Promise.all([finished(parser), feed()]);
+    return records;
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
     const row = firstRow + Number(error["records"]);
     throw new InputError('a quoted cell does not end with a quote. Write a quote inside it as ""', { row });
   }
+}
+
+function* chunksOf(bytes: Buffer): Generator<Buffer> {
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) yield bytes.subarray(at, at + CHUNK_BYTES);
 }
 
 function placeColumns<Name extends string>(

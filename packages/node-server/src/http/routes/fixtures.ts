@@ -171,8 +171,12 @@ export function fixtureRoutes(app: App, services: Services): void {
 
 function findFixtures(
   book: Book,
-  { competition, state, from, to, q, ...page }: FixturesQuery,
+  { ref, competition, state, from, to, q, ...page }: FixturesQuery,
 ): Page<FixtureView> {
+  if (ref !== undefined) {
+    const fixture = book.fixture(ref);
+    return { items: fixture === undefined ? [] : [fixture], nextCursor: null };
+  }
   return book.fixtures({
     ...(competition !== undefined && { competition }),
     ...(state !== undefined && { state }),

@@ -1,8 +1,9 @@
 // POST /api/fixtures: many fixtures as JSON or CSV. Each is its own log entry, and a refusal of one stops no other.
 import type { Book, CommandOf, Outcome, UserId } from "@quorumbook/betting-core";
-import { type FieldError, InputError } from "@quorumbook/server-kit";
+import { type FieldError, InputError, inSlices } from "@quorumbook/server-kit";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { fixtureCommand } from "../../commands/fixture-command.ts";
+import { checkImport } from "../../contract/check-import.ts";
 import { cellOf, type CsvFixture, readFixturesCsv } from "../../contract/fixtures-csv.ts";
 import { ImportAnswer, type ImportItem } from "../../contract/market-answers.ts";
 import { type FixtureRequest, FixturesBody, ImportQuery } from "../../contract/market-requests.ts";
@@ -28,7 +29,7 @@ function addImportRoute(app: App, services: Services): void {
     "text/csv",
     { parseAs: "buffer" },
     async (request: FastifyRequest, bytes: Buffer) => {
-      const file = parseCsv(bytes);
+      const file = await parseCsv(bytes);
       files.set(request, file);
       return { fixtures: file.map(({ fixture }) => fixture) };
     },
@@ -45,12 +46,18 @@ function addImportRoute(app: App, services: Services): void {
       },
       config: ADMIN_WRITE,
       bodyLimit: IMPORT_BYTES_MAX,
+      preValidation: async ({ body }) => checkImport(body),
     },
     async (request, reply) => {
       services.gateway.requireVersion(2);
-      const steps = request.body.fixtures.map((fixture) => stepOf(fixture, askerOf(request).actor));
+      const { actor } = askerOf(request);
+      const steps = await Array.fromAsync(inSlices(request.body.fixtures), (fixture) =>
+        stepOf(fixture, actor),
+      );
       const items =
-        request.query.dryRun === "true" ? preview(services, steps) : await submit(services, steps, reply);
+        request.query.dryRun === "true"
+          ? await preview(services, steps)
+          : await submit(services, steps, reply);
       return reply.send({
         items: items.map((item, at) => withRow(item, files.get(request)?.[at])),
         ...(request.query.echo === "true" && request.body),
@@ -59,9 +66,9 @@ function addImportRoute(app: App, services: Services): void {
   );
 }
 
-function parseCsv(bytes: Buffer): CsvFixture[] {
+async function parseCsv(bytes: Buffer): Promise<CsvFixture[]> {
   try {
-    return readFixturesCsv(bytes);
+    return await readFixturesCsv(bytes);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const { message, row, column } = error;
@@ -109,16 +116,11 @@ async function submit(
   return items;
 }
 
-function preview(services: Services, steps: readonly Step[]): ImportItem[] {
+function preview(services: Services, steps: readonly Step[]): Promise<ImportItem[]> {
   const { book } = services.machine;
-  const outcomes = book.previewFixtures(
-    steps.filter((step) => "type" in step),
-    logTime(services),
-  );
-  return steps.map((step) =>
-    "result" in step
-      ? step
-      : withoutNewIds(itemOf(step.ref, outcomes.shift() as Outcome<"putFixture">), book),
+  const outcomeOf = book.previewFixtures(logTime(services));
+  return Array.fromAsync(inSlices(steps), (step) =>
+    "result" in step ? step : withoutNewIds(itemOf(step.ref, outcomeOf(step)), book),
   );
 }
 

@@ -5,7 +5,7 @@ import { table } from "../../lib/table.ts";
 import { Refused } from "../online/api.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
-import { fixtureFinder } from "./fixture-finder.ts";
+import { findFixture } from "./find-fixture.ts";
 import { readInputFile } from "./input-file.ts";
 import { factsOf, readScores, type Score, type TypedFacts } from "./read-scores.ts";
 import { factsWords } from "./words.ts";
@@ -30,7 +30,6 @@ export async function enterScores(context: Context, file: string, options: Optio
 
 /** A fixture that is refused stops no other. Entering the same results again changes nothing. */
 async function settle({ desk, output }: Context, scores: readonly Score[], options: Options): Promise<void> {
-  const find = await fixtureFinder(desk);
   const refusals: string[] = [];
   const unlessRefused = <Value>(ref: string, answer: Promise<Value>): Promise<Value | undefined> =>
     answer.catch((error: unknown) => {
@@ -41,7 +40,7 @@ async function settle({ desk, output }: Context, scores: readonly Score[], optio
 
   const previews: Previewed[] = [];
   for (const { ref, facts } of scores) {
-    const fixture = find(ref);
+    const fixture = await findFixture(desk, ref);
     if (facts === undefined) output.progress(`${ref}: skipped, because it has no result`);
     const preview =
       facts &&

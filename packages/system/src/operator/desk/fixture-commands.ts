@@ -5,7 +5,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import type { Shell } from "../shell.ts";
 import { type Context, onDeskOf, withApproval, withPreview } from "./desk-command.ts";
 import { enterScore, enterScores } from "./enter-scores.ts";
-import { fixtureFinder } from "./fixture-finder.ts";
+import { findFixture } from "./find-fixture.ts";
 import { importFixtures } from "./import-fixtures.ts";
 import { readOrder, readScore, readState, readTime } from "./typed-values.ts";
 import { fixturesWords, gamesWords } from "./words.ts";
@@ -90,7 +90,7 @@ async function listFixtures(
 }
 
 async function showMarkets({ desk, output }: Context, ref: string): Promise<void> {
-  const { id } = (await fixtureFinder(desk))(ref);
+  const { id } = await findFixture(desk, ref);
   const fixture = await desk.ask((commands) => commands.fixture(id));
   output.answer(fixture, `${fixturesWords([fixture])}\n\n${gamesWords(desk, fixture.games)}`);
 }
@@ -106,7 +106,7 @@ async function changeFixtures(
     desk.list((commands, cursor) => commands.fixtures({ state, cursor }));
   const fixtures = all
     ? [...(await inState("halfTime")), ...(await inState("scheduled"))]
-    : refs.map(await fixtureFinder(desk));
+    : await Array.fromAsync(refs, (ref) => findFixture(desk, ref));
   for (const { id, ref } of fixtures) {
     const fixture = await desk.ask((commands, key) => commands.changeFixture(id, action, reason, key));
     const open = fixture.games.filter(({ status }) => status === "open").length;

@@ -6,8 +6,11 @@ import { Refused } from "../online/api.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { readInputFile } from "./input-file.ts";
 
-/** Small enough to stay under 1 MiB with 64 markets each, and to be answered within a request's time limit. */
-const FIXTURES_PER_REQUEST = 25;
+/** Few enough to be answered within a request's time limit. */
+const IMPORTED_AT_ONCE = 25;
+/** As many as a request takes, because a preview adds up margins only within one request. */
+const PREVIEWED_AT_ONCE = 500;
+const REQUEST_BYTES_MAX = 1_000_000;
 
 interface Listed {
   readonly fixture: NewFixture;
@@ -33,9 +36,9 @@ export async function importFixtures(context: Context, file: string, options: Pr
 async function readFixtures(file: string): Promise<readonly Listed[]> {
   // Loaded here, because it compiles schemas that no other command needs.
   const { cellOf, readFixturesCsv } = await import("@quorumbook/node-server/fixtures-csv");
-  return readInputFile(file, (text) => {
+  return readInputFile(file, async (text) => {
     if (/^\s*(\{|\[\s*[{\]])/.test(text)) return fromJson(JSON.parse(text) as object);
-    return readFixturesCsv(text).map((read) => ({
+    return (await readFixturesCsv(text)).map((read) => ({
       fixture: read.fixture,
       placeOf: (path) => {
         const { row, column } = cellOf(read, path);
@@ -63,9 +66,9 @@ async function send(
   dryRun: boolean,
 ): Promise<ImportItem[]> {
   const items: ImportItem[] = [];
-  for (let first = 0; first < listed.length; first += FIXTURES_PER_REQUEST) {
+  for (const part of partsOf(listed, dryRun ? PREVIEWED_AT_ONCE : IMPORTED_AT_ONCE)) {
+    const first = items.length;
     if (first > 0 && !dryRun) output.progress(`${first} of ${listed.length} fixtures sent`);
-    const part = listed.slice(first, first + FIXTURES_PER_REQUEST).map(({ fixture }) => fixture);
     try {
       items.push(...(await desk.ask((commands) => commands.importFixtures(part, { dryRun }))).items);
     } catch (error) {
@@ -76,6 +79,21 @@ async function send(
     }
   }
   return items;
+}
+
+function* partsOf(listed: readonly Listed[], most: number): Generator<NewFixture[]> {
+  let part: NewFixture[] = [];
+  let bytes = 0;
+  for (const { fixture } of listed) {
+    const size = Buffer.byteLength(JSON.stringify(fixture));
+    if (part.length === most || (part.length > 0 && bytes + size > REQUEST_BYTES_MAX)) {
+      yield part;
+      [part, bytes] = [[], 0];
+    }
+    part.push(fixture);
+    bytes += size;
+  }
+  yield part;
 }
 
 function summary(title: string, items: readonly ImportItem[], listed: readonly Listed[]): string {

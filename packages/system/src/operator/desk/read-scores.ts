@@ -26,8 +26,11 @@ export function factsOf({ state, score, halfTime, order }: TypedFacts): Facts | 
 }
 
 /** @throws InputError that names row and column */
-export function readScores(text: string): Score[] {
-  const { rows } = readTable(text, { required: ["ref"], optional: [...RESULT_COLUMNS, ...LABEL_COLUMNS] });
+export async function readScores(text: string): Promise<Score[]> {
+  const { rows } = await readTable(text, {
+    required: ["ref"],
+    optional: [...RESULT_COLUMNS, ...LABEL_COLUMNS],
+  });
   const rowOfRef = new Map<string, number>();
   return rows.map((row) => {
     const { ref } = row.cells;

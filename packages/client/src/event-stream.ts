@@ -4,15 +4,13 @@ import type { BookHistory } from "./book-history.ts";
 import type { Answer } from "./http-client.ts";
 import type {
   BetConfirmed,
-  BetRejected,
-  BetWaiting,
   PersonalMessage,
   PublicMessage,
   ServerMessage,
   StateMessage,
 } from "./messages.ts";
-import { networkProblem, NOT_CONNECTED, waitingProblem } from "./problem.ts";
-import type { BetOrder, Watched } from "./types.ts";
+import { SocketBets } from "./socket-bets.ts";
+import type { BetOrder, BetPlaced, Watched } from "./types.ts";
 
 /** The part of a WebSocket, the browser's or Node's, that is used. */
 export interface Socket {
@@ -27,6 +25,8 @@ export interface EventStreamPorts {
   /** `HttpClient.history`. With it, the stream starts over when the book was restored or replaced. */
   readonly history?: BookHistory;
   openSocket(): Socket;
+  /** `Commands.placeBet`. With it, bets go by request while the socket's node is silent. */
+  placeBet?(bet: BetOrder, key: string): Promise<Answer<BetPlaced>>;
   /** The access token, fresh if need be; null for a guest. */
   token(): Promise<string | null>;
   now(): number;
@@ -65,8 +65,6 @@ const PING_AFTER_MS = 5_000;
 const PONG_WITHIN_MS = 3_000;
 /** A connection attempt is given up after this. */
 const OPEN_WITHIN_MS = 6_000;
-/** A bet's answer is waited for so long: a node ends its wait within 5 s. */
-const ANSWER_WITHIN_MS = 8_000;
 /** A token that the socket refused is not offered again before this: by then a request has renewed it. */
 const REAUTHENTICATE_MS = 5_000;
 
@@ -74,11 +72,7 @@ export class EventStream {
   readonly #ports: EventStreamPorts;
   readonly #handlers: EventStreamHandlers;
   #games: "all" | "open" | readonly number[];
-  /** Bets that were sent and not answered, by their key. */
-  readonly #bets = new Map<
-    string,
-    { readonly bet: BetOrder; readonly settle: (answer: Answer<BetConfirmed>) => void }
-  >();
+  readonly #bets: SocketBets;
   #watched: Watched = {};
   #state: StreamState = { type: "connecting" };
 
@@ -107,6 +101,7 @@ export class EventStream {
     games: "all" | "open" | readonly number[] = "all",
   ) {
     this.#ports = ports;
+    this.#bets = new SocketBets(ports);
     this.#handlers = handlers;
     this.#games = games;
   }
@@ -126,6 +121,7 @@ export class EventStream {
     this.#stopped = true;
     this.#leaveHistory?.();
     this.#leaveHistory = undefined;
+    this.#bets.endSilence();
     this.#dropSocket();
   }
 
@@ -192,25 +188,9 @@ export class EventStream {
    * @returns the confirmation, or the problem; never throws
    */
   placeBet(bet: BetOrder, key: string): Promise<Answer<BetConfirmed>> {
-    if (this.#socket === null || this.#nodeId === "" || this.#authenticatedWith === null) {
-      const detail = "the stream is not connected and authenticated";
-      return Promise.resolve({
-        ok: false,
-        problem: { code: NOT_CONNECTED, status: 0, detail, facts: {} },
-      });
-    }
-    return new Promise((resolve) => {
-      const settle = (answer: Answer<BetConfirmed>): void => {
-        cancel();
-        this.#bets.delete(key);
-        resolve(answer);
-      };
-      const cancel = this.#ports.after(ANSWER_WITHIN_MS, () =>
-        settle({ ok: false, problem: networkProblem("no answer on the socket") }),
-      );
-      this.#bets.set(key, { bet, settle });
-      this.#send({ type: "placeBet", requestId: key, ...bet });
-    });
+    const isConnected = this.#socket !== null && this.#nodeId !== "" && this.#authenticatedWith !== null;
+    const send = (): void => this.#send({ type: "placeBet", requestId: key, ...bet });
+    return this.#bets.place(bet, key, isConnected ? send : undefined);
   }
 
   #connect(): void {
@@ -257,9 +237,7 @@ export class EventStream {
     const socket = this.#socket;
     this.#socket = null;
     socket?.close();
-    for (const { settle } of this.#bets.values()) {
-      settle({ ok: false, problem: networkProblem("the connection was lost") });
-    }
+    this.#bets.connectionLost();
   }
 
   #become(state: StreamState): void {
@@ -271,6 +249,7 @@ export class EventStream {
     if (typeof data !== "string") return;
     this.#lastHeard = this.#ports.now();
     this.#watchSilence();
+    if (this.#authenticatedWith !== null) this.#bets.endSilence();
     const message = JSON.parse(data) as ServerMessage;
     if (message.type === "welcome") this.#compareHistory(message.bookId, message.index);
     if ("index" in message && typeof message.index === "number") this.#handlers.onIndex(message.index);
@@ -330,7 +309,7 @@ export class EventStream {
         break;
       case "betWaiting":
       case "betConfirmed":
-        this.#answerBet(message);
+        this.#bets.answer(message);
         this.#personalIndex = Math.max(this.#personalIndex, message.index - 1);
         this.#handlers.onPersonal(message);
         break;
@@ -346,7 +325,7 @@ export class EventStream {
         this.#handlers.onState(message);
         break;
       case "betRejected":
-        this.#refuseBet(message);
+        this.#bets.refuse(message);
         // The resume point stays: an answer to this connection can be ahead of the personal stream.
         if (message.index !== undefined) this.#handlers.onPersonal({ ...message, index: message.index });
         break;
@@ -358,31 +337,6 @@ export class EventStream {
         // A newer server may say more than this program understands.
         message satisfies never;
     }
-  }
-
-  #answerBet(message: BetConfirmed | BetWaiting): void {
-    if (message.type === "betWaiting") {
-      const { requestId, decideAt } = message;
-      this.#bets.get(requestId)?.settle({ ok: false, problem: waitingProblem({ decideAt }) });
-      return;
-    }
-    const { requestId = "", index, bet } = message;
-    const asked = this.#bets.get(requestId);
-    // A confirmation of another bet with the same key is not the answer. This bet will be refused.
-    if (asked?.bet.stake !== bet.stake || asked.bet.gameId !== bet.gameId) return;
-    asked.settle({ ok: true, value: message, index, commandIndex: index });
-  }
-
-  #refuseBet({ requestId, code, detail, index, retryAfter, ...facts }: BetRejected): void {
-    const problem = {
-      code,
-      status: 0,
-      detail,
-      ...(retryAfter === undefined ? {} : { retryAfter }),
-      ...(index === undefined ? {} : { index, commandIndex: index }),
-      facts,
-    };
-    this.#bets.get(requestId)?.settle({ ok: false, problem });
   }
 
   #isTokenRefused(code: string): boolean {

@@ -100,6 +100,7 @@ export class QuorumbookClient {
       {
         history: this.http.history,
         openSocket: () => openSocket(this.#url),
+        placeBet: (bet, key) => this.commands.placeBet(bet, key),
         token: this.#token,
         now: Date.now,
         random: Math.random,

@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { BookHistory } from "../src/book-history.ts";
-import { EventStream, type Socket } from "../src/event-stream.ts";
+import { EventStream, type EventStreamPorts, type Socket } from "../src/event-stream.ts";
+import type { Answer } from "../src/http-client.ts";
 import type { PersonalMessage, PublicMessage } from "../src/messages.ts";
+import type { BetPlaced } from "../src/types.ts";
 
 class FakeSocket implements Socket {
   onopen: (() => void) | null = null;
@@ -30,7 +32,7 @@ class FakeSocket implements Socket {
 }
 
 /** A stream with a clock that is wound by hand. */
-function streamOf(initialToken: string | null = null) {
+function streamOf(initialToken: string | null = null, ports: Pick<EventStreamPorts, "placeBet"> = {}) {
   const sockets: FakeSocket[] = [];
   const timers = new Map<number, { at: number; work: () => void }>();
   const session = { token: initialToken };
@@ -44,6 +46,7 @@ function streamOf(initialToken: string | null = null) {
   let timerId = 0;
   const stream = new EventStream(
     {
+      ...ports,
       history: new BookHistory(async () => undefined),
       openSocket: () => {
         const socket = new FakeSocket();
@@ -344,8 +347,8 @@ describe("a bet over the socket", () => {
     game: null,
   });
 
-  async function authenticated() {
-    const parts = streamOf("token");
+  async function authenticated(ports: Pick<EventStreamPorts, "placeBet"> = {}) {
+    const parts = streamOf("token", ports);
     parts.stream.start();
     parts.socket().say(welcome(10));
     await settle();
@@ -397,6 +400,68 @@ describe("a bet over the socket", () => {
     const silent = stream.placeBet(order, "key-00000002");
     advance(9_000);
     expect(await silent).toMatchObject({ ok: false, problem: { code: "network_failed" } });
+  });
+
+  /** A stream with one unanswered bet. `requests` has the function that answers each request, by key. */
+  async function withOpenBet() {
+    const requests = new Map<string, (answer: Answer<BetPlaced>) => void>();
+    const parts = await authenticated({
+      placeBet: (_bet, key) => new Promise((resolve) => requests.set(key, resolve)),
+    });
+    return { ...parts, requests, answer: parts.stream.placeBet(order, "first") };
+  }
+
+  test("goes by request too if the node is silent, and that answer outlasts the connection", async () => {
+    const { socket, advance, requests, answer } = await withOpenBet();
+    advance(250);
+    socket().cut();
+    requests.get("first")?.({
+      ok: true,
+      value: { balance: 9_900 } as BetPlaced,
+      index: 15,
+      commandIndex: 12,
+    });
+    expect(await answer).toMatchObject({
+      value: { type: "betConfirmed", requestId: "first", index: 12, balance: 9_900 },
+    });
+  });
+
+  test("is not copied while the node sends other messages", async () => {
+    const { socket, advance, requests } = await withOpenBet();
+    for (const index of [11, 12, 13]) {
+      advance(200);
+      socket().say(oddsChanged(index));
+    }
+    expect(requests.size).toBe(0);
+    advance(250);
+    expect(requests.size).toBe(1);
+  });
+
+  test("goes by request alone until the silent node is back", async () => {
+    const { stream, socket, advance, requests, answer } = await withOpenBet();
+    advance(250);
+    void stream.placeBet(order, "second");
+    expect(socket().last("placeBet")).toMatchObject({ requestId: "first" });
+    socket().say(confirmed("first"));
+    expect(await answer).toMatchObject({ ok: true });
+    void stream.placeBet(order, "third");
+    expect(socket().last("placeBet")).toMatchObject({ requestId: "third" });
+    expect([...requests.keys()]).toEqual(["first", "second"]);
+  });
+
+  test.each([
+    ["no_leader", "network_failed"],
+    ["rate_limited", "network_failed"],
+    ["unauthenticated", "network_failed"],
+    ["odds_changed", "odds_changed"],
+  ])("with two copies, of which either gets %s, ends as %s", async (code, expected) => {
+    const [one, other] = [await withOpenBet(), await withOpenBet()];
+    one.advance(250);
+    one.requests.get("first")?.({ ok: false, problem: { code, status: 0, detail: "", facts: {} } });
+    other.advance(250);
+    other.socket().say({ type: "betRejected", requestId: "first", code });
+    for (const { answer } of [one, other])
+      expect(await answer).toMatchObject({ problem: { code: expected } });
   });
 
   test("is not sent where there is no connection, and did nothing", async () => {

@@ -72,6 +72,7 @@ export class RecordedCrowd {
     this.clients = sessions.map((session, at) => {
       const around: Surroundings = {
         origins: atEntry && (at % 2 === 0 || at < ARRIVING) ? entry : origins,
+        betsOverSocket: atEntry && at % 4 === 0,
         games: this.#house.games,
         told: (index) => {
           this.#newest = Math.max(this.#newest, index);

@@ -1,7 +1,8 @@
 import {
   type Answer,
   type Balance,
-  type BetPlaced,
+  type BetOrder,
+  type EventStream,
   type Game,
   type HttpClient,
   leavesOutcomeOpen,
@@ -17,6 +18,8 @@ import type { Move, Operation, Outcome, Read, Write } from "./history.ts";
 export interface Surroundings {
   readonly origins: ReadonlyMap<string, string>;
   readonly games: readonly number[];
+  /** Whether bets go over a WebSocket to the entry point, while that is connected. */
+  readonly betsOverSocket: boolean;
   /** Reports a log index that this client has seen. */
   told(index: number): void;
 }
@@ -27,6 +30,8 @@ const PAUSE_MS_MAX = 30;
 const REMEMBERED = 20;
 /** The most repeats of an undecided write. */
 const RESOLVE_TRIES = 60;
+
+type Booked = Pick<MoneyMoved, "balance" | "seq">;
 
 interface Wish {
   readonly key: string;
@@ -48,6 +53,7 @@ export class RecordingClient {
   /** Each amount is used once. */
   #amount = 100;
   #seen = 0;
+  #stream: EventStream | undefined;
 
   constructor(session: Session, around: Surroundings, random: Random) {
     this.name = session.username;
@@ -58,9 +64,15 @@ export class RecordingClient {
   }
 
   async run(until: () => boolean): Promise<void> {
-    while (!until()) {
-      await this.#act();
-      await sleep(this.#random.int(0, PAUSE_MS_MAX));
+    if (this.#around.betsOverSocket) this.#stream = this.session.client.follow({}, []);
+    try {
+      while (!until()) {
+        await this.#act();
+        await sleep(this.#random.int(0, PAUSE_MS_MAX));
+      }
+    } finally {
+      this.#stream?.stop();
+      this.#stream = undefined;
     }
   }
 
@@ -141,24 +153,7 @@ export class RecordingClient {
     const { key, move, amount, gameId } = wish;
     const [node, http] = this.#random.pick([...this.#nodes]);
     const invokedAt = performance.now();
-    const options = { key, retries: 0, minIndex: 0 };
-    const answer =
-      move === "stake"
-        ? await http.post<BetPlaced>("/api/bets", {
-            ...options,
-            body: {
-              gameId,
-              outcome: amount % 2 === 0 ? "opt1" : "opt2",
-              stake: amount,
-              odds: 1.5,
-              accept: "any",
-            },
-          })
-        : await http.post<MoneyMoved>(move === "deposit" ? "/api/deposits" : "/api/withdrawals", {
-            ...options,
-            body: { amount },
-          });
-    const outcome = outcomeOf(answer);
+    const outcome = outcomeOf(await this.#send(wish, http));
     const write: Write = {
       type: "write",
       client: this.name,
@@ -174,6 +169,20 @@ export class RecordingClient {
     this.operations.push(write);
     if (outcome.type === "accepted") this.#see(outcome.index);
     return outcome;
+  }
+
+  #send({ key, move, amount, gameId = 0 }: Wish, http: HttpClient): Promise<Answer<Booked>> {
+    const options = { key, retries: 0, minIndex: 0 };
+    if (move !== "stake") {
+      return http.post(move === "deposit" ? "/api/deposits" : "/api/withdrawals", {
+        ...options,
+        body: { amount },
+      });
+    }
+    const outcome = amount % 2 === 0 ? "opt1" : "opt2";
+    const bet: BetOrder = { gameId, outcome, stake: amount, odds: 1.5, accept: "any" };
+    if (this.#stream?.state.type === "live") return this.#stream.placeBet(bet, key);
+    return http.post("/api/bets", { ...options, body: bet });
   }
 
   async #readBalance(): Promise<void> {
@@ -222,7 +231,7 @@ export class RecordingClient {
   }
 }
 
-function outcomeOf(answer: Answer<{ readonly balance: number; readonly seq: number }>): Outcome {
+function outcomeOf(answer: Answer<Booked>): Outcome {
   if (answer.ok) {
     const { index, commandIndex = 0, value } = answer;
     return { type: "accepted", index, commandIndex, balance: value.balance, seq: value.seq };

@@ -79,6 +79,10 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
     server.once("close", () => lingeringEnd(client));
     client.once("close", () => server.destroy());
     server.pipe(client).pipe(server);
+    // The client reconnects and resumes at another node, instead of showing old odds.
+    node.carry(client, () => {
+      if (pool.pick(new Set([node]))?.isSilent === false) client.destroy();
+    });
   });
   opening.once("response", (answer) => {
     stopWaiting();

@@ -1,4 +1,5 @@
 import { Agent } from "node:http";
+import type { Duplex } from "node:stream";
 import type { Address } from "./settings.ts";
 
 /** Servers close idle connections after 5 s or more. The gateway closes first, so that no request meets a closing one. */
@@ -24,6 +25,13 @@ export class Upstream {
   wait(_onSilent: () => void): (end: WaitEnd) => void {
     return () => undefined;
   }
+
+  /**
+   * Registers a client's WebSocket to this server, until it closes.
+   *
+   * @param _onHung called again and again once the server has been silent for seconds
+   */
+  carry(_client: Duplex, _onHung: () => void): void {}
 }
 
 export type WaitEnd = "answered" | "failed" | "cancelled";

@@ -1,6 +1,7 @@
 // A game node that the gateway keeps asking for /readyz. The probes tell a hung node from a slow request: a node that
 // waits for a commit still answers them.
 import { request } from "node:http";
+import type { Duplex } from "node:stream";
 import type { Address } from "./settings.ts";
 import { Upstream, type WaitEnd } from "./upstream.ts";
 
@@ -19,6 +20,7 @@ export class WatchedNode extends Upstream {
   health: Health = "out";
   readonly #silentAfterMs: number;
   readonly #waiting = new Set<() => void>();
+  readonly #sockets = new Set<() => void>();
   #silenceMs = 0;
   #nextProbe: { readonly timer: NodeJS.Timeout; readonly pauseMs: number } | undefined;
   #isStopped = false;
@@ -35,12 +37,19 @@ export class WatchedNode extends Upstream {
 
   override wait(onSilent: () => void): (end: WaitEnd) => void {
     this.#waiting.add(onSilent);
-    if (this.#nextProbe?.pauseMs === PROBE_IDLE_MS) this.#probeAfter(PROBE_BUSY_MS);
+    this.#probeSoon();
     return (end) => {
       if (!this.#waiting.delete(onSilent)) return;
       if (end === "answered") this.#heard();
       if (end === "failed") this.health = "out";
     };
+  }
+
+  override carry(client: Duplex, onHung: () => void): void {
+    this.#sockets.add(onHung);
+    client.once("close", () => this.#sockets.delete(onHung));
+    // The message may be a bet. If the node hangs, the client repeats it as a request, which must avoid this node.
+    client.on("data", () => this.#probeSoon());
   }
 
   /** Probes until `stop`. Resolves after the first probe. */
@@ -61,6 +70,10 @@ export class WatchedNode extends Upstream {
     this.#nextProbe = undefined;
   }
 
+  #probeSoon(): void {
+    if (this.#nextProbe?.pauseMs === PROBE_IDLE_MS) this.#probeAfter(PROBE_BUSY_MS);
+  }
+
   #probeAfter(pauseMs: number): void {
     clearTimeout(this.#nextProbe?.timer);
     this.#nextProbe = { pauseMs, timer: setTimeout(() => void this.watch(), pauseMs) };
@@ -77,7 +90,9 @@ export class WatchedNode extends Upstream {
     if (this.#silenceMs < this.#silentAfterMs) return;
     this.isSilent = true;
     for (const onSilent of this.#waiting) onSilent();
-    if (this.#silenceMs >= OUT_AFTER_MS) giveUp.abort();
+    if (this.#silenceMs < OUT_AFTER_MS) return;
+    giveUp.abort();
+    for (const onHung of this.#sockets) onHung();
   }
 }
 

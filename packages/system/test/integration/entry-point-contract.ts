@@ -463,6 +463,25 @@ export function describeEntryPoint(
       await closed;
     });
 
+    it("does not send a WebSocket back to the node that its client has just left", async () => {
+      const { a, b, gateway } = await system();
+      for (const node of [a, b]) {
+        new WebSocketServer({ server: node.server }).on("connection", (socket) => socket.send(node.name));
+      }
+      let atB = 0;
+      for (let opened = 0; opened < 12; opened += 1) {
+        const client = new WebSocket(`ws://127.0.0.1:${gateway.port}/ws`);
+        cleanups.push(() => client.terminate());
+        const [greeting] = (await once(client, "message")) as [Buffer];
+        if (greeting.toString() === "b") atB += 1;
+        else {
+          client.close();
+          await once(client, "close");
+        }
+      }
+      expect(atB).toBeGreaterThanOrEqual(4);
+    });
+
     it("takes a WebSocket to another node when one declines it for now, as a stopping one does", async () => {
       const { a, b, gateway } = await system();
       let declined = 0;

@@ -1,4 +1,6 @@
+import { once } from "node:events";
 import { describe, expect, it } from "vitest";
+import { WebSocket, WebSocketServer } from "ws";
 import { Gateway } from "../../src/gateway/gateway.ts";
 import { httpJson } from "../../src/lib/http-json.ts";
 import { until } from "../../src/lib/until.ts";
@@ -19,6 +21,23 @@ describe("the gateway's choice of nodes", () => {
     expect(onlyB).toBe(true);
     a.ready = true;
     expect(await until(async () => from(await httpJson(`${url}/api/games`)) === "a", 5_000)).toBe(true);
+  });
+
+  it("closes the WebSockets of a hung node, and no others", async () => {
+    const { a, b, gateway } = await systemBehind(open);
+    for (const { server, name } of [a, b]) {
+      new WebSocketServer({ server }).on("connection", (socket) => socket.send(name));
+    }
+    const connectTo = async (name: string): Promise<WebSocket> => {
+      const client = new WebSocket(`ws://127.0.0.1:${gateway.port}/ws`);
+      const [greeting] = (await once(client, "message")) as [Buffer];
+      return greeting.toString() === name ? client : connectTo(name);
+    };
+    const [atA, atB] = [await connectTo("a"), await connectTo("b")];
+    a.stopped = true;
+    await once(atA, "close");
+    expect(atB.readyState).toBe(WebSocket.OPEN);
+    atB.terminate();
   });
 
   it("blames no node for a stall of its own", async () => {

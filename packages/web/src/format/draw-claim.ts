@@ -5,29 +5,36 @@ import type { Draw } from "@quorumbook/client";
 /** A draw's values, and its winner if they include one. */
 export type DrawValues = DrawClaim & Partial<Pick<Draw, "revealBy" | "winner">>;
 
-/** @returns null for anything that has not the form of a draw; whether it is right is another question */
-export function readDrawValues(text: string): DrawValues | null {
-  const value = parsed(text);
-  if (typeof value !== "object" || value === null) return null;
-  const { gameId, commitments, seeds, weights, closing, winner, revealBy } = value as Record<string, unknown>;
-  if (!isCount(gameId) || !isList(commitments, isText) || !isList(weights, isCount)) return null;
-  if (!isList(seeds, (seed) => seed === null || isText(seed))) return null;
-  if (closing !== null && !isClosing(closing)) return null;
-  if (![winner, revealBy].every((text) => text === undefined || isText(text))) return null;
-  return value as DrawValues;
+const FIELDS: Record<string, (value: unknown) => boolean> = {
+  gameId: isCount,
+  commitments: (value) => isList(value, isText),
+  seeds: (value) => isList(value, (seed) => seed === null || isText(seed)),
+  weights: (value) => isList(value, isCount),
+  closing: (value) => value === null || isClosing(value),
+  winner: (value) => value === undefined || isText(value),
+  revealBy: (value) => value === undefined || isText(value),
+};
+
+/**
+ * Checks the form only, not whether the draw is right.
+ *
+ * @returns the values, or else the cause: the parser's message, or the names of the wrong fields
+ */
+export function readDrawValues(text: string): DrawValues | string {
+  let value: unknown;
+  try {
+    // Pasted text can have a byte-order mark or no-break spaces. No value of a draw contains a blank.
+    value = JSON.parse(text.replaceAll(/[^\S\n]/g, " "));
+  } catch (error) {
+    return (error as Error).message;
+  }
+  const fields = (value ?? {}) as Record<string, unknown>;
+  const wrong = Object.entries(FIELDS).flatMap(([name, isValid]) => (isValid(fields[name]) ? [] : [name]));
+  return wrong.length === 0 ? (value as DrawValues) : wrong.join(", ");
 }
 
 export function drawValuesText(values: DrawValues): string {
   return `${JSON.stringify(values, null, 2)}\n`;
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    // Not JSON: then these are no values.
-    return null;
-  }
 }
 
 function isClosing(value: unknown): boolean {

@@ -107,8 +107,9 @@ function OwnValues({
   const check = (event: SubmitEvent): void => {
     event.preventDefault();
     const values = readDrawValues(text.value);
-    trouble.value = values === null ? `${words.faults.malformed}. ${words.faultTexts.malformed}` : "";
-    if (values) onCheck(values);
+    const isRefused = typeof values === "string";
+    trouble.value = isRefused ? `${words.faults.malformed}. ${words.faultTexts.malformed} (${values})` : "";
+    if (!isRefused) onCheck(values);
   };
   return (
     <details

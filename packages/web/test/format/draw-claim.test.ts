@@ -13,24 +13,25 @@ const VALUES = {
 
 test("values that were saved can be pasted again", () => {
   expect(readDrawValues(drawValuesText(VALUES))).toEqual(VALUES);
+  expect(readDrawValues(`\uFEFF${drawValuesText(VALUES).replaceAll(" ", "\u00A0")}`)).toEqual(VALUES);
   const undecided = { ...VALUES, closing: null, winner: undefined };
   expect(readDrawValues(JSON.stringify(undecided))).toMatchObject({ gameId: 7, closing: null });
 });
 
 test.each([
-  ["", "nothing"],
-  ["{", "half of something"],
-  ["null", "null"],
-  ["7", "a number"],
-  ["[]", "a list"],
-  [JSON.stringify({ ...VALUES, gameId: "7" }), "an id that is text"],
-  [JSON.stringify({ ...VALUES, gameId: -1 }), "a negative id"],
-  [JSON.stringify({ ...VALUES, commitments: "aa" }), "commitments that are no list"],
-  [JSON.stringify({ ...VALUES, seeds: [1, null] }), "a seed that is a number"],
-  [JSON.stringify({ ...VALUES, weights: [0.5] }), "half a chance"],
-  [JSON.stringify({ ...VALUES, closing: undefined }), "no word of the history"],
-  [JSON.stringify({ ...VALUES, closing: { size: 3 } }), "a history without its root"],
-  [JSON.stringify({ ...VALUES, winner: 2 }), "a winner that is a number"],
-])("%s is no draw: %s", (text) => {
-  expect(readDrawValues(text)).toBeNull();
+  ["", "JSON"],
+  ["{", "JSON"],
+  ["null", "gameId"],
+  ["7", "gameId"],
+  ["[]", "gameId"],
+  [JSON.stringify({ ...VALUES, gameId: "7" }), "gameId"],
+  [JSON.stringify({ ...VALUES, gameId: -1 }), "gameId"],
+  [JSON.stringify({ ...VALUES, commitments: "aa" }), "commitments"],
+  [JSON.stringify({ ...VALUES, seeds: [1, null] }), "seeds"],
+  [JSON.stringify({ ...VALUES, weights: [0.5] }), "weights"],
+  [JSON.stringify({ ...VALUES, closing: undefined }), "closing"],
+  [JSON.stringify({ ...VALUES, closing: { size: 3 } }), "closing"],
+  [JSON.stringify({ ...VALUES, winner: 2 }), "winner"],
+])("%s is refused, and the cause names %s", (text, cause) => {
+  expect(readDrawValues(text)).toContain(cause);
 });

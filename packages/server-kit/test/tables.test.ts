@@ -79,4 +79,7 @@ test("a written table has the numbers of its language, and text stays text", () 
   const rows = [["=1+1", "Köln; A, B", 7, { units: -5, decimals: 2 }]];
   expect(writeTable(rows, "en")).toBe(`\uFEFF'=1+1,"Köln; A, B",7,-0.05\r\n`);
   expect(writeTable(rows, "de")).toBe(`\uFEFF'=1+1;"Köln; A, B";7;-0,05\r\n`);
+  expect(writeTable([["007", "2027/1", "2027-08-14", "12"]], "en")).toBe(
+    "\uFEFF'007,'2027/1,2027-08-14,12\r\n",
+  );
 });

@@ -38,7 +38,7 @@ const REQUEST_TIMEOUT_MS = 15_000;
 const REQUESTS_MAX = 3_000;
 
 export interface AppOptions {
-  readonly config: Pick<AuthConfig, "rateLimit" | "registrations" | "webRoot" | "trustedProxies">;
+  readonly config: Pick<AuthConfig, "rateLimit" | "registrations" | "webRoot" | "trustedProxies" | "hsts">;
   readonly services: Services;
   readonly logger: FastifyServerOptions["logger"];
   /** Called for failures that must end the process. */
@@ -70,7 +70,7 @@ export async function buildApp({ config, services, logger, onFatal }: AppOptions
     const labels = { method: request.method, route, status: String(reply.statusCode) };
     services.metrics.requests.observe(labels, reply.elapsedTime / 1000);
   });
-  await addSecurityHeaders(app);
+  await addSecurityHeaders(app, config.hsts);
   await app.register(cookie);
   app.setNotFoundHandler((request, reply) =>
     webRoot !== undefined && isNavigation(request) ? sendFirstPage(reply) : notFound(reply),

@@ -14,7 +14,7 @@ import {
   required,
   type Variables,
 } from "@quorumbook/server-kit";
-import { passwordWeakness } from "./passwords/password-policy.ts";
+import { PASSWORD_LENGTH_MIN, passwordWeakness } from "./passwords/password-policy.ts";
 import { USERNAME_PATTERN } from "./users/user.ts";
 
 export interface AuthConfig {
@@ -42,6 +42,10 @@ export interface AuthConfig {
   readonly adminsMayPromote: boolean;
   /** The page's origin, such as `https://bets.example`. If undefined, it is taken from the request. */
   readonly pageOrigin: string | undefined;
+  /** The fewest characters of a new password. */
+  readonly passwordLengthMin: number;
+  /** The value of Strict-Transport-Security. */
+  readonly hsts: string;
   /** New accounts of one address a minute. */
   readonly registrations: number;
   /** Built web app, or undefined to serve none. */
@@ -56,6 +60,16 @@ const ACCESS_LIFETIME_MAX = 86_400;
 /** Roughly the number of passwords that this server can hash in a minute. */
 const REGISTRATIONS_MAX = 6_000;
 const SESSION_LIFETIME_MAX = 366 * 86_400;
+/** The length of the passwords that `create-admin` generates. */
+const GENERATED_PASSWORD_LENGTH = 24;
+
+/** Two years (ASVS 14.4.5). `off` also makes browsers forget an earlier header. */
+const HSTS = new Map([
+  ["off", "max-age=0"],
+  ["host", "max-age=63072000"],
+  ["subdomains", "max-age=63072000; includeSubDomains"],
+  ["preload", "max-age=63072000; includeSubDomains; preload"],
+]);
 
 export const VARIABLES: Variables = [
   ["QUORUMBOOK_HOST", "127.0.0.1", "address to listen on"],
@@ -76,6 +90,12 @@ export const VARIABLES: Variables = [
   ],
   ["QUORUMBOOK_SECOND_PERSON", "", "as on the game nodes; if set, only create-admin makes admins"],
   ["QUORUMBOOK_ORIGIN", "", "where the page is, https://bets.example; unset: what the entry point says"],
+  [
+    "QUORUMBOOK_PASSWORD_LENGTH",
+    String(PASSWORD_LENGTH_MIN),
+    `fewest characters of a new password, ${PASSWORD_LENGTH_MIN} to ${GENERATED_PASSWORD_LENGTH}`,
+  ],
+  ["QUORUMBOOK_HSTS", "subdomains", `where browsers must use HTTPS: ${[...HSTS.keys()].join(", ")}`],
   ["QUORUMBOOK_REGISTRATIONS", "20", "new accounts of one address a minute, 1 or more"],
   ["QUORUMBOOK_WEB_ROOT", "", "folder of the built web app; unset: none is served"],
   [
@@ -94,11 +114,12 @@ const optional = optionalFrom(VARIABLES);
  * @throws ConfigError naming the first variable that is missing or wrong
  */
 export function readConfig(env: Environment): AuthConfig {
+  const store = readStoreConfig(env);
   return {
-    ...readStoreConfig(env),
+    ...store,
     host: readHost("QUORUMBOOK_HOST", optional(env, "QUORUMBOOK_HOST")),
     port: readInteger("QUORUMBOOK_AUTH_PORT", required(env, "QUORUMBOOK_AUTH_PORT"), 0, 65_535),
-    admin: readAdmin(optional(env, "QUORUMBOOK_ADMIN")),
+    admin: readAdmin(optional(env, "QUORUMBOOK_ADMIN"), store.passwordLengthMin),
     accessLifetime: readInteger(
       "QUORUMBOOK_ACCESS_TTL",
       optional(env, "QUORUMBOOK_ACCESS_TTL"),
@@ -116,6 +137,7 @@ export function readConfig(env: Environment): AuthConfig {
     ),
     adminsMayPromote: optional(env, "QUORUMBOOK_SECOND_PERSON") === "",
     pageOrigin: readOrigin(optional(env, "QUORUMBOOK_ORIGIN")),
+    hsts: readHsts(optional(env, "QUORUMBOOK_HSTS")),
     registrations: readInteger(
       "QUORUMBOOK_REGISTRATIONS",
       optional(env, "QUORUMBOOK_REGISTRATIONS"),
@@ -133,11 +155,25 @@ export function readConfig(env: Environment): AuthConfig {
  *
  * @throws ConfigError as {@link readConfig}
  */
-export function readStoreConfig(env: Environment): Pick<AuthConfig, "dataDir" | "databaseUrl"> {
+export function readStoreConfig(
+  env: Environment,
+): Pick<AuthConfig, "dataDir" | "databaseUrl" | "passwordLengthMin"> {
   return {
     dataDir: required(env, "QUORUMBOOK_AUTH_DATA"),
     databaseUrl: readDatabaseUrl(optional(env, "DATABASE_URL")),
+    passwordLengthMin: readInteger(
+      "QUORUMBOOK_PASSWORD_LENGTH",
+      optional(env, "QUORUMBOOK_PASSWORD_LENGTH"),
+      PASSWORD_LENGTH_MIN,
+      GENERATED_PASSWORD_LENGTH,
+    ),
   };
+}
+
+function readHsts(value: string): string {
+  const header = HSTS.get(value);
+  if (header !== undefined) return header;
+  throw new ConfigError("QUORUMBOOK_HSTS", `"${value}" must be one of ${[...HSTS.keys()].join(", ")}`);
 }
 
 function readOrigin(value: string): string | undefined {
@@ -172,7 +208,7 @@ function readDatabaseUrl(value: string): URL | undefined {
 }
 
 /** Messages never repeat the value, because any part of it may be a password. */
-function readAdmin(value: string): AuthConfig["admin"] {
+function readAdmin(value: string, passwordLengthMin: number): AuthConfig["admin"] {
   if (value === "") return undefined;
   const at = value.indexOf(":");
   const username = value.slice(0, Math.max(at, 0));
@@ -181,7 +217,7 @@ function readAdmin(value: string): AuthConfig["admin"] {
   if (!new RegExp(USERNAME_PATTERN).test(username)) {
     throw new ConfigError("QUORUMBOOK_ADMIN", "the name must be 3 to 32 of A–Z a–z 0–9 . _ -");
   }
-  const weakness = passwordWeakness(password);
+  const weakness = passwordWeakness(password, passwordLengthMin);
   if (weakness !== undefined) throw new ConfigError("QUORUMBOOK_ADMIN", `the password ${weakness}`);
   return { username, password };
 }

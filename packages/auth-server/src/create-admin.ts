@@ -22,7 +22,7 @@ export class CommandError extends Error {
  * @throws CommandError where the name or the password is not allowed, or the name is taken
  */
 export async function createAdmin(
-  config: Pick<AuthConfig, "dataDir" | "databaseUrl">,
+  config: Pick<AuthConfig, "dataDir" | "databaseUrl"> & { readonly passwordLengthMin?: number },
   username: string,
   given: string | undefined,
   warn: (message: string) => void = (message) => void process.stderr.write(`${message}\n`),
@@ -31,7 +31,7 @@ export async function createAdmin(
     throw new CommandError("the name must be 3 to 32 of A-Z a-z 0-9 . _ -");
   }
   const password = given ?? randomBytes(18).toString("base64url");
-  const weakness = passwordWeakness(password);
+  const weakness = passwordWeakness(password, config.passwordLengthMin);
   if (weakness !== undefined) throw new CommandError(`the password ${weakness}`);
   const hasher = await createPasswordHasher();
   const passwordHash = await hasher.hash(password);

@@ -34,6 +34,8 @@ describe("the configuration", () => {
       adminsNeedSecondFactor: false,
       adminsMayPromote: true,
       pageOrigin: undefined,
+      passwordLengthMin: 10,
+      hsts: "max-age=63072000; includeSubDomains",
       registrations: 20,
       webRoot: undefined,
       trustedProxies: [],
@@ -47,6 +49,16 @@ describe("the configuration", () => {
     await writeFile(join(folder, "index.html"), "");
     const config = readConfig({ ...NEEDED, QUORUMBOOK_WEB_ROOT: relative(process.cwd(), folder) });
     expect(config.webRoot).toBe(folder);
+  });
+
+  it("can leave subdomains out of HSTS, or ask for the preload lists", () => {
+    expect(readConfig({ ...NEEDED, QUORUMBOOK_HSTS: "host" }).hsts).toBe("max-age=63072000");
+    expect(readConfig({ ...NEEDED, QUORUMBOOK_HSTS: "preload" }).hsts).toMatch(/includeSubDomains; preload$/);
+  });
+
+  it("holds the first admin to the configured length of passwords", () => {
+    const env = { ...NEEDED, QUORUMBOOK_PASSWORD_LENGTH: "15", QUORUMBOOK_ADMIN: "boss:a:long:secret" };
+    expect(() => readConfig(env)).toThrow("at least 15");
   });
 
   it("takes a first admin whose password has a colon", () => {
@@ -64,6 +76,8 @@ describe("the configuration", () => {
     ["QUORUMBOOK_ADMIN", "b:a-long-secret"],
     ["QUORUMBOOK_ADMIN", "boss:short"],
     ["QUORUMBOOK_ADMIN", "boss:password123"],
+    ["QUORUMBOOK_PASSWORD_LENGTH", "9"],
+    ["QUORUMBOOK_HSTS", "1"],
     ["QUORUMBOOK_ACCESS_TTL", "0"],
     ["QUORUMBOOK_ACCESS_TTL", "86401"],
     ["QUORUMBOOK_ACCESS_TTL", "15m"],

@@ -64,6 +64,7 @@ type TestConfig = Partial<
     | "adminsNeedSecondFactor"
     | "adminsMayPromote"
     | "pageOrigin"
+    | "passwordLengthMin"
     | "webRoot"
     | "trustedProxies"
     | "accessLifetime"
@@ -87,6 +88,8 @@ export async function testServer(overrides: TestConfig = {}): Promise<TestServer
     adminsNeedSecondFactor: false,
     adminsMayPromote: true,
     pageOrigin: undefined,
+    passwordLengthMin: 10,
+    hsts: "max-age=60",
     registrations: 20,
     webRoot: undefined,
     trustedProxies: [],

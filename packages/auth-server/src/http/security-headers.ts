@@ -2,10 +2,8 @@
 import helmet from "@fastify/helmet";
 import type { App } from "./fastify-types.ts";
 
-/** Two years, subdomains included (ASVS 14.4.5). It does not ask for browsers' preload lists. */
-const HSTS = "max-age=63072000; includeSubDomains";
-
-export async function addSecurityHeaders(app: App): Promise<void> {
+/** @param hsts the value of Strict-Transport-Security */
+export async function addSecurityHeaders(app: App, hsts: string): Promise<void> {
   await app.register(helmet, {
     contentSecurityPolicy: {
       useDefaults: false,
@@ -29,6 +27,6 @@ export async function addSecurityHeaders(app: App): Promise<void> {
     xFrameOptions: { action: "deny" },
   });
   app.addHook("onSend", async (request, reply) => {
-    if (request.protocol === "https") reply.header("strict-transport-security", HSTS);
+    if (request.protocol === "https") reply.header("strict-transport-security", hsts);
   });
 }

@@ -45,6 +45,7 @@ export interface Services {
   readonly adminsMayPromote: boolean;
   /** The configured origin of the page, such as `https://bets.example`. */
   readonly pageOrigin: string | undefined;
+  readonly passwordLengthMin: number;
   /** Wrong logins and wrong current passwords. */
   readonly wrongAttempts: AttemptLimiter;
   /** From where each account has been logged in to. */
@@ -64,6 +65,7 @@ export interface ServiceParts {
     | "adminsNeedSecondFactor"
     | "adminsMayPromote"
     | "pageOrigin"
+    | "passwordLengthMin"
     | "rateLimit"
   >;
   readonly database: SqlDatabase;
@@ -111,6 +113,7 @@ export function createServices(parts: ServiceParts): Services {
     ),
     adminsMayPromote: config.adminsMayPromote,
     pageOrigin: config.pageOrigin,
+    passwordLengthMin: config.passwordLengthMin,
     wrongAttempts: attemptLimiter(Math.ceil(WRONG_LOGINS_MAX * config.rateLimit), clock),
     familiar: familiarAddresses(),
     challenge,

@@ -1,5 +1,5 @@
 // Which passwords are accepted: long enough, and not common. There are no rules about kinds of characters.
-// NIST SP 800-63B-4 §3.1.1.2 asks for more: 15 characters, unless there is a second factor.
+// NIST SP 800-63B-4 §3.1.1.2 asks for 15 characters without a second factor: see QUORUMBOOK_PASSWORD_LENGTH.
 import { dictionary } from "@zxcvbn-ts/language-common";
 
 /** In characters (code points), as the request schema counts them. */
@@ -14,11 +14,14 @@ const COMMON = new Set(
 );
 
 /** Why a new password is refused, or undefined if it is allowed. */
-export function passwordWeakness(password: string): string | undefined {
+export function passwordWeakness(
+  password: string,
+  lengthMin: number = PASSWORD_LENGTH_MIN,
+): string | undefined {
   // Node decodes variables and standard input this way, which would make different passwords equal.
   if (/[\uFFFD\p{Cs}]/u.test(password)) return "has characters that are not UTF-8; enter it as UTF-8";
   const length = Array.from(password).length;
-  if (length < PASSWORD_LENGTH_MIN) return `must have at least ${PASSWORD_LENGTH_MIN} characters`;
+  if (length < lengthMin) return `must have at least ${lengthMin} characters`;
   if (length > PASSWORD_LENGTH_MAX) return `must have at most ${PASSWORD_LENGTH_MAX} characters`;
   const lower = password.toLowerCase();
   const isCommon = COMMON.has(lower) || new Set(lower).size === 1 || isRun(lower);

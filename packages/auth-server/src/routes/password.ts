@@ -33,7 +33,7 @@ export function passwordRoute(app: App, services: Services): void {
       },
     },
     async (request, reply) => {
-      refuseWeakPassword("/newPassword", request.body.newPassword);
+      refuseWeakPassword("/newPassword", request.body.newPassword, services.passwordLengthMin);
       const change = { userId: callerOf(request).user.id, origin: originOf(request), ...request.body };
       const outcome = await changePassword(services.accounts, services.wrongAttempts, change);
       if (outcome !== "changed") throw unconfirmed(outcome);

@@ -3,12 +3,12 @@ import { ProblemError } from "../http/problem.ts";
 import { passwordWeakness } from "../passwords/password-policy.ts";
 
 /** @throws ProblemError `invalid_request` naming the field at `path` */
-export function refuseWeakPassword(path: string, password: string): void {
-  const message = passwordWeakness(password);
+export function refuseWeakPassword(path: string, password: string, lengthMin: number): void {
+  const message = passwordWeakness(password, lengthMin);
   if (message === undefined) return;
   throw new ProblemError({
     code: "invalid_request",
-    detail: "This password is not allowed. See `errors` for the reason.",
+    detail: `The password ${message}.`,
     facts: { errors: [{ path, message }] },
   });
 }

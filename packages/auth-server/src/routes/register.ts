@@ -30,7 +30,7 @@ export function registerRoute(app: App, services: Services, perMinute: number): 
     async (request, reply) => {
       const refusal = await services.challenge.refuse(request, "register");
       if (refusal !== undefined) throw new ProblemError(refusal);
-      refuseWeakPassword("/password", request.body.password);
+      refuseWeakPassword("/password", request.body.password, services.passwordLengthMin);
       const verified = await registerAccount(services.accounts, {
         ...request.body,
         origin: originOf(request),

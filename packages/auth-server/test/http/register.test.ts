@@ -49,7 +49,16 @@ describe("registering", () => {
     const response = await server.post(REGISTER, body, { headers: { "x-forwarded-proto": "https" } });
     const cookies = [response.headers["set-cookie"]].flat();
     expect(cookies.filter((cookie) => cookie?.includes("; Secure"))).toHaveLength(4);
-    expect(response.headers["strict-transport-security"]).toMatch(/^max-age=/);
+    expect(response.headers["strict-transport-security"]).toBe("max-age=60");
+  });
+
+  it("refuses a password below the configured length, and the detail says why", async () => {
+    const server = await testServer({ passwordLengthMin: 15 });
+    const register = (password: string) => server.post(REGISTER, { username: "alice", password });
+    expect((await register("a quiet harbor")).json()).toMatchObject({
+      detail: "The password must have at least 15 characters.",
+    });
+    expect((await register("a quiet harbour")).statusCode).toBe(201);
   });
 
   it("never sets a role, whatever the body says", async () => {

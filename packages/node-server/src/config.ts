@@ -3,10 +3,12 @@
 import type { KeyObject } from "node:crypto";
 import type { RulesChange } from "@quorumbook/betting-core";
 import {
+  CLOCK_WAIT,
   ConfigError,
   type Environment,
   LOG_LEVELS,
   optionalFrom,
+  readClockWait,
   readFactor,
   readHost,
   readLogLevel,
@@ -61,6 +63,7 @@ export interface NodeConfig {
   readonly rateLimit: number;
   /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies: readonly string[];
+  readonly clockWaitSeconds: number;
   /** The server library for REST and WebSocket. */
   readonly sockets: SocketChoice;
   readonly logLevel: string;
@@ -124,6 +127,7 @@ export const VARIABLES: Variables = [
     "",
     "PEM file: the cluster's private Ed25519 key for receipts; else made of the cluster's secret",
   ],
+  CLOCK_WAIT,
   ["QUORUMBOOK_JWKS_URL", undefined, "where auth-server publishes its public keys"],
   ["QUORUMBOOK_REVOCATIONS_URL", "", "auth-server's list of revoked tokens (its /internal/revocations)"],
   ["QUORUMBOOK_SECOND_PERSON", "", "actions that need two admins: any of settle,void,bankroll"],
@@ -183,6 +187,7 @@ export function readConfig(env: Environment): NodeConfig {
     rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),
     rateLimit: readFactor("QUORUMBOOK_RATE_LIMIT", optional(env, "QUORUMBOOK_RATE_LIMIT")),
     trustedProxies: readProxies("QUORUMBOOK_TRUSTED_PROXIES", optional(env, "QUORUMBOOK_TRUSTED_PROXIES")),
+    clockWaitSeconds: readClockWait(env),
     sockets: readSockets(optional(env, "QUORUMBOOK_SOCKETS")),
     logLevel: readLogLevel("QUORUMBOOK_LOG_LEVEL", optional(env, "QUORUMBOOK_LOG_LEVEL")),
   };

@@ -1,5 +1,5 @@
 // The game node as a process: configuration from the environment, a replicated log on disk, and an orderly end.
-import { ConfigError, EXIT_BAD_CONFIG, EXIT_FATAL } from "@quorumbook/server-kit";
+import { ConfigError, EXIT_BAD_CONFIG, EXIT_FATAL, waitForClock } from "@quorumbook/server-kit";
 import { Command } from "commander";
 import pino from "pino";
 import { type NodeConfig, readConfig, readRaftTls, receiptKeyPem, VARIABLES } from "./config.ts";
@@ -33,6 +33,9 @@ async function main(): Promise<void> {
   };
   process.on("uncaughtException", die);
   process.on("unhandledRejection", die);
+
+  // On NATS, its servers stamp the entries.
+  if (config.nats === undefined) await waitForClock({ ...config, say: (message) => logger.warn(message) });
 
   let node: GameNode;
   try {

@@ -38,3 +38,10 @@ export { InputError } from "./text/input-error.ts";
 export { readDecimal, readWhole } from "./text/read-decimal.ts";
 export { type Columns, readTable, type Table, type TableRow } from "./text/read-table.ts";
 export { type Cell, decimalText, writeTable } from "./text/write-table.ts";
+export {
+  CLOCK_WAIT,
+  type ClockWait,
+  type MachineClock,
+  readClockWait,
+  waitForClock,
+} from "./wait-for-clock.ts";

@@ -1,9 +1,21 @@
-// How the process exits if it cannot start.
-import { spawnSync } from "node:child_process";
+// What the process does if it cannot start.
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 
 const MAIN = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
+const SETTINGS = {
+  QUORUMBOOK_NODE_ID: "node1",
+  QUORUMBOOK_HTTP_PORT: "0",
+  QUORUMBOOK_RAFT_PORT: "1",
+  QUORUMBOOK_PEERS: "node1=127.0.0.1:1",
+  QUORUMBOOK_CLUSTER_ID: "test",
+  QUORUMBOOK_JWKS_URL: "http://127.0.0.1:1/jwks.json",
+};
 
 function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   return spawnSync(process.execPath, ["--conditions=@quorumbook/source", MAIN, ...args], {
@@ -28,16 +40,28 @@ describe("the process", () => {
     }
   });
 
-  it("ends with 70 where its data folder cannot be used", () => {
-    const { status, stdout } = run([], {
-      QUORUMBOOK_NODE_ID: "node1",
-      QUORUMBOOK_HTTP_PORT: "0",
-      QUORUMBOOK_RAFT_PORT: "1",
-      QUORUMBOOK_PEERS: "node1=127.0.0.1:1",
-      QUORUMBOOK_NODE_DATA: "/dev/null/data",
-      QUORUMBOOK_CLUSTER_ID: "test",
-      QUORUMBOOK_JWKS_URL: "http://127.0.0.1:1/jwks.json",
+  it("leaves its data alone while the clock is far from the last write", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "quorumbook-process-"));
+    writeFileSync(join(folder, "old"), "");
+    utimesSync(join(folder, "old"), 0, 0);
+    // With this PATH there is no timedatectl that could confirm the clock.
+    const env = {
+      ...SETTINGS,
+      PATH: folder,
+      QUORUMBOOK_NODE_DATA: folder,
+      QUORUMBOOK_CLOCK_WAIT: "999999999",
+    };
+    const node = spawn(process.execPath, ["--conditions=@quorumbook/source", MAIN], { env });
+    onTestFinished(() => {
+      node.kill("SIGKILL");
+      rmSync(folder, { recursive: true });
     });
+    expect(String(await once(node.stdout, "data"))).toMatch(/last write was at 1970.* Waiting/);
+    expect(readdirSync(folder)).toEqual(["old"]);
+  });
+
+  it("ends with 70 where its data folder cannot be used", () => {
+    const { status, stdout } = run([], { ...SETTINGS, QUORUMBOOK_NODE_DATA: "/dev/null/data" });
     expect(status).toBe(70);
     expect(stdout).toContain('"level":60');
   });

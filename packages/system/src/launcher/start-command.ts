@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { ConfigError, readClockWait, waitForClock } from "@quorumbook/server-kit";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
@@ -98,11 +99,15 @@ async function runSystem(
   stop: AbortSignal,
 ): Promise<number> {
   const ports = portsFrom(settings.port);
+  const clockWaitSeconds = clockWaitOf(env);
   await endLeftBehind(folder.path, say);
   const nats = settings.log === "nats" ? findNats(env["PATH"] ?? "") : undefined;
   const nodes = folder.marker.nodes + (folder.marker.joined ?? 0);
   await requireFreePorts(ports, nodes, nats === undefined ? 0 : NATS_SERVERS);
   folder.begin();
+  // The nodes would wait too, but they would say so only in their logs.
+  await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say, signal: stop });
+  if (stop.aborted) return exitCodes.ok;
   const plan = planProcesses(settings, folder.marker, ports, run, env, nats);
   const supervisor = new Supervisor(plan, folder.path, ports, say, () => folder.rememberJoined());
   const load = new DemoLoad(
@@ -131,6 +136,14 @@ async function runSystem(
     control.closeAllConnections();
     await supervisor.stop();
     say(`stopped; the data are in ${folder.path}`);
+  }
+}
+
+function clockWaitOf(env: NodeJS.ProcessEnv): number {
+  try {
+    return readClockWait(env);
+  } catch (error) {
+    throw error instanceof ConfigError ? new CommandError(error.message, exitCodes.config) : error;
   }
 }
 

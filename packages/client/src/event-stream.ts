@@ -81,6 +81,8 @@ export class EventStream {
   #attempt = 0;
   #nodeId = "";
   #lastHeard = 0;
+  /** True while the timer would give the connection up: after opening it, and after a ping. */
+  #awaitsMessage = false;
   /** True until the pong that follows a subscription's answer. */
   #catchingUp = true;
   /** Resume points: everything of a lower or the same index has arrived. 0 is "nothing yet". */
@@ -205,7 +207,7 @@ export class EventStream {
     socket.onclose = () => {
       if (socket === this.#socket) this.#lost();
     };
-    this.#cancelTimer = this.#ports.after(OPEN_WITHIN_MS, () => this.#lost());
+    this.#expectMessage(OPEN_WITHIN_MS);
   }
 
   #lost(): void {
@@ -248,7 +250,7 @@ export class EventStream {
   #receive(data: unknown): void {
     if (typeof data !== "string") return;
     this.#lastHeard = this.#ports.now();
-    this.#watchSilence();
+    if (this.#awaitsMessage) this.#watchSilence(PING_AFTER_MS);
     if (this.#authenticatedWith !== null) this.#bets.endSilence();
     const message = JSON.parse(data) as ServerMessage;
     if (message.type === "welcome") this.#compareHistory(message.bookId, message.index);
@@ -373,13 +375,24 @@ export class EventStream {
     this.#become({ type: "live", nodeId: this.#nodeId });
   }
 
-  /** Restarts the silence timer. */
-  #watchSilence(): void {
+  /** The timer checks the time of the last message, so a busy stream does not set a timer for each. */
+  #watchSilence(afterMs: number): void {
     this.#cancelTimer();
-    this.#cancelTimer = this.#ports.after(PING_AFTER_MS, () => {
-      this.#send({ type: "ping" });
-      this.#cancelTimer = this.#ports.after(PONG_WITHIN_MS, () => this.#lost());
+    this.#awaitsMessage = false;
+    this.#cancelTimer = this.#ports.after(afterMs, () => {
+      // The clock may have been set back.
+      const leftMs = PING_AFTER_MS - Math.abs(this.#ports.now() - this.#lastHeard);
+      if (leftMs > 0) this.#watchSilence(leftMs);
+      else {
+        this.#expectMessage(PONG_WITHIN_MS);
+        this.#send({ type: "ping" });
+      }
     });
+  }
+
+  #expectMessage(withinMs: number): void {
+    this.#awaitsMessage = true;
+    this.#cancelTimer = this.#ports.after(withinMs, () => this.#lost());
   }
 
   #send(message: Record<string, unknown>): void {

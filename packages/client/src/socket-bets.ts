@@ -102,9 +102,9 @@ export class SocketBets {
   #checkSilence(): void {
     this.#cancelCheck = undefined;
     if (this.#open.size === 0 || this.#ports.placeBet === undefined) return;
-    const leftMs = this.#quietSince + SILENT_AFTER_MS - this.#ports.now();
+    const leftMs = SILENT_AFTER_MS - Math.abs(this.#ports.now() - this.#quietSince);
     if (leftMs > 0) {
-      this.#cancelCheck = this.#ports.after(Math.min(leftMs, SILENT_AFTER_MS), () => this.#checkSilence());
+      this.#cancelCheck = this.#ports.after(leftMs, () => this.#checkSilence());
       return;
     }
     this.#isSilent = true;

@@ -93,6 +93,7 @@ export class ChaosSystem implements BettingSystem {
       PATH: process.env["PATH"] ?? "",
       HOME: site.folder,
       QUORUMBOOK_RATE_LIMIT: "0",
+      QUORUMBOOK_CLOCK_WAIT: "0",
     };
     const env = {
       ...settings,

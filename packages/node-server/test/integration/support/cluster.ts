@@ -176,6 +176,7 @@ export class TestCluster {
       QUORUMBOOK_CLUSTER_SECRET: "hush",
       QUORUMBOOK_JWKS_URL: `http://127.0.0.1:${(keys.address() as AddressInfo).port}/jwks.json`,
       QUORUMBOOK_RATE_LIMIT: "0",
+      QUORUMBOOK_CLOCK_WAIT: "0",
       ...more,
     };
     const nodes = ids.map((nodeId, at) => {

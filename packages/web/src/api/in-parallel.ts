@@ -1,5 +1,5 @@
-/** More requests at a time would crowd out the page's others. */
-const AT_ONCE = 6;
+/** With fewer, the network idles while the page draws. More would crowd out the page's other requests. */
+const AT_ONCE = 24;
 
 /** Does the work for each item, a few at a time, beginning with the first. */
 export async function inParallel<Item>(

@@ -14,7 +14,8 @@ export const desk = {
     toSettle: "No match is waiting for its result.",
   },
   noHit: (query: string) => `No match has the words “${query}”.`,
-  allAtWorst: "these matches at their worst",
+  onlyFirst: (count: number) => `First ${count} matches only`,
+  allAtWorst: "at worst",
   types: {
     "1x2": "Result",
     doubleChance: "Double chance",
@@ -56,7 +57,7 @@ export const desk = {
   overtaken: "Not sent: somebody else has changed this market's prices. Send again to set yours.",
 
   tick: (match: string) => `Tick ${match}`,
-  tickAll: "Tick all matches",
+  tickAll: "Tick all matches shown",
   ticked: (action: string, count: number) => `${action} ${count} ticked`,
   stopReason: "Suspend for",
   reasons: ["Prices under review", "Goal", "Penalty", "Red card", "Video review", "Team news", "Feed down"],

@@ -40,7 +40,7 @@ export function DeskPage() {
       title={words.title}
       tools={
         <>
-          <Totals matches={matches ?? []} />
+          <Totals matches={matches ?? []} hasMore={hasMore} />
           <div class="button-row">
             <DialogButton
               text={strings.import.title}
@@ -93,11 +93,12 @@ export function DeskPage() {
   );
 }
 
-function Totals({ matches }: { matches: readonly ExposedFixture[] }) {
+function Totals({ matches, hasMore }: { matches: readonly ExposedFixture[]; hasMore: boolean }) {
   const open = matches.filter((match) => !hasResult(match)).map(({ exposure }) => exposure);
   const outcomes = open.flatMap(({ markets }) => markets).flatMap((market) => market.outcomes);
   return (
     <p class="quiet desk-totals" data-testid="desk-totals">
+      {hasMore && `${words.onlyFirst(matches.length)} · `}
       {strings.columns.staked}{" "}
       <strong>{formatMoney(outcomes.reduce((sum, { staked }) => sum + staked, 0))}</strong>
       {` · ${words.allAtWorst} `}

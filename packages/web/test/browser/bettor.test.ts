@@ -347,7 +347,9 @@ describe("a bettor", () => {
     await anna.keyboard.press("/");
     await anna.keyboard.type(name);
     await eventually(() => anna.getByTestId("games").locator("li").count()).toBe(1);
-    for (const key of ["Enter", "ArrowRight", "Enter", "Escape"]) await anna.keyboard.press(key);
+    for (const key of ["Enter", "ArrowRight", "Enter"]) await anna.keyboard.press(key);
+    await anna.getByTestId("slip").locator("input:focus").waitFor();
+    await anna.keyboard.press("Escape");
     expect(await anna.locator(":focus").getAttribute("data-testid")).toBe(`outcome-${gameId}-opt2`);
     await anna.keyboard.press("s");
     await anna.keyboard.type("4");
@@ -500,11 +502,15 @@ describe("in a browser", () => {
     await register(anna);
     await untilConnection(anna, "live");
     await anna.getByTestId(`game-${gameId}`).waitFor();
+    const top = () =>
+      anna.getByTestId("games").evaluate((list) => Math.round(list.getBoundingClientRect().top + scrollY));
+    const before = await top();
     isOffline = true;
     await anna.context().setOffline(true);
     await socket?.close();
     await bet(anna, gameId, "opt1", "6");
     await anna.getByText(/No connection since \d/).waitFor();
+    expect(await top()).toBe(before);
     await anna.getByText("No answer yet.").waitFor();
     await anna.getByLabel("Search matches").fill("nothing but the slip");
     await anna.getByLabel("Search matches").blur();

@@ -212,6 +212,10 @@ test("300 matches load in 80 KB, fill the screen, and stay in place while prices
   expect(await linesInSight(guest)).toBeGreaterThanOrEqual(11);
   expect(await lines(guest).nth(2).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
 
+  // What is left under a browser's own bars.
+  await guest.setViewportSize({ width: 390, height: 664 });
+  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
+  await guest.setViewportSize(PHONE.viewport);
   const shown = await lines(guest).nth(2).getAttribute("data-testid");
   const match = parts.find(({ gameIds }) => shown === `game-${gameIds[0]}`);
   const gameId = match?.gameIds[0] ?? 0;
@@ -239,6 +243,22 @@ test("300 matches load in 80 KB, fill the screen, and stay in place while prices
   await eventually(() => linesInSight(guest)).toBeGreaterThanOrEqual(13);
   await guest.getByRole("button", { name: "League 0 15" }).click();
   await expectAccessible(guest);
+});
+
+test("the desk says that its sums cover the first 50 of 300 matches, and its rows stay in place", async () => {
+  const { admin } = suite;
+  await admin.setViewportSize(DESKTOP.viewport);
+  await admin.goto("/admin");
+  await admin
+    .getByTestId("desk-totals")
+    .getByText(/First 5\d matches only/)
+    .waitFor();
+  const row = admin.locator("tbody tr", { hasText: "Everton" });
+  const before = await row.boundingBox();
+  await row.getByText("Suspend", { exact: true }).click();
+  await row.getByText("Suspended: Prices under review").waitFor();
+  expect(await row.boundingBox()).toEqual(before);
+  await admin.goto(BLANK);
 });
 
 test("without a majority the header says that bets are delayed, until a node is back", async () => {

@@ -79,12 +79,10 @@ function priceText(odds: number | null): string {
 
 function neighbour(cell: HTMLInputElement, arrow: string): HTMLInputElement | undefined {
   const isVertical = arrow === "ArrowUp" || arrow === "ArrowDown";
-  const cells = [...document.querySelectorAll<HTMLInputElement>(".price-input")].filter(
-    (other) =>
-      other.offsetParent !== null &&
-      (isVertical
-        ? other.dataset["column"] === cell.dataset["column"]
-        : other.closest("tr") === cell.closest("tr")),
+  const cells = [...document.querySelectorAll<HTMLInputElement>(".price-input")].filter((other) =>
+    isVertical
+      ? other.dataset["column"] === cell.dataset["column"]
+      : other.closest("tr") === cell.closest("tr") && other.offsetParent !== null,
   );
   return cells[cells.indexOf(cell) + (arrow === "ArrowUp" || arrow === "ArrowLeft" ? -1 : 1)];
 }

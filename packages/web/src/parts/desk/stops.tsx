@@ -3,7 +3,7 @@ import type { Answer, Fixture } from "@quorumbook/client";
 import { useEffect, useState } from "preact/hooks";
 import { inParallel } from "../../api/in-parallel.ts";
 import { SafeStorage } from "../../api/storage.ts";
-import { commands, fixtures, notices, preferences, session } from "../../client.ts";
+import { commands, games, notices, preferences, session } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { StopAll, type Stopped, type Tally, takesBets } from "../../stores/stop-all.ts";
 import { problemText, strings } from "../../strings/staff.ts";
@@ -29,7 +29,7 @@ export async function changeMatches(
       tally.problems.push(answer.problem);
       return;
     }
-    fixtures.put(answer.value, answer.index);
+    for (const game of answer.value.games) games.put(game);
     const suspendedCount = answer.value.games.filter(({ status }) => status === "suspended").length;
     if (action === "resume" && suspendedCount > 0)
       notices.show("plain", words.stillSuspended(answer.value.name, suspendedCount));

@@ -23,9 +23,9 @@ export async function violations(page: Page): Promise<string[]> {
 }
 
 /** The same on a narrow phone, where nothing may be wider than the screen. Colours are the same there. */
-export async function onPhone(page: Page): Promise<string[]> {
+export async function onPhone(page: Page, width = 360): Promise<string[]> {
   const before = page.viewportSize();
-  await page.setViewportSize({ width: 360, height: 740 });
+  await page.setViewportSize({ width, height: 740 });
   const found = await violations(page);
   const sideways = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   if (sideways > 0) found.push(`${page.url()} is ${sideways} pixels wider than a phone`);
@@ -33,7 +33,7 @@ export async function onPhone(page: Page): Promise<string[]> {
   return found;
 }
 
-/** The page as it is now: dark on a desktop, and light on a phone. */
+/** The page as it is now: dark on a desktop, and light on the narrowest phone. */
 export async function inAllLooks(page: Page): Promise<string[]> {
   const before = page.viewportSize();
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -42,7 +42,7 @@ export async function inAllLooks(page: Page): Promise<string[]> {
   await page.emulateMedia({ colorScheme: "dark", reducedMotion: "reduce" });
   const found = await violations(page);
   await page.emulateMedia({ colorScheme: "light" });
-  found.push(...(await onPhone(page)));
+  found.push(...(await onPhone(page, 320)));
   if (before) await page.setViewportSize(before);
   return found;
 }

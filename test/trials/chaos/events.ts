@@ -61,16 +61,21 @@ export function feel(
   });
 }
 
+/** A client that pauses longer has put its write aside until the round ends. It is not waiting. */
+const REPEAT_WITHIN_MS = 1_000;
+
 /** A write's wait begins with its first attempt, and includes all repeats until it is decided. */
 function requestsOf(operations: readonly Operation[]): readonly Span[] {
-  const undecidedSince = new Map<string, number>();
+  const undecided = new Map<string, Span>();
   return operations.map((operation) => {
     if (operation.type === "read") return operation;
     const key = `${operation.client} ${operation.key}`;
-    const invokedAt = undecidedSince.get(key) ?? operation.invokedAt;
-    if ("commandIndex" in operation.outcome) undecidedSince.delete(key);
-    else undecidedSince.set(key, invokedAt);
-    return { invokedAt, returnedAt: operation.returnedAt };
+    const before = undecided.get(key);
+    const isRepeat = before !== undefined && operation.invokedAt - before.returnedAt <= REPEAT_WITHIN_MS;
+    const span = { invokedAt: (isRepeat ? before : operation).invokedAt, returnedAt: operation.returnedAt };
+    if ("commandIndex" in operation.outcome) undecided.delete(key);
+    else undecided.set(key, span);
+    return span;
   });
 }
 

@@ -58,6 +58,8 @@ describe("a fault's impact on clients", () => {
     const first = { ...write(200, { type: "open", code: "cut" }), key: "k", invokedAt: 120 };
     const operations = [write(90), first, write(250), { ...write(390), key: "k" }];
     expect(feel([event], operations, "entry")[0]?.waitedMs).toBe(270);
+    const afterTheRound = { ...write(26_000), key: "k" };
+    expect(feel([event], [first, afterTheRound], "entry")[0]?.waitedMs).toBe(80);
   });
 
   it("is infinite if no later write was accepted", () => {

@@ -22,8 +22,7 @@ program
   .option("--password-stdin", "read the password from standard input instead of making a random one")
   .option("--json", "print {username, password} as JSON")
   .action(async (options: { username: string; passwordStdin?: true; json?: true }) => {
-    // One newline at the end is the shell's, not the password's.
-    const given = options.passwordStdin ? decodeText(readFileSync(0)).replace(/\n$/, "") : undefined;
+    const given = options.passwordStdin ? readPassword() : undefined;
     const result = await createAdmin(readStoreConfig(process.env), options.username, given);
     const text =
       given === undefined
@@ -103,6 +102,17 @@ function printFatal(error: unknown): void {
       ? error.stack
       : String(error);
   process.stderr.write(`auth-server: fatal: ${text}\n`);
+}
+
+/** Empty lines at the end come from the shell or an editor. Blanks may belong to the password, so they stay. */
+function readPassword(): string {
+  const password = decodeText(readFileSync(0)).replace(/\n\s*$/, "");
+  if (/^\s|\s$|\p{Cc}/u.test(password)) {
+    process.stderr.write(
+      "auth-server: the password has outer blanks or control characters. Logins need them too.\n",
+    );
+  }
+  return password;
 }
 
 function readSeconds(text: string): number {

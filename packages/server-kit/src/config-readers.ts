@@ -83,6 +83,7 @@ export function readLogLevel(variable: string, value: string): string {
 export function readTextFile(variable: string, path: string): string {
   try {
     const lines = decodeText(readFileSync(path)).split("\n");
+    if (lines.every((line) => line.trim() === "")) throw new Error("the file is empty");
     return lines.map((line) => line.trim()).join("\n");
   } catch (error) {
     throw new ConfigError(variable, `${path} cannot be read: ${(error as Error).message}`);

@@ -223,7 +223,11 @@ describe("the commands", () => {
 
   it("create-admin takes a password from standard input and does not show it", async () => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };
-    const made = await run(["create-admin", "--username", "boss", "--password-stdin"], env, `${PASSWORD}\n`);
+    const made = await run(
+      ["create-admin", "--username", "boss", "--password-stdin"],
+      env,
+      `${PASSWORD}\r\n \r\n`,
+    );
     expect(made).toEqual({
       code: 0,
       stdout: "made boss\n",
@@ -236,7 +240,7 @@ describe("the commands", () => {
   it.each([
     ["a name that is taken", "Alice", PASSWORD, /taken/],
     ["a common password", "boss", "password123", /common/],
-    ["a short password", "boss", "short", /at least 10/],
+    ["a short password", "boss", "short ", /outer blanks.*at least 10/s],
     ["no possible name", "b", PASSWORD, /name must be/],
   ])("create-admin refuses %s", async (_what, username, password, reason) => {
     const env = { QUORUMBOOK_AUTH_DATA: await dataFolder() };

@@ -56,7 +56,8 @@ describe.each<[string, (text: string) => string | Buffer]>([
 });
 
 it.each([
-  ["", /lists no node/],
+  ["", /the file is empty/],
+  ["# none yet", /lists no node/],
   ["http://node1:8090", /"http:..node1:8090" must be host:port/],
   ["node1:80a", /"80a" must be a port/],
   [Buffer.from("köln:8090", "latin1"), /line 1 is not UTF-8/],

@@ -144,7 +144,8 @@ function optional<Value>(rows: readonly Row[], column: Column, type: CellType<Va
     if (value === undefined) throw new InputError(`${shown} must be ${type.expected}`, { row, column });
     first ??= { value, text: cells[column], row };
     if (value !== first.value) {
-      throw new InputError(`${shown} differs from row ${first.row}, which has the same ref`, { row, column });
+      const other = `row ${first.row}, which has the same ref and "${first.text.slice(0, 80)}"`;
+      throw new InputError(`${shown} differs from ${other}`, { row, column });
     }
   }
   return first?.value;

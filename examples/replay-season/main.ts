@@ -15,7 +15,8 @@ const other = await replay(log, (current, number) =>
   number === halfway ? restoreBook(current.snapshot().encode()) : current,
 );
 checkBook(book);
-if (other.book.digest() !== book.digest()) throw new Error("a replay cut by a snapshot ended elsewhere");
+if (other.book.digest() !== book.digest())
+  throw new Error("the replay from a snapshot gave a different state");
 
 const money = (minor: number): string => (minor / 100).toFixed(2);
 console.log(

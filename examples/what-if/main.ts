@@ -1,5 +1,5 @@
-// What would the season have brought if its games had been priced otherwise? The same crowd with the same beliefs, the
-// same results, another strategy: only `pricing` of each game changes in the log.
+// Replays the season under each pricing strategy, with the same bettors and results. Only each game's `pricing`
+// changes.
 // Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/what-if/main.ts
 import type { Command, PricingStrategyName } from "@quorumbook/betting-core";
 import { type Logged, replay, seasonLog } from "../replay-season/season.ts";

@@ -28,7 +28,7 @@ network and disk. One seed is one run; the same seed is the same run, event for 
   npm run sim -- --focus NAME        with one rare situation made frequent, such as "elections"
   npm run sim -- --mutant NAME       with a deliberate bug; see npm run sim:mutants
 
-Exit code 1: a promise was broken. The kinds of fault are then taken away one by one, for as long as the run still
+Exit code 1: a check failed. The kinds of fault are then removed one by one, for as long as the run still
 fails; the last events of the simplest run and the command that replays it are printed.
 `;
 

@@ -10,7 +10,7 @@ import { Tally } from "../trials/crowd/tally.ts";
 import { startSystem } from "../trials/system/trial-system.ts";
 import { waitUntilBack } from "../trials/system/wait-until-back.ts";
 
-it("a bet is on all three nodes, once, though the one that led when it was placed was killed", async () => {
+it("a bet is on all three nodes exactly once after its leader is killed", async () => {
   const system = await startSystem({ ...process.env, QUORUMBOOK_RATE_LIMIT: "0" }, [], () => undefined);
   try {
     const tally = new Tally();

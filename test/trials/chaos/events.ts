@@ -31,7 +31,7 @@ export interface Impact {
 }
 
 /** @param place where the outage is measured: the node name of its operations */
-export function feel(
+export function measureImpact(
   events: readonly Event[],
   operations: readonly Operation[],
   place: string,

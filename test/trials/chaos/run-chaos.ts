@@ -7,7 +7,7 @@ import { ENTRY, RecordedCrowd } from "../consistency/recorded-crowd.ts";
 import { type Random, seededRandom } from "../crowd/random.ts";
 import type { Session } from "../crowd/session.ts";
 import type { ChaosSystem } from "./chaos-system.ts";
-import { countUnknown, type Event, feel, type Impact } from "./events.ts";
+import { countUnknown, type Event, measureImpact, type Impact } from "./events.ts";
 import type { Fault } from "./faults.ts";
 import { type ScheduledFault, planRound } from "./schedule.ts";
 
@@ -88,7 +88,7 @@ export async function runChaos(
     await Promise.all([crowd.run(() => over), disturb()]);
     if (gone) {
       felt.push(
-        ...feel(
+        ...measureImpact(
           events,
           crowd.clients.flatMap(({ operations }) => operations),
           ENTRY,
@@ -97,7 +97,7 @@ export async function runChaos(
       break;
     }
     const { history, faults: found, ...concluded } = await crowd.conclude();
-    felt.push(...feel(events, history.operations, ENTRY));
+    felt.push(...measureImpact(events, history.operations, ENTRY));
     count(total, history);
     violations.push(...found.map((fault) => `round ${total.rounds}: ${fault}`));
     digestsEqual &&= concluded.digestsEqual;

@@ -2,16 +2,16 @@ import { exitCodes, readOptions, SEED_MAX, wholeNumber } from "@quorumbook/syste
 import { onSystem } from "../system/on-system.ts";
 import { type ConsistencyReport, runConsistency } from "./run-consistency.ts";
 
-const HELP = `Many clients write and read at random nodes while leaders are killed and paused; what they were told is checked.
+const HELP = `Many clients write and read at random nodes while leaders are killed and paused; all answers are checked.
 
-  npm run consistency                      against the running system, or one of its own if none runs
+  npm run consistency                      against the running system, or a temporary one if none runs
   npm run consistency -- --seconds N       how long (60)
   npm run consistency -- --clients N       how many (64)
   npm run consistency -- --seed S          another run (1)
   npm run -s consistency -- --json         the report as one JSON document on standard output
 
-Checked are: real time against log index, reads of one's own writes, linearizable reads, each key once, refusals
-that did nothing, and streams that are the same on every node from any index. Exits 1 if anything is off.
+It checks real time against log index, reads of one's own writes, linearizable reads, each key once, refusals
+that did nothing, and streams that are the same on every node from any index. Exits 1 if a check fails.
 `;
 
 /** How many faults are printed. The report has all. */

@@ -1,5 +1,5 @@
 import type { Transaction } from "@quorumbook/client";
-import { eachOf } from "../crowd/each-of.ts";
+import { forEachLimited } from "../crowd/for-each-limited.ts";
 import { readListAtNode } from "../crowd/read-at-node.ts";
 import type { Session } from "../crowd/session.ts";
 import type { Row } from "./history.ts";
@@ -13,7 +13,7 @@ export async function readLedgers(
   atLeast: number,
 ): Promise<Map<string, Map<string, readonly Row[]>>> {
   const ledgers = new Map<string, Map<string, readonly Row[]>>();
-  await eachOf(sessions, AT_ONCE, async (session) => {
+  await forEachLimited(sessions, AT_ONCE, async (session) => {
     const byNode = new Map<string, readonly Row[]>();
     for (const [node, origin] of origins) {
       const newestFirst = await readListAtNode<Transaction>(session.at(origin), "/api/transactions", atLeast);

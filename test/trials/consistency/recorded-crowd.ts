@@ -10,8 +10,8 @@ import { checkHistory } from "./check-history.ts";
 import type { History } from "./history.ts";
 import { Listener } from "./listener.ts";
 import { readLedgers } from "./read-ledgers.ts";
-import { RecordingClient, type Surroundings } from "./recording-client.ts";
-import { RestlessHouse } from "./restless-house.ts";
+import { RecordingClient, type ClientContext } from "./recording-client.ts";
+import { BusyHouse } from "./busy-house.ts";
 
 export interface CrowdOptions {
   readonly clients: number;
@@ -45,7 +45,7 @@ export class RecordedCrowd {
   readonly #system: BettingSystem;
   readonly #origins: ReadonlyMap<string, string>;
   readonly #sockets: ReadonlyMap<string, string>;
-  readonly #house: RestlessHouse;
+  readonly #house: BusyHouse;
   readonly #listeners: readonly Listener[];
   /** The first so many clients write at a fixed rate. */
   readonly #arriving: number;
@@ -66,11 +66,11 @@ export class RecordedCrowd {
     this.#admin = admin;
     this.sessions = sessions;
     this.#say = say;
-    this.#house = new RestlessHouse(admin, seededRandom(seed + 1));
+    this.#house = new BusyHouse(admin, seededRandom(seed + 1));
     const entry = new Map([[ENTRY, system.entry]]);
     this.#arriving = atEntry ? ARRIVING : 0;
     this.clients = sessions.map((session, at) => {
-      const around: Surroundings = {
+      const around: ClientContext = {
         origins: atEntry && (at % 2 === 0 || at < ARRIVING) ? entry : origins,
         betsOverSocket: atEntry && at % 4 === 0,
         games: this.#house.games,
@@ -103,7 +103,7 @@ export class RecordedCrowd {
     return new RecordedCrowd(system, await system.origins(), admin, sessions, options, say);
   }
 
-  /** Asks, bets and listens until it is over. */
+  /** Runs the clients until the trial ends. */
   async run(over: () => boolean): Promise<void> {
     await Promise.all([
       this.#house.run(over),

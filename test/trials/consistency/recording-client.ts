@@ -15,7 +15,7 @@ import type { Session } from "../crowd/session.ts";
 import type { Move, Operation, Outcome, Read, Write } from "./history.ts";
 
 /** The nodes and open games that a client can use. */
-export interface Surroundings {
+export interface ClientContext {
   readonly origins: ReadonlyMap<string, string>;
   readonly games: readonly number[];
   /** Whether bets go over a WebSocket to the entry point, while that is connected. */
@@ -33,7 +33,7 @@ const RESOLVE_TRIES = 60;
 
 type Booked = Pick<MoneyMoved, "balance" | "seq">;
 
-interface Wish {
+interface PlannedWrite {
   readonly key: string;
   readonly move: Move;
   readonly amount: number;
@@ -45,26 +45,26 @@ export class RecordingClient {
   readonly name: string;
   readonly session: Session;
   readonly operations: Operation[] = [];
-  readonly #around: Surroundings;
+  readonly #context: ClientContext;
   readonly #random: Random;
   readonly #nodes: ReadonlyMap<string, HttpClient>;
-  readonly #accepted: Wish[] = [];
-  readonly #open: Wish[] = [];
+  readonly #accepted: PlannedWrite[] = [];
+  readonly #open: PlannedWrite[] = [];
   /** Each amount is used once. */
   #amount = 100;
   #seen = 0;
   #stream: EventStream | undefined;
 
-  constructor(session: Session, around: Surroundings, random: Random) {
+  constructor(session: Session, around: ClientContext, random: Random) {
     this.name = session.username;
     this.session = session;
-    this.#around = around;
+    this.#context = around;
     this.#random = random;
     this.#nodes = new Map([...around.origins].map(([nodeId, origin]) => [nodeId, session.at(origin)]));
   }
 
   async run(until: () => boolean): Promise<void> {
-    if (this.#around.betsOverSocket) this.#stream = this.session.client.follow({}, []);
+    if (this.#context.betsOverSocket) this.#stream = this.session.client.follow({}, []);
     try {
       while (!until()) {
         await this.#act();
@@ -89,7 +89,7 @@ export class RecordingClient {
   /** Repeats half of the undecided writes. The others stay undecided. */
   async resolve(): Promise<void> {
     for (const [at, wish] of this.#open.entries()) {
-      if (at % 2 === 0) await this.#insist(wish);
+      if (at % 2 === 0) await this.#retryUntilDecided(wish);
     }
   }
 
@@ -109,7 +109,7 @@ export class RecordingClient {
   }
 
   async #bet(): Promise<void> {
-    const { games } = this.#around;
+    const { games } = this.#context;
     if (games.length === 0) return;
     const gameId = this.#random.pick(games);
     await this.#write({ key: newKey(), move: "stake", amount: this.#next(), gameId });
@@ -119,7 +119,7 @@ export class RecordingClient {
     if (this.#accepted.length > 0) await this.#attempt(this.#random.pick(this.#accepted));
   }
 
-  async #write(wish: Wish): Promise<void> {
+  async #write(wish: PlannedWrite): Promise<void> {
     const outcome = await this.#attempt(wish);
     switch (outcome.type) {
       case "accepted":
@@ -127,12 +127,12 @@ export class RecordingClient {
         if (this.#accepted.length > REMEMBERED) this.#accepted.shift();
         break;
       case "open":
-        if (this.#random.chance(50)) await this.#insist(wish);
+        if (this.#random.chance(50)) await this.#retryUntilDecided(wish);
         else this.#open.push(wish);
         break;
       case "nothing":
         // A safe refusal must have no effect, whether or not the client repeats the write.
-        if (this.#random.chance(30)) await this.#insist(wish);
+        if (this.#random.chance(30)) await this.#retryUntilDecided(wish);
         break;
       case "refused":
         break;
@@ -141,7 +141,7 @@ export class RecordingClient {
     }
   }
 
-  async #insist(wish: Wish): Promise<void> {
+  async #retryUntilDecided(wish: PlannedWrite): Promise<void> {
     for (let tried = 0; tried < RESOLVE_TRIES; tried += 1) {
       const outcome = await this.#attempt(wish);
       if (outcome.type === "accepted" || outcome.type === "refused") return;
@@ -149,7 +149,7 @@ export class RecordingClient {
     }
   }
 
-  async #attempt(wish: Wish): Promise<Outcome> {
+  async #attempt(wish: PlannedWrite): Promise<Outcome> {
     const { key, move, amount, gameId } = wish;
     const [node, http] = this.#random.pick([...this.#nodes]);
     const invokedAt = performance.now();
@@ -171,7 +171,7 @@ export class RecordingClient {
     return outcome;
   }
 
-  #send({ key, move, amount, gameId = 0 }: Wish, http: HttpClient): Promise<Answer<Booked>> {
+  #send({ key, move, amount, gameId = 0 }: PlannedWrite, http: HttpClient): Promise<Answer<Booked>> {
     const options = { key, retries: 0, minIndex: 0 };
     if (move !== "stake") {
       return http.post(move === "deposit" ? "/api/deposits" : "/api/withdrawals", {
@@ -190,7 +190,7 @@ export class RecordingClient {
   }
 
   async #readGame(): Promise<void> {
-    const { games } = this.#around;
+    const { games } = this.#context;
     if (games.length === 0) return;
     const gameId = this.#random.pick(games);
     await this.#read(`/api/games/${gameId}`, (game: Game) => ({
@@ -227,7 +227,7 @@ export class RecordingClient {
 
   #see(index: number): void {
     this.#seen = Math.max(this.#seen, index);
-    this.#around.told(index);
+    this.#context.told(index);
   }
 }
 

@@ -3,7 +3,7 @@ import type { NodeStatus } from "@quorumbook/system";
 import { until } from "@quorumbook/system/command";
 import type { Bettor } from "./bettor.ts";
 import { checkAccount, checkBook, checkDigests, type Findings } from "./checks.ts";
-import { eachOf } from "./each-of.ts";
+import { forEachLimited } from "./for-each-limited.ts";
 import type { Results } from "./ledger.ts";
 import { readAtNode, readListAtNode } from "./read-at-node.ts";
 import type { Session } from "./session.ts";
@@ -32,7 +32,7 @@ export async function auditNodes(
   await auditBooks(system, admin, highest, findings);
   for (const [node, origin] of await system.origins()) {
     say(`auditing ${node} …`);
-    await eachOf(bettors, AT_ONCE, async (bettor) => {
+    await forEachLimited(bettors, AT_ONCE, async (bettor) => {
       const http = bettor.session.at(origin);
       const { balance } = await readAtNode<Balance>(http, "/api/balance", highest);
       const bets = await readListAtNode<BetListing>(http, "/api/bets", highest);

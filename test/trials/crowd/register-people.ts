@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { eachOf } from "./each-of.ts";
+import { forEachLimited } from "./for-each-limited.ts";
 import { Session } from "./session.ts";
 
 /** Registrations at once: hashing a password is slow on purpose, and queues at auth-server. */
@@ -13,6 +13,6 @@ export async function registerPeople(entry: string, name: string, count: number)
     { length: count },
     (_, at) => new Session(entry, `${name}-${run}-${at + 1}`, password),
   );
-  await eachOf(people, AT_ONCE, (person) => person.register());
+  await forEachLimited(people, AT_ONCE, (person) => person.register());
   return people;
 }

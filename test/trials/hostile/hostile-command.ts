@@ -4,14 +4,14 @@ import { runHostile } from "./run-hostile.ts";
 
 const HELP = `Attacks a system in nine ways, at its entry point and at one node, while honest clients use it.
 
-  npm run hostile                      against the running system, or one of its own if none runs
+  npm run hostile                      against the running system, or a temporary one if none runs
   npm run hostile -- --seconds N       how long each attack lasts (8)
   npm run hostile -- --sockets N       how many idle connections (10000)
   npm run hostile -- --seed S          other bytes (1)
   npm run -s hostile -- --json         the report as one JSON document on standard output
 
 Malformed JSON, deep nesting, huge bodies, invalid UTF-8, noise for HTTP, tampered tokens, slow requests, idle
-sockets, WebSocket frames at random. Exits 1 if a node ends or grows without bound, or honest clients are harmed.
+sockets, WebSocket frames at random. Exits 1 if a node exits or grows without bound, or honest clients are harmed.
 `;
 
 /** `npm run hostile`. The JSON report goes to `out`, and progress to `tell`. */

@@ -24,9 +24,9 @@ processes on loopback addresses, while people bet through the entry point.
                                 cluster, recover from a lost majority
   npm run -s lifecycle -- --json  the report as one JSON document on standard output
 
-Disasters that the pages only describe are made: a node's process and disk destroyed, then those of a majority.
+It causes the failures that the pages describe: it destroys a node's process and disk, then those of a majority.
 At the end every node is asked for every bet: each acknowledged one there exactly once, no other, digests
-alike. Exits 1 if a command fails, a bet is not decided in the end, or anything is off.
+alike. Exits 1 if a command fails, a bet is not decided in the end, or a check fails.
 `;
 
 /** Their blocks continue one another. */

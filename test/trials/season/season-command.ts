@@ -8,10 +8,10 @@ import { reportTable } from "./report.ts";
 const HELP = `Replays the Premier League season 2023/24: 380 matches with five markets each, and 200 bettors.
 Each match is imported as a fixture and settled by its real score.
 
-  npm run season                   against the running system, or one of its own if none runs
+  npm run season                   against the running system, or a temporary one if none runs
   npm run season -- --kill         kill -9 of the leader six times on the way, and of a follower twice
-  npm run season -- --nginx        through nginx rather than the built-in gateway (a system of its own)
-  npm run season -- --nats         on NATS servers rather than on raft-store (a system of its own); with --kill,
+  npm run season -- --nginx        through nginx rather than the built-in gateway (on a temporary system)
+  npm run season -- --nats         on NATS servers rather than on raft-store (on a temporary system); with --kill,
                                    the server that leads the stream dies as well, four times
   npm run season -- --bets N       bets a match takes (110)
   npm run season -- --seed S       another stream of bets (2024)
@@ -19,7 +19,7 @@ Each match is imported as a fixture and settled by its real score.
 
 At the end every node is asked for everything: each acknowledged bet there exactly once, no refused
 one, every ledger right to the minor unit, equal digests, no game's loss above its margin. Exits 1 if
-anything is off.
+a check fails.
 
 QUORUMBOOK_ADMIN (name:password) says who opens the games; unset, an admin is made for it.
 `;

@@ -6,7 +6,7 @@ import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "vitest";
 import { chaosCommand } from "../chaos/chaos-command.ts";
 import { reportChaos, reportTable } from "../chaos/chaos-report.ts";
-import { countUnknown, type Event, feel } from "../chaos/events.ts";
+import { countUnknown, type Event, measureImpact } from "../chaos/events.ts";
 import { faults } from "../chaos/faults.ts";
 import type { ChaosOutcome } from "../chaos/run-chaos.ts";
 import { planRound } from "../chaos/schedule.ts";
@@ -42,7 +42,7 @@ const event: Event = {
 describe("a fault's impact on clients", () => {
   it("is the longest time without an accepted write from its start until all nodes serve", () => {
     const operations = [50, 90, 250, 330, 390, 405, 900].map((at) => write(at));
-    expect(feel([event], operations, "entry")).toMatchObject([
+    expect(measureImpact([event], operations, "entry")).toMatchObject([
       { heldMs: 200, recoveryMs: 100, outageMs: 160 },
     ]);
   });
@@ -50,20 +50,20 @@ describe("a fault's impact on clients", () => {
   it("is not shortened by what was accepted elsewhere, nor by what was refused", () => {
     const elsewhere = write(150, accepted, { node: "node2" });
     const refused = write(200, { type: "nothing", code: "no_leader" });
-    const [felt] = feel([event], [write(90), elsewhere, refused, write(390), write(450)], "entry");
+    const [felt] = measureImpact([event], [write(90), elsewhere, refused, write(390), write(450)], "entry");
     expect(felt).toMatchObject({ outageMs: 300, refused: 1, open: 0 });
   });
 
   it("includes the longest wait of one person, with all repeats of the request", () => {
     const first = { ...write(200, { type: "open", code: "cut" }), key: "k", invokedAt: 120 };
     const operations = [write(90), first, write(250), { ...write(390), key: "k" }];
-    expect(feel([event], operations, "entry")[0]?.waitedMs).toBe(270);
+    expect(measureImpact([event], operations, "entry")[0]?.waitedMs).toBe(270);
     const afterTheRound = { ...write(26_000), key: "k" };
-    expect(feel([event], [first, afterTheRound], "entry")[0]?.waitedMs).toBe(80);
+    expect(measureImpact([event], [first, afterTheRound], "entry")[0]?.waitedMs).toBe(80);
   });
 
   it("is infinite if no later write was accepted", () => {
-    expect(feel([event], [write(90)], "entry")[0]?.outageMs).toBe(Number.POSITIVE_INFINITY);
+    expect(measureImpact([event], [write(90)], "entry")[0]?.outageMs).toBe(Number.POSITIVE_INFINITY);
   });
 
   it("counts a key as resolved once any attempt is decided", () => {
@@ -83,7 +83,7 @@ describe("a round", () => {
 });
 
 describe("the report", () => {
-  const [felt] = feel(
+  const [felt] = measureImpact(
     [event],
     [90, 250, 500].map((at) => write(at)),
     "entry",

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { Answer, Problem } from "@quorumbook/client";
 import { decide } from "../crowd/decide.ts";
-import { eachOf } from "../crowd/each-of.ts";
+import { forEachLimited } from "../crowd/for-each-limited.ts";
 import { oddsUnits } from "../crowd/ledger.ts";
 import { median, writeOutages } from "../crowd/outages.ts";
 import { seededRandom } from "../crowd/random.ts";
@@ -52,7 +52,7 @@ describe("the write outage of a kill", () => {
     expect(writeOutages(waits(0, 10, 20, 520, 530, 700), [15])).toEqual([500]);
   });
 
-  it("begins with the last write before the kill, as clients feel it", () => {
+  it("begins with the last write before the kill, as clients see it", () => {
     expect(writeOutages(waits(0, 100, 1_100), [600])).toEqual([1_000]);
   });
 
@@ -116,7 +116,7 @@ describe("a write", () => {
     await Promise.all(decisions);
   });
 
-  it.each(["odds_changed", "idempotency_conflict"])("is refused for good with %s", async (code) => {
+  it.each(["odds_changed", "idempotency_conflict"])("is refused permanently with %s", async (code) => {
     const refusal: Answer<never> = { ok: false, problem: problem(code, 409) };
     const send = vi.fn(async () => refusal);
     expect(await decide("a bet", send, new Tally())).toMatchObject({ type: "refused", problem: { code } });
@@ -163,7 +163,7 @@ describe("a pool of workers", () => {
     let running = 0;
     let most = 0;
     const done: number[] = [];
-    await eachOf([1, 2, 3, 4, 5], 2, async (item) => {
+    await forEachLimited([1, 2, 3, 4, 5], 2, async (item) => {
       running += 1;
       most = Math.max(most, running);
       await Promise.resolve();
@@ -174,6 +174,6 @@ describe("a pool of workers", () => {
   });
 
   it("fails with the first failure", async () => {
-    await expect(eachOf([1, 2], 2, () => Promise.reject(new Error("no")))).rejects.toThrow("no");
+    await expect(forEachLimited([1, 2], 2, () => Promise.reject(new Error("no")))).rejects.toThrow("no");
   });
 });

@@ -164,7 +164,7 @@ it("a fixture's exposure names the worst score, and adds the worst of markets th
   expect(desk.book.fixtureExposure(1)?.worst).toEqual({ score: [0, 1], result: -3000 - 900 - 500 });
 });
 
-describe("a stop ends where it was made", () => {
+describe("a suspension is lifted at the level where it was set", () => {
   const STEPS = {
     suspend: command("suspendGame", { gameId: 1 }),
     resume: command("resumeGame", { gameId: 1 }),

@@ -19,8 +19,7 @@ const UPGRADE_TIMEOUT_MS = 5_000;
 const LINGER_MS = 2_000;
 
 /**
- * Passes a WebSocket's opening handshake to a ready node and from then on bytes both ways. A handshake does nothing
- * that may not be repeated, so another node is tried until one answers.
+ * Proxies a WebSocket to a ready node. The handshake has no side effects, so other nodes are tried until one answers.
  */
 export function passUpgrade(handshake: Handshake, pool: Targets): void {
   const { incoming, client } = handshake;

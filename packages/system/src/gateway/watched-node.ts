@@ -40,7 +40,7 @@ export class WatchedNode extends Upstream {
     this.#probeSoon();
     return (end) => {
       if (!this.#waiting.delete(onSilent)) return;
-      if (end === "answered") this.#heard();
+      if (end === "answered") this.#onResponse();
       if (end === "failed") this.health = "out";
     };
   }
@@ -60,7 +60,7 @@ export class WatchedNode extends Upstream {
     const ticker = setInterval(() => this.#tick(giveUp), TICK_MS);
     this.health = await probe(this.address, giveUp.signal);
     clearInterval(ticker);
-    if (!giveUp.signal.aborted) this.#heard();
+    if (!giveUp.signal.aborted) this.#onResponse();
     if (!this.#isStopped) this.#probeAfter(this.waiting > 0 ? PROBE_BUSY_MS : PROBE_IDLE_MS);
   }
 
@@ -79,7 +79,7 @@ export class WatchedNode extends Upstream {
     this.#nextProbe = { pauseMs, timer: setTimeout(() => void this.watch(), pauseMs) };
   }
 
-  #heard(): void {
+  #onResponse(): void {
     this.#silenceMs = 0;
     this.isSilent = false;
   }

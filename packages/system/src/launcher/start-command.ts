@@ -17,7 +17,7 @@ import { HOST, portsFrom, requireFreePorts } from "./ports.ts";
 import { NATS_SERVERS, planProcesses } from "./process-plan.ts";
 import type { Programs } from "./programs.ts";
 import { DEFAULT_NODES, readSettings, type Settings } from "./settings.ts";
-import { endLeftBehind, Supervisor } from "./supervisor.ts";
+import { stopOrphans, Supervisor } from "./supervisor.ts";
 
 export const START_HELP = `Runs the whole system on ${HOST}: game nodes, auth-server and the entry point, each its own process.
 
@@ -57,7 +57,7 @@ export async function startCommand(
   run: Programs,
 ): Promise<number> {
   const options = parse(argv);
-  // A reader of our output that went away (`quorumbook start | head`) is no reason to end the system.
+  // A closed output pipe (`quorumbook start | head`) must not stop the system.
   process.stdout.on("error", () => process.stdout.destroy());
   process.stderr.on("error", () => process.stderr.destroy());
   if (options.help === true) {
@@ -100,42 +100,42 @@ async function runSystem(
 ): Promise<number> {
   const ports = portsFrom(settings.port);
   const clockWaitSeconds = clockWaitOf(env);
-  await endLeftBehind(folder.path, say);
+  await stopOrphans(folder.path, print);
   const nats = settings.log === "nats" ? findNats(env["PATH"] ?? "") : undefined;
   const nodes = folder.marker.nodes + (folder.marker.joined ?? 0);
   await requireFreePorts(ports, nodes, nats === undefined ? 0 : NATS_SERVERS);
   folder.begin();
   // The nodes would wait too, but they would say so only in their logs.
-  await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say, signal: stop });
+  await waitForClock({ dataDir: join(folder.path, "node1"), clockWaitSeconds, say: print, signal: stop });
   if (stop.aborted) return exitCodes.ok;
   const plan = planProcesses(settings, folder.marker, ports, run, env, nats);
-  const supervisor = new Supervisor(plan, folder.path, ports, say, () => folder.rememberJoined());
+  const supervisor = new Supervisor(plan, folder.path, ports, print, () => folder.rememberJoined());
   const load = new DemoLoad(
     `http://${HOST}:${ports.entry}`,
     (name) => supervisor.createAdmin(name),
-    (error) => say(`a demo bettor stopped: ${String(error)}`),
+    (error) => print(`a demo bettor stopped: ${String(error)}`),
   );
   const demo = settings.demo ? new DemoServer(supervisor, load, ports.auth) : undefined;
   const control = await serveControl(supervisor, ports.control, demo);
   try {
     supervisor.announce();
-    say(
+    print(
       `starting ${nodes} game nodes, auth-server and the entry point${settings.entryPoint === "nginx" ? " (nginx)" : ""}${nats === undefined ? "" : `, on ${NATS_SERVERS} NATS servers (${nats.version})`} …`,
     );
     await supervisor.start(stop);
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) {
-      greet(settings, folder);
+      printBanner(settings, folder);
       await once(stop, "abort");
     }
-    say("stopping …");
+    print("stopping …");
     return exitCodes.ok;
   } finally {
     load.close();
     control.close();
     control.closeAllConnections();
     await supervisor.stop();
-    say(`stopped; the data are in ${folder.path}`);
+    print(`stopped; the data are in ${folder.path}`);
   }
 }
 
@@ -157,7 +157,7 @@ async function ensureAdmin(
   if (settings.admin !== undefined) {
     // The auth-server has made it at its start if there was no admin.
     const name = settings.admin.slice(0, settings.admin.indexOf(":"));
-    say(`admin: ${name}, unless an admin already existed (QUORUMBOOK_ADMIN creates only the first one)`);
+    print(`admin: ${name}, unless an admin already existed (QUORUMBOOK_ADMIN creates only the first one)`);
     folder.rememberAdminMade();
     return;
   }
@@ -165,7 +165,7 @@ async function ensureAdmin(
   try {
     const { username, password } = await createFirstAdmin(supervisor);
     folder.rememberAdminMade();
-    say(`admin: ${username}, password: ${password} (random; shown only once)`);
+    print(`admin: ${username}, password: ${password} (random; shown only once)`);
   } catch (error) {
     // The stop signal may have ended that command too. The next start creates the admin.
     if (!stop.aborted) throw error;
@@ -185,8 +185,8 @@ async function createFirstAdmin(supervisor: Supervisor): Promise<AdminCredential
   }
 }
 
-function greet(settings: Settings, folder: DataFolder): void {
-  say(
+function printBanner(settings: Settings, folder: DataFolder): void {
+  print(
     [
       "",
       `  Quorumbook is ready:  http://${HOST}:${settings.port}/`,
@@ -201,7 +201,7 @@ function greet(settings: Settings, folder: DataFolder): void {
   );
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(line.startsWith("\n") ? `${line}\n` : `quorumbook: ${line}\n`);
 }
 

@@ -292,7 +292,7 @@ export class Supervisor {
 }
 
 /** Stops the processes that a killed supervisor left on this data folder. */
-export async function endLeftBehind(dataDir: string, say: (line: string) => void): Promise<void> {
+export async function stopOrphans(dataDir: string, say: (line: string) => void): Promise<void> {
   const left = (readRunningSystem(dataDir)?.processes ?? []).flatMap(({ identity }) =>
     identity !== null && isAlive(identity) ? [identity] : [],
   );

@@ -24,9 +24,9 @@ class Upstream {
   readonly seen: string[] = [];
   bodyBytes = 0;
   ready = true;
-  /** What it says with 503 where it is not. */
+  /** The body of its 503 while it is not ready. */
   status = "starting";
-  /** Like a process under SIGSTOP: connections are accepted, and nothing is ever said. */
+  /** Like a process under SIGSTOP: it accepts connections but never responds. */
   stopped = false;
   handler: Handler = (incoming, response) => {
     response.writeHead(200, { "content-type": "application/json", "book-index": "7" });
@@ -150,7 +150,7 @@ export function describeEntryPoint(
       cleanups.push(() => c.close());
       const answerNow = Promise.withResolvers<void>();
       a.handler = (_, response) => void answerNow.promise.then(() => response.end('{"from":"a"}'));
-      // A write: nobody asks another node for its answer.
+      // A write, so that it is not retried on another node.
       const write = () => httpJson(`${url}/api/bets`, { method: "POST", body: {} });
       let underWay = write();
       for (let asked = 0; asked < 100; asked += 1) {
@@ -532,7 +532,7 @@ export function describeEntryPoint(
       socket.write("GET /api/games HTTP/1.1\r\nHost: x\r\n");
       socket.resume();
       const cut = once(socket, "close");
-      // Each is waited for to its end, so both at once.
+      // Both take a full time-out, so run them concurrently.
       const answer = await httpJson(`${url}/api/bets`, { method: "POST", body: {} });
       expect([answer.status, answer.mediaType]).toEqual([504, "text/plain"]);
       expect([...a.seen, ...b.seen].toSorted()).toEqual(["POST /api/bets", "POST /api/fixtures"]);

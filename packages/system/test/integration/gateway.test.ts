@@ -40,10 +40,10 @@ describe("the gateway's choice of nodes", () => {
     atB.terminate();
   });
 
-  it("blames no node for a stall of its own", async () => {
+  it("does not blame a node for the gateway's own stall", async () => {
     const { url, gateway } = await systemBehind(open);
     for (let stall = 0; stall < 3; stall += 1) {
-      // As a burst of closing sockets does: nothing is heard, and then all timers fire at once.
+      // Like a burst of closing sockets: no I/O is handled, then all timers fire at once.
       const until = performance.now() + 900;
       while (performance.now() < until) JSON.parse('{"busy":true}');
       const answer = await httpJson(`${url}/api/games`);
@@ -52,7 +52,7 @@ describe("the gateway's choice of nodes", () => {
     }
   });
 
-  it("asks a node that is behind or cut off only where no node is ready, and one that is starting never", async () => {
+  it("uses an impaired node only if none is ready, and never a starting one", async () => {
     const { a, b, url } = await systemBehind(open);
     const ask = async () => from(await httpJson(`${url}/api/games`));
     a.ready = false;

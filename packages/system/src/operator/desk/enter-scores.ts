@@ -8,7 +8,7 @@ import type { Desk } from "./desk.ts";
 import { findFixture } from "./find-fixture.ts";
 import { readInputFile } from "./input-file.ts";
 import { factsOf, readScores, type Score, type TypedFacts } from "./read-scores.ts";
-import { factsWords } from "./words.ts";
+import { formatFacts } from "./words.ts";
 
 type Options = PreviewOptions & { readonly reason?: string };
 type Previewed = FactsPreview & { readonly fixture: Fixture; readonly facts: Facts };
@@ -51,14 +51,14 @@ async function settle({ desk, output }: Context, scores: readonly Score[], optio
     if (preview) previews.push({ ...preview, fixture, facts });
   }
 
-  const words = [previewWords(desk, previews), ...refusals].join("\n");
+  const words = [formatPreview(desk, previews), ...refusals].join("\n");
   if (previews.length > 0 && (await confirm(output, options, { json: { items: previews }, words }))) {
     const items: FactsRecorded[] = [];
     for (const preview of previews) {
       const recorded = await unlessRefused(preview.fixture.ref, record(desk, preview, options));
       if (recorded) items.push(recorded);
     }
-    output.answer({ items }, totalWords(desk, items));
+    output.answer({ items }, formatTotal(desk, items));
   }
   if (refusals.length > 0) throw new CommandError(refusals.join("\n"));
 }
@@ -72,28 +72,28 @@ function record(
   return desk.ask((commands, key) => commands.recordFacts(fixture.id, facts, confirmation, key));
 }
 
-function previewWords(desk: Desk, previews: readonly Previewed[]): string {
+function formatPreview(desk: Desk, previews: readonly Previewed[]): string {
   return table([
     ["ref", "fixture", "result", "markets", "paid", "house"],
     ...previews.map(({ fixture, facts, markets, paid, bookResult }) => [
       fixture.ref,
       fixture.name,
-      factsWords(facts),
-      changeWords(markets),
+      formatFacts(facts),
+      formatChanges(markets),
       desk.money(paid),
       desk.money(bookResult),
     ]),
   ]);
 }
 
-function totalWords(desk: Desk, items: readonly FactsRecorded[]): string {
+function formatTotal(desk: Desk, items: readonly FactsRecorded[]): string {
   const total = (field: "paid" | "bookResult") =>
     desk.money(items.reduce((sum, item) => sum + item[field], 0));
-  const markets = changeWords(items.flatMap((item) => item.markets));
+  const markets = formatChanges(items.flatMap((item) => item.markets));
   return `Results recorded: ${items.length}. Markets: ${markets}. Paid: ${total("paid")}. House: ${total("bookResult")}.`;
 }
 
-function changeWords(markets: FactsPreview["markets"]): string {
+function formatChanges(markets: FactsPreview["markets"]): string {
   const groups = [...Map.groupBy(markets, ({ change }) => change)];
   return groups.map(([change, { length }]) => `${length} ${change}`).join(", ") || "none";
 }

@@ -8,7 +8,7 @@ import { enterScore, enterScores } from "./enter-scores.ts";
 import { findFixture } from "./find-fixture.ts";
 import { importFixtures } from "./import-fixtures.ts";
 import { readOrder, readScore, readState, readTime } from "./typed-values.ts";
-import { fixturesWords, gamesWords } from "./words.ts";
+import { formatFixtures, formatGames } from "./words.ts";
 
 const IMPORT_EXAMPLE = `
 One market a row. Rows with the same ref are one fixture. Importing a file again is safe.
@@ -86,13 +86,13 @@ async function listFixtures(
 ): Promise<void> {
   const filter = { competition, state, from, to, q: words.join(" ") || undefined };
   const items = await desk.list((commands, cursor) => commands.fixtures({ ...filter, cursor }));
-  output.answer({ items }, fixturesWords(items));
+  output.answer({ items }, formatFixtures(items));
 }
 
 async function showMarkets({ desk, output }: Context, ref: string): Promise<void> {
   const { id } = await findFixture(desk, ref);
   const fixture = await desk.ask((commands) => commands.fixture(id));
-  output.answer(fixture, `${fixturesWords([fixture])}\n\n${gamesWords(desk, fixture.games)}`);
+  output.answer(fixture, `${formatFixtures([fixture])}\n\n${formatGames(desk, fixture.games)}`);
 }
 
 async function changeFixtures(

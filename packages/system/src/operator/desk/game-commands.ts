@@ -6,7 +6,7 @@ import { type Context, type OnDesk, withApproval, withPreview } from "./desk-com
 import type { Request } from "./desk.ts";
 import { settleGame } from "./settle-game.ts";
 import { readOdds, readTime } from "./typed-values.ts";
-import { betsWords, gamesWords } from "./words.ts";
+import { betsWords, formatGames } from "./words.ts";
 
 const STATUS_CHANGES = [
   ["suspend", "pause betting"],
@@ -91,7 +91,7 @@ function readDeduction(text: string): number | "rule4" {
 
 async function showGame({ desk, output }: Context, request: Request<Game>): Promise<void> {
   const game = await desk.ask(request);
-  output.answer(game, gamesWords(desk, [game]));
+  output.answer(game, formatGames(desk, [game]));
   if (game.warnings?.includes("arbitrage"))
     output.progress("Warning: at these odds a bettor can win for sure.");
 }

@@ -2,7 +2,7 @@
 import type { Verdict } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
-import { gamesWords } from "./words.ts";
+import { formatGames } from "./words.ts";
 
 interface Options extends PreviewOptions {
   readonly push?: true;
@@ -33,7 +33,7 @@ export async function settleGame(
       ? commands.resettle(id, verdict, reason, key, { previewHash, voided: status === "voided" })
       : commands.settle(id, verdict, previewHash, key),
   );
-  output.answer(settled, gamesWords(desk, [settled.game]));
+  output.answer(settled, formatGames(desk, [settled.game]));
 }
 
 function verdictOf(winners: readonly string[], { push, grades }: Options): Verdict {

@@ -3,12 +3,12 @@ import type { BetListing, Facts, Fixture, Game } from "@quorumbook/client";
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 
-export function factsWords({ state, score, halfTime, order }: Facts): string {
+export function formatFacts({ state, score, halfTime, order }: Facts): string {
   const finish = order?.map((tied) => tied.join("=")).join(",");
   return [state, score?.join("-"), halfTime && `(${halfTime.join("-")})`, finish].filter(Boolean).join(" ");
 }
 
-export function fixturesWords(fixtures: readonly Fixture[]): string {
+export function formatFixtures(fixtures: readonly Fixture[]): string {
   if (fixtures.length === 0) return "No fixtures found.";
   return table([
     ["ref", "start", "competition", "fixture", "markets", "state"],
@@ -18,12 +18,12 @@ export function fixturesWords(fixtures: readonly Fixture[]): string {
       competition,
       name,
       String(gameIds.length),
-      facts === undefined ? state : factsWords(facts),
+      facts === undefined ? state : formatFacts(facts),
     ]),
   ]);
 }
 
-export function gamesWords(desk: Desk, games: readonly Game[]): string {
+export function formatGames(desk: Desk, games: readonly Game[]): string {
   const rows = games.flatMap(({ id, question, status, outcomes, grades, priceVersion }) => [
     [`game ${id}`, question, status, priceVersion === undefined ? "" : `price version ${priceVersion}`],
     ...outcomes.map(({ key, label, odds, staked }, at) => [

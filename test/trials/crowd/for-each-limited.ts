@@ -1,5 +1,5 @@
 /** Does something with each item, at most `atOnce` at a time. Rejects with the first failure. */
-export async function eachOf<T>(
+export async function forEachLimited<T>(
   items: readonly T[],
   atOnce: number,
   work: (item: T) => Promise<void>,

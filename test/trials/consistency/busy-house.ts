@@ -7,7 +7,7 @@ const OPEN_GAMES = 5;
 const EVERY_MS = 250;
 
 /** Keeps opening, suspending, resuming and settling games, so that the streams have events. */
-export class RestlessHouse {
+export class BusyHouse {
   /** Games that take bets, mostly. */
   readonly games: number[] = [];
   readonly #admin: Session;

@@ -44,7 +44,7 @@ describe("key rotation", () => {
     const real = await generateSigningKey(START);
     expect(real.jwk.d).toBeTypeOf("string");
     expect(Object.keys(publicJwk(real)).sort()).toEqual(["alg", "crv", "kid", "kty", "use", "x"]);
-    expect(() => publicJwk(key("no key", 0))).toThrow("no Ed25519 key");
+    expect(() => publicJwk(key("no key", 0))).toThrow("is not an Ed25519 key");
   });
 
   it("keeps earlier tokens valid", async () => {

@@ -63,8 +63,6 @@ export function apply(
   state.at = trusted<UnixMillis>(Math.max(at, state.at));
   if (version > state.version) state.raise(version);
   const applied = command.type === "placeBet" ? applyBet(state, command) : applyOther(state, command);
-  state.latestCommand = command;
-  state.latestApplied = applied;
   // Every accepted entry writes some pending settlement rows. A refused entry changes nothing.
   const { settlements } = state;
   if (!settlements.isEmpty && !applied.replayed && applied.outcome.status === "accepted")
@@ -82,40 +80,37 @@ export function applyAll(
   { index, at, version }: Entry,
   told?: (applied: Applied, place: number) => void,
 ): Applied[] {
+  const numbered = commands.slice();
   const all: Applied[] = [];
-  while (all.length < commands.length) {
-    for (const command of prefetch(state, commands.slice(all.length, all.length + WINDOW))) {
-      const place = all.length;
-      const applied = apply(state, command, trusted<LogIndex>(index + place), at, version);
-      all.push(applied);
-      told?.(applied, place);
-    }
+  for (let place = 0; place < numbered.length; place++) {
+    if (place % WINDOW === 0) prefetch(state, numbered, place);
+    const command = numbered[place] as Command | NumberedBet;
+    const applied = apply(state, command, trusted<LogIndex>(index + place), at, version);
+    all.push(applied);
+    told?.(applied, place);
   }
+  state.latestCommand = numbered.at(-1);
+  state.latestApplied = all.at(-1);
   return all;
 }
 
 const hashes = new Int32Array(WINDOW);
-const rows = new Float64Array(WINDOW);
+const rows = new Uint32Array(WINDOW);
 
-/** Numbers the bets, and prefetches their index slots and accounts. */
-function prefetch(
-  state: BookState,
-  commands: readonly (Command | NumberedBet)[],
-): readonly (Command | NumberedBet)[] {
+/** Numbers the bets of a window in place, and prefetches their index slots and accounts. */
+function prefetch(state: BookState, commands: (Command | NumberedBet)[], from: number): void {
   const { accounts, requests } = state;
+  const end = Math.min(commands.length, from + WINDOW);
   let count = 0;
-  const numbered = commands.map((command) => {
-    if (command.type !== "placeBet") return command;
-    const bet = command instanceof NumberedBet ? command : numberedOf(state, command);
+  for (let place = from; place < end; place++) {
+    let bet = commands[place] as Command | NumberedBet;
+    if (bet.type !== "placeBet") continue;
+    if (!(bet instanceof NumberedBet)) commands[place] = bet = numberedOf(state, bet);
     hashes[count] = requests.scattered(bet.low, bet.high);
     rows[count++] = bet.account;
-    return bet;
-  });
-  // A short, separate loop lets the cache misses overlap. The result is stored so that the engine keeps the reads.
-  for (let at = 0; at < count; at++) {
-    state.ahead ^= requests.touch(hashes[at] as number) ^ accounts.balance.get(rows[at] as number);
   }
-  return numbered;
+  // Short, separate loops let the cache misses overlap. The result is stored so that the engine keeps the reads.
+  state.ahead = requests.touch(hashes, count) ^ accounts.touch(rows, count);
 }
 
 function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {

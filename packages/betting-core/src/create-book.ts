@@ -166,6 +166,7 @@ class ColumnBook implements Book {
   apply<Type extends CommandType>(command: CommandOf<Type>, entry: Entry): Applied<Type>;
   apply(command: Command, entry: Entry): Applied {
     const applied = apply(this.#state, command, entry.index, entry.at, entry.version);
+    this.#state.latestApplied = applied;
     return applied instanceof AcceptedBet ? applied.whole() : applied;
   }
 

@@ -24,7 +24,8 @@ export function worstCaseOf(game: GameRecord): number {
   const places = placesIn(game);
   let greatest = 0;
   if (places > 1) greatest = sumOfGreatest(liabilities, places);
-  else for (const liability of liabilities) if (liability > greatest) greatest = liability;
+  else
+    for (let at = 0; at < liabilities.length; at++) greatest = Math.max(greatest, liabilities[at] as number);
   return greatest > totalStaked ? greatest - totalStaked : 0;
 }
 

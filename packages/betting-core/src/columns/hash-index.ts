@@ -1,8 +1,11 @@
 // Finds rows by a 32-bit hash, with open addressing in shards. Derived from the rows and never stored. Users must not
 // be able to choose the hashes: see scatter.ts.
 
-/** Many small tables: each grows by itself, so that no insertion stops the book for more than some microseconds. */
-const SHARD_BITS = 10;
+/**
+ * Each shard grows by itself, so that no insertion stops the book for long. More shards would be slower: a typed array
+ * takes three cache lines before its first value, and those of 256 shards stay in the cache.
+ */
+const SHARD_BITS = 8;
 const SHARDS = 1 << SHARD_BITS;
 const SHARD_HOMES_MIN = 8;
 /** Spare places after the last home. A run that fills them makes the shard grow. */
@@ -21,9 +24,10 @@ const SHARD_ROOM = 1.1;
  */
 const WORDS = 2;
 const LINE_WORDS = 16;
-const UPPER_VALUE: number = SHARDS - 1;
+const UPPER_BITS = 10;
+const UPPER_VALUE: number = (1 << UPPER_BITS) - 1;
 const UPPER_SCALE = 0x1_0000_0000;
-const TAG_SHARE = SHARDS / UPPER_SCALE;
+const TAG_SHARE = (1 << UPPER_BITS) / UPPER_SCALE;
 
 /** Checks a value whose hash matches. */
 export interface Match {
@@ -81,18 +85,20 @@ export class HashIndex {
     }
   }
 
-  /** Prefetches the places of a hash. */
-  touch(hash: number): number {
-    const places = this.#shards[shardOf(hash)];
-    if (places === undefined) return 0;
-    // An insertion shifts the rest of its run, which often reaches into the next cache lines.
-    const home = homeOf(tagOf(hash, 0), homesOf(places));
-    const last = places.length - 1;
-    return (
-      (places[home] as number) ^
-      (places[Math.min(last, home + LINE_WORDS)] as number) ^
-      (places[Math.min(last, home + 2 * LINE_WORDS)] as number)
-    );
+  /** Prefetches the places of hashes. @returns a number without meaning */
+  touch(hashes: Int32Array, count: number): number {
+    const shards = this.#shards;
+    let read = 0;
+    for (let at = 0; at < count; at++) {
+      const hash = hashes[at] as number;
+      const places = shards[shardOf(hash)];
+      if (places === undefined) continue;
+      const home = homeOf(tagOf(hash, 0), homesOf(places));
+      // An insertion shifts the rest of its run, which often reaches into the next cache lines.
+      read ^=
+        (places[home] as number) ^ (places[home + LINE_WORDS] ?? 0) ^ (places[home + 2 * LINE_WORDS] ?? 0);
+    }
+    return read;
   }
 
   /** @param value 1 … 2^42 − 1, not yet in the index; 0 is an empty place */
@@ -172,16 +178,16 @@ function isEmpty(places: Uint32Array, place: number): boolean {
   return places[place] === 0 && ((places[place + 1] as number) & UPPER_VALUE) === 0;
 }
 
-/** The upper bits choose the shard, those below them the place in it. */
+/** The upper bits choose the shard, the lower ones the place in it. */
 function shardOf(hash: number): number {
   return hash >>> (32 - SHARD_BITS);
 }
 
 function tagOf(hash: number, value: number): number {
-  return ((hash << SHARD_BITS) | (value / UPPER_SCALE)) >>> 0;
+  return ((hash << UPPER_BITS) | (value / UPPER_SCALE)) >>> 0;
 }
 
 /** Scales the hash to the number of homes, so that a shard can have any length. */
 function homeOf(tag: number, homes: number): number {
-  return (((tag >>> SHARD_BITS) * (homes * TAG_SHARE)) | 0) * WORDS;
+  return (((tag >>> UPPER_BITS) * (homes * TAG_SHARE)) | 0) * WORDS;
 }

@@ -5,8 +5,7 @@ import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 
 export function isWithdrawn({ withdrawn }: GameRecord, position: number): boolean {
-  for (const { outcome } of withdrawn) if (outcome === position) return true;
-  return false;
+  return withdrawn.some(({ outcome }) => outcome === position);
 }
 
 /** Stakes of the bets that stand on an outcome. */

@@ -103,9 +103,9 @@ export class RequestsTable implements Match {
     return this.#scatter.of(low, high);
   }
 
-  /** Prefetches the index slot of a request. */
-  touch(scattered: number): number {
-    return this.#index.touch(scattered);
+  /** Prefetches the index slots of requests. */
+  touch(scattered: Int32Array, count: number): number {
+    return this.#index.touch(scattered, count);
   }
 
   recordOf(slot: Slot): RequestRecord {

@@ -2,7 +2,7 @@
 
 import { FixedColumn } from "../columns/fixed-column.ts";
 import { ObjectColumn } from "../columns/object-column.ts";
-import { PAGE_MASK } from "../columns/page.ts";
+import { PAGE_MASK, pageOf } from "../columns/page.ts";
 import type { Scatter } from "../columns/scatter.ts";
 import type { Limits } from "../commands.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
@@ -54,6 +54,16 @@ export class AccountsTable {
   /** @returns the row, or 0 */
   find(id: UserId): number {
     return this.#index.find(id);
+  }
+
+  /** Prefetches rows. @returns a number without meaning */
+  touch(rows: Uint32Array, count: number): number {
+    let read = 0;
+    for (let at = 0; at < count; at++) {
+      const first = (rows[at] as number) * FIELDS;
+      read ^= this.records.page(pageOf(first))?.[first & PAGE_MASK] ?? 0;
+    }
+    return read;
   }
 
   get digest(): DigestSum {

@@ -104,16 +104,18 @@ export class BetsTable {
       ((index / UPPER) << 24);
     words[row + 14] = Math.floor(balance / UPPER);
     words[row + 15] = (stake / UPPER) | (outcome << 8) | ((at / UPPER) << 17);
-    if (request !== undefined) this.setRequest(bet, request);
-    this.digest.add(this.#hash(bet));
+    if (request !== undefined) this.#putRequest(words, row, request);
+    this.digest.add(this.#hasher.row(TAG.betRow, bet, words, row, BET_WORDS));
     this.parts?.add(this, bet);
     return bet;
   }
 
   /** Stores the hash of the bet's request. */
-  setRequest(bet: number, { low, high, fingerprint }: RequestHash): void {
-    const words = this.rows.writable(bet * BET_WORDS);
-    const row = (bet * BET_WORDS) & PAGE_MASK;
+  setRequest(bet: number, request: RequestHash): void {
+    this.#putRequest(this.rows.writable(bet * BET_WORDS), (bet * BET_WORDS) & PAGE_MASK, request);
+  }
+
+  #putRequest(words: Int32Array, row: number, { low, high, fingerprint }: RequestHash): void {
     words[row + 10] = low;
     words[row + 11] = high;
     words[row + 12] = fingerprint;

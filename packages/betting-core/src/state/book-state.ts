@@ -200,8 +200,9 @@ export class BookState {
   /** Adds a written bet to the derived indexes. @returns its place in its game */
   indexBet(game: GameRecord, bet: number, position: number, stake: number, promise: number): number {
     const place = this.order.add(game.text.id, bet);
-    if (!this.departures.has(bet)) this.#sum(game, position, stake, promise, 1);
-    if (!strategyOf(game).pool) this.bettorSums.add(game, place);
+    const { pool } = strategyOf(game);
+    if (!this.departures.has(bet)) this.#sum(game, pool, position, stake, promise, 1);
+    if (!pool) this.bettorSums.add(game, place);
     return place;
   }
 
@@ -209,15 +210,22 @@ export class BookState {
   unindexBet(game: GameRecord, bet: number): void {
     const stake = this.bets.stake.get(bet);
     const promise = promiseOf(game, stake, this.bets.odds.get(bet));
-    this.#sum(game, this.bets.outcome.get(bet), stake, promise, -1);
+    this.#sum(game, strategyOf(game).pool, this.bets.outcome.get(bet), stake, promise, -1);
     this.bettorSums.remove(game, bet);
   }
 
   /** Updates the remainders that give the exact sum of rounded payouts. */
-  #sum(game: GameRecord, position: number, stake: number, promise: number, sign: 1 | -1): void {
-    const { id, pricing } = game.text;
-    if (!strategyOf(game).pool) this.deadHeats.take(game, position, stake, promise, sign);
-    else this.residues.take(id, position, stake, ODDS_SCALE / pricing.tick, sign);
+  #sum(
+    game: GameRecord,
+    pool: boolean,
+    position: number,
+    stake: number,
+    promise: number,
+    sign: 1 | -1,
+  ): void {
+    const { text } = game;
+    if (pool) this.residues.take(text.id, position, stake, ODDS_SCALE / text.pricing.tick, sign);
+    else this.deadHeats.take(game, position, stake, promise, sign);
   }
 
   /**

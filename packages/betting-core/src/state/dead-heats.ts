@@ -6,8 +6,11 @@ import { promisedOn, standingOn } from "../games/standing.ts";
 import type { GameRecord } from "./game-record.ts";
 
 export class DeadHeats {
-  /** By game and outcome: the remainders for 2 … outcomes winners, then for half lost and half won. */
-  readonly #games = new ObjectColumn<Float64Array>();
+  /**
+   * By game and outcome: the remainders for 2 … outcomes winners, then for half lost and half won. Plain arrays,
+   * because a small typed array takes twice the cache lines.
+   */
+  readonly #games = new ObjectColumn<number[]>();
 
   /**
    * Adds or removes a bet of a game at fixed odds. O(outcomes).
@@ -18,7 +21,7 @@ export class DeadHeats {
     const outcomes = staked.length;
     let sums = this.#games.get(text.id);
     if (sums === undefined) {
-      sums = new Float64Array(outcomes * (outcomes + 1));
+      sums = Array.from({ length: outcomes * (outcomes + 1) }, () => 0);
       this.#games.set(text.id, sums);
     }
     let at = placeOf(outcomes, position, 2);

@@ -21,11 +21,12 @@ const START = 1_700_000_000_000;
 /** Entries in one millisecond of log time. */
 const ENTRIES_PER_MS = 1_000;
 
-/** The entries of one log, numbered from 1. */
-export function entries(perMs = ENTRIES_PER_MS): () => Entry {
-  let index = 0;
-  return () => {
-    index++;
+/** The entries of one log, numbered from 1. A call takes `count` of them and returns the first. */
+export function entries(perMs = ENTRIES_PER_MS): (count?: number) => Entry {
+  let last = 0;
+  return (count = 1) => {
+    const index = last + 1;
+    last += count;
     return { index: logIndex(index), at: unixMillis(START + Math.floor(index / perMs)) };
   };
 }

@@ -31,15 +31,13 @@ export interface Rates {
 export type Taker = (commands: readonly (PlaceBet | NumberedBet)[], first: number) => number;
 
 /** Applies bets to a book as one list, or one at a time. */
-export function takerOf(book: Book, entry: () => Entry, isListed = true): Taker {
+export function takerOf(book: Book, entry: (count?: number) => Entry, isListed = true): Taker {
   const refusals = (applied: readonly Applied[]): number =>
     applied.filter(({ outcome }) => outcome.status === "rejected").length;
   return (commands) => {
     if (!isListed)
       return refusals(commands.map((command) => book.applyAll([command], entry())[0] as Applied));
-    const first = entry();
-    for (let place = 1; place < commands.length; place++) entry();
-    return refusals(book.applyAll(commands, first));
+    return refusals(book.applyAll(commands, entry(commands.length)));
   };
 }
 

@@ -74,6 +74,7 @@ const store = await RaftStore.open<Command | NumberedBet, Applied>({
         command.type === "placeBet" && "actor" in command ? machine.book.numbered(command) : command,
       ),
     decode: decodeLogged,
+    checked: true,
   },
 });
 store.on((event) => {

@@ -351,13 +351,7 @@ const scripted = {
     ["storage/segment-recovery", "await DurableMark.read(fileSystem, directory);", "undefined;"],
   ],
   /** A follower is sent entries that have been truncated and replaced. */
-  "cut-entry-read": [
-    [
-      "storage/segment-log",
-      "this.#reader.read(segment, after, through,",
-      "this.#reader.read(segment, after, Infinity,",
-    ],
-  ],
+  "cut-entry-read": [["storage/segment-index", "last: Math.min(block.last, index)", "last: block.last"]],
   /** A node without its log begins a new one. */
   "lost-log-begun-anew": [["driver/disk/recover", "if (identity.begun &&", "if (false &&"]],
 } satisfies Readonly<Record<string, readonly Replacement[]>>;

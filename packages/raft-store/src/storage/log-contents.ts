@@ -79,9 +79,9 @@ export class LogContents {
     return this.#entries.slice(index - this.base.index - 1);
   }
 
-  /** The entries after `after` up to `through`, limited to `bytesMax` but at least one; undefined if there are none. */
-  part(after: LogIndex, through: number, bytesMax: number): LogPart | undefined {
-    const last = Math.min(through, this.last.index);
+  /** The entries after `after`, limited to `bytesMax` but at least one; undefined if there are none. */
+  part(after: LogIndex, bytesMax: number): LogPart | undefined {
+    const last = this.last.index;
     if (after < this.base.index || after >= last) return undefined;
     const found: Run[] = [];
     let bytes = 0;

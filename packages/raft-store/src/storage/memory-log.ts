@@ -21,7 +21,7 @@ export class MemoryLog implements LogStorage {
   }
 
   async read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined> {
-    return this.#contents.part(after, Number.POSITIVE_INFINITY, bytesMax);
+    return this.#contents.part(after, bytesMax);
   }
 
   async compact(through: LogIndex): Promise<void> {

@@ -101,37 +101,9 @@ function unpaddedBytes(record: LogRecord): number {
   }
 }
 
-/** The index range of the entries in a sequence of records. */
-export interface EntryRange {
-  /** The range of entries that were not truncated; empty if `last` is less. */
-  readonly first: number;
-  readonly last: number;
-  /** The highest index, including truncated entries. */
-  readonly highest: number;
-}
-
-export const NO_ENTRIES: EntryRange = { first: 1, last: 0, highest: 0 };
-
-/** Extends the range by one record. */
-export function extendRange(range: EntryRange, record: LogRecord): EntryRange {
-  const { first, last, highest } = range;
-  switch (record.kind) {
-    case "hard-state":
-      return range;
-    case "reset":
-      return { ...NO_ENTRIES, highest };
-    case "truncate":
-      return { first, last: Math.min(last, record.after.index), highest };
-    case "entries":
-    case "runs": {
-      const runs = runsOf(record.entries);
-      const begin = (runs[0] as Run).index;
-      const end = (runs.at(-1) as Run).lastIndex;
-      return { first: last < first ? begin : first, last: end, highest: Math.max(highest, end) };
-    }
-    default:
-      return record satisfies never;
-  }
+/** The higher of `highest` and the index of the record's last entry. */
+export function highestIndex(highest: number, record: LogRecord): number {
+  return "entries" in record ? Math.max(highest, (runsOf(record.entries).at(-1) as Run).lastIndex) : highest;
 }
 
 /** Writes the record, padded with zeros, at `at` in `into`; returns the offset after it. */
@@ -180,21 +152,22 @@ export function encodeRecord(
 }
 
 /**
- * Checks for an intact record at `location.offset` in the segment's bytes. Returns its length and its durable mark, or
- * undefined.
+ * Checks for an intact record at `location.offset` of a segment. Returns its length and its durable mark, or undefined.
+ *
+ * @param at where that is in `bytes`, if they are only a part of the segment
  */
 export function recordAt(
   bytes: Buffer,
   location: RecordLocation,
+  at = location.offset,
 ): { length: number; durable: number } | undefined {
-  const { offset } = location;
-  if (offset + RECORD_HEADER_BYTES > bytes.length) return undefined;
-  const length = readU32(bytes, offset + 4);
-  if (length < RECORD_HEADER_BYTES || length > bytes.length - offset) return undefined;
-  const durable = readU32(bytes, offset + DURABLE_OFFSET);
-  if (durable > offset) return undefined;
-  const crc = crc32(bytes.subarray(offset + 4, offset + length), seedOf(location));
-  return crc === readU32(bytes, offset) ? { length, durable } : undefined;
+  if (at + RECORD_HEADER_BYTES > bytes.length) return undefined;
+  const length = readU32(bytes, at + 4);
+  if (length < RECORD_HEADER_BYTES || length > bytes.length - at) return undefined;
+  const durable = readU32(bytes, at + DURABLE_OFFSET);
+  if (durable > location.offset) return undefined;
+  const crc = crc32(bytes.subarray(at + 4, at + length), seedOf(location));
+  return crc === readU32(bytes, at) ? { length, durable } : undefined;
 }
 
 /**

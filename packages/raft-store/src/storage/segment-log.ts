@@ -6,14 +6,7 @@ import { logIndex, type LogIndex, term } from "../units.ts";
 import { DurableMark } from "./durable-mark.ts";
 import type { File, FileSystem } from "./file-system.ts";
 import type { LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
-import {
-  encodeRecord,
-  type EntryRange,
-  extendRange,
-  type LogRecord,
-  NO_ENTRIES,
-  recordBytes,
-} from "./record-codec.ts";
+import { encodeRecord, highestIndex, type LogRecord, recordBytes } from "./record-codec.ts";
 import {
   encodeSegmentHeader,
   SEGMENT_HEADER_BYTES,
@@ -22,6 +15,7 @@ import {
   type SegmentHeader,
   segmentName,
 } from "./segment.ts";
+import { SegmentIndex } from "./segment-index.ts";
 import { recoverSegments, type SealedSegment, type SegmentRecovery } from "./segment-recovery.ts";
 import { SegmentReader } from "./segment-reader.ts";
 import { SpareFile } from "./spare-file.ts";
@@ -45,7 +39,8 @@ interface OpenSegment {
   readonly file: File;
   /** Where the next record goes; everything before is durable. */
   end: number;
-  range: EntryRange;
+  /** See `SealedSegment`. */
+  highest: number;
 }
 
 /**
@@ -68,6 +63,7 @@ export class SegmentLog implements LogStorage {
   #current: OpenSegment | undefined;
   #mark: DurableMark | undefined;
   #terms = new TermHistory(LOG_START);
+  #index = new SegmentIndex();
   #version = SEGMENT_VERSION;
   #upgrades = false;
   /** Written at the start of every segment, so that older segments can be removed. */
@@ -93,6 +89,7 @@ export class SegmentLog implements LogStorage {
     this.#sealed = [...recovery.segments];
     this.#hardState = { kind: "hard-state", hardState: recovered.hardState };
     this.#terms = recovery.contents.terms;
+    this.#index = recovery.index;
     const lastVersion = recovery.last?.header.version ?? SEGMENT_VERSION;
     this.#version = Math.max(lastVersion, SEGMENT_VERSION_WITHOUT_RUNS);
 
@@ -144,6 +141,7 @@ export class SegmentLog implements LogStorage {
     await (await DurableMark.create(this.#fileSystem, this.#directory, mark)).close();
     // The latest hard state is written at the start of every segment.
     const copied = records.filter(({ kind }) => kind !== "hard-state");
+    this.#index.forget(sequence);
     const segment = await this.#beginSegment(sequence, previousEnd, start, copied);
     this.#sealed.pop();
     return segment;
@@ -159,7 +157,7 @@ export class SegmentLog implements LogStorage {
     const bytes = sumOfBytes(records);
     if (isOutdated || current.end + bytes > this.#segmentBytes) {
       this.#current = await this.#beginSegment(current.sequence + 1, current.end, start, records);
-      this.#sealed.push({ sequence: current.sequence, range: current.range, end: current.end });
+      this.#sealed.push({ sequence: current.sequence, highest: current.highest });
       await current.file.close();
       await mark.commit({ sequence: this.#current.sequence, end: this.#current.end });
       return;
@@ -167,8 +165,7 @@ export class SegmentLog implements LogStorage {
     if (bytes > this.#buffer.length) this.#buffer = Buffer.alloc(Math.max(bytes, 2 * this.#buffer.length));
     encodeRecords(this.#buffer, records, current.salt, current.end, current.end);
     await current.file.write([this.#buffer.subarray(0, bytes)], current.end);
-    current.end += bytes;
-    current.range = records.reduce(extendRange, current.range);
+    this.#noteWritten(current, records);
     mark.note({ sequence: current.sequence, end: current.end });
     if (current.end > this.#segmentBytes / 4) this.#spare.prepare();
   }
@@ -182,16 +179,11 @@ export class SegmentLog implements LogStorage {
   }
 
   async read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined> {
-    const segments = this.#current === undefined ? this.#sealed : [...this.#sealed, this.#current];
-    const position = segments.findLastIndex(
-      ({ range }) => range.first <= after + 1 && after + 1 <= range.last,
-    );
-    const segment = segments[position];
-    if (segment === undefined) return undefined;
-    // Entries that were truncated and written again are in two segments: the newer one counts.
-    const newer = segments.slice(position + 1).filter(({ range }) => range.first <= range.last);
-    const through = Math.min(segment.range.last, ...newer.map(({ range }) => range.first - 1));
-    return await this.#reader.read(segment, after, through, bytesMax);
+    const block = this.#index.find(after + 1);
+    const position = this.#terms.positionAt(after);
+    if (block === undefined || position === undefined) return undefined;
+    const entries = await this.#reader.read(block, after + 1, bytesMax);
+    return entries && { after: position, entries };
   }
 
   compact(through: LogIndex): Promise<void> {
@@ -273,14 +265,28 @@ export class SegmentLog implements LogStorage {
     await file.write([header, encoded], 0);
     await this.#fileSystem.rename(this.#spare.path, `${this.#directory}/${segmentName(sequence)}`);
     await this.#fileSystem.syncDirectory(this.#directory);
-    return { sequence, salt, file, end, range: records.reduce(extendRange, NO_ENTRIES) };
+    const segment = { sequence, salt, file, end: SEGMENT_HEADER_BYTES, highest: 0 };
+    this.#noteWritten(segment, all);
+    return segment;
+  }
+
+  /** These records are durable at the segment's end. */
+  #noteWritten(segment: OpenSegment, records: readonly LogRecord[]): void {
+    const { sequence, salt } = segment;
+    for (const record of records) {
+      const offset = segment.end;
+      segment.end += recordBytes(record);
+      segment.highest = highestIndex(segment.highest, record);
+      this.#index.add(record, { sequence, salt, offset, end: segment.end });
+    }
   }
 
   /** Removes the oldest segments that contain no entry after `through`. */
   async #dropSealed(through: number): Promise<void> {
     for (;;) {
       const oldest = this.#sealed[0];
-      if (oldest === undefined || oldest.range.highest > through) return;
+      if (oldest === undefined || oldest.highest > through) return;
+      this.#index.forget(oldest.sequence);
       await this.#fileSystem.remove(`${this.#directory}/${segmentName(oldest.sequence)}`);
       // One at a time: if a crash undid an earlier removal and not a later one, a segment would be missing.
       await this.#fileSystem.syncDirectory(this.#directory);

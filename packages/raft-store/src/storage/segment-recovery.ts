@@ -4,7 +4,7 @@ import { logIndex, term } from "../units.ts";
 import { DurableMark } from "./durable-mark.ts";
 import type { FileSystem } from "./file-system.ts";
 import { LogContents } from "./log-contents.ts";
-import { type EntryRange, extendRange, type LogRecord, NO_ENTRIES } from "./record-codec.ts";
+import { highestIndex, type LogRecord } from "./record-codec.ts";
 import {
   corrupt,
   decodeSegmentHeader,
@@ -14,9 +14,11 @@ import {
   type SegmentHeader,
   sequenceOf,
 } from "./segment.ts";
+import { SegmentIndex } from "./segment-index.ts";
 
 export interface SegmentRecovery {
   readonly contents: LogContents;
+  readonly index: SegmentIndex;
   /** How many records there are in all. */
   readonly records: number;
   /** The segments found, oldest first. */
@@ -31,9 +33,8 @@ export interface SegmentRecovery {
 
 export interface SealedSegment {
   readonly sequence: number;
-  readonly range: EntryRange;
-  /** Where its records end. */
-  readonly end: number;
+  /** The highest index of an entry in it, including truncated ones. */
+  readonly highest: number;
 }
 
 /**
@@ -59,6 +60,7 @@ export async function recoverSegments(fileSystem: FileSystem, directory: string)
     headers.push(header);
   }
   const contents = new LogContents(headers[0]?.start ?? { index: logIndex(0), term: term(0) });
+  const index = new SegmentIndex();
   const segments: SealedSegment[] = [];
   let settledEnd = 0;
   let records = 0;
@@ -74,40 +76,27 @@ export async function recoverSegments(fileSystem: FileSystem, directory: string)
     const bytes = await readFile(fileSystem, path);
     const segment = readSegment(bytes, header, known, path);
     const lastRecords: LogRecord[] = [];
-    let range = NO_ENTRIES;
+    const { sequence, salt } = header;
+    let highest = 0;
     // Decode one record at a time, so that only one record's entries are in memory as objects.
     for (const [n, offset] of segment.offsets.entries()) {
-      const record = readRecord(bytes, offset, segment.lengths[n] as number, path);
+      const end = offset + (segment.lengths[n] as number);
+      const record = readRecord(bytes.subarray(offset, end), path, offset);
       if (next === undefined) lastRecords.push(record);
       if (next === undefined && n >= segment.settled) unsettled = withRecord(unsettled, record, contents);
       replay(record, contents, path, offset);
-      range = extendRange(range, record);
+      index.add(record, { sequence, salt, offset, end });
+      highest = highestIndex(highest, record);
     }
-    segments.push({ sequence: header.sequence, range, end: next?.previousEnd ?? segment.settledEnd });
+    segments.push({ sequence, highest });
     settledEnd = segment.settledEnd;
     records += segment.offsets.length;
     last = { header, records: lastRecords };
   }
-  return { contents, records, segments, last, settledEnd, unsettled };
+  return { contents, index, records, segments, last, settledEnd, unsettled };
 }
 
 const HEADER_READ_BYTES = 64;
-
-/** What a segment adds to the log, up to an offset. @throws RaftError `RAFT_STORAGE_CORRUPT` */
-export async function readSegmentContents(
-  fileSystem: FileSystem,
-  directory: string,
-  { sequence, end }: Pick<SealedSegment, "sequence" | "end">,
-): Promise<LogContents> {
-  const path = `${directory}/${segmentName(sequence)}`;
-  const bytes = await readFile(fileSystem, path);
-  const header = decodeSegmentHeader(bytes, path);
-  const contents = new LogContents(header.start);
-  const { offsets, lengths } = readSegment(bytes, header, { end }, path);
-  for (const [n, offset] of offsets.entries())
-    replay(readRecord(bytes, offset, lengths[n] as number, path), contents, path, offset);
-  return contents;
-}
 
 function replay(record: LogRecord, contents: LogContents, path: string, offset: number): void {
   try {

@@ -152,10 +152,10 @@ export function readSegment(
   return { offsets, lengths, settled, settledEnd };
 }
 
-/** Reads a record that `readSegment` found; @throws RaftError `RAFT_STORAGE_CORRUPT` if this program does not know it */
-export function readRecord(bytes: Buffer, offset: number, length: number, path: string): LogRecord {
+/** Reads the bytes of one intact record. @throws RaftError `RAFT_STORAGE_CORRUPT` if this program does not know it */
+export function readRecord(bytes: Buffer, path: string, offset: number): LogRecord {
   try {
-    return decodeRecord(bytes, offset, length);
+    return decodeRecord(bytes, 0, bytes.length);
   } catch (cause) {
     throw corrupt(path, offset, "the record cannot be read", cause);
   }

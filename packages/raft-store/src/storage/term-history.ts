@@ -17,6 +17,12 @@ export class TermHistory {
     return { index: this.#lastIndex, term: (this.#changes.at(-1) as LogPosition).term };
   }
 
+  /** Undefined outside the log. */
+  positionAt(index: LogIndex): LogPosition | undefined {
+    const change = this.#changes.findLast((each) => each.index <= index);
+    return change === undefined || index > this.#lastIndex ? undefined : { index, term: change.term };
+  }
+
   push({ index, lastIndex, term }: Pick<Run, "index" | "lastIndex" | "term">): void {
     this.#lastIndex = lastIndex;
     if (term !== this.#changes.at(-1)?.term) this.#changes.push({ index, term });

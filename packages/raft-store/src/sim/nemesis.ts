@@ -14,7 +14,7 @@ import type { Trace } from "./trace.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 /** The maximum latency of a healed network. */
-const HEALED_LATENCY_MS = 4;
+export const HEALED_LATENCY_MS = 4;
 
 export class Nemesis {
   readonly #fleet: Fleet;

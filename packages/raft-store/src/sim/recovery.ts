@@ -3,7 +3,9 @@ import { majority } from "../core/quorum.ts";
 import type { RaftCore } from "../core/raft-core.ts";
 import type { Fleet } from "./fleet.ts";
 import type { History } from "./history.ts";
+import { HEALED_LATENCY_MS } from "./nemesis.ts";
 import type { Observer } from "./observer.ts";
+import type { Plan } from "./plan.ts";
 import { SIM_ELECTION_TIMEOUT_MS, type SimNode, type SimProcess } from "./sim-node.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 import type { Workload } from "./workload.ts";
@@ -12,10 +14,13 @@ import type { Workload } from "./workload.ts";
 const RECOVERY_MS = 5 * SIM_ELECTION_TIMEOUT_MS + 4000;
 /** How often stopped nodes are restarted. */
 const ROUND_MS = 200;
+/** What a command counts in an append, without its padding. */
+const COMMAND_BYTES = 100;
 
 export class LivenessViolation extends Error {}
 
 export interface RecoveryContext {
+  readonly plan: Plan;
   readonly fleet: Fleet;
   readonly time: VirtualTime;
   readonly workload: Workload;
@@ -32,9 +37,10 @@ export interface RecoveryContext {
  * @returns those members' processes; none if a majority has lost its data, which Raft cannot survive
  */
 export async function recover(context: RecoveryContext): Promise<readonly SimProcess[]> {
-  const { fleet, time, workload, history, observer } = context;
-  const deadline = time.now + RECOVERY_MS;
-  for (let at = 0; at < 2 * RECOVERY_MS; at += ROUND_MS) time.after(at, () => supervise(fleet));
+  const { plan, fleet, time, workload, history, observer } = context;
+  const allowedMs = RECOVERY_MS + catchUpMs(plan, observer.commands.length);
+  const deadline = time.now + allowedMs;
+  for (let at = 0; at < allowedMs + RECOVERY_MS; at += ROUND_MS) time.after(at, () => supervise(fleet));
   const agreed = await context.until(deadline, () => agree(fleet.required));
   if (!agreed) {
     if (quorumLost(fleet)) return [];
@@ -59,6 +65,13 @@ export async function recover(context: RecoveryContext): Promise<readonly SimPro
     throw new LivenessViolation("the machines do not converge");
   }
   return processesOf(fleet.required);
+}
+
+/** How long an empty member may need for so many commands. Some plans allow only one entry per round trip. */
+function catchUpMs(plan: Plan, commands: number): number {
+  const perAppend = Math.max(1, Math.floor(plan.appendBytesMax / (COMMAND_BYTES + plan.paddingMax)));
+  const roundTripMs = 2 * HEALED_LATENCY_MS + plan.disk.syncMsMax;
+  return (roundTripMs * commands) / (perAppend * plan.pipelineMessagesMax);
 }
 
 /** Restarts stopped nodes, because a pending sync may still fail. Retires nodes whose removal is committed. */

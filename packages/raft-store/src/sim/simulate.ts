@@ -123,6 +123,7 @@ class Run {
     this.#operator.stop();
     this.#workload.stop();
     const processes = await recover({
+      plan: this.#plan,
       fleet: this.#fleet,
       time: this.#time,
       workload: this.#workload,

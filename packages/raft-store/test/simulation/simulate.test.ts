@@ -22,6 +22,10 @@ test("the same seed gives the same events, and another seed different ones", asy
   expect(other.hash).not.toBe(once.hash);
 });
 
+test("a new member that receives one entry per round trip gets the time that it needs", async () => {
+  expect((await simulate(431_079_694_568)).failure).toBeUndefined();
+});
+
 test.each<[Mutant, Focus]>([
   ["ack-before-sync", "conflicts"],
   ["truncate-on-shorter-append", "conflicts"],

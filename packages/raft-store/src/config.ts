@@ -30,7 +30,7 @@ export interface RaftTuning {
    */
   readonly pipelineBytesMax?: number;
   readonly pipelineMessagesMax?: number;
-  /** The maximum size of an encoded command. */
+  /** The maximum size of an encoded command. Above 32 MiB, it must be equal on all members. */
   readonly commandBytesMax?: number;
   /** A snapshot is taken when the log has grown by this much since the last one … */
   readonly snapshotAfterBytes?: number;

@@ -385,8 +385,8 @@ function assertReadable(codec: CommandCodec<unknown>, data: Uint8Array): void {
 }
 
 /**
- * A frame holds at most a process's in-flight commands, or a batch of entries plus one. Members with different limits
- * interoperate as long as no frame exceeds the lowest limit.
+ * Only a command or an append of about 64 MiB exceeds what every node accepts. The previous release also forwards all its
+ * in-flight commands in one frame.
  */
 function frameBytesMax({ inFlightBytesMax, appendBytesMax, commandBytesMax }: ResolvedTuning): number {
   return Math.max(FRAME_BYTES_MAX, inFlightBytesMax + appendBytesMax + commandBytesMax);

@@ -1,6 +1,7 @@
 // Proposals: the leader appends them, and other nodes forward them to the leader.
 import type { LogIndex, NodeId, UnixMillis } from "../units.ts";
 import type { Input } from "./effects.ts";
+import { ENTRY_OVERHEAD_BYTES } from "./entry.ts";
 import { lacksSpace } from "./low-space.ts";
 import type { Forward, ForwardRejected, ForwardRejectedReason, Proposal } from "./messages.ts";
 import type { RaftState } from "./raft-state.ts";
@@ -8,6 +9,9 @@ import { appendAsLeader } from "./roles.ts";
 import { Run } from "./run.ts";
 import { EntryRuns } from "./run-list.ts";
 import { SeenSeqs } from "./seen-seqs.ts";
+
+/** Well below the frame size that every node accepts, however many commands this node may have in flight. */
+const FORWARD_BYTES_MAX = 16 << 20;
 
 /** Handles local proposals. `proposals.ts` explains the outcomes `sent` and `refused`. */
 export function propose(state: RaftState, input: Extract<Input, { type: "propose" }>): void {
@@ -20,13 +24,30 @@ export function propose(state: RaftState, input: Extract<Input, { type: "propose
     for (const seq of accepted) state.out.proposal({ seq, outcome: "sent", term });
     for (const seq of refused) state.out.proposal({ seq, outcome: "refused", term, reason });
   } else if (state.leader !== null) {
-    state.out.message(state.leader, { type: "Forward", term, session, settledBelow, proposals });
+    for (const batch of batchesOf(proposals))
+      state.out.message(state.leader, { type: "Forward", term, session, settledBelow, proposals: batch });
     for (const { seq } of proposals) state.out.proposal({ seq, outcome: "sent", term });
   } else if (resendIn === undefined) {
     for (const { seq } of proposals) {
       state.out.proposal({ seq, outcome: "refused", term, reason: "no-leader" });
     }
   }
+}
+
+/** Cuts the proposals into lists that fit in one message. A longer command travels alone. */
+function batchesOf(proposals: readonly Proposal[]): Proposal[][] {
+  const batches: Proposal[][] = [];
+  let bytesLeft = 0;
+  for (const proposal of proposals) {
+    const bytes = proposal.data.length + ENTRY_OVERHEAD_BYTES;
+    if (bytes > bytesLeft) {
+      batches.push([]);
+      bytesLeft = FORWARD_BYTES_MAX;
+    }
+    batches.at(-1)?.push(proposal);
+    bytesLeft -= bytes;
+  }
+  return batches;
 }
 
 /**

@@ -11,6 +11,18 @@ test("a follower's command goes to the leader and comes back through the log", (
   expect(group.commands("c")).toEqual(["from c"]);
 });
 
+test("more commands than fit in a frame are forwarded in several messages, in order", () => {
+  const group = new CoreGroup();
+  group.elect("a");
+  const data = new Uint8Array(7 << 20);
+  const proposals = [1, 2, 3, 4, 5].map((seq) => ({ seq, data }));
+  const { send } = group.step("c", { type: "propose", proposals, settledBelow: 1, now: unixMillis(1) });
+  const seqs = send.map(
+    ({ message }) => message.type === "Forward" && message.proposals.map(({ seq }) => seq),
+  );
+  expect(seqs).toEqual([[1, 2], [3, 4], [5]]);
+});
+
 test("without a leader a command is refused: nothing was appended", () => {
   const group = new CoreGroup();
   expect(group.propose("a", 1).proposals).toEqual([

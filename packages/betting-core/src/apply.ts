@@ -6,6 +6,10 @@ import { setLimits } from "./accounts/set-limits.ts";
 import { setTerms } from "./accounts/terms.ts";
 import { withdraw } from "./accounts/withdraw.ts";
 import { writeOff } from "./accounts/write-off.ts";
+import { forgetArchive } from "./archive/forget-archive.ts";
+import { isPayment, needsArchive } from "./archive/needs-archive.ts";
+import { recallGame } from "./archive/recall-game.ts";
+import { storeSegment } from "./archive/store-segment.ts";
 import { cashOut } from "./bets/cash-out.ts";
 import { decideBet } from "./bets/decide-bet.ts";
 import { NumberedBet, numberedOf, plainBetOf } from "./bets/numbered-bet.ts";
@@ -49,6 +53,7 @@ import { type GameId, type LogIndex, trusted, type UnixMillis } from "./units.ts
 import { versionNeeded } from "./version-needed.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
+const ARCHIVED: Rejection = { code: "archived" };
 
 /** Applies one command. Read the events of a bet before the next command: see {@link AcceptedBet}. */
 export function apply(
@@ -65,7 +70,12 @@ export function apply(
   const applied = command.type === "placeBet" ? applyBet(state, command) : applyOther(state, command);
   // Every accepted entry writes some pending settlement rows. A refused entry changes nothing.
   const { settlements } = state;
-  if (!settlements.isEmpty && !applied.replayed && applied.outcome.status === "accepted")
+  if (
+    !settlements.isEmpty &&
+    !applied.replayed &&
+    applied.outcome.status === "accepted" &&
+    !onlyMovesRows(command)
+  )
     writeDueRows(state, settlements.take(state.at, command.type === "expire"));
   return applied;
 }
@@ -119,12 +129,15 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
   const isReady = command instanceof NumberedBet && command.account > 0;
   const bet = isReady ? command : numberedOf(state, plainBetOf(state, command));
   if (bet.account > state.accounts.count) return refused(state, invalid("account", "does not exist"));
+  if (state.games.rests(bet.gameId)) return refused(state, ARCHIVED);
   if (bet.hasKey) {
     const slot = requests.find(bet.low, bet.high, bet.fingerprint, at);
-    if (slot !== 0) return replayOf(state, slot, plainBetOf(state, bet));
+    if (slot !== 0) return replayOf(state, requests.recordOf(slot), plainBetOf(state, bet));
   }
   const taken = decideBet(state, bet, at);
   if ("code" in taken) {
+    // This may repeat a bet whose key is in the archive only.
+    if (state.archive.recalled.has(bet.gameId)) return refused(state, ARCHIVED);
     if (bet.hasKey) requests.record(HOUR, COMMAND.placeBet, 0, RESULT[taken.code], index, at);
     return refused(state, taken);
   }
@@ -143,8 +156,9 @@ function applyOther(state: BookState, command: Exclude<Command, PlaceBet>): Appl
   const needs = versionNeeded(command);
   if (version < needs) return refused(state, { code: "book_version", version, needs });
   const request = command.key === undefined ? undefined : hashRequest(state.hasher, command, command.key);
+  if (needsArchive(state, command, request)) return refused(state, ARCHIVED);
   const slot = request === undefined ? 0 : requests.find(request.low, request.high, request.fingerprint, at);
-  if (slot !== 0) return replayOf(state, slot, command);
+  if (slot !== 0) return replayOf(state, requests.recordOf(slot), command);
   state.events = [];
   state.reference = 0;
   const outcome = decide(state, command);
@@ -161,9 +175,15 @@ function applyOther(state: BookState, command: Exclude<Command, PlaceBet>): Appl
   return { outcome, replayed: false, commandIndex: index, events: orderEvents(state.events) };
 }
 
+/** These change no fact, so ledger and history are the same with and without an archive. */
+function onlyMovesRows({ type }: Command | NumberedBet): boolean {
+  return type === "storeSegment" || type === "recallGame";
+}
+
 /** Adds a command that changed the book to the history. Bets need no call: their leaves come from their rows. */
 function addToHistory(state: BookState, command: Command, outcome: AcceptedOutcome): void {
   if ("changed" in outcome && !outcome.changed) return;
+  if (onlyMovesRows(command)) return;
   // A feed must not fill the memory, and each bet has its odds in its own leaf.
   if (outcome.type === "setPrices" || (outcome.type === "putFixture" && outcome.result === "same")) return;
   const leaf = encodeCommandLeaf(command, state.index, state.at, state.reference);
@@ -226,6 +246,12 @@ function decide(state: BookState, command: Exclude<Command, PlaceBet>): Accepted
       return writeOff(state, command);
     case "saltHistory":
       return saltHistory(state, command);
+    case "storeSegment":
+      return storeSegment(state, command);
+    case "recallGame":
+      return recallGame(state, command);
+    case "forgetArchive":
+      return forgetArchive(state, command);
     default:
       return command satisfies never;
   }
@@ -238,7 +264,6 @@ function refuseIfDrawn(state: BookState, gameId: GameId): RejectedOutcome | unde
 
 /** A request that made its own ledger row is kept permanently. */
 function lifetimeOf(command: Command): Lifetime {
-  const { type } = command;
-  if (type === "setPrices" && command.validMs !== undefined) return HOUR;
-  return type === "deposit" || type === "withdraw" || type === "cashOut" ? KEPT : DAY;
+  if (command.type === "setPrices" && command.validMs !== undefined) return HOUR;
+  return isPayment(command) ? KEPT : DAY;
 }

@@ -1,5 +1,6 @@
 // The book as its users see it. `createBook` and `restoreBook` make one.
 
+import type { Archive, ArchiveFiles } from "./archive/archive.ts";
 import type { NumberedBet } from "./bets/numbered-bet.ts";
 import type {
   Category,
@@ -60,6 +61,8 @@ export interface BookOptions {
    * takes untrusted commands. The default is public.
    */
   readonly secret?: Uint32Array;
+  /** Where queries read rows that have left memory. Needed once a `storeSegment` has taken effect. */
+  readonly archive?: ArchiveFiles;
 }
 
 /** Which part of a list. */
@@ -93,8 +96,14 @@ export interface FixturesQuery extends PageQuery {
   readonly q?: string;
 }
 
+/** Which rows of a statement. */
+export interface TransactionsQuery extends PageQuery {
+  /** Only rows from before this log time. The years after it are skipped without reading them. */
+  readonly to?: UnixMillis;
+}
+
 /** Which bets. */
-export interface BetsQuery extends PageQuery {
+export interface BetsQuery extends TransactionsQuery {
   readonly userId?: UserId;
   readonly gameId?: GameId;
   readonly status?: BetStatus;
@@ -227,6 +236,8 @@ export interface Book {
 
   /** The Merkle tree over everything that changed the book. */
   readonly history: History;
+  /** Moves old rows to files, and brings them back. */
+  readonly archive: Archive;
 
   /** O(pages), copies nothing; pages are copied when a later command first writes to them. */
   snapshot(): BookSnapshot;
@@ -236,7 +247,7 @@ export interface Book {
 
   /**
    * One user's events for each settlement: the settled bets, oldest first, then the balance after the entry. The answer
-   * is the same at any later time. O(the user's ledger rows since the first bet on these games).
+   * is the same until the game is archived. O(the user's ledger rows since the first bet on these games).
    *
    * @param settlements events of this book, in the order in which they happened
    */
@@ -263,7 +274,7 @@ export interface Book {
   /** Newest first; of one user or one game without scanning the others. */
   bets(query?: BetsQuery): Page<BetDetailView>;
   /** The user's ledger, newest first. */
-  transactions(id: UserId, query?: PageQuery): Page<TransactionView>;
+  transactions(id: UserId, query?: TransactionsQuery): Page<TransactionView>;
   /** Also for users without an account, who have no limits. */
   limits(id: UserId): LimitsView;
   /** The user's stake or loss limit that leaves least for a bet at `now`; undefined without one. */

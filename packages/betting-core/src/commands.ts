@@ -401,6 +401,39 @@ export interface SaltHistory extends Envelope {
   readonly secret: string;
 }
 
+/** A node reports that it has written the next segment of the archive. `SegmentDraft.stored` makes it. */
+export interface StoreSegment extends Envelope {
+  readonly type: "storeSegment";
+  /** The next three say which rows the file has. */
+  readonly before: UnixMillis;
+  readonly rows: number;
+  readonly plan: string;
+  /** Equal for equal files. */
+  readonly hash: string;
+  readonly node: string;
+  /** The rows leave memory when more than half of these have reported the same hash. */
+  readonly voters: readonly string[];
+}
+
+/** One part of a game that comes back from the archive. `Archive.recall` makes them. */
+export interface RecallGame extends Envelope {
+  readonly type: "recallGame";
+  readonly gameId: GameId;
+  /** The first one has 0. */
+  readonly part: number;
+  readonly last: boolean;
+  readonly text?: string;
+  readonly bets?: string;
+}
+
+/** Gives up the segments of the archive that end before that time, for good. */
+export interface ForgetArchive extends Envelope {
+  readonly type: "forgetArchive";
+  /** At least 365 days ago. */
+  readonly before: UnixMillis;
+  readonly reason: string;
+}
+
 /** Every command of the book. */
 export type Command =
   | OpenBook
@@ -431,7 +464,10 @@ export type Command =
   | SetTerms
   | SetRules
   | WriteOff
-  | SaltHistory;
+  | SaltHistory
+  | StoreSegment
+  | RecallGame
+  | ForgetArchive;
 
 /** The names of the commands. */
 export type CommandType = Command["type"];

@@ -2,6 +2,7 @@
 
 import { tightestBetLimit } from "./accounts/limits.ts";
 import { apply, applyAll } from "./apply.ts";
+import { BookArchive } from "./archive/book-archive.ts";
 import { cashOutOffer } from "./bets/cash-out.ts";
 import { type NumberedBet, numberedOf } from "./bets/numbered-bet.ts";
 import { AcceptedBet } from "./bets/place-bet.ts";
@@ -19,6 +20,7 @@ import type {
   FixturesQuery,
   GamesQuery,
   PageQuery,
+  TransactionsQuery,
 } from "./book.ts";
 import { fitsInNumbers } from "./codec/bet-codec.ts";
 import { readSnapshot } from "./codec/decode-snapshot.ts";
@@ -47,8 +49,9 @@ import type { Facts } from "./markets/facts.ts";
 import { oddsHistory } from "./odds-history/odds-history.ts";
 import type { Applied, Outcome } from "./outcomes.ts";
 import { present } from "./present.ts";
-import { accountView, betsPage, transactionsPage } from "./queries/account-queries.ts";
+import { accountView, transactionsPage } from "./queries/account-queries.ts";
 import { betDetailView, betViewAsPlaced } from "./queries/bet-view.ts";
+import { betsPage } from "./queries/bets-page.ts";
 import { fixtureExposure } from "./queries/fixture-exposure.ts";
 import { fixturesPage, fixtureView } from "./queries/fixture-queries.ts";
 import {
@@ -106,8 +109,8 @@ import type {
  * @example
  * const book = createBook({ openingBankroll: minorUnits(100_000_000) });
  */
-export function createBook(config?: BookConfig, { secret }: BookOptions = {}): Book {
-  const state = new BookState(secret);
+export function createBook(config?: BookConfig, options: BookOptions = {}): Book {
+  const state = new BookState(options);
   if (config !== undefined) {
     const opened = openBook(state, {
       type: "openBook",
@@ -131,19 +134,21 @@ export function createBook(config?: BookConfig, { secret }: BookOptions = {}): B
  */
 export async function restoreBook(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  { secret }: BookOptions = {},
+  options: BookOptions = {},
 ): Promise<Book> {
-  return new ColumnBook(await readSnapshot(chunks, secret));
+  return new ColumnBook(await readSnapshot(chunks, options));
 }
 
 /** The one implementation: a thin shell around the state, its commands and its queries. */
 class ColumnBook implements Book {
   readonly history: BookHistory;
+  readonly archive: BookArchive;
   readonly #state: BookState;
 
   constructor(state: BookState) {
     this.#state = state;
     this.history = new BookHistory(state);
+    this.archive = new BookArchive(state);
     stateOf.set(this, state);
   }
 
@@ -248,7 +253,7 @@ class ColumnBook implements Book {
     return betsPage(this.#state, query);
   }
 
-  transactions(id: UserId, query: PageQuery = {}): Page<TransactionView> {
+  transactions(id: UserId, query: TransactionsQuery = {}): Page<TransactionView> {
     return transactionsPage(this.#state, id, query);
   }
 
@@ -333,13 +338,14 @@ class ColumnBook implements Book {
   }
 
   audit(query: PageQuery = {}): Page<AuditView> {
-    const { records, count } = this.#state.audit;
+    const { audit, files } = this.#state;
     return pageOf(
+      files,
       query,
-      count,
+      audit.count,
       (row) => row - 1,
-      (row) => records.get(row),
-      (cursor) => Math.min(cursor - 1, count),
+      (row) => audit.get(row),
+      (cursor) => Math.min(cursor - 1, audit.count),
     );
   }
 

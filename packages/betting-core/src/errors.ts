@@ -14,6 +14,29 @@ export class CodecError extends Error {
   }
 }
 
+/** Why a query could not read the archive. */
+export type ArchiveErrorCode =
+  /** The block is missing or damaged here. A repeat is safe, and works once the block is there. */
+  | "ARCHIVE_UNAVAILABLE"
+  /** The segment was deleted for good. */
+  | "ARCHIVE_FORGOTTEN";
+
+/** A query needs a block of the archive that it cannot get. Nothing was changed. */
+export class ArchiveError extends Error {
+  readonly code: ArchiveErrorCode;
+  readonly segment: number;
+  readonly block: number;
+
+  /** @param problem continues the sentence "segment 7 of the archive …" */
+  constructor(code: ArchiveErrorCode, segment: number, block: number, problem: string) {
+    super(`segment ${segment} of the archive ${problem}`);
+    this.name = "ArchiveError";
+    this.code = code;
+    this.segment = segment;
+    this.block = block;
+  }
+}
+
 /** The book contradicts itself. It must not be used any more: stop, rather than diverge from other replicas. */
 export class InvariantError extends Error {
   readonly code = "BOOK_INVARIANT_BROKEN";

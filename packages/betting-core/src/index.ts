@@ -1,12 +1,20 @@
 // The public face of the book: re-exports only.
 
+export type * from "./archive/archive.ts";
+export { checkArchive } from "./archive/check-archive.ts";
 export type * from "./book.ts";
 export type { NumberedBet } from "./bets/numbered-bet.ts";
 export { decodeCommand, decodeLogged, encodeCommand } from "./codec/command-codec.ts";
 export type * from "./commands.ts";
 export { createBook, restoreBook } from "./create-book.ts";
 export { DEFAULT_PRICING, DEFAULT_RULES, DEFAULT_WELCOME_BALANCE } from "./default-pricing.ts";
-export { CodecError, type CodecErrorCode, InvariantError } from "./errors.ts";
+export {
+  ArchiveError,
+  type ArchiveErrorCode,
+  CodecError,
+  type CodecErrorCode,
+  InvariantError,
+} from "./errors.ts";
 export type * from "./events.ts";
 export { drawNumber } from "./draws/draw-result.ts";
 export { type DrawExplanation, explainDraw } from "./draws/explain-draw.ts";

@@ -4,7 +4,7 @@
 import type { Book } from "./book.ts";
 import { partsHex, rehash } from "./digest/book-digest.ts";
 import { invariant } from "./errors.ts";
-import { marketsOf } from "./fixtures/markets-of.ts";
+import type { MarketRecord } from "./fixtures/markets-of.ts";
 import { pricesOf, strategyOf } from "./games/market-prices.ts";
 import { liabilityOf, payoutUnder, promiseOf } from "./games/payout-rule.ts";
 import { paidUnder } from "./games/settlement.ts";
@@ -14,12 +14,14 @@ import { fateOf } from "./queries/bet-view.ts";
 import { openingHouseMoney } from "./queries/house-statement.ts";
 import { slackOn, worstCaseOf } from "./risk.ts";
 import { type ComingRow, comingRows } from "./settlements/coming-rows.ts";
+import { ownBetsOn } from "./settlements/own-bets.ts";
 import { accountNow } from "./settlements/unwritten-rows.ts";
 import type { BookState } from "./state/book-state.ts";
 import { CAUSE } from "./state/codes.ts";
 import type { CashOutRecord } from "./state/departures-table.ts";
 import { isOver } from "./state/fixtures-table.ts";
 import { copyGame, type GameRecord, STOP } from "./state/game-record.ts";
+import { RUN_LEAVES } from "./state/history-table.ts";
 import { stateOf } from "./state/state-of.ts";
 import type { GameId } from "./units.ts";
 
@@ -50,7 +52,7 @@ export function checkExposure(book: Book, id: GameId): void {
 }
 
 /**
- * Checks sums, chains, prices and digests against the rows. O(rows).
+ * Checks sums, chains, prices and digests against the rows in memory. O(rows). `checkArchive` checks the others.
  *
  * @throws InvariantError naming what does not hold
  */
@@ -64,7 +66,12 @@ export function checkBook(book: Book): void {
   let escrow = 0;
   let exposure = 0;
   let openGames = 0;
-  for (let id = 1; id <= state.games.count; id++) {
+  same(
+    state.games.held.length + state.archive.resting.count,
+    state.games.count,
+    "games in memory and at rest",
+  );
+  for (const id of state.games.held) {
     const game = state.games.get(id);
     invariant(game !== undefined, `game ${id} is missing`);
     checkGame(state, game, bets.get(id) ?? emptySums(game));
@@ -83,7 +90,8 @@ export function checkBook(book: Book): void {
   checkHistory(state);
   checkFixtures(state);
   const { counters } = state;
-  same(openingHouseMoney(state), 0, "the house's money before its first movement");
+  if (state.archive.segments.length === 0)
+    same(openingHouseMoney(state), 0, "the house's money before its first movement");
   same(counters.escrow, escrow, "escrow");
   same(counters.exposure, exposure, "exposure");
   same(counters.openGames, openGames, "open games");
@@ -98,10 +106,16 @@ export function checkBook(book: Book): void {
   }
 }
 
-function internals(book: Book): BookState {
+export function internals(book: Book): BookState {
   const state = stateOf.get(book);
   invariant(state !== undefined, "not a book of this library");
   return state;
+}
+
+/** Visits the bets in memory, oldest first within each game. */
+function eachBet({ archive: { kept }, bets }: BookState, visit: (bet: number) => void): void {
+  for (const game of kept.games()) kept.each(game, visit);
+  bets.eachYoung(bets.count, visit);
 }
 
 function checkAccounts(state: BookState): void {
@@ -109,17 +123,17 @@ function checkAccounts(state: BookState): void {
   let balances = 0;
   let owed = 0;
   let debts = 0;
+  const openStakes = new Float64Array(accounts.count + 1);
+  eachBet(state, (bet) => {
+    const owner = state.ownerOf(bet);
+    if (fateOf(state, bet) === null) openStakes[owner] = (openStakes[owner] as number) + bets.stake.get(bet);
+  });
   for (let row = 1; row <= accounts.count; row++) {
     const now = accountNow(state, row);
     balances += now.balance;
     owed += now.balance - accounts.balance.get(row);
     debts -= Math.min(0, accounts.balance.get(row));
-    let openStake = 0;
-    for (let bet = state.newestBetOf(row); bet !== 0; bet = state.betBefore(bet)) {
-      same(state.ownerOf(bet), row, `account of bet ${bet}`);
-      if (fateOf(state, bet) === null) openStake += bets.stake.get(bet);
-    }
-    same(now.openStake, openStake, `open stake of account ${row}`);
+    same(now.openStake, openStakes[row], `open stake of account ${row}`);
     same(accounts.find(accounts.nameOf(row)), row, `the account called ${accounts.nameOf(row)}`);
   }
   same(state.counters.balances, balances, "balances");
@@ -129,27 +143,41 @@ function checkAccounts(state: BookState): void {
 
 /** Ledger rows of one account, in order of their sequence, reproduce its balance; only a correction takes it below 0. */
 function checkLedger(state: BookState): void {
-  const { ledger, accounts } = state;
+  const { ledger, accounts, archive } = state;
+  const floors = archive.accounts;
   const balances = new Map<number, number>();
   const newest = new Map<number, number>();
-  for (let row = 1; row <= ledger.count; row++) {
+  for (let row = archive.floor.ledger + 1; row <= ledger.count; row++) {
     if (!ledger.has(row)) continue;
     const account = ledger.account.get(row);
     const amount = ledger.amountOf(row);
-    const balance = (balances.get(account) ?? 0) + amount;
+    const balance = (balances.get(account) ?? floors.balance.get(account)) + amount;
     same(ledger.balance.get(row), balance, `balance after ledger row ${row}`);
-    same(ledger.previous.get(row), newest.get(account) ?? 0, `row before ledger row ${row}`);
+    same(
+      ledger.previous.get(row),
+      newest.get(account) ?? floors.row.get(account),
+      `row before ledger row ${row}`,
+    );
     const corrects =
       ledger.cause.get(row) === CAUSE.adjustment ||
-      state.departures.replaced(ledger.reference.get(row)) !== undefined;
+      (ledger.cause.get(row) === CAUSE.stake &&
+        state.departures.replaced(ledger.reference.get(row)) !== undefined);
     const taken = amount < 0 && !corrects;
     invariant(!taken || balance >= 0, () => `ledger row ${row} takes account ${account} to ${balance}`);
     balances.set(account, balance);
     newest.set(account, row);
   }
   for (let row = 1; row <= accounts.count; row++) {
-    same(accounts.balance.get(row), balances.get(row) ?? 0, `balance of account ${row}`);
-    same(accounts.lastPosting.get(row), newest.get(row) ?? 0, `newest ledger row of account ${row}`);
+    same(
+      accounts.balance.get(row),
+      balances.get(row) ?? floors.balance.get(row),
+      `balance of account ${row}`,
+    );
+    same(
+      accounts.lastPosting.get(row),
+      newest.get(row) ?? floors.row.get(row),
+      `newest ledger row of account ${row}`,
+    );
   }
 }
 
@@ -159,7 +187,8 @@ function checkFixtures(state: BookState): void {
     const fixture = state.fixtures.get(id);
     invariant(fixture !== undefined, `fixture ${id} is missing`);
     same(state.fixtures.find(fixture.ref)?.id, id, `the fixture with the ref ${fixture.ref}`);
-    for (const { desk, text, status, result } of marketsOf(state, fixture)) {
+    for (const game of fixture.gameIds.filter((each) => !state.games.rests(each))) {
+      const { desk, text, status, result } = state.games.get(game) as MarketRecord;
       same(desk.fixture, id, `fixture of game ${text.id}`);
       if (result !== null) continue;
       invariant(!isOver(fixture), `fixture ${id} is over, but game ${text.id} has no result`);
@@ -173,8 +202,9 @@ function checkFixtures(state: BookState): void {
 
 /** The stored roots match their leaves. */
 function checkHistory(state: BookState): void {
-  const { history } = state;
-  for (let run = 1; run <= history.runCount; run++) {
+  const { archive, history } = state;
+  const archived = Math.ceil((archive.floor.bets + archive.floor.leaves) / RUN_LEAVES);
+  for (let run = archived + 1; run <= history.runCount; run++) {
     const found = recomputedRun(state, run);
     invariant(
       history.runs.get(run).every((word, at) => word === found[at]),
@@ -185,10 +215,14 @@ function checkHistory(state: BookState): void {
 
 /** Rows, written or not, close each settled bet once and pay it what its game's result says; none pays an open one. */
 function checkPaid(state: BookState): void {
-  const { accounts, bets, games, ledger, settlements } = state;
-  const paid = new Float64Array(bets.count + 1);
-  const closed = new Uint8Array(bets.count + 1);
-  const take = (cause: number, bet: number, amount: number): void => {
+  const { accounts, archive, bets, games, ledger, settlements } = state;
+  // Some rows of older bets may be archived.
+  const floor = archive.floor.bets;
+  const paid = new Float64Array(bets.count + 1 - floor);
+  const closed = new Uint8Array(paid.length);
+  const take = (cause: number, id: number, amount: number): void => {
+    const bet = id - floor;
+    if (bet <= 0) return;
     if (
       cause !== CAUSE.payout &&
       cause !== CAUSE.refund &&
@@ -221,8 +255,12 @@ function checkPaid(state: BookState): void {
         newest ||= owed.bet;
         gain += owed.gain;
         released += owed.released;
-        if (ledger.has(previous))
-          same(ledger.balance.get(previous), balance - owed.gain, `balance after ledger row ${previous}`);
+        if (previous <= archive.floor.ledger || ledger.has(previous))
+          same(
+            ledger.balanceAfter(account, previous),
+            balance - owed.gain,
+            `balance after ledger row ${previous}`,
+          );
       }
       const brought = end === undefined ? settlement.sums?.of(state, settlement, account) : undefined;
       if (brought === undefined) continue;
@@ -231,16 +269,16 @@ function checkPaid(state: BookState): void {
       same(brought.newest, newest, `the newest bet of account ${account} that it gives a row`);
     }
   }
-  for (let row = 1; row <= ledger.count; row++) {
+  for (let row = archive.floor.ledger + 1; row <= ledger.count; row++) {
     if (!ledger.has(row) || coming.has(row)) continue;
     take(ledger.cause.get(row), ledger.reference.get(row), ledger.amountOf(row));
   }
-  for (let bet = 1; bet <= bets.count; bet++) {
+  for (let bet = floor + 1; bet <= bets.count; bet++) {
     const game = games.get(bets.game.get(bet)) as GameRecord;
     const fate = fateOf(state, bet);
     const payout = payoutUnder(state, game, fate, bet);
-    same(paid[bet], payout, `paid to bet ${bet}`);
-    same(closed[bet], fate === null ? 0 : 1, `closing rows of bet ${bet}`);
+    same(paid[bet - floor], payout, `paid to bet ${bet}`);
+    same(closed[bet - floor], fate === null ? 0 : 1, `closing rows of bet ${bet}`);
   }
 }
 
@@ -271,7 +309,7 @@ function sumsOfBets(state: BookState): Map<number, BetSums> {
   const { bets } = state;
   const sums = new Map<number, BetSums>();
   const places = new Map<number, number>();
-  for (let bet = 1; bet <= bets.count; bet++) {
+  eachBet(state, (bet) => {
     const game = state.games.get(bets.game.get(bet));
     invariant(game !== undefined, `bet ${bet} is on no game`);
     const sum = sums.get(game.text.id) ?? emptySums(game);
@@ -292,15 +330,15 @@ function sumsOfBets(state: BookState): Map<number, BetSums> {
         sum.sold[at] = (sum.sold[at] as number) + added + (at === position ? stake : 0);
       }
       sum.promised += promise;
-      continue;
+      return;
     }
-    if (state.departures.has(bet) || isWithdrawn(game, position)) continue;
+    if (state.departures.has(bet) || isWithdrawn(game, position)) return;
     sum.staked[position] = (sum.staked[position] as number) + stake;
     sum.liabilities[position] = (sum.liabilities[position] as number) + promise;
     sum.betCounts[position] = (sum.betCounts[position] as number) + 1;
     const heats = sum.heats[position] as number[];
     for (const [at, paid] of heats.entries()) heats[at] = paid + Math.floor(promise / (at + 1));
-  }
+  });
   return sums;
 }
 
@@ -363,8 +401,9 @@ function checkBettorSums(state: BookState, game: GameRecord): void {
   for (let account = 1; account <= state.accounts.count; account++) {
     const staked = game.staked.map(() => 0);
     const agreed = game.staked.map(() => 0);
-    for (let bet = state.newestBetOf(account); bet !== 0; bet = state.betBefore(bet)) {
-      if (state.bets.game.get(bet) !== id || state.departures.has(bet)) continue;
+    const newest = state.accounts.lastPosting.get(account);
+    for (const bet of ownBetsOn(state, account, id, state.order.firstOf(id), newest)) {
+      if (state.departures.has(bet)) continue;
       const position = state.bets.outcome.get(bet);
       const stake = state.bets.stake.get(bet);
       staked[position] = (staked[position] as number) + stake;
@@ -390,6 +429,6 @@ function checkSlack(state: BookState, game: GameRecord): void {
   }
 }
 
-function same(kept: number | undefined, found: number | undefined, what: string): void {
+export function same(kept: number | undefined, found: number | undefined, what: string): void {
   invariant(kept === found, () => `${what}: kept ${kept}, found ${found}`);
 }

@@ -67,6 +67,11 @@ export interface AcceptedFacts {
   readonly setRules: { readonly rules: RulesView; readonly changed: boolean };
   readonly writeOff: Booked & { readonly written: MinorUnits; readonly changed: boolean };
   readonly saltHistory: { readonly changed: boolean };
+  /** `changed` is true if this report made the majority. */
+  readonly storeSegment: { readonly changed: boolean };
+  /** `changed` is true if this part brought the game back. */
+  readonly recallGame: { readonly changed: boolean };
+  readonly forgetArchive: { readonly changed: boolean };
 }
 
 /** The command took effect, and these are the facts. */

@@ -72,6 +72,8 @@ export type Rejection =
   | { readonly code: "fixture_not_found"; readonly fixtureId: number }
   /** `priceVersion` is the one that holds now. */
   | { readonly code: "prices_changed"; readonly priceVersion: number }
+  /** The command is about something in the archive. Its key is not remembered: see `Archive`. */
+  | { readonly code: "archived" }
   /** A well-formed command that no state of the book could accept; `path` names the field. */
   | { readonly code: "invalid_request"; readonly path: string; readonly message: string };
 

@@ -319,7 +319,8 @@ export type AuditAction =
   | "voidBets"
   | "setTerms"
   | "setRules"
-  | "writeOff";
+  | "writeOff"
+  | "forgetArchive";
 
 /** Plain facts before and after an action, such as `{ status: "open" }`. */
 export type AuditFacts = Readonly<Record<string, string | number | null | Limits>>;

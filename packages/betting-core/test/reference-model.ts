@@ -371,6 +371,9 @@ export class ReferenceModel {
       case "setRules":
       case "writeOff":
       case "saltHistory":
+      case "storeSegment":
+      case "recallGame":
+      case "forgetArchive":
         throw new Error(`The model lacks ${command.type}.`);
       default:
         return command satisfies never;

@@ -92,6 +92,13 @@ export class LimitUsage {
     return Number(sums.returned);
   }
 
+  /** Forgets the sums that still count rows which leave memory. They are made again on demand. */
+  dropUpTo(last: number): void {
+    for (const [account, { rows, windows }] of this.#byAccount) {
+      if ((rows[windows.month.head] ?? 0) <= last) this.#byAccount.delete(account);
+    }
+  }
+
   #voidStakeOf(row: number): bigint {
     if (this.#ledger.cause.get(row) !== CAUSE.stake) return 0n;
     const bet = this.#ledger.reference.get(row);
@@ -99,12 +106,12 @@ export class LimitUsage {
   }
 
   #addNewRows(usage: Usage, account: number, at: number): void {
-    const { cause, previous, at: times } = this.#ledger;
+    const { cause, previous } = this.#ledger;
     const newest = this.#accounts.lastPosting.get(account);
     const oldest = at - WINDOW_MS.month;
     const fresh: number[] = [];
     for (let row = newest; row !== usage.last && row !== 0; row = previous.get(row)) {
-      if (times.get(row) <= oldest) break;
+      if (!this.#ledger.isNewerThan(row, oldest)) break;
       const isSummary = this.#settlements.isSummaryRow(account, row);
       if (isSummary) usage.summaries.set(row, this.#ledger.amountOf(row));
       if (isSummary || counts(cause.get(row))) fresh.push(row);

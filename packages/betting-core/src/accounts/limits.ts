@@ -59,7 +59,7 @@ function depositedInADay({ accounts, ledger, limitUsage, at }: BookState, accoun
   let deposited = 0;
   let row = account === 0 ? 0 : accounts.lastPosting.get(account);
   for (let looks = 0; looks < LOOKS_MAX; looks++) {
-    if (row === 0 || ledger.at.get(row) <= at - DAY_MS) return deposited;
+    if (!ledger.isNewerThan(row, at - DAY_MS)) return deposited;
     if (ledger.cause.get(row) === CAUSE.deposit) deposited += ledger.amountOf(row);
     row = ledger.previous.get(row);
   }

@@ -9,15 +9,22 @@ export const STAKE_FIRST = 1;
 /** An answer that took more ledger rows than this is kept. */
 const LOOKS_MAX = 32;
 
+/** What was locked after one of an account's ledger rows. */
+interface Known {
+  readonly row: number;
+  readonly locked: number;
+}
+
 export class LockedGifts {
-  /** By account: what was locked after one of its ledger rows. */
-  readonly #known = new Map<number, { readonly row: number; readonly locked: number }>();
+  /** By account. */
+  readonly #known = new Map<number, Known>();
 
   /** Amortized O(1). */
-  lockedOf({ accounts, ledger, bets, departures }: BookState, account: number): number {
-    const opening = accounts.opening.get(account);
-    if (ledger.reference.get(opening) !== STAKE_FIRST) return 0;
-    const known = this.#known.get(account) ?? { row: opening, locked: ledger.balance.get(opening) };
+  lockedOf(state: BookState, account: number): number {
+    const { accounts, ledger, bets, departures } = state;
+    const oldest = oldestKnown(state, account);
+    const cached = this.#known.get(account);
+    const known = cached !== undefined && cached.row > oldest.row ? cached : oldest;
     const newest = accounts.lastPosting.get(account);
     let { locked } = known;
     let looks = 0;
@@ -30,4 +37,12 @@ export class LockedGifts {
     if (looks > LOOKS_MAX) this.#known.set(account, { row: newest, locked });
     return locked;
   }
+}
+
+/** After the account's last archived row, or else after its welcome. */
+function oldestKnown({ accounts, archive, ledger }: BookState, account: number): Known {
+  const archived = archive.accounts.row.get(account);
+  if (archived !== 0) return { row: archived, locked: archive.accounts.locked.get(account) };
+  const row = accounts.opening.get(account);
+  return { row, locked: ledger.reference.get(row) === STAKE_FIRST ? ledger.balance.get(row) : 0 };
 }

@@ -64,3 +64,15 @@ export function accountOf(state: BookState, user: UserId): number {
   const account = state.accounts.find(user);
   return account === 0 ? openAccountFor(state, user) : account;
 }
+
+/** The gift of an account, with the log time and index of its opening. It reads no file. */
+export function welcomeOf(
+  { accounts, archive, ledger }: BookState,
+  account: number,
+): Readonly<Record<"gift" | "at" | "index", number>> {
+  const { gift, openedAt, openedIndex } = archive.accounts;
+  if (account <= archive.floor.accounts)
+    return { gift: gift.get(account), at: openedAt.get(account), index: openedIndex.get(account) };
+  const row = accounts.opening.get(account);
+  return { gift: ledger.balance.get(row), at: ledger.at.get(row), index: ledger.index.get(row) };
+}

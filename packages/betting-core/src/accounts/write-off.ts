@@ -29,17 +29,22 @@ export function writeOff(state: BookState, { actor, userId, reason }: WriteOff):
     state.emitBook();
   }
   state.reference = accounts.lastPosting.get(account);
-  return writtenOff(state, state.reference, state.index);
+  return writtenOff(state, account, state.reference, state.index);
 }
 
 /** @param row the account's newest ledger row after the entry with that index */
-export function writtenOff({ ledger }: BookState, row: number, index: number): AcceptedOutcome<"writeOff"> {
-  const changed = ledger.index.get(row) === index;
+export function writtenOff(
+  { ledger }: BookState,
+  account: number,
+  row: number,
+  index: number,
+): AcceptedOutcome<"writeOff"> {
+  const changed = ledger.isWrittenBy(row, index);
   return {
     status: "accepted",
     type: "writeOff",
     written: trusted(changed ? ledger.amountOf(row) : 0),
-    balance: trusted(ledger.balance.get(row)),
+    balance: trusted(ledger.balanceAfter(account, row)),
     seq: trusted(row),
     changed,
   };

@@ -75,6 +75,13 @@ export class ByteReader {
     return text;
   }
 
+  /** All that is left, as texts of any length. */
+  texts(): string[] {
+    const texts: string[] = [];
+    while (!this.done) texts.push(this.text(Number.MAX_SAFE_INTEGER));
+    return texts;
+  }
+
   optionalText(lengthMax: number, lengthMin = 0): string | undefined {
     return this.choice(2) === 0 ? undefined : this.text(lengthMax, lengthMin);
   }

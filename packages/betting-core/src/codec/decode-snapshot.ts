@@ -1,10 +1,9 @@
 // Restores a book's state from the chunks of a snapshot.
 
-import type { DigestParts } from "../book.ts";
+import type { BookOptions, DigestParts } from "../book.ts";
 import type { CustomerTerms } from "../commands.ts";
 import { partsHex, rehash } from "../digest/book-digest.ts";
 import { CodecError } from "../errors.ts";
-import { promiseOf } from "../games/payout-rule.ts";
 import type { LimitsRecord } from "../state/accounts-table.ts";
 import { BookState } from "../state/book-state.ts";
 import type { DepartureRecord } from "../state/departures-table.ts";
@@ -13,6 +12,7 @@ import { type Table, tablesOf } from "../state/tables.ts";
 import type { WaitingRecord } from "../state/waiting-table.ts";
 import { type LogIndex, trusted, type UnixMillis, type UserId } from "../units.ts";
 import type { AuditView } from "../views.ts";
+import { ArchiveRestore } from "./archive-rows.ts";
 import { ByteReader } from "./byte-reader.ts";
 import { decodeChunks, SNAPSHOT_VERSION_FIRST } from "./snapshot-chunk.ts";
 import { SECTION, type SnapshotHeader } from "./snapshot-header.ts";
@@ -23,9 +23,10 @@ const TEXT_MAX = 0x7fff_ffff;
 
 export async function readSnapshot(
   source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  secret?: Uint32Array,
+  options: BookOptions,
 ): Promise<BookState> {
-  const state = new BookState(secret);
+  const state = new BookState(options);
+  const archive = new ArchiveRestore(state);
   let tables: readonly Table[] = [];
   let finishTables = (): void => undefined;
   let header: SnapshotHeader | undefined;
@@ -53,13 +54,22 @@ export async function readSnapshot(
         column.restorePage(page, from.rest());
         break;
       }
+      case SECTION.oldKeys:
+        archive.keys(payload);
+        break;
+      case SECTION.keptBets:
+        archive.keptBets(payload);
+        break;
       case SECTION.end:
         parts = JSON.parse(new ByteReader(payload).text(TEXT_MAX)) as DigestParts;
         break;
       default: {
         batch.push(new Uint8Array(payload.subarray(1)));
         if (payload[0] === 1) break;
-        for (const text of textsOf(batch)) accounts = restoreRow(state, section, text, accounts);
+        for (const text of textsOf(batch)) {
+          if (section === SECTION.archive) archive.row(text);
+          else accounts = restoreRow(state, section, text, accounts);
+        }
         batch = [];
       }
     }
@@ -68,7 +78,7 @@ export async function readSnapshot(
     throw new CodecError("CODEC_TRUNCATED", "the snapshot is incomplete");
   }
   finishTables();
-  finish(state, header);
+  finish(state, header, archive.tail);
   check(state, header, parts, accounts);
   return state;
 }
@@ -123,6 +133,7 @@ function begin(state: BookState, header: SnapshotHeader, version: number): void 
   state.rules = header.rules ?? null;
   state.history.salt = header.salt;
   state.accounts.count = header.rows.accounts;
+  state.games.count = header.rows.games;
   state.bets.count = header.rows.bets;
   state.ledger.count = header.rows.ledger;
   const { kept, day, hour } = state.requests;
@@ -131,30 +142,43 @@ function begin(state: BookState, header: SnapshotHeader, version: number): void 
   }
 }
 
-function finish(state: BookState, header: SnapshotHeader): void {
-  const { bets, ledger } = state;
-  if (state.version > 1) bets.reindex(ledger);
-  state.history.restore(header.rows.history, header.rows.runs);
-  state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
-  for (let bet = 1; bet <= bets.count; bet++) {
-    const game = state.games.get(bets.game.get(bet));
-    if (game === undefined) throw new CodecError("CODEC_MALFORMED", `bet ${bet} belongs to an unknown game`);
-    const stake = bets.stake.get(bet);
-    state.indexBet(game, bet, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)));
+function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Array[]): void {
+  const { archive, bets, games, history, ledger } = state;
+  const { floor, kept } = archive;
+  if (state.version > 1) {
+    bets.startAfter(floor.bets);
+    ledger.stakes.startAfter(floor.ledger, floor.bets);
+    bets.reindex(ledger);
   }
-  state.oddsSamples.restore(state);
-  state.requests.reindex();
+  history.restore(header.rows.history, header.rows.runs);
+  for (const leaf of tail) history.addHashed(leaf);
+  state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
+  const index = (bet: number): void => {
+    const id = bets.game.get(bet);
+    const game = games.rests(id) ? undefined : games.get(id);
+    if (game === undefined) throw new CodecError("CODEC_MALFORMED", `bet ${bet} belongs to an unknown game`);
+    state.reindexBet(game, bet);
+  };
+  for (const game of kept.games()) {
+    kept.each(game, index);
+    if (games.get(game)?.result === null) kept.prepare(game);
+  }
+  bets.eachYoung(bets.count, index);
+  state.oddsSamples.restore(state, games.held);
+  state.requests.reindex(archive);
 }
 
 /** The rows themselves must add up to the digest that the snapshot claims. */
 function check(state: BookState, header: SnapshotHeader, claimed: DigestParts, accounts: number): void {
   const { games, audit, voids } = header.rows;
+  rehash(state);
   const whole =
-    state.games.count === games && state.audit.count === audit && state.departures.count === voids;
+    state.games.held.length + state.archive.resting.count === games &&
+    state.audit.count === audit &&
+    state.departures.count === voids;
   if (accounts !== header.rows.accounts || !whole) {
     throw new CodecError("CODEC_MALFORMED", "the row counts of the snapshot differ from its header");
   }
-  rehash(state);
   const found = partsHex(state);
   for (const part of Object.keys(found) as (keyof DigestParts)[]) {
     if (found[part] !== claimed[part]) {
@@ -173,8 +197,5 @@ function textsOf(batch: readonly Uint8Array[]): string[] {
     bytes.set(part, at);
     at += part.length;
   }
-  const from = new ByteReader(bytes);
-  const texts: string[] = [];
-  while (!from.done) texts.push(from.text(TEXT_MAX));
-  return texts;
+  return new ByteReader(bytes).texts();
 }

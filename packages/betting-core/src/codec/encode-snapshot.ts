@@ -5,6 +5,7 @@ import { partsHex, wholeHex } from "../digest/book-digest.ts";
 import type { FrozenPage } from "../columns/page.ts";
 import { invariant } from "../errors.ts";
 import type { BookState } from "../state/book-state.ts";
+import { freezeArchive, type FrozenArchive } from "./archive-rows.ts";
 import { encodeDrawRow, encodeNumberedRow, encodeGameRow } from "./snapshot-rows.ts";
 import { type StoredColumn, tablesOf } from "../state/tables.ts";
 import { ByteWriter } from "./byte-writer.ts";
@@ -44,21 +45,38 @@ export function takeSnapshot(state: BookState): BookSnapshot {
   const limits = state.accounts.limits.freeze();
   const audit = state.audit.records.freeze();
   const draws = state.draws.records.freeze();
-  const departures = state.departures.records.freeze();
+  const departures = state.departures.all();
+  const held = [...state.games.held];
+  const archive = freezeArchive(state);
+  const auditFloor = state.audit.floor;
   const fixtures = state.fixtures.records.freeze();
   const terms = state.terms.records.freeze();
   const waiting = [...state.waiting.all()];
   const lists: FrozenList[] = [
+    // It comes first, because it says where the other lists begin.
+    {
+      section: SECTION.archive,
+      count: archive.rows.length,
+      row: (row) => JSON.stringify(archive.rows[row - 1]),
+    },
     { section: SECTION.names, count: header.rows.accounts, row: (row) => names(row) },
-    { section: SECTION.games, count: header.rows.games, row: (row) => encodeGameRow(games(row)) },
+    {
+      section: SECTION.games,
+      count: held.length,
+      row: (row) => encodeGameRow(games(held[row - 1] as number)),
+    },
     {
       section: SECTION.limits,
       count: header.rows.accounts,
       row: (row) => encodeNumberedRow(row, limits(row)),
     },
-    { section: SECTION.audit, count: header.rows.audit, row: (row) => JSON.stringify(audit(row)) },
+    {
+      section: SECTION.audit,
+      count: header.rows.audit - auditFloor,
+      row: (row) => JSON.stringify(audit(auditFloor + row)),
+    },
     { section: SECTION.draws, count: header.rows.games, row: (row) => encodeDrawRow(draws(row)) },
-    { section: SECTION.voids, count: header.rows.voids, row: (row) => JSON.stringify(departures(row)) },
+    { section: SECTION.voids, count: header.rows.voids, row: (row) => JSON.stringify(departures[row - 1]) },
     {
       section: SECTION.fixtures,
       count: state.fixtures.count,
@@ -71,7 +89,7 @@ export function takeSnapshot(state: BookState): BookSnapshot {
     index: state.index,
     at: state.at,
     digest: wholeHex(state),
-    encode: () => encode(version, header, tables, lists, parts),
+    encode: () => encode(version, header, tables, lists, archive, parts),
   };
 }
 
@@ -80,6 +98,7 @@ async function* encode(
   header: SnapshotHeader,
   tables: readonly FrozenTable[],
   lists: readonly FrozenList[],
+  archive: FrozenArchive,
   parts: DigestParts,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let number = 0;
@@ -106,6 +125,7 @@ async function* encode(
     for (const payload of payloadsOf(list, writer))
       yield encodeChunk(version, number++, list.section, payload);
   }
+  for (const [section, payload] of archive.chunks()) yield encodeChunk(version, number++, section, payload);
   yield encodeChunk(version, number++, SECTION.end, writer.text(JSON.stringify(parts)).take());
 }
 

@@ -50,7 +50,7 @@ export function headerOf(state: BookState): SnapshotHeader {
     ...(settlements.isEmpty ? {} : { settledUpTo: settlements.since }),
     requests: [
       // Up to format 9, the requests of bets are rows of this table too.
-      [0, state.version === 1 ? requests.keptCount : requests.kept.next],
+      [requests.kept.first, state.version === 1 ? requests.keptCount : requests.kept.next],
       [requests.day.first, requests.day.next],
       [requests.hour.first, requests.hour.next],
     ],
@@ -77,4 +77,8 @@ export const SECTION = {
   fixtures: 10,
   terms: 11,
   waiting: 12,
+  archive: 13,
+  /** The next two are bytes: see archive-rows.ts. */
+  oldKeys: 14,
+  keptBets: 15,
 } as const;

@@ -7,10 +7,13 @@ import { emptyGame, type GameRecord } from "../state/game-record.ts";
 type Derived = "generation" | "prices" | "worstCase" | "unhashed";
 /** These fields are left out when empty, as older formats lack them. */
 type OptionalField = "reason" | "cashedOut" | "withdrawn" | "desk" | "quotes";
-type StoredGame = Omit<GameRecord, Derived | OptionalField> & Partial<Pick<GameRecord, OptionalField>>;
+export type StoredGame = Omit<GameRecord, Derived | OptionalField> & Partial<Pick<GameRecord, OptionalField>>;
 
 export function encodeGameRow(game: GameRecord | undefined): string | undefined {
-  if (game === undefined) return undefined;
+  return game === undefined ? undefined : JSON.stringify(storedGame(game));
+}
+
+export function storedGame(game: GameRecord): StoredGame {
   const { text, status, version, result, closedAt, settledAt, staked, liabilities, betCounts } = game;
   const { totalStaked, lastBet } = game;
   const sums = { staked, liabilities, betCounts, totalStaked, lastBet };
@@ -22,12 +25,14 @@ export function encodeGameRow(game: GameRecord | undefined): string | undefined 
     ...(desk === null ? {} : { desk }),
     ...(quotes === null ? {} : { quotes }),
   };
-  const stored: StoredGame = { text, status, version, result, closedAt, settledAt, ...sums, ...rare };
-  return JSON.stringify(stored);
+  return { text, status, version, result, closedAt, settledAt, ...sums, ...rare };
 }
 
 export function decodeGameRow(text: string): GameRecord {
-  const stored = JSON.parse(text) as StoredGame;
+  return gameOfStored(JSON.parse(text) as StoredGame);
+}
+
+export function gameOfStored(stored: StoredGame): GameRecord {
   const game = Object.assign(emptyGame(stored.text, 0), stored);
   game.worstCase = game.result === null ? worstCaseOf(game) : 0;
   return game;

@@ -55,6 +55,7 @@ const gameId = whole<GameId>();
 const userId = text<UserId>(WORD_MAX);
 const score = optional(listOf(number) as Layout<Score>);
 const grades = optional(listOf(word));
+const recalled = optional(text(131_072));
 
 const pricing = fieldsOf<Partial<Pricing>>({
   strategy: optional(oneOf(STRATEGIES)),
@@ -104,7 +105,10 @@ export type NewType =
   | "setTerms"
   | "setRules"
   | "writeOff"
-  | "saltHistory";
+  | "saltHistory"
+  | "storeSegment"
+  | "recallGame"
+  | "forgetArchive";
 
 export const NEW_BODIES: Readonly<Record<NewType, Layout<object>>> = {
   putFixture: fieldsOf<Body<"putFixture">>({
@@ -156,6 +160,22 @@ export const NEW_BODIES: Readonly<Record<NewType, Layout<object>>> = {
   setRules: fieldsOf<Body<"setRules">>({ ...changeableRules, reason, stakeMin: optional(money) }),
   writeOff: fieldsOf<Body<"writeOff">>({ userId, reason }),
   saltHistory: fieldsOf<Body<"saltHistory">>({ secret: word }),
+  storeSegment: fieldsOf<Body<"storeSegment">>({
+    before: time,
+    rows: number,
+    plan: word,
+    hash: word,
+    node: word,
+    voters: listOf(word),
+  }),
+  recallGame: fieldsOf<Body<"recallGame">>({
+    gameId,
+    part: number,
+    last: flag,
+    text: recalled,
+    bets: recalled,
+  }),
+  forgetArchive: fieldsOf<Body<"forgetArchive">>({ before: time, reason }),
 };
 
 /** Stands before the new fields of an old command. No optional part of version 1 begins with this byte. */

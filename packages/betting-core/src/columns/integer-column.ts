@@ -69,6 +69,7 @@ export class IntegerColumn implements Column {
     }
     const buffer = new ArrayBuffer(HEADER_BYTES + PAGE_ROWS * width);
     new Uint8Array(buffer).set(bytes);
+    while (this.#pages.length < page) this.#pages.push(undefined);
     this.#pages[page] = pageOn(buffer, this.#generation);
   }
 

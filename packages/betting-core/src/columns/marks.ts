@@ -16,7 +16,7 @@ interface Page {
 export class Marks {
   /** How many are marked. */
   count = 0;
-  readonly #pages: Page[] = [];
+  readonly #pages: (Page | undefined)[] = [];
   /** Words in use. Numbers beyond them are not marked. */
   #words = 0;
 
@@ -27,6 +27,17 @@ export class Marks {
     const at = (number & PAGE_MASK) >>> 5;
     bits[at] = (bits[at] as number) | (1 << (number & 31));
     this.count++;
+  }
+
+  /** Starts an empty set as if `count` numbers up to this one were marked. Only greater ones may be asked about. */
+  startAfter(number: number, count: number): void {
+    this.count = count;
+    for (; this.#pages.length < pageNumberOf(number); this.#words += PAGE_WORDS) this.#pages.push(undefined);
+  }
+
+  /** Frees memory. From then on only greater numbers may be asked about. */
+  dropUpTo(number: number): void {
+    this.#pages.fill(undefined, 0, Math.min(pageNumberOf(number), this.#pages.length - 1));
   }
 
   has(number: number): boolean {
@@ -44,7 +55,7 @@ export class Marks {
   }
 
   #pageOf(number: number): Page {
-    return this.#pages[Math.floor(number / (PAGE_MASK + 1))] as Page;
+    return this.#pages[pageNumberOf(number)] as Page;
   }
 
   #begin(): void {
@@ -56,6 +67,10 @@ export class Marks {
     const { before, counts } = this.#pages.at(-1) as Page;
     counts[at] = this.count - before;
   }
+}
+
+function pageNumberOf(number: number): number {
+  return Math.floor(number / (PAGE_MASK + 1));
 }
 
 function onesIn(word: number): number {

@@ -20,6 +20,10 @@ export class ObjectColumn<Value> {
     (this.#pages[page] as (Value | undefined)[])[row & PAGE_MASK] = value;
   }
 
+  dropPage(page: number): void {
+    this.#pages[page] = [];
+  }
+
   /** Reads the rows as they are now, whatever is written later. */
   freeze(): (row: number) => Value | undefined {
     this.#shared.fill(true);

@@ -10,6 +10,12 @@ export function pageOf(row: number): number {
   return (row / PAGE_ROWS) >>> 0;
 }
 
+/** Frees the pages that lie wholly before the row `first`, from the page of the row `from` on. */
+export function dropPages(columns: readonly Pick<Column, "dropPage">[], from: number, first: number): void {
+  for (let page = pageOf(from); page < pageOf(first); page++)
+    for (const column of columns) column.dropPage(page);
+}
+
 /** A page of a snapshot. Its whole buffer is written. */
 export interface FrozenPage {
   readonly buffer: ArrayBufferLike;

@@ -16,7 +16,7 @@ function partsOf(state: BookState): Readonly<Record<keyof DigestParts, DigestSum
     counters: state.countersDigest(),
     requests: parts === undefined ? requests.digest : parts.requests.plus(requests.digest),
     audit: audit.digest,
-    history: history.digest,
+    history: history.digest.plus(state.archive.digest),
     draws: draws.digest,
     voids: departures.digest,
   };
@@ -26,7 +26,7 @@ function partsOf(state: BookState): Readonly<Record<keyof DigestParts, DigestSum
 export function rehash(state: BookState): void {
   state.accounts.rehash();
   state.games.rehash();
-  state.bets.rehash();
+  state.bets.rehash(state.archive.kept);
   state.ledger.rehash();
   state.requests.rehash();
   state.audit.rehash();
@@ -36,6 +36,7 @@ export function rehash(state: BookState): void {
   state.fixtures.rehash();
   state.terms.rehash();
   state.waiting.rehash();
+  state.archive.rehash(state.games.count);
 }
 
 export function partsHex(state: BookState): DigestParts {

@@ -7,7 +7,7 @@ import { invalid } from "../rejected.ts";
 import type { Rejection } from "../rejections.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, placesIn } from "../state/game-record.ts";
-import { type Decision, type GameResult, winnersOf } from "../state/game-result.ts";
+import { type Decision, type GameResult, resultNumber, winnersOf } from "../state/game-result.ts";
 import { outcomeKey, outcomePosition } from "../units.ts";
 import type { AuditFacts, ResultKeys } from "../views.ts";
 import { strategyOf } from "./market-prices.ts";
@@ -71,7 +71,8 @@ export function gradesUnder(game: GameRecord, result: GameResult): Grade[] {
 }
 
 export function sameResult(one: GameResult | null, other: GameResult | null): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
+  if (one?.type === "graded" && other?.type === "graded") return one.grades.join() === other.grades.join();
+  return resultNumber(one) === resultNumber(other);
 }
 
 /** The game's result as views, events and refusals show it: nothing of it where there is none. */

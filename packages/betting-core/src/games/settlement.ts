@@ -17,10 +17,10 @@ import {
 import { TAG } from "../state/tags.ts";
 import { type MinorUnits, ODDS_SCALE, trusted } from "../units.ts";
 import type { SettlementView } from "../views.ts";
-import { gradesUnder, resultOf } from "./decision.ts";
+import { gradesUnder, resultOf, sameResult } from "./decision.ts";
 import { strategyOf } from "./market-prices.ts";
-import { hasDeductions, isRefunded } from "./payout-rule.ts";
-import { heldStakes, promisedOn, standingOn, standingStakes } from "./standing.ts";
+import { hasDeductions, isRefunded, payoutUnder } from "./payout-rule.ts";
+import { heldStakes, promisedOn, standingOn, standingStakes, stands } from "./standing.ts";
 import { sumPayouts } from "./sum-payouts.ts";
 
 /** What settling by that decision pays. */
@@ -43,11 +43,22 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
   if (result === null) return 0;
   if (result.type === "withdrawn") return standingOn(game, result.outcome);
   if (isRefunded(game, result)) return standingStakes(game);
+  if (state.games.rests(game.text.id)) return paidAtRest(state, game, result);
   if (strategyOf(game).pool) return sharesOf(state, game, winnersOf(result));
   const grades = gradesUnder(game, result);
   const known = grades.map((grade, position) => paidBySums(state, game, position, grade));
   const sums = known.every((each) => each !== undefined) ? known : sumPayouts(state, game, grades);
   return sums.reduce((sum, each) => sum + each, 0);
+}
+
+/** A game at rest has no sums of remainders. It knows what its own result paid; any other reads each bet. */
+function paidAtRest(state: BookState, game: GameRecord, result: GameResult): number {
+  if (sameResult(game.result, result)) return state.files.game(game.text.id).paid;
+  let paid = 0;
+  state.bets.eachOfGame(game.lastBet, (bet) => {
+    if (stands(state, game, bet)) paid += payoutUnder(state, game, result, bet);
+  });
+  return paid;
 }
 
 /** What a grade pays on an outcome, in O(1). Undefined if only the bets tell: parts such as 2/3, ties after a deduction. */

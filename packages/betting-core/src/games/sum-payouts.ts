@@ -4,7 +4,6 @@
 import { DEDUCTION_MAX } from "../markets/deduction.ts";
 import { afterDeduction, type Grade, partOf } from "../markets/grade.ts";
 import { payoutOf } from "../money.ts";
-import { countWhile } from "../numbers/count-while.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { trusted } from "../units.ts";
@@ -31,19 +30,17 @@ export function sumPayouts(
   const sums = new Float64Array(grades.length);
   // The pass goes back in time, and meets these two lists from their ends.
   const gone = Float64Array.from(departures.ofGame(game.text.id), ({ bet }) => bet).sort();
-  const lastBetsBefore = game.withdrawn.map(({ index }) =>
-    countWhile(bets.count, (row) => bets.index.get(row + 1) < index),
-  );
+  const { withdrawn } = game;
   let goneLeft = gone.length;
-  let withdrawalsLeft = lastBetsBefore.length;
+  let withdrawalsLeft = withdrawn.length;
   let percent = 0;
   bets.eachOfGame(game.lastBet, (bet, position, stake, odds) => {
     if (goneLeft > 0 && gone[goneLeft - 1] === bet) {
       goneLeft--;
       return;
     }
-    while (withdrawalsLeft > 0 && bet <= (lastBetsBefore[withdrawalsLeft - 1] as number)) {
-      percent = Math.min(DEDUCTION_MAX, percent + (game.withdrawn[--withdrawalsLeft]?.deduction ?? 0));
+    while (withdrawalsLeft > 0 && bets.index.get(bet) < (withdrawn[withdrawalsLeft - 1]?.index ?? 0)) {
+      percent = Math.min(DEDUCTION_MAX, percent + (withdrawn[--withdrawalsLeft]?.deduction ?? 0));
     }
     const payout = afterDeduction(stake, payoutOf(trusted(stake), trusted(odds)), percent);
     const at = position * 3;

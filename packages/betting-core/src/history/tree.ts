@@ -91,23 +91,18 @@ export function consistencySubtrees(from: number, size: number): { start: number
 }
 
 /** Bytes of a bet's leaf. */
-export function betLeaf(
-  { accounts, bets, ledger, history }: BookState,
-  bet: number,
-  place: number,
-): Uint8Array {
-  const posting = bets.posting.get(bet);
+export function betLeaf({ accounts, bets, history }: BookState, bet: number, place: number): Uint8Array {
   const stake = trusted<MinorUnits>(bets.stake.get(bet));
   const odds = trusted<Odds>(bets.odds.get(bet));
   const agreed = {
     betId: trusted<BetId>(bet),
-    userId: accounts.nameOf(ledger.account.get(posting)),
+    userId: accounts.nameOf(bets.account.get(bet)),
     gameId: trusted<GameId>(bets.game.get(bet)),
     stake,
     odds,
     payout: payoutOf(stake, odds),
-    placedAt: trusted<UnixMillis>(ledger.at.get(posting)),
-    index: trusted<LogIndex>(ledger.index.get(posting)),
+    placedAt: trusted<UnixMillis>(bets.at.get(bet)),
+    index: trusted<LogIndex>(bets.index.get(bet)),
   };
   return leafAt(history, place, encodeBetLeaf(agreed, bets.outcome.get(bet)));
 }
@@ -156,6 +151,6 @@ function leafHash(state: BookState, place: number): HashWords {
   const { history } = state;
   const rows = history.rowsBefore(place);
   const next = rows + 1;
-  if (next <= history.count && history.placeOf(next) === place) return history.hash.get(next);
+  if (next <= history.count && history.placeOf(next) === place) return history.hashOf(next);
   return leafHashOf(betLeaf(state, place - rows + 1, place));
 }

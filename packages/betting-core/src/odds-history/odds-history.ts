@@ -20,6 +20,8 @@ interface Moment {
 
 export function oddsHistory(state: BookState, game: GameRecord, since: number): OddsPoint[] {
   const { quotes, text } = game;
+  if (quotes === null && state.games.rests(text.id))
+    return state.files.chart(text.id).filter(({ index }) => index >= since);
   if (quotes === null && state.order.countOf(text.id) <= REPLAYED_BETS_MAX)
     return replayed(state, game, since);
   const now = pointOf(quotes ?? lastChangeOf(state, game), pricesOf(game).odds);

@@ -26,21 +26,27 @@ export class OddsSamples {
     return rowsIn(this.#games.get(text.id)?.rows ?? [], 1 + staked.length);
   }
 
-  /** Takes the samples of a restored book again, in one pass over its bets. */
-  restore(state: BookState): void {
-    const { bets, games, order } = state;
-    const replays = Array.from({ length: games.count + 1 }, (_, id) => {
-      const game = games.get(id);
-      return game?.quotes === null && order.countOf(id) >= STRIDE_MIN
-        ? new OddsReplay(state, game)
-        : undefined;
-    });
-    for (let bet = 1; bet <= bets.count; bet++) {
-      const replay = replays[bets.game.get(bet)];
-      if (replay === undefined) continue;
+  drop(game: number): void {
+    this.#games.delete(game);
+  }
+
+  /** Takes the samples of restored or recalled games again, in one pass over the bets. */
+  restore(state: BookState, ids: readonly number[]): void {
+    const { archive, bets, games, order } = state;
+    const replays = new Map<number, OddsReplay>();
+    const play = (replay: OddsReplay | undefined, bet: number): void => {
+      if (replay === undefined) return;
       replay.playBet(bet);
       this.take(replay.game, bet, replay.bets);
+    };
+    for (const id of ids) {
+      const game = games.get(id);
+      if (game?.quotes !== null || order.countOf(id) < STRIDE_MIN) continue;
+      const replay = new OddsReplay(state, game);
+      archive.kept.each(id, (bet) => play(replay, bet));
+      if (game.lastBet >= bets.first) replays.set(id, replay);
     }
+    if (replays.size > 0) bets.eachYoung(bets.count, (bet) => play(replays.get(bets.game.get(bet)), bet));
   }
 
   #sample(game: GameRecord, bet: number, place: number): void {

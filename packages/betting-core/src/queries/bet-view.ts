@@ -52,7 +52,7 @@ export function betViewAsPlaced(state: BookState, bet: number): BetView {
     placedAt: trusted<UnixMillis>(bets.at.get(bet)),
     index: trusted<LogIndex>(bets.index.get(bet)),
   };
-  const replaces = departures.count === 0 ? undefined : departures.replaced(bet);
+  const replaces = departures.replaced(bet);
   return replaces === undefined ? view : { ...view, replaces: trusted(replaces) };
 }
 

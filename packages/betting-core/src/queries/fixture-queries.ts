@@ -32,11 +32,12 @@ export function fixturesPage(state: BookState, query: FixturesQuery): Page<Fixtu
   const after = (id: number): number => firstFrom(fixtures.get(id)?.startsAt ?? to, id + 1);
   const view = (id: number): FixtureView | undefined => {
     const fixture = fixtures.get(id) as FixtureRecord;
+    if (fixture.gameIds.some((game) => state.archive.isGameForgotten(game))) return undefined;
     if (competition !== undefined && fixture.competition !== competition) return undefined;
     if (query.state !== undefined && fixtureStateOf(fixture) !== query.state) return undefined;
     return matches([fixture.name, fixture.competition, ...fixture.participants])
       ? fixtureView(state, fixture)
       : undefined;
   };
-  return pageOf(query, firstFrom(from, 0), after, view, after);
+  return pageOf(state.files, query, firstFrom(from, 0), after, view, after);
 }

@@ -66,12 +66,18 @@ function deskView({ fixture, kind, places, priceVersion, validUntil }: Desk): Pa
 export function gamesPage(state: BookState, query: GamesQuery): Page<GameView> {
   const { status, category } = query;
   const matches = query.q === undefined ? undefined : wordSearch(query.q);
+  const { archive, games } = state;
+  // Only games with a result are archived.
+  const isHeld =
+    query.undecided === true || (status !== undefined && status !== "settled" && status !== "voided");
+  const before = (id: number): number => (isHeld ? games.heldBefore(id) : Math.min(id - 1, games.count));
   return pageOf(
+    state.files,
     query,
-    state.games.count,
-    (id) => id - 1,
+    before(games.count + 1),
+    before,
     (id) => {
-      const game = state.games.get(id);
+      const game = archive.isGameForgotten(id) ? undefined : games.get(id);
       if (game === undefined) return undefined;
       if (status !== undefined && game.status !== status) return undefined;
       if (category !== undefined && game.text.category !== category) return undefined;
@@ -80,7 +86,7 @@ export function gamesPage(state: BookState, query: GamesQuery): Page<GameView> {
       if (matches?.([game.text.question, ...game.text.labels]) === false) return undefined;
       return gameView(state, game);
     },
-    (cursor) => Math.min(cursor - 1, state.games.count),
+    before,
   );
 }
 

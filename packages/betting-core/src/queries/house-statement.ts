@@ -1,6 +1,7 @@
 // The house's statement is not stored. It is derived from welcome gifts and the audit log, by walking back from the
 // house's current money.
 
+import { welcomeOf } from "../accounts/open-account.ts";
 import type { PageQuery } from "../book.ts";
 import { heldStakes, keptOf } from "../games/standing.ts";
 import { present } from "../present.ts";
@@ -10,12 +11,23 @@ import { type GameId, type LogIndex, type MinorUnits, trusted, type UnixMillis }
 import type { AuditView, HouseMovementView, Page } from "../views.ts";
 import { pageOf } from "./paging.ts";
 
-/** Every page walks back from the newest movement. */
+/** A walk leaves a mark after so many rows, so that a later page need not walk from the start. */
+const ROWS_PER_MARK = 256;
+
+/** A walk's place just after it took the movement of `row`. It holds for ever, because the past does not change. */
+export interface WalkMark {
+  readonly row: number;
+  readonly audit: number;
+  readonly account: number;
+  readonly house: number;
+}
+
 export function houseStatement(state: BookState, query: PageQuery): Page<HouseMovementView> {
-  const walk = new HouseWalk(state);
+  const walk = new HouseWalk(state, nearestMark(state, query.cursor));
   // An entry moves house money at most once, so its index names the movement. Rows are index + 1, because a book may be
   // opened at index 0.
   return pageOf(
+    state.files,
     query,
     walk.row,
     () => walk.goBack(),
@@ -25,6 +37,14 @@ export function houseStatement(state: BookState, query: PageQuery): Page<HouseMo
       return walk.row;
     },
   );
+}
+
+function nearestMark({ houseMarks }: BookState, cursor = Number.POSITIVE_INFINITY): WalkMark | undefined {
+  let nearest: WalkMark | undefined;
+  for (const mark of houseMarks.values()) {
+    if (mark.row >= cursor && (nearest === undefined || mark.row < nearest.row)) nearest = mark;
+  }
+  return nearest;
 }
 
 /** The house's money before its first movement: 0 in a sound book. O(accounts and overrides). */
@@ -47,39 +67,39 @@ class HouseWalk {
   #audit: number;
   #account: number;
 
-  constructor(state: BookState) {
+  constructor(state: BookState, from?: WalkMark) {
     this.#state = state;
-    this.#audit = state.audit.count;
-    this.#account = state.accounts.count;
-    this.house = state.counters.house;
+    this.#audit = from?.audit ?? state.audit.count;
+    this.#account = from?.account ?? state.accounts.count;
+    this.house = from?.house ?? state.counters.house;
     this.goBack();
   }
 
   /** Steps to the previous movement. @returns its row */
   goBack(): number {
-    const { audit, accounts, ledger } = this.#state;
+    const { archive, audit, accounts } = this.#state;
+    const forgotten = archive.segment(archive.forgotten);
     let override: Movement | undefined;
-    for (; this.#audit > 0; this.#audit--) {
-      override = movementOf(this.#state, audit.records.get(this.#audit) as AuditView);
+    for (; this.#audit > forgotten.audit; this.#audit--) {
+      override = movementOf(this.#state, audit.get(this.#audit));
       if (override !== undefined) break;
     }
-    const record = audit.records.get(this.#audit);
-    const opening = this.#account === 0 ? 0 : accounts.opening.get(this.#account);
-    const welcomeIndex = opening === 0 ? -1 : ledger.index.get(opening);
-    if (override !== undefined && record !== undefined && record.index >= welcomeIndex) {
+    const welcome = this.#account === 0 ? undefined : welcomeOf(this.#state, this.#account);
+    const record = override === undefined ? undefined : audit.get(this.#audit);
+    if (override !== undefined && record !== undefined && record.index >= (welcome?.index ?? -1)) {
       this.#audit--;
       return this.#take(record.index, record.at, override);
     }
-    if (opening === 0) {
+    // Audit rows from that time may be forgotten, and the sums would be wrong without them.
+    if (welcome === undefined || welcome.at < forgotten.at) {
       this.movement = undefined;
       this.row = 0;
       return 0;
     }
     const userId = accounts.nameOf(this.#account--);
-    const amount = trusted<MinorUnits>(0 - ledger.amountOf(opening));
-    return this.#take(ledger.index.get(opening), ledger.at.get(opening), {
+    return this.#take(welcome.index, welcome.at, {
       cause: "welcome",
-      amount,
+      amount: money(0 - welcome.gift),
       userId,
     });
   }
@@ -94,6 +114,15 @@ class HouseWalk {
     };
     this.house -= movement.amount;
     this.row = index + 1;
+    const stretch = Math.floor((this.#audit + this.#account) / ROWS_PER_MARK);
+    const { houseMarks } = this.#state;
+    if (!houseMarks.has(stretch))
+      houseMarks.set(stretch, {
+        row: this.row,
+        audit: this.#audit,
+        account: this.#account,
+        house: this.house,
+      });
     return this.row;
   }
 }
@@ -104,7 +133,7 @@ function movementOf(state: BookState, record: AuditView): Movement | undefined {
   const of = gameId === undefined ? {} : { gameId };
   switch (action) {
     case "openBook":
-      return { cause: "bankroll", amount: money(bankrollOf(after) - bankrollBefore(state, record)) };
+      return { cause: "bankroll", amount: money(bankrollOf(after) - bankrollBefore(state)) };
     case "addBankroll":
       return { cause: "bankroll", amount: money(numberOf(after, "house") - numberOf(before, "house")) };
     case "createGame":
@@ -149,6 +178,7 @@ function movementOf(state: BookState, record: AuditView): Movement | undefined {
     case "closeGame":
     case "setLimits":
     case "revealSeed":
+    case "forgetArchive":
     case "withdrawOutcome":
       return undefined;
     default:
@@ -179,11 +209,11 @@ function voidedLate({ bets, departures }: BookState, game: GameRecord): number {
 }
 
 /** House money may have been added before the book was opened. */
-function bankrollBefore({ audit }: BookState, opening: AuditView): number {
+function bankrollBefore({ audit }: BookState): number {
   let sum = 0;
   for (let row = 1; row <= audit.count; row++) {
-    const { action, before, after } = audit.records.get(row) as AuditView;
-    if (audit.records.get(row) === opening) break;
+    const { action, before, after } = audit.get(row);
+    if (action === "openBook") break;
     if (action === "addBankroll") sum += numberOf(after, "house") - numberOf(before, "house");
   }
   return sum;

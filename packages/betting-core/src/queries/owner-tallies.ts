@@ -68,17 +68,19 @@ export class OwnerTallies {
 }
 
 function take(
-  { accounts, bets, ledger, departures }: BookState,
+  { accounts, bets, departures }: BookState,
   game: GameRecord,
   decision: Decision,
   tally: Tally,
 ): void {
   const bet = tally.next;
-  tally.next = bets.previousOfGame.get(bet);
   const position = bets.outcome.get(bet);
-  if (departures.has(bet) || isWithdrawn(game, position)) return;
+  // Reading the archive may fail, so it comes before the count moves on.
+  const hasLeft = departures.has(bet);
+  tally.next = bets.previousOfGame.get(bet);
+  if (hasLeft || isWithdrawn(game, position)) return;
   if (statusUnder(game, decision, position) === BET.lost && gradeUnder(decision, position) === "lost") return;
-  const account = ledger.account.get(bets.posting.get(bet));
+  const account = bets.account.get(bet);
   const place = account >>> 3;
   if (place >= tally.seen.length) {
     // Accounts are opened all the time: room for half as many again.

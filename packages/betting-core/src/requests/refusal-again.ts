@@ -108,6 +108,7 @@ export function refusalAgain(state: BookState, command: Command, code: Rejection
       return { code };
     case "reveal_too_late":
       return { code, revealBy: trusted<UnixMillis>(state.draws.get(gameId)?.revealBy ?? 0) };
+    case "archived":
     case "book_version":
     case "fixture_not_found":
     case "invalid_request":

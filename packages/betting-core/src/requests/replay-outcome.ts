@@ -24,16 +24,16 @@ import type { FixtureRecord } from "../state/fixtures-table.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { type GameId, type LogIndex, type MinorUnits, type Sequence, trusted } from "../units.ts";
 import { refusalAgain } from "./refusal-again.ts";
-import type { Slot } from "./requests-table.ts";
+import type { RequestRecord } from "./requests-table.ts";
 
-/** @param slot the record of the current request */
-export function replayOf(state: BookState, slot: Slot, command: Command): Applied {
-  const { requests } = state;
-  const { kind, reference, expires, result, ...record } = requests.recordOf(slot);
-  const sameBody = kind === COMMAND[command.type] && record.fingerprint === requests.fingerprint;
-  const posting = sameBody && !expires ? postingOf(state, command, reference) : 0;
+/** @param record that of the current request */
+export function replayOf(state: BookState, record: RequestRecord, command: Command): Applied {
+  const { kind, reference, expires, result } = record;
+  const sameBody = kind === COMMAND[command.type] && record.fingerprint === state.requests.fingerprint;
+  // A record that does not expire refers to its bet or to its ledger row. Both say who made them, and when.
+  const rows = command.type === "placeBet" ? state.bets : state.ledger;
   // The keys of two users can collide. Check the owner, so that no user sees another's bet or ledger row.
-  const isOwn = posting === 0 || state.accounts.nameOf(state.ledger.account.get(posting)) === command.actor;
+  const isOwn = !sameBody || expires || state.accounts.nameOf(rows.account.get(reference)) === command.actor;
   if (!sameBody || !isOwn) {
     return {
       outcome: rejected({ code: "idempotency_conflict" }),
@@ -42,14 +42,14 @@ export function replayOf(state: BookState, slot: Slot, command: Command): Applie
       events: [],
     };
   }
-  const commandIndex = trusted<LogIndex>(expires ? record.index : state.ledger.index.get(posting));
+  const commandIndex = trusted<LogIndex>(expires ? record.index : rows.index.get(reference));
   if (result === RESULT.waiting) {
     return { outcome: waitingOutcome(state, commandIndex), replayed: true, commandIndex, events: [] };
   }
   return {
     outcome:
       result === RESULT.accepted
-        ? replayAcceptance(state, command, reference, posting, commandIndex)
+        ? replayAcceptance(state, command, reference, commandIndex)
         : rejected(refusalAgain(state, command, REQUEST_RESULTS[result] as RejectionCode)),
     replayed: true,
     commandIndex,
@@ -57,18 +57,7 @@ export function replayOf(state: BookState, slot: Slot, command: Command): Applie
   };
 }
 
-/** The ledger row of a kept record, which refers to it or to its bet. */
-function postingOf(state: BookState, command: Command, reference: number): number {
-  return command.type === "placeBet" ? state.bets.posting.get(reference) : reference;
-}
-
-function replayAcceptance(
-  state: BookState,
-  command: Command,
-  reference: number,
-  posting: number,
-  index: LogIndex,
-): Outcome {
+function replayAcceptance(state: BookState, command: Command, reference: number, index: LogIndex): Outcome {
   const status = "accepted";
   switch (command.type) {
     case "placeBet":
@@ -76,17 +65,18 @@ function replayAcceptance(
         status,
         type: command.type,
         bet: betViewAsPlaced(state, reference),
-        ...bookedBy(state, posting),
+        balance: trusted<MinorUnits>(state.bets.balance.get(reference)),
+        seq: trusted<Sequence>(state.bets.posting.get(reference)),
       };
     case "deposit":
     case "withdraw":
-      return { status, type: command.type, ...bookedBy(state, posting) };
+      return { status, type: command.type, ...bookedBy(state, command, reference) };
     case "openAccount":
       return {
         status,
         type: command.type,
-        ...bookedBy(state, reference),
-        changed: openedBy(state, reference, index),
+        ...bookedBy(state, command, reference),
+        changed: state.ledger.isWrittenBy(reference, index),
       };
     case "createGame":
       return { status, type: command.type, gameId: trusted<GameId>(reference) };
@@ -122,10 +112,16 @@ function replayAcceptance(
     case "setRules":
       return { status, type: command.type, rules: rulesView(state), changed: reference === 1 };
     case "writeOff":
-      return writtenOff(state, reference, index);
+      return writtenOff(state, state.accounts.find(command.userId), reference, index);
     case "cashOut": {
-      const price = trusted<MinorUnits>(state.ledger.amountOf(posting));
-      return { status, type: command.type, betId: command.betId, price, ...bookedBy(state, posting) };
+      const price = trusted<MinorUnits>(state.ledger.amountOf(reference));
+      return {
+        status,
+        type: command.type,
+        betId: command.betId,
+        price,
+        ...bookedBy(state, command, reference),
+      };
     }
     case "setLimits": {
       const record = state.accounts.limits.get(state.accounts.find(command.actor));
@@ -136,6 +132,9 @@ function replayAcceptance(
       return { status, type: command.type, house: trusted<MinorUnits>(state.counters.house) };
     case "openBook":
     case "saltHistory":
+    case "storeSegment":
+    case "recallGame":
+    case "forgetArchive":
       return { status, type: command.type, changed: reference === 1 };
     case "expire":
       return { status, type: command.type, closedGames: 0, droppedRequests: 0 };
@@ -144,14 +143,13 @@ function replayAcceptance(
   }
 }
 
-/** Whether the entry with that index opened the account whose newest ledger row it saw. */
-function openedBy(state: BookState, posting: number, index: LogIndex): boolean {
-  return state.ledger.index.get(posting) === index;
-}
-
-function bookedBy(state: BookState, posting: number): { balance: MinorUnits; seq: Sequence } {
+function bookedBy(
+  { accounts, ledger }: BookState,
+  { actor }: Command,
+  row: number,
+): { balance: MinorUnits; seq: Sequence } {
   return {
-    balance: trusted<MinorUnits>(state.ledger.balance.get(posting)),
-    seq: trusted<Sequence>(posting),
+    balance: trusted<MinorUnits>(ledger.balanceAfter(accounts.find(actor), row)),
+    seq: trusted<Sequence>(row),
   };
 }

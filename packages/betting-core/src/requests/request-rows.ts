@@ -92,6 +92,11 @@ export class RequestRows {
     if ((this.first & PAGE_MASK) === 0) for (const column of this.columns()) column.dropPage(pageOf(row));
   }
 
+  /** @param place 0 for the oldest */
+  rowAt(place: number): number {
+    return (this.first + place) & ROW_MASK;
+  }
+
   rowAfter(row: number): number {
     return (row + 1) & ROW_MASK;
   }

@@ -1,17 +1,18 @@
 // Idempotency records: which keys were used, for what, and how to find the first outcome again. An answer is never
 // stored; it is rebuilt from the bet, ledger row or game that the record refers to. The record of a bet is in its row.
 
+import type { ArchiveTable } from "../archive/archive-table.ts";
 import { HashIndex, type Match } from "../columns/hash-index.ts";
 import type { Scatter } from "../columns/scatter.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
-import type { BetsTable } from "../state/bets-table.ts";
+import { type BetsTable, requestIn } from "../state/bets-table.ts";
 import { COMMAND, RESULT } from "../state/codes.ts";
 import { DEAD, RequestRows } from "./request-rows.ts";
 
-/** An accepted bet: kept permanently. */
+/** An accepted bet: kept as long as its row is in memory. */
 const BET = 0;
-/** An accepted command with its own ledger row: kept permanently. */
+/** An accepted command with its own ledger row: kept until the archive takes it over. */
 export const KEPT = 1;
 /** Accepted otherwise: a day of log time. */
 export const DAY = 2;
@@ -110,10 +111,7 @@ export class RequestsTable implements Match {
 
   recordOf(slot: Slot): RequestRecord {
     const row = rowOf(slot);
-    if ((slot & 3) === BET) {
-      const { fingerprint } = this.#bets.requestOf(row);
-      return { kind: COMMAND.placeBet, fingerprint, reference: row, expires: false, result: 0, index: 0 };
-    }
+    if ((slot & 3) === BET) return this.recordOfBet(row);
     const { expires, kind, fingerprint, reference, result, index } = this.#byLifetime[
       slot & 3
     ] as RequestRows;
@@ -125,6 +123,25 @@ export class RequestsTable implements Match {
       result: expires ? result.get(row) : 0,
       index: expires ? index.get(row) : 0,
     };
+  }
+
+  recordOfBet(bet: number): RequestRecord {
+    const { fingerprint } = this.#bets.requestOf(bet);
+    return { kind: COMMAND.placeBet, fingerprint, reference: bet, expires: false, result: 0, index: 0 };
+  }
+
+  /** Forgets the key of a bet that leaves memory. Its row is in `words` from `at` on. */
+  forgetBet(bet: number, words: Int32Array, at: number): void {
+    const request = requestIn(words, at);
+    if (request !== undefined) this.#index.remove(this.#scatter.of(request.low, request.high), bet * 4 + BET);
+  }
+
+  /** Drops the oldest records of payments, which the archive has taken over. */
+  dropKept(count: number): void {
+    for (let left = count; left > 0; left--) {
+      this.#forget(this.kept.first * 4 + KEPT);
+      this.kept.dropFirst();
+    }
   }
 
   /** Records that the current request placed this bet. */
@@ -171,14 +188,18 @@ export class RequestsTable implements Match {
   }
 
   /** Makes restored rows findable. */
-  reindex(): void {
+  reindex({ kept, recalled }: ArchiveTable): void {
     const bets = this.#bets;
     this.#index = HashIndex.of((take) => {
-      for (let bet = 1; bet <= bets.count; bet++) {
-        if (!bets.isKeyed(bet)) continue;
-        const { low, high } = bets.requestOf(bet);
-        take(this.#scatter.of(low, high), bet * 4 + BET);
+      const takeBet = (bet: number, words: Int32Array, at: number): void => {
+        const request = requestIn(words, at);
+        if (request !== undefined) take(this.#scatter.of(request.low, request.high), bet * 4 + BET);
+      };
+      for (const game of kept.games()) {
+        const lastRecalled = recalled.get(game)?.lastBet ?? 0;
+        kept.each(game, (bet, words, at) => (bet > lastRecalled ? takeBet(bet, words, at) : undefined));
       }
+      bets.eachYoung(bets.count, takeBet);
       this.#eachLive((rows, row, lifetime) => {
         take(this.#scatteredOf(rows, row), row * 4 + lifetime);
       });

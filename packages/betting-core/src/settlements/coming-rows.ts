@@ -2,7 +2,7 @@
 // page shows few of them.
 
 import type { BookState } from "../state/book-state.ts";
-import { CAUSE } from "../state/codes.ts";
+import { ownBetsOn } from "./own-bets.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 import { type OwedRow, owedRows, type Settlement } from "./settlement.ts";
 import { accountNow, rowsOf } from "./unwritten-rows.ts";
@@ -27,18 +27,14 @@ export function* comingRows(
   settlement: PendingSettlement,
   upTo = Number.POSITIVE_INFINITY,
 ): Generator<ComingRow> {
-  const { accounts, bets, ledger, order } = state;
+  const { accounts, ledger, order } = state;
   const { game, done, effects } = settlement;
   const end = settlement.credited.get(account);
   const from = order.betAt(game, done + 1);
-  const oldest = bets.posting.get(from);
   const limits = limitsOf(state, account, settlement);
   let { balance } = limits;
   let held: Omit<ComingRow, "previous"> | undefined;
-  for (let row = accounts.lastPosting.get(account); row >= oldest; row = ledger.previous.get(row)) {
-    if (ledger.cause.get(row) !== CAUSE.stake) continue;
-    const bet = ledger.reference.get(row);
-    if (bets.game.get(bet) !== game || bet < from) continue;
+  for (const bet of ownBetsOn(state, account, game, from, accounts.lastPosting.get(account))) {
     if (bet > upTo) {
       for (const { gain } of owedRows(state, settlement, effects, bet, 0)) balance -= gain;
       continue;

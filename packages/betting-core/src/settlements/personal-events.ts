@@ -6,7 +6,7 @@ import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../state/codes.ts";
 import { type BetId, type MinorUnits, type Sequence, trusted, type UserId } from "../units.ts";
 import { comingRows } from "./coming-rows.ts";
-import { ownBets } from "./own-bets.ts";
+import { eachOwnBet } from "./own-bets.ts";
 import type { Owed } from "./pending-settlements.ts";
 import { balanceCauseOf, effectsOf, firstRowOf, owedRows, type Settlement } from "./settlement.ts";
 import { owedTo } from "./unwritten-rows.ts";
@@ -38,6 +38,7 @@ export function settledFor(
     const settlement = settlements[at] as Settlement;
     const list: (BetSettled | BalanceChanged)[] = [];
     events.push(list);
+    if (own.get(settlement.game)?.length === 0) continue;
     const effects = effectsOf(state, settlement);
     let seq = 0;
     for (const bet of (own.get(settlement.game) ?? []).toReversed()) {
@@ -63,6 +64,20 @@ export function settledFor(
     });
   }
   return events.reverse();
+}
+
+/** The account's bets on the settlements' games, newest first, by game. */
+function ownBets(
+  state: BookState,
+  account: number,
+  settlements: readonly Settlement[],
+): Map<number, number[]> {
+  const found = new Map(settlements.map(({ game }): [number, number[]] => [game, []]));
+  const firstBets = [...found.keys()].map((game) => state.order.firstOf(game)).filter((bet) => bet > 0);
+  if (firstBets.length === 0) return found;
+  const from = firstBets.reduce((least, bet) => Math.min(least, bet));
+  eachOwnBet(state, account, new Set(found.keys()), from, (bet, game) => found.get(game)?.push(bet));
+  return found;
 }
 
 /** An account's balance and open stake after the last rows of its settlements, from the newest backwards. */

@@ -1,9 +1,10 @@
 // What a settlement pays to each account, from sums that were kept while bets came in. Settlements of one game can
 // share the sums, because each closes other outcomes.
 
-import { invariant } from "../errors.ts";
+import { InvariantError } from "../errors.ts";
 import type { GameSums } from "../state/bettor-sums.ts";
 import type { BookState } from "../state/book-state.ts";
+import { ownBetsOn } from "./own-bets.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 import { type Brought, NOTHING_BROUGHT, type SettlementSums } from "./settlement-sums.ts";
 import { covers, type Effect, type Settlement } from "./settlement.ts";
@@ -38,7 +39,7 @@ export class ReadySums implements SettlementSums {
     }
     // No stake is 0.
     if (released === 0) return NOTHING_BROUGHT;
-    return { gain, released, newest: newestClosed(state, settlement, this.#sums.newestOf(account)) };
+    return { gain, released, newest: newestClosed(state, settlement, account, this.#sums.newestOf(account)) };
   }
 
   sweep(): void {
@@ -58,14 +59,16 @@ function isSummed(effect: Effect | undefined): boolean {
 }
 
 /** The account's newest bet that the settlement closes. There must be one. */
-function newestClosed(state: BookState, settlement: PendingSettlement, newest: number): number {
-  const { bets } = state;
-  const closes = (bet: number): boolean =>
-    bets.game.get(bet) === settlement.game &&
-    settlement.effects[bets.outcome.get(bet)] !== undefined &&
-    covers(state, settlement, bet);
-  let bet = newest;
-  while (bet !== 0 && !closes(bet)) bet = state.betBefore(bet);
-  invariant(bet !== 0, () => `game ${settlement.game} has stakes in its sums, and none of their bets`);
-  return bet;
+function newestClosed(
+  state: BookState,
+  settlement: PendingSettlement,
+  account: number,
+  newest: number,
+): number {
+  const { bets, order } = state;
+  const { game, effects } = settlement;
+  for (const bet of ownBetsOn(state, account, game, order.firstOf(game), bets.posting.get(newest))) {
+    if (effects[bets.outcome.get(bet)] !== undefined && covers(state, settlement, bet)) return bet;
+  }
+  throw new InvariantError(`game ${game} has stakes in its sums, and none of their bets`);
 }

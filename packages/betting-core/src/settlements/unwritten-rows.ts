@@ -1,7 +1,7 @@
 // What pending settlements owe to one account. Every reader adds it to the written rows.
 
 import type { BookState } from "../state/book-state.ts";
-import { CAUSE } from "../state/codes.ts";
+import { eachOwnBet } from "./own-bets.ts";
 import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.ts";
 import type { Brought } from "./settlement-sums.ts";
 import { covers, firstRowOf, gainOf, lastRowOf, type OwedRow, owedRows } from "./settlement.ts";
@@ -77,15 +77,10 @@ interface Walk extends Brought {
   newest: number;
 }
 
-/** Allocates nothing for each bet, because a user may have a hundred thousand. */
 function walkBack(state: BookState, account: number, walks: readonly Walk[]): void {
-  const { accounts, bets, ledger } = state;
-  const oldest = Math.min(...walks.map(({ from }) => bets.posting.get(from)));
-  const { cause, previous, reference } = ledger;
-  for (let row = accounts.lastPosting.get(account); row >= oldest; row = previous.get(row)) {
-    if (cause.get(row) !== CAUSE.stake) continue;
-    const bet = reference.get(row);
-    const game = bets.game.get(bet);
+  const { bets } = state;
+  const games = new Set(walks.map(({ settlement }) => settlement.game));
+  eachOwnBet(state, account, games, Math.min(...walks.map(({ from }) => from)), (bet, game) => {
     for (const walk of walks) {
       if (walk.settlement.game !== game || bet < walk.from) continue;
       const effect = walk.settlement.effects[bets.outcome.get(bet)];
@@ -97,7 +92,7 @@ function walkBack(state: BookState, account: number, walks: readonly Walk[]): vo
       if (walk.settlement.before === null) walk.released += stake;
       if (walk.newest === 0) walk.newest = bet;
     }
-  }
+  });
 }
 
 /** The rows of a bet in a settlement, in order. */

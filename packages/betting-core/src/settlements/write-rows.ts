@@ -73,7 +73,7 @@ function fillIn(
 ): void {
   if (ledger.has(row)) return;
   const previous = ledger.previous.get(last);
-  const balance = ledger.balance.get(previous) + gain;
+  const balance = ledger.balanceAfter(account, previous) + gain;
   ledger.write(row, { account, cause, reference: bet, balance, previous, at, index });
   ledger.setPrevious(last, row);
 }

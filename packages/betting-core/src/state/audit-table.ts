@@ -1,6 +1,8 @@
 // What admins and the system did: append only.
 
+import type { SegmentReader } from "../archive/segment-reader.ts";
 import { ObjectColumn } from "../columns/object-column.ts";
+import { dropPages } from "../columns/page.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
 import type { AuditFacts, AuditView } from "../views.ts";
@@ -11,11 +13,20 @@ export class AuditTable {
   readonly digest = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
+  /** Rows up to this one are in files. */
+  floor = 0;
 
   readonly #hasher: Hasher;
+  readonly #files: SegmentReader;
 
-  constructor(hasher: Hasher) {
+  constructor(hasher: Hasher, files: SegmentReader) {
     this.#hasher = hasher;
+    this.#files = files;
+  }
+
+  /** @param row 1 … count */
+  get(row: number): AuditView {
+    return row > this.floor ? (this.records.get(row) as AuditView) : this.#files.audit(row);
   }
 
   append(record: AuditView): void {
@@ -27,9 +38,15 @@ export class AuditTable {
     this.records.set(++this.count, record);
   }
 
+  dropUpTo(last: number): void {
+    for (let row = this.floor + 1; row <= last; row++) this.digest.remove(this.#hash(row));
+    dropPages([this.records], this.floor + 1, last + 1);
+    this.floor = last;
+  }
+
   rehash(): void {
     this.digest.reset();
-    for (let row = 1; row <= this.count; row++) this.digest.add(this.#hash(row));
+    for (let row = this.floor + 1; row <= this.count; row++) this.digest.add(this.#hash(row));
   }
 
   #hash(row: number): Hasher {

@@ -42,6 +42,11 @@ export class BetOrder {
     return ++places.bets;
   }
 
+  drop(game: number): void {
+    if (game < this.#games.length) this.#games[game] = undefined;
+    this.#game = 0;
+  }
+
   /** How many bets a game has, those that were voided alone included. */
   countOf(game: number): number {
     return this.#games[game]?.bets ?? 0;

@@ -6,8 +6,9 @@
 //   13 upper bytes of 6, 7, 8 and 9   14 upper bits of 4, with its sign
 //   15 upper byte of 3, outcome, a bit for whether 10 to 12 are there, upper 15 bits of 5
 
+import type { KeptBets } from "../archive/kept-bets.ts";
 import { FixedColumn } from "../columns/fixed-column.ts";
-import { PAGE_MASK } from "../columns/page.ts";
+import { dropPages, PAGE_MASK } from "../columns/page.ts";
 import { BetParts } from "../digest/bet-parts.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
@@ -18,6 +19,7 @@ import { TAG } from "./tags.ts";
 export const BET_WORDS = 16;
 const UPPER = 0x1_0000_0000;
 const KEYED = 1 << 16;
+const NO_BET = new Int32Array(BET_WORDS);
 
 /** A field of all rows. */
 export interface Field {
@@ -32,20 +34,20 @@ export interface RestoredField extends Field {
 
 export class BetsTable {
   readonly rows = new FixedColumn(Int32Array);
-  readonly account = new BetField(this.rows, 0);
-  readonly game = new BetField(this.rows, 1);
-  readonly odds = new BetField(this.rows, 2);
-  readonly stake = new BetField(this.rows, 3, 15, 0, 8);
+  readonly account = new BetField(this, 0);
+  readonly game = new BetField(this, 1);
+  readonly odds = new BetField(this, 2);
+  readonly stake = new BetField(this, 3, 15, 0, 8);
   /** The account's balance after the stake. Below 0 only where the bet replaces another one. */
-  readonly balance = new BetField(this.rows, 4, 14, 0, 32);
-  readonly at = new BetField(this.rows, 5, 15, 17, 15);
+  readonly balance = new BetField(this, 4, 14, 0, 32);
+  readonly at = new BetField(this, 5, 15, 17, 15);
   /** Ledger row of the stake. */
-  readonly posting = new BetField(this.rows, 6, 13, 0, 8);
+  readonly posting = new BetField(this, 6, 13, 0, 8);
   /** The account's ledger row before. */
-  readonly previous = new BetField(this.rows, 7, 13, 8, 8);
+  readonly previous = new BetField(this, 7, 13, 8, 8);
   /** Earlier bet on the same game, 0 for none: newest first without scanning others. */
-  readonly previousOfGame = new BetField(this.rows, 8, 13, 16, 8);
-  readonly index = new BetField(this.rows, 9, 13, 24, 8);
+  readonly previousOfGame = new BetField(this, 8, 13, 16, 8);
+  readonly index = new BetField(this, 9, 13, 24, 8);
   readonly outcome: RestoredField = {
     get: (bet) => (this.#word(bet, 15) >>> 8) & 0xff,
     set: (bet, value) => {
@@ -59,13 +61,21 @@ export class BetsTable {
   parts: BetParts | undefined;
   /** Newest row; rows are 1 … count. */
   count = 0;
-  /** How many came with a key. */
+  /** Bets before this one are not in `rows`: they are kept or in files. */
+  first = 0;
+  /** How many came with a key. Only version 1 reads it. */
   keyed = 0;
 
   readonly #hasher: Hasher;
+  readonly #readOld: (bet: number) => Int32Array;
+  /** The old bet that was read last, because callers ask for one field after another. */
+  #oldBet = 0;
+  #oldWords: Int32Array = NO_BET;
 
-  constructor(hasher: Hasher) {
+  /** @param readOld gives the words of a bet before `first` */
+  constructor(hasher: Hasher, readOld: (bet: number) => Int32Array) {
     this.#hasher = hasher;
+    this.#readOld = readOld;
     this.parts = new BetParts(hasher);
   }
 
@@ -105,7 +115,7 @@ export class BetsTable {
     words[row + 14] = Math.floor(balance / UPPER);
     words[row + 15] = (stake / UPPER) | (outcome << 8) | ((at / UPPER) << 17);
     if (request !== undefined) this.#putRequest(words, row, request);
-    this.digest.add(this.#hasher.row(TAG.betRow, bet, words, row, BET_WORDS));
+    this.digest.add(this.hashOf(bet, words, row));
     this.parts?.add(this, bet);
     return bet;
   }
@@ -129,8 +139,8 @@ export class BetsTable {
     visit: (bet: number, position: number, stake: number, odds: number) => void,
   ): void {
     for (let bet = newest; bet !== 0; ) {
-      const words = this.rows.readable(bet * BET_WORDS);
-      const row = (bet * BET_WORDS) & PAGE_MASK;
+      const words = this.wordsOf(bet);
+      const row = this.placeOf(bet);
       const last = words[row + 15] as number;
       visit(
         bet,
@@ -144,6 +154,38 @@ export class BetsTable {
     }
   }
 
+  /** Visits the bets in `rows` up to that one, oldest first. The row is in `words` from `at` on. */
+  eachYoung(last: number, visit: (bet: number, words: Int32Array, at: number) => void): void {
+    for (let bet = Math.max(1, this.first); bet <= last; bet++)
+      visit(bet, this.wordsOf(bet), this.placeOf(bet));
+  }
+
+  /** The words that have the bet's row, from `placeOf` on. */
+  wordsOf(bet: number): Int32Array {
+    if (bet >= this.first) return this.rows.readable(bet * BET_WORDS);
+    if (bet !== this.#oldBet) {
+      this.#oldWords = bet === 0 ? NO_BET : this.#readOld(bet);
+      this.#oldBet = bet;
+    }
+    return this.#oldWords;
+  }
+
+  placeOf(bet: number): number {
+    return bet >= this.first ? (bet * BET_WORDS) & PAGE_MASK : 0;
+  }
+
+  /** The caller takes care of the digest. */
+  dropUpTo(bet: number): void {
+    dropPages([this.rows], this.first * BET_WORDS, (bet + 1) * BET_WORDS);
+    this.startAfter(bet);
+  }
+
+  startAfter(bet: number): void {
+    this.first = bet === 0 ? 0 : bet + 1;
+    this.#oldBet = 0;
+    this.#oldWords = NO_BET;
+  }
+
   isKeyed(bet: number): boolean {
     return (this.#word(bet, 15) & KEYED) !== 0;
   }
@@ -155,41 +197,49 @@ export class BetsTable {
 
   /** Finds out which ledger rows are stakes, and how many requests there are. */
   reindex({ stakes }: LedgerTable): void {
-    for (let bet = 1; bet <= this.count; bet++) {
+    for (let bet = Math.max(1, this.first); bet <= this.count; bet++) {
       stakes.add(this.posting.get(bet));
       if (this.isKeyed(bet)) this.keyed++;
     }
   }
 
-  rehash(): void {
+  rehash(kept: KeptBets): void {
     this.digest.reset();
     this.parts?.reset();
-    for (let bet = 1; bet <= this.count; bet++) {
-      this.digest.add(this.#hash(bet));
+    const add = (bet: number, words: Int32Array, at: number): void => {
+      this.digest.add(this.hashOf(bet, words, at));
       this.parts?.add(this, bet);
-    }
+    };
+    for (const game of kept.games()) kept.each(game, add);
+    this.eachYoung(this.count, add);
   }
 
-  #hash(bet: number): Hasher {
-    const words = this.rows.readable(bet * BET_WORDS);
-    return this.#hasher.row(TAG.betRow, bet, words, (bet * BET_WORDS) & PAGE_MASK, BET_WORDS);
+  /** @param words has the row from `at` on */
+  hashOf(bet: number, words: Int32Array, at: number): Hasher {
+    return this.#hasher.row(TAG.betRow, bet, words, at, BET_WORDS);
   }
 
   #word(bet: number, word: number): number {
-    return this.rows.readable(bet * BET_WORDS)[((bet * BET_WORDS) & PAGE_MASK) + word] as number;
+    return this.wordsOf(bet)[this.placeOf(bet) + word] as number;
   }
+}
+
+/** The hash of the request in a row; undefined if it came without a key. */
+export function requestIn(words: Int32Array, at: number): Omit<RequestHash, "fingerprint"> | undefined {
+  const isKeyed = ((words[at + 15] as number) & KEYED) !== 0;
+  return isKeyed ? { low: words[at + 10] as number, high: words[at + 11] as number } : undefined;
 }
 
 /** A field that takes one word of the row, and optionally upper bits in another. */
 class BetField implements RestoredField {
-  readonly #rows: FixedColumn<Int32Array>;
+  readonly #bets: BetsTable;
   readonly #word: number;
   readonly #upper: number;
   readonly #shift: number;
   readonly #mask: number;
 
-  constructor(rows: FixedColumn<Int32Array>, word: number, upper = word, shift = 0, bits = 0) {
-    this.#rows = rows;
+  constructor(bets: BetsTable, word: number, upper = word, shift = 0, bits = 0) {
+    this.#bets = bets;
     this.#word = word;
     this.#upper = upper;
     this.#shift = shift;
@@ -197,14 +247,14 @@ class BetField implements RestoredField {
   }
 
   get(bet: number): number {
-    const words = this.#rows.readable(bet * BET_WORDS);
-    const row = (bet * BET_WORDS) & PAGE_MASK;
+    const words = this.#bets.wordsOf(bet);
+    const row = this.#bets.placeOf(bet);
     const upper = ((words[row + this.#upper] as number) >> this.#shift) & this.#mask;
     return upper * UPPER + ((words[row + this.#word] as number) >>> 0);
   }
 
   set(bet: number, value: number): void {
-    const words = this.#rows.writable(bet * BET_WORDS);
+    const words = this.#bets.rows.writable(bet * BET_WORDS);
     const row = (bet * BET_WORDS) & PAGE_MASK;
     words[row + this.#word] = (words[row + this.#word] as number) | value;
     const upper = row + this.#upper;

@@ -7,7 +7,6 @@ import type { BetOrder } from "./bet-order.ts";
 import type { BetsTable } from "./bets-table.ts";
 import type { DeparturesTable } from "./departures-table.ts";
 import type { GameRecord } from "./game-record.ts";
-import type { LedgerTable } from "./ledger-table.ts";
 
 export interface BettorSumsLimits {
   /** A game with fewer bets has no sums. */
@@ -43,14 +42,12 @@ export class BettorSums {
   /** Only tests change it. */
   limits: BettorSumsLimits = LIMITS;
   readonly #bets: BetsTable;
-  readonly #ledger: LedgerTable;
   readonly #order: BetOrder;
   readonly #departures: DeparturesTable;
   readonly #games = new Map<number, Watched>();
 
-  constructor(bets: BetsTable, ledger: LedgerTable, order: BetOrder, departures: DeparturesTable) {
+  constructor(bets: BetsTable, order: BetOrder, departures: DeparturesTable) {
     this.#bets = bets;
-    this.#ledger = ledger;
     this.#order = order;
     this.#departures = departures;
   }
@@ -117,16 +114,10 @@ export class BettorSums {
   /** Adds a bet that stands to the sums of its game, or takes it out of them. */
   take(sums: GameSums, bet: number, sign: 1 | -1): void {
     if (this.#departures.has(bet)) return;
-    const { outcome, stake, odds, posting } = this.#bets;
+    const { account, outcome, stake, odds } = this.#bets;
     const staked = stake.get(bet);
     const payout = payoutOf(trusted<MinorUnits>(staked), trusted<Odds>(odds.get(bet)));
-    sums.take(
-      this.#ledger.account.get(posting.get(bet)),
-      bet,
-      outcome.get(bet),
-      sign * staked,
-      sign * payout,
-    );
+    sums.take(account.get(bet), bet, outcome.get(bet), sign * staked, sign * payout);
   }
 }
 

@@ -2,7 +2,10 @@
 
 import { LimitUsage } from "../accounts/limit-usage.ts";
 import { LockedGifts } from "../accounts/locked-gifts.ts";
+import { ArchiveTable } from "../archive/archive-table.ts";
+import { SegmentReader } from "../archive/segment-reader.ts";
 import type { BetToWrite } from "../bets/numbered-bet.ts";
+import type { BookOptions } from "../book.ts";
 import { Scatter } from "../columns/scatter.ts";
 import type { CustomerTerms, Rules } from "../commands.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
@@ -11,6 +14,7 @@ import type { BalanceCause, BalanceChanged, BookChanged, BookEvent } from "../ev
 import { strategyOf } from "../games/market-prices.ts";
 import { promiseOf } from "../games/payout-rule.ts";
 import { OddsSamples } from "../odds-history/odds-samples.ts";
+import type { WalkMark } from "../queries/house-statement.ts";
 import { OwnerTallies } from "../queries/owner-tallies.ts";
 import { REQUEST_ROWS } from "../requests/request-rows.ts";
 import { RequestsTable } from "../requests/requests-table.ts";
@@ -33,7 +37,6 @@ import { AuditTable } from "./audit-table.ts";
 import { BetOrder } from "./bet-order.ts";
 import { BetsTable } from "./bets-table.ts";
 import { BettorSums } from "./bettor-sums.ts";
-import { CAUSE } from "./codes.ts";
 import { DeadHeats } from "./dead-heats.ts";
 import { Deadlines } from "./deadlines.ts";
 import { DeparturesTable } from "./departures-table.ts";
@@ -75,15 +78,20 @@ export class BookState {
   /** The version of rules, digest and snapshots. A log entry raises it. */
   version = 1;
   readonly hasher = new Hasher();
+  readonly archive = new ArchiveTable(this.hasher);
+  readonly files = new SegmentReader(this.archive);
   readonly accounts: AccountsTable;
-  readonly games = new GamesTable(this.hasher);
-  readonly bets = new BetsTable(this.hasher);
-  readonly ledger = new LedgerTable(this.hasher, this.bets);
+  readonly games = new GamesTable(this.hasher, this.files);
+  readonly bets = new BetsTable(this.hasher, (bet) => this.archive.kept.find(bet) ?? this.files.bet(bet));
+  readonly ledger = new LedgerTable(this.hasher, this.bets, this.archive, this.files);
   readonly requests: RequestsTable;
-  readonly audit = new AuditTable(this.hasher);
-  readonly history = new HistoryTable(this.hasher);
+  readonly audit = new AuditTable(this.hasher, this.files);
+  readonly history = new HistoryTable(this.hasher, this.archive, this.files);
   readonly draws = new DrawsTable(this.hasher);
-  readonly departures = new DeparturesTable(this.hasher);
+  readonly departures: DeparturesTable = new DeparturesTable(this.hasher, {
+    ofBet: (bet) => (this.archive.isAway(bet) ? this.files.game(this.bets.game.get(bet)) : undefined),
+    ofGame: (game) => (this.games.rests(game) ? this.files.game(game) : undefined),
+  });
   readonly fixtures = new FixturesTable(this.hasher, TAG.fixture);
   /** Rows are accounts; most have none. */
   readonly terms = new RecordTable<CustomerTerms>(this.hasher, TAG.terms);
@@ -92,7 +100,9 @@ export class BookState {
   rules: Rules | null = null;
   /** Games whose seeds must be revealed by then. */
   readonly revealing: Deadlines = new Deadlines((id) =>
-    this.games.get(id)?.result === null ? (this.draws.get(id)?.revealBy ?? NONE) : NONE,
+    !this.games.rests(id) && this.games.get(id)?.result === null
+      ? (this.draws.get(id)?.revealBy ?? NONE)
+      : NONE,
   );
   readonly oddsSamples = new OddsSamples();
   readonly gifts = new LockedGifts();
@@ -102,8 +112,10 @@ export class BookState {
   /** Of games at fixed odds. */
   readonly deadHeats = new DeadHeats();
   /** Of large games at fixed odds. */
-  readonly bettorSums = new BettorSums(this.bets, this.ledger, this.order, this.departures);
+  readonly bettorSums = new BettorSums(this.bets, this.order, this.departures);
   readonly owners = new OwnerTallies();
+  /** Places at which a walk along the house's statement can resume. */
+  readonly houseMarks = new Map<number, WalkMark>();
   readonly settlements = new PendingSettlements();
   readonly limitUsage: LimitUsage;
   readonly counters: Counters = {
@@ -133,7 +145,8 @@ export class BookState {
   /** The reference for the idempotency record of the current command. */
   reference = 0;
 
-  constructor(secret?: Uint32Array) {
+  constructor({ secret, archive }: BookOptions = {}) {
+    this.files.source = archive;
     const scatter = new Scatter(secret);
     this.accounts = new AccountsTable(this.hasher, scatter);
     this.requests = new RequestsTable(this.hasher, scatter, this.bets);
@@ -206,6 +219,18 @@ export class BookState {
     return place;
   }
 
+  /** The same for a bet that was restored or recalled. */
+  reindexBet(game: GameRecord, bet: number): void {
+    const stake = this.bets.stake.get(bet);
+    this.indexBet(
+      game,
+      bet,
+      this.bets.outcome.get(bet),
+      stake,
+      promiseOf(game, stake, this.bets.odds.get(bet)),
+    );
+  }
+
   /** Removes a bet from the derived sums before it leaves its game. It keeps its place. */
   unindexBet(game: GameRecord, bet: number): void {
     const stake = this.bets.stake.get(bet);
@@ -245,25 +270,6 @@ export class BookState {
 
   ownerOf(bet: number): number {
     return this.bets.account.get(bet);
-  }
-
-  /** The account's newest bet, 0 for none. */
-  newestBetOf(account: number): number {
-    return this.#betFrom(this.accounts.lastPosting.get(account));
-  }
-
-  /** The bet that its account made before, 0 for none: found along the account's ledger, not among others' bets. */
-  betBefore(bet: number): number {
-    return this.#betFrom(this.bets.previous.get(bet));
-  }
-
-  /** The first bet along an account's ledger, from a row on backwards. */
-  #betFrom(newest: number): number {
-    const { cause, previous, reference } = this.ledger;
-    for (let row = newest; row !== 0; row = previous.get(row)) {
-      if (cause.get(row) === CAUSE.stake) return reference.get(row);
-    }
-    return 0;
   }
 
   /** Emits the account's balance. */

@@ -60,6 +60,9 @@ export const COMMAND_TYPES = [
   "setRules",
   "writeOff",
   "saltHistory",
+  "storeSegment",
+  "recallGame",
+  "forgetArchive",
 ] as const satisfies readonly CommandType[];
 
 /** Type byte of commands on the wire and in request records. */
@@ -98,6 +101,7 @@ export const REQUEST_RESULTS = [
   "fixture_not_found",
   "prices_changed",
   "waiting",
+  "archived",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

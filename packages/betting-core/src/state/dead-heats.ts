@@ -33,6 +33,10 @@ export class DeadHeats {
     sums[at + 1] = (sums[at + 1] as number) + sign * ((stake + payout) & 1);
   }
 
+  drop(game: number): void {
+    this.#games.set(game, undefined);
+  }
+
   /** What the bets on an outcome are paid if each payout is divided by 2 … outcomes. */
   divided(game: GameRecord, position: number, divisor: number): number {
     return (promisedOn(game, position) - this.#rest(game, position, divisor)) / divisor;

@@ -1,6 +1,6 @@
-// Bets that left their game one by one: voided, or cashed out. Append only.
+// Bets that left their game one by one: voided, or cashed out. They leave memory with their game.
 
-import { ObjectColumn } from "../columns/object-column.ts";
+import type { RestingGame } from "../archive/resting-game.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
 import { TAG } from "./tags.ts";
@@ -28,20 +28,35 @@ export interface CashOutRecord {
   readonly hedge: readonly number[];
 }
 
-export class DeparturesTable {
-  readonly records = new ObjectColumn<DepartureRecord>();
-  readonly digest = new DigestSum();
-  /** Newest row; rows are 1 … count. */
-  count = 0;
+/** Finds a game in the archive; undefined if it is in memory. */
+export interface RestingGames {
+  ofBet(bet: number): RestingGame | undefined;
+  ofGame(game: number): RestingGame | undefined;
+}
 
-  /** Indexes of the records: by bet, and by game, oldest first. */
+export class DeparturesTable {
+  readonly digest = new DigestSum();
+
+  /** Oldest first, as are the lists by game. */
   readonly #byBet = new Map<number, DepartureRecord>();
   readonly #byGame = new Map<number, DepartureRecord[]>();
   readonly #byReplacement = new Map<number, number>();
   readonly #hasher: Hasher;
+  readonly #resting: RestingGames;
 
-  constructor(hasher: Hasher) {
+  constructor(hasher: Hasher, resting: RestingGames) {
     this.#hasher = hasher;
+    this.#resting = resting;
+  }
+
+  /** How many are in memory. */
+  get count(): number {
+    return this.#byBet.size;
+  }
+
+  /** Those in memory. */
+  all(): DepartureRecord[] {
+    return [...this.#byBet.values()];
   }
 
   append(record: DepartureRecord): void {
@@ -50,7 +65,6 @@ export class DeparturesTable {
   }
 
   restore(record: DepartureRecord): void {
-    this.records.set(++this.count, record);
     this.#byBet.set(record.bet, record);
     if (record.replacedBy !== undefined) this.#byReplacement.set(record.replacedBy, record.bet);
     const others = this.#byGame.get(record.game);
@@ -58,23 +72,34 @@ export class DeparturesTable {
     else others.push(record);
   }
 
+  drop(game: number): void {
+    for (const record of this.#byGame.get(game) ?? []) {
+      this.digest.remove(this.#hash(record));
+      this.#byBet.delete(record.bet);
+      this.#byReplacement.delete(record.replacedBy ?? 0);
+    }
+    this.#byGame.delete(game);
+  }
+
   has(bet: number): boolean {
-    return this.count > 0 && this.#byBet.has(bet);
+    const records = this.#resting.ofBet(bet)?.byBet ?? this.#byBet;
+    return records.size > 0 && records.has(bet);
   }
 
   /** The bet must have left its game. */
   of(bet: number): DepartureRecord {
-    return this.#byBet.get(bet) as DepartureRecord;
+    return (this.#resting.ofBet(bet)?.byBet ?? this.#byBet).get(bet) as DepartureRecord;
   }
 
   /** The bet that this one replaces, if any. */
   replaced(bet: number): number | undefined {
-    return this.#byReplacement.get(bet);
+    const replaced = this.#resting.ofBet(bet)?.byReplacement ?? this.#byReplacement;
+    return replaced.size === 0 ? undefined : replaced.get(bet);
   }
 
   /** Oldest first. */
   ofGame(game: number): readonly DepartureRecord[] {
-    return this.#byGame.get(game) ?? [];
+    return this.#byGame.get(game) ?? this.#resting.ofGame(game)?.departures ?? [];
   }
 
   /** Whether some result may cost more than the margin: a void was forced, or tested against one result only. */
@@ -84,8 +109,7 @@ export class DeparturesTable {
 
   rehash(): void {
     this.digest.reset();
-    for (let row = 1; row <= this.count; row++)
-      this.digest.add(this.#hash(this.records.get(row) as DepartureRecord));
+    for (const record of this.#byBet.values()) this.digest.add(this.#hash(record));
   }
 
   #hash({ bet, game, index, at, forced, cashOut, late, replacedBy }: DepartureRecord): Hasher {

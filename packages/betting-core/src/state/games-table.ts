@@ -1,8 +1,10 @@
 // Games: records in pages; the row's number is the game's id.
 
+import type { SegmentReader } from "../archive/segment-reader.ts";
 import { ObjectColumn } from "../columns/object-column.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
+import { countWhile } from "../numbers/count-while.ts";
 import { Deadlines } from "./deadlines.ts";
 import {
   copyGame,
@@ -21,27 +23,33 @@ import {
 export class GamesTable {
   /** Newest row; rows are 1 … count. */
   count = 0;
+  /** The games in memory, in ascending order. The others rest in the archive. */
+  held: number[] = [];
   /** Grows with each snapshot: a record of an older generation is copied before it is changed. */
   generation = 0;
   /** When games are to be closed. */
   readonly closing: Deadlines = new Deadlines((id) => {
+    if (this.rests(id)) return NONE;
     const { status, text } = this.get(id) as GameRecord;
     return status === "open" || status === "suspended" ? text.closesAt : NONE;
   });
   /** When the prices of open games run out. */
   readonly expiring: Deadlines = new Deadlines((id) => {
+    if (this.rests(id)) return NONE;
     const { status, desk } = this.get(id) as GameRecord;
     return status === "open" && desk !== null ? desk.validUntil : NONE;
   });
 
   readonly #records = new ObjectColumn<GameRecord>();
   readonly #hasher: Hasher;
+  readonly #files: SegmentReader;
   readonly #sum = new DigestSum();
   /** Games that took bets since the digest was read. They are hashed at the next read, not after each bet. */
   readonly #unhashed = new Set<number>();
 
-  constructor(hasher: Hasher) {
+  constructor(hasher: Hasher, files: SegmentReader) {
     this.#hasher = hasher;
+    this.#files = files;
   }
 
   get digest(): DigestSum {
@@ -51,7 +59,19 @@ export class GamesTable {
 
   /** For reading. Undefined if there is no such game. */
   get(id: number): GameRecord | undefined {
-    return id >= 1 && id <= this.count ? this.#records.get(id) : undefined;
+    return id >= 1 && id <= this.count ? (this.#records.get(id) ?? this.#files.game(id).game) : undefined;
+  }
+
+  /** Whether the game exists, and is in the archive. */
+  rests(id: number): boolean {
+    return (
+      this.held.length < this.count && id >= 1 && id <= this.count && this.#records.get(id) === undefined
+    );
+  }
+
+  /** The newest game in memory that is older than this one; 0 for none. */
+  heldBefore(id: number): number {
+    return this.held[this.#placeOf(id) - 1] ?? 0;
   }
 
   add(game: GameRecord): void {
@@ -62,9 +82,22 @@ export class GamesTable {
 
   /** Puts a game back without touching the digest. */
   restore(game: GameRecord): void {
-    this.count = game.text.id;
+    this.count = Math.max(this.count, game.text.id);
+    this.held.splice(this.#placeOf(game.text.id), 0, game.text.id);
     this.#records.set(game.text.id, game);
     this.#watch(game.text.id);
+  }
+
+  /** Takes games out of memory and of the digest. */
+  drop(ids: readonly number[]): void {
+    for (const id of ids) {
+      this.#rehash(id);
+      const game = this.#records.get(id) as GameRecord;
+      this.#sum.remove(hashGameText(this.#hasher, game.text));
+      this.#hashes(game, (hash) => this.#sum.remove(hash));
+      this.#records.set(id, undefined);
+    }
+    this.held = this.held.filter((id) => this.#records.get(id) !== undefined);
   }
 
   /** Changes a game and raises its version. O(outcomes). */
@@ -111,7 +144,7 @@ export class GamesTable {
   rehash(): void {
     this.#sum.reset();
     this.#unhashed.clear();
-    for (let id = 1; id <= this.count; id++) {
+    for (const id of this.held) {
       const game = this.#records.get(id) as GameRecord;
       game.unhashed = 0;
       this.#sum.add(hashGameText(this.#hasher, game.text));
@@ -139,6 +172,10 @@ export class GamesTable {
       if ((game.unhashed & (1 << position)) !== 0) this.#sum.add(hashOutcome(this.#hasher, game, position));
     }
     game.unhashed = 0;
+  }
+
+  #placeOf(id: number): number {
+    return countWhile(this.held.length, (place) => (this.held[place] as number) < id);
   }
 
   #watch(id: number): void {

@@ -1,11 +1,15 @@
 // The history: a Merkle tree (RFC 6962) with one leaf for each command that changed the book. The leaf of a bet is made
 // from its row. For other commands the leaf's hash is stored.
 
+import type { ArchiveTable } from "../archive/archive-table.ts";
+import type { SegmentReader } from "../archive/segment-reader.ts";
 import { HashColumn } from "../columns/hash-column.ts";
 import { IntegerColumn } from "../columns/integer-column.ts";
+import { dropPages } from "../columns/page.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
 import { HASH_WORDS, hashPair, type HashWords } from "../hash/sha256.ts";
+import { countWhile } from "../numbers/count-while.ts";
 import { TAG } from "./tags.ts";
 
 /**
@@ -35,9 +39,17 @@ export class HistoryTable {
   readonly #tail: HashWords[] = [];
   #runCount = 0;
   readonly #hasher: Hasher;
+  readonly #archive: ArchiveTable;
+  readonly #files: SegmentReader;
 
-  constructor(hasher: Hasher) {
+  constructor(hasher: Hasher, archive: ArchiveTable, files: SegmentReader) {
     this.#hasher = hasher;
+    this.#archive = archive;
+    this.#files = files;
+  }
+
+  get tail(): readonly HashWords[] {
+    return this.#tail;
   }
 
   get runCount(): number {
@@ -57,33 +69,41 @@ export class HistoryTable {
     this.digest.add(this.#hashRow(row));
   }
 
+  betsBeforeOf(row: number): number {
+    return row > this.#archive.floor.leaves ? this.betsBefore.get(row) : this.#files.betsBeforeLeaf(row);
+  }
+
+  hashOf(row: number): HashWords {
+    return row > this.#archive.floor.leaves ? this.hash.get(row) : this.#files.leafHash(row);
+  }
+
   /** Place of a row's leaf; the first leaf has place 0. */
   placeOf(row: number): number {
-    return this.betsBefore.get(row) + row - 1;
+    return this.betsBeforeOf(row) + row - 1;
   }
 
   /** Rows whose leaves come before that place. */
   rowsBefore(place: number): number {
-    let low = 0;
-    let high = this.count;
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if (this.placeOf(middle) < place) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    const { bets, leaves } = this.#archive.floor;
+    return this.#countRows(place >= bets + leaves ? leaves : 0, (row) => this.placeOf(row) < place);
   }
 
   /** Rows that were there before that bet. */
   rowsBeforeBet(bet: number): number {
-    let low = 0;
-    let high = this.count;
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if (this.betsBefore.get(middle) < bet) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    const { bets, leaves } = this.#archive.floor;
+    return this.#countRows(bet >= bets ? leaves : 0, (row) => this.betsBeforeOf(row) < bet);
+  }
+
+  /** @param known so many are known to pass. Archived rows all come before the last archived bet */
+  #countRows(known: number, passes: (row: number) => boolean): number {
+    return known + countWhile(this.count - known, (place) => passes(known + place + 1));
+  }
+
+  /** Call it before the archive's floor rises. */
+  dropUpTo(last: number): void {
+    const first = this.#archive.floor.leaves + 1;
+    for (let row = first; row <= last; row++) this.digest.remove(this.#hashRow(row));
+    dropPages([this.betsBefore, ...this.hash.words], first, last + 1);
   }
 
   /** Takes the next leaf into the tree. */
@@ -124,7 +144,8 @@ export class HistoryTable {
 
   rehash(): void {
     this.digest.reset();
-    for (let row = 1; row <= this.count; row++) this.digest.add(this.#hashRow(row));
+    for (let row = this.#archive.floor.leaves + 1; row <= this.count; row++)
+      this.digest.add(this.#hashRow(row));
   }
 
   #addRun(root: HashWords): void {

@@ -2,9 +2,13 @@
 // Stakes are read from the rows of their bets; all other rows are stored here. A settlement reserves rows and writes
 // them later; those that it does not need stay empty.
 
+import type { ArchiveTable } from "../archive/archive-table.ts";
+import type { Posting } from "../archive/segment-layout.ts";
+import type { SegmentReader } from "../archive/segment-reader.ts";
 import { FixedColumn } from "../columns/fixed-column.ts";
 import { IntegerColumn } from "../columns/integer-column.ts";
 import { Marks } from "../columns/marks.ts";
+import { dropPages } from "../columns/page.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
 import type { BetsTable, Field } from "./bets-table.ts";
@@ -48,10 +52,14 @@ export class LedgerTable implements LedgerFields {
 
   readonly #bets: BetsTable;
   readonly #hasher: Hasher;
+  readonly #archive: ArchiveTable;
+  readonly #files: SegmentReader;
 
-  constructor(hasher: Hasher, bets: BetsTable) {
+  constructor(hasher: Hasher, bets: BetsTable, archive: ArchiveTable, files: SegmentReader) {
     this.#hasher = hasher;
     this.#bets = bets;
+    this.#archive = archive;
+    this.#files = files;
     ({
       account: this.account,
       cause: this.cause,
@@ -67,20 +75,25 @@ export class LedgerTable implements LedgerFields {
   joined(columns: LedgerFields): LedgerFields {
     const { stakes } = this;
     const bets = this.#bets;
-    const join = (ofBet: Field, column: Field): Field => ({
-      get: (row) => {
-        const before = stakes.upTo(row);
-        return stakes.has(row) ? ofBet.get(before) : column.get(row - before);
-      },
-    });
+    const archive = this.#archive;
+    const join = (name: keyof LedgerFields, ofBet: Field): Field => {
+      const column = columns[name];
+      return {
+        get: (row) => {
+          if (row <= archive.floor.ledger) return row === 0 ? 0 : this.#files.posting(row)[name];
+          const before = stakes.upTo(row);
+          return stakes.has(row) ? ofBet.get(before) : column.get(row - before);
+        },
+      };
+    };
     return {
-      account: join(bets.account, columns.account),
-      cause: join({ get: () => CAUSE.stake }, columns.cause),
-      reference: join({ get: (bet) => bet }, columns.reference),
-      balance: join(bets.balance, columns.balance),
-      previous: join(bets.previous, columns.previous),
-      at: join(bets.at, columns.at),
-      index: join(bets.index, columns.index),
+      account: join("account", bets.account),
+      cause: join("cause", { get: () => CAUSE.stake }),
+      reference: join("reference", { get: (bet) => bet }),
+      balance: join("balance", bets.balance),
+      previous: join("previous", bets.previous),
+      at: join("at", bets.at),
+      index: join("index", bets.index),
     };
   }
 
@@ -125,22 +138,75 @@ export class LedgerTable implements LedgerFields {
 
   /** What the user gained: the difference to the balance of the account's previous row. */
   amountOf(row: number): number {
-    const previous = this.previous.get(row);
-    return this.balance.get(row) - (previous === 0 ? 0 : this.balance.get(previous));
+    if (row <= this.#archive.floor.ledger) return this.#files.posting(row).amount;
+    return this.balance.get(row) - this.balanceAfter(this.account.get(row), this.previous.get(row));
+  }
+
+  /** Undefined if the row is not written. */
+  postingOf(row: number): Posting | undefined {
+    if (!this.has(row)) return undefined;
+    if (row <= this.#archive.floor.ledger) return this.#files.posting(row);
+    const { account, cause, reference, balance, previous, at, index } = this.#rowAt(row);
+    const game = reference === 0 || cause === CAUSE.welcome ? 0 : this.#bets.game.get(reference);
+    const amount = balance - this.balanceAfter(account, previous);
+    return { account, game, cause, reference, previous, index, at, balance, amount };
+  }
+
+  // The next three need no file where `apply` calls them.
+
+  /** @param row of this account; 0 for the time before its first */
+  balanceAfter(account: number, row: number): number {
+    const { accounts, floor } = this.#archive;
+    const isFloor = row <= floor.ledger && row === accounts.row.get(account);
+    return isFloor ? accounts.balance.get(account) : this.balance.get(row);
+  }
+
+  /** False for row 0. */
+  isNewerThan(row: number, at: number): boolean {
+    const { floor } = this.#archive;
+    return row > 0 && (row > floor.ledger || floor.at > at) && this.at.get(row) > at;
+  }
+
+  isWrittenBy(row: number, index: number): boolean {
+    const { floor } = this.#archive;
+    return (row > floor.ledger || index <= floor.index) && this.index.get(row) === index;
+  }
+
+  /** Call it before the archive's floor rises. */
+  dropUpTo(last: number): void {
+    const { ledger, bets } = this.#archive.floor;
+    if (last === ledger) return;
+    this.#eachHash(last, (hash) => this.digest.remove(hash));
+    dropPages(Object.values(this.columns), ledger - bets + 1, last - this.stakes.upTo(last) + 1);
+    this.stakes.dropUpTo(last);
   }
 
   rehash(): void {
     this.digest.reset();
-    for (let row = 1; row <= this.count; row++) {
-      if (this.stakes.has(row) || !this.has(row)) continue;
-      const [account, cause, reference] = [
-        this.account.get(row),
-        this.cause.get(row),
-        this.reference.get(row),
-      ];
-      const [balance, at, index] = [this.balance.get(row), this.at.get(row), this.index.get(row)];
-      this.digest.add(this.#hash(row, { account, cause, reference, balance, at, index }));
+    this.#eachHash(this.count, (hash) => this.digest.add(hash));
+  }
+
+  #eachHash(last: number, visit: (hash: Hasher) => void): void {
+    for (let row = this.#archive.floor.ledger + 1; row <= last; row++) {
+      if (!this.stakes.has(row) && this.has(row)) visit(this.#hash(row, this.#rowAt(row)));
     }
+  }
+
+  /** A written row in memory. */
+  #rowAt(row: number): LedgerRow {
+    const before = this.stakes.upTo(row);
+    const isStake = this.stakes.has(row);
+    const { account, balance, previous, at, index } = isStake ? this.#bets : this.columns;
+    const place = isStake ? before : row - before;
+    return {
+      account: account.get(place),
+      cause: isStake ? CAUSE.stake : this.columns.cause.get(place),
+      reference: isStake ? before : this.columns.reference.get(place),
+      balance: balance.get(place),
+      previous: previous.get(place),
+      at: at.get(place),
+      index: index.get(place),
+    };
   }
 
   /** Takes the values as an argument, because reading them back costs more than hashing them. */

@@ -22,6 +22,10 @@ export class StakeResidues {
     counts[rest] = (counts[rest] as number) + sign;
   }
 
+  drop(game: number): void {
+    this.#games.delete(game);
+  }
+
   /**
    * Sum of floor(stake · factor / modulus) over the stakes on an outcome. O(modulus).
    *

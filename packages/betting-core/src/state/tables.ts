@@ -1,5 +1,7 @@
 // Which columns there are, in the order in which snapshots number them. Append only.
 
+import { FLOOR_FIELDS } from "../archive/account-floors.ts";
+import { PLACE_WORDS } from "../archive/resting-places.ts";
 import { type Column, type FrozenPage, pageOf } from "../columns/page.ts";
 import type { RequestRows } from "../requests/request-rows.ts";
 import type { BookState } from "./book-state.ts";
@@ -19,19 +21,28 @@ export interface Table {
 }
 
 export function tablesOf(state: BookState): readonly Table[] {
-  const { accounts, bets, ledger, requests, history } = state;
+  const { accounts, archive, bets, games, ledger, requests, history } = state;
+  const { floor } = archive;
   return [
     { columns: [stored(accounts.records)], pages: pagesUpTo(accounts.count * 4 + 3) },
-    { columns: [stored(bets.rows)], pages: pagesUpTo(bets.count * BET_WORDS + BET_WORDS - 1) },
+    {
+      columns: [stored(bets.rows)],
+      pages: pagesUpTo(bets.count * BET_WORDS + BET_WORDS - 1, floor.bets * BET_WORDS),
+    },
     {
       columns: Object.values(ledger.columns).map(stored),
-      pages: pagesUpTo(ledger.count - ledger.stakes.count),
+      pages: pagesUpTo(ledger.count - ledger.stakes.count, floor.ledger - floor.bets),
     },
     requestTable(requests.kept),
     requestTable(requests.day),
     requestTable(requests.hour),
-    { columns: [history.betsBefore, ...history.hash.words].map(stored), pages: pagesUpTo(history.count) },
+    {
+      columns: [history.betsBefore, ...history.hash.words].map(stored),
+      pages: pagesUpTo(history.count, floor.leaves),
+    },
     { columns: history.runs.words.map(stored), pages: pagesUpTo(history.runCount) },
+    { columns: [stored(archive.accounts.records)], pages: pagesUpTo((floor.accounts + 1) * FLOOR_FIELDS) },
+    { columns: [stored(archive.resting.words)], pages: pagesUpTo((games.count + 1) * PLACE_WORDS) },
   ];
 }
 
@@ -49,7 +60,8 @@ function stored(column: Column): StoredColumn {
   };
 }
 
-/** Rows are 1 … last; row 0 is never used, but has its place. */
-export function pagesUpTo(last: number): number[] {
-  return last === 0 ? [] : Array.from({ length: pageOf(last) + 1 }, (_, page) => page);
+/** Rows are 1 … last; row 0 is never used, but has its place. Pages before that of the row `from` are left out. */
+export function pagesUpTo(last: number, from = 0): number[] {
+  const first = pageOf(from);
+  return last === 0 ? [] : Array.from({ length: pageOf(last) + 1 - first }, (_, page) => first + page);
 }

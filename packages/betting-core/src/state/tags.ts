@@ -32,4 +32,8 @@ export const TAG = {
   rules: 30,
   salt: 31,
   grades: 32,
+  archive: 33,
+  segment: 34,
+  restingPlace: 35,
+  accountFloor: 36,
 } as const;

@@ -43,6 +43,12 @@ export class RandomLife {
     }
   }
 
+  /** Any command on a game, however old. */
+  revisit(game: GameView): Command {
+    if (this.#chance(30)) return this.#trade(game);
+    return this.#chance(40) ? this.#correction(game) : this.#result(game);
+  }
+
   /** Any result that the game allows. */
   verdict(game: GameView): Verdict {
     const places = game.places ?? 1;

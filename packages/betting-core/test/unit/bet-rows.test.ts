@@ -43,7 +43,7 @@ test("each field of a bet's row round-trips independently of the others", () => 
   const request = fc.option(fc.record({ low: hash, high: hash, fingerprint: hash }), { nil: undefined });
   fc.assert(
     fc.property(fc.array(fc.tuple(row, request), { maxLength: 9 }), (rows) => {
-      const bets = new BetsTable(new Hasher());
+      const bets = new BetsTable(new Hasher(), () => expect.unreachable());
       for (const [fields, key] of rows) {
         const { account, game, outcome, stake, odds, balance } = fields;
         const { posting, previous, previousOfGame, at, index } = fields;

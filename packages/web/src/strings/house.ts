@@ -113,6 +113,7 @@ export const house = {
       setTerms: "Set a customer's terms",
       setRules: "Changed the rules",
       writeOff: "Wrote off a debt",
+      forgetArchive: "Deleted old records",
     } satisfies Record<AuditAction, string> as Record<string, string>,
   },
   accessLog: {

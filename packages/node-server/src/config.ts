@@ -1,7 +1,8 @@
 // The one reader of the environment: variables in, a validated configuration out. Nothing else in the package
 // touches `process.env`, so what a node depends on is on this page.
 import type { KeyObject } from "node:crypto";
-import type { RulesChange } from "@quorumbook/betting-core";
+import { join } from "node:path";
+import type { ArchivePolicy, RulesChange } from "@quorumbook/betting-core";
 import {
   CLOCK_WAIT,
   ConfigError,
@@ -18,6 +19,8 @@ import {
   required,
   type Variables,
 } from "@quorumbook/server-kit";
+import { ARCHIVE_FOLDER } from "./archive/archive-folder.ts";
+import type { ArchiveSettings } from "./archive/node-archive.ts";
 import { readRules } from "./commands/rules-change.ts";
 import { receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
@@ -38,6 +41,7 @@ export interface NodeConfig {
   /** Where the other nodes answer `/statusz` and `/figuresz`: id → base URL. May lack some, or all. */
   readonly peerUrls: ReadonlyMap<string, URL>;
   readonly dataDir: string;
+  readonly archive: ArchiveSettings;
   readonly clusterId: string;
   readonly clusterSecret: string | undefined;
   /** Also accepted from other members, while the secret is being changed. */
@@ -75,6 +79,9 @@ export type SocketChoice = "auto" | "uws" | "ws";
 /** The largest amount that one command may carry (1e11 minor units), also the most a bankroll may begin with. */
 const BANKROLL_MAX = 100_000_000_000;
 
+const ARCHIVE_DAYS_MIN = 30;
+const DAY_MS = 86_400_000;
+
 const SECRET_LENGTH_MIN = 32;
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/;
 
@@ -95,7 +102,13 @@ export const VARIABLES: Variables = [
   ],
   ["QUORUMBOOK_JOIN", "0", "1: join a running cluster; QUORUMBOOK_PEERS lists its members and this node"],
   ["QUORUMBOOK_PEER_URLS", "", "where members answer HTTP, to show their state: node1=http://host:port,…"],
-  ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log and snapshots"],
+  ["QUORUMBOOK_NODE_DATA", undefined, "folder of this node's log, snapshots and archive"],
+  [
+    "QUORUMBOOK_ARCHIVE_DAYS",
+    "30",
+    "age at which rows leave memory: 30 or more, or never; the same on all nodes",
+  ],
+  ["QUORUMBOOK_ARCHIVE_TEST_ROWS", "", "for tests only: archive at once, in segments of so many rows"],
   ["QUORUMBOOK_CLUSTER_ID", undefined, "name of the cluster; a node of another one is refused"],
   [
     "QUORUMBOOK_CLUSTER_SECRET",
@@ -173,6 +186,11 @@ export function readConfig(env: Environment): NodeConfig {
     join: readSwitch("QUORUMBOOK_JOIN", optional(env, "QUORUMBOOK_JOIN")),
     peerUrls: readPeerUrls(optional(env, "QUORUMBOOK_PEER_URLS")),
     dataDir: required(env, "QUORUMBOOK_NODE_DATA"),
+    archive: {
+      folder: join(required(env, "QUORUMBOOK_NODE_DATA"), ARCHIVE_FOLDER),
+      // Nodes on NATS have no connections to each other, so they could not exchange files.
+      policy: nats === undefined ? readArchivePolicy(env) : undefined,
+    },
     clusterId: required(env, "QUORUMBOOK_CLUSTER_ID"),
     ...readClusterSecrets(env, nats === undefined),
     secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
@@ -218,6 +236,21 @@ function readClusterSecrets(
     );
   }
   return { clusterSecret: secret || undefined, clusterSecretOther: other || undefined };
+}
+
+function readArchivePolicy(env: Environment): ArchivePolicy | undefined {
+  const rows = optional(env, "QUORUMBOOK_ARCHIVE_TEST_ROWS");
+  if (rows !== "") {
+    if (/^[1-9]\d{0,3}$/.test(rows)) return { ageMs: 0, rows: Number(rows) };
+    throw new ConfigError("QUORUMBOOK_ARCHIVE_TEST_ROWS", `"${rows}" must be a whole number from 1 to 9999`);
+  }
+  const days = optional(env, "QUORUMBOOK_ARCHIVE_DAYS");
+  if (days.toLowerCase() === "never") return undefined;
+  if (/^\d{1,5}$/.test(days) && Number(days) >= ARCHIVE_DAYS_MIN) return { ageMs: Number(days) * DAY_MS };
+  throw new ConfigError(
+    "QUORUMBOOK_ARCHIVE_DAYS",
+    `"${days}" must be a whole number of at least ${ARCHIVE_DAYS_MIN}, or never. Bettors' limits look back that far`,
+  );
 }
 
 function readSecondPerson(value: string): GuardedAction[] {

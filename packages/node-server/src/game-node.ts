@@ -4,6 +4,11 @@ import { hash, type KeyObject } from "node:crypto";
 import type { RulesChange } from "@quorumbook/betting-core";
 import { clientAddressBy } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
+import { ArchiveAccess } from "./archive/archive-access.ts";
+import { ArchiveFolder } from "./archive/archive-folder.ts";
+import { type ArchiveSettings, NodeArchive } from "./archive/node-archive.ts";
+import { NodeFiles } from "./archive/node-files.ts";
+import { answerPeer } from "./archive/peer-files.ts";
 import type { Front } from "./front/front.ts";
 import { createNodeFront } from "./front/node-front.ts";
 import { createSocketGate } from "./front/socket-gate.ts";
@@ -21,7 +26,7 @@ import { Notary, originOf } from "./receipts/notary.ts";
 import { watchBookTime } from "./replication/book/book-time.ts";
 import { startDuties } from "./replication/book/leader-duties.ts";
 import { ReadinessWatch } from "./replication/log/readiness.ts";
-import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
+import type { AnswerPeer, ReplicatedLog } from "./replication/log/replicated-log.ts";
 import { AccessLog } from "./security/access-log.ts";
 import { authLink, type PostToAuth } from "./security/auth-link.ts";
 import type { Identity } from "./security/identity.ts";
@@ -40,7 +45,9 @@ import { ownReport } from "./views/cluster-answer.ts";
 import { clusterFigures, ownFigures } from "./views/cluster-figures.ts";
 
 export interface GameNodeOptions<Log extends ReplicatedLog> {
-  readonly openLog: (machine: BettingStateMachine) => Promise<Log>;
+  readonly openLog: (machine: BettingStateMachine, answer?: AnswerPeer) => Promise<Log>;
+  /** Without it, the whole book stays in memory. */
+  readonly archive?: ArchiveSettings | undefined;
   readonly peerUrls: ReadonlyMap<string, URL>;
   readonly jwksUrl: URL;
   /** auth-server's list of revoked tokens, if it is used. */
@@ -86,7 +93,9 @@ export async function createGameNode<Log extends ReplicatedLog>(
   options: GameNodeOptions<Log>,
 ): Promise<GameNode<Log>> {
   const { logger, onFatal } = options;
-  const machine = new BettingStateMachine();
+  const onWarning = (message: string): void => logger.warn(message);
+  const files = options.archive && new NodeFiles(new ArchiveFolder(options.archive.folder), onWarning);
+  const machine = new BettingStateMachine(files);
   let appliedAt = Number.NEGATIVE_INFINITY;
   machine.listen({
     onApplied: ({ index, command, applied: { outcome } }) => {
@@ -107,10 +116,14 @@ export async function createGameNode<Log extends ReplicatedLog>(
       appliedAt = performance.now();
     },
   });
-  const log = await options.openLog(machine);
+  const log = await options.openLog(machine, files && ((asked) => answerPeer(files, machine.book, asked)));
+  const archive =
+    files &&
+    (await NodeArchive.start({ ...options.archive, log, book: () => machine.book, files, onWarning }));
+  const archiveAccess = new ArchiveAccess(log, machine, archive?.peers);
   // This machine's clock may be wrong, and tokens would then expire too early or too late.
   const now = (): number => log.now();
-  const gateway = new CommandGateway(log, machine);
+  const gateway = new CommandGateway(log, machine, archiveAccess);
   const onRevoked = (users: readonly string[]): void => {
     for (const user of users) for (const session of broadcaster.subscriptions.ofUser(user)) session.revoke();
   };
@@ -135,6 +148,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     log,
     machine,
     gateway,
+    archivist: archive?.archivist,
     connections: () => front?.sockets.connections ?? 0,
     followers: () => broadcaster.subscriptions.followers,
     isReady: () => readiness.readiness === "ready",
@@ -152,6 +166,8 @@ export async function createGameNode<Log extends ReplicatedLog>(
     machine,
     log,
     gateway,
+    archive,
+    archiveAccess,
     tokens,
     isRevoked: (identity) => tokens.isRevoked(identity),
     programKeys,
@@ -248,7 +264,9 @@ export async function createGameNode<Log extends ReplicatedLog>(
       await front?.sockets.close(GOING_AWAY, "the node is going away");
       broadcaster.stop();
       await (front ?? app).close();
+      const archivistStopped = archive?.archivist.stop();
       await log.close();
+      await archivistStopped;
       await programKeys.stop();
     },
   };

@@ -44,7 +44,8 @@ async function main(): Promise<void> {
       uws,
       peerUrls: new Map([...config.peerUrls].filter(([nodeId]) => nodeId !== config.nodeId)),
       logger,
-      openLog: (machine) => openLog({ ...config, onWarning: (message) => logger.warn(message) }, machine),
+      openLog: (machine, answer) =>
+        openLog({ ...config, answer, onWarning: (message) => logger.warn(message) }, machine),
       onFatal: die,
     });
     const port = await node.listen(config.host, config.httpPort);

@@ -1,5 +1,6 @@
 // Figures for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
+import type { Archivist } from "./archive/archivist.ts";
 import { keptBy } from "./metrics/kept-by.ts";
 import { TimeHistogram, type TimeTally } from "./metrics/time-histogram.ts";
 import type { AppliedEntry, BettingStateMachine } from "./replication/book/betting-state-machine.ts";
@@ -11,6 +12,7 @@ export interface Measured {
   readonly log: ReplicatedLog;
   readonly machine: BettingStateMachine;
   readonly gateway: CommandGateway;
+  readonly archivist: Archivist | undefined;
   readonly connections: () => number;
   /** Connections that follow games. */
   readonly followers: () => number;
@@ -64,7 +66,7 @@ export function createMetrics(measured: Measured): Metrics {
 }
 
 function addGauges(registry: Registry, measured: Measured): void {
-  const { log, machine, gateway, connections, followers, isReady } = measured;
+  const { log, machine, gateway, archivist, connections, followers, isReady } = measured;
   const gauge = (name: string, help: string, value: () => number): void => {
     const made: Gauge = new Gauge({ name, help, registers: [], collect: () => made.set(value()) });
     registry.registerMetric(made);
@@ -91,6 +93,21 @@ function addGauges(registry: Registry, measured: Measured): void {
   gauge("quorumbook_commands_in_flight", "Commands that wait for their commit", () => gateway.inFlight);
   gauge("quorumbook_socket_connections", "Open WebSockets", connections);
   gauge("quorumbook_socket_followers", "Open WebSockets that follow games", followers);
+  gauge(
+    "quorumbook_archive_segments",
+    "Segments of the book that are in files",
+    () => machine.book.archive.segments.length,
+  );
+  gauge(
+    "quorumbook_archive_missing_files",
+    "Segments without a sound file on this node",
+    () => archivist?.missing.length ?? 0,
+  );
+  gauge(
+    "quorumbook_archive_overdue_seconds",
+    "For how long the next segment has been due",
+    () => (archivist?.overdueMs ?? 0) / 1000,
+  );
   const total = (name: string, help: string, field: "exposure" | "house" | "escrow" | "openGames"): void =>
     gauge(`quorumbook_book_${name}`, help, () => (machine.opened ? machine.book.totals()[field] : 0));
   total("exposure", "Worst case of all unsettled games, minor units", "exposure");

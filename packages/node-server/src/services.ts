@@ -1,6 +1,8 @@
 // What the routes and the socket are given: the parts of a node, made once in game-node.ts.
 import type { UserId } from "@quorumbook/betting-core";
 import type { ClientAddress } from "@quorumbook/server-kit";
+import type { ArchiveAccess } from "./archive/archive-access.ts";
+import type { NodeArchive } from "./archive/node-archive.ts";
 import type { ClusterFiguresAnswer, FiguresReport, NodeAnswer } from "./contract/answers.ts";
 import type { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import type { CommandGateway } from "./replication/book/command-gateway.ts";
@@ -21,6 +23,9 @@ export interface Services {
   readonly machine: BettingStateMachine;
   readonly log: ReplicatedLog;
   readonly gateway: CommandGateway;
+  /** Undefined for a node without an archive folder. */
+  readonly archive: NodeArchive | undefined;
+  readonly archiveAccess: ArchiveAccess;
   readonly tokens: TokenVerifier;
   /** Whether auth-server has revoked the identity's token. */
   readonly isRevoked: (identity: Identity) => boolean;

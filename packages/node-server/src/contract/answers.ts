@@ -345,3 +345,19 @@ export const ClusterFiguresAnswer = closed({ commitMs: CommitMs, nodes: Type.Arr
 export type ClusterFiguresAnswer = Type.Static<typeof ClusterFiguresAnswer>;
 /** The node that took the snapshot, and the last index in it. */
 export const SnapshotAnswer = closed({ nodeId: Type.String(), index: Index });
+
+/** The archive as one node sees it. `segments` lacks the first `forgotten` ones. */
+export const ArchiveAnswer = closed({
+  nodeId: Type.String(),
+  forgotten: Count,
+  segments: Type.Array(
+    closed({
+      number: Id,
+      hash: Type.String(),
+      until: Time,
+      bets: Count,
+      here: Type.Boolean({ description: "Whether this node has a sound file of it" }),
+    }),
+  ),
+});
+export type ArchiveAnswer = Type.Static<typeof ArchiveAnswer>;

@@ -36,6 +36,7 @@ export type Book = Static<typeof answers.BookAnswer>;
 export type Exposure = Static<typeof answers.ExposureAnswer>;
 export type Terms = Static<typeof answers.TermsAnswer>;
 export type AuditPage = Static<typeof answers.AuditPage>;
+export type Archive = answers.ArchiveAnswer;
 export type Cluster = answers.ClusterAnswer;
 export type ClusterNode = answers.NodeAnswer;
 export type ClusterFigures = answers.ClusterFiguresAnswer;

@@ -32,8 +32,10 @@ export const PROBLEMS = {
   change_in_progress: [409, "Another change of the cluster is under way"],
   not_caught_up: [409, "The members are not ready for this change"],
   transfer_failed: [409, "The node did not take over"],
+  archive_not_copied: [409, "Too few members would have the archive"],
   history_changed: [409, "The book was restored or replaced"],
   idempotency_conflict: [409, "The key was used for another request"],
+  archive_forgotten: [410, "The records were deleted"],
   payload_too_large: [413, "The body is too large"],
   unsupported_media_type: [415, "The body must be application/json"],
   unknown_outcome: [422, "The game has no such outcome"],
@@ -50,6 +52,7 @@ export const PROBLEMS = {
   no_leader: [503, "The cluster has no leader"],
   overloaded: [503, "The node is overloaded"],
   replica_behind: [503, "The replica is behind"],
+  archive_unavailable: [503, "The archive cannot be read now"],
   outcome_unknown: [503, "The outcome is not known"],
 } as const satisfies kit.ProblemTable<string>;
 

@@ -40,6 +40,8 @@ export const LimitsQuery = closed({
   consistency: Consistency,
 });
 export const PageQuery = closed({ ...paging, consistency: Consistency });
+const To = Type.Optional(Type.With(Time, { description: "Only what is older than this time" }));
+export const TransactionsQuery = closed({ to: To, ...paging, consistency: Consistency });
 export const GamesQuery = closed({
   status: Type.Optional(GameStatus),
   category: Type.Optional(Category),
@@ -51,6 +53,7 @@ export const GamesQuery = closed({
 export const BetsQuery = closed({
   gameId: Type.Optional(Id),
   status: Type.Optional(BetStatus),
+  to: To,
   ...paging,
   consistency: Consistency,
 });
@@ -172,6 +175,7 @@ export const CashOutBody = closed({
   accept: Type.Optional(AcceptPolicy),
 });
 export const RevealBody = closed({ seed: Type.String({ pattern: "^[0-9a-f]{64}$" }) });
+export const ForgetBody = closed({ before: Time, reason: Text });
 export const BankrollBody = closed({ amount: Amount, reason: Text });
 
 /** Has no fields, and may be left out. */

@@ -22,7 +22,9 @@ import { REQUEST_ID_HEADER, requestIdOf } from "./request-id.ts";
 import { addRequestHooks } from "./request-hooks.ts";
 import { BODY_BYTES_MAX, HEADER_BYTES_MAX } from "./request-limits.ts";
 import type { RequestLog } from "./request-log.ts";
+import { retryReads } from "./retry-reads.ts";
 import { adminRoutes } from "./routes/admin.ts";
+import { archiveRoutes } from "./routes/archive.ts";
 import { balanceRoutes } from "./routes/balance.ts";
 import { betRoutes } from "./routes/bets.ts";
 import { clusterRoutes } from "./routes/cluster.ts";
@@ -141,11 +143,13 @@ export async function createApp(
     adminRoutes,
     clusterRoutes,
     clusterAdminRoutes,
+    archiveRoutes,
     operationRoutes,
     docsRoutes,
   ];
   // As a plugin, so that swagger's hook sees each route as it is added.
   await app.register(async (scope) => {
+    retryReads(scope, services);
     for (const add of routes) add(scope, services);
   });
   await app.ready();

@@ -1,13 +1,16 @@
 // Lists on the wire: a page, and the cursor of the next one.
-import type { Page } from "@quorumbook/betting-core";
+import type { Page, TransactionsQuery } from "@quorumbook/betting-core";
+import { wireTime } from "../contract/wire-time.ts";
 
 interface WirePage {
   readonly limit?: number;
   readonly cursor?: string;
+  readonly to?: string;
 }
 
-export function pageQuery({ limit, cursor }: WirePage): { limit?: number; cursor?: number } {
+export function pageQuery({ limit, cursor, to }: WirePage): TransactionsQuery {
   return {
+    ...(to === undefined ? {} : { to: wireTime(to, "/to") }),
     ...(limit === undefined ? {} : { limit }),
     ...(cursor === undefined ? {} : { cursor: Number(cursor) }),
   };

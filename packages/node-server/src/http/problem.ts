@@ -1,6 +1,8 @@
 // Refusals as application/problem+json (RFC 9457).
+import { ArchiveError } from "@quorumbook/betting-core";
 import * as kit from "@quorumbook/server-kit";
 import type { FastifyError, FastifyReply } from "fastify";
+import { archiveRefusal } from "../archive/archive-refusals.ts";
 import { PROBLEMS, ProblemError, type Refusal } from "../contract/problem-codes.ts";
 
 export function problemBody(refusal: Refusal): kit.ProblemBody {
@@ -32,6 +34,7 @@ export const FAILED_WRITE: Refusal = {
 /** The refusal for a thrown error; undefined for an internal error. */
 export function refusalOf(error: FastifyError | Error): Refusal | undefined {
   if (error instanceof ProblemError) return error.refusal;
+  if (error instanceof ArchiveError) return archiveRefusal(error);
   const code = "code" in error ? error.code : undefined;
   switch (code) {
     case "FST_ERR_CTP_BODY_TOO_LARGE":

@@ -13,6 +13,7 @@ export const GUARDED_ROUTES = {
     "POST /api/games/:id/void-bets",
     "POST /api/games/:id/withdraw",
     "POST /api/admin/bets/:id/void",
+    "POST /api/admin/archive/forget",
   ],
   bankroll: ["POST /api/admin/bankroll", "POST /api/admin/users/:id/write-off"],
 } as const;

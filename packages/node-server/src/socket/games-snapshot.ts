@@ -1,5 +1,5 @@
 // The `snapshot` message. Games are read as their part is sent, so those in later parts can be newer than `index`.
-import { type Book, gameId, type GameView, type Page } from "@quorumbook/betting-core";
+import { ArchiveError, type Book, gameId, type GameView, type Page } from "@quorumbook/betting-core";
 import type { SubscribeMessage } from "../contract/socket-messages.ts";
 import { gameAnswer } from "../views/game-answer.ts";
 import { jsonPieces, type LongAnswer, oneMessage, PAUSE } from "./long-answer.ts";
@@ -10,7 +10,7 @@ type Items = Generator<object | typeof PAUSE>;
 
 export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], index: number): LongAnswer {
   // Games created from now on arrive as `gameCreated`.
-  const newest = book.games({ limit: 1 }).items[0]?.id ?? 0;
+  const newest = book.totals().games;
   const items = typeof games === "string" ? gamesUpTo(book, newest, games) : gamesById(book, games);
   return oneMessage(jsonPieces({ type: "snapshot", index }, "games", items));
 }
@@ -31,7 +31,16 @@ function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {
 
 function* gamesById(book: Book, ids: readonly number[]): Items {
   for (const id of new Set(ids)) {
-    const game = book.game(gameId(id));
+    const game = unlessForgotten(() => book.game(gameId(id)));
     if (game !== undefined) yield gameAnswer(game);
+  }
+}
+
+function unlessForgotten(read: () => GameView | undefined): GameView | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ArchiveError && error.code === "ARCHIVE_FORGOTTEN") return undefined;
+    throw error;
   }
 }

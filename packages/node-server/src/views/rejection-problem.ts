@@ -1,5 +1,6 @@
 // The book's refusals as clients see them: the code, a sentence, and the facts to act on.
 import type { FixtureState, Rejection } from "@quorumbook/betting-core";
+import { STILL_RECALLING } from "../archive/archive-refusals.ts";
 import { oddsToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
@@ -166,6 +167,8 @@ export function rejectionProblem(rejection: Rejection): Refusal {
       const revealBy = timeToWire(rejection.revealBy);
       return { code, detail: `The time to reveal seeds ended at ${revealBy}.`, facts: { revealBy } };
     }
+    case "archived":
+      return STILL_RECALLING;
     case "invalid_request": {
       // The book names fields with dots. Clients get a JSON pointer.
       const path = `/${rejection.path.replaceAll(".", "/")}`;

@@ -96,6 +96,9 @@ const ROUTES: readonly RouteCase[] = [
   route("POST", "/api/cluster/snapshot", "operator", {}),
   route("GET", "/api/cluster/backup", "operator"),
   route("GET", "/api/cluster/figures", "operator"),
+  route("GET", "/api/cluster/archive", "operator"),
+  route("GET", "/api/cluster/archive/1", "operator"),
+  route("POST", "/api/admin/archive/forget", "admin", { before: "2020-01-01T00:00:00Z", reason: "r" }),
 ];
 
 describe("every route", () => {

@@ -1,7 +1,7 @@
 // A user's money: balance, deposits, withdrawals, ledger.
 import { amount } from "@quorumbook/betting-core";
 import { BalanceAnswer, BookedAnswer, TransactionsPage } from "../../contract/answers.ts";
-import { AmountBody, NoQuery, PageQuery, ReadQuery } from "../../contract/requests.ts";
+import { AmountBody, NoQuery, ReadQuery, TransactionsQuery } from "../../contract/requests.ts";
 import type { Services } from "../../services.ts";
 import { balanceAnswer, transactionAnswer } from "../../views/account-answer.ts";
 import type { App } from "../app.ts";
@@ -64,7 +64,7 @@ export function balanceRoutes(app: App, services: Services): void {
     {
       schema: {
         summary: "Own ledger, newest first",
-        querystring: PageQuery,
+        querystring: TransactionsQuery,
         response: { 200: TransactionsPage },
       },
       config: { access: "user" },

@@ -75,6 +75,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     },
     async (request, reply) => {
       const nodeId = memberOf(services, request.params.id);
+      await services.archive?.requireCopiesWithout(nodeId);
       await withRefusals(
         log.changeMembers({ type: "remove", nodeId }, request.deadline.within(REQUEST_WAIT_MS)),
       );

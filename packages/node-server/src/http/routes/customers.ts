@@ -23,7 +23,7 @@ import {
   WriteOffBody,
 } from "../../contract/market-requests.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import { BetsQuery, IdParams, NoQuery, PageQuery, ReadQuery } from "../../contract/requests.ts";
+import { BetsQuery, IdParams, NoQuery, ReadQuery, TransactionsQuery } from "../../contract/requests.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { Services } from "../../services.ts";
 import { balanceAnswer, transactionAnswer } from "../../views/account-answer.ts";
@@ -86,7 +86,7 @@ export function customerRoutes(app: App, services: Services): void {
       schema: {
         summary: "A customer's statement, newest first",
         params: UserParams,
-        querystring: PageQuery,
+        querystring: TransactionsQuery,
         response: { 200: TransactionsPage },
       },
       config: ADMIN_READ,

@@ -129,8 +129,10 @@ export function fixtureRoutes(app: App, services: Services): void {
       },
       config: ADMIN_READ,
     },
-    (request, reply) => {
+    async (request, reply) => {
       gateway.requireVersion(2);
+      // A preview may read each bet of the markets, which would take long in files.
+      await services.archiveAccess.recall({ fixtureId: request.params.id }, request.deadline);
       readAt(reply, services);
       const preview = machine.book.previewFacts(
         request.params.id,
@@ -138,7 +140,7 @@ export function fixtureRoutes(app: App, services: Services): void {
         logTime(services),
       );
       if ("code" in preview) throw refused(preview);
-      reply.send(unchanged(preview));
+      return reply.send(unchanged(preview));
     },
   );
 

@@ -190,6 +190,8 @@ async function preview(
   const { machine, gateway } = services;
   const [id, result] = [gameId(params.id), verdict(body)];
   if (result.grades !== undefined) gateway.requireVersion(2);
+  // A preview reads each bet of the game, which would take long in files.
+  await services.archiveAccess.recall({ gameId: id }, reply.request.deadline);
   // Winners are counted in slices. The answer still shows the book at one index.
   while (!machine.book.prepareSettlePreview(id, result, PREVIEW_BETS)) await setImmediate();
   readAt(reply, services);

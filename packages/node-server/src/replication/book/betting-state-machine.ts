@@ -2,7 +2,9 @@
 import { getRandomValues } from "node:crypto";
 import {
   type Applied,
+  type ArchiveFiles,
   type Book,
+  type BookOptions,
   type Command,
   createBook,
   encodeCommand,
@@ -60,14 +62,18 @@ const SECRET = getRandomValues(new Uint32Array(4));
  * diverge from the others.
  */
 export class BettingStateMachine {
-  #book: Book = createBook(undefined, { secret: SECRET });
+  readonly #options: BookOptions;
+  #book: Book;
   #digest: DigestPoint;
   /** The newest multiple of {@link DIGEST_EVERY} that the commands have passed. */
   #passed = 0;
   #logVersion = 1;
   readonly #listeners: MachineListener[] = [];
 
-  constructor() {
+  /** @param archive where queries read old rows */
+  constructor(archive?: ArchiveFiles) {
+    this.#options = { secret: SECRET, ...(archive !== undefined && { archive }) };
+    this.#book = createBook(undefined, this.#options);
     this.#digest = { index: 0, value: this.#book.digest() };
   }
 
@@ -160,7 +166,7 @@ export class BettingStateMachine {
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    this.#book = await restoreBook(chunks, { secret: SECRET });
+    this.#book = await restoreBook(chunks, this.#options);
     const index = this.#book.index;
     this.#digest = { index: 0, value: createBook().digest() };
     // The snapshot is newer than the last digest point, so that digest is unknown.

@@ -10,6 +10,7 @@ import {
   type UserId,
   versionNeeded,
 } from "@quorumbook/betting-core";
+import { ArchiveAccess } from "../../archive/archive-access.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { rejectionProblem } from "../../views/rejection-problem.ts";
 import { Admission } from "../log/admission.ts";
@@ -24,9 +25,13 @@ const BARRIER_WAIT_MS = 2_000;
 /** How long a read waits for the replica to reach the client's `Book-Min-Index`. */
 const MIN_INDEX_WAIT_MS = 2_000;
 
+/** A recall starts again if a segment is stored between its parts. */
+const RECALLS_MAX = 3;
+
 export class CommandGateway {
   readonly #log: ReplicatedLog;
   readonly #machine: BettingStateMachine;
+  readonly #archive: ArchiveAccess;
   readonly #opening = new Map<UserId, Promise<void>>();
   /** Called with each command's wait in seconds, and how it ended. */
   onSettled: (seconds: number, outcome: "applied" | LogErrorCode) => void = () => undefined;
@@ -35,7 +40,8 @@ export class CommandGateway {
   readonly #admission = new Admission();
   #reached = 0;
 
-  constructor(log: ReplicatedLog, machine: BettingStateMachine) {
+  constructor(log: ReplicatedLog, machine: BettingStateMachine, archive = new ArchiveAccess(log, machine)) {
+    this.#archive = archive;
     this.#log = log;
     this.#machine = machine;
   }
@@ -58,6 +64,7 @@ export class CommandGateway {
   async submit<Type extends CommandType>(
     command: CommandOf<Type>,
     deadline = new Deadline(),
+    recallsLeft = RECALLS_MAX,
   ): Promise<Applied<Type>> {
     const waitMs = deadline.within(REQUEST_WAIT_MS);
     // With no time left, refuse safely instead of causing an unknown outcome.
@@ -69,9 +76,9 @@ export class CommandGateway {
     if (!this.#admission.enter()) throw new ProblemError(LOG_REFUSALS.overloaded);
     const began = performance.now();
     let end: "applied" | LogErrorCode | undefined = "applied";
+    let applied: Applied;
     try {
-      const { applied } = await this.#log.submit(command, waitMs);
-      return applied as Applied<Type>;
+      ({ applied } = await this.#log.submit(command, waitMs));
     } catch (error) {
       end = error instanceof LogError ? error.code : undefined;
       throw logRefusalOf(error);
@@ -81,6 +88,12 @@ export class CommandGateway {
       if (end !== undefined) this.onSettled(tookMs / 1000, end);
       if (end === "applied") this.onCommitted(tookMs);
     }
+    const { outcome } = applied;
+    if (outcome.status !== "rejected" || outcome.rejection.code !== "archived")
+      return applied as Applied<Type>;
+    if (recallsLeft === 0) throw new ProblemError(rejectionProblem(outcome.rejection));
+    const answer = (await this.#archive.answerOrRecall(command, deadline)) as Applied<Type> | undefined;
+    return answer ?? (await this.submit(command, deadline, recallsLeft - 1));
   }
 
   /**

@@ -12,6 +12,7 @@ import type { BettingStateMachine, LoggedCommand } from "../book/betting-state-m
 import { BOOK_VERSIONS } from "../book/book-versions.ts";
 import type { Backup, MemberChange } from "./log-administration.ts";
 import {
+  type AnswerPeer,
   type Committed,
   LogError,
   type LogErrorCode,
@@ -36,6 +37,7 @@ export interface RaftLogOptions {
   readonly join: boolean;
   /** What an operator should read. */
   readonly onWarning: (message: string) => void;
+  readonly answer?: AnswerPeer | undefined;
 }
 
 /**
@@ -95,6 +97,7 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     // The gateway checks what it submits, whatever the log is.
     codec: { encode: (command) => machine.encode(command), decode: decodeLogged, checked: true },
     ...(clusterSecret === undefined ? {} : { secret: clusterSecret }),
+    ...(options.answer === undefined ? {} : { answer: options.answer }),
     otherSecret: options.clusterSecretOther,
     ...(raftTls === undefined ? {} : { tls: raftTls }),
   });
@@ -224,6 +227,14 @@ export class RaftLog implements ReplicatedLog {
       throw error instanceof RaftError
         ? new LogError("replica_behind", error.message, { cause: error })
         : error;
+    }
+  }
+
+  async ask(member: string, question: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+    try {
+      return await this.#store.ask(member, question, { timeoutMs });
+    } catch (error) {
+      throw asLogError(error);
     }
   }
 

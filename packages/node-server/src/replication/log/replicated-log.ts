@@ -72,6 +72,8 @@ export class LogError extends Error {
   }
 }
 
+export type AnswerPeer = (question: Uint8Array) => Promise<Uint8Array>;
+
 export type LogEvent =
   /** Role, leader, term or membership changed: read `status()`. */
   | { readonly type: "changed" }
@@ -130,6 +132,12 @@ export interface ReplicatedLog extends LogAdministration {
 
   /** Leaves in good order: leadership is handed over first. Waiting submits end with an error. */
   close(): Promise<void>;
+  /**
+   * Asks another member outside the log. It answers with the {@link AnswerPeer} that its log was opened with.
+   *
+   * @throws LogError if there is no answer
+   */
+  ask?(member: string, question: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
   /** Uses these PEM texts for new connections between members. Throws and keeps the old ones if they are unusable. */
   reloadTls?(files: { readonly key: string; readonly cert: string; readonly ca: string }): void;
 }

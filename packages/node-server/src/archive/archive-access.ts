@@ -1,0 +1,145 @@
+// Hides the archive from requests. A read that lacks a block borrows it; a correction recalls its game first.
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import {
+  type Applied,
+  ArchiveError,
+  type Command,
+  type GameId,
+  type Segment,
+  type Subject,
+} from "@quorumbook/betting-core";
+import { ProblemError } from "../contract/problem-codes.ts";
+import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
+import { type Deadline, REQUEST_WAIT_MS } from "../replication/log/deadline.ts";
+import { logRefusalOf } from "../replication/log/log-refusals.ts";
+import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
+import { archiveRefusal, STILL_RECALLING } from "./archive-refusals.ts";
+import type { PeerFiles } from "./peer-files.ts";
+
+/** After this time a read starts to borrow no further block. */
+const BORROW_MS_MAX = 2_000;
+/** What a request keeps of its time for its own commit. */
+const COMMIT_MS = 500;
+
+export class ArchiveAccess {
+  readonly #log: ReplicatedLog;
+  readonly #machine: BettingStateMachine;
+  readonly #peers: PeerFiles | undefined;
+  readonly #recalling = new Map<GameId, Promise<void>>();
+
+  /** @param peers undefined for a node without an archive folder */
+  constructor(log: ReplicatedLog, machine: BettingStateMachine, peers?: PeerFiles) {
+    this.#log = log;
+    this.#machine = machine;
+    this.#peers = peers;
+  }
+
+  /**
+   * Repeats a read that failed, with the blocks that it lacks. The last try sees the book at one log index.
+   *
+   * @throws ProblemError `archive_unavailable` or `archive_forgotten`; any other failure of the read
+   */
+  async readAgain<Result>(failure: unknown, read: () => Result | Promise<Result>): Promise<Result> {
+    const began = performance.now();
+    for (let error = failure; ; ) {
+      const { segment, block } = this.#lackedBy(error);
+      if (performance.now() - began > BORROW_MS_MAX) throw problemOf(error);
+      await this.#peers?.borrow(segment, block).catch((cause: unknown) => {
+        throw problemOf(cause);
+      });
+      try {
+        return await read();
+      } catch (again) {
+        error = again;
+      }
+    }
+  }
+
+  /** The answer to a command that the book refused with `archived`; undefined if it must be repeated now. */
+  async answerOrRecall(command: Command, deadline: Deadline): Promise<Applied | undefined> {
+    const answer = await this.#read(() => this.#machine.book.archive.answer(command));
+    const isAboutGames =
+      "betId" in command || "gameId" in command || "fixtureId" in command || "ref" in command;
+    if (answer === undefined && isAboutGames) await this.recall(command, deadline);
+    return answer;
+  }
+
+  /**
+   * Brings the games of a subject back into memory on all nodes.
+   *
+   * @throws ProblemError `archive_unavailable` if that outlasts the request. The work goes on, so a repeat succeeds
+   */
+  async recall(subject: Subject, deadline: Deadline): Promise<void> {
+    const games = await this.#read(() => this.#machine.book.archive.gamesAtRest(subject));
+    if (games.length === 0) return;
+    const waiting = new AbortController();
+    const timeOut = sleep(Math.max(0, deadline.within(REQUEST_WAIT_MS) - COMMIT_MS), true, {
+      signal: waiting.signal,
+    });
+    try {
+      if ((await Promise.race([timeOut, Promise.all(games.map((id) => this.#recallOnce(id)))])) === true)
+        throw new ProblemError(STILL_RECALLING);
+    } finally {
+      waiting.abort();
+    }
+  }
+
+  #recallOnce(id: GameId): Promise<void> {
+    const running = this.#recalling.get(id) ?? this.#recallGame(id).finally(() => this.#recalling.delete(id));
+    this.#recalling.set(id, running);
+    return running;
+  }
+
+  async #recallGame(id: GameId): Promise<void> {
+    const fetched = new Set<number>();
+    for (;;) {
+      try {
+        return await this.#submitParts(id);
+      } catch (error) {
+        // A game's bets are spread over its files, so the whole file is fetched.
+        const { segment } = this.#lackedBy(error);
+        if (fetched.has(segment.number)) throw problemOf(error);
+        fetched.add(segment.number);
+        await this.#peers
+          ?.fetch(segment, () => Promise.resolve())
+          .catch((cause: unknown) => {
+            throw problemOf(cause instanceof ArchiveError ? cause : error);
+          });
+      }
+    }
+  }
+
+  async #submitParts(id: GameId): Promise<void> {
+    for (const part of this.#machine.book.archive.recall(id)) {
+      if (part === undefined) await setImmediate();
+      else {
+        await this.#log.submit(part, REQUEST_WAIT_MS).catch((error: unknown) => {
+          // The request itself has not taken effect, whatever became of this part.
+          throw logRefusalOf(error) instanceof ProblemError
+            ? new ProblemError(STILL_RECALLING, { cause: error })
+            : error;
+        });
+      }
+    }
+  }
+
+  async #read<Result>(read: () => Result): Promise<Result> {
+    try {
+      return read();
+    } catch (error) {
+      return await this.readAgain(error, read);
+    }
+  }
+
+  /** @throws the error or its refusal, unless other members may have what is lacking */
+  #lackedBy(error: unknown): { readonly segment: Segment; readonly block: number } {
+    const isLacking = error instanceof ArchiveError && error.code === "ARCHIVE_UNAVAILABLE";
+    const segment = isLacking ? this.#machine.book.archive.segments[error.segment - 1] : undefined;
+    if (!isLacking || segment === undefined || this.#peers === undefined) throw problemOf(error);
+    return { segment, block: error.block };
+  }
+}
+
+function problemOf(error: unknown): unknown {
+  return error instanceof ArchiveError ? new ProblemError(archiveRefusal(error), { cause: error }) : error;
+}

@@ -1,0 +1,205 @@
+// A node's work on the archive, all in the background: it writes segments that are due, fetches files that it lacks,
+// checks those that it has, and deletes those that the book does not name. A failure only delays the work.
+import { statfs } from "node:fs/promises";
+import { dirname } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  ArchiveError,
+  type ArchivePolicy,
+  type Book,
+  type Segment,
+  type SegmentDraft,
+} from "@quorumbook/betting-core";
+import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
+import type { NodeFiles } from "./node-files.ts";
+import type { PeerFiles } from "./peer-files.ts";
+import { fileNameOf, numberInName } from "./segment-file.ts";
+
+/** The book is read for so long in one turn. Then requests get as much time. */
+const SLICE_MS = 4;
+/** 16 MB/s at most for files that no request waits for. */
+const BYTES_PER_MS = 16_000;
+const COMMIT_WAIT_MS = 4_000;
+
+export interface ArchivistPace {
+  /** The pause when there is nothing to do. */
+  readonly idleMs: number;
+  /** One file is checked in this time. A report without a majority, and a fetch that failed, are repeated after it. */
+  readonly slowMs: number;
+  /** No file is added with less room, because the log needs it more. */
+  readonly freeBytesMin: number;
+}
+
+const PACE: ArchivistPace = { idleMs: 1_000, slowMs: 60_000, freeBytesMin: 1 << 30 };
+
+export interface ArchivistOptions {
+  readonly log: ReplicatedLog;
+  /** The book at this moment. */
+  readonly book: () => Book;
+  readonly files: NodeFiles;
+  readonly peers: PeerFiles;
+  /** Undefined: this node writes no segments. */
+  readonly policy?: ArchivePolicy | undefined;
+  readonly pace?: Partial<ArchivistPace> | undefined;
+  readonly onWarning: (message: string) => void;
+}
+
+export class Archivist {
+  readonly #options: ArchivistOptions;
+  readonly #pace: ArchivistPace;
+  readonly #stopping = new AbortController();
+  #loops: Promise<unknown> = Promise.resolve();
+  /** Times are monotonic milliseconds. */
+  #due: { readonly number: number; readonly since: number } | undefined;
+  #reported: { readonly plan: string; readonly at: number } | undefined;
+  /** By segment: when its fetch failed. */
+  readonly #failed = new Map<number, number>();
+  #checkedAt = performance.now();
+  /** Random, so that a node that restarts often still checks all files. */
+  #checked = Math.floor(Math.random() * 1e6);
+
+  constructor(options: ArchivistOptions) {
+    this.#options = options;
+    this.#pace = { ...PACE, ...options.pace };
+  }
+
+  /** Segments without a sound file here, oldest first. */
+  get missing(): Segment[] {
+    return this.#remembered().filter((segment) => !this.#options.files.has(segment));
+  }
+
+  /** For how long the next segment has been due. */
+  get overdueMs(): number {
+    return this.#due === undefined ? 0 : performance.now() - this.#due.since;
+  }
+
+  start(): void {
+    this.#loops = Promise.all([
+      this.#repeat("write the next segment", () => this.#writeNext()),
+      this.#repeat("keep the archive's files", () => this.#keepFiles()),
+    ]);
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await this.#loops;
+  }
+
+  /** @param work resolves to whether it found something to do */
+  async #repeat(what: string, work: () => Promise<boolean>): Promise<void> {
+    const { signal } = this.#stopping;
+    let lastWarning = "";
+    while (!signal.aborted) {
+      const worked = await work().catch((error: unknown) => {
+        const warning = `cannot ${what}, and will try again: ${(error as Error).message}`;
+        if (!signal.aborted && warning !== lastWarning) this.#options.onWarning(warning);
+        lastWarning = warning;
+        return false;
+      });
+      if (worked) lastWarning = "";
+      await this.#sleep(worked ? 0 : this.#pace.idleMs).catch(() => undefined);
+    }
+  }
+
+  async #writeNext(): Promise<boolean> {
+    const { log, book, files, policy } = this.#options;
+    const draft = policy === undefined ? undefined : book().archive.next(policy);
+    if (draft?.number !== this.#due?.number)
+      this.#due = draft && { number: draft.number, since: performance.now() };
+    const { nodeId, ready, role } = log.status();
+    if (draft === undefined || !ready || role === "learner") return false;
+    if (draft.plan === this.#reported?.plan && !this.#isLongAgo(this.#reported.at)) return false;
+    await this.#requireRoom();
+    const hash = await files.folder.write(draft.number, this.#paced(draft));
+    files.add({ number: draft.number, hash });
+    // Others were quicker. This file is then the same as theirs, or is cut short and gets deleted.
+    if (book().archive.segments.length >= draft.number) return true;
+    const voters = log.status().members.flatMap((member) => (member.voter ? [member.nodeId] : []));
+    await log.submit(draft.stored({ hash, node: nodeId, voters }), COMMIT_WAIT_MS);
+    this.#reported = { plan: draft.plan, at: performance.now() };
+    return true;
+  }
+
+  async *#paced(draft: SegmentDraft): AsyncGenerator<Uint8Array> {
+    let began = performance.now();
+    for (const block of draft.blocks()) {
+      if (block !== undefined) yield block;
+      if (performance.now() - began < SLICE_MS) continue;
+      await this.#sleep(SLICE_MS);
+      began = performance.now();
+    }
+  }
+
+  async #keepFiles(): Promise<boolean> {
+    await this.#deleteUnnamed();
+    if (this.#isLongAgo(this.#checkedAt)) await this.#checkNext();
+    const { files, peers } = this.#options;
+    const missing = this.missing.filter(({ number }) =>
+      this.#isLongAgo(this.#failed.get(number) ?? Number.NEGATIVE_INFINITY),
+    );
+    const next = missing.findLast(({ number }) => files.wanted.has(number)) ?? missing.at(-1);
+    if (next === undefined || !this.#options.log.status().ready) return false;
+    await this.#requireRoom();
+    let began = performance.now();
+    try {
+      await peers.fetch(next, async (bytes) => {
+        const tookMs = performance.now() - began;
+        await this.#sleep(Math.max(tookMs, bytes / BYTES_PER_MS - tookMs));
+        began = performance.now();
+      });
+    } catch (error) {
+      // A file that nobody has must not hold up the others.
+      if (error instanceof ArchiveError) this.#failed.set(next.number, performance.now());
+      throw error;
+    }
+    this.#failed.delete(next.number);
+    return true;
+  }
+
+  /** Files of later segments stay: a report of them may be in the log. */
+  async #deleteUnnamed(): Promise<void> {
+    const { files, book } = this.#options;
+    const { segments, forgotten } = book().archive;
+    if (files.names.size === this.#remembered().length - this.missing.length) return;
+    for (const name of files.names) {
+      const segment = segments[(numberInName(name) ?? 0) - 1];
+      if (segment !== undefined && (segment.number <= forgotten || fileNameOf(segment) !== name))
+        await files.remove(name);
+    }
+  }
+
+  async #checkNext(): Promise<void> {
+    const { files } = this.#options;
+    this.#checkedAt = performance.now();
+    await files.scan();
+    const segments = this.#remembered();
+    const segment = segments[++this.#checked % segments.length];
+    if (segment === undefined || !files.names.has(fileNameOf(segment))) return;
+    await files.folder.check(segment).then(
+      () => files.add(segment),
+      (error: unknown) => files.noteFailure(segment, error),
+    );
+  }
+
+  async #requireRoom(): Promise<void> {
+    const folder = dirname(this.#options.files.folder.path);
+    const { bavail, bsize } = await statfs(folder);
+    const { freeBytesMin } = this.#pace;
+    if (bavail * bsize < freeBytesMin)
+      throw new Error(`${folder} has less than ${freeBytesMin >> 20} MiB free`);
+  }
+
+  #remembered(): readonly Segment[] {
+    const { segments, forgotten } = this.#options.book().archive;
+    return segments.slice(forgotten);
+  }
+
+  #isLongAgo(time: number): boolean {
+    return performance.now() - time >= this.#pace.slowMs;
+  }
+
+  /** @throws once the archivist stops */
+  #sleep(ms: number): Promise<void> {
+    return sleep(ms, undefined, { signal: this.#stopping.signal });
+  }
+}

@@ -1,0 +1,71 @@
+// The archive's parts of one node, put together.
+import type { ArchivePolicy, Book, Segment } from "@quorumbook/betting-core";
+import { ProblemError } from "../contract/problem-codes.ts";
+import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
+import { Archivist, type ArchivistOptions, type ArchivistPace } from "./archivist.ts";
+import type { NodeFiles } from "./node-files.ts";
+import { PeerFiles } from "./peer-files.ts";
+
+export interface ArchiveSettings {
+  /** Its parent must exist. */
+  readonly folder: string;
+  /** Undefined: this node writes no segments, but reads and fetches those that the book has. */
+  readonly policy: ArchivePolicy | undefined;
+  readonly pace?: Partial<ArchivistPace>;
+}
+
+export class NodeArchive {
+  readonly files: NodeFiles;
+  readonly peers: PeerFiles;
+  readonly archivist: Archivist;
+  readonly #log: ReplicatedLog;
+  readonly #book: () => Book;
+
+  /** Call it once the log is open: the lock on its folder keeps other processes out of the archive too. */
+  static async start(options: Omit<ArchivistOptions, "peers">): Promise<NodeArchive> {
+    await options.files.folder.removeUnfinished();
+    await options.files.scan();
+    const archive = new NodeArchive(options);
+    archive.archivist.start();
+    return archive;
+  }
+
+  private constructor(options: Omit<ArchivistOptions, "peers">) {
+    this.files = options.files;
+    this.peers = new PeerFiles(options.log, options.files);
+    this.archivist = new Archivist({ ...options, peers: this.peers });
+    this.#log = options.log;
+    this.#book = options.book;
+  }
+
+  /**
+   * Without this test, replacing all nodes in a row could lose the archive.
+   *
+   * @throws ProblemError `archive_not_copied` if a file that somebody has would be left on no majority of the voters
+   */
+  async requireCopiesWithout(leaving: string): Promise<void> {
+    const { segments, forgotten } = this.#book().archive;
+    const { nodeId, members } = this.#log.status();
+    if (segments.length === forgotten) return;
+    const own = Uint8Array.from(segments, (segment) => Number(this.files.has(segment)));
+    const held = await Promise.all(
+      members.map(async (member) => ({
+        stays: member.voter && member.nodeId !== leaving,
+        files: member.nodeId === nodeId ? own : await this.peers.filesOf(member.nodeId),
+      })),
+    );
+    const staying = held.filter(({ stays }) => stays);
+    const copies = (among: typeof held, { number }: Segment): number =>
+      among.filter(({ files }) => files?.[number - 1] === 1).length;
+    const short = segments
+      .slice(forgotten)
+      .filter((segment) => copies(staying, segment) * 2 <= staying.length && copies(held, segment) > 0);
+    // The log itself refuses to remove the last voter.
+    if (short.length === 0 || staying.length === 0) return;
+    throw new ProblemError({
+      code: "archive_not_copied",
+      detail: `Without ${leaving}, too few voters would have ${short.length} of the archive's files. Members copy them by themselves: try again later.`,
+      retryAfter: 5,
+    });
+  }
+}

@@ -1,0 +1,80 @@
+// A node's copy of the archive: its folder, which files of it are sound, and blocks that it borrowed from other members.
+import { ArchiveError, type ArchiveFiles, type Segment } from "@quorumbook/betting-core";
+import type { ArchiveFolder } from "./archive-folder.ts";
+import { fileNameOf, type SegmentName } from "./segment-file.ts";
+
+/** The book caches a block once it has read it, so these only have to last until the query is repeated. */
+const BORROWED_MAX = 256;
+
+export class NodeFiles implements ArchiveFiles {
+  readonly folder: ArchiveFolder;
+  /** Segments that queries have missed. They are fetched first. */
+  readonly wanted = new Set<number>();
+  readonly #onDamage: (message: string) => void;
+  #names = new Set<string>();
+  /** A damaged file stays until it is replaced: its other blocks may be the last sound copies. */
+  readonly #damaged = new Set<string>();
+  readonly #borrowed = new Map<string, Uint8Array>();
+
+  constructor(folder: ArchiveFolder, onDamage: (message: string) => void) {
+    this.folder = folder;
+    this.#onDamage = onDamage;
+  }
+
+  /** The files that were found or written, damaged ones included. */
+  get names(): ReadonlySet<string> {
+    return this.#names;
+  }
+
+  /** Looks at the folder again, because operators may add and delete files. */
+  async scan(): Promise<void> {
+    const known = new Set(this.#names);
+    const found = await this.folder.list();
+    // Files may have been added while the folder was read.
+    this.#names = new Set([...found, ...[...this.#names].filter((name) => !known.has(name))]);
+  }
+
+  /** Whether the file is here, and no damage is known. */
+  has(segment: SegmentName): boolean {
+    const name = fileNameOf(segment);
+    return this.#names.has(name) && !this.#damaged.has(name);
+  }
+
+  add(segment: SegmentName): void {
+    this.#names.add(fileNameOf(segment));
+    this.#damaged.delete(fileNameOf(segment));
+    this.wanted.delete(segment.number);
+  }
+
+  async remove(name: string): Promise<void> {
+    await this.folder.remove(name);
+    this.#names.delete(name);
+  }
+
+  read(segment: Segment, block: number): Uint8Array {
+    const borrowed = this.#borrowed.get(`${segment.hash} ${block}`);
+    if (borrowed !== undefined) return borrowed;
+    try {
+      return this.folder.read(segment, block);
+    } catch (error) {
+      this.noteFailure(segment, error);
+      throw error;
+    }
+  }
+
+  /** Marks a file that could not be read, so that it is fetched again. */
+  noteFailure(segment: SegmentName, error: unknown): void {
+    if (!(error instanceof ArchiveError)) return;
+    this.wanted.add(segment.number);
+    if (!this.has(segment)) return;
+    this.#damaged.add(fileNameOf(segment));
+    this.#onDamage(`${error.message}. It will be fetched from other members.`);
+  }
+
+  /** @param bytes checked already */
+  lend(segment: SegmentName, block: number, bytes: Uint8Array): void {
+    if (this.#borrowed.size === BORROWED_MAX)
+      this.#borrowed.delete(this.#borrowed.keys().next().value as string);
+    this.#borrowed.set(`${segment.hash} ${block}`, bytes);
+  }
+}

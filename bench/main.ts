@@ -48,16 +48,16 @@ const ALL = [
   "memory",
 ] as const;
 
-const HELP = `Measures, with the machine's own limit or another program beside it in the same run.
+const HELP = `Measures one subject, and compares it with the machine's limit or another program in the same run.
 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail, visitors)
   npm run bench -- soak --minutes N
-  npm run bench -- http --only CASE,…   some cases and parts alone, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      how often (also for markets)
+  npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
+  npm run bench -- http --rounds N      the number of rounds (also for markets)
   npm run bench -- NAME --save     saves the result as bench/results/NAME.json, which git ignores
-  npm run -s bench -- NAME --json  nothing but the JSON line on standard output, as without it
+  npm run -s bench -- NAME --json  has no effect: standard output is always one JSON line
 
 The table goes to standard error, one JSON object to standard output as the last line. bench/README.md says what each
 row is and how to repeat it.
@@ -72,7 +72,7 @@ await runCommand("bench", async () => {
   const [name = "", ...more] = positionals;
   const names = name === "all" ? ALL : Object.hasOwn(benches, name) ? [name] : [];
   if (names.length === 0 || more.length > 0) {
-    throw new CommandError(`which bench? One of all, ${Object.keys(benches).join(", ")}; see --help`);
+    throw new CommandError(`name one bench: all, ${Object.keys(benches).join(", ")}. See --help`);
   }
   const options: Options = {
     ...count("bets", values.bets),

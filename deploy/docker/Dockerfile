@@ -10,7 +10,7 @@ WORKDIR /build
 COPY . .
 RUN npm ci --ignore-scripts && node scripts/build-package.mjs
 
-# uWebSockets.js, from its author: of its binaries the two that run here.
+# uWebSockets.js, from its author. Only the two binaries that run here are kept.
 FROM node:24-trixie-slim AS uws
 WORKDIR /uws
 RUN apt-get update \
@@ -27,7 +27,7 @@ COPY --from=build /build/dist dist
 RUN install -d -o node -g node -m 0700 /var/lib/quorumbook
 VOLUME /var/lib/quorumbook
 USER node
-# SIGTERM makes a leader hand over first. Node is process 1 and gets it itself.
+# SIGTERM makes a leader hand over first. Node is process 1, so it receives the signal.
 STOPSIGNAL SIGTERM
 
 FROM runtime AS game-node

@@ -1,10 +1,10 @@
-# A whole installation on one machine, to look at and to take apart: three game nodes, auth-server on MariaDB, nginx,
+# A whole installation on one machine, for trying it out: three game nodes, auth-server on MariaDB, nginx,
 # Prometheus and Grafana. Only nginx (8080) and Grafana (3000, loopback) can be reached from outside.
 #
-#   cp deploy/docker/secrets.env.example deploy/docker/.env     and put secrets of your own in it
+#   cp deploy/docker/secrets.env.example deploy/docker/.env     then put your own secrets in it
 #   docker compose -f deploy/docker/compose.yaml up --build
 #
-# Three nodes on one machine survive what happens to one process, not what happens to the machine: for that, see
+# Three nodes on one machine survive the loss of a process, but not of the machine. For that, see
 # docs/install.md or deploy/kubernetes.
 name: quorumbook
 

@@ -18,7 +18,7 @@
 apiVersion: v1
 kind: Service
 metadata: { name: quorumbook-node, namespace: quorumbook }
-# Names for the nodes to find each other by, before they are ready and after.
+# DNS names by which the nodes find each other, also before they are ready.
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -30,7 +30,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata: { name: quorumbook-nodes, namespace: quorumbook }
-# For nginx: ready nodes alone.
+# For nginx: only the nodes that are ready.
 spec:
   selector: { app: quorumbook-node }
   ports: [{ name: http, port: 8090 }]
@@ -44,7 +44,7 @@ spec:
   # All at once: none becomes ready without a majority.
   podManagementPolicy: Parallel
   updateStrategy: { type: RollingUpdate }
-  # A node that has just started must have proven itself before the next one is taken down.
+  # A node that has just started must stay ready for a while before the next one is stopped.
   minReadySeconds: 10
   selector: { matchLabels: { app: quorumbook-node } }
   template:
@@ -217,7 +217,7 @@ spec:
             # The image has its own server on this port, with a welcome page.
             - { name: QUORUMBOOK_LISTEN, value: 8080 default_server }
             - { name: QUORUMBOOK_AUTH_SERVER, value: "auth-server:8081" }
-            # The service hands each connection to a ready node; three times, so that a refused one is tried again.
+            # The service hands each connection to a ready node. It is listed three times, so that nginx retries.
             - name: QUORUMBOOK_NODE_SERVERS
               value: "server quorumbook-nodes:8090 max_fails=0; server quorumbook-nodes:8090 max_fails=0; server quorumbook-nodes:8090 max_fails=0;"
           ports: [{ name: http, containerPort: 8080 }]
@@ -236,7 +236,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: balancers, namespace: quorumbook }
-# Whose X-Forwarded-For names the client. Narrow this to the network of your Ingress, and add any balancer before it.
+# The proxies whose X-Forwarded-For is trusted. Narrow this to the network of your Ingress, and add any balancer before it.
 data:
   balancers.conf: |
     set_real_ip_from 10.0.0.0/8;

@@ -8,21 +8,21 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No game node leads; bets are refused with no_leader.
-          description: An election takes less than a second. Look whether a majority of the nodes runs and is connected.
+          description: An election takes less than a second. Check that a majority of the nodes runs and is connected.
 
       - alert: QuorumbookNodeDown
         expr: up{job="quorumbook"} == 0
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} does not answer; one more and there is no majority."
+          summary: "{{ $labels.instance }} does not answer. In a cluster of three, one more failure stops all bets."
 
       - alert: QuorumbookNodeNotReady
         expr: quorumbook_ready == 0
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} runs and is behind or cut off."
+          summary: "{{ $labels.instance }} is running, but is behind or cut off."
 
       - alert: QuorumbookMemberLags
         expr: quorumbook_raft_member_lag_seconds > 10

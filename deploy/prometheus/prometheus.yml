@@ -1,4 +1,4 @@
-# Collects the figures of the game nodes and of auth-server. Their ports are internal: Prometheus reaches them directly,
+# Collects the metrics of the game nodes and of auth-server. Their ports are internal: Prometheus reaches them directly,
 # not through the entry point, which answers 404 for /metrics. The ports are those of `npm start` on port 8080.
 global:
   scrape_interval: 5s

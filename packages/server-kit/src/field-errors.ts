@@ -1,5 +1,6 @@
 // The invalid fields of a request, in the same words on every route.
 import type { TSchema } from "typebox";
+import type { TLocalizedValidationError } from "typebox/error";
 
 export interface FieldError {
   /** JSON pointer into the body or the query, empty for the whole. */
@@ -10,22 +11,49 @@ export interface FieldError {
 /** Limits the response, because a hostile body could cause thousands of errors. */
 const ERRORS_MAX = 10;
 
-/** An error from a TypeBox validator. */
-interface RawError {
-  readonly keyword: string;
-  readonly instancePath: string;
-  readonly message: string;
-}
+const TYPE_NAMES: Readonly<Record<string, string>> = {
+  string: "text in quotes",
+  integer: "a whole number",
+  number: "a number",
+  boolean: "true or false",
+  array: "a list",
+  object: "an object",
+};
 
-export function fieldErrors(raw: readonly RawError[]): readonly FieldError[] {
+/** @param schema each of its patterns needs a `description` that completes the sentence "It must be …" */
+export function fieldErrors(
+  schema: TSchema,
+  raw: readonly TLocalizedValidationError[],
+): readonly FieldError[] {
   const errors = new Map<string, string>();
-  for (const { keyword, instancePath, message } of raw) {
+  for (const error of raw) {
+    const { keyword, instancePath } = error;
     if (errors.size >= ERRORS_MAX) break;
     // A refused extra field is reported twice: at its own path as "boolean", and at its parent.
     if (keyword === "additionalProperties" || errors.has(instancePath)) continue;
-    errors.set(instancePath, keyword === "boolean" ? "is not a known field" : message);
+    errors.set(instancePath, messageOf(schema, error));
   }
   return [...errors].map(([path, message]) => ({ path, message }));
+}
+
+/** Replaces the validator's messages that do not say what to write instead. */
+function messageOf(schema: TSchema, error: TLocalizedValidationError): string {
+  if (error.keyword === "boolean") return "is not a known field";
+  if (error.keyword === "required") return `lacks ${error.params.requiredProperties.join(", ")}`;
+  const expected = expectedBy(schema, error);
+  return expected === undefined ? error.message : `must be ${expected}`;
+}
+
+function expectedBy(schema: TSchema, error: TLocalizedValidationError): string | undefined {
+  if (error.keyword === "type") return TYPE_NAMES[String(error.params.type)];
+  if (error.keyword === "enum") return error.params.allowedValues.join(" or ");
+  if (error.keyword === "format" && error.params.format === "date-time")
+    return "a time with its zone, such as 2027-08-14T14:00:00Z";
+  if (error.keyword !== "pattern") return undefined;
+  let found: unknown = schema;
+  for (const step of [...error.schemaPath.split("/").slice(1), "description"])
+    found = (found as Record<string, unknown> | undefined)?.[step];
+  return typeof found === "string" ? found : undefined;
 }
 
 const DIGITS = /^(?:0|[1-9][0-9]{0,15})$/;

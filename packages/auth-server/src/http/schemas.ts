@@ -20,11 +20,17 @@ export const NoQuery = Type.Object({}, closed);
 export const NoBody = Type.Union([Type.Object({}, closed), Type.Null()]);
 
 export const RegisterBody = Type.Object(
-  { username: Type.String({ pattern: USERNAME_PATTERN }), password: Type.String(newPassword) },
+  {
+    username: Type.String({ pattern: USERNAME_PATTERN, description: "3 to 32 of A-Z a-z 0-9 . _ -" }),
+    password: Type.String(newPassword),
+  },
   closed,
 );
 
-const Base64Url = Type.String({ pattern: "^[A-Za-z0-9_-]{1,8000}$" });
+const Base64Url = Type.String({
+  pattern: "^[A-Za-z0-9_-]{1,8000}$",
+  description: "base64url without padding",
+});
 /** The result of `PublicKeyCredential.toJSON()`. Other fields are ignored. */
 const credential = { id: Base64Url, rawId: Base64Url, type: Type.Literal("public-key") };
 
@@ -66,7 +72,10 @@ export const LoginBody = Type.Object(
 export const ConfirmBody = Type.Object({ currentPassword: Type.String({ maxLength: 1024 }) }, closed);
 
 /** The name of a passkey or key. Joiners are allowed: Persian and emoji need them. */
-export const Label = Type.String({ pattern: "^(?:[^\\p{C}]|\\u200C|\\u200D){1,64}$" });
+export const Label = Type.String({
+  pattern: "^(?:[^\\p{C}]|\\u200C|\\u200D){1,64}$",
+  description: "1 to 64 printable characters",
+});
 
 export const PasskeyBody = Type.Object({ name: Label, passkey: CreatedPasskey }, closed);
 
@@ -85,7 +94,9 @@ export const UserParams = Type.Object({ id: Type.String() });
 export const PageQuery = Type.Object(
   {
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 200, description: "50 unless given" })),
-    cursor: Type.Optional(Type.String({ pattern: "^[1-9][0-9]{0,14}$" })),
+    cursor: Type.Optional(
+      Type.String({ pattern: "^[1-9][0-9]{0,14}$", description: "the nextCursor of the previous page" }),
+    ),
   },
   closed,
 );
@@ -97,7 +108,10 @@ export const UsersQuery = Type.Object(
     username: Type.Optional(Type.String({ minLength: 1, maxLength: 32 })),
     q: Type.Optional(Type.String({ maxLength: 200, description: "A part of the name" })),
     ids: Type.Optional(
-      Type.String({ pattern: "^[0-9]{1,15}(,[0-9]{1,15}){0,49}$", description: "Up to 50, with commas" }),
+      Type.String({
+        pattern: "^[0-9]{1,15}(,[0-9]{1,15}){0,49}$",
+        description: "up to 50 ids, with commas between them",
+      }),
     ),
   },
   closed,
@@ -143,7 +157,7 @@ export const SessionListAnswer = Type.Object({
   ),
 });
 
-export const Id = Type.String({ pattern: "^[1-9][0-9]{0,14}$" });
+export const Id = Type.String({ pattern: "^[1-9][0-9]{0,14}$", description: "an id such as 42" });
 
 /** `userId` selects the entries of one account. */
 export const AuditQuery = Type.Object({ ...PageQuery.properties, userId: Type.Optional(Id) }, closed);

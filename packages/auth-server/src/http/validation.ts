@@ -11,7 +11,7 @@ export const compileValidator: FastifySchemaCompiler<TSchema> = ({ schema, httpP
   return (data: unknown) => {
     const value = httpPart === "body" ? data : textToTyped(schema, data);
     if (validator.Check(value)) return { value };
-    const errors = fieldErrors(validator.Errors(value));
+    const errors = fieldErrors(schema, validator.Errors(value));
     return {
       error: new ProblemError({ code: "invalid_request", detail: detailOf(httpPart), facts: { errors } }),
     };

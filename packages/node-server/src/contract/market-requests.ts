@@ -29,7 +29,10 @@ const Market = closed({
   pricing: Pricing,
 });
 export const FixtureRequest = closed({
-  ref: Type.String({ pattern: "^[A-Za-z0-9._~:/-]{1,64}$", description: "The sender's own id" }),
+  ref: Type.String({
+    pattern: "^[A-Za-z0-9._~:/-]{1,64}$",
+    description: "your own id: 1 to 64 of A-Z a-z 0-9 . _ ~ : / -",
+  }),
   competition: Text,
   participants: Type.Array(Text, { minItems: 2, maxItems: 32, description: "The home side is first" }),
   name: Type.Optional(Text),
@@ -47,7 +50,7 @@ export const ImportQuery = closed({
   echo: flag("the answer also has the fixtures as they were read"),
 });
 const fixtureFilter = {
-  ref: Type.Optional({ ...Text, description: "Finds this one fixture, whatever the other filters say" }),
+  ref: Type.Optional({ ...Text, description: "the ref of one fixture; other filters are then ignored" }),
   competition: Type.Optional(Text),
   state: Type.Optional(FixtureState),
   from: Type.Optional(Time),
@@ -103,7 +106,7 @@ export const VoidBetsBody = closed({
 });
 
 export const Currency = closed({
-  code: Type.String({ pattern: "^[A-Z]{3}$", description: "ISO 4217; XXX is no currency" }),
+  code: Type.String({ pattern: "^[A-Z]{3}$", description: "an ISO 4217 code such as EUR, or XXX for none" }),
   exponent: Type.Integer({ minimum: 0, maximum: 4, description: "Decimals of an amount" }),
 });
 const ruleFields = {

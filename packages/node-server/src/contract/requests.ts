@@ -29,7 +29,9 @@ export const Consistency = Type.Optional(
 );
 export const paging = {
   limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 200, default: 50 })),
-  cursor: Type.Optional(Type.String({ pattern: "^[1-9][0-9]{0,14}$" })),
+  cursor: Type.Optional(
+    Type.String({ pattern: "^[1-9][0-9]{0,14}$", description: "the nextCursor of the previous page" }),
+  ),
 };
 
 export const ReadQuery = closed({ consistency: Consistency });
@@ -106,10 +108,13 @@ export const Pricing = closed({
 });
 export type PricingRequest = Type.Static<typeof Pricing>;
 const Draw = closed({
-  commitments: Type.Array(Type.String({ pattern: "^[0-9a-f]{64}$", description: "SHA-256 of a seed" }), {
-    minItems: 2,
-    maxItems: 4,
-  }),
+  commitments: Type.Array(
+    Type.String({ pattern: "^[0-9a-f]{64}$", description: "the SHA-256 of a seed, as 64 of 0-9 a-f" }),
+    {
+      minItems: 2,
+      maxItems: 4,
+    },
+  ),
   revealBy: Time,
 });
 export const GameBody = closed({
@@ -174,7 +179,9 @@ export const CashOutBody = closed({
   price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
   accept: Type.Optional(AcceptPolicy),
 });
-export const RevealBody = closed({ seed: Type.String({ pattern: "^[0-9a-f]{64}$" }) });
+export const RevealBody = closed({
+  seed: Type.String({ pattern: "^[0-9a-f]{64}$", description: "64 of 0-9 a-f" }),
+});
 export const ForgetBody = closed({ before: Time, reason: Text });
 export const BankrollBody = closed({ amount: Amount, reason: Text });
 
@@ -184,7 +191,7 @@ export const MemberParams = closed({ id: NodeId });
 /** `address` is host:port of the node's Raft transport. */
 export const LearnerBody = closed({
   nodeId: NodeId,
-  address: Type.String({ pattern: "^[A-Za-z0-9.:\\[\\]-]{1,253}:[0-9]{1,5}$" }),
+  address: Type.String({ pattern: "^[A-Za-z0-9.:\\[\\]-]{1,253}:[0-9]{1,5}$", description: "host:port" }),
 });
 export const LeaderBody = closed({ nodeId: NodeId });
 export const VersionBody = closed({ version: Type.Integer({ minimum: 1, maximum: 999_999_999 }) });

@@ -25,14 +25,25 @@ export const OddsOrNull = Type.Union([Odds, Type.Null()]);
 export const TEXT_LENGTH_MAX = 200;
 export const TEXT_PATTERN = "^(?=[\\s\\S]*\\S)[^\\u0000-\\u001f\\u007f]*$";
 /** Printable text that is not blank. Shown as text, never as markup. */
-export const Text = Type.String({ minLength: 1, maxLength: TEXT_LENGTH_MAX, pattern: TEXT_PATTERN });
+export const Text = Type.String({
+  minLength: 1,
+  maxLength: TEXT_LENGTH_MAX,
+  pattern: TEXT_PATTERN,
+  description: "text on one line, not blank, without tabs or other control characters",
+});
 /** Text that the book looks up, such as an outcome's key. */
 export const Name = Type.String({ minLength: 1, maxLength: 64 });
-export const NodeId = Type.String({ pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$" });
+export const NodeId = Type.String({
+  pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$",
+  description: "1 to 63 of A-Z a-z 0-9 . _ -, with a letter or digit first",
+});
 export const UserId = Type.String({ minLength: 1, maxLength: 128 });
 export const Time = Type.String({ format: "date-time", maxLength: 40, description: "RFC 3339" });
 /** Also the `requestId` of a bet over the WebSocket: keys are per user and shared by both. */
-export const IdempotencyKey = Type.String({ pattern: "^[A-Za-z0-9._~-]{8,64}$" });
+export const IdempotencyKey = Type.String({
+  pattern: "^[A-Za-z0-9._~-]{8,64}$",
+  description: "8 to 64 of A-Z a-z 0-9 . _ ~ -",
+});
 
 export const Category = Type.Enum(["real", "virtual"]);
 export const GameStatus = Type.Enum(["open", "suspended", "closed", "settled", "voided"]);
@@ -42,10 +53,16 @@ export const AcceptPolicy = Type.Enum(["exact", "better", "any"]);
 /** How a game's odds follow its bets. Under `quoted` they do not: people or feeds set them. */
 export const Strategy = Type.Enum(["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote", "quoted"]);
 
-export const OutcomeKey = Type.String({ pattern: "^opt[1-9][0-9]?$" });
+export const OutcomeKey = Type.String({
+  pattern: "^opt[1-9][0-9]?$",
+  description: "an outcome's key, such as opt1",
+});
 export const BasisPoints = Type.Integer({ minimum: 0, maximum: 10_000 });
 export const AmountOrZero = Type.Integer({ minimum: 0, maximum: AMOUNT_MAX });
-export const PreviewHash = Type.String({ pattern: "^[\\x21-\\x7e]{1,128}$" });
+export const PreviewHash = Type.String({
+  pattern: "^[\\x21-\\x7e]{1,128}$",
+  description: "the previewHash of a preview",
+});
 
 export const MarketType = Type.Enum([
   "1x2",

@@ -8,7 +8,7 @@ export type Check = (value: unknown) => readonly FieldError[] | undefined;
 
 export function compileCheck(schema: TSchema): Check {
   const validator = Compile(schema);
-  return (value) => (validator.Check(value) ? undefined : fieldErrors(validator.Errors(value)));
+  return (value) => (validator.Check(value) ? undefined : fieldErrors(schema, validator.Errors(value)));
 }
 
 /** Like {@link compileCheck}, as a type guard. */
@@ -16,6 +16,6 @@ export function compileGuard<Schema extends TSchema>(schema: Schema) {
   const validator = Compile(schema);
   return {
     accepts: (value: unknown): value is Static<Schema> => validator.Check(value),
-    errors: (value: unknown): readonly FieldError[] => fieldErrors(validator.Errors(value)),
+    errors: (value: unknown): readonly FieldError[] => fieldErrors(schema, validator.Errors(value)),
   };
 }

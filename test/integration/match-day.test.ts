@@ -69,6 +69,14 @@ it("names the row and column of a fixture that the book refuses", async () => {
   expect(String(error)).toContain("1 of 1 fixtures refused");
 });
 
+it("says what is wrong in a JSON file", async () => {
+  const refusalOf = async (...lines: string[]) =>
+    String((await attempt(`import ${saved("bad.json", lines)}`)).error);
+  expect(await refusalOf("// Saturday", '{"fixtures": []}')).toContain("is not valid JSON");
+  const fixture = { ref: "x", competition: "A\tcup", participants: ["A", "B"], startsAt: kickOff };
+  expect(await refusalOf(JSON.stringify([fixture]))).toContain("/0/competition must be text on one line");
+});
+
 it("previews which matches of a long file the house cannot back", async () => {
   const rows = MATCHES.map((n) => `big-${n},Cup,A,B,${kickOff},true,1x2,2 3 4,3000000`);
   const file = saved("big.csv", ["ref,competition,home,away,startsAt,inPlay,type,odds,margin", ...rows]);

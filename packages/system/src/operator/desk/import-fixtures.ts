@@ -37,7 +37,7 @@ async function readFixtures(file: string): Promise<readonly Listed[]> {
   // Loaded here, because it compiles schemas that no other command needs.
   const { cellOf, readFixturesCsv } = await import("@quorumbook/node-server/fixtures-csv");
   return readInputFile(file, async (text) => {
-    if (/^\s*(\{|\[\s*[{\]])/.test(text)) return fromJson(JSON.parse(text) as object);
+    if (/\.json$/i.test(file) || /^\s*(\{|\[\s*[{\]])/.test(text)) return fromJson(JSON.parse(text));
     return (await readFixturesCsv(text)).map((read) => ({
       fixture: read.fixture,
       placeOf: (path) => {
@@ -49,8 +49,8 @@ async function readFixtures(file: string): Promise<readonly Listed[]> {
 }
 
 /** The server checks the fixtures themselves, in the preview. */
-function fromJson(json: object): Listed[] {
-  const fixtures = "fixtures" in json ? json.fixtures : json;
+function fromJson(json: unknown): Listed[] {
+  const fixtures = json instanceof Object && "fixtures" in json ? json.fixtures : json;
   if (!Array.isArray(fixtures) || fixtures.length === 0) {
     throw new InputError('the JSON must be {"fixtures": […]} with at least one fixture');
   }

@@ -1,6 +1,5 @@
 // The invalid fields of a request, in the same words on every route.
 import type { TSchema } from "typebox";
-import type { TLocalizedValidationError } from "typebox/error";
 
 export interface FieldError {
   /** JSON pointer into the body or the query, empty for the whole. */
@@ -10,6 +9,15 @@ export interface FieldError {
 
 /** Limits the response, because a hostile body could cause thousands of errors. */
 const ERRORS_MAX = 10;
+
+/** An error from a TypeBox validator. */
+interface RawError {
+  readonly keyword: string;
+  readonly schemaPath: string;
+  readonly instancePath: string;
+  readonly params: object;
+  readonly message: string;
+}
 
 const TYPE_NAMES: Readonly<Record<string, string>> = {
   string: "text in quotes",
@@ -21,10 +29,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** @param schema each of its patterns needs a `description` that completes the sentence "It must be …" */
-export function fieldErrors(
-  schema: TSchema,
-  raw: readonly TLocalizedValidationError[],
-): readonly FieldError[] {
+export function fieldErrors(schema: TSchema, raw: readonly RawError[]): readonly FieldError[] {
   const errors = new Map<string, string>();
   for (const error of raw) {
     const { keyword, instancePath } = error;
@@ -37,21 +42,27 @@ export function fieldErrors(
 }
 
 /** Replaces the validator's messages that do not say what to write instead. */
-function messageOf(schema: TSchema, error: TLocalizedValidationError): string {
-  if (error.keyword === "boolean") return "is not a known field";
-  if (error.keyword === "required") return `lacks ${error.params.requiredProperties.join(", ")}`;
-  const expected = expectedBy(schema, error);
-  return expected === undefined ? error.message : `must be ${expected}`;
+function messageOf(schema: TSchema, { keyword, schemaPath, params, message }: RawError): string {
+  const { type, format, allowedValues, requiredProperties } = params as {
+    type?: string;
+    format?: string;
+    allowedValues?: unknown[];
+    requiredProperties?: string[];
+  };
+  if (keyword === "boolean") return "is not a known field";
+  if (requiredProperties !== undefined) return `lacks ${requiredProperties.join(", ")}`;
+  if (format === "date-time") return "must be a time with its zone, such as 2027-08-14T14:00:00Z";
+  const expected =
+    keyword === "pattern"
+      ? descriptionAt(schema, schemaPath)
+      : (allowedValues?.join(" or ") ?? TYPE_NAMES[type ?? ""]);
+  return expected === undefined ? message : `must be ${expected}`;
 }
 
-function expectedBy(schema: TSchema, error: TLocalizedValidationError): string | undefined {
-  if (error.keyword === "type") return TYPE_NAMES[String(error.params.type)];
-  if (error.keyword === "enum") return error.params.allowedValues.join(" or ");
-  if (error.keyword === "format" && error.params.format === "date-time")
-    return "a time with its zone, such as 2027-08-14T14:00:00Z";
-  if (error.keyword !== "pattern") return undefined;
+/** @param path such as `#/properties/name` */
+function descriptionAt(schema: TSchema, path: string): string | undefined {
   let found: unknown = schema;
-  for (const step of [...error.schemaPath.split("/").slice(1), "description"])
+  for (const step of [...path.split("/").slice(1), "description"])
     found = (found as Record<string, unknown> | undefined)?.[step];
   return typeof found === "string" ? found : undefined;
 }

@@ -11,9 +11,12 @@ const SHARD_HOMES_MIN = 8;
 /** Spare places after the last home. A run that fills them makes the shard grow. */
 const SPILL_MAX = 64;
 
-/** A shard grows by a fifth when it is 90 % full. Growing is one sequential copy. */
-const GROWTH = 6 / 5;
-const USED_MAX = 9 / 10;
+/**
+ * A shard grows by a quarter when it is 86 % full, so a value takes 9 to 12 bytes. In a fuller shard, an insertion would
+ * shift runs of 50 places. Growing is one sequential copy.
+ */
+const GROWTH = 5 / 4;
+const USED_MAX = 0.86;
 /** Headroom of a shard that is built in bulk. */
 const SHARD_ROOM = 1.1;
 

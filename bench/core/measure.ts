@@ -11,7 +11,7 @@ import {
   type NumberedBet,
   type PlaceBet,
 } from "@quorumbook/betting-core";
-import { betNumber } from "./bets.ts";
+import { madeBet } from "./bets.ts";
 
 /** About as many commands as a log commits at once. They are still in the cache when they are applied. */
 const BATCH = 1_000;
@@ -53,14 +53,10 @@ export function applyBets(
 ): Rates {
   const rates: Rates = { perSecond: [], perCpuSecond: [] };
   for (let done = first; done < first + count; done += SAMPLE) {
-    collectGarbage();
     let milliseconds = 0;
     let cpuMicroseconds = 0;
     for (let at = done; at < done + SAMPLE; at += BATCH) {
-      const commands = Array.from({ length: BATCH }, (_, place) => {
-        const bet = betNumber(at + place, games);
-        return book === undefined ? bet : (decodeLogged(encodeCommand(book.numbered(bet))) as NumberedBet);
-      });
+      const commands = batchFrom(at, games, book);
       const started = performance.now();
       const cpuStarted = process.cpuUsage();
       const refused = take(commands, at);
@@ -74,6 +70,15 @@ export function applyBets(
     rates.perCpuSecond.push((SAMPLE / cpuMicroseconds) * 1e6);
   }
   return rates;
+}
+
+/** Decodes last, as a replica does right before it applies. */
+function batchFrom(first: number, games: number, book?: Book): (PlaceBet | NumberedBet)[] {
+  const logged = Array.from({ length: BATCH }, (_, place) => {
+    const bet = madeBet(first + place, games);
+    return encodeCommand(book?.numbered(bet) ?? bet);
+  });
+  return logged.map((bytes) => decodeLogged(bytes) as PlaceBet | NumberedBet);
 }
 
 /** Heap and typed arrays, in bytes. */

@@ -247,7 +247,7 @@ export interface Book {
 
   /**
    * One user's events for each settlement: the settled bets, oldest first, then the balance after the entry. The answer
-   * is the same until the game is archived. O(the user's ledger rows since the first bet on these games).
+   * is the same at any later time. O(the user's ledger rows since the first bet on these games).
    *
    * @param settlements events of this book, in the order in which they happened
    */

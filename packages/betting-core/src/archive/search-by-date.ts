@@ -15,7 +15,7 @@ export function rowToSearchFrom(
   to: number,
 ): number | undefined {
   const { segments } = archive;
-  const first = countWhile(segments.length, (place) => archive.segment(place + 1).at < to) + 1;
+  const first = countWhile(segments.length, (place) => archive.segment(place + 1).at <= to) + 1;
   if (first > segments.length) return undefined;
   if (first <= archive.forgotten) return 0;
   const number = first + ((account - (first % NEWEST_EVERY) + NEWEST_EVERY) % NEWEST_EVERY);

@@ -26,7 +26,6 @@ export function settledFor(
 ): (BetSettled | BalanceChanged)[][] | undefined {
   const account = state.accounts.find(userId);
   if (account === 0) return settlements.map(() => []);
-  const { order } = state;
   const own = ownBets(state, account, settlements);
   if (settlements.reduce((sum, { game }) => sum + (own.get(game)?.length ?? 0), 0) > betsMax)
     return undefined;
@@ -38,12 +37,12 @@ export function settledFor(
     const settlement = settlements[at] as Settlement;
     const list: (BetSettled | BalanceChanged)[] = [];
     events.push(list);
-    if (own.get(settlement.game)?.length === 0) continue;
     const effects = effectsOf(state, settlement);
     let seq = 0;
-    for (const bet of (own.get(settlement.game) ?? []).toReversed()) {
-      const first = firstRowOf(settlement, order.placeOf(settlement.game, bet));
-      const rows = owedRows(state, settlement, effects, bet, first);
+    for (const { bet, place = state.order.placeOf(settlement.game, bet) } of (
+      own.get(settlement.game) ?? []
+    ).toReversed()) {
+      const rows = owedRows(state, settlement, effects, bet, firstRowOf(settlement, place));
       const last = rows.at(-1);
       if (last === undefined) continue;
       seq = last.row;
@@ -66,18 +65,38 @@ export function settledFor(
   return events.reverse();
 }
 
+/** Memory knows the place of a bet in its game, unless the game is at rest. */
+interface OwnBet {
+  readonly bet: number;
+  readonly place?: number;
+}
+
 /** The account's bets on the settlements' games, newest first, by game. */
 function ownBets(
   state: BookState,
   account: number,
   settlements: readonly Settlement[],
-): Map<number, number[]> {
-  const found = new Map(settlements.map(({ game }): [number, number[]] => [game, []]));
-  const firstBets = [...found.keys()].map((game) => state.order.firstOf(game)).filter((bet) => bet > 0);
-  if (firstBets.length === 0) return found;
-  const from = firstBets.reduce((least, bet) => Math.min(least, bet));
-  eachOwnBet(state, account, new Set(found.keys()), from, (bet, game) => found.get(game)?.push(bet));
+): Map<number, OwnBet[]> {
+  const found = new Map<number, OwnBet[]>();
+  const held = new Set<number>();
+  let from = Number.POSITIVE_INFINITY;
+  for (const game of new Set(settlements.map((each) => each.game))) {
+    found.set(game, state.games.rests(game) ? ownBetsAtRest(state, account, game) : []);
+    if (state.games.rests(game)) continue;
+    held.add(game);
+    from = Math.min(from, state.order.firstOf(game));
+  }
+  if (held.size > 0) eachOwnBet(state, account, held, from, (bet, game) => found.get(game)?.push({ bet }));
   return found;
+}
+
+/** Reads all bets of the game from files. */
+function ownBetsAtRest(state: BookState, account: number, game: number): OwnBet[] {
+  const all: number[] = [];
+  state.bets.eachOfGame(state.files.game(game).game.lastBet, (bet) => all.push(bet));
+  return all.flatMap((bet, newer) =>
+    state.ownerOf(bet) === account ? [{ bet, place: all.length - newer }] : [],
+  );
 }
 
 /** An account's balance and open stake after the last rows of its settlements, from the newest backwards. */

@@ -1,5 +1,5 @@
 // Tests run from source, like everything else: the custom export condition resolves a workspace package to
-// its src. Five groups: unit (pure, quick), smoke (one bet on a whole system), integration (real sockets, disks and
+// its src. Six groups: unit (pure, quick), archived (the same with all rows in the archive), smoke (one bet on a whole system), integration (real sockets, disks and
 // processes), uws (what carries a node, once more on uWebSockets.js) and browser.
 import { defineConfig } from "vitest/config";
 import { whyNoUws } from "@quorumbook/test-support/uws";
@@ -16,6 +16,26 @@ const PATIENT = { poll: { timeout: 20_000 } };
 const noUws = whyNoUws();
 if (noUws !== undefined) process.stderr.write(`left out: tests on uWebSockets.js: ${noUws}\n`);
 
+const unit = {
+  name: "unit",
+  setupFiles: ["packages/test-support/src/seeded-properties.ts"],
+  include: [
+    "packages/*/test/**/*.test.ts",
+    "packages/*/test/**/*.test.tsx",
+    "scripts/test/**/*.test.ts",
+    "test/trials/test/**/*.test.ts",
+  ],
+  exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**"],
+  execArgv: ["--conditions=@quorumbook/source"],
+  // Node itself has to load a module that has deliberate bugs (raft-store/src/mutants/import-mutated.ts).
+  server: { deps: { external: [/\?mutants=/] } },
+  // None of them leaves anything behind in a module, so that each is read once.
+  isolate: false,
+  // Slow machines, and CI, which gives these what others leave.
+  testTimeout: 120_000,
+  expect: PATIENT,
+};
+
 export default defineConfig({
   test: {
     // Unless told, vitest leaves one core idle: half of a machine that has two.
@@ -23,24 +43,17 @@ export default defineConfig({
     projects: [
       {
         ...shared,
+        test: unit,
+      },
+      {
+        ...shared,
         test: {
-          name: "unit",
-          setupFiles: ["packages/test-support/src/seeded-properties.ts"],
-          include: [
-            "packages/*/test/**/*.test.ts",
-            "packages/*/test/**/*.test.tsx",
-            "scripts/test/**/*.test.ts",
-            "test/trials/test/**/*.test.ts",
-          ],
-          exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**"],
-          execArgv: ["--conditions=@quorumbook/source"],
-          // Node itself has to load a module that has deliberate bugs (raft-store/src/mutants/import-mutated.ts).
-          server: { deps: { external: [/\?mutants=/] } },
-          // None of them leaves anything behind in a module, so that each is read once.
-          isolate: false,
-          // Slow machines, and CI, which gives these what others leave.
-          testTimeout: 120_000,
-          expect: PATIENT,
+          ...unit,
+          name: "archived",
+          setupFiles: [...unit.setupFiles, "packages/betting-core/test/support/archive-at-once.ts"],
+          include: ["packages/{betting-core,node-server}/test/**/*.test.ts"],
+          // These archive by themselves, compare bytes, and expect a bet's key to conflict on other games for ever.
+          exclude: [...unit.exclude, "**/test/archive/**", "**/golden/**", "**/reference-model.test.ts"],
         },
       },
       {

@@ -81,6 +81,7 @@ const BANKROLL_MAX = 100_000_000_000;
 
 const ARCHIVE_DAYS_MIN = 30;
 const DAY_MS = 86_400_000;
+const TEST_PACE = { idleMs: 100, slowMs: 1_000, freeBytesMin: 64 << 20 };
 
 const SECRET_LENGTH_MIN = 32;
 const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/;
@@ -186,11 +187,7 @@ export function readConfig(env: Environment): NodeConfig {
     join: readSwitch("QUORUMBOOK_JOIN", optional(env, "QUORUMBOOK_JOIN")),
     peerUrls: readPeerUrls(optional(env, "QUORUMBOOK_PEER_URLS")),
     dataDir: required(env, "QUORUMBOOK_NODE_DATA"),
-    archive: {
-      folder: join(required(env, "QUORUMBOOK_NODE_DATA"), ARCHIVE_FOLDER),
-      // Nodes on NATS have no connections to each other, so they could not exchange files.
-      policy: nats === undefined ? readArchivePolicy(env) : undefined,
-    },
+    archive: readArchive(env, nats === undefined),
     clusterId: required(env, "QUORUMBOOK_CLUSTER_ID"),
     ...readClusterSecrets(env, nats === undefined),
     secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
@@ -238,12 +235,18 @@ function readClusterSecrets(
   return { clusterSecret: secret || undefined, clusterSecretOther: other || undefined };
 }
 
-function readArchivePolicy(env: Environment): ArchivePolicy | undefined {
+function readArchive(env: Environment, usesRaft: boolean): ArchiveSettings {
+  const folder = join(required(env, "QUORUMBOOK_NODE_DATA"), ARCHIVE_FOLDER);
+  // Nodes on NATS have no connections to each other, so they could not exchange files.
+  if (!usesRaft) return { folder, policy: undefined };
   const rows = optional(env, "QUORUMBOOK_ARCHIVE_TEST_ROWS");
-  if (rows !== "") {
-    if (/^[1-9]\d{0,3}$/.test(rows)) return { ageMs: 0, rows: Number(rows) };
-    throw new ConfigError("QUORUMBOOK_ARCHIVE_TEST_ROWS", `"${rows}" must be a whole number from 1 to 9999`);
-  }
+  if (rows === "") return { folder, policy: readArchivePolicy(env) };
+  if (/^[1-9]\d{0,3}$/.test(rows))
+    return { folder, policy: { ageMs: 0, rows: Number(rows) }, pace: TEST_PACE };
+  throw new ConfigError("QUORUMBOOK_ARCHIVE_TEST_ROWS", `"${rows}" must be a whole number from 1 to 9999`);
+}
+
+function readArchivePolicy(env: Environment): ArchivePolicy | undefined {
   const days = optional(env, "QUORUMBOOK_ARCHIVE_DAYS");
   if (days.toLowerCase() === "never") return undefined;
   if (/^\d{1,5}$/.test(days) && Number(days) >= ARCHIVE_DAYS_MIN) return { ageMs: Number(days) * DAY_MS };

@@ -12,6 +12,7 @@ import {
   wholeNumber,
 } from "@quorumbook/system/command";
 import { requireNginx } from "@quorumbook/system";
+import { archiveDamage, checkArchives } from "./archive-checks.ts";
 import { reportChaos, reportTable } from "./chaos-report.ts";
 import { ChaosSystem, NODES } from "./chaos-system.ts";
 import { isInside, onStopRequest, runInside, whyNoNamespaces } from "./enclosure.ts";
@@ -35,7 +36,8 @@ in which every fault had its turn, all answers and messages are checked.
 Most faults need Linux, root, iproute2, iptables, libfaketime and cgroup v1; faults that cannot be made are
 listed. It checks: every acknowledged write there once, none that was refused, ledgers to the minor unit, real time
 against log index, reads of one's own writes, linearizable reads, each key once, streams that are the same on every
-node, the sum of all money, and digests. Exits 1 if anything is off, or a node does not come back.
+node, the sum of all money, and digests. With the fault archive-damage the nodes archive all the time,
+and each must end with every file. Exits 1 if anything is off, or a node does not come back.
 
 Faults:
 ${faults.map(({ name, says }) => `  ${name.padEnd(20)} ${says}`).join("\n")}
@@ -114,7 +116,8 @@ async function perform(
   };
   say(`starting ${NODES} machines in ${folder}`);
   const withDatabase = possible.some(({ needs }) => needs.includes("database"));
-  const system = await ChaosSystem.open(site, { nginx, withDatabase });
+  const archives = possible.includes(archiveDamage);
+  const system = await ChaosSystem.open(site, { nginx, withDatabase, archives });
   let leaving = false;
   const leave = (): void => {
     if (leaving) return;
@@ -130,7 +133,13 @@ async function perform(
   try {
     const began = performance.now();
     const outcome = await runChaos(system, { ...options, faults: possible }, say);
-    const report = reportChaos(outcome, options.seed, (performance.now() - began) / 1000, leftOut);
+    const violations = [...outcome.violations, ...(archives ? await checkArchives(system, say) : [])];
+    const report = reportChaos(
+      { ...outcome, violations },
+      options.seed,
+      (performance.now() - began) / 1000,
+      leftOut,
+    );
     tell(reportTable(report));
     json?.(`${JSON.stringify(report)}\n`);
     return report.passed ? exitCodes.ok : exitCodes.failed;

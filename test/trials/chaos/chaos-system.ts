@@ -23,6 +23,8 @@ const MIDDLE = 254;
 const ENTRY_PORT = 8080;
 const AUTH_PORT = 8081;
 export const NODES = 3;
+/** Small enough that most faults hit a node while it archives. */
+const SEGMENT_ROWS = 128;
 /** How long everything may take until it is ready, in ms. */
 const READY_MS = 120_000;
 /** How long a fault that targets the leader waits for one, in ms. */
@@ -85,7 +87,7 @@ export class ChaosSystem implements BettingSystem {
   /** Builds and starts everything; resolves once all of it is ready. */
   static async open(
     site: Site,
-    { nginx, withDatabase }: { readonly nginx: boolean; readonly withDatabase: boolean },
+    { nginx, withDatabase, archives }: Readonly<Record<"nginx" | "withDatabase" | "archives", boolean>>,
   ): Promise<ChaosSystem> {
     if (!site.missing.has("network")) await createBridge(site.network);
     const numbers = Array.from({ length: NODES }, (_, at) => at + 1);
@@ -98,6 +100,7 @@ export class ChaosSystem implements BettingSystem {
     const env = {
       ...settings,
       QUORUMBOOK_PEERS: numbers.map((i) => `node${i}=${site.network}.${i}:${RAFT_PORT}`).join(","),
+      ...(archives && { QUORUMBOOK_ARCHIVE_TEST_ROWS: String(SEGMENT_ROWS) }),
       QUORUMBOOK_CLUSTER_ID: "chaos",
       QUORUMBOOK_CLUSTER_SECRET: randomBytes(32).toString("base64url"),
       QUORUMBOOK_JWKS_URL: `http://${site.network}.${MIDDLE}:${AUTH_PORT}/api/auth/.well-known/jwks.json`,

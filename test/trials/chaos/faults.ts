@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Random } from "../crowd/random.ts";
 import { accountFaults } from "./account-faults.ts";
+import { archiveDamage } from "./archive-checks.ts";
 import type { ChaosSystem } from "./chaos-system.ts";
 import type { Machine } from "./machine.ts";
 import type { Capability } from "./capabilities.ts";
@@ -224,6 +225,7 @@ export const faults: readonly Fault[] = [
     },
   ),
   ...accountFaults,
+  archiveDamage,
 ];
 
 /** The same for the leader and for a follower. */

@@ -71,7 +71,7 @@ export class Machine {
           QUORUMBOOK_HTTP_PORT: String(HTTP_PORT),
           QUORUMBOOK_RAFT_PORT: String(RAFT_PORT),
           QUORUMBOOK_NODE_ID: this.nodeId,
-          QUORUMBOOK_NODE_DATA: join(this.#disk, "data"),
+          QUORUMBOOK_NODE_DATA: this.dataDir,
         },
         logFile: join(site.folder, `${this.nodeId}.log`),
         readyUrl: `${this.origin}/readyz`,
@@ -99,6 +99,10 @@ export class Machine {
 
   get origin(): string {
     return `http://${this.address}:${HTTP_PORT}`;
+  }
+
+  get dataDir(): string {
+    return join(this.#disk, "data");
   }
 
   get report(): NodeReport {

@@ -1,10 +1,7 @@
 // A book that archives into memory, driven as a node drives it. Reading a file during `apply` fails the test.
 
-import { createHash } from "node:crypto";
 import {
   type Applied,
-  ArchiveError,
-  type ArchiveFiles,
   type ArchivePolicy,
   type Book,
   type BookConfig,
@@ -13,38 +10,13 @@ import {
   decodeCommand,
   encodeCommand,
   logIndex,
-  type Segment,
-  type SegmentDraft,
   type Subject,
   unixMillis,
 } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { answerOf, Desk, GIFT, type Plain } from "../contract/desk.ts";
 import { DAY } from "../fixtures.ts";
-
-export class MemoryFiles implements ArchiveFiles {
-  readonly byHash = new Map<string, Uint8Array[]>();
-  isReadable = true;
-  reads = 0;
-
-  /** @returns the file's hash */
-  write(draft: SegmentDraft): string {
-    const blocks = [...draft.blocks()].filter((block) => block !== undefined);
-    const hash = createHash("sha256");
-    for (const block of blocks) hash.update(`${block.length} `).update(block);
-    const name = hash.digest("hex");
-    this.byHash.set(name, blocks);
-    return name;
-  }
-
-  read(segment: Segment, block: number): Uint8Array {
-    const bytes = this.isReadable ? this.byHash.get(segment.hash)?.[block] : undefined;
-    if (bytes === undefined)
-      throw new ArchiveError("ARCHIVE_UNAVAILABLE", segment.number, block, "is not here");
-    this.reads++;
-    return bytes;
-  }
-}
+import { MemoryFiles } from "./memory-files.ts";
 
 export class ArchivingDesk extends Desk {
   override readonly book: Book;

@@ -22,7 +22,8 @@ import { RandomLife, USERS } from "../contract/random-life.ts";
 import { DAY, paced, START, spelledOut, whole } from "../fixtures.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { Random } from "../support/random.ts";
-import { ArchivingDesk, MemoryFiles } from "./archiving-desk.ts";
+import { ArchivingDesk } from "./archiving-desk.ts";
+import { MemoryFiles } from "./memory-files.ts";
 
 const CONFIG = { openingBankroll: 2_000_000, rules: {} };
 

@@ -11,6 +11,7 @@ import {
 import pino from "pino";
 import type { Static, TSchema } from "typebox";
 import { expect } from "vitest";
+import type { ArchiveSettings } from "../../src/archive/node-archive.ts";
 import { compileGuard } from "../../src/contract/validation.ts";
 import { createGameNode, type GameNode } from "../../src/game-node.ts";
 import { loadUws } from "../../src/uws/load-uws.ts";
@@ -67,6 +68,7 @@ interface MemoryNodeOptions {
   /** The book was opened by the first release. */
   readonly atVersion1?: boolean;
   readonly open?: boolean;
+  readonly archive?: ArchiveSettings;
   /** Requests go through a socket, as they always do on uWebSockets.js. */
   readonly throughSocket?: boolean;
 }
@@ -106,6 +108,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
       if (options.open === false) log.lead(false);
       return log;
     },
+    archive: options.archive,
     peerUrls: new Map(),
     jwksUrl: new URL("http://auth.invalid/jwks.json"),
     fetchKeys: issuer.fetchKeys,

@@ -1,0 +1,89 @@
+// The set-up of the project `archived`, which runs the unit tests a second time. Every book at version 2 moves its rows to
+// files right after each accepted command, so that every question meets old rows. This takes no log entry, so the tests'
+// own indexes stay as they are.
+
+import { answerFromArchive } from "../../src/archive/answer-from-archive.ts";
+import type { Subject } from "../../src/archive/archive.ts";
+import { gamesAtRest } from "../../src/archive/needs-archive.ts";
+import { planSegment } from "../../src/archive/plan-segment.ts";
+import { recallCommands, recallGame } from "../../src/archive/recall-game.ts";
+import { segmentBlocks } from "../../src/archive/segment-blocks.ts";
+import { storeSegment } from "../../src/archive/store-segment.ts";
+import { apply } from "../../src/apply.ts";
+import { type NumberedBet, plainBetOf } from "../../src/bets/numbered-bet.ts";
+import { AcceptedBet } from "../../src/bets/place-bet.ts";
+import {
+  type Applied,
+  type Book,
+  type Command,
+  createBook,
+  type Entry,
+  gameId,
+  logIndex,
+  SYSTEM,
+  unixMillis,
+} from "../../src/index.ts";
+import type { BookState } from "../../src/state/book-state.ts";
+import { stateOf } from "../../src/state/state-of.ts";
+import { MemoryFiles } from "../archive/memory-files.ts";
+
+const ROWS = 2;
+/** Books that are restored from each other share their files. */
+const files = new MemoryFiles();
+
+function storeAll(state: BookState): void {
+  const before = unixMillis(state.at + 1);
+  for (
+    let plan = planSegment(state, before, ROWS);
+    plan !== undefined;
+    plan = planSegment(state, before, ROWS)
+  ) {
+    const hash = files.write({ blocks: () => segmentBlocks(state, plan) });
+    const report = { before, rows: ROWS, plan: plan.name, hash, node: "a", voters: ["a"] };
+    // A report may not be from the future.
+    const { at } = state;
+    state.at = before;
+    storeSegment(state, { type: "storeSegment", actor: SYSTEM, ...report });
+    state.at = at;
+  }
+}
+
+function applyAsNode(
+  state: BookState,
+  command: Command | NumberedBet,
+  { index, at, version }: Entry,
+): Applied {
+  const lastIndex = state.index;
+  const applied = apply(state, command, index, at, version);
+  if (applied instanceof AcceptedBet) return applied.whole();
+  if (applied.outcome.status !== "rejected" || applied.outcome.rejection.code !== "archived") return applied;
+  const plain = command.type === "placeBet" ? plainBetOf(state, command) : command;
+  const answer = answerFromArchive(state, plain);
+  if (answer !== undefined) return answer;
+  for (const id of gamesAtRest(state, plain as Subject)) {
+    for (const part of recallCommands(state, gameId(id))) if (part !== undefined) recallGame(state, part);
+  }
+  state.index = lastIndex;
+  return apply(state, command, index, at, version);
+}
+
+const prototype = Object.getPrototypeOf(createBook()) as Book;
+
+prototype.applyAll = function (this: Book, commands, entry, told) {
+  const state = stateOf.get(this)!;
+  return commands.map((command, place) => {
+    const applied = applyAsNode(state, command, { ...entry, index: logIndex(entry.index + place) });
+    if (state.version > 1 && applied.outcome.status === "accepted" && !applied.replayed) storeAll(state);
+    told?.(applied, place);
+    return applied;
+  });
+};
+
+prototype.apply = function (this: Book, command: Command, entry: Entry) {
+  return this.applyAll([command], entry)[0];
+} as Book["apply"];
+
+stateOf.set = function (book, state) {
+  state.files.source = files;
+  return WeakMap.prototype.set.call(this, book, state);
+};

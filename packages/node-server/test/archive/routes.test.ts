@@ -1,0 +1,151 @@
+// A node that archives by itself as its clock moves on, seen through its routes.
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import type { ArchivistPace } from "../../src/archive/archivist.ts";
+import { ArchiveAnswer } from "../../src/contract/answers.ts";
+import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
+
+const DAY_MS = 86_400_000;
+const BET = { gameId: 1, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" };
+/** How many the first day fills. */
+const SEGMENTS = 7;
+const admin = { as: "admin" };
+const ann = { as: "ann" };
+
+/** Ann has won 12 bets on game 1, 40 days ago. */
+async function afterAMonth(pace: Partial<ArchivistPace> = {}) {
+  const parent = await mkdtemp(join(tmpdir(), "quorumbook-archive-"));
+  const folder = join(parent, "archive");
+  const node = await startMemoryNode({
+    archive: { folder, policy: { rows: 8 }, pace: { idleMs: 5, slowMs: 20, freeBytesMin: 0, ...pace } },
+  });
+  onTestFinished(async () => {
+    await node.close();
+    await rm(parent, { recursive: true });
+  });
+  await node.openGame();
+  for (let bet = 1; bet <= 12; bet++) await node.post("/api/bets", BET, { ...ann, key: `old-bet-${bet}` });
+  await node.post("/api/games/1/close", {}, admin);
+  await node.post("/api/games/1/settle", { winner: "opt1" }, admin);
+  node.advance(DAY_MS);
+  for (let made = 0; made < 14; made++)
+    await node.post("/api/deposits", { amount: 1 }, { ...ann, key: `old-deposit-${made}` });
+  const before = await answers(node);
+  await pass(node, 40);
+  return { node, folder, before };
+}
+
+/** The book's time moves with its next entry. */
+async function pass(node: TestNode, days: number): Promise<void> {
+  node.advance(days * DAY_MS);
+  await node.post("/api/deposits", { amount: 1 }, { as: "bob" });
+}
+
+async function archived(node: TestNode): Promise<ArchiveAnswer> {
+  const { body } = await node.get("/api/cluster/archive", admin);
+  conforms(ArchiveAnswer, body);
+  return body;
+}
+
+const allArchived = (node: TestNode) =>
+  expect.poll(async () => (await archived(node)).segments.length).toBe(SEGMENTS);
+
+function answers(node: TestNode): Promise<unknown[]> {
+  const asked = [
+    ...["/api/bets", "/api/bets/3", "/api/transactions", "/api/balance"].map((url) => node.get(url, ann)),
+    ...["/api/games?q=wins", "/api/games/1/odds-history", "/api/admin/games/1/bets", "/api/admin/audit"].map(
+      (url) => node.get(url, admin),
+    ),
+  ];
+  return Promise.all(asked.map(async (answer) => ({ ...(await answer).body, index: 0 })));
+}
+
+it("old rows go to files, and every route answers as it did", async () => {
+  const { node, folder, before } = await afterAMonth();
+  await allArchived(node);
+  expect(await readdir(folder)).toHaveLength(SEGMENTS);
+  expect(await answers(node)).toEqual(before);
+  expect((await node.get("/api/bets/3/receipt", ann)).status).toBe(200);
+  expect((await node.get("/api/transactions?to=2026-11-23T00:00:00Z", ann)).body["items"]).toHaveLength(25);
+  expectProblem(await node.get("/api/bets?to=yesterday", ann), 400, "invalid_request");
+});
+
+it("repeats get their first answers, and a new bet is refused", async () => {
+  const { node } = await afterAMonth();
+  await allArchived(node);
+  const { balance } = (await node.get("/api/balance", ann)).body;
+  expect((await node.post("/api/bets", BET, { ...ann, key: "old-bet-3" })).body).toMatchObject({
+    bet: { id: 3 },
+  });
+  expect((await node.post("/api/deposits", { amount: 1 }, { ...ann, key: "old-deposit-0" })).status).toBe(
+    201,
+  );
+  expectProblem(
+    await node.post("/api/deposits", { amount: 2 }, { ...ann, key: "old-deposit-0" }),
+    409,
+    "idempotency_conflict",
+  );
+  expectProblem(await node.post("/api/bets", BET, ann), 409, "betting_closed");
+  expect((await node.get("/api/balance", ann)).body).toMatchObject({ balance });
+});
+
+it.each([true, false])(
+  "an old result is corrected by the usual route, with a preview: %s",
+  async (withPreview) => {
+    const { node } = await afterAMonth();
+    await allArchived(node);
+    const correction = { winner: "opt2", reason: "The appeal" };
+    const { previewHash } = withPreview
+      ? (await node.post("/api/games/1/resettle/preview", { winner: "opt2" }, admin)).body
+      : {};
+    const { body } = await node.post("/api/games/1/resettle", { ...correction, previewHash }, admin);
+    expect(body).toMatchObject({ paid: 0, game: { winner: "opt2" } });
+    expect((await node.get("/api/balance", ann)).body).toMatchObject({ balance: 10_000 - 1_200 + 14 });
+  },
+);
+
+it("a lost file is refused with a code that says to retry, and the present is served", async () => {
+  const { node, folder } = await afterAMonth();
+  await allArchived(node);
+  await rm(folder, { recursive: true });
+  expectProblem(await node.get("/api/bets/3", ann), 503, "archive_unavailable");
+  expectProblem(
+    await node.post("/api/games/1/resettle", { winner: "opt2", reason: "r" }, admin),
+    503,
+    "archive_unavailable",
+  );
+  expect((await node.post("/api/bets", { ...BET, gameId: await node.openGame() }, ann)).status).toBe(201);
+  await expect
+    .poll(async () => (await node.get("/metrics")).text)
+    .toContain(`quorumbook_archive_missing_files ${SEGMENTS}`);
+});
+
+it("a disk without room keeps the rows in memory, and says that they are overdue", async () => {
+  const { node, before } = await afterAMonth({ freeBytesMin: Number.MAX_SAFE_INTEGER });
+  const overdue = async () =>
+    Number(/^quorumbook_archive_overdue_seconds (.*)$/m.exec((await node.get("/metrics")).text)?.[1]);
+  await expect.poll(overdue).toBeGreaterThan(0.1);
+  expect((await archived(node)).segments).toEqual([]);
+  expect(await answers(node)).toEqual(before);
+});
+
+it("forgetting deletes the files; single rows are gone, and balances stay", async () => {
+  const { node, folder } = await afterAMonth();
+  await allArchived(node);
+  const forget = { before: "2027-01-01T00:00:00Z", reason: "The years have passed" };
+  expectProblem(await node.post("/api/admin/archive/forget", forget, admin), 400, "invalid_request");
+  const { balance } = (await node.get("/api/balance", ann)).body;
+  await pass(node, 400);
+  expect((await node.post("/api/admin/archive/forget", forget, admin)).body).toMatchObject({
+    forgotten: SEGMENTS,
+  });
+  await expect
+    .poll(async () => (await readdir(folder)).filter((name) => Number.parseInt(name, 10) <= SEGMENTS))
+    .toEqual([]);
+  for (const url of ["/api/admin/bets/3", "/api/games/1", "/api/cluster/archive/1"])
+    expectProblem(await node.get(url, admin), 410, "archive_forgotten");
+  expect((await node.get("/api/bets", ann)).body).toEqual({ items: [], nextCursor: null });
+  expect((await node.get("/api/balance", ann)).body).toMatchObject({ balance });
+});

@@ -39,7 +39,7 @@ export const archiveDamage: Fault = {
 export async function checkArchives(system: ChaosSystem, say: (line: string) => void): Promise<string[]> {
   const operator = await system.operator();
   const listed = await operator.at(system.entry).get<Archive>("/api/cluster/archive");
-  const segments = listed.ok ? listed.body.segments : [];
+  const segments = listed.ok ? listed.value.segments : [];
   if (segments.length === 0) return ["nothing was archived"];
   say(`checking the files of ${segments.length} segments on each node …`);
   const violations: string[] = [];

@@ -87,7 +87,9 @@ it("repeats get their first answers, and a new bet is refused", async () => {
     409,
     "idempotency_conflict",
   );
-  expectProblem(await node.post("/api/bets", BET, ann), 409, "betting_closed");
+  const refusals = await Promise.all([1, 2].map(() => node.post("/api/bets", BET, ann)));
+  for (const refusal of refusals) expectProblem(refusal, 409, "betting_closed");
+  expect(new Set(refusals.map(({ commandIndex }) => commandIndex)).size).toBe(2);
   expect((await node.get("/api/balance", ann)).body).toMatchObject({ balance });
 });
 

@@ -93,7 +93,9 @@ export class CommandGateway {
       return applied as Applied<Type>;
     if (recallsLeft === 0) throw new ProblemError(rejectionProblem(outcome.rejection));
     const answer = (await this.#archive.answerOrRecall(command, deadline)) as Applied<Type> | undefined;
-    return answer ?? (await this.submit(command, deadline, recallsLeft - 1));
+    if (answer === undefined) return await this.submit(command, deadline, recallsLeft - 1);
+    // The book may have moved on, and no two commands are decided by one entry.
+    return answer.replayed ? answer : { ...answer, commandIndex: applied.commandIndex };
   }
 
   /**

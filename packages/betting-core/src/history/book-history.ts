@@ -60,9 +60,11 @@ export class BookHistory implements History {
   exposesLeaf(from: number, to: number): boolean {
     this.#checkPair(from, to);
     const { saltedFrom = to } = this;
+    const hasLeaf = consistencySubtrees(from, to).some(
+      ({ start, count }) => count === 1 && start < saltedFrom,
+    );
     // A new book has a few commands before its salt, but no bets.
-    if (this.#state.history.rowsBefore(saltedFrom) === saltedFrom) return false;
-    return consistencySubtrees(from, to).some(({ start, count }) => count === 1 && start < saltedFrom);
+    return hasLeaf && this.#state.history.rowsBefore(saltedFrom) !== saltedFrom;
   }
 
   #checkPair(from: number, to: number): void {

@@ -2,6 +2,7 @@
 // from its row. For other commands the leaf's hash is stored.
 
 import type { ArchiveTable } from "../archive/archive-table.ts";
+import type { Segment } from "../archive/archive.ts";
 import type { SegmentReader } from "../archive/segment-reader.ts";
 import { HashColumn } from "../columns/hash-column.ts";
 import { IntegerColumn } from "../columns/integer-column.ts";
@@ -84,19 +85,31 @@ export class HistoryTable {
 
   /** Rows whose leaves come before that place. */
   rowsBefore(place: number): number {
-    const { bets, leaves } = this.#archive.floor;
-    return this.#countRows(place >= bets + leaves ? leaves : 0, (row) => this.placeOf(row) < place);
+    return this.#countRows(
+      ({ bets, leaves }) => bets + leaves <= place,
+      (row) => this.placeOf(row) < place,
+    );
   }
 
   /** Rows that were there before that bet. */
   rowsBeforeBet(bet: number): number {
-    const { bets, leaves } = this.#archive.floor;
-    return this.#countRows(bet >= bets ? leaves : 0, (row) => this.betsBeforeOf(row) < bet);
+    return this.#countRows(
+      ({ bets }) => bets <= bet,
+      (row) => this.betsBeforeOf(row) < bet,
+    );
   }
 
-  /** @param known so many are known to pass. Archived rows all come before the last archived bet */
-  #countRows(known: number, passes: (row: number) => boolean): number {
-    return known + countWhile(this.count - known, (place) => passes(known + place + 1));
+  /**
+   * The rows of a segment all come before its last bet. So the search reads no segment that passes as a whole, which may
+   * be missing or forgotten.
+   */
+  #countRows(passesWhole: (segment: Segment) => boolean, passes: (row: number) => boolean): number {
+    const archive = this.#archive;
+    const { floor } = archive;
+    const { leaves } = passesWhole(floor)
+      ? floor
+      : archive.segment(countWhile(floor.number, (place) => passesWhole(archive.segment(place + 1))));
+    return leaves + countWhile(this.count - leaves, (place) => passes(leaves + place + 1));
   }
 
   /** Call it before the archive's floor rises. */

@@ -282,6 +282,28 @@ describe("forgetting", () => {
     expect(desk.book.archive.forgotten).toBe(1);
   });
 
+  it("leaves the proofs of later bets and checkpoints as they were", () => {
+    const desk = new ArchivingDesk();
+    desk.policy = { rows: 128 };
+    desk.accept("saltHistory", { secret: "ab".repeat(32) });
+    for (const game of [1, 2]) {
+      deposits(desk, game === 1 ? 900 : 0);
+      desk.accept("createGame", { ...OUTRIGHT, pricing: {} });
+      for (let bet = 0; bet < 300; bet++) desk.place(game, 1 + (bet % 2), 10);
+      desk.accept("voidGame", { gameId: game, reason });
+      desk.age(400);
+    }
+    const proofs = ({ history } = desk.book) => [
+      history.proveBet(betId(590), 1500),
+      history.exposesLeaf(1491, 1500),
+      history.proveConsistency(1491, 1500),
+    ];
+    const before = proofs();
+    desk.accept("forgetArchive", { before: START + 100 * DAY, reason });
+    expect(desk.book.archive.forgotten).toBeGreaterThan(8);
+    expect(proofs()).toEqual(before);
+  });
+
   it("ends lists, keeps money and keys, and is audited", async () => {
     const desk = afterYears();
     const [account, totals] = [desk.book.account(ALICE), desk.book.totals()];

@@ -5,14 +5,14 @@ import {
   ArchiveError,
   type Command,
   type GameId,
+  type RecallGame,
   type Segment,
   type Subject,
 } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { BettingStateMachine } from "../replication/book/betting-state-machine.ts";
 import { type Deadline, REQUEST_WAIT_MS } from "../replication/log/deadline.ts";
-import { logRefusalOf } from "../replication/log/log-refusals.ts";
-import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
+import { LogError, type ReplicatedLog } from "../replication/log/replicated-log.ts";
 import { archiveRefusal, STILL_RECALLING } from "./archive-refusals.ts";
 import type { PeerFiles } from "./peer-files.ts";
 
@@ -112,15 +112,17 @@ export class ArchiveAccess {
   async #submitParts(id: GameId): Promise<void> {
     for (const part of this.#machine.book.archive.recall(id)) {
       if (part === undefined) await setImmediate();
-      else {
-        await this.#log.submit(part, REQUEST_WAIT_MS).catch((error: unknown) => {
-          // The request itself has not taken effect, whatever became of this part.
-          throw logRefusalOf(error) instanceof ProblemError
-            ? new ProblemError(STILL_RECALLING, { cause: error })
-            : error;
-        });
-      }
+      else await this.#submitPart(part);
     }
+  }
+
+  async #submitPart(part: RecallGame): Promise<void> {
+    const { applied } = await this.#log.submit(part, REQUEST_WAIT_MS).catch((error: unknown) => {
+      // The request itself has not taken effect, whatever became of this part.
+      throw error instanceof LogError ? new ProblemError(STILL_RECALLING, { cause: error }) : error;
+    });
+    if (applied.outcome.status === "rejected")
+      throw new Error(`game ${part.gameId} from the archive does not have the hash that the book kept`);
   }
 
   async #read<Result>(read: () => Result): Promise<Result> {

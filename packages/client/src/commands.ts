@@ -7,6 +7,7 @@ import { query } from "./query.ts";
 import type {
   AcceptPolicy,
   AccountDeed,
+  Archive,
   AuditItem,
   Balance,
   BetListing,
@@ -95,6 +96,8 @@ export class Commands extends MarketCommands {
   bets(filter: {
     status?: string | undefined;
     gameId?: number;
+    /** Only bets that are older than this time. */
+    to?: string | undefined;
     cursor?: string | null;
   }): Promise<Answer<Page<BetListing>>> {
     return this.#http.get(`/api/bets${query({ ...filter, limit: PAGE_SIZE })}`);
@@ -133,8 +136,9 @@ export class Commands extends MarketCommands {
   consistency(from: number, to: number): Promise<Answer<Consistency>> {
     return this.#http.get(`/api/checkpoint/consistency${query({ from, to })}`);
   }
-  transactions(cursor: string | null): Promise<Answer<Page<Transaction>>> {
-    return this.#http.get(`/api/transactions${query({ cursor, limit: PAGE_SIZE })}`);
+  /** @param to only those that are older than this time */
+  transactions(cursor: string | null, to?: string): Promise<Answer<Page<Transaction>>> {
+    return this.#http.get(`/api/transactions${query({ cursor, to, limit: PAGE_SIZE })}`);
   }
   limits(): Promise<Answer<Limits>> {
     return this.#http.get("/api/limits");
@@ -317,6 +321,17 @@ export class Commands extends MarketCommands {
   }
   takeSnapshot(): Promise<Answer<unknown>> {
     return this.#http.post("/api/cluster/snapshot", { body: {}, key: this.#newKey() });
+  }
+  archive(): Promise<Answer<Archive>> {
+    return this.#http.get("/api/cluster/archive");
+  }
+  /** The file of one segment. @param signal replaces the usual time limit, which a slow line can exceed */
+  archiveFile(number: number, signal?: AbortSignal): Promise<Answer<Uint8Array>> {
+    return this.#http.get(`/api/cluster/archive/${number}`, { asBytes: true, ...(signal && { signal }) });
+  }
+  /** Deletes the segments that end before a time, for good. It must be at least 365 days ago. */
+  forgetArchive(before: string, reason: string, key: string = this.#newKey()): Promise<Answer<Archive>> {
+    return this.#http.post("/api/admin/archive/forget", { body: { before, reason }, key });
   }
 }
 

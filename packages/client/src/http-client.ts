@@ -26,6 +26,8 @@ export interface RequestOptions {
   readonly body?: unknown;
   /** A table to send as `text/csv`, instead of `body`. */
   readonly csv?: string | Blob;
+  /** The answer is a file, and its value a `Uint8Array`. */
+  readonly asBytes?: boolean;
   /** Idempotency key of a write: the same key gives the first outcome again. */
   readonly key?: string;
   /** Retries after a refusal that did nothing (no leader, overloaded, behind). Default 4. */
@@ -168,6 +170,8 @@ export class HttpClient {
         this.sawIndex(index);
       }
       if (!response.ok) return { ok: false, problem: await readProblem(response) };
+      if (options.asBytes)
+        return { ok: true, value: new Uint8Array(await response.arrayBuffer()) as Value, index };
       const value: unknown = response.status === 204 ? undefined : await response.json();
       if (response.status === 202 && path === "/api/bets") {
         const problem = waitingProblem((value as { waiting: WaitingBet }).waiting);

@@ -17,6 +17,7 @@ import type {
   FixtureDetail,
   FixtureFilter,
   Game,
+  HistoryFilter,
   HouseMovement,
   ImportItem,
   NewFixture,
@@ -142,11 +143,11 @@ export class MarketCommands {
   }
   customerBets(
     userId: string,
-    filter: PageFilter & { readonly gameId?: number; readonly status?: string | undefined } = {},
+    filter: HistoryFilter & { readonly gameId?: number; readonly status?: string | undefined } = {},
   ): Promise<Answer<Page<BetListing>>> {
     return this.#http.get(`${customerPath(userId)}/bets${query({ ...filter })}`);
   }
-  customerTransactions(userId: string, page: PageFilter = {}): Promise<Answer<Page<Transaction>>> {
+  customerTransactions(userId: string, page: HistoryFilter = {}): Promise<Answer<Page<Transaction>>> {
     return this.#http.get(`${customerPath(userId)}/transactions${query({ ...page })}`);
   }
   /** Replaces the customer's terms as a whole. */

@@ -36,6 +36,7 @@ const SAFE_TO_RETRY: ReadonlySet<string> = new Set<ProblemCode | typeof NOT_CONN
   "no_leader",
   "overloaded",
   "replica_behind",
+  "archive_unavailable",
   NOT_CONNECTED,
 ]);
 

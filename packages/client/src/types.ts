@@ -184,11 +184,18 @@ export interface FixtureFilter extends PageFilter {
   readonly to?: string | undefined;
   readonly q?: string | undefined;
 }
+export interface HistoryFilter extends PageFilter {
+  /** Only what is older than this time. */
+  readonly to?: string | undefined;
+}
 export interface PageFilter {
   readonly cursor?: string | null | undefined;
   /** 1 to 200. */
   readonly limit?: number;
 }
+
+/** The segments that are not forgotten, oldest first, as one node sees them. */
+export type Archive = Wire<contract.Archive>;
 
 export type ClusterNode = Wire<contract.ClusterNode>;
 /** `nodeId` is the node that answered; absent where the cluster was pushed. */

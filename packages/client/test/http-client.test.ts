@@ -98,12 +98,13 @@ describe("refusals", () => {
     const { client, sent, waits } = clientOf([
       problem("no_leader", 503),
       problem("replica_behind", 503),
+      problem("archive_unavailable", 503),
       json({ ok: 1 }),
     ]);
     const answer = await client.post("/api/deposits", { body: { amount: 5 }, key: "key-1" });
     expect(answer.ok).toBe(true);
     expect(new Set(sent.map(({ headers }) => headers.get("idempotency-key")))).toEqual(new Set(["key-1"]));
-    expect(waits).toEqual([150, 300]);
+    expect(waits).toEqual([150, 300, 600]);
   });
 
   test("are returned when the retries are used up", async () => {

@@ -15,6 +15,7 @@ export const customers = {
   writeOffAmount: (debt: string) => `Write off ${debt}`,
   writeOffHint: "The house pays the whole debt, and the balance becomes zero. This cannot be undone.",
   writtenOff: (amount: string) => `${amount} written off.`,
+  before: "Bets and statement before",
   bets: "Bets",
   all: "All",
   noBets: "No bets.",

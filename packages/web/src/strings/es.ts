@@ -337,6 +337,8 @@ export const es: typeof strings = {
     no_leader: "Los servidores no pueden aceptarlo ahora. Inténtalo en un momento.",
     overloaded: "Los servidores están ocupados. Inténtalo en un momento.",
     replica_behind: "El servidor se está poniendo al día. Inténtalo en un momento.",
+    archive_unavailable: "Ahora no se pueden leer los registros antiguos. Inténtalo en un momento.",
+    archive_forgotten: "Estos registros se eliminaron por su antigüedad.",
     unauthenticated: "Vuelve a iniciar sesión.",
     invalid_credentials: "Usuario o contraseña incorrectos.",
     username_taken: "Ese nombre de usuario ya existe.",

@@ -86,6 +86,7 @@ export const house = {
       withdraw: "Withdraw an outcome",
       bankroll: "Add money to the house",
       "write-off": "Write off a debt",
+      forget: "Delete old records for good",
     } as Record<string, string>,
   },
   audit: {

@@ -337,6 +337,8 @@ export const it: typeof strings = {
     no_leader: "I server non possono accettarlo ora. Riprova tra poco.",
     overloaded: "I server sono occupati. Riprova tra poco.",
     replica_behind: "Il server si sta aggiornando. Riprova tra poco.",
+    archive_unavailable: "Al momento non è possibile leggere i dati meno recenti. Riprova tra poco.",
+    archive_forgotten: "Questi dati sono stati eliminati perché troppo vecchi.",
     unauthenticated: "Accedi di nuovo.",
     invalid_credentials: "Nome utente o password errati.",
     username_taken: "Questo nome utente è già in uso.",

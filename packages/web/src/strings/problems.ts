@@ -9,6 +9,8 @@ export const problems = {
     no_leader: "The servers cannot take this right now. Try again in a moment.",
     overloaded: "The servers are busy. Try again in a moment.",
     replica_behind: "The server is catching up. Try again in a moment.",
+    archive_unavailable: "Old records cannot be read right now. Try again in a moment.",
+    archive_forgotten: "These records were deleted because of their age.",
     unauthenticated: "Please sign in again.",
     invalid_credentials: "User name or password is wrong.",
     username_taken: "This user name is taken.",

@@ -198,6 +198,11 @@ test("three presses lead from a name to a sentence for the caller, and two from 
   await expectAccessible();
   expect(await exported()).toMatch(/,stake,1,\d+,-10\.00,90\.00\r\n/);
 
+  await page.getByLabel("Bets and statement before").fill("2020-01-01T00:00");
+  await page.getByTestId("customer-bets").getByText("No bets.").waitFor();
+  await page.getByTestId("customer-statement").waitFor({ state: "detached" });
+  await page.getByLabel("Bets and statement before").clear();
+
   await page.getByLabel("Name or number").fill("1");
   await page.keyboard.press("Enter");
   await page.getByText("Your bet on Arsenal won. We paid 19.50 into your account.").waitFor();

@@ -24,8 +24,15 @@ interface Owner {
 const FILTERS = ["all", "open", "won", "lost", "void"] as const;
 const words = strings.customers;
 
-/** @param betId this bet stands first and is open, however old it is */
-export function CustomerBets({ betId, ...owner }: Owner & { betId: number | undefined }) {
+/**
+ * @param betId this bet stands first and is open, however old it is
+ * @param to only older bets are listed
+ */
+export function CustomerBets({
+  betId,
+  to,
+  ...owner
+}: Owner & { betId: number | undefined; to: string | undefined }) {
   const [filter, setFilter] = useState<(typeof FILTERS)[number]>("all");
   const status = filter === "all" ? undefined : filter;
   const choices = FILTERS.map((value) => ({
@@ -43,8 +50,8 @@ export function CustomerBets({ betId, ...owner }: Owner & { betId: number | unde
       <div>
         {betId !== undefined && <WantedBet betId={betId} owner={owner} />}
         <Paged
-          read={(cursor) => commands.customerBets(owner.userId, { cursor, status, limit: 20 })}
-          inputs={[filter, owner.revision]}
+          read={(cursor) => commands.customerBets(owner.userId, { cursor, status, to, limit: 20 })}
+          inputs={[filter, to, owner.revision]}
           empty={words.noBets}
           show={(bets) =>
             bets.map((bet) => bet.id !== betId && <BetLine key={bet.id} bet={bet} owner={owner} />)

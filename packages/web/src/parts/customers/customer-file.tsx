@@ -1,8 +1,10 @@
 import type { Customer } from "@quorumbook/client";
+import { useState } from "preact/hooks";
 import { book, commands, notices } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatTime } from "../../format/time.ts";
 import { strings } from "../../strings/staff.ts";
+import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { ExportButton } from "../staff/export-button.tsx";
@@ -22,6 +24,7 @@ const { columns, customers: words } = strings;
 export function CustomerFile({ userId, betId }: { userId: string; betId: number | undefined }) {
   const bookIndex = useThrottled(book.book.value?.index, READ_EVERY_MS);
   const { value: customer, problem, reload } = useAnswer(() => commands.customer(userId), [bookIndex]);
+  const [to, setTo] = useState<string>();
   if (!customer && problem?.status !== 404) return <Pending problem={problem} />;
   return (
     <>
@@ -31,10 +34,17 @@ export function CustomerFile({ userId, betId }: { userId: string; betId: number 
           <>
             <Trouble of={problem} />
             <Money customer={customer} onChange={reload} />
+            <form
+              onInput={(event) => setTo(chosenTime(event.currentTarget))}
+              onSubmit={(event) => event.preventDefault()}
+            >
+              <TimeInput name="to" label={words.before} />
+            </form>
             <CustomerBets
               key={betId}
               userId={userId}
               betId={betId}
+              to={to}
               revision={`${customer.seq} ${customer.openStake}`}
               onChange={reload}
             />
@@ -48,13 +58,19 @@ export function CustomerFile({ userId, betId }: { userId: string; betId: number 
           <>
             <OwnLimits limits={customer.limits} />
             <HouseTerms customer={customer} onChange={reload} />
-            <Statement customer={customer} />
+            <Statement customer={customer} to={to} />
           </>
         )}
         <CustomerAccess userId={userId} />
       </div>
     </>
   );
+}
+
+/** Undefined while the year is still being typed. */
+function chosenTime(form: HTMLFormElement): string | undefined {
+  const { to = "" } = formTime(new FormData(form), "to");
+  return Date.parse(to) > 0 ? to : undefined;
 }
 
 function Money({ customer, onChange }: { customer: Customer; onChange: () => void }) {
@@ -89,9 +105,9 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
   );
 }
 
-function Statement({ customer: { userId, seq } }: { customer: Customer }) {
+function Statement({ customer: { userId, seq }, to }: { customer: Customer; to: string | undefined }) {
   const pagesOf = (limit: number) => (cursor: string | null) =>
-    commands.customerTransactions(userId, { cursor, limit });
+    commands.customerTransactions(userId, { cursor, to, limit });
   return (
     <Panel
       title={words.statement}
@@ -114,7 +130,7 @@ function Statement({ customer: { userId, seq } }: { customer: Customer }) {
         testId="customer-statement"
         isNarrow
         read={pagesOf(10)}
-        inputs={[seq]}
+        inputs={[seq, to]}
         keyOf={(row) => row.seq}
         columns={[
           {

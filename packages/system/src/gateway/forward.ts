@@ -1,8 +1,15 @@
 // Proxies a request. It tries a second server only if that cannot duplicate an effect.
 import { type IncomingMessage, request, type ServerResponse } from "node:http";
+import { buffer } from "node:stream/consumers";
 import { sendUnknownOutcome, sendProblem } from "./answers.ts";
 import { endToEndHeaders } from "./headers.ts";
-import { answerTimeoutMs, holdsForAllCopies, kindOf, type RequestKind } from "./repeat-rules.ts";
+import {
+  answerTimeoutMs,
+  holdsForAllCopies,
+  kindOf,
+  lacksArchive,
+  type RequestKind,
+} from "./repeat-rules.ts";
 import type { Targets, Upstream } from "./upstream.ts";
 
 /** The body is complete before the first attempt, so a slow client holds no connection to a server. */
@@ -22,6 +29,9 @@ export class Forwarding {
   readonly #open = new Map<Upstream, () => void>();
   /** Whether an attempt that has ended may have taken effect. */
   #isInDoubt = false;
+  /** A node searches for seconds before it refuses, so there is time for only one more. */
+  #mayAskForArchive = true;
+  #hasEnded = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(response: ServerResponse, outgoing: Outgoing, targets: Targets) {
@@ -89,7 +99,30 @@ export class Forwarding {
     sent.end(body.length > 0 ? body : undefined);
   }
 
+  /** Reads the refusal, to see whether another node could do better. */
+  async #onUnavailable(answer: IncomingMessage): Promise<void> {
+    const body = await buffer(answer).catch(() => undefined);
+    if (this.#hasEnded) return;
+    if (body === undefined) {
+      if (this.#open.size === 0) this.#tryNext();
+      return;
+    }
+    const upstream =
+      this.#mayAskForArchive && lacksArchive(body) ? this.#targets.pick(this.#tried) : undefined;
+    this.#mayAskForArchive = false;
+    if (upstream !== undefined) {
+      this.#attempt(upstream);
+      return;
+    }
+    this.#end();
+    this.#response.writeHead(503, answer.statusMessage, endToEndHeaders(answer)).end(body);
+  }
+
   #onResponse(answer: IncomingMessage): void {
+    if (this.#kind === "read" && answer.statusCode === 503) {
+      void this.#onUnavailable(answer);
+      return;
+    }
     const isOnlyCopy = this.#open.size === 0 && !this.#isInDoubt;
     if (isOnlyCopy || this.#kind === "read" || holdsForAllCopies(answer)) {
       this.#end();
@@ -111,6 +144,7 @@ export class Forwarding {
   }
 
   #end(): void {
+    this.#hasEnded = true;
     clearTimeout(this.#timer);
     for (const cancel of this.#open.values()) cancel();
     this.#open.clear();

@@ -7,7 +7,8 @@ export type RequestKind = "read" | "keyed" | "once";
 const READ_METHODS = new Set(["GET", "HEAD", "OPTIONS"]);
 /** Routes that take an Idempotency-Key and ignore it. A path with an escape could be one of them. */
 const KEY_IGNORED = /^\/api\/(?:cluster\/|fixtures\/?(?:\?|$))|^[^?]*%/;
-const LONG_RUNNING = /^(?:POST \/api\/(?:fixtures|cluster\/snapshot)|GET \/api\/cluster\/backup)(?:\?|$)/;
+const LONG_RUNNING =
+  /^(?:POST \/api\/(?:fixtures|cluster\/snapshot)|GET \/api\/cluster\/(?:backup|archive\/\d+))(?:\?|$)/;
 
 /** A game node ends its wait for a commit after 5 s. */
 const ANSWER_MS = 7_000;
@@ -23,6 +24,11 @@ export function kindOf({ method = "", url = "", headers }: IncomingMessage): Req
 /** How long a server may take to begin its answer. */
 export function answerTimeoutMs({ method, url }: IncomingMessage): number {
   return LONG_RUNNING.test(`${method} ${url}`) ? LONG_ANSWER_MS : ANSWER_MS;
+}
+
+/** Whether a refusal of a read says that the node lacks a file, which another node may have. */
+export function lacksArchive(body: Buffer): boolean {
+  return /"code": ?"archive_unavailable"/.test(body.toString());
 }
 
 /**

@@ -215,6 +215,31 @@ export function describeEntryPoint(
       expect(a.seen.length).toBeGreaterThan(0);
     });
 
+    it.each(["/api/bets", "/api/cluster/archive/7"])(
+      "asks another node for %s if one lacks a file of the archive",
+      async (path) => {
+        const { a, b, url } = await system();
+        a.handler = (_, response) => {
+          response.writeHead(503, { "content-type": "application/problem+json", "retry-after": "1" });
+          response.end('{"code":"archive_unavailable"}');
+        };
+        for (let i = 0; i < 4; i += 1) expect(from(await httpJson(url + path))).toBe("b");
+        expect(a.seen.length).toBeGreaterThan(0);
+        expect(b.seen).toHaveLength(4);
+      },
+    );
+
+    it("passes on that no node has a file of the archive", async () => {
+      const { a, b, url } = await system();
+      a.handler = (_, response) => {
+        response.writeHead(503, { "content-type": "application/problem+json", "retry-after": "1" });
+        response.end('{"code":"archive_unavailable"}');
+      };
+      b.handler = a.handler;
+      const { status, json, headers } = await httpJson(`${url}/api/bets`);
+      expect([status, json, headers["retry-after"]]).toEqual([503, { code: "archive_unavailable" }, "1"]);
+    });
+
     it.each(WRITES)(
       "never repeats a %s without a key: after a cut its outcome is unknown",
       async (method) => {
@@ -524,9 +549,10 @@ export function describeEntryPoint(
       const held: ServerResponse[] = [];
       a.handler = (_, response) => held.push(response);
       b.handler = a.handler;
-      // An import may take longer than all of this.
+      // An import and a file of the archive may take longer than all of this.
       const imported = fetch(`${url}/api/fixtures`, { method: "POST" });
-      await expect.poll(() => held).toHaveLength(1);
+      const file = fetch(`${url}/api/cluster/archive/7`);
+      await expect.poll(() => held).toHaveLength(2);
       const socket = connect(gateway.port, "127.0.0.1");
       await once(socket, "connect");
       socket.write("GET /api/games HTTP/1.1\r\nHost: x\r\n");
@@ -535,10 +561,14 @@ export function describeEntryPoint(
       // Both take a full time-out, so run them concurrently.
       const answer = await httpJson(`${url}/api/bets`, { method: "POST", body: {} });
       expect([answer.status, answer.mediaType]).toEqual([504, "text/plain"]);
-      expect([...a.seen, ...b.seen].toSorted()).toEqual(["POST /api/bets", "POST /api/fixtures"]);
+      expect([...a.seen, ...b.seen].toSorted()).toEqual([
+        "GET /api/cluster/archive/7",
+        "POST /api/bets",
+        "POST /api/fixtures",
+      ]);
       await cut;
-      held[0]?.end();
-      expect((await imported).status).toBe(200);
+      for (const response of held.slice(0, 2)) response.end();
+      expect([(await imported).status, (await file).status]).toEqual([200, 200]);
     });
   });
 }

@@ -89,6 +89,7 @@ const boundaries: readonly Boundary[] = [
         "@quorumbook/auth-server",
         "@quorumbook/client",
         "@quorumbook/server-kit",
+        "@quorumbook/node-server/archive",
         "@quorumbook/node-server/fixtures-csv",
       )(one) ||
       builtIn(one) ||

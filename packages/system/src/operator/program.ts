@@ -1,5 +1,6 @@
 import { Command } from "commander";
 import { accountCommands } from "./accounts/account-commands.ts";
+import { archiveCommands } from "./archive/archive-commands.ts";
 import { customerCommands } from "./desk/customer-commands.ts";
 import { onDeskOf } from "./desk/desk-command.ts";
 import { fixtureCommands } from "./desk/fixture-commands.ts";
@@ -42,6 +43,7 @@ export function createProgram(
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
   membersCommands(program, shell);
+  archiveCommands(program, shell, onDesk);
   program.commandsGroup("Read, verify and restore the data of a stopped node:");
   dataCommands(program, shell);
   replayCommand(program, shell);

@@ -149,6 +149,26 @@ describe("a command on a running cluster", () => {
     expect(changes().slice(3)).toEqual(all.slice(1));
   });
 
+  it.each(["remove node1", "replace node1 node2 10.0.0.2:7000"])(
+    "waits for copies of the archive in members %s",
+    async (line) => {
+      let tries = 0;
+      const { url } = await service({
+        "DELETE /api/cluster/members/node1": () =>
+          ++tries < 3 ? problem(409, "archive_not_copied") : { body: THREE_NODES },
+      });
+      const words = ["members", ...line.split(" "), "--url", url];
+      expect(String((await runProgram([...words, "--wait", "0"], OPERATOR)).error)).toContain(
+        "node1 is still a member",
+      );
+      expect(await runProgram(words, OPERATOR)).toMatchObject({
+        error: undefined,
+        err: "waiting: archive_not_copied: because of archive_not_copied\n",
+      });
+      expect(tries).toBe(3);
+    },
+  );
+
   it("passes a refusal on with its code", async () => {
     const { url } = await service({
       "POST /api/cluster/learners": () => problem(409, "change_in_progress"),
@@ -245,6 +265,52 @@ describe("a snapshot that takes longer than an entry point waits", () => {
   });
 });
 
+describe("quorumbook archive", () => {
+  const FORGET = "POST /api/admin/archive/forget";
+  const segments = [2, 3, 4, 5].map((number) => ({
+    number,
+    hash: "ab".repeat(32),
+    until: `202${number}-06-01T00:00:00.000Z`,
+    bets: 10,
+    here: number === 3,
+  }));
+
+  async function archive(forgetting: StubAnswer = { body: { forgotten: 2 } }) {
+    const made = await service({
+      "GET /api/rules": () => ({ body: { currency: { exponent: 2 } } }),
+      "GET /api/cluster/archive": () => ({ body: { nodeId: "node2", forgotten: 1, segments } }),
+      [FORGET]: () => forgetting,
+    });
+    const run = (line: string) => runProgram(["archive", ...line.split(" "), "--url", made.url], OPERATOR);
+    return { run, sent: () => made.asked.filter(({ route }) => route === FORGET).map(({ body }) => body) };
+  }
+
+  it("lists a summary, or all segments", async () => {
+    const { run } = await archive();
+    expect((await run("list")).out).toMatch(
+      /^archived +segments 2–5 with 40 bets, until 2025\S+\nforgotten +up to segment 1\nnode2 lacks +segments 2, 4–5\n$/,
+    );
+    expect((await run("list --all")).out).toMatch(/\n3 +2023\S+ +10 +(ab){8} +yes/);
+  });
+
+  it("forgets only with --yes, and says what went and what stayed", async () => {
+    const { run, sent } = await archive();
+    const line = "forget --before 2024-01-01 --reason Old";
+    expect((await run(`${line} --dry-run`)).out).toContain("for good: segments 2–3 with 20 bets");
+    expect(String((await run(line)).error)).toContain("add --yes");
+    expect((await run("forget --before 2020-01-01 --reason Old --yes")).out).toContain("Nothing was changed");
+    expect(sent()).toEqual([]);
+    expect((await run(`${line} --yes`)).out).toMatch(/^Deleted: segments 2 with.*\nKept .*: segments 3 with/);
+    expect(sent()).toEqual([{ before: "2024-01-01T00:00:00Z", reason: "Old" }]);
+  });
+
+  it("names the approval for a second admin", async () => {
+    const { run } = await archive({ status: 403, body: { code: "second_person_required", approval: "a.b" } });
+    const { error } = await run("forget --before 2024-01-01 --reason Old --yes");
+    expect(String(error)).toContain("repeat this with --approval a.b");
+  });
+});
+
 describe("the command line", () => {
   it("explains every command, and what it needs", async () => {
     const groups = [
@@ -254,6 +320,8 @@ describe("the command line", () => {
       ["ready"],
       ["snapshot"],
       ["backup"],
+      ["archive", "list"],
+      ["archive", "forget"],
       ...["list", "add", "promote", "remove", "replace"].map((name) => ["members", name]),
       ...["verify", "restore", "recover", "log", "replay", "create-admin", "rotate-keys"].map((name) => [
         name,

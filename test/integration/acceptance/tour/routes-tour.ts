@@ -89,6 +89,8 @@ async function admin({ admin: http }: Stop, id: number): Promise<void> {
   expectStatus(await http.get(`/api/admin/games/${id}/terms`), 200);
   holds(await http.get("/api/admin/audit?limit=3"), 200, form.page(form.auditItem));
   holds(await http.get("/api/admin/statement?limit=3"), 200, form.page(form.movement));
+  const forgetting = { before: "2020-01-01T00:00:00Z", reason: "tour" };
+  expectStatus(await http.post("/api/admin/archive/forget", forgetting), 200);
 }
 
 async function drawn({ admin, bettor, anyone: http, name }: Stop): Promise<void> {
@@ -138,6 +140,8 @@ async function operator({ operator: http, name, leader }: Stop): Promise<void> {
   const figures = await http.get("/api/cluster/figures");
   expectStatus(figures, 200);
   expect((figures.body as { nodes: unknown[] }).nodes).toHaveLength(3);
+  expect((await http.get("/api/cluster/archive")).body).toMatchObject({ forgotten: 0 });
+  expectRefusal(await http.get("/api/cluster/archive/999999"), 404, "not_found");
   const backup = await http.get("/api/cluster/backup");
   expectStatus(backup, 200);
   expect(backup.headers["content-type"]).toBe("application/octet-stream");

@@ -68,6 +68,9 @@ export const NODE_ROUTES = [
   "POST /api/cluster/snapshot",
   "GET /api/cluster/backup",
   "GET /api/cluster/figures",
+  "GET /api/cluster/archive",
+  "GET /api/cluster/archive/{id}",
+  "POST /api/admin/archive/forget",
 ] as const;
 
 export const AUTH_ROUTES = [
@@ -100,6 +103,7 @@ export const AUTH_ROUTES = [
 export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
   "POST /api/cluster/members/{id}/promote":
     "node-server's integration/membership.test.ts, with a node that joins",
+  "GET /api/cluster/archive/{id}": "test/integration/archive.test.ts, with nodes that archive at once",
   "POST /api/auth/passkeys": "auth-server's http/second-factor.test.ts, with a device",
   "DELETE /api/auth/passkeys/{id}": "auth-server's http/second-factor.test.ts, with a device",
   "POST /api/auth/recovery-codes": "auth-server's http/second-factor.test.ts, with a device",
@@ -109,6 +113,9 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
 export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   second_factor_required: "auth-server's http/second-factor.test.ts",
   second_person_required: "node-server's security/second-person.test.ts",
+  archive_unavailable: "node-server's archive/routes.test.ts",
+  archive_forgotten: "node-server's archive/routes.test.ts",
+  archive_not_copied: "node-server's integration/archive.test.ts",
   book_version: "node-server's http/trading.test.ts",
   drawn_game: "node-server's http/draws.test.ts",
   reveal_too_late: "node-server's http/draws.test.ts",

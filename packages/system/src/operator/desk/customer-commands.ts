@@ -14,8 +14,10 @@ import {
   withPreview,
 } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
-import { readAmount, readOdds } from "./typed-values.ts";
+import { readAmount, readOdds, readTime } from "./typed-values.ts";
 import { betsWords } from "./words.ts";
+
+const BEFORE = ["--before <time>", "only older ones, such as 2027-08-14", readTime] as const;
 
 export function customerCommands(program: Command, onDesk: OnDesk): void {
   const customer = program.command("customer").description("look up a customer, set terms, write off a debt");
@@ -26,16 +28,14 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     command("bets", "list bets, newest first")
       .option("--status <status>", "open, won, lost, void or cashedOut")
+      .option(...BEFORE)
       .option("--limit <count>", "how many", readCount, 50),
     listBets,
   );
   onDesk(
-    command("statement", "list transactions, newest first").option(
-      "--limit <count>",
-      "how many",
-      readCount,
-      50,
-    ),
+    command("statement", "list transactions, newest first")
+      .option(...BEFORE)
+      .option("--limit <count>", "how many", readCount, 50),
     listTransactions,
   );
   onDesk(
@@ -111,20 +111,26 @@ function termsRows(desk: Desk, { stakeMax, shareBp }: CustomerTerms): string[][]
 async function listBets(
   { desk, output }: Context,
   name: string,
-  { status, limit }: { status?: string; limit: number },
+  { status, before: to, limit }: { status?: string; before?: string; limit: number },
 ): Promise<void> {
   const id = await userIdOf(desk, name);
-  const items = await desk.list((commands, cursor) => commands.customerBets(id, { status, cursor }), limit);
+  const items = await desk.list(
+    (commands, cursor) => commands.customerBets(id, { status, to, cursor }),
+    limit,
+  );
   output.answer({ items }, betsWords(desk, items));
 }
 
 async function listTransactions(
   { desk, output }: Context,
   name: string,
-  { limit }: { limit: number },
+  { before: to, limit }: { before?: string; limit: number },
 ): Promise<void> {
   const id = await userIdOf(desk, name);
-  const items = await desk.list((commands, cursor) => commands.customerTransactions(id, { cursor }), limit);
+  const items = await desk.list(
+    (commands, cursor) => commands.customerTransactions(id, { to, cursor }),
+    limit,
+  );
   const rows = items.map(({ at, cause, amount, balance, betId }) => [
     at,
     cause,

@@ -4,7 +4,7 @@ import {
   KeyStoreError,
   StoreError,
 } from "@quorumbook/auth-server";
-import { CodecError, InvariantError } from "@quorumbook/betting-core";
+import { ArchiveError, CodecError, InvariantError } from "@quorumbook/betting-core";
 import { RaftError } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
 
@@ -14,6 +14,7 @@ const KINDS = [
   ConfigError,
   KeyStoreError,
   StoreError,
+  ArchiveError,
   CodecError,
   InvariantError,
   RaftError,

@@ -1,9 +1,8 @@
 import { createReadStream } from "node:fs";
 import type { Command } from "commander";
-import { checkBook, restoreBook } from "@quorumbook/betting-core";
+import { checkBook } from "@quorumbook/betting-core";
 import {
   type DataDirReport,
-  readBackup,
   readLog,
   recoverLostMajority,
   restoreBackup,
@@ -12,11 +11,17 @@ import {
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
+import { archiveBeside, archiveIn } from "../archive/kept-segments.ts";
+import { restoreArchive } from "../archive/restore-archive.ts";
+import { verifyArchive } from "../archive/verify-archive.ts";
+import type { Output } from "../lib/output.ts";
 import { readCount, readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
-import { BOOK_OPTIONS } from "./book-options.ts";
 import { commandReader } from "./command-reader.ts";
-import { loadBook } from "./load-book.ts";
+import { loadBackup, loadBook } from "./load-book.ts";
+
+const FETCH_ADVICE =
+  "A node can start here. It fetches the segments named below from other members; if none has them, copy them from a backup.";
 
 export function dataCommands(program: Command, shell: Shell): void {
   shell
@@ -26,38 +31,11 @@ export function dataCommands(program: Command, shell: Shell): void {
         .description("check every byte of a stopped node's data, or of a backup")
         .argument("<path>", "a data folder, a copy of one, or a backup file", shell.readPath)
         .option("--backup", "the path is a backup file")
-        .option("--no-book", "check only the files, not the book's invariants"),
+        .option("--no-book", "check only log and snapshot, not the book's invariants or its archive"),
     )
     .action(async (path: string, options: { readonly backup?: true; readonly book: boolean }, command) => {
       const { output } = shell.of(command);
-      if (options.backup === true) {
-        const { clusterId, nodeId, index, data } = await readBackup(createReadStream(path));
-        const book = await restoreBook(data, BOOK_OPTIONS);
-        checkBook(book);
-        output.answer(
-          { sound: true, clusterId, nodeId, index, digest: book.digest() },
-          `sound: cluster ${clusterId} as ${nodeId} had it, up to entry ${index}; digest ${book.digest()}`,
-        );
-        return;
-      }
-      const report = await verifyDataDir(path);
-      if (!report.sound) {
-        output.answer(report, formatDamage(report));
-        throw new CommandError(`${path} is damaged`, exitCodes.damaged);
-      }
-      if (!options.book || report.files.length === 0) {
-        output.answer(report, formatIntact(report));
-        return;
-      }
-      output.progress("the files are sound; replaying the book …");
-      const book = await loadBook(path);
-      checkBook(book);
-      const { accounts, games, bets } = book.totals();
-      output.answer(
-        { ...report, book: { index: book.index, digest: book.digest(), accounts, games, bets } },
-        `${formatIntact(report)}\nthe book is consistent at entry ${book.index}: ${accounts} accounts, ` +
-          `${games} games, ${bets} bets; digest ${book.digest()}`,
-      );
+      await (options.backup === true ? verifyBackup(path, output) : verifyFolder(path, options.book, output));
     });
 
   shell
@@ -65,7 +43,7 @@ export function dataCommands(program: Command, shell: Shell): void {
       program
         .command("restore")
         .description("create a member's data folder for a new cluster from a backup")
-        .argument("<file>", "the backup", shell.readPath)
+        .argument("<file>", "the backup, with its folder archive beside it", shell.readPath)
         .requiredOption("--data <folder>", "a folder that is empty or does not exist", shell.readPath)
         .requiredOption("--cluster <id>", "the new cluster's id; it must differ from the backup's")
         .requiredOption("--node <id>", "which member this folder is for")
@@ -94,8 +72,9 @@ export function dataCommands(program: Command, shell: Shell): void {
         const { data: dataDir, cluster: clusterId, node: nodeId, members } = options;
         const source = createReadStream(file);
         const restored = await restoreBackup({ source, dataDir, clusterId, nodeId, members });
+        const segments = await restoreArchive(archiveBeside(file), dataDir, output.progress);
         output.answer(
-          { ...restored, dataDir, clusterId, nodeId },
+          { ...restored, dataDir, clusterId, nodeId, segments },
           `${dataDir} is ${nodeId} of cluster ${clusterId}, with what cluster ${restored.from} had up to entry ` +
             `${restored.index}; epoch ${restored.epoch}, which must be the same on every member`,
         );
@@ -180,7 +159,56 @@ export function dataCommands(program: Command, shell: Shell): void {
     });
 }
 
-function formatIntact({ identity, snapshot, log, last, advice }: DataDirReport): string {
+async function verifyBackup(file: string, output: Output): Promise<void> {
+  const folder = archiveBeside(file);
+  const { clusterId, nodeId, index, book } = await loadBackup(createReadStream(file), folder);
+  checkBook(book);
+  const { json: archive, lines } = await verifyArchive(book, folder, output.progress);
+  const sound = archive.missing.length + archive.damaged.length === 0;
+  const digest = book.digest();
+  const summary = `cluster ${clusterId} as ${nodeId} had it, up to entry ${index}; digest ${digest}`;
+  output.answer(
+    { sound, clusterId, nodeId, index, digest, archive },
+    [`${sound ? "sound" : "incomplete"}: ${summary}`, ...lines].join("\n"),
+  );
+  if (sound) return;
+  throw new CommandError(
+    `${file} cannot be restored without these segments. Another backup to its folder copies them again`,
+    exitCodes.damaged,
+  );
+}
+
+async function verifyFolder(path: string, withBook: boolean, output: Output): Promise<void> {
+  const report = await verifyDataDir(path);
+  if (!report.sound) {
+    output.answer(report, formatDamage(report));
+    throw new CommandError(`${path} is damaged`, exitCodes.damaged);
+  }
+  if (!withBook || report.files.length === 0) {
+    output.answer(report, `${formatIntact(report)}\n${report.advice}`);
+    return;
+  }
+  output.progress("log and snapshot are sound; replaying the book …");
+  const book = await loadBook(path);
+  checkBook(book);
+  const { json: archive, lines } = await verifyArchive(book, archiveIn(path), output.progress);
+  const sound = archive.damaged.length === 0;
+  const advice = sound && archive.missing.length === 0 ? report.advice : FETCH_ADVICE;
+  const { accounts, games, bets } = book.totals();
+  const digest = book.digest();
+  output.answer(
+    { ...report, sound, advice, book: { index: book.index, digest, accounts, games, bets }, archive },
+    [
+      formatIntact(report),
+      advice,
+      `the book is consistent at entry ${book.index}: ${accounts} accounts, ${games} games, ${bets} bets; digest ${digest}`,
+      ...lines,
+    ].join("\n"),
+  );
+  if (!sound) throw new CommandError(`the archive in ${path} is damaged`, exitCodes.damaged);
+}
+
+function formatIntact({ identity, snapshot, log, last }: DataDirReport): string {
   const rows = [
     ["node", identity === undefined ? "none" : `${identity.nodeId} of cluster ${identity.clusterId}`],
     ["incarnation", identity?.incarnation ?? "–"],
@@ -193,7 +221,7 @@ function formatIntact({ identity, snapshot, log, last, advice }: DataDirReport):
     ],
     ["last entry", `${last.index}, term ${last.term}`],
   ];
-  return `${table(rows)}\n${advice}`;
+  return table(rows);
 }
 
 function formatDamage({ damage, advice }: DataDirReport): string {

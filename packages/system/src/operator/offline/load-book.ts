@@ -1,5 +1,6 @@
-// Loads the book of a stopped node from its snapshot and log.
+// Loads the book of a stopped node from its snapshot and log, or that of a backup.
 import {
+  type ArchiveFiles,
   type Book,
   createBook,
   decodeLogged,
@@ -7,7 +8,8 @@ import {
   restoreBook,
   unixMillis,
 } from "@quorumbook/betting-core";
-import { readLog, readSnapshot } from "@quorumbook/raft-store";
+import { readBackup, readLog, readSnapshot } from "@quorumbook/raft-store";
+import { archiveIn } from "../archive/kept-segments.ts";
 import { BOOK_OPTIONS } from "./book-options.ts";
 
 /**
@@ -15,12 +17,11 @@ import { BOOK_OPTIONS } from "./book-options.ts";
  *
  * @throws RaftError `RAFT_STORAGE_CORRUPT`; CodecError or InvariantError if the book is damaged
  */
-export async function loadBook(dataDir: string): Promise<Book> {
+export async function loadBook(dataDir: string, archive: ArchiveFiles = archiveIn(dataDir)): Promise<Book> {
+  const options = { ...BOOK_OPTIONS, archive };
   const snapshot = await readSnapshot(dataDir);
   const book =
-    snapshot === undefined
-      ? createBook(undefined, BOOK_OPTIONS)
-      : await restoreBook(snapshot.data, BOOK_OPTIONS);
+    snapshot === undefined ? createBook(undefined, options) : await restoreBook(snapshot.data, options);
   const from = (snapshot?.index ?? 0) + 1;
   let version = book.version;
   for await (const { index, at, type, data } of readLog(dataDir, { from })) {
@@ -31,4 +32,18 @@ export async function loadBook(dataDir: string): Promise<Book> {
     }
   }
   return book;
+}
+
+/** Reads no file of the archive. */
+export async function loadBackup(
+  source: AsyncIterable<Uint8Array>,
+  archive: ArchiveFiles,
+): Promise<{
+  readonly clusterId: string;
+  readonly nodeId: string;
+  readonly index: number;
+  readonly book: Book;
+}> {
+  const { clusterId, nodeId, index, data } = await readBackup(source);
+  return { clusterId, nodeId, index, book: await restoreBook(data, { ...BOOK_OPTIONS, archive }) };
 }

@@ -14,6 +14,7 @@ import {
   type UserId,
 } from "@quorumbook/betting-core";
 import { CommandError } from "../../lib/command-error.ts";
+import { lastForgotten, recordsFrom } from "../archive/kept-segments.ts";
 import { everyItem } from "./every-item.ts";
 
 export type PricingChange = Partial<Pick<Pricing, "strategy" | "commissionBp" | "margin" | "virtualStake">>;
@@ -30,6 +31,8 @@ export interface Replayed {
 
 export interface WhatIf {
   readonly index: LogIndex;
+  /** Only if older records were deleted. Games that were opened until then are left out. */
+  readonly recordsFrom?: string;
   readonly original: Replayed;
   readonly replayed: Replayed;
 }
@@ -43,15 +46,27 @@ const BETTOR_FUNDS = minorUnits(100_000_000_000);
  * @param change the fields to replace in each game's pricing
  */
 export function replayBook(book: Book, change: PricingChange): WhatIf {
-  const games = [...everyItem((page) => book.games({ ...page, status: "settled" }))]
-    .filter(({ winner }) => winner !== undefined)
-    .reverse();
-  return {
-    index: book.index,
-    original: tally(games.map((game) => originalGame(book, game))),
-    replayed: tally(games.map((game) => replayGame(book, game, change))),
-  };
+  const forgottenUntil = lastForgotten(book)?.at ?? -1;
+  let [original, replayed] = [NOTHING, NOTHING];
+  // One game at a time, because the games of years do not fit in memory.
+  for (const game of everyItem((page) => book.games({ ...page, status: "settled" }))) {
+    // The games from here on may have lost bets.
+    if (game.createdAt <= forgottenUntil) break;
+    if (game.winner === undefined) continue;
+    const bets = betsOf(book, game);
+    original = plus(original, originalGame(bets));
+    replayed = plus(replayed, replayGame(game, bets, pricingOf(book, game, change)));
+  }
+  return { index: book.index, ...recordsFrom(book), original, replayed };
 }
+
+const NOTHING: Replayed = {
+  games: 0,
+  bets: { taken: 0, refused: {} },
+  staked: 0,
+  houseResult: 0,
+  worstGameLoss: 0,
+};
 
 interface PlayedGame {
   readonly taken: number;
@@ -65,8 +80,7 @@ function betsOf(book: Book, game: GameView): BetDetailView[] {
   return bets.filter(({ status }) => status !== "void");
 }
 
-function originalGame(book: Book, game: GameView): PlayedGame {
-  const bets = betsOf(book, game);
+function originalGame(bets: readonly BetDetailView[]): PlayedGame {
   const staked = sum(bets.map(({ stake }) => stake));
   return {
     taken: bets.length,
@@ -94,9 +108,8 @@ function priorOf(odds: readonly number[]): number[] {
   return [10_000 - sum(rest), ...rest];
 }
 
-function replayGame(book: Book, game: GameView, change: PricingChange): PlayedGame {
+function replayGame(game: GameView, bets: readonly BetDetailView[], pricing: Partial<Pricing>): PlayedGame {
   const other = createBook({ openingBankroll: BETTOR_FUNDS, welcomeBalance: minorUnits(0), rules: {} });
-  const pricing = pricingOf(book, game, change);
   let index = 0;
   const next = () => ({ index: logIndex(++index), at: game.createdAt });
   const created = other.apply(
@@ -118,7 +131,7 @@ function replayGame(book: Book, game: GameView, change: PricingChange): PlayedGa
   const gameId = 1 as GameId;
   const refused = new Map<string, number>();
   const funded = new Set<UserId>();
-  for (const bet of betsOf(book, game)) {
+  for (const bet of bets) {
     const { userId, outcome, stake } = bet;
     if (!funded.has(userId)) other.apply({ type: "deposit", actor: userId, amount: BETTOR_FUNDS }, next());
     funded.add(userId);
@@ -149,17 +162,15 @@ function replayGame(book: Book, game: GameView, change: PricingChange): PlayedGa
   return { taken, refused, staked, result: bookResult };
 }
 
-function tally(games: readonly PlayedGame[]): Replayed {
-  const refused: Record<string, number> = {};
-  for (const game of games) {
-    for (const [code, count] of game.refused) refused[code] = (refused[code] ?? 0) + count;
-  }
+function plus(total: Replayed, game: PlayedGame): Replayed {
+  const refused = { ...total.bets.refused };
+  for (const [code, count] of game.refused) refused[code] = (refused[code] ?? 0) + count;
   return {
-    games: games.length,
-    bets: { taken: sum(games.map(({ taken }) => taken)), refused },
-    staked: sum(games.map(({ staked }) => staked)),
-    houseResult: sum(games.map(({ result }) => result)),
-    worstGameLoss: Math.max(0, ...games.map(({ result }) => -result)),
+    games: total.games + 1,
+    bets: { taken: total.bets.taken + game.taken, refused },
+    staked: total.staked + game.staked,
+    houseResult: total.houseResult + game.result,
+    worstGameLoss: Math.max(total.worstGameLoss, -game.result),
   };
 }
 

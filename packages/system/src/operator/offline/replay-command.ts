@@ -36,16 +36,21 @@ export function replayCommand(program: Command, shell: Shell): void {
     });
 }
 
-function formatWhatIf({ original, replayed }: WhatIf, decimals: number): string {
+function formatWhatIf({ original, replayed, recordsFrom }: WhatIf, decimals: number): string {
   const money = (units: number): string => decimalText(units, decimals);
   const refused = Object.entries(replayed.bets.refused).map(([code, count]) => `${code} ${count}`);
-  return table([
-    ["", "as it was", "what if"],
-    ["games", String(original.games), String(replayed.games)],
-    ["bets", String(original.bets.taken), String(replayed.bets.taken)],
-    ["refused", "", refused.join(", ") || "none"],
-    ["staked", money(original.staked), money(replayed.staked)],
-    ["house result", money(original.houseResult), money(replayed.houseResult)],
-    ["worst game", money(-original.worstGameLoss), money(-replayed.worstGameLoss)],
-  ]);
+  const note =
+    recordsFrom === undefined ? "" : `Only games opened after ${recordsFrom}: older records were deleted.\n`;
+  return (
+    note +
+    table([
+      ["", "as it was", "what if"],
+      ["games", String(original.games), String(replayed.games)],
+      ["bets", String(original.bets.taken), String(replayed.bets.taken)],
+      ["refused", "", refused.join(", ") || "none"],
+      ["staked", money(original.staked), money(replayed.staked)],
+      ["house result", money(original.houseResult), money(replayed.houseResult)],
+      ["worst game", money(-original.worstGameLoss), money(-replayed.worstGameLoss)],
+    ])
+  );
 }

@@ -1,8 +1,11 @@
 // A client for the operators' routes of a running cluster.
+import type { Archive } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 
 /** Longer than the servers' own limits: 5 s in a node, 7 s in the entry point. */
 const ANSWER_MS = 15_000;
+/** A node may have to fetch a file of the archive before it sends it. */
+const FILE_MS = 300_000;
 
 /** A token, or a name and password to get one. */
 export interface Credentials {
@@ -143,6 +146,27 @@ export class ClusterApi {
     if (!response.ok) throw await refusalOf(response);
     if (response.body === null) throw new CommandError("the backup is empty");
     return { index: Number(response.headers.get("book-index")), data: response.body };
+  }
+
+  /** @param minIndex the entry that the answer must include */
+  archive(minIndex = 0): Promise<Archive> {
+    const headers = { "book-min-index": String(minIndex) };
+    return this.#json("GET", "/api/cluster/archive", true, undefined, headers) as Promise<Archive>;
+  }
+
+  /**
+   * Unchecked.
+   *
+   * @param minIndex an entry at which the book had the segment
+   */
+  async archiveFile(number: number, minIndex: number): Promise<ReadableStream<Uint8Array>> {
+    const response = await this.#ask("GET", `/api/cluster/archive/${number}`, true, {
+      headers: { "book-min-index": String(minIndex) },
+      signal: AbortSignal.timeout(FILE_MS),
+    });
+    if (!response.ok) throw await refusalOf(response);
+    if (response.body === null) throw new CommandError("the file is empty");
+    return response.body;
   }
 
   async #json(

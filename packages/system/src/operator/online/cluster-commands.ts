@@ -1,5 +1,7 @@
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
+import { backUpArchive } from "../archive/back-up-archive.ts";
+import { archiveBeside } from "../archive/kept-segments.ts";
 import { readCount, readUrl } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import type { ClusterView } from "./api.ts";
@@ -88,7 +90,16 @@ export function clusterCommands(program: Command, shell: Shell): void {
         .description("save a snapshot of the running cluster to a file")
         .argument("<file>", "created only when the backup is complete and verified", shell.readPath)
         .option("--latest", "use a node's latest snapshot instead of a new one")
-        .option("--wait <seconds>", "the longest wait for the snapshot", readCount, SNAPSHOT_S),
+        .option(
+          "--wait <seconds>",
+          "the longest wait for the snapshot, and for each segment",
+          readCount,
+          SNAPSHOT_S,
+        )
+        .addHelpText(
+          "after",
+          "\nThe archive's files go to the folder archive beside it. Only those that are not there yet are copied.",
+        ),
     )
     .action(
       async (file: string, options: { readonly latest?: true; readonly wait: number }, command: Command) => {
@@ -97,10 +108,16 @@ export function clusterCommands(program: Command, shell: Shell): void {
           options.latest === true
             ? await api.backup(0)
             : await backupOf(api, await takeSnapshot(api, options.wait * 1000, output.progress));
-        const { bytes, stateBytes } = await writeBackup(data, file);
+        const patience = { waitMs: options.wait * 1000, progress: output.progress };
+        const { added: archive, ...sizes } = await writeBackup(data, file, (draft) =>
+          backUpArchive(api, { file: draft, index }, archiveBeside(file), patience),
+        );
+        const needs =
+          archive &&
+          `\nit needs ${archive.segments} files in ${archive.folder}; ${archive.copied} were copied now`;
         output.answer(
-          { file, index, bytes, stateBytes },
-          `${file}: everything up to entry ${index}, ${bytes} bytes`,
+          { file, index, ...sizes, archive },
+          `${file}: everything up to entry ${index}, ${sizes.bytes} bytes${needs ?? ""}`,
         );
       },
     );

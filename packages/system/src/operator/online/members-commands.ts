@@ -2,9 +2,10 @@ import type { Command } from "commander";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { formatCluster } from "./format-cluster.ts";
+import { removeWhenCopied } from "./remove-when-copied.ts";
 import { promoteWhenCaughtUp } from "./wait-until-caught-up.ts";
 
-/** The default wait for a learner to catch up. */
+/** The default wait for a learner to catch up, and for copies of the archive. */
 const CATCH_UP_S = "600";
 
 export function membersCommands(program: Command, shell: Shell): void {
@@ -53,11 +54,17 @@ export function membersCommands(program: Command, shell: Shell): void {
       members
         .command("remove")
         .description("remove a member, even the leader; stop its process afterwards")
-        .argument("<node>", "its id"),
+        .argument("<node>", "its id")
+        .option(
+          "--wait <seconds>",
+          "how long the others may take to copy the archive",
+          readCount,
+          Number(CATCH_UP_S),
+        ),
     )
-    .action(async (nodeId: string, _, command) => {
+    .action(async (nodeId: string, options: { readonly wait: number }, command) => {
       const { api, output } = shell.of(command);
-      const view = await api.remove(nodeId);
+      const view = await removeWhenCopied(api, nodeId, options.wait * 1000, output.progress);
       output.answer(view, `${nodeId} was removed: stop its process\n\n${formatCluster(view)}`);
     });
 
@@ -69,7 +76,12 @@ export function membersCommands(program: Command, shell: Shell): void {
         .argument("<old>", "the member to remove, running or not")
         .argument("<new>", "the new member's id; start it with QUORUMBOOK_JOIN=1")
         .argument("<address>", "its Raft address, host:port")
-        .option("--wait <seconds>", "how long it may take to catch up", readCount, Number(CATCH_UP_S)),
+        .option(
+          "--wait <seconds>",
+          "how long it may take to catch up, and then to copy the archive",
+          readCount,
+          Number(CATCH_UP_S),
+        ),
     )
     .action(
       async (
@@ -91,7 +103,9 @@ export function membersCommands(program: Command, shell: Shell): void {
           await promoteWhenCaughtUp(api, nodeId, options.wait * 1000, output.progress);
           output.progress(`${nodeId} has a vote`);
         }
-        const view = nodes.some((node) => node.nodeId === old) ? await api.remove(old) : await api.cluster();
+        const view = nodes.some((node) => node.nodeId === old)
+          ? await removeWhenCopied(api, old, options.wait * 1000, output.progress)
+          : await api.cluster();
         output.answer(view, `${nodeId} has replaced ${old}: stop ${old}'s process\n\n${formatCluster(view)}`);
       },
     );

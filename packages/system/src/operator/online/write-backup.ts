@@ -10,12 +10,14 @@ import { CommandError } from "../../lib/command-error.ts";
 /**
  * Writes a backup. The file gets its name only when it is complete, verified and durable.
  *
+ * @param complete gets the checked draft, and adds what else the backup needs
  * @returns its size, and that of the book in it, both in bytes
  */
-export async function writeBackup(
+export async function writeBackup<Added>(
   data: ReadableStream<Uint8Array>,
   file: string,
-): Promise<{ readonly bytes: number; readonly stateBytes: number }> {
+  complete: (draft: string) => Promise<Added>,
+): Promise<{ readonly bytes: number; readonly stateBytes: number; readonly added: Added }> {
   const folder = dirname(file);
   let stateBytes = 0;
   const draft = join(await mkdtemp(join(folder, `.${basename(file)}-`)), "draft");
@@ -30,6 +32,7 @@ export async function writeBackup(
     } finally {
       await written.close();
     }
+    const added = await complete(draft);
     await rename(draft, file);
     const parent = await open(folder, "r");
     try {
@@ -37,7 +40,7 @@ export async function writeBackup(
     } finally {
       await parent.close();
     }
-    return { bytes: (await stat(file)).size, stateBytes };
+    return { bytes: (await stat(file)).size, stateBytes, added };
   } catch (error) {
     throw new CommandError(`the backup was not kept: ${(error as Error).message}`, undefined, {
       cause: error,

@@ -1,26 +1,32 @@
 // `quorumbook report`. It reads a copy of the book in this process, so that no node spends time on the sums.
+import { randomUUID } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { type Book, restoreBook } from "@quorumbook/betting-core";
-import { readBackup } from "@quorumbook/raft-store";
+import type { Book } from "@quorumbook/betting-core";
+import { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { type Cell, writeTable } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
+import { fetchFiles } from "../archive/fetch-files.ts";
+import { archiveBeside, recordsFrom } from "../archive/kept-segments.ts";
 import { readCount } from "../lib/readers.ts";
-import { BOOK_OPTIONS } from "../offline/book-options.ts";
-import { loadBook } from "../offline/load-book.ts";
+import { loadBackup, loadBook } from "../offline/load-book.ts";
 import { backupOf } from "../online/backup-of.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
 import { ACCOUNT_FIGURES, BETTING_FIGURES, GROUPINGS, type ReportQuery, sumLedger } from "./sum-ledger.ts";
 
-const SNAPSHOT_MS = 600_000;
+/** For the snapshot, and for each file of the archive. */
+const WAIT_MS = 600_000;
 
 interface Options extends Omit<ReportQuery, "index"> {
   readonly index?: number;
   readonly locale?: string;
   readonly backup?: string;
   readonly data?: string;
+  readonly archive?: string;
   readonly out?: string;
 }
 
@@ -45,25 +51,54 @@ export function reportCommand(program: Command, shell: Shell): void {
         .argParser(shell.readPath)
         .conflicts("backup"),
     )
+    .option(
+      "--archive <folder>",
+      "keep the archive's files here between runs (default: a temporary folder)",
+      shell.readPath,
+    )
     .action(async (options: Options, command: Command) => {
       const { from = "", to = from, out } = options;
       if (from > to) throw new CommandError(`--from ${from} is after --to ${to}`);
       const context = shell.of(command);
-      const { json, csv } = reportOf(await openBook(options, context), options);
+      const { json, csv } = await withBook(options, context, (book) => reportOf(book, options));
+      if (json.recordsFrom !== undefined)
+        context.output.progress(
+          `The records begin at ${json.recordsFrom}. Older ones were deleted: only their balances count.`,
+        );
       if (out !== undefined) await writeFile(out, csv, { mode: 0o600 });
       context.output.answer(json, out === undefined ? csv : `Wrote ${out}, up to log index ${json.index}.`);
     });
 }
 
-async function openBook({ data, backup }: Options, context: ReturnType<Shell["of"]>): Promise<Book> {
-  if (data !== undefined) return loadBook(data);
-  const source = backup === undefined ? await download(context) : createReadStream(backup);
-  return restoreBook((await readBackup(source)).data, BOOK_OPTIONS);
+/** Opens the book with its archive, for as long as `use` runs. */
+async function withBook<Result>(
+  { data, backup, archive }: Options,
+  context: ReturnType<Shell["of"]>,
+  use: (book: Book) => Result,
+): Promise<Result> {
+  const named = archive === undefined ? undefined : new ArchiveFolder(archive);
+  if (data !== undefined) return use(await loadBook(data, named));
+  if (backup !== undefined)
+    return use((await loadBackup(createReadStream(backup), named ?? archiveBeside(backup))).book);
+  if (named !== undefined) return use(await download(context, named));
+  // It is made with its first file, and only its owner can read it.
+  const temporary = new ArchiveFolder(join(tmpdir(), `quorumbook-report-${randomUUID()}`));
+  try {
+    return use(await download(context, temporary));
+  } finally {
+    await rm(temporary.path, { recursive: true, force: true });
+  }
 }
 
-async function download({ api, output }: ReturnType<Shell["of"]>): Promise<AsyncIterable<Uint8Array>> {
-  output.progress("Fetching a snapshot of the book …");
-  return (await backupOf(api, await takeSnapshot(api, SNAPSHOT_MS, output.progress))).data;
+async function download(
+  { api, output: { progress } }: ReturnType<Shell["of"]>,
+  folder: ArchiveFolder,
+): Promise<Book> {
+  progress("Fetching a snapshot of the book …");
+  const { data } = await backupOf(api, await takeSnapshot(api, WAIT_MS, progress));
+  const { book } = await loadBackup(data, folder);
+  await fetchFiles(api, book, folder, { waitMs: WAIT_MS, progress });
+  return book;
 }
 
 function reportOf(book: Book, { by, from, to, timeZone, index = book.index, locale }: Options) {
@@ -85,7 +120,10 @@ function reportOf(book: Book, { by, from, to, timeZone, index = book.index, loca
   const items = rows.map((row) => Object.fromEntries(fields.map((field) => [titleOf(field), row[field]])));
   const header = [...fields.map(titleOf), "currency", "logIndex"];
   const language = locale ?? new Intl.NumberFormat().resolvedOptions().locale;
-  return { json: { ...query, currency, items }, csv: writeTable([header, ...cells], language) };
+  return {
+    json: { ...query, ...recordsFrom(book), currency, items },
+    csv: writeTable([header, ...cells], language),
+  };
 }
 
 function readDay(text: string): string {

@@ -1,5 +1,13 @@
 // Adds up the ledger. Its rows never change, so the same log index always gives the same figures.
-import type { Book, GameId, TransactionView, UserId } from "@quorumbook/betting-core";
+import {
+  ArchiveError,
+  type Book,
+  type GameId,
+  type TransactionView,
+  type UserId,
+} from "@quorumbook/betting-core";
+import { CommandError } from "../../lib/command-error.ts";
+import { lastForgotten } from "../archive/kept-segments.ts";
 import { everyItem } from "../offline/every-item.ts";
 
 export const GROUPINGS = ["day", "match", "customer"] as const;
@@ -41,26 +49,58 @@ const QUARTER_HOUR_MS = 900_000;
 export function sumLedger(book: Book, query: ReportQuery): ReportRow[] {
   const { by, index, from = "", to = "9999" } = query;
   const dayOf = dayReader(query.timeZone);
+  const forgotten = lastForgotten(book);
+  if (forgotten !== undefined && (index < forgotten.index || to < dayOf(forgotten.at))) {
+    throw new CommandError(
+      `the records until ${new Date(forgotten.at).toISOString()} (log index ${forgotten.index}) were deleted`,
+    );
+  }
   const matchOf = remembered((id: GameId) => matchGroup(book, id));
   const groupOf = (userId: UserId, { at, gameId }: TransactionView): Group | undefined => {
     if (by === "match") return gameId === undefined || dayOf(at) < from ? undefined : matchOf(gameId);
     return { key: by === "day" ? dayOf(at) : userId };
   };
   const rows = new Map<string, ReportRow>();
+  const rowOf = (group: Group): ReportRow => {
+    const row = rows.get(group.key) ?? { ...group, ...noFigures() };
+    rows.set(group.key, row);
+    return row;
+  };
+  const moved = new Map<UserId, number>();
+  eachPosting(book, (userId, posting) => {
+    moved.set(userId, (moved.get(userId) ?? 0) + posting.amount);
+    const day = dayOf(posting.at);
+    const group = posting.index > index || day > to ? undefined : groupOf(userId, posting);
+    if (group === undefined) return;
+    const row = rowOf(group);
+    addBalanceChange(row, posting);
+    if (day >= from) addMovement(row, posting);
+  });
+  // What the rows do not explain of a balance comes from rows that were forgotten.
+  const opening = noFigures();
   for (const userId of book.userIds()) {
-    for (const posting of everyItem((page) => book.transactions(userId, page))) {
-      const day = dayOf(posting.at);
-      const group = posting.index > index || day > to ? undefined : groupOf(userId, posting);
-      if (group === undefined) continue;
-      const row = rows.get(group.key) ?? { ...group, ...noFigures() };
-      rows.set(group.key, row);
-      addBalanceChange(row, posting);
-      if (day >= from) addMovement(row, posting);
-    }
+    const balance = (book.account(userId)?.balance ?? 0) - (moved.get(userId) ?? 0);
+    if (balance === 0) continue;
+    addBalanceChange(by === "customer" ? rowOf({ key: userId }) : opening, { amount: balance, balance });
   }
   const order = new Intl.Collator("en", { numeric: true });
   const sorted = [...rows.values()].toSorted((one, other) => order.compare(one.key, other.key));
-  return by === "day" ? carryForward(sorted).filter(({ key }) => key >= from) : sorted;
+  return by === "day" ? carryForward(opening, sorted).filter(({ key }) => key >= from) : sorted;
+}
+
+/** Visits the archived rows in one pass over their files, and then each user's rows in memory. */
+function eachPosting(book: Book, visit: (userId: UserId, posting: TransactionView) => void): void {
+  for (const posting of book.archive.transactions()) visit(posting.userId, posting);
+  const archived = book.archive.segments.at(-1)?.ledger ?? 0;
+  // A longer page would go on into the archive, where each row of a user is in another block.
+  const limit = archived === 0 ? undefined : 1;
+  for (const userId of book.userIds()) {
+    if ((book.account(userId)?.seq ?? 0) <= archived) continue;
+    for (const posting of everyItem((page) => book.transactions(userId, page), limit)) {
+      if (posting.seq <= archived) break;
+      visit(userId, posting);
+    }
+  }
 }
 
 function noFigures(): Figures {
@@ -98,16 +138,15 @@ function addMovement(figures: Figures, { cause, amount, betId }: TransactionView
 }
 
 /** One customer's debt does not lower what the house owes the others, so the two are kept apart. */
-function addBalanceChange(figures: Figures, { amount, balance }: TransactionView): void {
+function addBalanceChange(figures: Figures, { amount, balance }: { amount: number; balance: number }): void {
   const before = balance - amount;
   figures.customerFunds += Math.max(0, balance) - Math.max(0, before);
   figures.debts += Math.min(0, before) - Math.min(0, balance);
 }
 
 /** Turns each day's change of funds and debts into their level at its end. */
-function carryForward(days: readonly ReportRow[]): ReportRow[] {
-  let customerFunds = 0;
-  let debts = 0;
+function carryForward(opening: Figures, days: readonly ReportRow[]): ReportRow[] {
+  let { customerFunds, debts } = opening;
   return days.map((day) => {
     customerFunds += day.customerFunds;
     debts += day.debts;
@@ -116,9 +155,19 @@ function carryForward(days: readonly ReportRow[]): ReportRow[] {
 }
 
 function matchGroup(book: Book, id: GameId): Group {
-  const game = book.game(id);
-  const fixture = game?.fixtureId === undefined ? undefined : book.fixture(game.fixtureId);
+  const game = unlessForgotten(() => book.game(id));
+  const fixtureId = game?.fixtureId;
+  const fixture = fixtureId === undefined ? undefined : unlessForgotten(() => book.fixture(fixtureId));
   return { key: fixture?.ref ?? `game ${id}`, name: fixture?.name ?? game?.question ?? "" };
+}
+
+function unlessForgotten<View>(read: () => View): View | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ArchiveError && error.code === "ARCHIVE_FORGOTTEN") return undefined;
+    throw error;
+  }
 }
 
 function dayReader(timeZone: string): (at: number) => string {

@@ -51,6 +51,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} takes {{ $value }} s to write and sync."
 
+      - alert: QuorumbookArchiveOverdue
+        expr: max(quorumbook_archive_overdue_seconds) > 86400
+        labels: { severity: ticket }
+        annotations:
+          summary: Old rows have been due for the archive for a day, so memory grows. Check the nodes' disks.
+
+      - alert: QuorumbookArchiveFilesMissing
+        expr: quorumbook_archive_missing_files > 0
+        for: 6h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} still lacks {{ $value }} files of the archive."
+
       - alert: QuorumbookBookInTheFuture
         expr: min(quorumbook_log_time_ahead_seconds) > 60
         labels: { severity: page }

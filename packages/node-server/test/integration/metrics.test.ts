@@ -84,6 +84,7 @@ describe("the dashboard and the alerts", () => {
     const families = new Set(own.map((name) => name.replace(/_(bucket|sum|count)$/, "")));
     const unasked = [...families].filter((name) => !asked.includes(name));
     expect(unasked.toSorted()).toEqual([
+      "quorumbook_archive_segments",
       "quorumbook_book_escrow",
       "quorumbook_book_open_games",
       "quorumbook_log_time_seconds",

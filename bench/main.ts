@@ -3,8 +3,9 @@ import { parseArgs } from "node:util";
 import { CommandError, runCommand } from "@quorumbook/system/command";
 import { jsonLine, type Row, table } from "./lib/report.ts";
 import { saveResult } from "./lib/save.ts";
+import type { YearsOptions } from "./years.ts";
 
-interface Options {
+interface Options extends YearsOptions {
   /** The size of the book, for benches that fill one first. */
   readonly bets?: number;
   /** How long the soak lasts. */
@@ -32,6 +33,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   tail: async ({ bets }) => (await import("./tail.ts")).benchTail(bets),
   visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),
   ws: async () => (await import("./ws.ts")).benchWs(),
+  years: async (options) => (await import("./years.ts")).benchYears(options),
 };
 
 /** What `all` runs. The longest benches are left out. */
@@ -55,7 +57,10 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail, visitors)
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for markets)
+  npm run bench -- http --rounds N      the number of rounds (also for markets and years)
+  npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 100 GB
+  npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
+  npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving
   npm run bench -- NAME --save     saves the result as bench/results/NAME.json, which git ignores
   npm run -s bench -- NAME --json  has no effect: standard output is always one JSON line
 
@@ -78,6 +83,9 @@ await runCommand("bench", async () => {
     ...count("bets", values.bets),
     ...count("minutes", values.minutes),
     ...count("rounds", values.rounds),
+    ...count("betsADay", values["bets-a-day"], "bets-a-day"),
+    ...(values.years !== undefined && { years: yearsIn(values.years) }),
+    ...(values.data !== undefined && { data: values.data }),
     ...(values.only !== undefined && { only: values.only.split(",") }),
   };
   const began = new Date();
@@ -104,6 +112,9 @@ function parse(argv: readonly string[]) {
         json: { type: "boolean" },
         save: { type: "boolean" },
         bets: { type: "string" },
+        "bets-a-day": { type: "string" },
+        data: { type: "string" },
+        years: { type: "string" },
         minutes: { type: "string" },
         only: { type: "string" },
         rounds: { type: "string" },
@@ -115,14 +126,22 @@ function parse(argv: readonly string[]) {
   }
 }
 
-function count<Name extends "bets" | "minutes" | "rounds">(
+function count<Name extends "bets" | "betsADay" | "minutes" | "rounds">(
   name: Name,
   text: string | undefined,
+  option: string = name,
 ): Partial<Record<Name, number>> {
   if (text === undefined) return {};
   const number = Number(text);
   if (!Number.isSafeInteger(number) || number < 1) {
-    throw new CommandError(`--${name} is ${text}, but must be a whole number above 0`);
+    throw new CommandError(`--${option} is ${text}, but must be a whole number above 0`);
   }
   return { [name]: number } as Record<Name, number>;
+}
+
+function yearsIn(text: string): number {
+  const years = Number(text);
+  if (!(years > 0 && years <= 100))
+    throw new CommandError(`--years is ${text}, but must be above 0 and at most 100`);
+  return years;
 }

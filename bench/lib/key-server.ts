@@ -10,8 +10,9 @@ export interface KeyServer {
   close(): void;
 }
 
-export async function startKeyServer(): Promise<KeyServer> {
-  const issuer = await createTokenIssuer();
+/** @param now the clock of the tokens */
+export async function startKeyServer(now?: () => number): Promise<KeyServer> {
+  const issuer = await createTokenIssuer(now);
   const server = createServer((_request, response) => {
     response.setHeader("content-type", "application/json").end(issuer.jwks);
   });

@@ -3,7 +3,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { arch, cpus, loadavg, release, totalmem } from "node:os";
 import { join } from "node:path";
 
-const FOLDER = join(import.meta.dirname, "../results");
+export const RESULTS = join(import.meta.dirname, "../results");
 
 /** Replaces the bench's earlier result. @returns the file's path */
 export async function saveResult(bench: string, json: string, began: Date): Promise<string> {
@@ -17,8 +17,8 @@ export async function saveResult(bench: string, json: string, began: Date): Prom
     loadAtEnd: Number((loadavg()[0] ?? 0).toFixed(1)),
   };
   const result = { date: began.toISOString(), machine, ...(JSON.parse(json) as object) };
-  await mkdir(FOLDER, { recursive: true });
-  const path = join(FOLDER, `${bench}.json`);
+  await mkdir(RESULTS, { recursive: true });
+  const path = join(RESULTS, `${bench}.json`);
   await writeFile(path, `${JSON.stringify(result, undefined, 2)}\n`);
   return path;
 }

@@ -247,6 +247,21 @@ describe("a search by date", () => {
     expect(desk.files.reads).toBeLessThan(50);
   });
 
+  it("does not walk through a busy customer's rows", () => {
+    const desk = season();
+    desk.age(31);
+    desk.policy = { rows: 2_048 };
+    for (let block = 0; block < 64; block++) {
+      deposits(desk, 1, "alice");
+      deposits(desk, 255, "bob");
+    }
+    desk.age(40);
+    desk.files.reads = 0;
+    const { items } = desk.book.bets({ userId: ALICE, to: unixMillis(START + DAY) });
+    expect(items.at(-1)?.id).toBe(1);
+    expect(desk.files.reads).toBeLessThan(50);
+  });
+
   it("without a date, ends its page early and goes on from the cursor", () => {
     const desk = season();
     deposits(desk, 16 * 300, "alice");

@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
+import { cpuUsOf } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { makeBettors, openGames } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
@@ -14,8 +15,6 @@ const BETTORS = 200;
 const GAMES = 100;
 const MEASURE_MS = 10_000;
 const RUNS = 3;
-/** USER_HZ of Linux. */
-const TICKS_PER_SECOND = 100;
 
 export async function benchCapacity(): Promise<Row[]> {
   const cluster = await TestCluster.start({ QUORUMBOOK_BANKROLL: "100000000000" });
@@ -83,14 +82,10 @@ interface Look {
 }
 
 async function look(node: NodeProcess): Promise<Look> {
-  const { pid } = node;
-  const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  const ticks = Number(fields[11]) + Number(fields[12]);
   const metrics = await (await fetch(`http://127.0.0.1:${node.httpPort}/metrics`)).text();
   const syncs = /^quorumbook_raft_persist_seconds_count (\d+)/m.exec(metrics)?.[1];
   return {
-    cpuUs: (ticks * 1_000_000) / TICKS_PER_SECOND,
+    cpuUs: cpuUsOf([node]),
     syncs: Number(syncs),
     log: logBytes(node.dataDir),
     received: receivedBytes(node),

@@ -2,8 +2,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { projectRoot, sourceFlags } from "@quorumbook/system/command";
 import { type NodeProcess, TestCluster } from "../packages/node-server/test/integration/support/cluster.ts";
+import { cpuUsOf } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { makeBettors, PRICING } from "./load/bettors.ts";
 import { loadOverSockets } from "./load/socket-load.ts";
@@ -11,11 +13,15 @@ import { loadOverSockets } from "./load/socket-load.ts";
 const MATCHES = 380;
 const MARKETS_PER_MATCH = 20;
 const FED_MATCHES = 20;
+/** As `quorumbook import` sends them. */
+const IMPORTED_AT_ONCE = 25;
+const FEED_ALONE_MS = 5_000;
 const SETTINGS = { QUORUMBOOK_BANKROLL: "100000000000" };
 /** Long enough for the compilers to finish. */
 const WARM_MS = 10_000;
 
-type Rate = (measureMs?: number) => Promise<number>;
+/** Bets a second, and the CPU time of all three nodes for a log entry. */
+type Rate = (measureMs?: number) => Promise<{ perSecond: number; cpuUs: number }>;
 
 export async function benchMarkets(pairs = 10): Promise<Row[]> {
   const clusters = await Promise.all([TestCluster.start(SETTINGS), TestCluster.start(SETTINGS)]);
@@ -54,12 +60,16 @@ async function importMatches({ nodes }: TestCluster, count: number): Promise<num
       pricing,
     })),
   }));
-  const { status, body } = await (nodes[0] as NodeProcess).ask("POST", "/api/fixtures", {
-    as: "admin",
-    body: { fixtures },
-  });
-  if (status !== 200) throw new Error(`the import was refused: ${JSON.stringify(body)}`);
-  return (body["items"] as { gameIds: number[] }[]).flatMap(({ gameIds }) => gameIds);
+  const games: number[] = [];
+  for (let from = 0; from < count; from += IMPORTED_AT_ONCE) {
+    const { status, body } = await (nodes[0] as NodeProcess).ask("POST", "/api/fixtures", {
+      as: "admin",
+      body: { fixtures: fixtures.slice(from, from + IMPORTED_AT_ONCE) },
+    });
+    if (status !== 200) throw new Error(`the import was refused: ${JSON.stringify(body)}`);
+    games.push(...(body["items"] as { gameIds: number[] }[]).flatMap(({ gameIds }) => gameIds));
+  }
+  return games;
 }
 
 async function rateOf(cluster: TestCluster, games: readonly number[]): Promise<Rate> {
@@ -71,25 +81,28 @@ async function rateOf(cluster: TestCluster, games: readonly number[]): Promise<R
     inFlight: 16,
     warmMs: 400,
   };
+  const index = async () => (await (cluster.nodes[0] as NodeProcess).ask("GET", "/api/rules")).bookIndex;
   return async (measureMs = 1_000) => {
+    const [indexBefore, cpuBefore] = [await index(), cpuUsOf(cluster.nodes)];
     const { acceptedPerSecond, refusals } = await loadOverSockets({ ...load, measureMs });
     if (Object.keys(refusals).length > 0) throw new Error(`bets were refused: ${JSON.stringify(refusals)}`);
-    return acceptedPerSecond;
+    const cpuUs = (cpuUsOf(cluster.nodes) - cpuBefore) / ((await index()) - indexBefore);
+    return { perSecond: acceptedPerSecond, cpuUs };
   };
 }
 
 /** Measures the two in turn, so that a slow minute affects both. */
 async function compare(name: string, pairs: number, subject: Rate, baseline: Rate): Promise<Row[]> {
-  const rates: number[] = [];
-  const baselines: number[] = [];
-  for (let pair = 0; pair < pairs; pair++) {
-    baselines.push(await baseline());
-    rates.push(await subject());
-  }
-  const ratios = rates.map((rate, pair) => rate / (baselines[pair] as number));
+  const runs = [];
+  for (let pair = 0; pair < pairs; pair++) runs.push([await baseline(), await subject()] as const);
+  const rates = runs.map(([, run]) => run.perSecond);
+  const baselines = runs.map(([run]) => run.perSecond);
+  const ratios = runs.map(([base, run]) => run.perSecond / base.perSecond);
+  const cpuRatios = runs.map(([base, run]) => run.cpuUs / base.cpuUs);
   return [
     rowOf(`markets.per_s.${name}`, "bets/s", rates, baselines),
     rowOf(`markets.pair_ratio.${name}`, "1", ratios),
+    rowOf(`markets.cpu_ratio.${name}`, "1", cpuRatios),
   ];
 }
 
@@ -101,15 +114,27 @@ async function withFeed(cluster: TestCluster, pairs: number, rate: Rate): Promis
     QUORUMBOOK_KEY: await cluster.issuer.token("admin", "admin"),
   };
   const feed = spawn(process.execPath, program, { env, stdio: ["ignore", "pipe", "inherit"] });
-  const after = (signal: NodeJS.Signals) => (): Promise<number> => {
+  const after = (signal: NodeJS.Signals) => (): ReturnType<Rate> => {
     if (!feed.kill(signal)) throw new Error("the feed has exited");
     return rate(2_000);
   };
   try {
     await once(feed.stdout, "readable");
     await rate(WARM_MS);
-    return await compare("feed", pairs, after("SIGCONT"), after("SIGSTOP"));
+    const rows = await compare("feed", pairs, after("SIGCONT"), after("SIGSTOP"));
+    const [ofNodes, ofFeed] = await Promise.all([coresOf(cluster.nodes), coresOf([feed])]);
+    return [
+      ...rows,
+      rowOf("markets.feed_cores.nodes", "cores", [ofNodes]),
+      rowOf("markets.feed_cores.feed", "cores", [ofFeed]),
+    ];
   } finally {
     feed.kill("SIGKILL");
   }
+}
+
+async function coresOf(processes: Parameters<typeof cpuUsOf>[0]): Promise<number> {
+  const before = cpuUsOf(processes);
+  await sleep(FEED_ALONE_MS);
+  return (cpuUsOf(processes) - before) / (FEED_ALONE_MS * 1_000);
 }

@@ -239,6 +239,7 @@ function readArchive(env: Environment, usesRaft: boolean): ArchiveSettings {
   const folder = join(required(env, "QUORUMBOOK_NODE_DATA"), ARCHIVE_FOLDER);
   // Nodes on NATS have no connections to each other, so they could not exchange files.
   if (!usesRaft) return { folder, policy: undefined };
+  // Deposits and limits then read files as they are applied, and a node that lacks one stops.
   const rows = optional(env, "QUORUMBOOK_ARCHIVE_TEST_ROWS");
   if (rows === "") return { folder, policy: readArchivePolicy(env) };
   if (/^[1-9]\d{0,3}$/.test(rows))

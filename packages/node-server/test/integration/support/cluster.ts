@@ -177,6 +177,7 @@ export class TestCluster {
       QUORUMBOOK_JWKS_URL: `http://127.0.0.1:${(keys.address() as AddressInfo).port}/jwks.json`,
       QUORUMBOOK_RATE_LIMIT: "0",
       QUORUMBOOK_CLOCK_WAIT: "0",
+      QUORUMBOOK_ARCHIVE_TEST_ROWS: process.env["QUORUMBOOK_ARCHIVE_TEST_ROWS"] ?? "",
       ...more,
     };
     const nodes = ids.map((nodeId, at) => {

@@ -17,6 +17,7 @@ import type {
   FixtureDetail,
   FixtureFilter,
   Game,
+  GamePrices,
   HistoryFilter,
   HouseMovement,
   ImportItem,
@@ -25,6 +26,7 @@ import type {
   NewTimes,
   Page,
   PageFilter,
+  PricesItem,
   Rules,
   RulesChange,
   Transaction,
@@ -111,6 +113,10 @@ export class MarketCommands {
       body: prices,
       ...(key !== undefined && { key }),
     });
+  }
+  /** For up to 100 games. The answer has an item for each, in the same order. */
+  setManyPrices(prices: readonly GamePrices[]): Promise<Answer<{ readonly items: readonly PricesItem[] }>> {
+    return this.#http.request("PUT", "/api/prices", { body: { prices } });
   }
   reschedule(gameId: number, times: NewTimes, key?: string): Promise<Answer<Game>> {
     return this.#write("POST", `/api/games/${gameId}/reschedule`, times, key);

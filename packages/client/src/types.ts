@@ -169,6 +169,8 @@ export type HouseMovement = Wire<contract.HouseMovement>;
 export type NewFixture = Wire<contract.NewFixture>;
 /** What happened in a fixture. */
 export type Facts = Wire<contract.Facts>;
+export type GamePrices = Wire<contract.GamePrices>;
+export type PricesItem = Wire<contract.PricesItem>;
 export type NewPrices = Wire<contract.NewPrices>;
 export type NewTimes = Wire<contract.NewTimes>;
 export type BetsToVoid = Wire<contract.BetsToVoid>;

@@ -9,6 +9,7 @@ import {
   closed,
   Count,
   FixtureState,
+  GameStatus,
   Grade,
   Id,
   OutcomeKey,
@@ -75,6 +76,24 @@ export const ImportAnswer = closed({
   fixtures: Type.Optional(Type.Array(FixtureRequest)),
 });
 export type ImportItem = Type.Static<typeof ImportAnswer>["items"][number];
+
+const Priced = closed({
+  gameId: Id,
+  result: Type.Enum(["changed", "same"], { description: "`changed` has raised `priceVersion` by one" }),
+  warnings: Type.Optional(Type.Array(Type.String())),
+});
+const NotPriced = closed({
+  gameId: Id,
+  result: Type.Literal("refused"),
+  code: Type.String(),
+  detail: Type.String(),
+  errors: NotImported.properties.errors,
+  gameStatus: Type.Optional(GameStatus),
+  priceVersion: Type.Optional(Count),
+  tick: Type.Optional(Type.Number()),
+});
+export const ManyPricesAnswer = closed({ items: Type.Array(Type.Union([Priced, NotPriced])) });
+export type PricesItem = Type.Static<typeof ManyPricesAnswer>["items"][number];
 
 const gradingFields = {
   markets: Type.Array(

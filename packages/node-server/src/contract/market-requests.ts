@@ -10,6 +10,7 @@ import {
   Count,
   FixtureState,
   flag,
+  Id,
   Line,
   MarketType,
   Period,
@@ -93,6 +94,10 @@ export const PricesBody = closed({
   validMs: Type.Optional(Type.Integer({ minimum: 1_000, maximum: 86_400_000 })),
   ifPriceVersion: Type.Optional(Count),
 });
+const GamePrices = closed({ gameId: Id, ...PricesBody.properties });
+export type GamePrices = Type.Static<typeof GamePrices>;
+/** With more, bets would wait behind one request. */
+export const ManyPricesBody = closed({ prices: Type.Array(GamePrices, { minItems: 1, maxItems: 100 }) });
 export const RescheduleBody = closed({
   startsAt: Type.Optional(Time),
   closesAt: Type.Optional(Time),

@@ -41,6 +41,7 @@ import { operationRoutes } from "./routes/operations.ts";
 import { cashOutRoutes } from "./routes/cash-out.ts";
 import { receiptRoutes } from "./routes/receipts.ts";
 import { ruleRoutes } from "./routes/rules.ts";
+import { pricesRoutes } from "./routes/prices.ts";
 import { tradingRoutes } from "./routes/trading.ts";
 
 export type App = ReturnType<typeof bareApp>;
@@ -138,6 +139,7 @@ export async function createApp(
     limitRoutes,
     gameLifecycleRoutes,
     tradingRoutes,
+    pricesRoutes,
     ruleRoutes,
     customerRoutes,
     adminRoutes,

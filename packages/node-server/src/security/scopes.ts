@@ -21,6 +21,7 @@ const OWN_ACCOUNT = [
 const ACTIONS_BY_SCOPE: Readonly<Record<Scope, ReadonlySet<string>>> = {
   prices: new Set([
     "PUT /api/games/:id/prices",
+    "PUT /api/prices",
     "POST /api/games/:id/suspend",
     "POST /api/games/:id/resume",
     "POST /api/fixtures/:id/suspend",

@@ -82,6 +82,7 @@ const ROUTES: readonly RouteCase[] = [
   route("POST", "/api/fixtures/1/facts/preview", "admin", { facts: { state: "postponed" } }),
   route("POST", "/api/fixtures/1/facts", "admin", { facts: { state: "postponed" } }),
   route("PUT", "/api/games/1/prices", "admin", { odds: [2, 3, 4] }),
+  route("PUT", "/api/prices", "admin", { prices: [{ gameId: 1, odds: [2, 3, 4] }] }),
   route("POST", "/api/games/1/reschedule", "admin", { reason: "r" }),
   route("POST", "/api/games/1/void-bets", "admin", { from: "2999-01-01T00:00:00Z", reason: "r" }),
   route("POST", "/api/games/1/resettle/preview", "admin", { push: true }),

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { CustomerBetsPage, GameAnswer, TermsAnswer } from "../../src/contract/answers.ts";
-import { CustomerAnswer } from "../../src/contract/market-answers.ts";
+import { CustomerAnswer, ManyPricesAnswer } from "../../src/contract/market-answers.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
@@ -79,6 +79,7 @@ describe("a book at version 1", () => {
       ["POST", "/api/games/1/settle", { grades: ["won", "lost"] }],
       ["POST", "/api/games/1/withdraw", { outcome: "opt1", deduction: 5, reason }],
       ["PUT", "/api/games/1/prices", { odds: [1.9, 1.9] }],
+      ["PUT", "/api/prices", { prices: [{ gameId: 1, odds: [1.9, 1.9] }] }],
       ["PUT", "/api/admin/rules", { shareBp: 1, reason }],
       ["PUT", "/api/admin/users/admin/terms", { reason }],
     ] as const) {
@@ -120,6 +121,53 @@ describe("prices", () => {
     });
     node.advance(1_001);
     await expect.poll(async () => (await node.get(url)).body["reason"]).toBe("Prices are out of date");
+  });
+
+  it("of many games are judged one by one, in the order of the request", async () => {
+    const { result: gameId } = await day.open();
+    const { result: closed } = await day.open();
+    await day.admin("POST", `/api/games/${closed}/close`, {});
+    const odds = [2, 3, 4];
+    const { body } = await day.admin("PUT", "/api/prices", {
+      prices: [
+        { gameId, odds, ifPriceVersion: 1 },
+        { gameId, odds, ifPriceVersion: 1 },
+        { gameId, odds, ifPriceVersion: 2 },
+        { gameId, odds: [2, 3] },
+        { gameId, odds: [2.001, 3, 4] },
+        { gameId: closed, odds },
+        { gameId: 4_000_000, odds },
+        { gameId, odds: [4, 4, 4] },
+      ],
+    });
+    conforms(ManyPricesAnswer, body);
+    expect(body["items"]).toMatchObject([
+      { gameId, result: "changed" },
+      { gameId, result: "refused", code: "prices_changed", priceVersion: 2 },
+      { gameId, result: "same" },
+      { code: "invalid_request", errors: [{ path: "/odds" }] },
+      { code: "invalid_odds", tick: 0.01 },
+      { gameId: closed, code: "wrong_status", gameStatus: "closed" },
+      { gameId: 4_000_000, code: "game_not_found" },
+      { result: "changed", warnings: ["arbitrage"] },
+    ]);
+    expect((await node.get(`/api/games/${gameId}`)).body["priceVersion"]).toBe(3);
+  });
+
+  it("of many games have an unknown outcome if the log took only some", async () => {
+    const games = [(await day.open()).result, (await day.open()).result];
+    const prices = games.map((gameId) => ({ gameId, odds: [2, 3, 4], ifPriceVersion: 1 }));
+    node.log.failNext({ code: "no_leader" });
+    expectProblem(await day.admin("PUT", "/api/prices", { prices }), 503, "outcome_unknown");
+    const { body } = await day.admin("PUT", "/api/prices", { prices });
+    expect(body["items"]).toMatchObject([{ result: "changed" }, { code: "prices_changed" }]);
+  });
+
+  it("of more than 100 games are refused as a whole", async () => {
+    const { result: gameId } = await day.open();
+    const prices = Array.from({ length: 101 }, () => ({ gameId, odds: [2, 3, 4] }));
+    expectProblem(await day.admin("PUT", "/api/prices", { prices }), 400, "invalid_request");
+    expect((await node.get(`/api/games/${gameId}`)).body["priceVersion"]).toBe(1);
   });
 });
 

@@ -39,6 +39,8 @@ export async function tourMarkets(stop: Stop): Promise<void> {
   const prices = { odds: [2.1, 3, 4], ifPriceVersion: 1 };
   wrote(await admin.put(`${game}/prices`, prices), 200, form.game);
   expectRefusal(await admin.put(`${game}/prices`, prices), 409, "prices_changed");
+  const again = await admin.put("/api/prices", { prices: [{ gameId: gameIds[0], odds: prices.odds }] });
+  expect(again.body).toEqual({ items: [{ gameId: gameIds[0], result: "same" }] });
   wrote(await admin.post(`${game}/reschedule`, { closesAt: "2999-01-01T00:00:00Z", reason }), 200, form.game);
   wrote(
     await admin.post(`${game}/void-bets`, { from: match.startsAt, reason }),

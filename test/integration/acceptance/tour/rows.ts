@@ -47,6 +47,7 @@ export const NODE_ROUTES = [
   "POST /api/fixtures/{id}/facts",
   "GET /api/admin/fixtures",
   "PUT /api/games/{id}/prices",
+  "PUT /api/prices",
   "POST /api/games/{id}/reschedule",
   "POST /api/games/{id}/void-bets",
   "POST /api/games/{id}/resettle/preview",

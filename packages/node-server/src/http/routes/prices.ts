@@ -1,0 +1,85 @@
+// PUT /api/prices: a feed's prices for many games. Each is its own log entry, and they share one write to disk.
+import { gameId, type UserId } from "@quorumbook/betting-core";
+import { wirePrices } from "../../commands/pricing-terms.ts";
+import { ManyPricesAnswer, type PricesItem } from "../../contract/market-answers.ts";
+import { type GamePrices, ManyPricesBody } from "../../contract/market-requests.ts";
+import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";
+import { NoQuery } from "../../contract/requests.ts";
+import type { Deadline } from "../../replication/log/deadline.ts";
+import type { Services } from "../../services.ts";
+import { rejectionProblem } from "../../views/rejection-problem.ts";
+import type { App } from "../app.ts";
+import { askerOf } from "../request-hooks.ts";
+import { ADMIN_WRITE } from "../route-steps.ts";
+
+interface Step {
+  readonly item: PricesItem;
+  /** Undefined if the prices were refused before the book saw them. */
+  readonly commandIndex?: number;
+}
+
+export function pricesRoutes(app: App, services: Services): void {
+  app.put(
+    "/api/prices",
+    {
+      schema: {
+        summary: "Sets the odds of many quoted games; a refusal of one stops no other",
+        body: ManyPricesBody,
+        querystring: NoQuery,
+        response: { 200: ManyPricesAnswer },
+      },
+      config: ADMIN_WRITE,
+    },
+    async (request, reply) => {
+      services.gateway.requireVersion(2);
+      const { actor } = askerOf(request);
+      const steps = allOrProblem(
+        await Promise.allSettled(
+          request.body.prices.map((prices) => submit(services, actor, prices, request.deadline)),
+        ),
+      );
+      const newest = Math.max(...steps.map(({ commandIndex = 0 }) => commandIndex));
+      if (newest > 0) reply.header("book-command-index", newest);
+      return reply.send({ items: steps.map(({ item }) => item) });
+    },
+  );
+}
+
+async function submit(
+  { gateway, machine }: Services,
+  actor: UserId,
+  prices: GamePrices,
+  deadline: Deadline,
+): Promise<Step> {
+  const id = gameId(prices.gameId);
+  let odds: number[];
+  try {
+    odds = wirePrices(prices.odds, "/odds");
+  } catch (error) {
+    if (!(error instanceof ProblemError)) throw error;
+    return { item: refusedItem(id, error.refusal) };
+  }
+  const command = { type: "setPrices", actor, ...prices, gameId: id, odds } as const;
+  const { outcome, commandIndex } = await gateway.submit<"setPrices">(command, deadline);
+  if (outcome.status === "rejected")
+    return { item: refusedItem(id, rejectionProblem(outcome.rejection)), commandIndex };
+  const warnings = [...(machine.book.exposure(id)?.warnings ?? [])];
+  const result = outcome.changed ? "changed" : "same";
+  return { item: { gameId: id, result, ...(warnings.length > 0 && { warnings }) }, commandIndex };
+}
+
+function refusedItem(id: number, { code, detail, facts }: Refusal): PricesItem {
+  return { ...facts, gameId: id, result: "refused", code, detail };
+}
+
+/** @throws the log's own refusal only if it holds for all entries, because that says that nothing was done */
+function allOrProblem(ends: readonly PromiseSettledResult<Step>[]): Step[] {
+  const steps = ends.flatMap((end) => (end.status === "fulfilled" ? [end.value] : []));
+  const errors = ends.flatMap((end): unknown[] => (end.status === "rejected" ? [end.reason] : []));
+  if (errors.length === 0) return steps;
+  const codes = new Set(errors.map((error) => error instanceof ProblemError && error.refusal.code));
+  if (codes.has(false)) throw errors.find((error) => !(error instanceof ProblemError));
+  if (steps.length === 0 && codes.size === 1) throw errors[0];
+  const detail = "Some of the prices may have been set. With ifPriceVersion, it is safe to send all again.";
+  throw new ProblemError({ code: "outcome_unknown", detail, retryAfter: 1 }, { cause: errors[0] });
+}

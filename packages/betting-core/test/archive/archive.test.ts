@@ -215,7 +215,7 @@ describe("a game at rest", () => {
   ])("does not come back with %s", (_, change) => {
     const desk = season();
     desk.age(40);
-    const answers = parts(desk).map((part) => answerOf(desk.log(change(part) as Command)));
+    const answers = parts(desk).map((part) => answerOf(desk.log(change(part))));
     expect(answers).toEqual(["accepted", "invalid_request"]);
     expect(desk.book.archive.gamesAtRest({ gameId: 1 })).toEqual([1]);
   });

@@ -29,6 +29,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
   raft: async () => (await import("./raft.ts")).benchRaft(),
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
+  snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),
   soak: async ({ minutes }) => (await import("./soak.ts")).benchSoak(minutes),
   tail: async ({ bets }) => (await import("./tail.ts")).benchTail(bets),
   visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),

@@ -123,9 +123,11 @@ async function withFeed(cluster: TestCluster, pairs: number, rate: Rate): Promis
     await rate(WARM_MS);
     const rows = await compare("feed", pairs, after("SIGCONT"), after("SIGSTOP"));
     const [ofNodes, ofFeed] = await Promise.all([coresOf(cluster.nodes), coresOf([feed])]);
+    feed.kill("SIGSTOP");
+    const ofIdleNodes = await coresOf(cluster.nodes);
     return [
       ...rows,
-      rowOf("markets.feed_cores.nodes", "cores", [ofNodes]),
+      rowOf("markets.feed_cores.nodes", "cores", [ofNodes - ofIdleNodes]),
       rowOf("markets.feed_cores.feed", "cores", [ofFeed]),
     ];
   } finally {

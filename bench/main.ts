@@ -59,7 +59,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
   npm run bench -- http --rounds N      the number of rounds (also for markets and years)
-  npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 100 GB
+  npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving
   npm run bench -- NAME --save     saves the result as bench/results/NAME.json, which git ignores

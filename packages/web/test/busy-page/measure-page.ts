@@ -45,7 +45,10 @@ export async function measurePage(
   const whole = await browser.newBrowserCDPSession();
   const events: TraceEvent[] = [];
   whole.on("Tracing.dataCollected", ({ value }) => events.push(...(value as unknown as TraceEvent[])));
+  // Before the trace, because tracing and counting frames cost processor time themselves.
   const before = await processorTimes(whole);
+  await page.waitForTimeout(seconds * 1000);
+  const after = await processorTimes(whole);
   await whole.send("Tracing.start", {
     transferMode: "ReportEvents",
     traceConfig: { includedCategories: CATEGORIES.split(","), recordMode: "recordAsMuchAsPossible" },
@@ -67,7 +70,6 @@ export async function measurePage(
   }, seconds * 1000);
   const took = (performance.now() - from) / 1000;
   const changesPerSecond = Math.round((changes.sent - sentBefore) / took);
-  const after = await processorTimes(whole);
   const complete = new Promise<unknown>((resolve) => {
     whole.once("Tracing.tracingComplete", resolve);
   });
@@ -78,7 +80,7 @@ export async function measurePage(
     changesPerSecond,
     seconds: took,
     framesPerSecond: round(frames / took),
-    ...busiest(events, took, before, after),
+    ...busiest(events, seconds, before, after),
   };
 }
 

@@ -1,6 +1,7 @@
 // A delaying proxy in front of a host's Raft port. It runs in that host's network namespace, and keeps the namespace
 // alive. Firewall rules redirect the peers' connections to it. A JSON line on standard input sets the delay:
 // {"delayMs": 50, "jitterMs": 30}. Bytes stay in order.
+// It delays bytes instead of packets, because not every kernel has netem.
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 

@@ -17,9 +17,9 @@ import type {
   UserId,
 } from "./units.ts";
 
-/** Where a game is in its life; see the glossary. */
+/** Where a game is in its life; see docs/betting-rules.md. */
 export type GameStatus = "open" | "suspended" | "closed" | "settled" | "voided";
-/** Where a bet is in its life; see the glossary. */
+/** Where a bet is in its life; see docs/betting-rules.md. */
 export type BetStatus = "open" | "won" | "lost" | "void" | "cashedOut";
 /** Why a ledger row was written. */
 export type TransactionCause =

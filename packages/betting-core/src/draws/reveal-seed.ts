@@ -1,4 +1,6 @@
 // Opens a commitment of a game's draw. The last one to be opened draws the result, and settles the game by it.
+// Any user may send a seed, because its commitment proves it. Parties keep their seeds until then: a seed stored on a
+// node would be known to the house, which runs the nodes.
 
 import type { RevealSeed } from "../commands.ts";
 import { invariant } from "../errors.ts";

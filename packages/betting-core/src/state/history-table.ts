@@ -15,7 +15,7 @@ import { TAG } from "./tags.ts";
 
 /**
  * Roots are stored for runs of this many leaves, and for all levels above. A proof hashes one run again, in about 0.3
- * ms.
+ * ms. Snapshots hold the roots of the runs, so a restored book does not hash its history from the start.
  */
 export const RUN_LEAVES = 256;
 /** First byte of what is hashed for a node (RFC 6962 §2.1). */

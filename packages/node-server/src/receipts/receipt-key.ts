@@ -17,8 +17,9 @@ export function receiptKeyOf(pem: string): KeyObject {
 }
 
 /**
- * Derives the key from the cluster secret, for clusters without a key file. Without a secret the key is random and
- * lost at a restart, which suits only experiments.
+ * Derives the key from the cluster secret, for clusters without a key file. That trusts nobody new: the secret already
+ * admits its holder to the cluster. Without a secret the key is random and lost at a restart, which suits only
+ * experiments.
  */
 export function receiptKeyFor(clusterId: string, clusterSecret: string | undefined): KeyObject {
   if (clusterSecret === undefined) return generateKeyPairSync("ed25519").privateKey;

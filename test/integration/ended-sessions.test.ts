@@ -243,10 +243,10 @@ async function createKey(scope: KeyScope) {
 
 describe("the key of a program", () => {
   it.each<[KeyScope, RegExp]>([
-    ["prices", /^(PUT|POST) \/api\/(games|fixtures)\/\d+\/(prices|suspend|resume)$/],
+    ["prices", /^(PUT|POST) \/api\/((games|fixtures)\/\d+\/)?(prices|suspend|resume)$/],
     ["results", /^POST .*\/(close|settle|facts)(\/preview)?$/],
     ["bets", /^GET \/api\/(balance|transactions|limits)$| \/api\/bets/],
-    ["read", /^GET \/api\/(?!auth|cluster\/backup)/],
+    ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {
     const statuses = await statusesFor((await createKey(scope)).key, await allRoutes());
     const open = [...statuses]

@@ -42,7 +42,8 @@ const built = await build({
   platform: "node",
   // argon2 looks for its native module in `prebuilds` beside itself.
   transform: { define: { __dirname: "import.meta.dirname" } },
-  output: { dir: dist, comments, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+  // Nobody bundles the programs again, and third-party-licenses.txt has their licences.
+  output: { dir: dist, comments: false, entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
 });
 cpSync(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
 cpSync(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));

@@ -7,6 +7,9 @@ import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { build as buildWeb } from "vite";
 
+// With any other value, vite builds the page for debugging.
+process.env.NODE_ENV = "production";
+
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const dist = join(root, "dist");
 const inRoot = (path) => join(root, path);

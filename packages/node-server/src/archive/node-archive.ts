@@ -1,10 +1,11 @@
 // The archive's parts of one node, put together.
-import type { ArchivePolicy, Book, Segment } from "@quorumbook/betting-core";
+import type { ArchivePolicy, Book } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import { Archivist, type ArchivistOptions, type ArchivistPace } from "./archivist.ts";
 import type { NodeFiles } from "./node-files.ts";
 import { PeerFiles } from "./peer-files.ts";
+import { shortOfCopies } from "./short-of-copies.ts";
 
 export interface ArchiveSettings {
   /** Its parent must exist. */
@@ -41,7 +42,7 @@ export class NodeArchive {
   /**
    * Without this test, replacing all nodes in a row could lose the archive.
    *
-   * @throws ProblemError `archive_not_copied` if a file that somebody has would be left on no majority of the voters
+   * @throws ProblemError `archive_not_copied` if a file of the member is on no majority of the other voters
    */
   async requireCopiesWithout(leaving: string): Promise<void> {
     const { segments, forgotten } = this.#book().archive;
@@ -50,18 +51,12 @@ export class NodeArchive {
     const own = Uint8Array.from(segments, (segment) => Number(this.files.has(segment)));
     const held = await Promise.all(
       members.map(async (member) => ({
-        stays: member.voter && member.nodeId !== leaving,
+        ...member,
         files: member.nodeId === nodeId ? own : await this.peers.filesOf(member.nodeId),
       })),
     );
-    const staying = held.filter(({ stays }) => stays);
-    const copies = (among: typeof held, { number }: Segment): number =>
-      among.filter(({ files }) => files?.[number - 1] === 1).length;
-    const short = segments
-      .slice(forgotten)
-      .filter((segment) => copies(staying, segment) * 2 <= staying.length && copies(held, segment) > 0);
-    // The log itself refuses to remove the last voter.
-    if (short.length === 0 || staying.length === 0) return;
+    const short = shortOfCopies(held, leaving, [...segments.keys()].slice(forgotten));
+    if (short.length === 0) return;
     throw new ProblemError({
       code: "archive_not_copied",
       detail: `Without ${leaving}, too few voters would have ${short.length} of the archive's files. Members copy them by themselves: try again later.`,

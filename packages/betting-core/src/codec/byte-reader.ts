@@ -2,8 +2,9 @@
 
 import { CodecError } from "../errors.ts";
 
-/** Text is built in runs: single units would make a string rope, and all at once would overflow the stack. */
-const RUN_UNITS = 1_024;
+/** Browsers and Node have it, but the language's own types lack it. */
+declare const TextDecoder: new () => { decode(bytes: Uint8Array): string };
+const decoder = /* @__PURE__ */ new TextDecoder();
 
 /** The longest name or key. */
 const SHORT_UNITS = 128;
@@ -67,10 +68,14 @@ export class ByteReader {
     const ascii = this.#ascii(length);
     if (ascii !== undefined) return ascii;
     let text = "";
-    const units: number[] = [];
-    for (let at = 0; at < length; at++) {
-      units.push(this.integer(0xffff));
-      if (units.length === RUN_UNITS || at === length - 1) text += String.fromCharCode(...units.splice(0));
+    while (text.length < length) {
+      const bytes = this.#bytes;
+      const last = Math.min(bytes.length, this.#at + length - text.length);
+      let end = this.#at;
+      while (end < last && (bytes[end] as number) < 0x80) end++;
+      if (end > this.#at) text += decoder.decode(bytes.subarray(this.#at, end));
+      this.#at = end;
+      if (text.length < length) text += String.fromCharCode(this.integer(0xffff));
     }
     return text;
   }

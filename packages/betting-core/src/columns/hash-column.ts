@@ -12,11 +12,11 @@ export class HashColumn {
   /** The value of a row that was set. */
   get(row: number): HashWords {
     const value = new Int32Array(HASH_WORDS);
-    for (const [word, column] of this.words.entries()) value[word] = column.get(row);
+    for (let word = 0; word < HASH_WORDS; word++) value[word] = this.words[word]?.get(row) ?? 0;
     return value;
   }
 
   set(row: number, value: HashWords): void {
-    for (const [word, column] of this.words.entries()) column.set(row, value[word] as number);
+    for (let word = 0; word < HASH_WORDS; word++) this.words[word]?.set(row, value[word] as number);
   }
 }

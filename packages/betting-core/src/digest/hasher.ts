@@ -108,15 +108,18 @@ export class Hasher {
   bytes(value: Uint8Array): this {
     const length = value.length;
     this.word(length);
+    const view = new DataView(value.buffer, value.byteOffset, length);
+    let { low, high } = this;
     let at = 0;
     for (; at + 3 < length; at += 4) {
-      this.word(
-        (value[at] as number) |
-          ((value[at + 1] as number) << 8) |
-          ((value[at + 2] as number) << 16) |
-          ((value[at + 3] as number) << 24),
-      );
+      const word = view.getInt32(at, true);
+      low = Math.imul(low ^ word, 0x85ebca6b);
+      low ^= low >>> 15;
+      high = Math.imul((high + word) ^ low, 0xc2b2ae35);
+      high ^= high >>> 13;
     }
+    this.low = low;
+    this.high = high;
     let rest = 0;
     for (let shift = 0; at < length; at++, shift += 8) rest |= (value[at] as number) << shift;
     return this.word(rest);

@@ -1,6 +1,10 @@
 // Base64 with padding (RFC 4648 §4). Only the canonical form is decoded.
 
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+/** By character code; -1 outside the alphabet. */
+const VALUES = /* @__PURE__ */ Int8Array.from({ length: 128 }, (_, code) =>
+  ALPHABET.indexOf(String.fromCharCode(code)),
+);
 
 /** As RFC 4648 §4 has it, padded. */
 export function toBase64(bytes: Uint8Array): string {
@@ -19,17 +23,19 @@ export function toBase64(bytes: Uint8Array): string {
 export function fromBase64(text: string): Uint8Array | undefined {
   if (text.length % 4 !== 0) return undefined;
   const padding = text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0;
-  const bytes = new Uint8Array((text.length / 4) * 3 - padding);
-  let at = 0;
-  for (let group = 0; group < text.length; group += 4) {
-    let bits = 0;
-    for (let letter = 0; letter < 4; letter++) {
-      const isPadding = group + letter >= text.length - padding;
-      const value = isPadding ? 0 : ALPHABET.indexOf(text[group + letter] as string);
-      if (value < 0) return undefined;
-      bits = (bits << 6) | value;
-    }
-    for (let shift = 16; shift >= 0; shift -= 8) if (at < bytes.length) bytes[at++] = bits >>> shift;
+  const letters = text.length - padding;
+  const bytes = new Uint8Array((letters * 3) >>> 2);
+  let bits = 0;
+  let count = 0;
+  for (let letter = 0, at = 0; letter < letters; letter++) {
+    const value = VALUES[text.charCodeAt(letter)] ?? -1;
+    if (value < 0) return undefined;
+    bits = (bits << 6) | value;
+    count += 6;
+    if (count < 8) continue;
+    count -= 8;
+    bytes[at++] = bits >>> count;
   }
-  return toBase64(bytes) === text ? bytes : undefined;
+  // The bits that are left over must be 0.
+  return (bits & ((1 << count) - 1)) === 0 ? bytes : undefined;
 }

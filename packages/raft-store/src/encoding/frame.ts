@@ -101,8 +101,9 @@ export class FrameReader {
       bytes += part.length;
       used += 1;
     }
-    const joined = Buffer.concat(parts, bytes);
-    this.#pending.splice(0, used, joined);
+    const joined = Buffer.concat(parts, count);
+    const last = parts.at(-1) as Buffer;
+    this.#pending.splice(0, used, joined, ...(bytes > count ? [last.subarray(count - bytes)] : []));
     return joined;
   }
 

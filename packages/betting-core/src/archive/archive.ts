@@ -42,7 +42,7 @@ export interface ArchiveFiles {
 export interface ArchivePolicy {
   /** Default 30 days. With less, `apply` reads files, because limits look back that far. */
   readonly ageMs?: number;
-  /** Ledger rows in a full segment. Default and maximum 65 536. */
+  /** Ledger rows in a full segment. Default and maximum 16 384. */
   readonly rows?: number;
 }
 

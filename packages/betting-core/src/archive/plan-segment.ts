@@ -8,7 +8,7 @@ import { TAG } from "../state/tags.ts";
 import type { Extent } from "./segment-layout.ts";
 
 /** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
-export const SEGMENT_ROWS_MAX = 65_536;
+export const SEGMENT_ROWS_MAX = 16_384;
 /** Ledger rows that take as long as one audit row, and as one game. */
 const ROWS_PER_AUDIT = 8;
 const ROWS_PER_GAME = 128;

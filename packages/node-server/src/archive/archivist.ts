@@ -20,11 +20,13 @@ const SLICE_MS = 4;
 /** 16 MB/s at most for files that no request waits for. */
 const BYTES_PER_MS = 16_000;
 const COMMIT_WAIT_MS = 4_000;
+/** Some 6 MB. */
+const CHECKED_FILES = 4;
 
 export interface ArchivistPace {
   /** The pause when there is nothing to do. */
   readonly idleMs: number;
-  /** One file is checked in this time. A report without a majority, and a fetch that failed, are repeated after it. */
+  /** A few files are checked in this time. A report without a majority, and a fetch that failed, are repeated after it. */
   readonly slowMs: number;
   /** No file is added with less room, because the log needs it more. */
   readonly freeBytesMin: number;
@@ -54,6 +56,8 @@ export class Archivist {
   #reported: { readonly plan: string; readonly at: number } | undefined;
   /** By segment: when its fetch failed. */
   readonly #failed = new Map<number, number>();
+  /** Kept, because it is asked for every second and there may be many thousands of segments. */
+  #missing: { readonly asOf: string; readonly segments: readonly Segment[] } | undefined;
   #checkedAt = performance.now();
   /** Random, so that a node that restarts often still checks all files. */
   #checked = Math.floor(Math.random() * 1e6);
@@ -64,8 +68,13 @@ export class Archivist {
   }
 
   /** Segments without a sound file here, oldest first. */
-  get missing(): Segment[] {
-    return this.#remembered().filter((segment) => !this.#options.files.has(segment));
+  get missing(): readonly Segment[] {
+    const { book, files } = this.#options;
+    const { segments, forgotten } = book().archive;
+    const asOf = `${segments.length} ${forgotten} ${files.changes}`;
+    if (this.#missing?.asOf !== asOf)
+      this.#missing = { asOf, segments: this.#remembered().filter((segment) => !files.has(segment)) };
+    return this.#missing.segments;
   }
 
   /** For how long the next segment has been due. */
@@ -160,7 +169,7 @@ export class Archivist {
   async #deleteUnnamed(): Promise<void> {
     const { files, book } = this.#options;
     const { segments, forgotten } = book().archive;
-    if (files.names.size === this.#remembered().length - this.missing.length) return;
+    if (files.names.size === segments.length - forgotten - this.missing.length) return;
     for (const name of files.names) {
       const segment = segments[(numberInName(name) ?? 0) - 1];
       if (segment !== undefined && (segment.number <= forgotten || fileNameOf(segment) !== name))
@@ -173,12 +182,14 @@ export class Archivist {
     this.#checkedAt = performance.now();
     await files.scan();
     const segments = this.#remembered();
-    const segment = segments[++this.#checked % segments.length];
-    if (segment === undefined || !files.names.has(fileNameOf(segment))) return;
-    await files.folder.check(segment).then(
-      () => files.add(segment),
-      (error: unknown) => files.noteFailure(segment, error),
-    );
+    for (let left = Math.min(CHECKED_FILES, segments.length); left > 0; left--) {
+      const segment = segments[++this.#checked % segments.length] as Segment;
+      if (!files.names.has(fileNameOf(segment))) continue;
+      await files.folder.check(segment).then(
+        () => (files.has(segment) ? undefined : files.add(segment)),
+        (error: unknown) => files.noteFailure(segment, error),
+      );
+    }
   }
 
   async #requireRoom(): Promise<void> {

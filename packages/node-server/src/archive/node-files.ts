@@ -1,4 +1,5 @@
 // A node's copy of the archive: its folder, which files of it are sound, and blocks that it borrowed from other members.
+import { stat } from "node:fs/promises";
 import { ArchiveError, type ArchiveFiles, type Segment } from "@quorumbook/betting-core";
 import type { ArchiveFolder } from "./archive-folder.ts";
 import { fileNameOf, type SegmentName } from "./segment-file.ts";
@@ -10,11 +11,15 @@ export class NodeFiles implements ArchiveFiles {
   readonly folder: ArchiveFolder;
   /** Segments that queries have missed. They are fetched first. */
   readonly wanted = new Set<number>();
+  /** Grows whenever `has` may answer otherwise. */
+  changes = 0;
   readonly #onDamage: (message: string) => void;
   #names = new Set<string>();
   /** A damaged file stays until it is replaced: its other blocks may be the last sound copies. */
   readonly #damaged = new Set<string>();
   readonly #borrowed = new Map<string, Uint8Array>();
+  /** When the folder had last changed, as the last two scans saw it. */
+  #changedAt: readonly (number | undefined)[] = [];
 
   constructor(folder: ArchiveFolder, onDamage: (message: string) => void) {
     this.folder = folder;
@@ -28,10 +33,15 @@ export class NodeFiles implements ArchiveFiles {
 
   /** Looks at the folder again, because operators may add and delete files. */
   async scan(): Promise<void> {
+    const changedAt = (await stat(this.folder.path).catch(() => undefined))?.mtimeMs ?? Number.NaN;
+    // Listing years of files is slow. One scan is not enough: a change right after it may keep the folder's time.
+    if (this.#changedAt[0] === changedAt && this.#changedAt[1] === changedAt) return;
     const known = new Set(this.#names);
     const found = await this.folder.list();
     // Files may have been added while the folder was read.
     this.#names = new Set([...found, ...[...this.#names].filter((name) => !known.has(name))]);
+    this.#changedAt = [this.#changedAt[1], changedAt];
+    this.changes++;
   }
 
   /** Whether the file is here, and no damage is known. */
@@ -44,11 +54,13 @@ export class NodeFiles implements ArchiveFiles {
     this.#names.add(fileNameOf(segment));
     this.#damaged.delete(fileNameOf(segment));
     this.wanted.delete(segment.number);
+    this.changes++;
   }
 
   async remove(name: string): Promise<void> {
     await this.folder.remove(name);
     this.#names.delete(name);
+    this.changes++;
   }
 
   read(segment: Segment, block: number): Uint8Array {
@@ -68,6 +80,7 @@ export class NodeFiles implements ArchiveFiles {
     this.wanted.add(segment.number);
     if (!this.has(segment)) return;
     this.#damaged.add(fileNameOf(segment));
+    this.changes++;
     this.#onDamage(`${error.message}. It will be fetched from other members.`);
   }
 

@@ -17,7 +17,7 @@ export const TRAILER_BYTES = 16;
 /** What names a file. */
 export type SegmentName = Pick<Segment, "number" | "hash">;
 
-/** A node looks for each of its thousands of files every second. */
+/** A node looks for each of its thousands of files whenever one changes. */
 const fileNames = new WeakMap<SegmentName, string>();
 
 /** Such as `00000007-9f2c44d1a0b87e63.segment`. */

@@ -120,7 +120,8 @@ function prefetch(state: BookState, commands: (Command | NumberedBet)[], from: n
     rows[count++] = bet.account;
   }
   // Short, separate loops let the cache misses overlap. The result is stored so that the engine keeps the reads.
-  state.ahead = requests.touch(hashes, count) ^ accounts.touch(rows, count);
+  requests.touch(hashes, count);
+  state.ahead = accounts.touch(rows, count);
 }
 
 function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {

@@ -110,6 +110,12 @@ export function paced(book: Book, entry: number, tick: number = entry): Book {
   if (state === undefined) throw new Error("not a book of this library");
   state.settlements.pace = ({ isTick }) => (isTick ? tick : entry);
   state.settlements.sweeps = { betsMin: 2, betsPerEntry: 2 };
+  const { games, large } = state;
+  if (large.from.sums !== 2) {
+    for (const id of games.held) large.drop(id);
+    large.from = { samples: 3, sums: 2 };
+    large.restore(games.held.map((id) => games.get(id)!));
+  }
   state.bettorSums.limits = { betsMin: 2, numbersPerBetMax: 3, betsPerStep: 2, sweptPerStep: 3 };
   return book;
 }

@@ -101,6 +101,6 @@ function bringBack(state: BookState, text: string, parts: readonly Int32Array[])
       bets.digest.add(bets.hashOf(numberIn(rows, at), rows, at));
     }
   }
-  archive.kept.each(id, (bet) => state.reindexBet(game, bet));
-  state.oddsSamples.restore(state, [id]);
+  archive.kept.each(id, (bet) => state.order.add(id, bet));
+  state.large.restore([game]);
 }

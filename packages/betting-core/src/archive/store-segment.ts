@@ -120,9 +120,9 @@ function moveBets(
 }
 
 function dropGames(state: BookState, ids: readonly number[]): void {
-  const { archive, departures, deadHeats, residues, oddsSamples, order } = state;
+  const { archive, departures, large, order } = state;
   for (const id of ids) {
-    for (const table of [archive.kept, departures, deadHeats, residues, oddsSamples, order]) table.drop(id);
+    for (const table of [archive.kept, departures, large, order]) table.drop(id);
     archive.recalled.delete(id);
   }
   state.games.drop(ids);

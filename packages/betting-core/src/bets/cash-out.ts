@@ -31,7 +31,7 @@ export function cashOut(state: BookState, command: CashOut): Outcome<"cashOut"> 
   const own = bets.outcome.get(betId);
   const stake = bets.stake.get(betId);
   const { index, at } = state;
-  state.unindexBet(games.get(id) as GameRecord, betId);
+  state.large.remove(games.get(id) as GameRecord, betId);
   departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
   const game = games.change(id, (record) => {
     addHedge(state, record, betId, stakes);

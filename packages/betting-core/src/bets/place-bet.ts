@@ -21,7 +21,7 @@ export function placeBet(
   const { position, stake } = bet;
   const id = state.postBet(account, bet, odds, game.lastBet);
   const changed = state.games.addBet(game, id, position, stake, promise);
-  state.oddsSamples.take(changed, id, state.indexBet(changed, id, position, stake, promise));
+  state.large.add(changed, id, position, stake, promise);
   state.counters.escrow += stake;
   state.exposeGame(changed);
   return id;

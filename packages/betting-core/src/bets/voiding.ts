@@ -107,7 +107,7 @@ export function voidAll(
     const replacedBy = odds === undefined ? undefined : state.bets.count + 1;
     const rare = { ...present("late", late), ...present("replacedBy", replacedBy) };
     refund(state, changed, account, bet);
-    state.unindexBet(changed, bet);
+    state.large.remove(changed, bet);
     departures.append({ bet, game: id, index, at, forced: beyondMargin > 0, ...rare });
     emitSettled(state, bet);
     if (odds !== undefined) placeReplacement(state, changed, bet, odds);

@@ -5,9 +5,11 @@ import type { CustomerTerms } from "../commands.ts";
 import { partsHex, rehash } from "../digest/book-digest.ts";
 import { CodecError } from "../errors.ts";
 import type { LimitsRecord } from "../state/accounts-table.ts";
+import { gameIn } from "../state/bets-table.ts";
 import { BookState } from "../state/book-state.ts";
 import type { DepartureRecord } from "../state/departures-table.ts";
 import type { FixtureRecord } from "../state/fixtures-table.ts";
+import type { GameRecord } from "../state/game-record.ts";
 import { type Table, tablesOf } from "../state/tables.ts";
 import type { WaitingRecord } from "../state/waiting-table.ts";
 import { type LogIndex, trusted, type UnixMillis, type UserId } from "../units.ts";
@@ -99,10 +101,10 @@ function restoreRow(state: BookState, section: number, text: string, accounts: n
       state.accounts.limits.set(...(JSON.parse(text) as [number, LimitsRecord]));
       return accounts;
     case SECTION.fixtures:
-      state.fixtures.put(...(JSON.parse(text) as [number, FixtureRecord]));
+      state.fixtures.restore(...(JSON.parse(text) as [number, FixtureRecord]));
       return accounts;
     case SECTION.terms:
-      state.terms.put(...(JSON.parse(text) as [number, CustomerTerms]));
+      state.terms.restore(...(JSON.parse(text) as [number, CustomerTerms]));
       return accounts;
     case SECTION.waiting:
       state.waiting.add(JSON.parse(text) as WaitingRecord);
@@ -143,7 +145,7 @@ function begin(state: BookState, header: SnapshotHeader, version: number): void 
 }
 
 function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Array[]): void {
-  const { archive, bets, games, history, ledger } = state;
+  const { archive, bets, games, history, ledger, order } = state;
   const { floor, kept } = archive;
   if (state.version > 1) {
     bets.startAfter(floor.bets);
@@ -153,18 +155,19 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
   history.restore(header.rows.history, header.rows.runs);
   for (const leaf of tail) history.addHashed(leaf);
   state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
-  const index = (bet: number): void => {
-    const id = bets.game.get(bet);
-    const game = games.rests(id) ? undefined : games.get(id);
-    if (game === undefined) throw new CodecError("CODEC_MALFORMED", `bet ${bet} belongs to an unknown game`);
-    state.reindexBet(game, bet);
-  };
+  const held = games.held.map((id) => games.get(id) as GameRecord);
+  const place = (bet: number, words: Int32Array, at: number): void => void order.add(gameIn(words, at), bet);
   for (const game of kept.games()) {
-    kept.each(game, index);
+    kept.each(game, place);
     if (games.get(game)?.result === null) kept.prepare(game);
   }
-  bets.eachYoung(bets.count, index);
-  state.oddsSamples.restore(state, games.held);
+  bets.eachYoung(bets.count, place);
+  if (
+    held.reduce((sum, { text }) => sum + order.countOf(text.id), 0) !==
+    kept.count + bets.count - floor.bets
+  )
+    throw new CodecError("CODEC_MALFORMED", "a bet belongs to an unknown game");
+  state.large.restore(held);
   state.requests.reindex(archive);
 }
 

@@ -12,13 +12,13 @@ const SHARD_HOMES_MIN = 8;
 const SPILL_MAX = 64;
 
 /**
- * A shard grows by a quarter when it is 86 % full, so a value takes 9 to 12 bytes. In a fuller shard, an insertion would
+ * A shard grows by a quarter when it is 86 % full, so a value takes 10.4 bytes on average. In a fuller shard, an insertion would
  * shift runs of 50 places. Growing is one sequential copy.
  */
 const GROWTH = 5 / 4;
 const USED_MAX = 0.86;
-/** Headroom of a shard that is built in bulk. */
-const SHARD_ROOM = 1.1;
+/** So many values are prefetched at once. */
+const BULK = 64;
 
 /**
  * A place is two words: the lower 32 bits of the value, and a tag. The tag holds the lower 22 bits of the hash and the
@@ -37,36 +37,33 @@ export interface Match {
   matches(value: number): boolean;
 }
 
-/** Gives each value with its hash to `take`; called twice, and must give the same ones. */
+/** Gives each value with its hash to `take`. */
 export type Listing = (take: (hash: number, value: number) => void) => void;
 
 export class HashIndex {
   readonly #shards: (Uint32Array | undefined)[] = Array.from({ length: SHARDS });
   readonly #used = new Uint32Array(SHARDS);
+  /** Receives prefetched values, which have no meaning. */
+  ahead = 0;
 
-  /** Builds the index shard by shard, so that each is filled while it is in the cache. */
-  static of(list: Listing): HashIndex {
+  /** Builds an index in bulk. @param count about how many values the list has */
+  static of(count: number, list: Listing): HashIndex {
     const index = new HashIndex();
-    const ends = new Uint32Array(SHARDS + 1);
-    list((hash) => {
-      ends[shardOf(hash) + 1] = (ends[shardOf(hash) + 1] as number) + 1;
-    });
     for (let shard = 0; shard < SHARDS; shard++)
-      ends[shard + 1] = (ends[shard + 1] as number) + (ends[shard] as number);
-    const hashes = new Int32Array(ends[SHARDS] as number);
-    const values = new Float64Array(hashes.length);
-    // The end of one shard's values is where the next one's begin.
+      index.#shards[shard] = emptyShard(homesAbove(count / SHARDS / USED_MAX, shard));
+    const [hashes, values] = [new Int32Array(BULK), new Float64Array(BULK)];
+    let waiting = 0;
+    const flush = (): void => {
+      index.touch(hashes, waiting);
+      for (let at = 0; at < waiting; at++) index.insert(hashes[at] as number, values[at] as number);
+      waiting = 0;
+    };
     list((hash, value) => {
-      const at = ends[shardOf(hash)] as number;
-      ends[shardOf(hash)] = at + 1;
-      hashes[at] = hash;
-      values[at] = value;
+      hashes[waiting] = hash;
+      values[waiting] = value;
+      if (++waiting === BULK) flush();
     });
-    for (let shard = 0, at = 0; shard < SHARDS; shard++) {
-      const end = ends[shard] as number;
-      if (at < end) index.#shards[shard] = emptyShard(Math.ceil(((end - at) / USED_MAX) * SHARD_ROOM));
-      for (; at < end; at++) index.insert(hashes[at] as number, values[at] as number);
-    }
+    flush();
     return index;
   }
 
@@ -88,8 +85,8 @@ export class HashIndex {
     }
   }
 
-  /** Prefetches the places of hashes. @returns a number without meaning */
-  touch(hashes: Int32Array, count: number): number {
+  /** Prefetches the places of hashes. */
+  touch(hashes: Int32Array, count: number): void {
     const shards = this.#shards;
     let read = 0;
     for (let at = 0; at < count; at++) {
@@ -101,7 +98,8 @@ export class HashIndex {
       read ^=
         (places[home] as number) ^ (places[home + LINE_WORDS] ?? 0) ^ (places[home + 2 * LINE_WORDS] ?? 0);
     }
-    return read;
+    // It is stored so that the engine keeps the reads.
+    this.ahead = read;
   }
 
   /** @param value 1 … 2^42 − 1, not yet in the index; 0 is an empty place */
@@ -112,7 +110,8 @@ export class HashIndex {
     this.#used[shard] = used;
     const end = put(places, value, tagOf(hash, value));
     // The last place must stay empty, because it ends every search.
-    if (end === places.length || used > homesOf(places) * USED_MAX) this.#shards[shard] = grown(places);
+    if (end === places.length || used > homesOf(places) * USED_MAX)
+      this.#shards[shard] = grown(places, shard);
   }
 
   /** Takes the value out; those that it displaced move back, so that no tombstones pile up. */
@@ -144,10 +143,17 @@ function homesOf(places: Uint32Array): number {
   return Math.max(count - SPILL_MAX, count >>> 1);
 }
 
+/** The shard's next size. Each has its own steps, so that the shards do not all grow at the same time. */
+function homesAbove(homes: number, shard: number): number {
+  let size = SHARD_HOMES_MIN * (1 + ((GROWTH - 1) * shard) / SHARDS);
+  while (Math.floor(size) <= homes) size *= GROWTH;
+  return Math.floor(size);
+}
+
 /** Copies the entries into a larger shard whose last place stays empty. */
-function grown(places: Uint32Array): Uint32Array {
+function grown(places: Uint32Array, shard: number): Uint32Array {
   for (let homes = homesOf(places); ; ) {
-    homes = Math.ceil(homes * GROWTH);
+    homes = homesAbove(homes, shard);
     const larger = emptyShard(homes);
     let next = 0;
     for (let place = 0; place < places.length; place += WORDS) {

@@ -43,17 +43,21 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
   if (result === null) return 0;
   if (result.type === "withdrawn") return standingOn(game, result.outcome);
   if (isRefunded(game, result)) return standingStakes(game);
-  if (state.games.rests(game.text.id)) return paidAtRest(state, game, result);
-  if (strategyOf(game).pool) return sharesOf(state, game, winnersOf(result));
+  const { id } = game.text;
+  // A game at rest knows what its own result paid.
+  if (state.games.rests(id))
+    return sameResult(game.result, result) ? state.files.game(id).paid : paidByBets(state, game, result);
+  if (strategyOf(game).pool)
+    return state.large.hasSums(game)
+      ? sharesOf(state, game, winnersOf(result))
+      : paidByBets(state, game, result);
   const grades = gradesUnder(game, result);
   const known = grades.map((grade, position) => paidBySums(state, game, position, grade));
   const sums = known.every((each) => each !== undefined) ? known : sumPayouts(state, game, grades);
   return sums.reduce((sum, each) => sum + each, 0);
 }
 
-/** A game at rest has no sums of remainders. It knows what its own result paid; any other reads each bet. */
-function paidAtRest(state: BookState, game: GameRecord, result: GameResult): number {
-  if (sameResult(game.result, result)) return state.files.game(game.text.id).paid;
+function paidByBets(state: BookState, game: GameRecord, result: GameResult): number {
   let paid = 0;
   state.bets.eachOfGame(game.lastBet, (bet) => {
     if (stands(state, game, bet)) paid += payoutUnder(state, game, result, bet);
@@ -61,9 +65,9 @@ function paidAtRest(state: BookState, game: GameRecord, result: GameResult): num
   return paid;
 }
 
-/** What a grade pays on an outcome, in O(1). Undefined if only the bets tell: parts such as 2/3, ties after a deduction. */
+/** What a grade pays on an outcome, in O(1). Undefined if only the bets tell, as for parts such as 2/3. */
 function paidBySums(
-  { deadHeats }: BookState,
+  { large }: BookState,
   game: GameRecord,
   position: number,
   grade: Grade,
@@ -71,7 +75,8 @@ function paidBySums(
   if (grade === "lost" || game.betCounts[position] === 0) return 0;
   if (grade === "won") return promisedOn(game, position);
   if (grade === "void") return standingOn(game, position);
-  if (hasDeductions(game)) return undefined;
+  if (!large.hasSums(game) || hasDeductions(game)) return undefined;
+  const { deadHeats } = large;
   if (grade === "halfWon" || grade === "halfLost")
     return deadHeats.halved(game, position, grade === "halfWon");
   const divisor = Number(grade.slice(2));
@@ -81,7 +86,7 @@ function paidBySums(
 }
 
 /** What a pool pays to all stakes on those outcomes. */
-function sharesOf({ residues }: BookState, game: GameRecord, winners: readonly number[]): number {
+function sharesOf({ large: { residues } }: BookState, game: GameRecord, winners: readonly number[]): number {
   const { id, pricing } = game.text;
   // Dividends are on the tick, which divides the scale.
   const { tick } = pricing;

@@ -1,6 +1,7 @@
 // A game's odds from its opening to now. The cost does not grow with the number of its bets.
 
 import { pricesOf } from "../games/market-prices.ts";
+import { promiseOf } from "../games/payout-rule.ts";
 import { shownOdds } from "../queries/game-queries.ts";
 import type { BookState } from "../state/book-state.ts";
 import { emptyGame, type GameRecord, type QuoteHistory } from "../state/game-record.ts";
@@ -34,7 +35,7 @@ function quotedPoints({ points }: QuoteHistory, outcomes: number): OddsPoint[] {
 }
 
 function sampled(state: BookState, game: GameRecord): OddsPoint[] {
-  const samples = state.oddsSamples
+  const samples = state.large.samples
     .of(game)
     .map(([bet = 0, ...odds]) => pointOf(placementOf(state, bet), odds));
   return [pointOf(opening(game), pricesOf(emptyGame(game.text, 0)).odds), ...samples];
@@ -58,6 +59,7 @@ function replayed(state: BookState, game: GameRecord, since: number): OddsPoint[
 
 /** Visits the game at its opening, and after each entry that moved its odds. */
 function play(state: BookState, game: GameRecord, visit: (moment: Moment, then: GameRecord) => void): void {
+  const { bets } = state;
   const replay = new OddsReplay(state, game);
   const played = (moment: Moment): void => visit(moment, replay.game);
   played(opening(game));
@@ -65,7 +67,8 @@ function play(state: BookState, game: GameRecord, visit: (moment: Moment, then: 
     const bet = state.order.betAt(game.text.id, place);
     const moment = placementOf(state, bet);
     replay.playMoves(moment.index - 1, played);
-    replay.playBet(bet);
+    const stake = bets.stake.get(bet);
+    replay.playBet(bet, bets.outcome.get(bet), stake, promiseOf(game, stake, bets.odds.get(bet)));
     played(moment);
   }
   replay.playMoves(state.index, played);

@@ -13,8 +13,6 @@ type Move = DepartureRecord | Withdrawal;
 export class OddsReplay {
   /** The game as far as it was played. Deductions are left out: no odds depend on them. */
   readonly game: GameRecord;
-  /** How many bets were played. */
-  bets = 0;
   readonly #state: BookState;
   /** Those still to be played, newest first. */
   readonly #moves: Move[];
@@ -28,10 +26,9 @@ export class OddsReplay {
   }
 
   /** Plays the game's next bet, and the moves before it. */
-  playBet(bet: number): void {
+  playBet(bet: number, position: number, stake: number, promise: number): void {
     if (this.#moves.length > 0) this.playMoves(this.#state.bets.index.get(bet));
-    this.#count(bet, 1);
-    this.bets++;
+    countBet(this.game, position, stake, promise, 1);
   }
 
   /** Plays the moves up to a log index. @param played called after the last move of each entry */
@@ -40,16 +37,16 @@ export class OddsReplay {
     for (let move = moves.at(-1); move !== undefined && move.index <= upTo; move = moves.at(-1)) {
       moves.pop();
       if ("outcome" in move) takeOutcomeOut(this.game, move);
-      else if (move.cashOut === undefined) this.#count(move.bet, -1);
+      else if (move.cashOut === undefined) this.#takeOut(move.bet);
       else addHedge(this.#state, this.game, move.bet, move.cashOut.hedge);
       this.game.prices = null;
       if (moves.at(-1)?.index !== move.index) played?.(move);
     }
   }
 
-  #count(bet: number, sign: 1 | -1): void {
+  #takeOut(bet: number): void {
     const { bets } = this.#state;
     const stake = bets.stake.get(bet);
-    countBet(this.game, bets.outcome.get(bet), stake, promiseOf(this.game, stake, bets.odds.get(bet)), sign);
+    countBet(this.game, bets.outcome.get(bet), stake, promiseOf(this.game, stake, bets.odds.get(bet)), -1);
   }
 }

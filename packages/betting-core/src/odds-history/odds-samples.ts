@@ -1,10 +1,7 @@
-// The odds of a game after every so many bets, so that the chart of a large game needs no look at its bets. Derived from
-// the bets: not part of snapshots or digest.
+// The odds of a large game after every so many bets, so that its chart needs no look at them.
 
 import { pricesOf } from "../games/market-prices.ts";
-import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
-import { OddsReplay } from "./odds-replay.ts";
 import { rowsIn } from "./rows-in.ts";
 
 /** Bets between two samples, initially. Under a byte a bet with three outcomes. */
@@ -28,25 +25,6 @@ export class OddsSamples {
 
   drop(game: number): void {
     this.#games.delete(game);
-  }
-
-  /** Takes the samples of restored or recalled games again, in one pass over the bets. */
-  restore(state: BookState, ids: readonly number[]): void {
-    const { archive, bets, games, order } = state;
-    const replays = new Map<number, OddsReplay>();
-    const play = (replay: OddsReplay | undefined, bet: number): void => {
-      if (replay === undefined) return;
-      replay.playBet(bet);
-      this.take(replay.game, bet, replay.bets);
-    };
-    for (const id of ids) {
-      const game = games.get(id);
-      if (game?.quotes !== null || order.countOf(id) < STRIDE_MIN) continue;
-      const replay = new OddsReplay(state, game);
-      archive.kept.each(id, (bet) => play(replay, bet));
-      if (game.lastBet >= bets.first) replays.set(id, replay);
-    }
-    if (replays.size > 0) bets.eachYoung(bets.count, (bet) => play(replays.get(bets.game.get(bet)), bet));
   }
 
   #sample(game: GameRecord, bet: number, place: number): void {

@@ -105,8 +105,8 @@ export class RequestsTable implements Match {
   }
 
   /** Prefetches the index slots of requests. */
-  touch(scattered: Int32Array, count: number): number {
-    return this.#index.touch(scattered, count);
+  touch(scattered: Int32Array, count: number): void {
+    this.#index.touch(scattered, count);
   }
 
   recordOf(slot: Slot): RequestRecord {
@@ -190,7 +190,8 @@ export class RequestsTable implements Match {
   /** Makes restored rows findable. */
   reindex({ kept, recalled }: ArchiveTable): void {
     const bets = this.#bets;
-    this.#index = HashIndex.of((take) => {
+    const count = bets.keyed + kept.count + this.kept.size + this.day.size + this.hour.size;
+    this.#index = HashIndex.of(count, (take) => {
       const takeBet = (bet: number, words: Int32Array, at: number): void => {
         const request = requestIn(words, at);
         if (request !== undefined) take(this.#scatter.of(request.low, request.high), bet * 4 + BET);

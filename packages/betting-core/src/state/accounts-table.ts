@@ -61,7 +61,10 @@ export class AccountsTable {
     let read = 0;
     for (let at = 0; at < count; at++) {
       const first = (rows[at] as number) * FIELDS;
-      read ^= this.records.page(pageOf(first))?.[first & PAGE_MASK] ?? 0;
+      const page = this.records.page(pageOf(first));
+      // A page does not begin with a cache line, so a row may lie in two.
+      if (page !== undefined)
+        read += (page[first & PAGE_MASK] as number) + (page[(first & PAGE_MASK) + 2] as number);
     }
     return read;
   }

@@ -156,8 +156,11 @@ export class BetsTable {
 
   /** Visits the bets in `rows` up to that one, oldest first. The row is in `words` from `at` on. */
   eachYoung(last: number, visit: (bet: number, words: Int32Array, at: number) => void): void {
-    for (let bet = Math.max(1, this.first); bet <= last; bet++)
-      visit(bet, this.wordsOf(bet), this.placeOf(bet));
+    for (let bet = Math.max(1, this.first); bet <= last; ) {
+      const words = this.wordsOf(bet);
+      for (let at = this.placeOf(bet); at < words.length && bet <= last; at += BET_WORDS)
+        visit(bet++, words, at);
+    }
   }
 
   /** The words that have the bet's row, from `placeOf` on. */
@@ -197,10 +200,10 @@ export class BetsTable {
 
   /** Finds out which ledger rows are stakes, and how many requests there are. */
   reindex({ stakes }: LedgerTable): void {
-    for (let bet = Math.max(1, this.first); bet <= this.count; bet++) {
-      stakes.add(this.posting.get(bet));
-      if (this.isKeyed(bet)) this.keyed++;
-    }
+    this.eachYoung(this.count, (_bet, words, at) => {
+      stakes.add(((words[at + 13] as number) & 0xff) * UPPER + ((words[at + 6] as number) >>> 0));
+      if (((words[at + 15] as number) & KEYED) !== 0) this.keyed++;
+    });
   }
 
   rehash(kept: KeptBets): void {
@@ -222,6 +225,11 @@ export class BetsTable {
   #word(bet: number, word: number): number {
     return this.wordsOf(bet)[this.placeOf(bet) + word] as number;
   }
+}
+
+/** The game of the row that is in `words` from `at` on. */
+export function gameIn(words: Int32Array, at: number): number {
+  return words[at + 1] as number;
 }
 
 /** The hash of the request in a row; undefined if it came without a key. */

@@ -1,6 +1,7 @@
 // Stakes and agreed payouts by account and outcome, so that a result need not read an account's bets. Kept only for
 // large games at fixed odds whose bettors have many bets each. Derived from the bets: not part of snapshots or digest.
 
+import { strategyOf } from "../games/market-prices.ts";
 import { payoutOf } from "../money.ts";
 import { type MinorUnits, type Odds, trusted } from "../units.ts";
 import type { BetOrder } from "./bet-order.ts";
@@ -52,12 +53,12 @@ export class BettorSums {
     this.#departures = departures;
   }
 
-  /** Call it after each bet on a game at fixed odds. Amortized O(1). */
-  add({ text, staked, result }: GameRecord, count: number): void {
+  /** Call it after each bet on a large game. Amortized O(1). */
+  add(game: GameRecord, count: number): void {
     const { betsMin, betsPerStep } = this.limits;
     // During a restore the game may have a result already.
-    if (count >= betsMin && count % betsPerStep === 0 && result === null)
-      this.#step(text.id, staked.length, count);
+    if (count >= betsMin && count % betsPerStep === 0 && game.result === null && !strategyOf(game).pool)
+      this.#step(game.text.id, game.staked.length, count);
   }
 
   /** Takes out a bet that is about to leave its game. */

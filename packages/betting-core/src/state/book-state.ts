@@ -11,9 +11,6 @@ import type { CustomerTerms, Rules } from "../commands.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import { Hasher } from "../digest/hasher.ts";
 import type { BalanceCause, BalanceChanged, BookChanged, BookEvent } from "../events.ts";
-import { strategyOf } from "../games/market-prices.ts";
-import { promiseOf } from "../games/payout-rule.ts";
-import { OddsSamples } from "../odds-history/odds-samples.ts";
 import type { WalkMark } from "../queries/house-statement.ts";
 import { OwnerTallies } from "../queries/owner-tallies.ts";
 import { REQUEST_ROWS } from "../requests/request-rows.ts";
@@ -25,7 +22,6 @@ import { credit } from "../settlements/write-rows.ts";
 import {
   type LogIndex,
   type MinorUnits,
-  ODDS_SCALE,
   ROWS_MAX,
   type Sequence,
   trusted,
@@ -37,7 +33,6 @@ import { AuditTable } from "./audit-table.ts";
 import { BetOrder } from "./bet-order.ts";
 import { BetsTable } from "./bets-table.ts";
 import { BettorSums } from "./bettor-sums.ts";
-import { DeadHeats } from "./dead-heats.ts";
 import { Deadlines } from "./deadlines.ts";
 import { DeparturesTable } from "./departures-table.ts";
 import { DrawsTable } from "./draws-table.ts";
@@ -45,9 +40,9 @@ import { FixturesTable } from "./fixtures-table.ts";
 import { type GameRecord, NONE } from "./game-record.ts";
 import { GamesTable } from "./games-table.ts";
 import { HistoryTable } from "./history-table.ts";
+import { LargeGames } from "./large-games.ts";
 import { LedgerTable } from "./ledger-table.ts";
 import { RecordTable } from "./record-table.ts";
-import { StakeResidues } from "./stake-residues.ts";
 import { TAG } from "./tags.ts";
 import { WaitingTable } from "./waiting-table.ts";
 
@@ -104,13 +99,9 @@ export class BookState {
       ? (this.draws.get(id)?.revealBy ?? NONE)
       : NONE,
   );
-  readonly oddsSamples = new OddsSamples();
   readonly gifts = new LockedGifts();
   readonly order = new BetOrder(this.bets);
-  /** Of games that are priced as a pool. */
-  readonly residues = new StakeResidues();
-  /** Of games at fixed odds. */
-  readonly deadHeats = new DeadHeats();
+  readonly large: LargeGames = new LargeGames(this);
   /** Of large games at fixed odds. */
   readonly bettorSums = new BettorSums(this.bets, this.order, this.departures);
   readonly owners = new OwnerTallies();
@@ -208,49 +199,6 @@ export class BookState {
     if (hasKey) requests.recordBet(id);
     this.counters.balances -= stake;
     return id;
-  }
-
-  /** Adds a written bet to the derived indexes. @returns its place in its game */
-  indexBet(game: GameRecord, bet: number, position: number, stake: number, promise: number): number {
-    const place = this.order.add(game.text.id, bet);
-    const { pool } = strategyOf(game);
-    if (!this.departures.has(bet)) this.#sum(game, pool, position, stake, promise, 1);
-    if (!pool) this.bettorSums.add(game, place);
-    return place;
-  }
-
-  /** The same for a bet that was restored or recalled. */
-  reindexBet(game: GameRecord, bet: number): void {
-    const stake = this.bets.stake.get(bet);
-    this.indexBet(
-      game,
-      bet,
-      this.bets.outcome.get(bet),
-      stake,
-      promiseOf(game, stake, this.bets.odds.get(bet)),
-    );
-  }
-
-  /** Removes a bet from the derived sums before it leaves its game. It keeps its place. */
-  unindexBet(game: GameRecord, bet: number): void {
-    const stake = this.bets.stake.get(bet);
-    const promise = promiseOf(game, stake, this.bets.odds.get(bet));
-    this.#sum(game, strategyOf(game).pool, this.bets.outcome.get(bet), stake, promise, -1);
-    this.bettorSums.remove(game, bet);
-  }
-
-  /** Updates the remainders that give the exact sum of rounded payouts. */
-  #sum(
-    game: GameRecord,
-    pool: boolean,
-    position: number,
-    stake: number,
-    promise: number,
-    sign: 1 | -1,
-  ): void {
-    const { text } = game;
-    if (pool) this.residues.take(text.id, position, stake, ODDS_SCALE / text.pricing.tick, sign);
-    else this.deadHeats.take(game, position, stake, promise, sign);
   }
 
   /**

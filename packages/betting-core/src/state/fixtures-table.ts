@@ -47,13 +47,13 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
     return this.get(this.#byRef.get(ref) ?? 0);
   }
 
-  override put(id: number, fixture: FixtureRecord): void {
+  override restore(id: number, fixture: FixtureRecord): void {
     const before = this.get(id);
     if (before?.startsAt !== fixture.startsAt) {
       if (before !== undefined) this.#byStart.splice(this.#placeOf(before.startsAt, id), 1);
       this.#byStart.splice(this.#placeOf(fixture.startsAt, id), 0, id);
     }
-    super.put(id, fixture);
+    super.restore(id, fixture);
     this.#byRef.set(fixture.ref, id);
     this.abandoning.watch(id);
   }

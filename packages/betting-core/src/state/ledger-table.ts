@@ -187,8 +187,19 @@ export class LedgerTable implements LedgerFields {
   }
 
   #eachHash(last: number, visit: (hash: Hasher) => void): void {
-    for (let row = this.#archive.floor.ledger + 1; row <= last; row++) {
-      if (!this.stakes.has(row) && this.has(row)) visit(this.#hash(row, this.#rowAt(row)));
+    const { stakes, columns } = this;
+    const { floor } = this.#archive;
+    for (let row = floor.ledger + 1, place = floor.ledger - floor.bets; row <= last; row++) {
+      if (stakes.has(row)) continue;
+      const account = columns.account.get(++place);
+      if (account === 0) continue;
+      const [cause, reference] = [columns.cause.get(place), columns.reference.get(place)];
+      const [balance, at, index] = [
+        columns.balance.get(place),
+        columns.at.get(place),
+        columns.index.get(place),
+      ];
+      visit(this.#hash(row, { account, cause, reference, balance, at, index }));
     }
   }
 

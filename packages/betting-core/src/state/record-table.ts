@@ -24,9 +24,14 @@ export class RecordTable<Row> {
 
   put(row: number, record: Row): void {
     if (this.get(row) !== undefined) this.digest.remove(this.#hash(row));
+    this.restore(row, record);
+    this.digest.add(this.#hash(row));
+  }
+
+  /** Puts a row without touching the digest. */
+  restore(row: number, record: Row): void {
     this.records.set(row, record);
     this.count = Math.max(this.count, row);
-    this.digest.add(this.#hash(row));
   }
 
   rehash(): void {

@@ -1,12 +1,12 @@
-// The total of a dead heat at fixed odds is exact without reading the bets.
+// The total of a dead heat is exact, and a large game knows it without reading its bets.
 
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
-import { amount, betId, checkBook, createBook, gameId, minorUnits, restoreBook } from "../../src/index.ts";
+import { expect, test, vi } from "vitest";
+import { amount, betId, type Book, checkBook, createBook, minorUnits, restoreBook } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { ADMIN, ALICE, Bench, bet, betsOn, paced } from "../fixtures.ts";
 
-const BETS_MIN = 4;
+const LARGE = 65_536;
 
 test("the total equals the sum of the rounded payouts, also after bets have left", async () => {
   const step = fc.record({
@@ -53,22 +53,28 @@ test("the total equals the sum of the rounded payouts, also after bets have left
   );
 });
 
-test("a large game's bets are not scanned", () => {
-  const bench = new Bench(paced(createBook({ openingBankroll: minorUnits(100_000_000) }), 0));
-  bench.game({ price: { margin: minorUnits(1_000_000) } });
-  for (let number = 0; number < BETS_MIN * 3; number++) {
-    bench.accept(bet({ outcome: number % 2 === 0 ? "opt1" : "opt2", stake: amount(100 + number) }));
-  }
-  const { bets, settlements } = stateOf.get(bench.book) ?? {};
-  if (bets === undefined || settlements === undefined) throw new Error("not a book of this library");
-  settlements.sweeps = { betsMin: Number.POSITIVE_INFINITY, betsPerEntry: 0 };
-  const looked: number[] = [];
-  const get = bets.odds.get.bind(bets.odds);
-  bets.odds.get = (row) => {
-    looked.push(row);
-    return get(row);
-  };
-  bench.accept({ type: "closeGame", actor: ADMIN, gameId: gameId(1) });
-  bench.accept({ type: "settleGame", actor: ADMIN, gameId: gameId(1), winners: ["opt1", "opt2"] });
-  expect(looked).toEqual([]);
-});
+test.each(["ratio/pre", "tote"] as const)(
+  "a %s game pays the same by its bets and, once it is large, without reading them",
+  async (strategy) => {
+    const money = { openingBankroll: minorUnits(1e11), welcomeBalance: minorUnits(1e9) };
+    const bench = new Bench(createBook(money));
+    const id = bench.game({ price: { strategy, margin: minorUnits(1e9), commissionBp: 500 } });
+    const place = (number: number) =>
+      bench.accept(bet({ outcome: `opt${1 + (number % 2)}`, stake: amount(100 + (number % 97)) }));
+    const paidBy = (book: Book) => {
+      const passes = vi.spyOn(stateOf.get(book)!.bets, "eachOfGame");
+      const paid = book.settlePreview(id, { winners: ["opt1", "opt2"] })?.paid;
+      const hasRead = passes.mock.calls.length > 0;
+      passes.mockRestore();
+      return { paid, hasRead };
+    };
+    for (let number = 1; number < LARGE; number++) place(number);
+    bench.accept({ type: "voidBet", actor: ADMIN, betId: betId(7), reason: "x", force: true });
+    const small = paidBy(bench.book);
+    expect(small.hasRead).toBe(true);
+    place(LARGE);
+    bench.accept({ type: "voidBet", actor: ADMIN, betId: betId(LARGE), reason: "x", force: true });
+    expect(paidBy(bench.book)).toEqual({ ...small, hasRead: false });
+    expect(paidBy(await restoreBook(bench.book.snapshot().encode()))).toEqual({ ...small, hasRead: false });
+  },
+);

@@ -26,7 +26,7 @@ test("finds exactly the values it holds, through collisions, removals, growth an
           model.delete(oldest);
         }
       }
-      const made = HashIndex.of((take) => {
+      const made = HashIndex.of(model.size, (take) => {
         for (const [value, itsHash] of model) take(itsHash, value);
       });
       for (const [value, itsHash] of model) {
@@ -44,7 +44,7 @@ test("crafted hashes are found as fast as others, also in an index built in bulk
   const began = performance.now();
   const grown = new HashIndex();
   for (let value = 1; value <= count; value++) grown.insert(scatter.of(0, value), value);
-  const made = HashIndex.of((take) => {
+  const made = HashIndex.of(count, (take) => {
     for (let value = 1; value <= count; value++) take(scatter.of(0, value), value);
   });
   let missed = 0;

@@ -100,6 +100,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   machine.listen({
     onApplied: ({ index, command, applied: { outcome } }) => {
       appliedAt = performance.now();
+      if (logger.level !== "debug" && logger.level !== "trace") return;
       // Every node logs this, so a request can be traced by its index or key.
       logger.debug(
         {

@@ -35,6 +35,8 @@ const BOOK_INTERVAL_MS = 200;
 const BETS_INTERVAL_MS = 200;
 /** How often the cluster is checked. A change of leader is sent at once. */
 const CLUSTER_INTERVAL_MS = 1_000;
+/** After a restart, only so many of the log's last entries make events. The feed would not hold many more. */
+const REPLAYED_MAX = 100_000;
 
 export class Broadcaster implements MachineListener {
   readonly feed: EventFeed;
@@ -47,6 +49,7 @@ export class Broadcaster implements MachineListener {
   readonly #onError: (error: unknown) => void;
   readonly #conflation: Conflation;
   readonly #news: SettlementNews;
+  readonly #skipsUpTo: number;
   #bookTimer: (() => void) | undefined;
   #betsTimer: (() => void) | undefined;
   #clusterTimer: (() => void) | undefined;
@@ -65,6 +68,7 @@ export class Broadcaster implements MachineListener {
     this.feed = feed;
     // The book may come from a snapshot. The feed has no events from before it.
     this.feed.reset(services.machine.book.index);
+    this.#skipsUpTo = services.log.status().lastIndex - REPLAYED_MAX;
     this.#conflation = new Conflation((items) => this.#broadcastPublic(items), clock);
     this.#news = new SettlementNews(
       {
@@ -89,9 +93,13 @@ export class Broadcaster implements MachineListener {
 
   /** A failed broadcast must not stop the book. All connections are cut instead, and clients return for a snapshot. */
   onApplied(entry: AppliedEntry): void {
-    if (entry.applied.events.length === 0) return;
+    if (entry.index <= this.#skipsUpTo && this.sessions.size === 0) {
+      this.feed.reset(entry.index);
+      return;
+    }
     try {
-      this.#broadcastEntry(entry);
+      // A bet makes its events each time they are read.
+      this.#broadcastEntry(entry, entry.applied.events);
     } catch (error) {
       this.#disconnectAll(error);
     }
@@ -105,8 +113,8 @@ export class Broadcaster implements MachineListener {
     for (const session of this.sessions) session.terminate();
   }
 
-  #broadcastEntry({ index, command, applied }: AppliedEntry): void {
-    for (const event of applied.events) {
+  #broadcastEntry({ index, command }: AppliedEntry, events: readonly BookEvent[]): void {
+    for (const event of events) {
       switch (event.type) {
         case "gameCreated": {
           const game = this.#services.machine.book.game(event.gameId);
@@ -133,11 +141,11 @@ export class Broadcaster implements MachineListener {
             event,
             // A tick or an admin's correction places bets too. Their keys are not the bettor's.
             requestId: command.type === "placeBet" ? command.key : event.key,
-            odds: oddsAfter(applied.events, event.bet.gameId),
+            odds: oddsAfter(events, event.bet.gameId),
           });
           break;
         case "betsSettled":
-          this.#addSettlement({ index, event }, applied.events);
+          this.#addSettlement({ index, event }, events);
           break;
         case "betWaiting":
         case "betRefused":

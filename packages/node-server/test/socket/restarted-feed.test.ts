@@ -1,5 +1,5 @@
 // A node whose book came out of a snapshot when it started, as after a restart.
-import { userId } from "@quorumbook/betting-core";
+import { amount, gameId, odds, userId } from "@quorumbook/betting-core";
 import pino from "pino";
 import { afterEach, describe, expect, it } from "vitest";
 import { createGameNode, type GameNode } from "../../src/game-node.ts";
@@ -18,12 +18,12 @@ afterEach(async () => {
 });
 
 /** A node started on a snapshot of another's book, in which somebody has bet; and the index of that. */
-async function restarted(): Promise<number> {
+async function restarted(lastIndex = 0): Promise<number> {
   const before = await startMemoryNode();
-  const gameId = await before.openGame();
+  const id = await before.openGame();
   const placed = await before.post(
     "/api/bets",
-    { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" },
+    { gameId: id, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" },
     { as: "ann" },
   );
   expect(placed.status, placed.text).toBe(201);
@@ -34,7 +34,10 @@ async function restarted(): Promise<number> {
   node = await createGameNode({
     openLog: async (fresh) => {
       await fresh.restore(snapshot.encode());
-      return new MemoryLog(fresh, now);
+      const log = new MemoryLog(fresh, now);
+      log.lead(false);
+      const status = log.status();
+      return Object.assign(log, { status: () => ({ ...status, lastIndex }) });
     },
     peerUrls: new Map(),
     jwksUrl: new URL("http://auth.invalid/jwks.json"),
@@ -61,6 +64,18 @@ describe("the feed of a node that started from a snapshot", () => {
     expect(feed.personalSince(ann, index - 1, node.services.machine.book)).toBeUndefined();
     expect([...(feed.publicSince(index) ?? ["undefined"])]).toEqual([]);
     expect([...(feed.personalSince(ann, index, node.services.machine.book) ?? ["undefined"])]).toEqual([]);
+  });
+
+  it("skips the events of a long log up to its last 100 000 entries", async () => {
+    await restarted(100_050);
+    const { broadcaster, services } = node;
+    const terms = { gameId: gameId(1), outcome: "opt1", stake: amount(100), odds: odds(10_100) };
+    const command = { type: "placeBet", actor: userId("ann"), ...terms, accept: "any" } as const;
+    for (const index of [49, 50, 51]) services.machine.apply({ index, at: now(), version: 2, command });
+    const since = (index: number) =>
+      broadcaster.feed.personalSince(command.actor, index, services.machine.book)?.map((item) => item.index);
+    expect(since(49)).toBeUndefined();
+    expect(since(50)).toEqual([51, 51]);
   });
 
   it("gives a snapshot of all games that one may resume from", async () => {

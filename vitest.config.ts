@@ -18,6 +18,8 @@ if (noUws !== undefined) process.stderr.write(`left out: tests on uWebSockets.js
 
 const unit = {
   name: "unit",
+  // The project `archived` is their second pass.
+  env: { QUORUMBOOK_ARCHIVE_TEST_ROWS: "" },
   setupFiles: ["packages/test-support/src/seeded-properties.ts"],
   include: [
     "packages/*/test/**/*.test.ts",

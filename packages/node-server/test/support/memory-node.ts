@@ -96,6 +96,8 @@ export function freshKey(): string {
 }
 
 export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<TestNode> {
+  if (process.env["QUORUMBOOK_ARCHIVE_TEST_ROWS"] && options.archive === undefined)
+    await import("../../../betting-core/test/support/archive-at-once.ts");
   let time = Date.parse("2026-11-22T12:00:00Z");
   const now = (): number => time;
   const issuer = await createTokenIssuer(now);

@@ -13,6 +13,7 @@ import { httpJson } from "../../src/lib/http-json.ts";
 import { sourceFlags } from "../../src/lib/program-files.ts";
 import { until } from "../../src/lib/until.ts";
 
+const { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS } = process.env;
 const START_MS = 100_000;
 
 let folder: string;
@@ -21,7 +22,7 @@ let system: ChildProcess;
 
 async function start(): Promise<ControlClient> {
   system = spawn(process.execPath, [...sourceFlags, commandFile, "start"], {
-    env: { PATH: process.env["PATH"], PORT: String(port), QUORUMBOOK_DATA: folder },
+    env: { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS, PORT: String(port), QUORUMBOOK_DATA: folder },
     stdio: ["ignore", "pipe", "inherit"],
   });
   let output = "";

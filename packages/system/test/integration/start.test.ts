@@ -21,6 +21,7 @@ import { sourceFlags } from "../../src/lib/program-files.ts";
 import { until } from "../../src/lib/until.ts";
 import { findNginx } from "../../src/nginx/nginx.ts";
 
+const { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS } = process.env;
 // The supervisor, the gateway and the commands for real; the servers are small stand-ins.
 const here = join(import.meta.dirname, "..");
 const startStandIns = join(here, "stand-ins/start.ts");
@@ -55,7 +56,7 @@ afterEach(async () => {
 
 function run(script: string, args: readonly string[] = [], env: Record<string, string> = {}): Run {
   const child = spawn(process.execPath, [...sourceFlags, script, ...args], {
-    env: { PATH: process.env["PATH"] ?? "", PORT: String(port), QUORUMBOOK_DATA: dataDir, ...env },
+    env: { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS, PORT: String(port), QUORUMBOOK_DATA: dataDir, ...env },
     stdio: ["ignore", "pipe", "pipe"],
     detached: true,
   });

@@ -206,5 +206,6 @@ function isRunning(pid: number): boolean {
 function shareOneArchive(dataDir: string): void {
   const shared = join(dataDir, "archive");
   mkdirSync(shared);
-  for (const node of ["node1", "node2", "node3"]) symlinkSync(shared, join(dataDir, node, "archive"));
+  for (const node of readdirSync(dataDir).filter((name) => /^node\d+$/.test(name)))
+    symlinkSync(shared, join(dataDir, node, "archive"));
 }

@@ -90,8 +90,12 @@ export function closingCause({ status, pays }: Terms): number {
 }
 
 /** Whether the bet stood when the settlement was made. A correction after the result writes its own rows. */
-export function covers({ bets, departures }: BookState, { index }: Settlement, bet: number): boolean {
-  if (departures.count === 0) return true;
+export function covers(
+  { bets, departures, games }: BookState,
+  { game, index }: Settlement,
+  bet: number,
+): boolean {
+  if (departures.count === 0 && !games.rests(game)) return true;
   return bets.index.get(bet) <= index && !(departures.has(bet) && departures.of(bet).index < index);
 }
 

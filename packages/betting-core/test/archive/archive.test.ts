@@ -386,3 +386,20 @@ it("a snapshot of the first release archives its past once the book is raised", 
   checkBook(book);
   checkArchive(book);
 });
+
+it("leaves a void bet out of the settlement of a game at rest", () => {
+  const desk = new ArchivingDesk();
+  desk.accept("putFixture", match([RESULT]));
+  for (const outcome of [1, 2]) desk.accept("placeBet", desk.slip(1, outcome, 100));
+  desk.accept("voidBet", { betId: 1, reason });
+
+  const { events } = desk.log(command("voidGame", { gameId: 1, reason }));
+  const settlements = events.filter((event) => event.type === "betsSettled");
+  desk.record({ state: "final", score: [1, 0] });
+  const told = desk.book.settledFor(ALICE, settlements, 10);
+  expect(told).toMatchObject([[{ type: "betSettled", betId: 2 }, { type: "balanceChanged" }]]);
+  deposits(desk, 32);
+  desk.age(40);
+  expect(desk.book.archive.gamesAtRest({ gameId: gameId(1) })).toEqual([1]);
+  expect(desk.book.settledFor(ALICE, settlements, 10)).toEqual(told);
+});

@@ -9,9 +9,8 @@ export class HashColumn {
     () => new FixedColumn(Int32Array),
   );
 
-  /** The value of a row that was set. */
-  get(row: number): HashWords {
-    const value = new Int32Array(HASH_WORDS);
+  /** The value of a row that was set. @param value receives it */
+  get(row: number, value: HashWords = new Int32Array(HASH_WORDS)): HashWords {
     for (let word = 0; word < HASH_WORDS; word++) value[word] = this.words[word]?.get(row) ?? 0;
     return value;
   }

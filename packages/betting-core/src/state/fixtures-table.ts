@@ -24,6 +24,7 @@ export interface FixtureRecord {
 
 /** How long after its start the bets on a postponed fixture stand. */
 const POSTPONED_MS = 48 * 3_600_000;
+const RECENT = 256;
 
 export function fixtureStateOf({ facts }: FixtureRecord): FixtureState {
   return facts?.state ?? "scheduled";
@@ -64,9 +65,13 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
   }
 
   #placeOf(startsAt: number, id: number): number {
-    return countWhile(this.#byStart.length, (place) => {
+    const { length } = this.#byStart;
+    const isBefore = (place: number): boolean => {
       const other = this.get(this.#byStart[place] as number) as FixtureRecord;
       return other.startsAt < startsAt || (other.startsAt === startsAt && other.id < id);
-    });
+    };
+    // New fixtures belong near the end.
+    const from = length > RECENT && isBefore(length - RECENT) ? length - RECENT : 0;
+    return from + countWhile(length - from, (place) => isBefore(from + place));
   }
 }

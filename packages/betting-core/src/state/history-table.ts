@@ -21,6 +21,10 @@ export const RUN_LEAVES = 256;
 /** First byte of what is hashed for a node (RFC 6962 §2.1). */
 export const NODE_PREFIX = 1;
 
+/** Scratch space, because a restore joins the runs of all years. */
+const left = new Int32Array(HASH_WORDS);
+const right = new Int32Array(HASH_WORDS);
+
 /** Takes a quarter of a byte for a bet, and about 34 bytes for another command. */
 export class HistoryTable {
   /** The number of earlier bets. With the row's number it gives the leaf index. */
@@ -139,7 +143,7 @@ export class HistoryTable {
   /** After the columns were filled from a snapshot. */
   restore(count: number, runCount: number): void {
     this.count = count;
-    for (let run = 1; run <= runCount; run++) this.#addRun(this.runs.get(run));
+    for (let run = 1; run <= runCount; run++) this.#addRun(this.runs.get(run, right));
   }
 
   /** Hash of a leaf in the run that is not whole, undefined for all others. */
@@ -166,8 +170,7 @@ export class HistoryTable {
     this.runs.set(row, root);
     for (let level = 0; row % 2 === 0; level++) {
       const below = this.#levels[level] as HashColumn;
-      const right = below.get(row);
-      hashPair(NODE_PREFIX, below.get(row - 1), right, right);
+      hashPair(NODE_PREFIX, below.get(row - 1, left), below.get(row, right), right);
       row /= 2;
       const above = (this.#levels[level + 1] ??= new HashColumn());
       above.set(row, right);
@@ -178,7 +181,7 @@ export class HistoryTable {
     const { values } = this.#hasher;
     values[0] = row;
     values[1] = this.betsBefore.get(row);
-    values.set(this.hash.get(row), 2);
+    values.set(this.hash.get(row, left), 2);
     return this.#hasher.numbers(TAG.history, 2 + HASH_WORDS);
   }
 }

@@ -26,6 +26,15 @@ export class AccountFloors {
     this.#hasher = hasher;
   }
 
+  /** Prefetches both ends of each row. @returns a number without meaning */
+  touch(accounts: Uint32Array): number {
+    const { records } = this;
+    let read = 0;
+    for (const account of accounts)
+      read += records.get(account * FLOOR_FIELDS) + records.get((account + 1) * FLOOR_FIELDS - 1);
+    return read;
+  }
+
   /** Takes an account out of the digest while its fields change. */
   unhash(account: number): void {
     if (this.row.get(account) !== 0) this.digest.remove(this.#hash(account));

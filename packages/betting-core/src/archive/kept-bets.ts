@@ -2,6 +2,7 @@
 
 import { HashIndex, type Match } from "../columns/hash-index.ts";
 import { countWhile } from "../numbers/count-while.ts";
+import type { RowVisitor } from "../state/bets-table.ts";
 
 const ROW_WORDS = 16;
 /** A kept bet is the 16 words of its row, then two for its number. Snapshots and recalls carry it like that. */
@@ -48,20 +49,26 @@ export class KeptBets implements Match {
   #sought = 0;
   #found: Int32Array | undefined;
 
-  /** @param words has the bet's row from `at` on. The bet is newer than the others of its game */
-  add(bet: number, words: Int32Array, at: number): void {
-    const game = words[at + GAME_WORD] as number;
-    let bets = this.#games.get(game);
-    if (bets === undefined) this.#games.set(game, (bets = new GameBets()));
-    const to = bets.grow();
-    writeKept(bets.words, to, bet, words, at);
-    this.#index.insert(scattered(bet), game);
-    this.count++;
+  /** Keeps the bets of a list. Each must be newer than the others of its game. */
+  add(list: (keep: RowVisitor) => void): void {
+    this.#index.inBulk("insert", (take) =>
+      list((bet, words, at) => {
+        const game = words[at + GAME_WORD] as number;
+        let bets = this.#games.get(game);
+        if (bets === undefined) this.#games.set(game, (bets = new GameBets()));
+        const to = bets.grow();
+        writeKept(bets.words, to, bet, words, at);
+        take(scattered(bet), game);
+        this.count++;
+      }),
+    );
   }
 
   /** Adds rows as `rowsOf` gives them. */
   addAll(rows: Int32Array): void {
-    for (let at = 0; at < rows.length; at += KEPT_WORDS) this.add(numberIn(rows, at), rows, at);
+    this.add((keep) => {
+      for (let at = 0; at < rows.length; at += KEPT_WORDS) keep(numberIn(rows, at), rows, at);
+    });
   }
 
   /** The words of a bet's row; undefined if it is not kept. */
@@ -89,8 +96,8 @@ export class KeptBets implements Match {
     return bets?.words.subarray(0, bets.count * KEPT_WORDS) ?? new Int32Array(0);
   }
 
-  /** Visits the bets of a game, oldest first. The row is in `words` from `at` on. */
-  each(game: number, visit: (bet: number, words: Int32Array, at: number) => void): void {
+  /** Visits the bets of a game, oldest first. */
+  each(game: number, visit: RowVisitor): void {
     const rows = this.rowsOf(game);
     for (let at = 0; at < rows.length; at += KEPT_WORDS) visit(numberIn(rows, at), rows, at);
   }
@@ -113,10 +120,8 @@ export class KeptBets implements Match {
   }
 
   drop(game: number): void {
-    this.each(game, (bet) => {
-      this.#index.remove(scattered(bet), game);
-      this.count--;
-    });
+    this.#index.inBulk("remove", (take) => this.each(game, (bet) => take(scattered(bet), game)));
+    this.count -= this.#games.get(game)?.count ?? 0;
     this.#games.delete(game);
   }
 }

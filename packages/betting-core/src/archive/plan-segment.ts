@@ -110,6 +110,7 @@ function gamesToRest(
   for (const id of games.held) {
     if (found.length === gamesMax || bets >= 2 * rows) break;
     const game = games.get(id) as GameRecord;
+    if (game.text.createdAt >= at) break;
     if (game.result === null || game.lastBet > lastBet || busy.has(id) || !isQuiet(state, game, at)) continue;
     found.push(game);
     bets += order.countOf(id);

@@ -95,12 +95,14 @@ function bringBack(state: BookState, text: string, parts: readonly Int32Array[])
   archive.resting.set(id, IN_MEMORY);
   archive.recalled.set(id, { at: state.at, lastBet: game.lastBet });
   for (const record of departures) state.departures.append(record);
-  for (const rows of parts.toReversed()) {
-    for (let at = rows.length - KEPT_WORDS; at >= 0; at -= KEPT_WORDS) {
-      archive.kept.add(numberIn(rows, at), rows, at);
-      bets.digest.add(bets.hashOf(numberIn(rows, at), rows, at));
+  archive.kept.add((keep) => {
+    for (const rows of parts.toReversed()) {
+      for (let at = rows.length - KEPT_WORDS; at >= 0; at -= KEPT_WORDS) {
+        keep(numberIn(rows, at), rows, at);
+        bets.digest.add(bets.hashOf(numberIn(rows, at), rows, at));
+      }
     }
-  }
+  });
   archive.kept.each(id, (bet) => state.order.add(id, bet));
   state.large.restore([game]);
 }

@@ -6,6 +6,7 @@ import { DigestSum } from "../digest/digest-sum.ts";
 import { hashHistory } from "../history/tree.ts";
 import type { Outcome } from "../outcomes.ts";
 import { invalid, rejected } from "../rejected.ts";
+import { gameIn } from "../state/bets-table.ts";
 import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../state/codes.ts";
 import type { GameRecord } from "../state/game-record.ts";
@@ -63,11 +64,16 @@ export function textHashOf({ hasher }: BookState, text: string): DigestSum {
   return sum;
 }
 
-function raiseAccountFloors({ archive, bets, departures, ledger }: BookState, segment: Segment): void {
+function raiseAccountFloors(state: BookState, segment: Segment): void {
+  const { archive, bets, departures, ledger } = state;
   const { accounts, floor } = archive;
   const changed: number[] = [];
+  const owners = new Uint32Array(segment.ledger - floor.ledger);
+  for (let place = 0; place < owners.length; place++)
+    owners[place] = ledger.account.get(floor.ledger + place + 1);
+  state.ahead = accounts.touch(owners);
   for (let row = floor.ledger + 1; row <= segment.ledger; row++) {
-    const account = ledger.account.get(row);
+    const account = owners[row - floor.ledger - 1] as number;
     if (account === 0) continue;
     if (accounts.row.get(account) <= floor.ledger) {
       accounts.unhash(account);
@@ -100,20 +106,27 @@ function moveBets(
   hashes: ReadonlyMap<number, DigestSum>,
 ): void {
   const { kept, recalled } = archive;
-  const leave = (sum: DigestSum, bet: number, words: Int32Array, at: number, hasKey: boolean): void => {
+  const leave = (sum: DigestSum, bet: number, words: Int32Array, at: number): void => {
     const hash = bets.hashOf(bet, words, at);
     sum.add(hash);
     bets.digest.remove(hash);
-    if (hasKey) requests.forgetBet(bet, words, at);
   };
-  for (const [id, sum] of hashes) {
-    const lastRecalled = recalled.get(id)?.lastBet ?? 0;
-    kept.each(id, (bet, words, at) => leave(sum, bet, words, at, bet > lastRecalled));
-  }
-  bets.eachYoung(segment.bets, (bet, words, at) => {
-    const sum = hashes.get(bets.game.get(bet));
-    if (sum === undefined) kept.add(bet, words, at);
-    else leave(sum, bet, words, at, true);
+  requests.forgetBets((forget) => {
+    for (const [id, sum] of hashes) {
+      const lastRecalled = recalled.get(id)?.lastBet ?? 0;
+      kept.each(id, (bet, words, at) => {
+        leave(sum, bet, words, at);
+        if (bet > lastRecalled) forget(bet, words, at);
+      });
+    }
+    kept.add((keep) =>
+      bets.eachYoung(segment.bets, (bet, words, at) => {
+        const sum = hashes.get(gameIn(words, at));
+        if (sum === undefined) return keep(bet, words, at);
+        leave(sum, bet, words, at);
+        forget(bet, words, at);
+      }),
+    );
   });
   // Bettors ask for their open bets at any time.
   for (const id of kept.games()) if (games.get(id)?.result === null) kept.prepare(id);

@@ -51,11 +51,20 @@ export class HashIndex {
     const index = new HashIndex();
     for (let shard = 0; shard < SHARDS; shard++)
       index.#shards[shard] = emptyShard(homesAbove(count / SHARDS / USED_MAX, shard));
+    index.inBulk("insert", list);
+    return index;
+  }
+
+  /** Inserts or removes many values, with prefetching. The list must not search the index. */
+  inBulk(change: "insert" | "remove", list: Listing): void {
     const [hashes, values] = [new Int32Array(BULK), new Float64Array(BULK)];
     let waiting = 0;
     const flush = (): void => {
-      index.touch(hashes, waiting);
-      for (let at = 0; at < waiting; at++) index.insert(hashes[at] as number, values[at] as number);
+      this.touch(hashes, waiting);
+      for (let at = 0; at < waiting; at++) {
+        if (change === "insert") this.insert(hashes[at] as number, values[at] as number);
+        else this.remove(hashes[at] as number, values[at] as number);
+      }
       waiting = 0;
     };
     list((hash, value) => {
@@ -64,7 +73,6 @@ export class HashIndex {
       if (++waiting === BULK) flush();
     });
     flush();
-    return index;
   }
 
   /** @returns the value that matches, or 0 */

@@ -6,7 +6,7 @@ import { HashIndex, type Match } from "../columns/hash-index.ts";
 import type { Scatter } from "../columns/scatter.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
-import { type BetsTable, requestIn } from "../state/bets-table.ts";
+import { type BetsTable, requestIn, type RowVisitor } from "../state/bets-table.ts";
 import { COMMAND, RESULT } from "../state/codes.ts";
 import { DEAD, RequestRows } from "./request-rows.ts";
 
@@ -130,10 +130,9 @@ export class RequestsTable implements Match {
     return { kind: COMMAND.placeBet, fingerprint, reference: bet, expires: false, result: 0, index: 0 };
   }
 
-  /** Forgets the key of a bet that leaves memory. Its row is in `words` from `at` on. */
-  forgetBet(bet: number, words: Int32Array, at: number): void {
-    const request = requestIn(words, at);
-    if (request !== undefined) this.#index.remove(this.#scatter.of(request.low, request.high), bet * 4 + BET);
+  /** Forgets the keys of bets that leave memory. */
+  forgetBets(list: (forget: RowVisitor) => void): void {
+    this.#index.inBulk("remove", (take) => list(this.#keysTo(take)));
   }
 
   /** Drops the oldest records of payments, which the archive has taken over. */
@@ -192,10 +191,7 @@ export class RequestsTable implements Match {
     const bets = this.#bets;
     const count = bets.keyed + kept.count + this.kept.size + this.day.size + this.hour.size;
     this.#index = HashIndex.of(count, (take) => {
-      const takeBet = (bet: number, words: Int32Array, at: number): void => {
-        const request = requestIn(words, at);
-        if (request !== undefined) take(this.#scatter.of(request.low, request.high), bet * 4 + BET);
-      };
+      const takeBet = this.#keysTo(take);
       for (const game of kept.games()) {
         const lastRecalled = recalled.get(game)?.lastBet ?? 0;
         kept.each(game, (bet, words, at) => (bet > lastRecalled ? takeBet(bet, words, at) : undefined));
@@ -210,6 +206,14 @@ export class RequestsTable implements Match {
   rehash(): void {
     this.digest.reset();
     this.#eachLive((rows, row) => this.digest.add(rows.hashOf(row)));
+  }
+
+  /** Passes on the index hash and the slot of each bet that has a key. */
+  #keysTo(take: (hash: number, slot: Slot) => void): RowVisitor {
+    return (bet, words, at) => {
+      const request = requestIn(words, at);
+      if (request !== undefined) take(this.#scatter.of(request.low, request.high), bet * 4 + BET);
+    };
   }
 
   #overdue(lifetime: typeof DAY | typeof HOUR, at: number): boolean {

@@ -21,6 +21,9 @@ const UPPER = 0x1_0000_0000;
 const KEYED = 1 << 16;
 const NO_BET = new Int32Array(BET_WORDS);
 
+/** Takes a bet whose row is in `words` from `at` on. */
+export type RowVisitor = (bet: number, words: Int32Array, at: number) => void;
+
 /** A field of all rows. */
 export interface Field {
   get(row: number): number;
@@ -154,8 +157,8 @@ export class BetsTable {
     }
   }
 
-  /** Visits the bets in `rows` up to that one, oldest first. The row is in `words` from `at` on. */
-  eachYoung(last: number, visit: (bet: number, words: Int32Array, at: number) => void): void {
+  /** Visits the bets in `rows` up to that one, oldest first. */
+  eachYoung(last: number, visit: RowVisitor): void {
     for (let bet = Math.max(1, this.first); bet <= last; ) {
       const words = this.wordsOf(bet);
       for (let at = this.placeOf(bet); at < words.length && bet <= last; at += BET_WORDS)

@@ -15,7 +15,9 @@ const BETTORS = 1_000;
 const GAMES = 100;
 const CONNECTIONS = 128;
 const WARM_MS = 10_000;
-const PAIR_MS = 2_000;
+/** In a pair, the two nodes take so many turns each. The speed of a shared machine changes within seconds. */
+const TURNS = 8;
+const TURN_MS = 400;
 const STEADY_PER_SECOND = 500;
 /** Time for a node to start, and for a calm stretch, before midnight makes segments due. */
 const EVENING_MS = 45_000;
@@ -116,11 +118,15 @@ export async function rateRows(data: string, from: Milestone, pairs: number): Pr
       await onEmpty(WARM_MS);
       const rates: number[] = [];
       const limits: number[] = [];
-      const runs = [
-        async () => rates.push((await onOld(PAIR_MS)).acceptedPerSecond),
-        async () => limits.push((await onEmpty(PAIR_MS)).acceptedPerSecond),
-      ];
-      for (let pair = 0; pair < pairs; pair++) for (const run of runs) await run();
+      for (let pair = 0; pair < pairs; pair++) {
+        let [rate, limit] = [0, 0];
+        for (let turn = 0; turn < TURNS; turn++) {
+          rate += (await onOld(TURN_MS)).acceptedPerSecond / TURNS;
+          limit += (await onEmpty(TURN_MS)).acceptedPerSecond / TURNS;
+        }
+        rates.push(rate);
+        limits.push(limit);
+      }
       const ratios = rates.map((rate, pair) => rate / (limits[pair] as number));
       return [
         rowOf("years.per_s", "bets/s", rates, limits),

@@ -4,6 +4,7 @@ import { Command } from "commander";
 import pino from "pino";
 import { type NodeConfig, readConfig, readRaftTls, receiptKeyPem, VARIABLES } from "./config.ts";
 import { createGameNode, type GameNode } from "./game-node.ts";
+import { keepTicksFast } from "./keep-ticks-fast.ts";
 import { openLog } from "./replication/log/open-log.ts";
 import { tlsReloader } from "./security/reload-tls.ts";
 import { chooseSockets } from "./uws/choose-sockets.ts";
@@ -14,6 +15,7 @@ const STOP_MS_MAX = 10_000;
 const TLS_RELOAD_MS = 60_000;
 
 async function main(): Promise<void> {
+  keepTicksFast();
   const { printReceiptKey } = new Command("game-node")
     .description("A node of Quorumbook: the replicated book behind REST and WebSocket.")
     .option("--print-receipt-key", "print the private key of receipts, for QUORUMBOOK_RECEIPT_KEY, and exit")

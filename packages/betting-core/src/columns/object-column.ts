@@ -17,7 +17,10 @@ export class ObjectColumn<Value> {
       this.#pages[page] = this.#pages[page]?.slice() ?? [];
       this.#shared[page] = false;
     }
-    (this.#pages[page] as (Value | undefined)[])[row & PAGE_MASK] = value;
+    const values = this.#pages[page] as (Value | undefined)[];
+    // A list with a wide gap would become a slow dictionary.
+    while (values.length < (row & PAGE_MASK)) values.push(undefined);
+    values[row & PAGE_MASK] = value;
   }
 
   dropPage(page: number): void {

@@ -55,7 +55,7 @@ export async function benchYears(options: YearsOptions): Promise<Row[]> {
     if (only.includes("curves")) await showCurves(data, life.milestones);
     return [
       ...sizeRows(life, last),
-      ...(only.includes("cluster") ? await clusterRows(data, last, life.largeGame) : []),
+      ...(only.includes("cluster") ? await clusterRows(data, last, life) : []),
       ...(only.includes("rate") ? await rateRows(data, last, rounds) : []),
       ...(only.includes("archiving") ? await archivingRows(data, last) : []),
     ];

@@ -3,10 +3,11 @@ import type { NodeProcess } from "../../packages/node-server/test/integration/su
 import { type Row, rowOf } from "../lib/report.ts";
 import { makeBettors, openGames } from "../load/bettors.ts";
 import { loadOverHttp } from "../load/http-load.ts";
+import { loadOverSockets } from "../load/socket-load.ts";
 import type { Tallied } from "../load/tally.ts";
 import { BUSY, DORMANT } from "./customers.ts";
 import { DAY_MS } from "./desk.ts";
-import { BEGINNING, type Milestone } from "./life.ts";
+import { BEGINNING, type Life, type Milestone } from "./life.ts";
 import { metricsOf, Nodes, post } from "./nodes.ts";
 
 export const MIB = 2 ** 20;
@@ -14,6 +15,7 @@ const RESTARTS = 3;
 const BETTORS = 1_000;
 const GAMES = 100;
 const CONNECTIONS = 128;
+const SOCKETS = 64;
 const WARM_MS = 10_000;
 /** In a pair, the two nodes take so many turns each. The speed of a shared machine changes within seconds. */
 const TURNS = 8;
@@ -68,8 +70,14 @@ async function oldestBetMs(node: NodeProcess, customer: string, betId: number): 
 }
 
 /** Three nodes: a follower restarts, a large game is corrected, and a fourth node joins. */
-export async function clusterRows(data: string, from: Milestone, largeGame?: number): Promise<Row[]> {
+export async function clusterRows(
+  data: string,
+  from: Milestone,
+  { betsADay, largeGame }: Life,
+): Promise<Row[]> {
   return await Nodes.with({ data, from, count: 3 }, async (nodes) => {
+    // Nodes take a snapshot each day, so this is the longest log that they restart with.
+    await placeBets(nodes, betsADay);
     const follower = await nodes.follower();
     const restarts: Restarted[] = [];
     while (restarts.length < RESTARTS) restarts.push(await restart(follower));
@@ -83,6 +91,18 @@ export async function clusterRows(data: string, from: Milestone, largeGame?: num
       ...(await joinRows(nodes)),
     ];
   });
+}
+
+async function placeBets(nodes: Nodes, count: number): Promise<void> {
+  const load = {
+    ports: [nodes.first.httpPort],
+    tokens: await makeBettors(nodes, SOCKETS),
+    games: await openGames(nodes.first, GAMES),
+    inFlight: 2,
+    warmMs: 0,
+    measureMs: 500,
+  };
+  for (let placed = 0; placed < count; ) placed += (await loadOverSockets(load)).acceptedPerSecond / 2;
 }
 
 async function recallRows({ first, nodes }: Nodes, game: number): Promise<Row[]> {

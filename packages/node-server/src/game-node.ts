@@ -25,6 +25,7 @@ import { startHashing } from "./receipts/hash-history.ts";
 import { Notary, originOf } from "./receipts/notary.ts";
 import { watchBookTime } from "./replication/book/book-time.ts";
 import { startDuties } from "./replication/book/leader-duties.ts";
+import { startDailySnapshots } from "./replication/log/daily-snapshot.ts";
 import { ReadinessWatch } from "./replication/log/readiness.ts";
 import type { AnswerPeer, ReplicatedLog } from "./replication/log/replicated-log.ts";
 import { AccessLog } from "./security/access-log.ts";
@@ -219,6 +220,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     () => machine.book,
     () => gateway.inFlight > 0,
   );
+  const stopSnapshots = startDailySnapshots(log, onWarning);
   const stopTimeWatch = watchBookTime(services, (message) => logger.error(message));
   const stopKeepAlive = startKeepAlive(broadcaster.sessions);
   const stopUnreadLimit = startUnreadLimit(broadcaster.sessions, options.rateLimit);
@@ -262,6 +264,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       stopUnreadLimit();
       stopDuties();
       stopHashing();
+      stopSnapshots();
       await front?.sockets.close(GOING_AWAY, "the node is going away");
       broadcaster.stop();
       await (front ?? app).close();

@@ -192,16 +192,30 @@ class FileReceiver implements SnapshotReceiver {
   }
 }
 
+/** The next chunk is read while the caller works on the last. */
 async function* chunksOf(file: File): AsyncIterable<Uint8Array> {
   const size = await file.size();
-  for (let at = 0; at < size; ) {
-    // A new buffer each time: the chunks given out are views of it.
-    const into = new Uint8Array(Math.min(READ_BYTES, size - at));
-    const read = await file.read(into, at);
-    if (read === 0) return;
-    at += read;
-    yield into.subarray(0, read);
+  let next: Promise<Uint8Array> | undefined;
+  try {
+    for (let at = 0; at < size; ) {
+      const chunk = await (next ?? chunkAt(file, at, size));
+      if (chunk.length === 0) return;
+      at += chunk.length;
+      next = at < size ? chunkAt(file, at, size) : undefined;
+      // Its failure is thrown when it is awaited above.
+      next?.catch(() => undefined);
+      yield chunk;
+    }
+  } finally {
+    // The file is closed next.
+    await next?.catch(() => undefined);
   }
+}
+
+/** A new buffer each time: the chunks given out are views of it. */
+async function chunkAt(file: File, at: number, size: number): Promise<Uint8Array> {
+  const into = new Uint8Array(Math.min(READ_BYTES, size - at));
+  return into.subarray(0, await file.read(into, at));
 }
 
 /** The machine's chunks in a snapshot's file. @throws RaftError `RAFT_STORAGE_CORRUPT` */

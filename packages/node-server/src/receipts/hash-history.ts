@@ -2,9 +2,10 @@
 import type { Book } from "@quorumbook/betting-core";
 
 const TURN_MS = 50;
-/** While commands wait, a millisecond's work in a turn, 2 % of the node; else five. */
-const BUSY_LEAVES = 300;
-const IDLE_LEAVES = 2_000;
+/** The work of a turn: 2 % of the node while commands wait, and 6 % otherwise. */
+const BUSY_MS = 1;
+const IDLE_MS = 3;
+const STEP_LEAVES = 64;
 
 /**
  * @param busy whether commands wait for the node
@@ -12,7 +13,9 @@ const IDLE_LEAVES = 2_000;
  */
 export function startHashing(book: () => Book, busy: () => boolean): () => void {
   const timer = setInterval(() => {
-    book().history.hash(busy() ? BUSY_LEAVES : IDLE_LEAVES);
+    const until = performance.now() + (busy() ? BUSY_MS : IDLE_MS);
+    let waiting = 1;
+    while (waiting > 0 && performance.now() < until) waiting = book().history.hash(STEP_LEAVES);
   }, TURN_MS);
   return () => clearInterval(timer);
 }

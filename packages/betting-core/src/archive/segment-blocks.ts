@@ -1,10 +1,10 @@
 // Makes the blocks of a segment from the rows in memory, one at a time.
 
 import { ByteWriter } from "../codec/byte-writer.ts";
+import { BET_WORDS } from "../columns/bet-rows.ts";
 import { paidUnder } from "../games/settlement.ts";
 import { hashHistory } from "../history/tree.ts";
 import { oddsHistory } from "../odds-history/odds-history.ts";
-import { BET_WORDS } from "../state/bets-table.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 import { shortKeyOf } from "./old-keys.ts";

@@ -2,7 +2,6 @@
 
 import type { BookSnapshot, DigestParts } from "../book.ts";
 import { partsHex, wholeHex } from "../digest/book-digest.ts";
-import type { FrozenPage } from "../columns/page.ts";
 import { invariant } from "../errors.ts";
 import type { BookState } from "../state/book-state.ts";
 import { freezeArchive, type FrozenArchive } from "./archive-rows.ts";
@@ -154,8 +153,7 @@ function* cut(batch: Uint8Array): Generator<Uint8Array> {
 /** Half a chunk: most batches then fit one. */
 const BATCH_BYTES = PAYLOAD_BYTES_MAX >>> 1;
 
-function withoutTrailingZeros(page: FrozenPage): Uint8Array {
-  const bytes = new Uint8Array(page.buffer);
+function withoutTrailingZeros(bytes: Uint8Array): Uint8Array {
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end--;
   return bytes.subarray(0, end);

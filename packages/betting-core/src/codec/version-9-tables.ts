@@ -3,7 +3,7 @@
 
 import { FixedColumn } from "../columns/fixed-column.ts";
 import { IntegerColumn, type PackedPage } from "../columns/integer-column.ts";
-import { type FrozenPage, PAGE_MASK, PAGE_ROWS, pageOf } from "../columns/page.ts";
+import { bytesOf, type FrozenPage, PAGE_MASK, PAGE_ROWS, pageOf } from "../columns/page.ts";
 import { CodecError } from "../errors.ts";
 import { RequestRows } from "../requests/request-rows.ts";
 import type { Field, RestoredField } from "../state/bets-table.ts";
@@ -176,7 +176,7 @@ function split(
         }
         // How a page is packed depends on the one before alone.
         if (page > 0) column.dropPage(page - 1);
-        return column.page(page);
+        return bytesOf(column.page(page));
       };
     },
     restorePage: (page, bytes) => {

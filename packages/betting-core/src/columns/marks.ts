@@ -19,11 +19,12 @@ export class Marks {
   readonly #pages: (Page | undefined)[] = [];
   /** Words in use. Numbers beyond them are not marked. */
   #words = 0;
+  #lastBits = new Uint32Array(0);
 
   /** @param number greater than all that are marked */
   add(number: number): void {
-    for (const word = Math.floor(number / 32); this.#words <= word; this.#words++) this.#begin();
-    const { bits } = this.#pageOf(number);
+    for (; this.#words * 32 <= number; this.#words++) this.#begin();
+    const bits = this.#lastBits;
     const at = (number & PAGE_MASK) >>> 5;
     bits[at] = (bits[at] as number) | (1 << (number & 31));
     this.count++;
@@ -62,6 +63,7 @@ export class Marks {
     const at = this.#words % PAGE_WORDS;
     if (at === 0) {
       const [bits, counts] = [new Uint32Array(PAGE_WORDS), new Uint16Array(PAGE_WORDS)];
+      this.#lastBits = bits;
       this.#pages.push({ before: this.count, bits, counts });
     }
     const { before, counts } = this.#pages.at(-1) as Page;

@@ -2,12 +2,13 @@
 // reference a page.
 
 /** 4096 values: 32 KiB of doubles, so that one page fits one snapshot chunk and one copy-on-write is cheap. */
-export const PAGE_ROWS = 4096;
-export const PAGE_MASK: number = PAGE_ROWS - 1;
+const ROWS = 4096;
+export const PAGE_ROWS: number = ROWS;
+export const PAGE_MASK: number = ROWS - 1;
 
-/** Divides, because row numbers have 40 bits and a shift takes only 32. */
+/** Divides, because row numbers have 40 bits and a shift takes only 32. V8 does not fold an exported constant. */
 export function pageOf(row: number): number {
-  return (row / PAGE_ROWS) >>> 0;
+  return (row / ROWS) >>> 0;
 }
 
 /** Frees the pages that lie wholly before the row `first`, from the page of the row `from` on. */
@@ -19,6 +20,10 @@ export function dropPages(columns: readonly Pick<Column, "dropPage">[], from: nu
 /** A page of a snapshot. Its whole buffer is written. */
 export interface FrozenPage {
   readonly buffer: ArrayBufferLike;
+}
+
+export function bytesOf(page: FrozenPage | undefined): Uint8Array | undefined {
+  return page && new Uint8Array(page.buffer);
 }
 
 /** A column that can be frozen, written out page by page and read back. */

@@ -35,6 +35,7 @@ export class OwnerTallies {
    */
   count(state: BookState, game: GameRecord, decision: Decision, betsMax: number): number | undefined {
     const tally = this.#tallyOf(state, game, decision);
+    const isPaid = game.staked.map((_, position) => pays(game, decision, position));
     for (let left = betsMax; ; left--) {
       if (tally.next <= tally.counted) {
         tally.counted = tally.newest;
@@ -43,7 +44,7 @@ export class OwnerTallies {
         tally.next = game.lastBet;
       }
       if (left === 0) return undefined;
-      take(state, game, decision, tally);
+      take(state, isPaid, tally);
     }
   }
 
@@ -67,19 +68,19 @@ export class OwnerTallies {
   }
 }
 
-function take(
-  { accounts, bets, departures }: BookState,
-  game: GameRecord,
-  decision: Decision,
-  tally: Tally,
-): void {
+function pays(game: GameRecord, decision: Decision, position: number): boolean {
+  if (isWithdrawn(game, position)) return false;
+  return statusUnder(game, decision, position) !== BET.lost || gradeUnder(decision, position) !== "lost";
+}
+
+/** @param isPaid by position */
+function take({ accounts, bets, departures }: BookState, isPaid: readonly boolean[], tally: Tally): void {
   const bet = tally.next;
   const position = bets.outcome.get(bet);
   // Reading the archive may fail, so it comes before the count moves on.
   const hasLeft = departures.has(bet);
   tally.next = bets.previousOfGame.get(bet);
-  if (hasLeft || isWithdrawn(game, position)) return;
-  if (statusUnder(game, decision, position) === BET.lost && gradeUnder(decision, position) === "lost") return;
+  if (hasLeft || isPaid[position] !== true) return;
   const account = bets.account.get(bet);
   const place = account >>> 3;
   if (place >= tally.seen.length) {

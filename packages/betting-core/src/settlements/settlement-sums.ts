@@ -21,4 +21,6 @@ export interface SettlementSums {
   sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void;
   /** Takes a processed bet out of the sums. */
   turn(state: BookState, settlement: PendingSettlement, place: number, bet: number, account: number): void;
+  /** Prefetches the sums of accounts. @returns a number without meaning */
+  touch?(accounts: Uint32Array, count: number): number;
 }

@@ -6,29 +6,28 @@ import type { PendingSettlement } from "./pending-settlements.ts";
 import { type Brought, NOTHING_BROUGHT, type SettlementSums } from "./settlement-sums.ts";
 import { covers, gainOf } from "./settlement.ts";
 
+const [GAIN, RELEASED, NEWEST, FIELDS] = [0, 1, 2, 3];
+
 export class SweptSums implements SettlementSums {
-  /** By account. */
-  readonly #gain: Float64Array;
-  readonly #released: Float64Array;
-  /** The account's newest bet that gets a row; 0 for none. */
-  readonly #newest: Float64Array;
+  /** By account, side by side: its gain, its released stakes, and its newest bet that gets a row (0 for none). */
+  readonly #sums: Float64Array;
   /** The unprocessed bets from this place on are in the sums. */
   #from: number;
 
   /** @param accounts how many there are: those that are opened later have no bet in it */
   constructor(accounts: number, bets: number) {
-    this.#gain = new Float64Array(accounts + 1);
-    this.#released = new Float64Array(accounts + 1);
-    this.#newest = new Float64Array(accounts + 1);
+    this.#sums = new Float64Array((accounts + 1) * FIELDS);
     this.#from = bets + 1;
   }
 
   /** O(1). */
   of({ order }: BookState, { game, done }: PendingSettlement, account: number): Brought | undefined {
     if (this.#from > done + 1) return undefined;
-    const newest = this.#newest[account] ?? 0;
-    if (newest < order.betAt(game, done + 1)) return NOTHING_BROUGHT;
-    return { gain: this.#gain[account] as number, released: this.#released[account] as number, newest };
+    const [gain = 0, released = 0, newest = 0] = this.#sums.subarray(
+      account * FIELDS,
+      (account + 1) * FIELDS,
+    );
+    return newest < order.betAt(game, done + 1) ? NOTHING_BROUGHT : { gain, released, newest };
   }
 
   /** Goes from the newest bet back to the processed ones. */
@@ -36,10 +35,7 @@ export class SweptSums implements SettlementSums {
     const end = Math.max(settlement.done + 1, this.#from - betsMax);
     while (this.#from > end) {
       const bet = state.order.betAt(settlement.game, --this.#from);
-      const account = state.ownerOf(bet);
-      if (this.#count(state, settlement, bet, account, 1) && this.#newest[account] === 0) {
-        this.#newest[account] = bet;
-      }
+      this.#count(state, settlement, bet, state.ownerOf(bet), 1);
     }
   }
 
@@ -47,23 +43,23 @@ export class SweptSums implements SettlementSums {
     if (place >= this.#from) this.#count(state, settlement, bet, account, -1);
   }
 
-  /** @returns whether the bet gets a row */
-  #count(
-    state: BookState,
-    settlement: PendingSettlement,
-    bet: number,
-    account: number,
-    sign: 1 | -1,
-  ): boolean {
+  touch(accounts: Uint32Array, count: number): number {
+    let read = 0;
+    for (let at = 0; at < count; at++) read += this.#sums[(accounts[at] as number) * FIELDS + RELEASED] ?? 0;
+    return read;
+  }
+
+  #count(state: BookState, settlement: PendingSettlement, bet: number, account: number, sign: 1 | -1): void {
     const { bets } = state;
     const { before, effects } = settlement;
     const effect = effects[bets.outcome.get(bet)];
-    if (effect === undefined || !covers(state, settlement, bet)) return false;
-    const stake = bets.stake.get(bet);
+    if (effect === undefined || !covers(state, settlement, bet)) return;
     const gain = gainOf(state, effect, bet);
-    if (gain === undefined) return false;
-    this.#gain[account] = (this.#gain[account] as number) + sign * gain;
-    if (before === null) this.#released[account] = (this.#released[account] as number) + sign * stake;
-    return true;
+    if (gain === undefined) return;
+    const sums = this.#sums;
+    const at = account * FIELDS;
+    sums[at + GAIN] = (sums[at + GAIN] as number) + sign * gain;
+    if (before === null) sums[at + RELEASED] = (sums[at + RELEASED] as number) + sign * bets.stake.get(bet);
+    sums[at + NEWEST] = Math.max(sums[at + NEWEST] as number, bet);
   }
 }

@@ -1,6 +1,7 @@
 // Writes the ledger rows that settlements reserved, some with each entry. An account that is used meanwhile is credited
 // early: its last row is written at once as a summary row, with the whole amount. Its other rows are filled in later.
 
+import { STRIDE } from "../state/bet-order.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 import { firstRowOf, type OwedRow, owedRows } from "./settlement.ts";
@@ -16,6 +17,7 @@ export function writeDueRows(state: BookState, count: number): void {
     const end = Math.min(first.bets, first.done + left);
     left -= end - first.done;
     while (first.done < end) {
+      if (first.done % STRIDE === 0) prefetch(state, first, end);
       const place = ++first.done;
       const bet = order.betAt(first.game, place);
       const account = state.ownerOf(bet);
@@ -29,6 +31,15 @@ export function writeDueRows(state: BookState, count: number): void {
     }
     if (first.done === first.bets) settlements.finishFirst();
   }
+}
+
+const owners = new Uint32Array(STRIDE);
+
+/** Prefetches the accounts of the next stretch of bets, up to the place `end`. */
+function prefetch(state: BookState, { game, done, sums }: PendingSettlement, end: number): void {
+  const count = Math.min(STRIDE, end - done);
+  for (let at = 0; at < count; at++) owners[at] = state.ownerOf(state.order.betAt(game, done + 1 + at));
+  state.ahead = state.accounts.touch(owners, count) + (sums?.touch?.(owners, count) ?? 0);
 }
 
 /** Adds the next slice of bets to the sums of the oldest settlement. */

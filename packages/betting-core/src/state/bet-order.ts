@@ -5,7 +5,7 @@ import type { BetsTable } from "./bets-table.ts";
 
 /** Bets between two milestones. This costs a quarter of a byte a bet. */
 const STRIDE_BITS = 5;
-const STRIDE: number = 1 << STRIDE_BITS;
+export const STRIDE: number = 1 << STRIDE_BITS;
 
 interface Places {
   bets: number;

@@ -7,8 +7,8 @@
 //   15 upper byte of 3, outcome, a bit for whether 10 to 12 are there, upper 15 bits of 5
 
 import type { KeptBets } from "../archive/kept-bets.ts";
-import { FixedColumn } from "../columns/fixed-column.ts";
-import { dropPages, PAGE_MASK } from "../columns/page.ts";
+import { BET_WORDS, BetRows, placeInPage } from "../columns/bet-rows.ts";
+import { dropPages } from "../columns/page.ts";
 import { BetParts } from "../digest/bet-parts.ts";
 import { DigestSum } from "../digest/digest-sum.ts";
 import type { Hasher } from "../digest/hasher.ts";
@@ -16,7 +16,6 @@ import type { RequestHash } from "../requests/hash-request.ts";
 import type { LedgerTable } from "./ledger-table.ts";
 import { TAG } from "./tags.ts";
 
-export const BET_WORDS = 16;
 const UPPER = 0x1_0000_0000;
 const KEYED = 1 << 16;
 const NO_BET = new Int32Array(BET_WORDS);
@@ -36,7 +35,7 @@ export interface RestoredField extends Field {
 }
 
 export class BetsTable {
-  readonly rows = new FixedColumn(Int32Array);
+  readonly rows = new BetRows();
   readonly account = new BetField(this, 0);
   readonly game = new BetField(this, 1);
   readonly odds = new BetField(this, 2);
@@ -52,10 +51,10 @@ export class BetsTable {
   readonly previousOfGame = new BetField(this, 8, 13, 16, 8);
   readonly index = new BetField(this, 9, 13, 24, 8);
   readonly outcome: RestoredField = {
-    get: (bet) => (this.#word(bet, 15) >>> 8) & 0xff,
+    get: (bet) => positionIn(this.wordsOf(bet), this.placeOf(bet)),
     set: (bet, value) => {
-      const place = (bet * BET_WORDS + 15) & PAGE_MASK;
-      const words = this.rows.writable(bet * BET_WORDS);
+      const place = placeInPage(bet) + 15;
+      const words = this.rows.pageFor(bet);
       words[place] = (words[place] as number) | (value << 8);
     },
   };
@@ -98,8 +97,8 @@ export class BetsTable {
     request: RequestHash | undefined,
   ): number {
     const bet = ++this.count;
-    const words = this.rows.writable(bet * BET_WORDS);
-    const row = (bet * BET_WORDS) & PAGE_MASK;
+    const words = this.rows.pageFor(bet);
+    const row = placeInPage(bet);
     words[row] = account;
     words[row + 1] = game;
     words[row + 2] = odds;
@@ -123,9 +122,9 @@ export class BetsTable {
     return bet;
   }
 
-  /** Stores the hash of the bet's request. */
+  /** Stores the hash of the bet's request. Used to restore snapshots up to format 9. */
   setRequest(bet: number, request: RequestHash): void {
-    this.#putRequest(this.rows.writable(bet * BET_WORDS), (bet * BET_WORDS) & PAGE_MASK, request);
+    this.#putRequest(this.rows.pageFor(bet), placeInPage(bet), request);
   }
 
   #putRequest(words: Int32Array, row: number, { low, high, fingerprint }: RequestHash): void {
@@ -144,13 +143,7 @@ export class BetsTable {
     for (let bet = newest; bet !== 0; ) {
       const words = this.wordsOf(bet);
       const row = this.placeOf(bet);
-      const last = words[row + 15] as number;
-      visit(
-        bet,
-        (last >>> 8) & 0xff,
-        (last & 0xff) * UPPER + ((words[row + 3] as number) >>> 0),
-        words[row + 2] as number,
-      );
+      visit(bet, positionIn(words, row), stakeIn(words, row), oddsIn(words, row));
       const upper = ((words[row + 13] as number) >>> 16) & 0xff;
       bet = (words[row + 8] as number) >>> 0;
       if (upper > 0) bet += upper * UPPER;
@@ -168,7 +161,7 @@ export class BetsTable {
 
   /** The words that have the bet's row, from `placeOf` on. */
   wordsOf(bet: number): Int32Array {
-    if (bet >= this.first) return this.rows.readable(bet * BET_WORDS);
+    if (bet >= this.first) return this.rows.pageWith(bet);
     if (bet !== this.#oldBet) {
       this.#oldWords = bet === 0 ? NO_BET : this.#readOld(bet);
       this.#oldBet = bet;
@@ -177,12 +170,12 @@ export class BetsTable {
   }
 
   placeOf(bet: number): number {
-    return bet >= this.first ? (bet * BET_WORDS) & PAGE_MASK : 0;
+    return bet >= this.first ? placeInPage(bet) : 0;
   }
 
   /** The caller takes care of the digest. */
   dropUpTo(bet: number): void {
-    dropPages([this.rows], this.first * BET_WORDS, (bet + 1) * BET_WORDS);
+    dropPages([this.rows], this.first, bet + 1);
     this.startAfter(bet);
   }
 
@@ -235,6 +228,18 @@ export function gameIn(words: Int32Array, at: number): number {
   return words[at + 1] as number;
 }
 
+export function positionIn(words: Int32Array, at: number): number {
+  return ((words[at + 15] as number) >>> 8) & 0xff;
+}
+
+export function stakeIn(words: Int32Array, at: number): number {
+  return ((words[at + 15] as number) & 0xff) * UPPER + ((words[at + 3] as number) >>> 0);
+}
+
+export function oddsIn(words: Int32Array, at: number): number {
+  return words[at + 2] as number;
+}
+
 /** The hash of the request in a row; undefined if it came without a key. */
 export function requestIn(words: Int32Array, at: number): Omit<RequestHash, "fingerprint"> | undefined {
   const isKeyed = ((words[at + 15] as number) & KEYED) !== 0;
@@ -265,8 +270,8 @@ class BetField implements RestoredField {
   }
 
   set(bet: number, value: number): void {
-    const words = this.#bets.rows.writable(bet * BET_WORDS);
-    const row = (bet * BET_WORDS) & PAGE_MASK;
+    const words = this.#bets.rows.pageFor(bet);
+    const row = placeInPage(bet);
     words[row + this.#word] = (words[row + this.#word] as number) | value;
     const upper = row + this.#upper;
     words[upper] = (words[upper] as number) | (((value / UPPER) & this.#mask) << this.#shift);

@@ -6,14 +6,11 @@ import { promiseOf } from "../games/payout-rule.ts";
 import { OddsReplay } from "../odds-history/odds-replay.ts";
 import { OddsSamples } from "../odds-history/odds-samples.ts";
 import { ODDS_SCALE } from "../units.ts";
-import { gameIn } from "./bets-table.ts";
+import { gameIn, oddsIn, positionIn, type RowVisitor, stakeIn } from "./bets-table.ts";
 import type { BookState } from "./book-state.ts";
 import { DeadHeats } from "./dead-heats.ts";
 import type { GameRecord } from "./game-record.ts";
 import { StakeResidues } from "./stake-residues.ts";
-
-/** Takes the bets of one game, oldest first. */
-type Reader = (bet: number) => void;
 
 export class LargeGames {
   /** From so many bets on, a game has samples and sums. Making them takes 1 and 10 ms. Only tests change it. */
@@ -57,7 +54,7 @@ export class LargeGames {
   /** Reads the bets of restored or recalled games in one pass. Their order must be known. */
   restore(games: readonly GameRecord[]): void {
     const { archive, bets, order } = this.#state;
-    const readers = new Map<number, Reader>();
+    const readers = new Map<number, RowVisitor>();
     for (const game of games) {
       const { id } = game.text;
       const read = this.#readerOf(game, order.countOf(id) >= this.from.samples, this.hasSums(game));
@@ -66,7 +63,7 @@ export class LargeGames {
       if (game.lastBet >= bets.first) readers.set(id, read);
     }
     if (readers.size > 0)
-      bets.eachYoung(bets.count, (bet, words, at) => readers.get(gameIn(words, at))?.(bet));
+      bets.eachYoung(bets.count, (bet, words, at) => readers.get(gameIn(words, at))?.(bet, words, at));
   }
 
   drop(game: number): void {
@@ -75,18 +72,23 @@ export class LargeGames {
 
   #catchUp(game: GameRecord, count: number): void {
     const read = this.#readerOf(game, count === this.from.samples, count === this.from.sums);
-    for (let place = 1; place <= count; place++) read?.(this.#state.order.betAt(game.text.id, place));
+    const { bets, order } = this.#state;
+    for (let place = 1; place <= count; place++) {
+      const bet = order.betAt(game.text.id, place);
+      read?.(bet, bets.wordsOf(bet), bets.placeOf(bet));
+    }
   }
 
-  /** Undefined if the game needs neither. */
-  #readerOf(game: GameRecord, makesSamples: boolean, makesSums: boolean): Reader | undefined {
-    const { bets, bettorSums, departures } = this.#state;
+  /** Takes the bets of the game, oldest first. Undefined if it needs neither. */
+  #readerOf(game: GameRecord, makesSamples: boolean, makesSums: boolean): RowVisitor | undefined {
+    const { bettorSums, departures } = this.#state;
     const replay = makesSamples && game.quotes === null ? new OddsReplay(this.#state, game) : undefined;
     if (replay === undefined && !makesSums) return undefined;
     let place = 0;
-    return (bet) => {
-      const [position, stake] = [bets.outcome.get(bet), bets.stake.get(bet)];
-      const promise = promiseOf(game, stake, bets.odds.get(bet));
+    return (bet, words, at) => {
+      const position = positionIn(words, at);
+      const stake = stakeIn(words, at);
+      const promise = promiseOf(game, stake, oddsIn(words, at));
       place++;
       if (makesSums && !departures.has(bet)) this.#sum(game, position, stake, promise, 1);
       if (makesSums) bettorSums.add(game, place);

@@ -2,15 +2,15 @@
 
 import { FLOOR_FIELDS } from "../archive/account-floors.ts";
 import { PLACE_WORDS } from "../archive/resting-places.ts";
-import { type Column, type FrozenPage, pageOf } from "../columns/page.ts";
+import { BET_WORDS } from "../columns/bet-rows.ts";
+import { type Column, bytesOf, pageOf } from "../columns/page.ts";
 import type { RequestRows } from "../requests/request-rows.ts";
 import type { BookState } from "./book-state.ts";
-import { BET_WORDS } from "./bets-table.ts";
 
 /** A column as a snapshot has it. */
 export interface StoredColumn {
   /** The current pages. Read them in ascending order; each is valid until the next. */
-  freeze(): (page: number) => FrozenPage | undefined;
+  freeze(): (page: number) => Uint8Array | undefined;
   restorePage(page: number, bytes: Uint8Array): void;
 }
 
@@ -26,8 +26,14 @@ export function tablesOf(state: BookState): readonly Table[] {
   return [
     { columns: [stored(accounts.records)], pages: pagesUpTo(accounts.count * 4 + 3) },
     {
-      columns: [stored(bets.rows)],
-      pages: pagesUpTo(bets.count * BET_WORDS + BET_WORDS - 1, floor.bets * BET_WORDS),
+      columns: [
+        {
+          freeze: () => bets.rows.freeze(bets.count),
+          restorePage: (part, bytes) => bets.rows.restorePart(part, bytes),
+        },
+      ],
+      pages:
+        bets.count === 0 ? [] : pagesUpTo((bets.count + 1) * BET_WORDS - 1, (floor.bets + 1) * BET_WORDS),
     },
     {
       columns: Object.values(ledger.columns).map(stored),
@@ -54,7 +60,7 @@ function stored(column: Column): StoredColumn {
   return {
     freeze: () => {
       const pages = column.freeze();
-      return (page) => pages[page];
+      return (page) => bytesOf(pages[page]);
     },
     restorePage: (page, bytes) => column.restorePage(page, bytes),
   };

@@ -11,7 +11,6 @@ import {
   logIndex,
 } from "../../src/index.ts";
 import { pricesOf } from "../../src/games/market-prices.ts";
-import { BET_WORDS } from "../../src/state/bets-table.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { CAUSE } from "../../src/state/codes.ts";
 import type { GameRecord } from "../../src/state/game-record.ts";
@@ -59,7 +58,7 @@ const DAMAGE: Readonly<Record<string, (state: BookState, game: GameRecord) => vo
   },
   "a ledger row changed": (state) => state.ledger.columns.at.set(1, 1),
   "the request of a bet changed": (state) => {
-    state.bets.rows.set(BET_WORDS + 12, 1);
+    state.bets.setRequest(1, { ...state.bets.requestOf(1), fingerprint: 1 });
   },
   "exposure that is not there": (state) => {
     state.counters.exposure += 1;

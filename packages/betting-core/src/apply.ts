@@ -91,12 +91,12 @@ export function applyAll(
   told?: (applied: Applied, place: number) => void,
 ): Applied[] {
   const numbered = commands.slice();
-  const all = new Array<Applied>(commands.length);
+  const all: Applied[] = [];
   for (let place = 0; place < numbered.length; place++) {
     if (place % WINDOW === 0) prefetch(state, numbered, place);
     const command = numbered[place] as Command | NumberedBet;
     const applied = apply(state, command, trusted<LogIndex>(index + place), at, version);
-    all[place] = applied;
+    all.push(applied);
     told?.(applied, place);
   }
   state.latestCommand = numbered.at(-1);

@@ -5,7 +5,7 @@ import type { BookState } from "../state/book-state.ts";
 import type { GameRecord } from "../state/game-record.ts";
 
 export function isWithdrawn({ withdrawn }: GameRecord, position: number): boolean {
-  return withdrawn.length > 0 && withdrawn.some(({ outcome }) => outcome === position);
+  return withdrawn.some(({ outcome }) => outcome === position);
 }
 
 /** Stakes of the bets that stand on an outcome. */

@@ -82,9 +82,5 @@ function fillIn(
   account: number,
   last: number,
 ): void {
-  if (ledger.has(row)) return;
-  const previous = ledger.previous.get(last);
-  const balance = ledger.balanceAfter(account, previous) + gain;
-  ledger.write(row, { account, cause, reference: bet, balance, previous, at, index });
-  ledger.setPrevious(last, row);
+  ledger.writeBefore(last, row, gain, { account, cause, reference: bet, at, index });
 }

@@ -119,8 +119,32 @@ export class LedgerTable implements LedgerFields {
 
   /** Writes a row that was reserved. */
   write(row: number, written: LedgerRow): void {
+    this.#put(row, row - this.stakes.upTo(row), written);
+  }
+
+  /**
+   * Writes a reserved row between a later row of its account and the one before that, unless it is written.
+   *
+   * @param later a written row that was reserved together with this one, so no stake lies between them
+   */
+  writeBefore(
+    later: number,
+    row: number,
+    gain: number,
+    fields: Omit<LedgerRow, "balance" | "previous">,
+  ): void {
     const { columns } = this;
-    const place = row - this.stakes.upTo(row);
+    const { account, cause, reference, at, index } = fields;
+    const stakes = this.stakes.upTo(row);
+    if (columns.account.get(row - stakes) !== 0) return;
+    const previous = columns.previous.get(later - stakes);
+    const balance = this.balanceAfter(account, previous) + gain;
+    this.#put(row, row - stakes, { account, cause, reference, balance, previous, at, index });
+    columns.previous.set(later - stakes, row);
+  }
+
+  #put(row: number, place: number, written: LedgerRow): void {
+    const { columns } = this;
     columns.account.set(place, written.account);
     columns.cause.set(place, written.cause);
     columns.reference.set(place, written.reference);
@@ -129,11 +153,6 @@ export class LedgerTable implements LedgerFields {
     columns.at.set(place, written.at);
     columns.index.set(place, written.index);
     this.digest.add(this.#hash(row, written));
-  }
-
-  /** Changes which row comes before a written row. */
-  setPrevious(row: number, previous: number): void {
-    this.columns.previous.set(row - this.stakes.upTo(row), previous);
   }
 
   /** What the user gained: the difference to the balance of the account's previous row. */
@@ -157,8 +176,10 @@ export class LedgerTable implements LedgerFields {
   /** @param row of this account; 0 for the time before its first */
   balanceAfter(account: number, row: number): number {
     const { accounts, floor } = this.#archive;
-    const isFloor = row <= floor.ledger && row === accounts.row.get(account);
-    return isFloor ? accounts.balance.get(account) : this.balance.get(row);
+    if (row <= floor.ledger)
+      return row === accounts.row.get(account) ? accounts.balance.get(account) : this.balance.get(row);
+    const before = this.stakes.upTo(row);
+    return this.stakes.has(row) ? this.#bets.balance.get(before) : this.columns.balance.get(row - before);
   }
 
   /** False for row 0. */

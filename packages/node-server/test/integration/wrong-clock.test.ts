@@ -54,9 +54,11 @@ it.each([
   });
   const { body } = await leader.ask("GET", `/api/games/${String(open.body["id"])}`);
   expect(body["status"]).toBe("open");
-  const before = (await leader.cluster()).nodes[0]?.lastIndex;
-  await new Promise((resolve) => setTimeout(resolve, 1_000));
-  // Nor does a clock that runs ahead fill the log with ticks that change nothing.
-  expect((await leader.cluster()).nodes[0]?.lastIndex).toBe(before);
+  // Nor does a clock that runs ahead fill the log with ticks that change nothing. The archive may add a few.
+  await eventually("the log stands still for a second", async () => {
+    const before = (await leader.cluster()).nodes[0]?.lastIndex;
+    await new Promise((resolve) => setTimeout(resolve, 1_000));
+    return (await leader.cluster()).nodes[0]?.lastIndex === before;
+  });
   expect(leader.output).toMatch(/this clock is \d+ ms (?:ahead of|behind)/);
 });

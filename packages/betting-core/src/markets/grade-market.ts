@@ -86,5 +86,6 @@ function oneWinner(outcomes: number, position: number): Grade[] {
 }
 
 function all(outcomes: number, grade: Grade): Grade[] {
-  return Array.from({ length: outcomes }, () => grade);
+  // The match model grades thousands of scores, and `Array.from` would take most of its time.
+  return Array<Grade>(outcomes).fill(grade);
 }

@@ -1,0 +1,112 @@
+// The chances of a market's outcomes. `gradeMarket` grades each score, so prices and results follow one rule.
+
+import { gradeMarket } from "../markets/grade-market.ts";
+import type { Grade } from "../markets/grade.ts";
+import { type MarketKind, placesOf } from "../markets/market-kind.ts";
+import { outcomeNames } from "../markets/market-names.ts";
+import {
+  bothScores,
+  type Ending,
+  finalScores,
+  halfTimeScores,
+  KICK_OFF,
+  type MatchModel,
+  type MatchMoment,
+} from "./scores.ts";
+
+/** An outcome of a market. */
+export interface ModelPick {
+  readonly kind: MarketKind;
+  /** 0 for the first outcome. */
+  readonly position: number;
+}
+
+/** Extra time lasts a third of a match. */
+const EXTRA_TIME = 1 / 3;
+const GOES_THROUGH: readonly string[] = ["outright", "winner"];
+const PERIODS: readonly (string | undefined)[] = [undefined, "firstHalf"];
+
+/** Whether the model prices this market of a match with two sides. */
+export function isModelled(kind: MarketKind): boolean {
+  if (GOES_THROUGH.includes(kind.type)) return kind.period === undefined && placesOf(kind) === 1;
+  return PERIODS.includes(kind.period);
+}
+
+/**
+ * For each outcome W ÷ (W + L), the inverse of its fair odds. W is the chance of winning and L that of losing; a half
+ * result counts half. It is 0 for an outcome that is certainly void, and in a market that the model does not price.
+ */
+export function fairChances(model: MatchModel, kind: MarketKind, now: MatchMoment = KICK_OFF): number[] {
+  return chancesAt(model, now)(kind);
+}
+
+/** {@link fairChances} for many markets of one moment, which share their tables of scores. */
+export function chancesAt(model: MatchModel, now: MatchMoment): (kind: MarketKind) => number[] {
+  const finals = finalScores(model, now);
+  let halves: Ending[] | undefined;
+  let both: Ending[] | undefined;
+  return (kind) => {
+    if (!isModelled(kind)) return outcomesOf(kind).map(() => 0);
+    if (GOES_THROUGH.includes(kind.type)) return goesThrough(model, finals);
+    if (kind.period !== undefined) return chancesOver((halves ??= halfTimeScores(finals, now)), kind);
+    return chancesOver(kind.type === "halfFull" ? (both ??= bothScores(finals, now)) : finals, kind);
+  };
+}
+
+/** The chance that all picks are `won` by the scores of regular time. It is 0 with a pick that they cannot grade. */
+export function jointChance(
+  model: MatchModel,
+  picks: readonly ModelPick[],
+  now: MatchMoment = KICK_OFF,
+): number {
+  if (picks.some(({ kind }) => !isModelled(kind) || GOES_THROUGH.includes(kind.type))) return 0;
+  const ofHalf = picks.filter(({ kind }) => kind.period !== undefined);
+  const others = picks.filter(({ kind }) => kind.period === undefined);
+  let endings = finalScores(model, now);
+  if (ofHalf.length > 0 || others.some(({ kind }) => kind.type === "halfFull")) {
+    const counts = halfTimeScores(endings, now).map((half) => allWin(ofHalf, half));
+    endings = bothScores(endings, now, counts);
+  }
+  let chance = 0;
+  for (const ending of endings) if (allWin(others, ending)) chance += ending.chance;
+  return chance;
+}
+
+/** The part of a stake that a grade wins. */
+export function wonShare(grade: Grade): number {
+  return grade === "won" ? 1 : grade === "halfWon" ? 0.5 : 0;
+}
+
+/** The part of a stake that a grade wins or loses. The rest goes back. */
+export function decidedShare(grade: Grade): number {
+  return grade === "won" || grade === "lost" ? 1 : grade === "void" ? 0 : 0.5;
+}
+
+function chancesOver(endings: readonly Ending[], kind: MarketKind): number[] {
+  const won = outcomesOf(kind).map(() => 0);
+  const decided = [...won];
+  for (const ending of endings) {
+    const grades = gradeMarket(kind, ending, won.length)!;
+    for (let position = 0; position < won.length; position++) {
+      won[position]! += ending.chance * wonShare(grades[position]!);
+      decided[position]! += ending.chance * decidedShare(grades[position]!);
+    }
+  }
+  return won.map((chance, position) => (chance === 0 ? 0 : chance / decided[position]!));
+}
+
+/** After a draw the sides play extra time, and then a coin decides. */
+function goesThrough({ home, away, closeness }: MatchModel, finals: readonly Ending[]): number[] {
+  const extraTime = finalScores({ home: home * EXTRA_TIME, away: away * EXTRA_TIME, closeness }, KICK_OFF);
+  const regular = chancesOver(finals, { type: "1x2" });
+  const extra = chancesOver(extraTime, { type: "1x2" });
+  return [0, 2].map((side) => regular[side]! + regular[1]! * (extra[side]! + extra[1]! / 2));
+}
+
+function allWin(picks: readonly ModelPick[], ending: Ending): boolean {
+  return picks.every(({ kind, position }) => gradeMarket(kind, ending, 2)?.[position] === "won");
+}
+
+function outcomesOf(kind: MarketKind): string[] {
+  return outcomeNames(kind, ["home", "away"]);
+}

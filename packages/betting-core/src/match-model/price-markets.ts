@@ -1,0 +1,55 @@
+// Odds for the markets of a match, with a margin.
+
+import type { MarketKind } from "../markets/market-kind.ts";
+import { exp, ln } from "../numbers/elementary.ts";
+import { BASIS_POINTS, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../units.ts";
+import { chancesAt } from "./chances.ts";
+import { lastAbove, sumOf } from "./remove-margin.ts";
+import { KICK_OFF, type MatchModel, type MatchMoment } from "./scores.ts";
+
+/** The margin and the moment of {@link priceMarkets}. */
+export interface PriceOptions {
+  /** The overround in basis points, 0 to 5 000: one for all markets, or one for each. */
+  readonly overroundBp: number | ((kind: MarketKind) => number);
+  /** Absent before the match. */
+  readonly now?: MatchMoment;
+}
+
+/** Odds move in steps of 0.01. */
+const TICK = 100;
+/** A less likely outcome is not offered. */
+const CHANCE_MIN = 1e-9;
+
+/**
+ * For each market, the odds of its outcomes in ten-thousandths. No price exceeds its fair odds, so no set of bets wins
+ * at every score. An outcome is null if its odds are below 1.01, if it cannot win, or if the model does not price it.
+ *
+ * @example
+ * priceMarkets(model, [{ type: "bothScore" }], { overroundBp: 500 }); // [[17_400, 20_900]]
+ */
+export function priceMarkets(
+  model: MatchModel,
+  kinds: readonly MarketKind[],
+  { overroundBp, now = KICK_OFF }: PriceOptions,
+): (Odds | null)[][] {
+  const chancesOf = chancesAt(model, now);
+  return kinds.map((kind) =>
+    addMargin(chancesOf(kind), typeof overroundBp === "number" ? overroundBp : overroundBp(kind)),
+  );
+}
+
+/** Decimal odds as the book offers them: rounded down to 0.01, at most 1000.00, and null below 1.01. */
+export function offeredOdds(decimal: number): Odds | null {
+  const odds = Math.min(ODDS_MAX, Math.floor(decimal * (ODDS_SCALE / TICK)) * TICK);
+  return odds > ODDS_SCALE ? trusted<Odds>(odds) : null;
+}
+
+/** The odds are chance^−k, with one k ≤ 1 for the market. So long odds carry more of the margin. */
+function addMargin(chances: readonly number[], overroundBp: number): (Odds | null)[] {
+  const logs = chances.filter((chance) => chance > 0).map(ln);
+  const target = sumOf(chances) * (1 + overroundBp / BASIS_POINTS);
+  const power = overroundBp === 0 ? 1 : lastAbove((k) => sumOf(logs.map((log) => exp(k * log))), target);
+  return chances.map((chance) =>
+    chance <= CHANCE_MIN ? null : offeredOdds(power === 1 ? 1 / chance : exp(-power * ln(chance))),
+  );
+}

@@ -8,6 +8,7 @@ import {
   type BetDetailView,
   type BetSettled,
   type Book,
+  type BookConfig,
   type BookEvent,
   type Command,
   type CommandOf,
@@ -15,6 +16,7 @@ import {
   createBook,
   decodeLogged,
   DEFAULT_PRICING,
+  DEFAULT_WELCOME_BALANCE,
   encodeCommand,
   type Entry,
   type GameId,
@@ -39,13 +41,28 @@ export const ADMIN: UserId = userId("admin");
 export const ALICE: UserId = userId("alice");
 export const BOB: UserId = userId("bob");
 
+const BANKROLL: BookConfig = { openingBankroll: minorUnits(100_000_000) };
+
+/** A book at the newest version. Its gift may be withdrawn at once, so that tests need no bets to free it. */
+export function newestBook(config: BookConfig = BANKROLL): Book {
+  const welcome = { amount: config.welcomeBalance ?? DEFAULT_WELCOME_BALANCE, stakeFirst: false };
+  return createBook({ rules: { welcome, pricing: DEFAULT_PRICING }, ...config });
+}
+
+export const NEWEST_VERSION: number = newestBook().version;
+
+/** For tests of what only version 1 does, and of raising a book. */
+export function version1Book(config: Omit<BookConfig, "rules"> = BANKROLL): Book {
+  return createBook(config);
+}
+
 /** A book with a log of its own: each command is the next entry, a millisecond later than the one before. */
 export class Bench {
   readonly book: Book;
   index = 0;
   now = START;
 
-  constructor(book: Book = createBook({ openingBankroll: minorUnits(100_000_000) })) {
+  constructor(book: Book = newestBook()) {
     this.book = book;
   }
 
@@ -120,14 +137,16 @@ export function paced(book: Book, entry: number, tick: number = entry): Book {
   return book;
 }
 
-/** The book at version 2, which takes each command as a list of one, with bets in numbers, as they come from a log. */
+/** The book at the newest version, which takes each command as a list of one, with bets in numbers, as they come from a log. */
 export function inNumbers(book: Book): Book {
   const apply = (command: Command, entry: Entry): Applied => {
     const logged = decodeLogged(
       encodeCommand(command.type === "placeBet" ? book.numbered(command) : command),
     );
     const told: Applied[] = [];
-    const list = book.applyAll([logged], { ...entry, version: 2 }, (applied) => told.push(whole(applied)));
+    const list = book.applyAll([logged], { ...entry, version: NEWEST_VERSION }, (applied) =>
+      told.push(whole(applied)),
+    );
     expect(list).toHaveLength(1);
     return told[0] as Applied;
   };

@@ -10,7 +10,6 @@ import {
   type Book,
   type Command,
   type CommandOf,
-  createBook,
   DEFAULT_PRICING,
   type DrawView,
   type Entry,
@@ -31,7 +30,7 @@ import {
 } from "../src/index.ts";
 import { fromHex, toHex } from "../src/hash/hex.ts";
 import { sha256 } from "../src/hash/sha256.ts";
-import { ADMIN, DAY, HOUR, paced, START } from "./fixtures.ts";
+import { ADMIN, DAY, HOUR, newestBook, paced, START } from "./fixtures.ts";
 
 /** Seeds for drawn games, by commitment. There are enough that two games seldom share one. */
 const SEEDS = new Map(
@@ -141,8 +140,8 @@ export interface Hooks {
 }
 
 /** Writes one settled bet an entry, so that most commands run while a settlement is pending. */
-export function newBook(): Book {
-  return paced(createBook({ openingBankroll: minorUnits(1_000_000) }), 1, 3);
+export function newBook(open = newestBook): Book {
+  return paced(open({ openingBankroll: minorUnits(1_000_000) }), 1, 3);
 }
 
 /** Differs from the secret of `newBook`, as in another process. No answer may depend on it. */

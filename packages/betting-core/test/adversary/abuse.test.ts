@@ -1,17 +1,8 @@
 // A dishonest bettor gains nothing from keys, repeats and voids, under any strategy.
 
 import { expect, test } from "vitest";
-import {
-  amount,
-  checkBook,
-  createBook,
-  type GameId,
-  logIndex,
-  minorUnits,
-  odds,
-  unixMillis,
-} from "../../src/index.ts";
-import { ALICE, Bench, bet, START } from "../fixtures.ts";
+import { amount, checkBook, type GameId, logIndex, minorUnits, odds, unixMillis } from "../../src/index.ts";
+import { ALICE, Bench, bet, newestBook, START } from "../fixtures.ts";
 import { STRATEGIES } from "../scripts.ts";
 import { Random } from "../support/random.ts";
 
@@ -97,7 +88,7 @@ test("tote: stakes go back if nobody backed the winner, and a corrected result p
 });
 
 function opened(strategy: (typeof STRATEGIES)[number]): { bench: Bench; id: GameId } {
-  const book = createBook({ openingBankroll: minorUnits(100_000_000) });
+  const book = newestBook({ openingBankroll: minorUnits(100_000_000) });
   const bench = new Bench(book);
   book.apply(
     { type: "deposit", actor: ALICE, amount: amount(BALANCE) },

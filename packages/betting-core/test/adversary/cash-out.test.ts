@@ -5,7 +5,6 @@ import {
   amount,
   type BetDetailView,
   type Book,
-  createBook,
   type GameId,
   logIndex,
   minorUnits,
@@ -14,7 +13,7 @@ import {
   type Pricing,
   unixMillis,
 } from "../../src/index.ts";
-import { ALICE, Bench, bet, BOB, START } from "../fixtures.ts";
+import { ALICE, Bench, bet, BOB, newestBook, START } from "../fixtures.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 import { Random } from "../support/random.ts";
 import { beyond, closeToUnsafe, fine, termsOf } from "./terms.ts";
@@ -151,7 +150,7 @@ function order(id: GameId, position: number, stake: number): ReturnType<typeof b
 }
 
 function opened(pricing: Pricing, outcomes: number, history: History): { bench: Bench; id: GameId } {
-  const bench = new Bench(createBook({ openingBankroll: minorUnits(9e15 - 4e11) }));
+  const bench = new Bench(newestBook({ openingBankroll: minorUnits(9e15 - 4e11) }));
   for (const actor of [ALICE, BOB]) {
     const entry = { index: logIndex(++bench.index), at: unixMillis(START) };
     bench.book.apply({ type: "deposit", actor, amount: amount(WEALTH) }, entry);

@@ -2,16 +2,8 @@
 // sure. That win has a bound, which does not depend on the margin.
 
 import { expect, test } from "vitest";
-import {
-  amount,
-  betId,
-  createBook,
-  type GameId,
-  minorUnits,
-  outcomeKey,
-  PaperMarket,
-} from "../../src/index.ts";
-import { ADMIN, ALICE, Bench, bet, BOB } from "../fixtures.ts";
+import { amount, betId, type GameId, minorUnits, outcomeKey, PaperMarket } from "../../src/index.ts";
+import { ADMIN, ALICE, Bench, bet, BOB, newestBook } from "../fixtures.ts";
 import { Random } from "../support/random.ts";
 import { fine } from "./terms.ts";
 
@@ -32,7 +24,7 @@ test.each([
   let most = 0;
   for (let attempt = 0; attempt < TRIES; attempt++) {
     const pricing = { ...fine(strategy), margin: minorUnits(random.magnitude(1e5, 1e9)) };
-    const bench = new Bench(createBook({ openingBankroll: minorUnits(1e10) }));
+    const bench = new Bench(newestBook({ openingBankroll: minorUnits(1e10) }));
     const gameId = bench.game({ price: pricing, outcomes: by === "void" ? ["a", "b"] : ["a", "b", "c"] });
     for (const actor of [ALICE, BOB]) bench.accept({ type: "deposit", actor, amount: amount(1e11) });
     const cover = by === "void" ? 1 : 2;

@@ -1,8 +1,8 @@
 // Importing, moving, finding and stopping fixtures.
 
 import { describe, expect, it } from "vitest";
-import { type CommandOf, createBook, minorUnits, unixMillis } from "../../src/index.ts";
-import { Bench, HOUR, START } from "../fixtures.ts";
+import { type CommandOf, minorUnits, unixMillis } from "../../src/index.ts";
+import { Bench, HOUR, START, version1Book } from "../fixtures.ts";
 import {
   command,
   deskWith,
@@ -22,7 +22,7 @@ const LATER = KICK_OFF + 5 * HOUR;
 
 describe("an import", () => {
   it("needs a book at version 2", () => {
-    const bench = new Bench(createBook({ openingBankroll: minorUnits(MARGIN) }));
+    const bench = new Bench(version1Book({ openingBankroll: minorUnits(MARGIN) }));
     expect(bench.refuse(command("putFixture", match([RESULT])), "book_version")).toMatchObject({
       version: 1,
       needs: 2,

@@ -10,7 +10,6 @@ import {
   type Book,
   checkBook,
   type Command,
-  createBook,
   type GameId,
   gameId,
   logIndex,
@@ -25,7 +24,7 @@ import { ReadySums } from "../../src/settlements/ready-sums.ts";
 import type { BettorSumsLimits } from "../../src/state/bettor-sums.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { stateOf } from "../../src/state/state-of.ts";
-import { ADMIN, bet, createGame, paced, START } from "../fixtures.ts";
+import { ADMIN, bet, createGame, newestBook, paced, START } from "../fixtures.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 
 const USERS = ["ann", "ben", "cyd", "dee"].map(userId);
@@ -151,7 +150,7 @@ function internals(book: Book): BookState {
 }
 
 function opened(): Book {
-  return createBook({ openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(100_000) });
+  return newestBook({ openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(100_000) });
 }
 
 function gameOf(pool: boolean): Command {

@@ -10,7 +10,7 @@ import {
   encodeCommand,
   type Entry,
 } from "../../src/index.ts";
-import { whole } from "../fixtures.ts";
+import { NEWEST_VERSION, version1Book, whole } from "../fixtures.ts";
 import { newBook, restored, run, script } from "../scripts.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 
@@ -28,10 +28,10 @@ test("lists of any length have the outcomes, events and digests of their command
       fc.nat({ max: 60 }),
       fc.array(fc.integer({ min: 1, max: 70 }), { minLength: 1, maxLength: 9 }),
       async (life, raisedAt, lengths) => {
-        const [alone, listed] = [newBook(), newBook()];
-        for (const [number, steps] of cut(run(life, {}, newBook()), lengths).entries()) {
+        const [alone, listed] = [newBook(version1Book), newBook(version1Book)];
+        for (const [number, steps] of cut(run(life, {}, newBook(version1Book)), lengths).entries()) {
           const [first] = steps as [Step];
-          const version = first.entry.index < raisedAt ? 1 : 2;
+          const version = first.entry.index < raisedAt ? 1 : NEWEST_VERSION;
           const expected = steps.map(({ command, entry }) => alone.apply(command, { ...entry, version }));
           const told: Applied[] = [];
           const commands = steps.map(({ command }) =>

@@ -2,8 +2,8 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Book, createBook, gameId, minorUnits, userId } from "../../src/index.ts";
-import { inNumbers, paced, spelledOut, type Told } from "../fixtures.ts";
+import { type Book, gameId, minorUnits, userId } from "../../src/index.ts";
+import { inNumbers, NEWEST_VERSION, paced, spelledOut, type Told, version1Book } from "../fixtures.ts";
 import { type ModelGame, ReferenceModel } from "../reference-model.ts";
 import { run, script } from "../scripts.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
@@ -31,10 +31,10 @@ test.each(PACES)(
       fc.property(script, (steps) => {
         const model = new ReferenceModel();
         const opening = minorUnits(1_000_000);
-        const paces = paced(createBook({ openingBankroll: opening }), entryPace, tickPace);
-        // The model checks both `apply` and `applyAll`.
-        const book = entryPace === 1 ? inNumbers(paces) : paces;
-        model.version = entryPace === 1 ? 2 : 1;
+        const paces = paced(version1Book({ openingBankroll: opening }), entryPace, tickPace);
+        // The model checks both `apply` at version 1 and `applyAll` at the newest.
+        const book = entryPace === 0 ? paces : inNumbers(paces);
+        model.version = entryPace === 0 ? 1 : NEWEST_VERSION;
         model.opened = true;
         model.closingOf = (id) => book.draw(gameId(id))?.closing ?? { size: 0, root: "" };
         model.house = BigInt(opening);

@@ -7,7 +7,6 @@ import {
   type BetsSettled,
   type Book,
   checkBook,
-  createBook,
   logIndex,
   minorUnits,
   restoreBook,
@@ -15,14 +14,14 @@ import {
   unixMillis,
   type UserId,
 } from "../../src/index.ts";
-import { collect, HOUR, paced } from "../fixtures.ts";
+import { collect, HOUR, newestBook, paced } from "../fixtures.ts";
 import { run, script } from "../scripts.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 
 const PACE = fc.constantFrom([0, 0], [0, 1], [1, 1], [3, 2], [256, 16_384]);
 
 function bookOf(entry: number, tick: number): Book {
-  return paced(createBook({ openingBankroll: minorUnits(1_000_000) }), entry, tick);
+  return paced(newestBook({ openingBankroll: minorUnits(1_000_000) }), entry, tick);
 }
 
 test("a book that writes settlements in slices answers as one that writes them at once", {

@@ -3,7 +3,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Book, checkBook, decodeCommand, encodeCommand } from "../../src/index.ts";
-import { collect, inNumbers } from "../fixtures.ts";
+import { collect, inNumbers, version1Book } from "../fixtures.ts";
 import { newBook, restored, run, script } from "../scripts.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 
@@ -14,7 +14,7 @@ test("snapshot, encode, restore gives the same digest and the same answers to ev
 }, async () => {
   await fc.assert(
     fc.asyncProperty(script, script, fc.boolean(), async (life, afterlife, isRaised) => {
-      const book = isRaised ? inNumbers(newBook()) : newBook();
+      const book = isRaised ? inNumbers(newBook()) : newBook(version1Book);
       run(life, {}, book);
       const snapshot = book.snapshot();
       const copy = await restored(snapshot.encode());
@@ -46,7 +46,7 @@ test("later commands do not change a snapshot, even during its encoding (10)", {
 }, async () => {
   await fc.assert(
     fc.asyncProperty(script, script, fc.nat({ max: 30 }), async (life, afterlife, early) => {
-      const book = early % 2 === 0 ? inNumbers(newBook()) : newBook();
+      const book = early % 2 === 0 ? inNumbers(newBook()) : newBook(version1Book);
       run(life, {}, book);
       const before = picture(book);
       const still = await collect(book.snapshot().encode());

@@ -7,7 +7,6 @@ import {
   betId,
   type Book,
   checkBook,
-  createBook,
   gameId,
   InvariantError,
   minorUnits,
@@ -19,7 +18,7 @@ import {
 import type { BettorSumsLimits } from "../../src/state/bettor-sums.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { stateOf } from "../../src/state/state-of.ts";
-import { ADMIN, Bench, bet, paced } from "../fixtures.ts";
+import { ADMIN, Bench, bet, newestBook, paced } from "../fixtures.ts";
 
 const OUTCOMES = ["North", "East", "South"];
 const USERS = ["ann", "ben", "cyd"].map(userId);
@@ -34,7 +33,7 @@ function internals(book: Book): BookState {
 /** One game of three outcomes, and another to bet on meanwhile; no rows are written but in ticks, one each. */
 function bookOf(limits: BettorSumsLimits): Bench {
   const config = { openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(1_000_000_000) };
-  const bench = new Bench(paced(createBook(config), 0, 1));
+  const bench = new Bench(paced(newestBook(config), 0, 1));
   internals(bench.book).bettorSums.limits = limits;
   for (let game = 0; game < 2; game++) {
     bench.game({ outcomes: OUTCOMES, price: { margin: minorUnits(10_000_000) } });

@@ -2,9 +2,9 @@
 
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
-import { amount, betId, type Book, checkBook, createBook, minorUnits, restoreBook } from "../../src/index.ts";
+import { amount, betId, type Book, checkBook, minorUnits, restoreBook } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
-import { ADMIN, ALICE, Bench, bet, betsOn, paced } from "../fixtures.ts";
+import { ADMIN, ALICE, Bench, bet, betsOn, newestBook, paced } from "../fixtures.ts";
 
 const LARGE = 65_536;
 
@@ -20,7 +20,7 @@ test("the total equals the sum of the rounded payouts, also after bets have left
       fc.array(step, { maxLength: 25 }),
       fc.integer({ min: 2, max: 4 }),
       async (steps, sharers) => {
-        const bench = new Bench(paced(createBook({ openingBankroll: minorUnits(100_000_000) }), 1_000));
+        const bench = new Bench(paced(newestBook({ openingBankroll: minorUnits(100_000_000) }), 1_000));
         const outcomes = ["North", "East", "South", "West"];
         const id = bench.game({ outcomes, price: { margin: minorUnits(1_000_000) } });
         for (const { outcome, stake, leaves, sold } of steps) {
@@ -57,7 +57,7 @@ test.each(["ratio/pre", "tote"] as const)(
   "a %s game pays the same by its bets and, once it is large, without reading them",
   async (strategy) => {
     const money = { openingBankroll: minorUnits(1e11), welcomeBalance: minorUnits(1e9) };
-    const bench = new Bench(createBook(money));
+    const bench = new Bench(newestBook(money));
     const id = bench.game({ price: { strategy, margin: minorUnits(1e9), commissionBp: 500 } });
     const place = (number: number) =>
       bench.accept(bet({ outcome: `opt${1 + (number % 2)}`, stake: amount(100 + (number % 97)) }));

@@ -11,7 +11,7 @@ import {
   unixMillis,
   versionNeeded,
 } from "../../src/index.ts";
-import { Bench } from "../fixtures.ts";
+import { Bench, version1Book } from "../fixtures.ts";
 import { livedAtVersion2, VERSION_2_LIFE } from "../golden/version-2-life.ts";
 import { budget, PATIENCE_MS } from "../support/budget.ts";
 
@@ -77,7 +77,7 @@ test("bytes of version 2 with one byte changed are refused, or are the canonical
 });
 
 test("a book at version 1 refuses what is new and stays as it was", () => {
-  const bench = new Bench();
+  const bench = new Bench(version1Book());
   const digest = bench.book.digest();
   const fresh = VERSION_2_LIFE.filter((command) => versionNeeded(command) === 2);
   expect(new Set(fresh.map(({ type }) => type)).size).toBe(15);

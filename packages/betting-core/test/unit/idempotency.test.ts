@@ -100,7 +100,7 @@ describe("a refusal", () => {
     expect(again).toMatchObject({ replayed: true, commandIndex: 1 });
     expect(again.outcome).toEqual({
       status: "rejected",
-      rejection: { code: "insufficient_balance", balance: 60_000 },
+      rejection: { code: "insufficient_balance", balance: 60_000, withdrawable: 60_000 },
     });
     const fresh = bench.apply(asked);
     expect(fresh).toMatchObject({ replayed: false, commandIndex: 4, outcome: { status: "accepted" } });

@@ -15,7 +15,19 @@ import { REQUEST_ROWS } from "../../src/requests/request-rows.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { ROWS_MAX } from "../../src/units.ts";
-import { ADMIN, ALICE, Bench, bet, BOB, createGame, spelledOut, START, type Told } from "../fixtures.ts";
+import {
+  ADMIN,
+  ALICE,
+  Bench,
+  bet,
+  BOB,
+  createGame,
+  newestBook,
+  spelledOut,
+  START,
+  type Told,
+  version1Book,
+} from "../fixtures.ts";
 
 const onGame = { actor: ADMIN, gameId: gameId(1) };
 const suspend: Command = { type: "suspendGame", ...onGame };
@@ -382,11 +394,13 @@ describe("house money", () => {
   });
 
   test("a book whose ledger or keys fill half their rows takes no more bets and deposits, but pays out", () => {
-    for (const fill of [
-      (state: BookState) => void (state.ledger.count = ROWS_MAX / 2),
-      (state: BookState) => void (state.requests.kept.next = REQUEST_ROWS / 2),
-    ]) {
-      const bench = new Bench();
+    const fillKeys = (state: BookState) => void (state.requests.kept.next = REQUEST_ROWS / 2);
+    for (const [book, fill] of [
+      [version1Book(), (state: BookState) => void (state.ledger.count = ROWS_MAX / 2)],
+      [version1Book(), fillKeys],
+      [newestBook(), fillKeys],
+    ] as const) {
+      const bench = new Bench(book);
       bench.game();
       bench.accept(bet({ key: "before" }));
       fill(stateOf.get(bench.book) as BookState);

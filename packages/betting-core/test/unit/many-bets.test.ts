@@ -1,12 +1,12 @@
 // What shows only with thousands of bets: the ends of pages, and the most that one entry settles.
 
 import { expect, test } from "vitest";
-import { amount, checkBook, createBook, gameId, minorUnits, restoreBook, SYSTEM } from "../../src/index.ts";
+import { amount, checkBook, gameId, minorUnits, restoreBook, SYSTEM } from "../../src/index.ts";
 import { stateOf } from "../../src/state/state-of.ts";
-import { ADMIN, Bench, bet, collect } from "../fixtures.ts";
+import { ADMIN, Bench, bet, collect, newestBook } from "../fixtures.ts";
 
 function largeBench(): Bench {
-  const bench = new Bench(createBook({ openingBankroll: minorUnits(1e12), welcomeBalance: minorUnits(1e9) }));
+  const bench = new Bench(newestBook({ openingBankroll: minorUnits(1e12), welcomeBalance: minorUnits(1e9) }));
   stateOf.get(bench.book)!.raise(2);
   for (let game = 0; game < 2; game++) bench.game({ price: { margin: minorUnits(1e9) } });
   return bench;

@@ -8,7 +8,6 @@ import {
   checkConservation,
   type Command,
   type CommandOf,
-  createBook,
   gameId,
   logIndex,
   minorUnits,
@@ -20,7 +19,7 @@ import {
 } from "../../src/index.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { stateOf } from "../../src/state/state-of.ts";
-import { ADMIN, ALICE, Bench, bet, BOB, betsOn, createGame, paced } from "../fixtures.ts";
+import { ADMIN, ALICE, Bench, bet, betsOn, BOB, createGame, newestBook, paced } from "../fixtures.ts";
 
 const USERS = ["ann", "ben", "cyd", "dee", "eve", "fay", "gil"].map(userId);
 const BETS = 250;
@@ -30,7 +29,7 @@ const tick: CommandOf<"expire"> = { type: "expire", actor: SYSTEM };
 function closedGame(entry: number, perTick: number): Bench {
   const bench = new Bench(
     paced(
-      createBook({ openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(1_000_000) }),
+      newestBook({ openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(1_000_000) }),
       entry,
       perTick,
     ),
@@ -147,7 +146,7 @@ describe("a settlement of many bets", () => {
 
   test("advances by log time, with a limit for each entry", () => {
     const bench = new Bench(
-      createBook({ openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(1_000_000) }),
+      newestBook({ openingBankroll: minorUnits(100_000_000), welcomeBalance: minorUnits(1_000_000) }),
     );
     const { book } = bench;
     bench.game({ price: { margin: minorUnits(10_000_000) } });

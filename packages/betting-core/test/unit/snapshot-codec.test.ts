@@ -7,7 +7,6 @@ import {
   type Book,
   checkBook,
   CodecError,
-  createBook,
   gameId,
   logIndex,
   minorUnits,
@@ -15,11 +14,11 @@ import {
   unixMillis,
   userId,
 } from "../../src/index.ts";
-import { ADMIN, ALICE, Bench, bet, collect, createGame, HOUR, START } from "../fixtures.ts";
+import { ADMIN, ALICE, Bench, bet, collect, createGame, HOUR, newestBook, START } from "../fixtures.ts";
 
 /** Three pages of bets and ledger rows, more than one of accounts and of refusals. */
 function grown(): Bench {
-  const bench = new Bench(createBook({ openingBankroll: minorUnits(1_000_000_000_000) }));
+  const bench = new Bench(newestBook({ openingBankroll: minorUnits(1_000_000_000_000) }));
   bench.game({ price: { margin: minorUnits(1_000_000) } });
   bench.game({ outcomes: ["a", "b", "c"], price: { margin: minorUnits(1_000_000) } });
   for (let number = 0; number < 9_000; number++) {
@@ -167,7 +166,8 @@ describe("bytes of a snapshot", () => {
 function withLongestTexts(): Bench {
   const bench = new Bench();
   const longest = "\u0001".repeat(400);
-  const game = { ...createGame(), question: longest, outcomes: Array.from({ length: 32 }, () => longest) };
+  const outcomes = Array.from({ length: 32 }, (_, at) => `${at}${longest}`.slice(0, longest.length));
+  const game = { ...createGame(), question: longest, outcomes };
   for (let number = 0; number < 3; number++) bench.accept(game);
   return bench;
 }

@@ -4,12 +4,11 @@ import { expect, test } from "vitest";
 import {
   amount,
   type CommandOf,
-  createBook,
   DEFAULT_PRICING,
   explainUnsafePricing,
   minorUnits,
 } from "../../src/index.ts";
-import { ADMIN, ALICE, Bench, bet, createGame } from "../fixtures.ts";
+import { ADMIN, ALICE, Bench, bet, createGame, newestBook } from "../fixtures.ts";
 
 test("past the threshold, a bet on one side and then on the other wins whatever happens", () => {
   const bench = new Bench();
@@ -23,7 +22,7 @@ test("past the threshold, a bet on one side and then on the other wins whatever 
 });
 
 test("a withdrawal that makes the pricing unsafe gives a warning or a refusal", () => {
-  const book = createBook({ openingBankroll: minorUnits(1_000_000), refuseUnsafePricing: true });
+  const book = newestBook({ openingBankroll: minorUnits(1_000_000), refuseUnsafePricing: true });
   const bench = new Bench(book);
   const price = { commissionBp: 500, margin: minorUnits(769), prior: [5_000, 4_900, 100] };
   const id = bench.game({ outcomes: ["a", "b", "c"], price });
@@ -52,7 +51,7 @@ test("the default pricing carries no warning", () => {
 });
 
 test("a book that refuses unsafe pricing takes no such game", () => {
-  const book = createBook({ openingBankroll: minorUnits(1_000_000), refuseUnsafePricing: true });
+  const book = newestBook({ openingBankroll: minorUnits(1_000_000), refuseUnsafePricing: true });
   const bench = new Bench(book);
   const unsafe = createGame({ commissionBp: 500, margin: amount(5_000) });
   const refusal = bench.refuse(unsafe, "invalid_request");

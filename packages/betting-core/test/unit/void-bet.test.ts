@@ -7,7 +7,6 @@ import {
   betId,
   checkBook,
   type CommandOf,
-  createBook,
   type GameId,
   gameId,
   logIndex,
@@ -15,7 +14,7 @@ import {
   type PricingStrategyName,
   restoreBook,
 } from "../../src/index.ts";
-import { ADMIN, ALICE, BOB, Bench, bet, betsOn } from "../fixtures.ts";
+import { ADMIN, ALICE, Bench, bet, betsOn, BOB, newestBook, version1Book } from "../fixtures.ts";
 
 const STRATEGIES: readonly PricingStrategyName[] = ["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"];
 
@@ -40,7 +39,7 @@ function leaning(
   strategy: PricingStrategyName,
   openingBankroll = 100_000_000,
 ): { bench: Bench; game: GameId; first: number } {
-  const bench = new Bench(createBook({ openingBankroll: minorUnits(openingBankroll) }));
+  const bench = new Bench(newestBook({ openingBankroll: minorUnits(openingBankroll) }));
   for (const actor of [ALICE, BOB])
     bench.accept<"deposit">({ type: "deposit", actor, amount: amount(1_000_000) });
   const game = bench.game({ price: { strategy, commissionBp: 0, margin: minorUnits(5_000) } });
@@ -188,7 +187,7 @@ test("a void bet stays void and unpaid when the game is settled, resettled or vo
 });
 
 test("only an existing bet can be voided, once, and at version 1 only before the result", () => {
-  const bench = new Bench();
+  const bench = new Bench(version1Book());
   const game = bench.game();
   const id = placed(bench, game, "opt1", 700);
   bench.refuse(voidBet(id + 1), "bet_not_found");

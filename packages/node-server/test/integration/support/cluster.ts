@@ -1,4 +1,5 @@
 // Three game nodes as processes, as `npm start` runs them, and an issuer of tokens beside them.
+import { fail } from "node:assert";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -77,7 +78,7 @@ export class NodeProcess {
 
   async ready(): Promise<void> {
     const isReady = async (): Promise<boolean> => {
-      if (this.#child?.exitCode !== null) throw new Error(`${this.nodeId} ended:\n${this.output}`);
+      if (this.#child?.exitCode !== null) fail(`${this.nodeId} ended:\n${this.output}`);
       return (await this.ask("GET", "/readyz")).status === 200;
     };
     try {
@@ -238,7 +239,7 @@ export class TestCluster {
       if (first === undefined || first === null) return false;
       const sameIndex = own.filter((digest) => digest?.index === first.index);
       for (const digest of sameIndex) {
-        if (digest?.value !== first.value) throw new Error(`digests differ at ${first.index}`);
+        if (digest?.value !== first.value) fail(`digests differ at ${first.index}`);
       }
       common = first.value;
       return sameIndex.length === this.nodes.length && first.index > 0;
@@ -267,7 +268,10 @@ function ownEnv(
   };
 }
 
-/** Waits until it holds; errors of a node that is not up yet count as "not yet". */
+/**
+ * Waits until it holds. An error counts as "not yet", because a node may not be up. A failed assertion ends the wait:
+ * a wrong answer must not be hidden by a right one that follows.
+ */
 export async function eventually(what: string, holds: () => Promise<boolean>, ms = 20_000): Promise<void> {
   const deadline = performance.now() + ms;
   let last: unknown;
@@ -276,7 +280,7 @@ export async function eventually(what: string, holds: () => Promise<boolean>, ms
       if (await holds()) return;
     } catch (error) {
       last = error;
-      if (error instanceof Error && /ended|differ/.test(error.message)) throw error;
+      if (error instanceof Error && error.name === "AssertionError") throw error;
     }
     await new Promise((resolve) => setTimeout(resolve, 25));
   }

@@ -1,0 +1,56 @@
+// The list is written out here, so that a route cannot lose its guard unnoticed.
+import { expect, it, onTestFinished } from "vitest";
+import type { GuardedAction } from "../../src/security/second-person.ts";
+import { HOUR, MatchDay } from "../support/match-day.ts";
+import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
+
+const ACTIONS: readonly GuardedAction[] = ["settle", "void", "bankroll"];
+const reason = "A test";
+const LONG_AGO = "2020-01-01T00:00:00Z";
+
+const GUARDED: readonly (readonly [GuardedAction, string, object])[] = [
+  ["settle", "/api/games/1/settle", { winner: "opt1" }],
+  ["settle", "/api/games/1/resettle", { winner: "opt2", reason }],
+  ["settle", "/api/fixtures/1/facts", { facts: { state: "final", score: [1, 0] } }],
+  ["void", "/api/games/1/void", { reason }],
+  ["void", "/api/games/1/void-bets", { from: LONG_AGO, reason }],
+  ["void", "/api/games/1/withdraw", { outcome: "opt1", reason }],
+  ["void", "/api/admin/bets/1/void", { reason }],
+  ["void", "/api/admin/archive/forget", { before: LONG_AGO, reason }],
+  ["bankroll", "/api/admin/bankroll", { amount: 500, reason }],
+  ["bankroll", "/api/admin/users/cy/write-off", { reason }],
+];
+
+/** A node with one match that has begun, and one bet on it. */
+async function start(secondPerson: readonly GuardedAction[]) {
+  const node = await startMemoryNode({ secondPerson });
+  onTestFinished(() => node.close());
+  const day = new MatchDay(node);
+  await day.bet("cy", (await day.open()).result, "opt1", 100);
+  await day.pass(2 * HOUR);
+  await node.get("/api/balance", { as: "bob" });
+  return node;
+}
+
+it.each(ACTIONS)(
+  "with two admins for %s, its routes wait for the second, and no others do",
+  async (action) => {
+    const [node, unguarded] = [await start([action]), await start([])];
+    for (const [guard, path, body] of GUARDED) {
+      const expected = await unguarded.post(path, body, { as: "admin" });
+      const digest = node.digest();
+      let answer = await node.post(path, body, { as: "admin" });
+      if (guard === action) {
+        expectProblem(answer, 403, "second_person_required");
+        expect(node.digest(), path).toBe(digest);
+        const headers = { "book-approval": String(answer.body["approval"]) };
+        expectProblem(await node.post(path, body, { as: "admin", headers }), 403, "forbidden");
+        answer = await node.post(path, body, { as: "bob", role: "admin", headers });
+      }
+      expect(expected.status, `${path}: ${expected.text}`).not.toBe(400);
+      expect([answer.status, answer.body["code"]], path).toEqual([expected.status, expected.body["code"]]);
+    }
+    const totals = [node, unguarded].map((each) => each.node.services.machine.book.totals().house);
+    expect(totals[0]).toBe(totals[1]);
+  },
+);

@@ -4,7 +4,7 @@ import type { Attribution } from "../audit/audit-log.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { User } from "../users/user.ts";
 
-export const SCOPES = ["prices", "results", "bets", "read"] as const;
+export const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier"] as const;
 export type Scope = (typeof SCOPES)[number];
 
 export interface ProgramKey {

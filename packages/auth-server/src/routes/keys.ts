@@ -136,7 +136,7 @@ async function accountFor(
 ): Promise<User> {
   const id = parseUserId(userId ?? "");
   if (id === undefined || id === admin.id) return admin;
-  if (scope === "prices" || scope === "results")
+  if (scope !== "bets" && scope !== "read")
     throw invalidField("/userId", `must be your own id for the scope ${scope}`);
   const user = await accounts.users.findCredentialsById(id);
   if (user?.role === "bettor" && !user.disabled) return user;

@@ -13,6 +13,7 @@ import type { RequestLog } from "../http/request-log.ts";
 import { SECURITY_HEADERS } from "../http/security-headers.ts";
 import { Deadline } from "../replication/log/deadline.ts";
 import type { Identity } from "../security/identity.ts";
+import { isCustomer } from "../security/roles.ts";
 import type { Services } from "../services.ts";
 import { secondsToDecision, waitingAnswer } from "../views/bet-answer.ts";
 import { placedAnswer } from "../views/placed-answer.ts";
@@ -58,7 +59,7 @@ export class BetRoute {
     const seen = minIndex === undefined ? 0 : indexOf(minIndex);
     if (seen === undefined || seen > this.#services.gateway.index) return undefined;
     const identity = this.#services.tokens.known(authorization.slice(BEARER.length));
-    if (identity === undefined) return undefined;
+    if (identity === undefined || !isCustomer(identity.role)) return undefined;
     return {
       identity,
       key,

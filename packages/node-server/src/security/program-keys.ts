@@ -7,6 +7,7 @@ import { ProblemError } from "../contract/problem-codes.ts";
 import { compileGuard } from "../contract/validation.ts";
 import type { PostToAuth } from "./auth-link.ts";
 import { type Identity, unauthenticated } from "./identity.ts";
+import { ROLES } from "./roles.ts";
 import { SCOPES } from "./scopes.ts";
 
 export const PROGRAM_KEY = /^qbk_[\w-]{43}$/;
@@ -20,7 +21,7 @@ const guard = compileGuard(
       Type.Object({
         keyHash: Type.String(),
         userId: Type.String(),
-        role: Type.Enum(["bettor", "operator", "admin"]),
+        role: Type.Enum(ROLES),
         scope: Type.Enum(SCOPES),
         expiresAt: Type.Integer(),
       }),

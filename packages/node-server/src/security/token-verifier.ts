@@ -12,6 +12,7 @@ import {
 import { ProblemError } from "../contract/problem-codes.ts";
 import { type Identity, unauthenticated } from "./identity.ts";
 import { PROGRAM_KEY, type ProgramKeys } from "./program-keys.ts";
+import { ROLES } from "./roles.ts";
 
 export interface TokenVerifierOptions {
   readonly jwksUrl: URL;
@@ -206,9 +207,10 @@ export class TokenVerifier {
 }
 
 /** Without the name of its key a token could hide which one signed it. */
-function identityOf({ sub, role, iat, exp, sid }: JWTPayload, keyId: string | undefined): Identity {
+function identityOf({ sub, role: claimed, iat, exp, sid }: JWTPayload, keyId: string | undefined): Identity {
   if (keyId === undefined) throw unauthenticated();
-  if (role !== "bettor" && role !== "operator" && role !== "admin") throw unauthenticated();
+  const role = ROLES.find((known) => known === claimed);
+  if (role === undefined) throw unauthenticated();
   try {
     return {
       userId: userId(sub ?? ""),

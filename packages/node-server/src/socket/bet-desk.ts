@@ -4,6 +4,7 @@ import { betCommand } from "../commands/bet-command.ts";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "../contract/socket-messages.ts";
 import { unauthenticated } from "../security/identity.ts";
+import { requireRole } from "../security/roles.ts";
 import { PLACE_BET, requireScope } from "../security/scopes.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";
 import { asReplay, betConfirmedText, betGame, betRejectedText, betWaitingText } from "./messages.ts";
@@ -46,6 +47,7 @@ export class BetDesk {
     try {
       if (identity === undefined || identity.expiresAt <= now()) throw unauthenticated();
       if (identity.scope !== undefined) requireScope(services.programKeys.use(identity.keyId), PLACE_BET);
+      requireRole(identity.role, "user", PLACE_BET);
       if (this.#waiting > WAITING_MAX) throw new ProblemError(TOO_MANY);
       services.rates.take(identity.userId);
       const command = betCommand(message, { actor: identity.userId, key: requestId });

@@ -38,7 +38,7 @@ export class PersonalStream {
    */
   begin(identity: Identity, from: number | undefined): void {
     const { services, broadcaster, now } = this.#context;
-    const { userId, role, expiresAt } = identity;
+    const { userId, role, scope, expiresAt } = identity;
     if (this.#identity !== undefined) broadcaster.catchUp(this.#identity.userId);
     this.stop();
     // Flush pending messages to the user's other connections. This one gets them in its replay or snapshot.
@@ -49,7 +49,8 @@ export class PersonalStream {
     if (from !== undefined) this.#resume(userId, from, index);
     // The client was too slow, and is disconnected.
     if (!this.#outbox.isOpen) return;
-    broadcaster.subscriptions.identify(this.#session, userId, role === "admin");
+    const followsTheHouse = (role === "admin" || role === "trader") && scope !== "cashier";
+    broadcaster.subscriptions.identify(this.#session, userId, followsTheHouse);
     const left = Math.min(Math.max(0, expiresAt - now()), TIMER_MS_MAX);
     this.#expiry = setTimeout(() => this.#expire(), left);
     this.#expiry.unref();

@@ -13,7 +13,7 @@ const BETS_MAX = 20;
 const ENDED_MAX = 40;
 
 const MAY_WATCH = {
-  bets: new Set<Role>(["admin"]),
+  bets: new Set<Role>(["trader", "admin"]),
   cluster: new Set<Role>(["operator", "admin"]),
 } as const;
 
@@ -97,7 +97,7 @@ export class Watch {
 
   #mayWatch(what: keyof typeof MAY_WATCH): boolean {
     const { identity } = this.#personal;
-    return identity !== undefined && MAY_WATCH[what].has(identity.role);
+    return identity !== undefined && identity.scope !== "cashier" && MAY_WATCH[what].has(identity.role);
   }
 }
 

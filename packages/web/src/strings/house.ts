@@ -54,6 +54,8 @@ export const house = {
       results: "Record results",
       bets: "Place bets",
       read: "Read only",
+      feed: "Import matches, set prices and record results",
+      cashier: "Confirm payments",
     } satisfies Record<KeyScope, string>,
     user: "User name of a bettor",
     userHint: "For a program that bets or reads. Empty: the key acts for your own account.",

@@ -2,6 +2,7 @@ import "./styles/base.css";
 import "./styles/layout.css";
 import "./styles/buttons.css";
 import "./styles/cards.css";
+import "./styles/scores.css";
 import "./styles/outcomes.css";
 import "./styles/slip.css";
 import "./styles/notices.css";

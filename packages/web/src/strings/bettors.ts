@@ -290,4 +290,11 @@ export const bettors = {
     verify: "Verify the draw",
     fixed: "The animation shows a result that is already fixed.",
   },
+  foot: {
+    label: "Help",
+    adults: (name: string) => `${name} is for adults.`,
+    advice: "If betting stops being fun, set a limit or take a break.",
+    help: "Get help",
+    limits: "Limits and breaks",
+  },
 };

@@ -10,6 +10,9 @@ export const de: typeof strings = {
     customers: "Kunden",
     cluster: "Cluster",
     signIn: "Anmelden",
+    join: "Mitmachen",
+    playMoney: "Spielgeld",
+    simulated: "simulierte Spiele",
   },
   connection: {
     offline: (since) => `Keine Verbindung seit ${since}.`,
@@ -367,5 +370,12 @@ export const de: typeof strings = {
     void: (id, paid) => `Wette ${id} ist ungültig: ${paid} erstattet.`,
     cashedOut: (id, paid) => `Cash-out der Wette ${id}: ${paid} ausgezahlt.`,
     open: (id) => `Wette ${id} ist wieder offen.`,
+  },
+  foot: {
+    label: "Hilfe",
+    adults: (name) => `${name} ist für Erwachsene.`,
+    advice: "Wenn Wetten keinen Spaß mehr macht, setzen Sie ein Limit oder pausieren Sie.",
+    help: "Hilfe finden",
+    limits: "Limits und Pausen",
   },
 };

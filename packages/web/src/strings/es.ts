@@ -10,6 +10,9 @@ export const es: typeof strings = {
     customers: "Clientes",
     cluster: "Clúster",
     signIn: "Entrar",
+    join: "Unirse",
+    playMoney: "Dinero ficticio",
+    simulated: "partidos simulados",
   },
   connection: {
     offline: (since) => `Sin conexión desde las ${since}.`,
@@ -370,5 +373,12 @@ export const es: typeof strings = {
     void: (id, paid) => `Apuesta ${id} anulada: recuperas ${paid}.`,
     cashedOut: (id, paid) => `Apuesta ${id} cobrada: recibes ${paid}.`,
     open: (id) => `La apuesta ${id} vuelve a estar abierta.`,
+  },
+  foot: {
+    label: "Ayuda",
+    adults: (name) => `${name} es para adultos.`,
+    advice: "Si apostar deja de ser divertido, fija un límite o haz una pausa.",
+    help: "Buscar ayuda",
+    limits: "Límites y pausas",
   },
 };

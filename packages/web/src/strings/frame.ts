@@ -11,6 +11,9 @@ export const frame = {
     customers: "Customers",
     cluster: "Cluster",
     signIn: "Sign in",
+    join: "Join",
+    playMoney: "Play money",
+    simulated: "simulated matches",
   },
   connection: {
     offline: (since: string) => `No connection since ${since}.`,

@@ -10,6 +10,9 @@ export const it: typeof strings = {
     customers: "Clienti",
     cluster: "Cluster",
     signIn: "Accedi",
+    join: "Iscriviti",
+    playMoney: "Soldi finti",
+    simulated: "partite simulate",
   },
   connection: {
     offline: (since) => `Connessione assente dalle ${since}.`,
@@ -370,5 +373,12 @@ export const it: typeof strings = {
     void: (id, paid) => `Scommessa ${id} annullata: rimborso di ${paid}.`,
     cashedOut: (id, paid) => `Scommessa ${id} incassata: ricevi ${paid}.`,
     open: (id) => `La scommessa ${id} è di nuovo aperta.`,
+  },
+  foot: {
+    label: "Aiuto",
+    adults: (name) => `${name} è per adulti.`,
+    advice: "Se scommettere non è più divertente, imposta un limite o fai una pausa.",
+    help: "Trova aiuto",
+    limits: "Limiti e pause",
   },
 };

@@ -2,6 +2,7 @@ import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { refreshes, session, slip } from "../client.ts";
+import { Footer } from "../parts/frame/footer.tsx";
 import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
@@ -49,6 +50,7 @@ export function App() {
         </main>
         {withSlip && <SlipPanel />}
       </div>
+      <Footer />
       <NoticeList />
     </>
   );

@@ -150,7 +150,10 @@ function NodeCard({ node, figures, agreement, known, isOperator, mayChange }: No
     ...(figures ? figuresOf(figures) : []),
   ];
   return (
-    <li class={node.reachable ? "card node" : "card node down"} data-testid={`node-${node.nodeId}`}>
+    <li
+      class={node.reachable ? "card panel node" : "card panel node down"}
+      data-testid={`node-${node.nodeId}`}
+    >
       <div class="card-head">
         <h2>{node.nodeId}</h2>
         <span class={`badge role-${node.role}`}>{strings.cluster.roles[node.role]}</span>

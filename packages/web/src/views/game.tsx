@@ -10,6 +10,7 @@ import { statusText } from "../parts/betting/outcome-group.tsx";
 import { Countdown } from "../parts/controls/countdown.tsx";
 import { useFound } from "../parts/controls/use-found.ts";
 import { MatchFrame } from "../parts/day/match-frame.tsx";
+import { Meter } from "../parts/look/meter.tsx";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings.ts";
 import { VirtualShow } from "../virtual/virtual-show.tsx";
@@ -65,7 +66,7 @@ function Totals({ game }: { game: LiveGame }) {
               <tr key={outcome.key}>
                 <th scope="row">{outcome.label}</th>
                 <td class="meter-cell">
-                  <ShareBar share={share} />
+                  <Meter share={share} />
                 </td>
                 <td class="number quiet">{formatPercent(share)}</td>
                 <td class="number">{formatMoney(outcome.staked)}</td>
@@ -75,15 +76,5 @@ function Totals({ game }: { game: LiveGame }) {
         </tbody>
       </table>
     </section>
-  );
-}
-
-/** The figure next to it says the same. */
-function ShareBar({ share }: { share: number }) {
-  return (
-    <svg class="share" viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true">
-      <rect width="100" height="8" class="share-all" />
-      <rect width={share * 100} height="8" class="share-part" />
-    </svg>
   );
 }

@@ -6,6 +6,7 @@ import { formatTimeOfDay } from "../../format/time.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeGroup, statusText } from "../betting/outcome-group.tsx";
+import { Crest } from "../look/crest.tsx";
 
 const PRICES_MAX = 3;
 
@@ -19,7 +20,10 @@ export function MatchLine({ line }: { line: Line }) {
       <a href={line.path}>
         <time>{line.at === ANY_TIME ? "" : formatTimeOfDay(line.at)}</time>{" "}
         <span class="match-sides">
-          <span>{home}</span>
+          <span>
+            <Crest name={home ?? ""} />
+            {home}
+          </span>
           {away !== undefined && (
             <span>
               <span class="wide-only"> – </span>

@@ -4,11 +4,9 @@ import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
 import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
 import { search, searchFor } from "../day/listing.ts";
+import { Brand } from "./brand.tsx";
 import { ConnectionNotice } from "./connection-notice.tsx";
 import { Navigation } from "./navigation.tsx";
-
-/** The logo is inline in index.html: as a file, its headers would be three times its size. */
-const LOGO = document.querySelector<HTMLLinkElement>("link[rel=icon]")?.href;
 
 export function Header() {
   const who = session.state.value.type;
@@ -16,12 +14,7 @@ export function Header() {
   return (
     <header class="top">
       <div class="top-row">
-        <a class="brand" href="/">
-          <img src={LOGO} alt="" width="28" height="28" />
-          <span class="wide-only" translate={false}>
-            Quorumbook
-          </span>
-        </a>
+        <Brand />
         <Navigation />
         <div class="top-middle">
           <ConnectionNotice />
@@ -35,9 +28,6 @@ export function Header() {
             </a>
           )}
         </div>
-        <a class="tab" href="/settings" aria-current={path === "/settings" ? "page" : undefined}>
-          {strings.settings.title}
-        </a>
       </div>
     </header>
   );

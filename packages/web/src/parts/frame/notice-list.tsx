@@ -1,5 +1,6 @@
 import { notices } from "../../client.ts";
 import { strings } from "../../strings.ts";
+import { Icon } from "../look/icon.tsx";
 
 export function NoticeList() {
   return (
@@ -13,7 +14,7 @@ export function NoticeList() {
             aria-label={strings.notices.dismiss}
             onClick={() => notices.dismiss(notice.id)}
           >
-            ×
+            <Icon name="close" />
           </button>
         </div>
       ))}

@@ -6,12 +6,8 @@
 
 import type { Pricing } from "./commands.ts";
 import { isWithdrawn } from "./games/standing.ts";
+import { slackOf } from "./pricing/slack.ts";
 import { type GameRecord, placesIn } from "./state/game-record.ts";
-
-/** What the house may still lose on the outcome before its margin is used up. */
-export function slackOf(totalStaked: number, margin: number, liability: number): number {
-  return totalStaked + margin - liability;
-}
 
 /** The most that a game may lose after a void without force. For a market maker, its virtual stake bounds that too. */
 export function bearableLossOf({ strategy, margin, virtualStake }: Pricing): number {

@@ -3,7 +3,8 @@
 
 import type { CashOut } from "../commands.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
-import { liabilityOf, statusUnder } from "../games/payout-rule.ts";
+import { addHedge } from "../games/change-sums.ts";
+import { statusUnder } from "../games/payout-rule.ts";
 import { statusAt } from "../games/stops.ts";
 import type { Outcome } from "../outcomes.ts";
 import { betView, fateOf } from "../queries/bet-view.ts";
@@ -78,26 +79,6 @@ export function cashOutOffer(state: BookState, bet: number, user: UserId, at: nu
   // A sale does not wait, so whoever sees a goal first could sell the losing side at its old price.
   if (delayOf(state, game, at) > 0) return { code: "no_cash_out" };
   return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
-}
-
-/** Adds a hedge to the game's sums, and marks it and its bet as sold. */
-export function addHedge(state: BookState, game: GameRecord, bet: number, hedge: readonly number[]): void {
-  const own = state.bets.outcome.get(bet);
-  const stake = state.bets.stake.get(bet);
-  const payout = liabilityOf(state, game, bet);
-  const before = game.cashedOut;
-  for (const [position, added] of hedge.entries()) {
-    game.staked[position] = (game.staked[position] as number) + added;
-    game.totalStaked += added;
-    // The bet's own outcome has the payout already. Withdrawn outcomes get it too, because `promised` counts for all.
-    if (position !== own) game.liabilities[position] = (game.liabilities[position] as number) + payout;
-  }
-  game.cashedOut = {
-    staked: hedge.map((added, position) => {
-      return (before?.staked[position] ?? 0) + added + (position === own ? stake : 0);
-    }),
-    promised: (before?.promised ?? 0) + payout,
-  };
 }
 
 function takes({ accept, price }: CashOut, current: number): boolean {

@@ -15,6 +15,7 @@ import { settleBets } from "../settlements/settle-bets.ts";
 import type { BookState } from "../state/book-state.ts";
 import { copyGame, type GameRecord, placesIn, STOP, type Withdrawal } from "../state/game-record.ts";
 import { type MinorUnits, outcomeKey, outcomePosition, trusted } from "../units.ts";
+import { takeOutcomeOut } from "./change-sums.ts";
 import { positionsLeft, pricesOf } from "./market-prices.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { overridden } from "./overridden.ts";
@@ -140,15 +141,4 @@ function tooWideFor(game: GameRecord): number {
   const { text } = game;
   const opening = positionsLeft(game).map((position) => text.virtual[position] as number);
   return Math.max(0, text.pricing.margin - safeMarginOf(text.pricing, opening));
-}
-
-/** Marks an outcome as withdrawn, and takes its standing bets out of the game's sums. */
-export function takeOutcomeOut(game: GameRecord, withdrawal: Withdrawal): void {
-  const { outcome } = withdrawal;
-  const refunded = standingOn(game, outcome);
-  game.staked[outcome] = (game.staked[outcome] as number) - refunded;
-  game.totalStaked -= refunded;
-  game.liabilities[outcome] = game.cashedOut?.promised ?? 0;
-  game.betCounts[outcome] = 0;
-  game.withdrawn = [...game.withdrawn, withdrawal];
 }

@@ -1,8 +1,7 @@
 // Plays the bets, voids, cash-outs and withdrawals of a game again, to get the odds that it had after each.
 
-import { addHedge } from "../bets/cash-out.ts";
+import { addHedge, takeOutcomeOut } from "../games/change-sums.ts";
 import { promiseOf } from "../games/payout-rule.ts";
-import { takeOutcomeOut } from "../games/withdraw-outcome.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { DepartureRecord } from "../state/departures-table.ts";
 import { countBet, emptyGame, type GameRecord, type Withdrawal } from "../state/game-record.ts";

@@ -2,7 +2,7 @@
 
 import type { Pricing } from "../commands.ts";
 import { payoutOf } from "../money.ts";
-import { slackOf } from "../risk.ts";
+import { slackOf } from "./slack.ts";
 import { type MinorUnits, type Odds, trusted } from "../units.ts";
 import type { Market, PricingStrategy } from "./strategy.ts";
 import { strategyNamed } from "./strategies.ts";

@@ -1,0 +1,6 @@
+// The slack of an outcome is the one test of the house's risk. `risk.ts` has the argument.
+
+/** What the house may still lose on the outcome before its margin is used up. */
+export function slackOf(totalStaked: number, margin: number, liability: number): number {
+  return totalStaked + margin - liability;
+}

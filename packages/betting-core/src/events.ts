@@ -1,9 +1,9 @@
 // The events of an entry share its log index and time. Games come first, then bets, then one `balanceChanged` a user,
 // and `bookChanged` last. One event covers all bets of a settlement; `book.settledFor` gives each user's part.
 
-import type { Rejection } from "./rejections.ts";
-import type { Settlement } from "./settlements/settlement.ts";
-import type { BetId, GameId, MinorUnits, Odds, OutcomeKey, Sequence, UserId } from "./units.ts";
+import type { Rejection } from "./base/rejections.ts";
+import type { Settlement } from "./state/settlements/settlement.ts";
+import type { BetId, GameId, MinorUnits, Odds, OutcomeKey, Sequence, UserId } from "./base/units.ts";
 import type { BetView, GameStatus, ResultKeys, WaitingBetView } from "./views.ts";
 
 /** A game was created. */

@@ -2,28 +2,28 @@
 // tests, simulations and restores.
 
 import type { Book } from "./book.ts";
-import { partsHex, rehash } from "./digest/book-digest.ts";
-import { invariant } from "./errors.ts";
-import type { MarketRecord } from "./fixtures/markets-of.ts";
-import { pricesOf, strategyOf } from "./games/market-prices.ts";
-import { liabilityOf, payoutUnder, promiseOf } from "./games/payout-rule.ts";
-import { paidUnder } from "./games/settlement.ts";
-import { heldStakes, isWithdrawn, keptOf } from "./games/standing.ts";
-import { recomputedRun } from "./history/tree.ts";
-import { fateOf } from "./queries/bet-view.ts";
+import { partsHex, rehash } from "./snapshot/book-digest.ts";
+import { invariant } from "./base/errors.ts";
+import type { MarketRecord } from "./features/fixtures/markets-of.ts";
+import { pricesOf, strategyOf } from "./state/payouts/market-prices.ts";
+import { liabilityOf, payoutUnder, promiseOf } from "./state/payouts/payout-rule.ts";
+import { paidUnder } from "./state/settlements/game-settlement.ts";
+import { heldStakes, isWithdrawn, keptOf } from "./state/payouts/standing.ts";
+import { recomputedRun } from "./state/history/tree.ts";
+import { fateOf } from "./state/views/bet-view.ts";
 import { openingHouseMoney } from "./queries/house-statement.ts";
-import { slackOn, worstCaseOf } from "./risk.ts";
-import { type ComingRow, comingRows } from "./settlements/coming-rows.ts";
-import { ownBetsOn } from "./settlements/own-bets.ts";
-import { accountNow } from "./settlements/unwritten-rows.ts";
+import { slackOn, worstCaseOf } from "./state/payouts/risk.ts";
+import { type ComingRow, comingRows } from "./state/settlements/coming-rows.ts";
+import { ownBetsOn } from "./state/settlements/own-bets.ts";
+import { accountNow } from "./state/settlements/unwritten-rows.ts";
 import type { BookState } from "./state/book-state.ts";
-import { CAUSE } from "./state/codes.ts";
-import type { CashOutRecord } from "./state/departures-table.ts";
-import { isOver } from "./state/fixtures-table.ts";
-import { copyGame, type GameRecord, STOP } from "./state/game-record.ts";
-import { RUN_LEAVES } from "./state/history-table.ts";
+import { CAUSE } from "./base/codes.ts";
+import type { CashOutRecord } from "./state/tables/departures-table.ts";
+import { isOver } from "./state/tables/fixtures-table.ts";
+import { copyGame, type GameRecord, STOP } from "./state/tables/game-record.ts";
+import { RUN_LEAVES } from "./state/tables/history-table.ts";
 import { stateOf } from "./state/state-of.ts";
-import type { GameId } from "./units.ts";
+import type { GameId } from "./base/units.ts";
 
 /**
  * All money is somewhere: balances + escrow + house = openingBankroll + deposits − withdrawals. O(1).

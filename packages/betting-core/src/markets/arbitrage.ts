@@ -1,7 +1,7 @@
 // Whether quoted prices let a bettor win for sure by backing every outcome.
 
-import { mulDivCeil } from "../numbers/mul-div.ts";
-import { ODDS_SCALE } from "../units.ts";
+import { mulDivCeil } from "../base/numbers/mul-div.ts";
+import { ODDS_SCALE } from "../base/units.ts";
 
 /** The chance 1. Chances are integers, so that every node gets the same answer. */
 const CERTAIN = 100_000_000;

@@ -1,7 +1,7 @@
 // Grades, and what a bet gets under each.
 
-import { mulDiv } from "../numbers/mul-div.ts";
-import { OUTCOMES_MAX } from "../units.ts";
+import { mulDiv } from "../base/numbers/mul-div.ts";
+import { OUTCOMES_MAX } from "../base/units.ts";
 
 /** What a result makes of the bets on one outcome. A part such as `1/3` is the share of a tie, in lowest terms. */
 export type Grade = "won" | "lost" | "void" | "halfWon" | "halfLost" | `${number}/${number}`;

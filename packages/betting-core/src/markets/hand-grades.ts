@@ -1,6 +1,6 @@
 // Grades that an admin gives. Only those pass under which the house cannot lose more than the margin.
 
-import { OUTCOMES_MAX } from "../units.ts";
+import { OUTCOMES_MAX } from "../base/units.ts";
 import { type Grade, partOf, readGrade } from "./grade.ts";
 import type { FieldFault } from "./market-kind.ts";
 

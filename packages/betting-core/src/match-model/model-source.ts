@@ -1,7 +1,7 @@
 // What a match model is fitted to, and why a source or a moment is refused.
 
 import { type FieldFault, kindFault, type MarketKind } from "../markets/market-kind.ts";
-import { ODDS_MAX, ODDS_SCALE } from "../units.ts";
+import { ODDS_MAX, ODDS_SCALE } from "../base/units.ts";
 import type { MatchMoment } from "./scores.ts";
 
 /** A market with its odds from before the match, in ten-thousandths. */

@@ -1,8 +1,8 @@
 // Odds for the markets of a match, with a margin.
 
 import type { MarketKind } from "../markets/market-kind.ts";
-import { exp, ln } from "../numbers/elementary.ts";
-import { BASIS_POINTS, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../units.ts";
+import { exp, ln } from "../base/numbers/elementary.ts";
+import { BASIS_POINTS, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../base/units.ts";
 import { chancesAt } from "./chances.ts";
 import { lastAbove, sumOf } from "./remove-margin.ts";
 import { KICK_OFF, type MatchModel, type MatchMoment } from "./scores.ts";

@@ -1,6 +1,6 @@
 // Turns a bookmaker's odds into chances by Shin's method, which puts more of the margin on long odds.
 
-import { ODDS_SCALE } from "../units.ts";
+import { ODDS_SCALE } from "../base/units.ts";
 
 /** Halvings that narrow an interval of length 1 to the last bit of a double. */
 const HALVINGS = 52;

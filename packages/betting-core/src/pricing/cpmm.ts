@@ -2,10 +2,10 @@
 // reserves, and the payout comes out of one, so that their product never falls. So no set of bets wins for sure, and no
 // loss exceeds the opening reserve.
 
-import { payoutOf } from "../money.ts";
-import { SAFELY_BELOW } from "../numbers/elementary.ts";
-import { mulDiv, mulDivCeil } from "../numbers/mul-div.ts";
-import { BASIS_POINTS, type MinorUnits, ODDS_MAX, ODDS_SCALE, type Odds, trusted } from "../units.ts";
+import { payoutOf } from "../base/money.ts";
+import { SAFELY_BELOW } from "../base/numbers/elementary.ts";
+import { mulDiv, mulDivCeil } from "../base/numbers/mul-div.ts";
+import { BASIS_POINTS, type MinorUnits, ODDS_MAX, ODDS_SCALE, type Odds, trusted } from "../base/units.ts";
 import { largestStake } from "./largest-stake.ts";
 import { faultOf, oddsOnTick, POOL_MAX, roomOf, SMALLEST_STAKE } from "./parameters.ts";
 import type { Market, PricingStrategy } from "./strategy.ts";

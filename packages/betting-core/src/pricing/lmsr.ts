@@ -5,9 +5,9 @@
 // With r = Σ over the others of w'/w · e^((L' − L)/b), the profit of a stake s is b · ln(1 + r·(1 − e^(−s/b))): a sum
 // of positive terms, in which nothing cancels.
 
-import { payoutOf } from "../money.ts";
-import { exp, expm1, ln, log1p, SAFELY_BELOW } from "../numbers/elementary.ts";
-import { BASIS_POINTS, type MinorUnits, ODDS_MAX, ODDS_SCALE, type Odds, trusted } from "../units.ts";
+import { payoutOf } from "../base/money.ts";
+import { exp, expm1, ln, log1p, SAFELY_BELOW } from "../base/numbers/elementary.ts";
+import { BASIS_POINTS, type MinorUnits, ODDS_MAX, ODDS_SCALE, type Odds, trusted } from "../base/units.ts";
 import type { Pricing } from "../commands.ts";
 import { largestStake } from "./largest-stake.ts";
 import { faultOf, oddsOnTick, roomOf, SMALLEST_STAKE } from "./parameters.ts";

@@ -1,9 +1,9 @@
 // A simulated game with stakes, odds and caps, but without a book or users. Use it to try a strategy.
 
 import type { Pricing } from "../commands.ts";
-import { payoutOf } from "../money.ts";
+import { payoutOf } from "../base/money.ts";
 import { slackOf } from "./slack.ts";
-import { type MinorUnits, type Odds, trusted } from "../units.ts";
+import { type MinorUnits, type Odds, trusted } from "../base/units.ts";
 import type { Market, PricingStrategy } from "./strategy.ts";
 import { strategyNamed } from "./strategies.ts";
 

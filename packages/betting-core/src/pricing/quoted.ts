@@ -1,7 +1,7 @@
 // Odds that people or feeds set. Stakes move only the caps. The game's `virtual` holds its current odds.
 
-import { capOf } from "../money.ts";
-import { type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../units.ts";
+import { capOf } from "../base/money.ts";
+import { type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../base/units.ts";
 import { fault, roomOf, sharedFaultOf } from "./parameters.ts";
 import type { PricingStrategy } from "./strategy.ts";
 

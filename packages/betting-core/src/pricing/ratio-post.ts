@@ -1,9 +1,9 @@
 // The ratio's odds as they are after the bet's own stake ("post"): the same formula, with the stake counted in. A
 // large stake pays for the move that it makes, which takes away the sure win by a pair of bets.
 
-import { capOf } from "../money.ts";
-import { mulDivCeil } from "../numbers/mul-div.ts";
-import { AMOUNT_MAX, BASIS_POINTS, ODDS_MAX, ODDS_SCALE, type Odds, trusted } from "../units.ts";
+import { capOf } from "../base/money.ts";
+import { mulDivCeil } from "../base/numbers/mul-div.ts";
+import { AMOUNT_MAX, BASIS_POINTS, ODDS_MAX, ODDS_SCALE, type Odds, trusted } from "../base/units.ts";
 import { faultOf, oddsOnTick, roomOf, SMALLEST_STAKE, splitByPrior } from "./parameters.ts";
 import type { PricingStrategy } from "./strategy.ts";
 

@@ -1,8 +1,8 @@
 // The default pricing: the odds of an outcome follow the ratio of all other stakes to its own, and the bettor
 // gets exactly the odds shown before the bet ("pre"). Two outcomes give the classic totalisator-like formula.
 
-import { capOf } from "../money.ts";
-import { BASIS_POINTS, type Odds, trusted } from "../units.ts";
+import { capOf } from "../base/money.ts";
+import { BASIS_POINTS, type Odds, trusted } from "../base/units.ts";
 import { faultOf, oddsOnTick, roomOf, splitByPrior } from "./parameters.ts";
 import type { PricingStrategy } from "./strategy.ts";
 

@@ -4,9 +4,16 @@
 
 import type { Pricing } from "../commands.ts";
 import { isArbitrage } from "../markets/arbitrage.ts";
-import { exp, log1p } from "../numbers/elementary.ts";
-import { mulDiv } from "../numbers/mul-div.ts";
-import { BASIS_POINTS, type MinorUnits, ODDS_SCALE, type OutcomeKey, outcomeKey, trusted } from "../units.ts";
+import { exp, log1p } from "../base/numbers/elementary.ts";
+import { mulDiv } from "../base/numbers/mul-div.ts";
+import {
+  BASIS_POINTS,
+  type MinorUnits,
+  ODDS_SCALE,
+  type OutcomeKey,
+  outcomeKey,
+  trusted,
+} from "../base/units.ts";
 import { PaperMarket } from "./paper-market.ts";
 
 /** Bets from an empty book, in this order, that win together whatever happens. */

@@ -1,7 +1,7 @@
 // Pari-mutuel: the winners share all stakes, less the commission. The dividend is known at the close. Until then the
 // odds are estimates that count the opening stakes too. A winner gets at least the stake, and the house risks nothing.
 
-import { BASIS_POINTS, ODDS_MAX, ODDS_SCALE } from "../units.ts";
+import { BASIS_POINTS, ODDS_MAX, ODDS_SCALE } from "../base/units.ts";
 import { faultOf, oddsOnTick, roomOf, splitByPrior } from "./parameters.ts";
 import type { Market, PricingStrategy } from "./strategy.ts";
 

@@ -20,8 +20,8 @@ import {
   userId,
   type Verdict,
 } from "../../src/index.ts";
-import { ReadySums } from "../../src/settlements/ready-sums.ts";
-import type { BettorSumsLimits } from "../../src/state/bettor-sums.ts";
+import { ReadySums } from "../../src/state/settlements/ready-sums.ts";
+import type { BettorSumsLimits } from "../../src/state/large-games/bettor-sums.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { ADMIN, bet, createGame, newestBook, paced, START } from "../fixtures.ts";

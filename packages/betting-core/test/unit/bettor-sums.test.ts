@@ -15,7 +15,7 @@ import {
   userId,
   type Verdict,
 } from "../../src/index.ts";
-import type { BettorSumsLimits } from "../../src/state/bettor-sums.ts";
+import type { BettorSumsLimits } from "../../src/state/large-games/bettor-sums.ts";
 import type { BookState } from "../../src/state/book-state.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { ADMIN, Bench, bet, newestBook, paced } from "../fixtures.ts";

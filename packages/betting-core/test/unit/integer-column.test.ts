@@ -2,9 +2,9 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { IntegerColumn } from "../../src/columns/integer-column.ts";
-import { PAGE_ROWS } from "../../src/columns/page.ts";
-import { CodecError } from "../../src/errors.ts";
+import { IntegerColumn } from "../../src/base/columns/integer-column.ts";
+import { PAGE_ROWS } from "../../src/base/columns/page.ts";
+import { CodecError } from "../../src/base/errors.ts";
 
 const LARGEST = Number.MAX_SAFE_INTEGER;
 const value = fc.oneof(

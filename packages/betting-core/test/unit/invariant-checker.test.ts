@@ -10,10 +10,10 @@ import {
   InvariantError,
   logIndex,
 } from "../../src/index.ts";
-import { pricesOf } from "../../src/games/market-prices.ts";
+import { pricesOf } from "../../src/state/payouts/market-prices.ts";
 import type { BookState } from "../../src/state/book-state.ts";
-import { CAUSE } from "../../src/state/codes.ts";
-import type { GameRecord } from "../../src/state/game-record.ts";
+import { CAUSE } from "../../src/base/codes.ts";
+import type { GameRecord } from "../../src/state/tables/game-record.ts";
 import { stateOf } from "../../src/state/state-of.ts";
 import { Bench, BOB, bet } from "../fixtures.ts";
 

@@ -1,0 +1,40 @@
+// Which commands `apply` cannot decide from memory.
+
+import type { Command } from "../commands.ts";
+import { declarationOf, isDeclared } from "./declared.ts";
+import type { RequestHash } from "../state/requests/hash-request.ts";
+import type { BookState } from "../state/book-state.ts";
+import type { Subject } from "../state/archive/archive.ts";
+import { shortKeyOf } from "../state/archive/old-keys.ts";
+
+export function needsArchive(state: BookState, command: Command, request: RequestHash | undefined): boolean {
+  const { archive } = state;
+  if (archive.segments.length === 0 || command.type === "recallGame") return false;
+  if (request !== undefined && isPayment(command) && archive.keys.find(shortKeyOf(request)) !== undefined)
+    return true;
+  // `gamesAtRest` would read a file for a bet.
+  return subjectsOf(command).some((subject) =>
+    "betId" in subject ? archive.isAway(subject.betId) : gamesAtRest(state, subject).length > 0,
+  );
+}
+
+/** The games, bets and fixtures that a command needs in memory. */
+export function subjectsOf(command: Command): readonly Subject[] {
+  if (isDeclared(command)) return declarationOf(command.type).subjects(command);
+  return "betId" in command || "gameId" in command || "fixtureId" in command || "ref" in command
+    ? [command]
+    : [];
+}
+
+/** Whether the command's key is kept for good. */
+export function isPayment({ type }: Command): boolean {
+  return type === "deposit" || type === "withdraw" || type === "cashOut";
+}
+
+/** Reads a file only for a bet. */
+export function gamesAtRest({ archive, bets, fixtures, games }: BookState, subject: Subject): number[] {
+  if ("betId" in subject) return archive.isAway(subject.betId) ? [bets.game.get(subject.betId)] : [];
+  if ("gameId" in subject) return games.rests(subject.gameId) ? [subject.gameId] : [];
+  const fixture = "ref" in subject ? fixtures.find(subject.ref) : fixtures.get(subject.fixtureId);
+  return (fixture?.gameIds ?? []).filter((id) => games.rests(id));
+}

@@ -1,0 +1,85 @@
+// Accounts and their ledger.
+
+import { welcomeOf } from "./open-account.ts";
+import { withdrawableOf } from "./withdraw.ts";
+import { rowToSearchFrom } from "../../state/archive/search-by-date.ts";
+import type { Posting } from "../../state/archive/segment-layout.ts";
+import type { TransactionsQuery } from "../../book.ts";
+import type { ComingRow } from "../../state/settlements/coming-rows.ts";
+import { accountNow } from "../../state/settlements/unwritten-rows.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { CAUSE, LEDGER_CAUSES } from "../../base/codes.ts";
+import {
+  type BetId,
+  type GameId,
+  type LogIndex,
+  type MinorUnits,
+  type Sequence,
+  trusted,
+  type UnixMillis,
+  type UserId,
+} from "../../base/units.ts";
+import type { AccountView, Page, TransactionCause, TransactionView } from "../../views.ts";
+import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
+import { Statement } from "./statement.ts";
+
+export function accountView(state: BookState, userId: UserId): AccountView | undefined {
+  const row = state.accounts.find(userId);
+  if (row === 0) return undefined;
+  const { balance, openStake, seq } = accountNow(state, row);
+  const welcome = welcomeOf(state, row);
+  return {
+    userId,
+    balance: trusted<MinorUnits>(balance),
+    withdrawable: withdrawableOf(state, row),
+    openStake: trusted<MinorUnits>(openStake),
+    seq: trusted<Sequence>(seq),
+    openedAt: trusted<UnixMillis>(welcome.at),
+    openedIndex: trusted<LogIndex>(welcome.index),
+  };
+}
+
+/** A page of the user's statement, including rows that are not written yet. */
+export function transactionsPage(
+  state: BookState,
+  userId: UserId,
+  query: TransactionsQuery,
+): Page<TransactionView> {
+  const { ledger, accounts } = state;
+  const { to = Number.POSITIVE_INFINITY } = query;
+  const account = accounts.find(userId);
+  if (account === 0) return NO_ITEMS;
+  const statement = new Statement(state, account);
+  return pageOf(
+    state.files,
+    query,
+    rowToSearchFrom(state, account, to) ?? statement.newest,
+    (row) => statement.before(row),
+    (row) => {
+      const coming = statement.coming(row);
+      const posting = coming === undefined ? (ledger.postingOf(row) as Posting) : postingOf(coming);
+      return posting.cause === CAUSE.settled || posting.at >= to ? undefined : transactionView(row, posting);
+    },
+    // A cursor of somebody else's list must not lead into it.
+    (cursor) => (statement.isOwn(cursor) ? statement.before(cursor) : 0),
+  );
+}
+
+type Shown = Omit<Posting, "account" | "previous">;
+
+function postingOf({ owed, settlement: { game, index, at }, balance }: ComingRow): Shown {
+  return { game, cause: owed.cause, reference: owed.bet, index, at, balance, amount: owed.gain };
+}
+
+export function transactionView(row: number, posting: Shown): TransactionView {
+  const { index, at, cause, amount, balance, game, reference } = posting;
+  return {
+    seq: trusted<Sequence>(row),
+    index: trusted<LogIndex>(index),
+    at: trusted<UnixMillis>(at),
+    cause: LEDGER_CAUSES[cause] as TransactionCause,
+    amount: trusted<MinorUnits>(amount),
+    balance: trusted<MinorUnits>(balance),
+    ...(game === 0 ? {} : { gameId: trusted<GameId>(game), betId: trusted<BetId>(reference) }),
+  };
+}

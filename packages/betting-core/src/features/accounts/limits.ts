@@ -1,0 +1,129 @@
+// Which limits hold for an account now, and whether an amount would pass one.
+
+import type { Limits } from "../../commands.ts";
+import { DEPOSITS_MAX } from "../../base/money.ts";
+import type { LimitKind, RejectionOf } from "../../base/rejections.ts";
+import type { LimitsRecord } from "../../state/tables/accounts-table.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { CAUSE } from "../../base/codes.ts";
+import { type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
+import type { Owed } from "../../state/settlements/pending-settlements.ts";
+import { owedTo } from "../../state/settlements/unwritten-rows.ts";
+import { type Gain, LimitUsage } from "./limit-usage.ts";
+import { DAY_MS, LIMIT_WINDOWS } from "./limit-windows.ts";
+
+/** Once deposits fill half of the book's capacity, one account may deposit this share of the rest in a day. */
+const DAILY_SHARE = 1 / 10_000;
+/** An account with more rows than this in a day gets sliding sums. */
+const LOOKS_MAX = 16;
+const RECENT_MS = 60_000;
+
+export const NO_LIMITS: Limits = { deposit: {}, stake: {}, loss: {} };
+
+/** The record as it stands at that time: pending limits whose time has come are in force. */
+export function limitsAt(record: LimitsRecord | undefined, at: number): LimitsRecord {
+  if (record === undefined) return { current: NO_LIMITS };
+  const { pending } = record;
+  if (pending === undefined || pending.at > at) return record;
+  const excludedUntil = laterOf(record.current.excludedUntil, pending.limits.excludedUntil);
+  return { current: { ...pending.limits, ...(excludedUntil === undefined ? {} : { excludedUntil }) } };
+}
+
+/** Until when the account is excluded, or undefined if it is not. */
+export function exclusionOf(state: BookState, account: number, at: number): UnixMillis | undefined {
+  const record = state.accounts.limits.get(account);
+  if (record === undefined) return undefined;
+  const until = limitsAt(record, at).current.excludedUntil;
+  return until !== undefined && until > at ? until : undefined;
+}
+
+export function depositLimitReached(
+  state: BookState,
+  account: number,
+  amount: number,
+): RejectionOf<"limit_reached"> | undefined {
+  const record = state.accounts.limits.get(account);
+  const own = record === undefined ? undefined : reached(state, account, record, "deposit", amount, state.at);
+  const { deposits } = state.counters;
+  const { isFull } = state;
+  if (own !== undefined || (deposits + amount <= DEPOSITS_MAX / 2 && !isFull)) return own;
+  const mostInADay = Math.floor((DEPOSITS_MAX - deposits) * DAILY_SHARE);
+  const remaining = isFull ? 0 : Math.max(0, mostInADay - depositedInADay(state, account));
+  return amount <= remaining
+    ? undefined
+    : { code: "limit_reached", limit: "deposit", window: "day", remaining: trusted<MinorUnits>(remaining) };
+}
+
+/** Only busy accounts get sliding sums, to save memory. */
+function depositedInADay({ accounts, ledger, limitUsage, at }: BookState, account: number): number {
+  let deposited = 0;
+  let row = account === 0 ? 0 : accounts.lastPosting.get(account);
+  for (let looks = 0; looks < LOOKS_MAX; looks++) {
+    if (!ledger.isNewerThan(row, at - DAY_MS)) return deposited;
+    if (ledger.cause.get(row) === CAUSE.deposit) deposited += ledger.amountOf(row);
+    row = ledger.previous.get(row);
+  }
+  return limitUsage.used(account, "deposit", "day", at);
+}
+
+export function betLimitReached(
+  state: BookState,
+  account: number,
+  stake: number,
+  at: number,
+): RejectionOf<"limit_reached"> | undefined {
+  const record = state.accounts.limits.get(account);
+  if (record === undefined) return undefined;
+  return (
+    reached(state, account, record, "stake", stake, at) ?? reached(state, account, record, "loss", stake, at)
+  );
+}
+
+/** The limit that leaves least for a bet, as the refusal of a larger stake. Undefined without such limits. */
+export function tightestBetLimit(
+  state: BookState,
+  account: number,
+  now: number,
+): RejectionOf<"limit_reached"> | undefined {
+  // The book keeps its sums for its own time, which is recent unless the book is idle.
+  const at = now - state.at > RECENT_MS ? now : state.at;
+  const below = (stake: number): RejectionOf<"limit_reached"> | undefined => {
+    const limit = betLimitReached(state, account, stake, at);
+    return limit && (below(limit.remaining) ?? limit);
+  };
+  return below(Number.POSITIVE_INFINITY);
+}
+
+function reached(
+  state: BookState,
+  account: number,
+  record: LimitsRecord,
+  limit: LimitKind,
+  amount: number,
+  at: number,
+): RejectionOf<"limit_reached"> | undefined {
+  const windows = limitsAt(record, at).current[limit];
+  // A preview may ask about a later time, which must not move the book's own windows.
+  const usage = at === state.at ? state.limitUsage : new LimitUsage(state);
+  const owed = state.settlements.isEmpty ? [] : gainsOf(owedTo(state, account));
+  for (const window of LIMIT_WINDOWS) {
+    const allowed = windows[window];
+    if (allowed === undefined) continue;
+    let left = allowed - usage.used(account, limit, window, at, owed);
+    if (amount > left && limit === "stake" && state.version > 1) left += usage.returned(account, window);
+    const remaining = Math.max(0, left);
+    if (amount > remaining) {
+      return { code: "limit_reached", limit, window, remaining: trusted<MinorUnits>(remaining) };
+    }
+  }
+  return undefined;
+}
+
+function gainsOf(owed: readonly Owed[]): Gain[] {
+  return owed.map(({ settlement, gain }) => ({ at: settlement.at, amount: gain }));
+}
+
+export function laterOf(one: UnixMillis | undefined, other: UnixMillis | undefined): UnixMillis | undefined {
+  if (one === undefined || other === undefined) return one ?? other;
+  return one > other ? one : other;
+}

@@ -1,0 +1,52 @@
+// Pays money out of an account. Self-exclusion never blocks a withdrawal.
+
+import type { Withdraw } from "../../commands.ts";
+import type { Outcome } from "../../outcomes.ts";
+import { rejected } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { CAUSE } from "../../base/codes.ts";
+import { type MinorUnits, type Sequence, trusted } from "../../base/units.ts";
+import { accountOf, balanceOrWelcome } from "./open-account.ts";
+
+export function withdraw(state: BookState, command: Withdraw): Outcome<"withdraw"> {
+  const existing = state.accounts.find(command.actor);
+  const amount: number = command.amount;
+  if (payableTo(state, existing) < amount) return rejected(tooLittleToWithdraw(state, existing));
+  const account = accountOf(state, command.actor);
+  const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
+  state.counters.withdrawals += amount;
+  state.reference = seq;
+  state.emitBalance(account, "withdrawal");
+  if (existing === 0) state.emitBook();
+  return {
+    status: "accepted",
+    type: "withdraw",
+    balance: trusted<MinorUnits>(state.accounts.balance.get(account)),
+    seq: trusted<Sequence>(seq),
+  };
+}
+
+/** @param account 0 for the one that the current command would open */
+export function withdrawableOf(state: BookState, account: number): MinorUnits {
+  if (account === 0 && state.rules?.welcome.stakeFirst === true) return trusted(0);
+  const locked = account === 0 ? 0 : state.gifts.lockedOf(state, account);
+  return trusted(Math.max(0, balanceOrWelcome(state, account) - locked));
+}
+
+export function tooLittleToWithdraw(state: BookState, account: number): Rejection {
+  return {
+    code: "insufficient_balance",
+    balance: trusted(balanceOrWelcome(state, account)),
+    ...(state.version === 1 ? {} : { withdrawable: payableTo(state, account) }),
+  };
+}
+
+/** After a corrected result two customers may have been paid for one game. Version 2 never pays out more than came in. */
+function payableTo(state: BookState, account: number): MinorUnits {
+  const { openingBankroll, deposits, withdrawals } = state.counters;
+  const own = withdrawableOf(state, account);
+  return state.version === 1
+    ? own
+    : trusted(Math.min(own, Math.max(0, openingBankroll + deposits - withdrawals)));
+}

@@ -1,0 +1,129 @@
+// What the next segment holds. The book alone decides that, so all replicas write the same file.
+
+import { countWhile } from "../../base/numbers/count-while.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { isOver } from "../../state/tables/fixtures-table.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { TAG } from "../../base/tags.ts";
+import type { Extent } from "../../state/archive/segment-layout.ts";
+
+/** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
+export const SEGMENT_ROWS_MAX = 16_384;
+/** Ledger rows that take as long as one audit row, and as one game. */
+const ROWS_PER_AUDIT = 8;
+const ROWS_PER_GAME = 128;
+
+export interface SegmentPlan {
+  readonly extent: Extent;
+  /** The games that come to rest, in ascending order. */
+  readonly games: readonly GameRecord[];
+  /** Changes with the content. */
+  readonly name: string;
+}
+
+/**
+ * @param before only rows older than this log time are taken
+ * @param rows   ledger rows of a full segment; the other tables have quotas in proportion
+ * @returns undefined unless one of the quotas is full
+ */
+export function planSegment(state: BookState, before: number, rows: number): SegmentPlan | undefined {
+  const { accounts, archive, audit, history, ledger, requests } = state;
+  const { floor } = archive;
+  const { end, at, index } = ledgerEnd(state, before, rows);
+  const bets = end === floor.ledger ? floor.bets : ledger.stakes.upTo(end);
+  const auditMax = Math.ceil(rows / ROWS_PER_AUDIT);
+  const audited = countWhile(
+    Math.min(auditMax, audit.count - floor.audit),
+    (place) => audit.get(floor.audit + place + 1).at < at,
+  );
+  const gamesMax = Math.ceil(rows / ROWS_PER_GAME);
+  const games = gamesToRest(state, bets, at, gamesMax, rows);
+  if (end - floor.ledger < rows && audited < auditMax && games.length < gamesMax) return undefined;
+
+  const leaves = countWhile(
+    Math.min(rows, history.count - floor.leaves),
+    (place) => history.betsBeforeOf(floor.leaves + place + 1) < bets,
+  );
+  const { kept } = requests;
+  const extent: Extent = {
+    number: floor.number + 1,
+    at,
+    index,
+    ledger: end,
+    bets,
+    leaves: floor.leaves + leaves,
+    audit: floor.audit + audited,
+    keys: floor.keys + countWhile(kept.size, (place) => kept.reference.get(kept.rowAt(place)) <= end),
+    accounts: countWhile(accounts.count, (place) => accounts.opening.get(place + 1) <= end),
+    games: games.length,
+  };
+  const hasher = state.hasher.start(TAG.segment).text(JSON.stringify(extent));
+  for (const { text, version } of games) hasher.word(text.id).integer(version);
+  return { extent, games, name: hasher.finish().hex() };
+}
+
+/** The last ledger row of the segment, and the segment's time and log index. */
+function ledgerEnd(
+  { archive: { floor }, ledger, settlements }: BookState,
+  before: number,
+  rows: number,
+): { readonly end: number; readonly at: number; readonly index: number } {
+  // A settlement leaves the rows empty that it does not need.
+  const written = (upTo: number): number => {
+    let row = upTo;
+    while (row > floor.ledger && !ledger.has(row)) row--;
+    return row;
+  };
+  const timeOf = (row: number): number => (row === floor.ledger ? floor.at : ledger.at.get(row));
+  const isOld = (upTo: number): boolean => timeOf(written(upTo)) < before;
+  // Rows of a pending settlement can still change.
+  const most = Math.min(floor.ledger + rows, settlements.list[0]?.base ?? ledger.count);
+  const isCut = most > floor.ledger && !isOld(most);
+  const end = isCut
+    ? floor.ledger + countWhile(most - floor.ledger, (place) => isOld(floor.ledger + place + 1))
+    : most;
+  const last = written(end);
+  // If older rows may follow, the segment ends at the time of its own last row.
+  const hasAllOldRows = isCut || (end === ledger.count && end < floor.ledger + rows);
+  return {
+    end,
+    at: hasAllOldRows ? Math.max(before, floor.at) : timeOf(last),
+    index: last === floor.ledger ? floor.index : ledger.index.get(last),
+  };
+}
+
+/** @param rows the list ends once its games have twice as many bets */
+function gamesToRest(
+  state: BookState,
+  lastBet: number,
+  at: number,
+  gamesMax: number,
+  rows: number,
+): GameRecord[] {
+  const { games, order, settlements, waiting } = state;
+  const busy = new Set([
+    ...settlements.list.map(({ game }) => game),
+    ...Array.from(waiting.all(), ({ gameId }) => gameId),
+  ]);
+  const found: GameRecord[] = [];
+  let bets = 0;
+  for (const id of games.held) {
+    if (found.length === gamesMax || bets >= 2 * rows) break;
+    const game = games.get(id) as GameRecord;
+    if (game.text.createdAt >= at) break;
+    if (game.result === null || game.lastBet > lastBet || busy.has(id) || !isQuiet(state, game, at)) continue;
+    found.push(game);
+    bets += order.countOf(id);
+  }
+  return found;
+}
+
+/** Whether nothing has changed the game since that time, and no tick will. */
+function isQuiet({ archive, departures, fixtures }: BookState, game: GameRecord, since: number): boolean {
+  const { id } = game.text;
+  if (game.closedAt >= since || game.settledAt >= since) return false;
+  if ((departures.ofGame(id).at(-1)?.at ?? 0) >= since || (archive.recalled.get(id)?.at ?? 0) >= since)
+    return false;
+  const fixture = fixtures.get(game.desk?.fixture ?? 0);
+  return fixture === undefined || isOver(fixture);
+}

@@ -1,0 +1,142 @@
+// Counts a node's report of a durable file. With a majority for one hash, the segment's rows leave memory.
+
+import { STAKE_FIRST } from "../accounts/locked-gifts.ts";
+import type { StoreSegment } from "../../commands.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import { hashHistory } from "../../state/history/tree.ts";
+import type { Outcome } from "../../outcomes.ts";
+import { invalid, rejected } from "../../base/rejected.ts";
+import { gameIn } from "../../state/tables/bets-table.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { CAUSE } from "../../base/codes.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { TAG } from "../../base/tags.ts";
+import type { Segment } from "../../state/archive/archive.ts";
+import { shortKeyOf } from "../../state/archive/old-keys.ts";
+import { planSegment, SEGMENT_ROWS_MAX } from "./plan-segment.ts";
+import { keysOf, leavesToHash, restingTextOf } from "./segment-blocks.ts";
+
+/** `changed` says whether the rows have left. A report of a plan that has changed does not count. */
+export function storeSegment(state: BookState, command: StoreSegment): Outcome<"storeSegment"> {
+  const { type, before, rows, hash, node, voters } = command;
+  if (rows < 1 || rows > SEGMENT_ROWS_MAX)
+    return rejected(invalid("rows", `must be 1 to ${SEGMENT_ROWS_MAX}`));
+  if (before > state.at) return rejected(invalid("before", "must not be in the future"));
+  const { reports } = state.archive;
+  const plan = planSegment(state, before, rows);
+  if (plan?.name !== command.plan) return { status: "accepted", type, changed: false };
+  reports.set(node, hash);
+  const agreeing = new Set(voters.filter((voter) => reports.get(voter) === hash));
+  if (agreeing.size * 2 <= voters.length) return { status: "accepted", type, changed: false };
+  dropRows(state, { ...plan.extent, hash }, plan.games);
+  state.reference = 1;
+  return { status: "accepted", type, changed: true };
+}
+
+/** The order matters: each step reads rows that a later one drops. */
+function dropRows(state: BookState, segment: Segment, games: readonly GameRecord[]): void {
+  const { archive, audit, history, ledger, requests } = state;
+  hashHistory(state, Math.max(0, leavesToHash(state, segment) - history.hashed));
+  raiseAccountFloors(state, segment);
+  const hashes = new Map(games.map((game) => [game.text.id, textHashOf(state, restingTextOf(state, game))]));
+  moveBets(state, segment, hashes);
+  [...hashes].forEach(([id, { low, high }], place) => {
+    archive.resting.set(id, { segment: segment.number, place, low, high });
+  });
+  dropGames(state, [...hashes.keys()]);
+  const keys = keysOf(state, segment);
+  archive.keys.add(segment.number, Float64Array.from(keys, shortKeyOf));
+  requests.dropKept(keys.length);
+  ledger.dropUpTo(segment.ledger);
+  state.bets.dropUpTo(segment.bets);
+  history.dropUpTo(segment.leaves);
+  audit.dropUpTo(segment.audit);
+  state.limitUsage.dropUpTo(segment.ledger);
+  archive.add(segment);
+  archive.reports.clear();
+  // A node that died during a recall leaves parts behind. One that is alive starts again.
+  archive.recalling.clear();
+}
+
+export function textHashOf({ hasher }: BookState, text: string): DigestSum {
+  const sum = new DigestSum();
+  sum.add(hasher.start(TAG.restingPlace).text(text).finish());
+  return sum;
+}
+
+function raiseAccountFloors(state: BookState, segment: Segment): void {
+  const { archive, bets, departures, ledger } = state;
+  const { accounts, floor } = archive;
+  const changed: number[] = [];
+  const owners = new Uint32Array(segment.ledger - floor.ledger);
+  for (let place = 0; place < owners.length; place++)
+    owners[place] = ledger.account.get(floor.ledger + place + 1);
+  state.ahead = accounts.touch(owners);
+  for (let row = floor.ledger + 1; row <= segment.ledger; row++) {
+    const account = owners[row - floor.ledger - 1] as number;
+    if (account === 0) continue;
+    if (accounts.row.get(account) <= floor.ledger) {
+      accounts.unhash(account);
+      changed.push(account);
+    }
+    accounts.row.set(account, row);
+    const cause = ledger.cause.get(row);
+    if (cause === CAUSE.welcome) {
+      const gift = ledger.balance.get(row);
+      accounts.gift.set(account, gift);
+      accounts.locked.set(account, ledger.reference.get(row) === STAKE_FIRST ? gift : 0);
+      accounts.openedAt.set(account, ledger.at.get(row));
+      accounts.openedIndex.set(account, ledger.index.get(row));
+    } else if (cause === CAUSE.stake && accounts.locked.get(account) > 0) {
+      const bet = ledger.reference.get(row);
+      const staked = departures.replaced(bet) === undefined ? bets.stake.get(bet) : 0;
+      accounts.locked.set(account, Math.max(0, accounts.locked.get(account) - staked));
+    }
+  }
+  for (const account of changed) {
+    accounts.balance.set(account, ledger.balance.get(accounts.row.get(account)));
+    accounts.hash(account);
+  }
+}
+
+/** Bets of games that come to rest leave, and count in the game's hash. The segment's other bets are kept. */
+function moveBets(
+  { archive, bets, games, requests }: BookState,
+  segment: Segment,
+  hashes: ReadonlyMap<number, DigestSum>,
+): void {
+  const { kept, recalled } = archive;
+  const leave = (sum: DigestSum, bet: number, words: Int32Array, at: number): void => {
+    const hash = bets.hashOf(bet, words, at);
+    sum.add(hash);
+    bets.digest.remove(hash);
+  };
+  requests.forgetBets((forget) => {
+    for (const [id, sum] of hashes) {
+      const lastRecalled = recalled.get(id)?.lastBet ?? 0;
+      kept.each(id, (bet, words, at) => {
+        leave(sum, bet, words, at);
+        if (bet > lastRecalled) forget(bet, words, at);
+      });
+    }
+    kept.add((keep) =>
+      bets.eachYoung(segment.bets, (bet, words, at) => {
+        const sum = hashes.get(gameIn(words, at));
+        if (sum === undefined) return keep(bet, words, at);
+        leave(sum, bet, words, at);
+        forget(bet, words, at);
+      }),
+    );
+  });
+  // Bettors ask for their open bets at any time.
+  for (const id of kept.games()) if (games.get(id)?.result === null) kept.prepare(id);
+}
+
+function dropGames(state: BookState, ids: readonly number[]): void {
+  const { archive, departures, large, order } = state;
+  for (const id of ids) {
+    for (const table of [archive.kept, departures, large, order]) table.drop(id);
+    archive.recalled.delete(id);
+  }
+  state.games.drop(ids);
+}

@@ -1,0 +1,95 @@
+// Sells a bet back to the house. The bet and its hedge stay in the game's sums, as if its owner had placed the hedge.
+// O(outcomes²).
+
+import type { CashOut } from "../../commands.ts";
+import { oddsChanged } from "../games/odds-changed.ts";
+import { addHedge } from "../../state/payouts/change-sums.ts";
+import { statusUnder } from "../../state/payouts/payout-rule.ts";
+import { statusAt } from "../games/stops.ts";
+import type { Outcome } from "../../outcomes.ts";
+import { betView, fateOf } from "../../state/views/bet-view.ts";
+import { rejected } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { BET_STATUSES, CAUSE } from "../../base/codes.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
+import type { BetStatus } from "../../views.ts";
+import { type Hedge, hedgeOf } from "./hedge.ts";
+import { delayOf } from "./waiting-bets.ts";
+
+export function cashOut(state: BookState, command: CashOut): Outcome<"cashOut"> {
+  const { betId, actor } = command;
+  const offer = cashOutOffer(state, betId, actor, state.at);
+  if ("code" in offer) return rejected(offer);
+  const { price, stakes } = offer;
+  if (!takes(command, price)) {
+    return rejected({ code: "price_changed", currentPrice: trusted<MinorUnits>(price) });
+  }
+
+  const { bets, games, departures, counters } = state;
+  const id = bets.game.get(betId);
+  const own = bets.outcome.get(betId);
+  const stake = bets.stake.get(betId);
+  const { index, at } = state;
+  state.large.remove(games.get(id) as GameRecord, betId);
+  departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
+  const game = games.change(id, (record) => {
+    addHedge(state, record, betId, stakes);
+    record.betCounts[own] = (record.betCounts[own] as number) - 1;
+  });
+  counters.escrow -= price;
+  state.exposeGame(game);
+  const account = state.ownerOf(betId);
+  const seq = state.post(account, CAUSE.payout, betId, price, -stake);
+  state.reference = seq;
+  state.events.push(oddsChanged(game), {
+    type: "betSettled",
+    userId: actor,
+    betId,
+    bet: betView(state, betId),
+  });
+  state.emitBalance(account, "settlement");
+  state.emitBook();
+  return {
+    status: "accepted",
+    type: "cashOut",
+    betId,
+    price: trusted<MinorUnits>(price),
+    balance: trusted<MinorUnits>(state.accounts.balance.get(account)),
+    seq: trusted<Sequence>(seq),
+  };
+}
+
+/** What the bet can be sold for at that time, or why it cannot. */
+export function cashOutOffer(state: BookState, bet: number, user: UserId, at: number): Hedge | Rejection {
+  const { bets, accounts, games } = state;
+  const account = accounts.find(user);
+  if (bet > bets.count || account === 0 || state.ownerOf(bet) !== account) {
+    return { code: "bet_not_found", betId: trusted(bet) };
+  }
+  const game = games.get(bets.game.get(bet)) as GameRecord;
+  const fate = fateOf(state, bet);
+  if (fate !== null) {
+    const status = statusUnder(game, fate, bets.outcome.get(bet));
+    return { code: "bet_closed", betStatus: BET_STATUSES[status] as BetStatus };
+  }
+  const gameStatus = statusAt(game, at);
+  if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
+  // A sale does not wait, so whoever sees a goal first could sell the losing side at its old price.
+  if (delayOf(state, game, at) > 0) return { code: "no_cash_out" };
+  return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
+}
+
+function takes({ accept, price }: CashOut, current: number): boolean {
+  switch (accept) {
+    case "exact":
+      return current === price;
+    case "better":
+      return current >= price;
+    case "any":
+      return true;
+    default:
+      return accept satisfies never;
+  }
+}

@@ -1,0 +1,76 @@
+// Whether a bet is taken, and at which odds: the tests in the order of `BET_REJECTION_ORDER`. Changes nothing.
+
+import { betLimitReached, exclusionOf } from "../accounts/limits.ts";
+import { balanceOrWelcome } from "../accounts/open-account.ts";
+import { capFor } from "../customers/terms.ts";
+import { oddsFor, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
+import { statusAt } from "../games/stops.ts";
+import { payoutOf } from "../../base/money.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { slackOn } from "../../state/payouts/risk.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../../base/units.ts";
+import { type NumberedBet, plainBetOf } from "./numbered-bet.ts";
+
+/** A bet that the book takes. */
+export interface BetTaken {
+  readonly game: GameRecord;
+  readonly odds: Odds;
+  /** What the house owes if the outcome wins: the payout, or in a pool the stake. */
+  readonly promise: number;
+}
+
+export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTaken | Rejection {
+  const { gameId, stake, position, account } = bet;
+  const game = state.games.get(gameId);
+  if (game === undefined) return { code: "game_not_found", gameId };
+  if (position < 0 || position >= game.staked.length) {
+    return { code: "unknown_outcome", outcome: plainBetOf(state, bet).outcome };
+  }
+  const gameStatus = statusAt(game, at);
+  if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
+  const { pricing } = game.text;
+  const excludedUntil = exclusionOf(state, account, at);
+  if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
+  const strategy = strategyOf(game);
+  const { odds: shown, cap: wholeCap } = priceOf(game, strategy, position);
+  if (shown === 0) return { code: "outcome_not_offered", outcome: plainBetOf(state, bet).outcome };
+  const { tick } = pricing;
+  if (bet.odds % tick !== 0 || bet.odds < ODDS_SCALE + tick) return { code: "invalid_odds", tick };
+  // The odds lock tests the odds of this whole stake, so a bet never gets odds that the bettor did not accept.
+  const odds = trusted<Odds>(oddsFor(game, strategy, position, stake, shown));
+  if (!takes(bet, odds)) {
+    return { code: "odds_changed", currentOdds: odds === 0 ? null : odds, version: game.version };
+  }
+  const cap = capFor(state, account, wholeCap);
+  if (odds === 0) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
+  const payout = payoutOf(stake, odds);
+  if (payout <= stake || stake < stakeMinOf(state, game)) return tooSmall(state, game, stake);
+  if (stake > cap) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
+  const promise = strategy.pool ? stake : payout;
+  const slack = slackOn(game, position, pricing.margin);
+  // The cap already implies this test. It is repeated so that a bug in a strategy cannot break the margin.
+  if (promise - stake > slack) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
+  const reached = betLimitReached(state, account, stake, at);
+  if (reached !== undefined) return reached;
+  const balance = balanceOrWelcome(state, account);
+  if (balance < stake) return { code: "insufficient_balance", balance: trusted<MinorUnits>(balance) };
+  if (state.isFull) return { code: "stake_above_cap", cap: trusted<MinorUnits>(0) };
+  return { game, odds, promise };
+}
+
+export function tooSmall(state: BookState, game: GameRecord, stake: MinorUnits): Rejection {
+  const stakeMin = trusted<MinorUnits>(stakeMinOf(state, game));
+  return { code: "stake_too_small", stake, ...(stake < stakeMin ? { stakeMin } : {}) };
+}
+
+function stakeMinOf({ rules }: BookState, { text }: GameRecord): number {
+  return text.pricing.stakeMin ?? rules?.stakeMin ?? 0;
+}
+
+/** The odds lock: whether the bettor takes the current odds. */
+function takes({ accept, odds, minOdds }: NumberedBet, current: number): boolean {
+  if (accept === 0) return current === odds;
+  return accept === 1 ? current >= odds : current >= minOdds;
+}

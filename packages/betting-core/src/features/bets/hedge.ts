@@ -1,0 +1,77 @@
+// The price of a cash-out is the bet's payout less the cost of its hedge. The hedge is a bet on each other outcome that
+// pays the same amount, so the payout is certain and can be paid now.
+//
+// The book would accept each hedge bet at the current odds. So a cash-out wins nothing that plain bets could not win.
+// Pricing by the bet's own odds would be unsafe: the bet shortens them, and could be sold at a profit at once.
+
+import { oddsFor, positionsLeft, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
+import { liabilityOf } from "../../state/payouts/payout-rule.ts";
+import { keptOf } from "../../state/payouts/standing.ts";
+import { payoutOf } from "../../base/money.ts";
+import { mulDivCeil } from "../../base/numbers/mul-div.ts";
+import type { PricingStrategy } from "../../pricing/strategy.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { copyGame, type GameRecord, placesIn } from "../../state/tables/game-record.ts";
+import { BASIS_POINTS, type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+
+/** Bets on all other outcomes that pay what the bet does. */
+export interface Hedge {
+  /** What is left of the payout: at least 1. */
+  readonly price: number;
+  /** By position; 0 on the bet's own outcome and on those that were withdrawn. */
+  readonly stakes: readonly number[];
+}
+
+/** Undefined in a pool, with several places, if a hedge bet would be refused, or if the price would be 0. */
+export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge | undefined {
+  const { bets } = state;
+  const strategy = strategyOf(game);
+  if (strategy.pool || placesIn(game) > 1) return undefined;
+  const own = bets.outcome.get(bet);
+  const stake = bets.stake.get(bet);
+  const payout = liabilityOf(state, game, bet);
+  const market = copyGame(game, game.generation);
+  const stakes = game.staked.map(() => 0);
+  let price = payout;
+  for (const position of positionsLeft(game)) {
+    if (position === own) continue;
+    const needed = stakeFor(market, strategy, position, payout);
+    if (needed === undefined || needed >= price) return undefined;
+    price -= needed;
+    stakes[position] = needed;
+    market.staked[position] = (market.staked[position] as number) + needed;
+    market.liabilities[position] = (market.liabilities[position] as number) + payout;
+    market.totalStaked += needed;
+  }
+  // If stakes go back, a bet that was kept gains nothing. So the gain of a sale is cut by the chance of that.
+  const { margin, pushBp = 0 } = game.text.pricing;
+  const cut = mulDivCeil(Math.max(0, price - stake), pushBp, BASIS_POINTS);
+  const last = stakes.findLastIndex((needed) => needed > 0);
+  stakes[last] = (stakes[last] as number) + cut;
+  price -= cut;
+  // The risk test does not cover refunds. If all stakes go back, the margin must cover the gains of all cash-outs.
+  return margin + keptOf(game) + stake - price < 0 ? undefined : { price, stakes };
+}
+
+/** The smallest stake that gives this payout; undefined if the cap pays less. */
+function stakeFor(
+  market: GameRecord,
+  strategy: PricingStrategy,
+  position: number,
+  payout: number,
+): number | undefined {
+  const { odds: shown, cap } = priceOf(market, strategy, position);
+  const pays = (stake: number): boolean => {
+    const odds = oddsFor(market, strategy, position, stake, shown);
+    return odds > 0 && payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(odds)) >= payout;
+  };
+  let low = 1;
+  let high = cap;
+  if (shown === 0 || high < 1 || !pays(high)) return undefined;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (pays(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return high;
+}

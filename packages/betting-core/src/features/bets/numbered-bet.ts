@@ -1,0 +1,126 @@
+// A numbered bet: the submitting node has looked up the account and hashed the key, once for all replicas.
+
+import { ByteReader } from "../../base/bytes/byte-reader.ts";
+import { KEY_MAX } from "../../base/bytes/layout.ts";
+import type { PlaceBet } from "../../commands.ts";
+import { hashBet, type RequestHash } from "../../state/requests/hash-request.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { POLICIES } from "../../base/codes.ts";
+import {
+  type GameId,
+  type MinorUnits,
+  type Odds,
+  outcomeKey,
+  outcomePosition,
+  trusted,
+} from "../../base/units.ts";
+
+/** Where the key begins in the bytes of a bet; see codec/bet-codec.ts. */
+export const KEY_AT = 37;
+
+/** Valid on every replica of the book that made it, at any later entry. */
+export class NumberedBet {
+  readonly type = "placeBet";
+  /** Row of the account; 0 if the user has none yet. */
+  readonly account: number;
+  readonly gameId: GameId;
+  /** Position of the outcome; -1 for an invalid key. */
+  readonly position: number;
+  readonly stake: MinorUnits;
+  readonly odds: Odds;
+  /** 0 exact, 1 better, 2 any. */
+  readonly accept: number;
+  /** 0 for none. */
+  readonly minOdds: number;
+  readonly hasKey: boolean;
+  /** See `hashBet`; all 0 if there is no key. */
+  readonly low: number;
+  readonly high: number;
+  readonly fingerprint: number;
+  /** The command or the bytes that it came from. */
+  readonly source: PlaceBet | Uint8Array;
+
+  constructor(
+    account: number,
+    gameId: number,
+    position: number,
+    stake: number,
+    odds: number,
+    accept: number,
+    minOdds: number,
+    hasKey: boolean,
+    low: number,
+    high: number,
+    fingerprint: number,
+    source: PlaceBet | Uint8Array,
+  ) {
+    this.account = account;
+    this.gameId = trusted<GameId>(gameId);
+    this.position = position;
+    this.stake = trusted<MinorUnits>(stake);
+    this.odds = trusted<Odds>(odds);
+    this.accept = accept;
+    this.minOdds = minOdds;
+    this.hasKey = hasKey;
+    this.low = low;
+    this.high = high;
+    this.fingerprint = fingerprint;
+    this.source = source;
+  }
+
+  /** The idempotency key, decoded on demand. */
+  get key(): string | undefined {
+    if ("type" in this.source) return this.source.key;
+    return this.hasKey ? new ByteReader(this.source.subarray(KEY_AT)).text(KEY_MAX) : undefined;
+  }
+}
+
+/** What the row of a bet needs of its request. */
+export type BetToWrite = Pick<NumberedBet, "gameId" | "position" | "stake" | "hasKey" | keyof RequestHash>;
+
+export function numberedOf({ accounts, hasher }: BookState, command: PlaceBet): NumberedBet {
+  const { actor, key, gameId, outcome, stake, odds, accept, minOdds = 0 } = command;
+  const hasKey = key !== undefined;
+  const { low, high, fingerprint } = hasKey
+    ? hashBet(hasher, command, key)
+    : { low: 0, high: 0, fingerprint: 0 };
+  return new NumberedBet(
+    accounts.find(actor),
+    gameId,
+    outcomePosition(outcome),
+    stake,
+    odds,
+    POLICIES.indexOf(accept),
+    minOdds,
+    hasKey,
+    low,
+    high,
+    fingerprint,
+    command,
+  );
+}
+
+/** The bet as a plain command. */
+export function plainBetOf(state: BookState, bet: PlaceBet | NumberedBet): PlaceBet {
+  if (!(bet instanceof NumberedBet)) return bet;
+  return "type" in bet.source ? bet.source : commandOf(state, bet);
+}
+
+/** The command that has these numbers. */
+export function commandOf(
+  { accounts }: BookState,
+  bet: Omit<NumberedBet, "type" | "source" | "hasKey">,
+): PlaceBet {
+  const { account, gameId, position, stake, odds, accept, minOdds, key } = bet;
+  return {
+    type: "placeBet",
+    actor: accounts.nameOf(account),
+    ...(key === undefined ? {} : { key }),
+    gameId,
+    outcome: outcomeKey(position),
+    stake,
+    odds,
+    accept: POLICIES[accept] as PlaceBet["accept"],
+    ...(minOdds === 0 ? {} : { minOdds: trusted<Odds>(minOdds) }),
+  };
+}

@@ -1,0 +1,164 @@
+// What voiding bets would cost, and how it is done. The other stakes stood against these bets, so without them the game
+// may cost the house more than its margin.
+
+import { strategyOf } from "../../state/payouts/market-prices.ts";
+import { oddsChanged } from "../games/odds-changed.ts";
+import { overridden } from "../games/overridden.ts";
+import {
+  gradeUnder,
+  liabilityOf,
+  paidUnderTerms,
+  payoutUnder,
+  promiseOf,
+  termsUnder,
+} from "../../state/payouts/payout-rule.ts";
+import { settlementOf } from "../../state/settlements/game-settlement.ts";
+import { paidFor } from "../../markets/grade.ts";
+import { present } from "../../base/present.ts";
+import { betView, betViewAsPlaced } from "../../state/views/bet-view.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
+import { closingCause } from "../../state/settlements/settlement.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { CAUSE } from "../../base/codes.ts";
+import { copyGame, countBet, type GameRecord, NONE } from "../../state/tables/game-record.ts";
+import type { GameResult } from "../../state/tables/game-result.ts";
+import { type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+import type { AuditFacts } from "../../views.ts";
+import { AcceptedBet, placeBet } from "./place-bet.ts";
+
+/** Bets that stand on one game. */
+export interface Voiding {
+  readonly game: GameRecord;
+  readonly bets: readonly number[];
+  /** At which their stakes are taken again. */
+  readonly odds?: Odds | undefined;
+}
+
+/** Why no bet of the game can be voided now. */
+export function closedToVoids(state: BookState, game: GameRecord): Rejection | undefined {
+  const isFinal =
+    game.result !== null && (state.version === 1 || game.status === "voided" || strategyOf(game).pool);
+  return isFinal ? { code: "wrong_status", gameStatus: game.status } : undefined;
+}
+
+/** Seeds are shown once a drawn game is closed: whoever has the last one knows the result, and could void the winning bet. */
+export function beingDrawn({ draws }: BookState, { text, closedAt }: GameRecord): Rejection | undefined {
+  return closedAt !== NONE && draws.get(text.id) !== undefined ? { code: "drawn_game" } : undefined;
+}
+
+/** By how much the game would lose more than it may: on its worst outcome, or by its result if it has one. */
+export function excessOfVoiding(
+  state: BookState,
+  voiding: Voiding,
+  bearable = bearableLossOf(voiding.game.text.pricing),
+): number {
+  const { game, odds } = voiding;
+  if (game.result !== null) return excessUnder(state, voiding, game.result);
+  const after = copyGame(game, game.generation);
+  for (const bet of voiding.bets) {
+    const [position, stake] = [state.bets.outcome.get(bet), state.bets.stake.get(bet)];
+    countBet(after, position, stake, liabilityOf(state, game, bet), -1);
+    if (odds !== undefined) countBet(after, position, stake, promiseOf(game, stake, odds), 1);
+  }
+  return excessOf(game, after, bearable);
+}
+
+function excessUnder(state: BookState, { game, bets, odds }: Voiding, result: GameResult): number {
+  let cost = 0;
+  for (const bet of bets) {
+    const stake = state.bets.stake.get(bet);
+    const grade = gradeUnder(result, state.bets.outcome.get(bet));
+    cost += odds === undefined ? stake : paidFor(grade, stake, promiseOf(game, stake, odds));
+    cost -= payoutUnder(state, game, result, bet);
+  }
+  const room = game.text.pricing.margin + settlementOf(state, game, result).bookResult;
+  return Math.max(0, cost - Math.max(0, room));
+}
+
+/** Voids the bets unless that breaks the margin. @returns what the audit log is to keep of it, or the refusal */
+export function voidAll(
+  state: BookState,
+  voiding: Voiding,
+  force = false,
+): { readonly before: AuditFacts; readonly after: AuditFacts } | Rejection {
+  const { counters, departures, index, at } = state;
+  const { game, bets, odds } = voiding;
+  const { id, pricing } = game.text;
+  const excess = excessOfVoiding(state, voiding);
+  if (excess > 0 && !force) return { code: "margin_exceeded", excess: trusted(excess) };
+
+  const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, pricing.margin);
+  const { house } = counters;
+  const late = game.result === null ? undefined : (true as const);
+  const changed = state.games.change(id, (record) => {
+    for (const bet of bets) {
+      countBet(
+        record,
+        state.bets.outcome.get(bet),
+        state.bets.stake.get(bet),
+        liabilityOf(state, record, bet),
+        -1,
+      );
+    }
+  });
+  for (const bet of bets) {
+    const account = state.ownerOf(bet);
+    const replacedBy = odds === undefined ? undefined : state.bets.count + 1;
+    const rare = { ...present("late", late), ...present("replacedBy", replacedBy) };
+    refund(state, changed, account, bet);
+    state.large.remove(changed, bet);
+    departures.append({ bet, game: id, index, at, forced: beyondMargin > 0, ...rare });
+    emitSettled(state, bet);
+    if (odds !== undefined) placeReplacement(state, changed, bet, odds);
+    state.emitBalance(account, late === true ? "adjustment" : "refund");
+  }
+  state.exposeGame(changed);
+  state.events.push(oddsChanged(changed));
+  state.emitBook();
+  state.reference = 1;
+  const after = { refunded: stakesOf(state, bets), ...overridden(excess, beyondMargin) };
+  return late === true
+    ? { before: { house }, after: { ...after, house: counters.house } }
+    : { before: {}, after };
+}
+
+export function stakesOf(state: BookState, bets: readonly number[]): MinorUnits {
+  return trusted(bets.reduce((sum, bet) => sum + state.bets.stake.get(bet), 0));
+}
+
+/** After the result, one adjustment takes back the payout and returns the stake. */
+function refund(state: BookState, game: GameRecord, account: number, bet: number): void {
+  const stake = state.bets.stake.get(bet);
+  if (game.result === null) {
+    state.post(account, CAUSE.refund, bet, stake, -stake);
+    state.counters.escrow -= stake;
+    return;
+  }
+  const gain = stake - payoutUnder(state, game, game.result, bet);
+  state.post(account, CAUSE.adjustment, bet, gain, 0);
+  state.counters.house -= gain;
+}
+
+/** Places the stake of a void bet again. After the result the new bet is paid at once. */
+function placeReplacement(state: BookState, game: GameRecord, voided: number, odds: Odds): void {
+  const account = state.ownerOf(voided);
+  const position = state.bets.outcome.get(voided);
+  const { gameId, stake, userId } = betViewAsPlaced(state, voided);
+  const request = { gameId, position, stake, hasKey: false, low: 0, high: 0, fingerprint: 0 };
+  const id = placeBet(state, account, request, { game, odds, promise: promiseOf(game, stake, odds) });
+  const { bet, balance, seq } = new AcceptedBet(state, id);
+  state.events.push({ type: "betPlaced", userId, bet, balance, seq });
+  if (game.result === null) return;
+  const terms = termsUnder(game, game.result, position);
+  const paid = paidUnderTerms(state, terms, id);
+  state.post(account, closingCause(terms), id, paid, 0 - stake);
+  state.counters.escrow -= stake;
+  state.counters.house += stake - paid;
+  emitSettled(state, id);
+}
+
+function emitSettled(state: BookState, id: number): void {
+  const bet = betView(state, id);
+  state.events.push({ type: "betSettled", userId: bet.userId, betId: bet.id, bet });
+}

@@ -1,0 +1,45 @@
+// Replaces a customer's terms.
+
+import { fieldsOf, money, number, optional, reason, userId } from "../../base/bytes/layout.ts";
+import type { Envelope } from "../../commands.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { present } from "../../base/present.ts";
+import { isIntegerIn } from "../../pricing/parameters.ts";
+import { invalid } from "../../base/rejected.ts";
+import { AMOUNT_MAX, BASIS_POINTS, type UserId } from "../../base/units.ts";
+import type { CustomerTerms } from "./terms.ts";
+
+/** Replaces a customer's terms as a whole. */
+export interface SetTerms extends Envelope, CustomerTerms {
+  readonly type: "setTerms";
+  readonly userId: UserId;
+  readonly reason: string;
+}
+
+export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; readonly changed: boolean }> = {
+  type: "setTerms",
+  since: 2,
+  body: fieldsOf({ userId, stakeMax: optional(money), shareBp: optional(number), reason }),
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { type, actor, userId, reason, stakeMax = 0, shareBp = 0 } = command;
+    const account = state.accounts.find(userId);
+    if (account === 0) return invalid("userId", "has no account");
+    if (!isIntegerIn(stakeMax, 0, AMOUNT_MAX)) return invalid("stakeMax", `must be 0 to ${AMOUNT_MAX}`);
+    if (!isIntegerIn(shareBp, 0, BASIS_POINTS)) return invalid("shareBp", `must be 0 to ${BASIS_POINTS}`);
+    const before = state.terms.get(account) ?? {};
+    const terms = termsIn(command);
+    if (before.stakeMax === terms.stakeMax && before.shareBp === terms.shareBp) return 0;
+    state.terms.put(account, terms);
+    state.note(type, { actor, userId, reason, before: { ...before }, after: { ...terms } });
+    return 1;
+  },
+
+  answer: (_state, command, { reference }) => ({ terms: termsIn(command), changed: reference === 1 }),
+};
+
+function termsIn({ stakeMax, shareBp }: SetTerms): CustomerTerms {
+  return { ...present("stakeMax", stakeMax), ...present("shareBp", shareBp) };
+}

@@ -1,0 +1,55 @@
+// The house pays a customer's whole debt.
+
+import { fieldsOf, reason, userId } from "../../base/bytes/layout.ts";
+import type { Envelope } from "../../commands.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { invalid } from "../../base/rejected.ts";
+import { credit } from "../../state/settlements/write-rows.ts";
+import { CAUSE } from "../../base/codes.ts";
+import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
+
+/** The house pays a customer's whole debt. */
+export interface WriteOff extends Envelope {
+  readonly type: "writeOff";
+  readonly userId: UserId;
+  readonly reason: string;
+}
+
+export interface WrittenOff {
+  readonly written: MinorUnits;
+  readonly balance: MinorUnits;
+  readonly seq: Sequence;
+  readonly changed: boolean;
+}
+
+export const writeOff: Declaration<WriteOff, WrittenOff> = {
+  type: "writeOff",
+  since: 2,
+  body: fieldsOf({ userId, reason }),
+  houseCause: "adjustment",
+  subjects: () => [],
+
+  decide(state, { type, actor, userId, reason }) {
+    const { accounts, counters } = state;
+    const account = accounts.find(userId);
+    if (account === 0) return invalid("userId", "has no account");
+    credit(state, account);
+    const balance = accounts.balance.get(account);
+    if (balance < 0) {
+      const before = { balance, house: counters.house };
+      state.post(account, CAUSE.adjustment, 0, -balance, 0);
+      counters.house += balance;
+      state.note(type, { actor, userId, reason, before, after: { balance: 0, house: counters.house } });
+      state.emitBalance(account, "adjustment");
+      state.emitBook();
+    }
+    return accounts.lastPosting.get(account);
+  },
+
+  answer({ accounts, ledger }, { userId }, { reference: row, index }) {
+    const changed = ledger.isWrittenBy(row, index);
+    const balance = ledger.balanceAfter(accounts.find(userId), row);
+    const written = changed ? ledger.amountOf(row) : 0;
+    return { written: trusted(written), balance: trusted(balance), seq: trusted(row), changed };
+  },
+};

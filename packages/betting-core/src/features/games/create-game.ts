@@ -1,0 +1,129 @@
+// Opens a game: prices it, and escrows from the house the most that it may lose on it.
+
+import type { CreateGame } from "../../commands.ts";
+import { faultOf, openDraw } from "./open-draw.ts";
+import {
+  type FieldFault,
+  kindFault,
+  type MarketKind,
+  normalKind,
+  placesOf,
+} from "../../markets/market-kind.ts";
+import { quote } from "../../state/odds-history/quote.ts";
+import type { Outcome } from "../../outcomes.ts";
+import { present } from "../../base/present.ts";
+import { strategyNamed } from "../../pricing/strategies.ts";
+import { invalid, rejected } from "../../base/rejected.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { emptyGame, type GameRecord, type GameText, NONE, STOP } from "../../state/tables/game-record.ts";
+import {
+  type GameId,
+  type MinorUnits,
+  OUTCOMES_MAX,
+  OUTCOMES_MIN,
+  ROWS_MAX,
+  trusted,
+} from "../../base/units.ts";
+import { gamePricing } from "./game-pricing.ts";
+import { hasPassed } from "./stops.ts";
+
+/** A game that has passed all tests. */
+export interface NewGame
+  extends Pick<GameText, "question" | "category" | "labels" | "pricing" | "startsAt" | "closesAt"> {
+  readonly kind: MarketKind | null;
+  /** 0 for none. */
+  readonly fixture: number;
+}
+
+export function createGame(state: BookState, command: CreateGame): Outcome<"createGame"> {
+  const planned = planGame(state, command);
+  if ("path" in planned) return rejected(invalid(planned.path, planned.message));
+  const { margin } = planned.pricing;
+  const house = freeMoneyOf(state);
+  if (house < margin) return rejected({ code: "house_underfunded", house, margin });
+
+  const gameId = trusted<GameId>(openGame(state, planned).text.id);
+  if (command.draw !== undefined) openDraw(state, gameId, command.draw);
+  state.reference = gameId;
+  state.note("createGame", { actor: command.actor, gameId, after: { status: "open", margin } });
+  state.emitBook();
+  return { status: "accepted", type: "createGame", gameId };
+}
+
+/** The house money that may back new games. From version 2 on, what customers owe does not count. */
+export function freeMoneyOf({ version, counters, accounts }: BookState): MinorUnits {
+  return trusted(counters.house - (version === 1 ? 0 : accounts.debts));
+}
+
+/** Adds the game and escrows its margin. Audit log and `bookChanged` are the caller's. */
+export function openGame(state: BookState, planned: NewGame): GameRecord {
+  const { games, counters } = state;
+  const { question, category, labels, pricing, startsAt, closesAt, kind, fixture } = planned;
+  const virtual = strategyNamed(pricing.strategy).open(pricing, labels.length);
+  const isQuoted = pricing.strategy === "quoted";
+  const text: GameText = {
+    id: games.count + 1,
+    question,
+    category,
+    labels,
+    pricing,
+    virtual,
+    totalVirtual: isQuoted ? 0 : virtual.reduce((sum, stake) => sum + stake, 0),
+    startsAt,
+    closesAt,
+    createdAt: state.at,
+    createdIndex: state.index,
+  };
+  const game = emptyGame(text, games.generation);
+  if (isQuoted) quote(state, game, virtual);
+  if (isQuoted || kind !== null) {
+    game.desk = {
+      fixture,
+      kind,
+      places: kind === null ? 1 : placesOf(kind),
+      stop: STOP.none,
+      stoppedIndex: 0,
+      byFacts: false,
+      priceVersion: isQuoted ? 1 : 0,
+      validUntil: NONE,
+    };
+  }
+  games.add(game);
+  counters.house -= pricing.margin;
+  counters.escrow += pricing.margin;
+  counters.openGames++;
+  state.events.push({ type: "gameCreated", gameId: trusted(text.id), version: 1 });
+  return game;
+}
+
+/** The first text that a list has twice. */
+export function repeatedIn(texts: readonly string[]): string | undefined {
+  return texts.find((text, place) => texts.indexOf(text) < place);
+}
+
+function planGame(state: BookState, command: CreateGame): NewGame | FieldFault {
+  const { question, category, outcomes, draw, startsAt = NONE, closesAt = NONE } = command;
+  if (outcomes.length < OUTCOMES_MIN || outcomes.length > OUTCOMES_MAX) {
+    return invalid("outcomes", `must be ${OUTCOMES_MIN} to ${OUTCOMES_MAX}`);
+  }
+  const twice = state.version === 1 ? undefined : repeatedIn(outcomes);
+  if (twice !== undefined) return invalid("outcomes", `must all differ, but "${twice}" is there twice`);
+  const kind = kindOf(command);
+  if (kind !== null && "path" in kind) return kind;
+  const pricing = gamePricing(state, command.pricing, outcomes.length, kind);
+  if ("path" in pricing) return pricing;
+  if (hasPassed(closesAt, state.at)) return invalid("closesAt", "has passed");
+  const drawn = draw === undefined ? undefined : faultOf(state, draw, command);
+  if (drawn !== undefined) return drawn;
+  if (state.games.count >= ROWS_MAX) return invalid("gameId", "the book is full");
+  return { question, category, labels: [...outcomes], pricing, startsAt, closesAt, kind, fixture: 0 };
+}
+
+function kindOf({ marketType: type, line, outcomes, draw }: CreateGame): MarketKind | FieldFault | null {
+  if (type === undefined) return line === undefined ? null : invalid("line", 'needs the type "outright"');
+  if (type !== "outright")
+    return invalid("type", `must be outright: a market of the type ${type} needs a fixture`);
+  const kind = normalKind({ type, ...present("line", line) });
+  if (draw !== undefined && placesOf(kind) > 1) return invalid("draw", "is for games with one place");
+  return kindFault(kind, outcomes.length) ?? kind;
+}

@@ -1,0 +1,22 @@
+// Builds the `oddsChanged` event of a game in any status.
+
+import type { OddsChanged } from "../../events.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { pricesOf } from "../../state/payouts/market-prices.ts";
+import { type GameId, type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+
+export function oddsChanged(game: GameRecord): OddsChanged {
+  const { staked, totalStaked, status, version, text } = game;
+  const { odds, caps } = pricesOf(game);
+  const event: OddsChanged = {
+    type: "oddsChanged",
+    gameId: trusted<GameId>(text.id),
+    version,
+    odds: odds as readonly Odds[],
+    caps: status === "open" ? (caps as readonly MinorUnits[]) : caps.map(() => trusted<MinorUnits>(0)),
+    staked: staked.slice() as MinorUnits[],
+    totalStaked: trusted<MinorUnits>(totalStaked),
+  };
+  const priceVersion = game.desk?.priceVersion ?? 0;
+  return priceVersion === 0 ? event : { ...event, priceVersion };
+}

@@ -1,0 +1,150 @@
+// Withdraws an outcome, such as a runner that does not start. Bets on it are void. Their stakes covered payouts on
+// other outcomes, so the margin is tested again. O(outcomes); a deduction reads each bet of the game.
+
+import type { WithdrawOutcome } from "../../commands.ts";
+import { DEDUCTION_MAX, isDeduction, rule4Deduction } from "../../markets/deduction.ts";
+import type { Grade } from "../../markets/grade.ts";
+import { quote } from "../../state/odds-history/quote.ts";
+import type { Outcome } from "../../outcomes.ts";
+import { present } from "../../base/present.ts";
+import { safeMarginOf } from "../../pricing/sure-win.ts";
+import { invalid, rejected } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
+import { settleBets } from "../../state/settlements/settle-bets.ts";
+import type { BookState } from "../../state/book-state.ts";
+import {
+  copyGame,
+  type GameRecord,
+  placesIn,
+  STOP,
+  type Withdrawal,
+} from "../../state/tables/game-record.ts";
+import { type MinorUnits, outcomeKey, outcomePosition, trusted } from "../../base/units.ts";
+import { takeOutcomeOut } from "../../state/payouts/change-sums.ts";
+import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
+import { oddsChanged } from "./odds-changed.ts";
+import { overridden } from "./overridden.ts";
+import { isWithdrawn, standingOn } from "../../state/payouts/standing.ts";
+import { stopGame } from "./stops.ts";
+import { sumPayouts } from "../../state/payouts/sum-payouts.ts";
+
+export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Outcome<"withdrawOutcome"> {
+  const { gameId, reason, force = false } = command;
+  const type = "withdrawOutcome";
+  const game = state.games.get(gameId);
+  if (game === undefined) return rejected({ code: "game_not_found", gameId });
+  const outcome = outcomePosition(command.outcome);
+  if (outcome < 0 || outcome >= game.staked.length) {
+    return rejected({ code: "unknown_outcome", outcome: command.outcome });
+  }
+  if (isWithdrawn(game, outcome)) return { status: "accepted", type, gameId, changed: false };
+  if (game.result !== null) return rejected({ code: "wrong_status", gameStatus: game.status });
+  const wrong = faultOf(game, outcome, command);
+  if (wrong !== undefined) return rejected(wrong);
+  const { after, withdrawal, excess, beyondMargin } = planWithdrawal(state, game, command);
+  if (excess > 0 && !force) {
+    return rejected({ code: "margin_exceeded", excess: trusted<MinorUnits>(excess) });
+  }
+
+  const bets = game.betCounts[outcome] as number;
+  const refunded = standingOn(game, outcome);
+  const changed = state.games.change(gameId, (record) => {
+    takeOutcomeOut(record, { ...withdrawal, forced: beyondMargin > 0 });
+    record.liabilities = after.liabilities;
+    if (record.quotes !== null) quote(state, record, record.text.virtual.with(outcome, 0));
+  });
+  state.counters.escrow -= refunded;
+  state.exposeGame(changed);
+  const { version } = changed;
+  state.events.push(
+    { type: "outcomeWithdrawn", gameId, version, outcome: outcomeKey(outcome) },
+    oddsChanged(changed),
+  );
+  // The other prices of a quoted game are too long now.
+  if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, reason);
+  if (bets > 0) settleBets(state, changed, null, { type: "withdrawn", outcome }, refunded);
+  state.note(type, {
+    actor: command.actor,
+    gameId,
+    reason,
+    before: { outcome: command.outcome, status: "offered", bets },
+    after: {
+      outcome: command.outcome,
+      status: "withdrawn",
+      refunded,
+      ...present("deduction", withdrawal.deduction),
+      ...overridden(excess, beyondMargin),
+    },
+  });
+  state.emitBook();
+  state.reference = 1;
+  return { status: "accepted", type, gameId, changed: true };
+}
+
+function faultOf(
+  game: GameRecord,
+  outcome: number,
+  { deduction = 0 }: WithdrawOutcome,
+): Rejection | undefined {
+  if ((game.desk?.kind?.type ?? "outright") !== "outright") {
+    return invalid("outcome", "cannot be withdrawn: of markets, only an outright can lose an outcome");
+  }
+  const least = placesIn(game) + 1;
+  if (positionsLeft(game).length <= least)
+    return invalid("outcome", `must leave ${least === 2 ? "two" : least} others`);
+  if (deduction === 0) return undefined;
+  if (!["quoted", "ratio/pre", "ratio/post"].includes(game.text.pricing.strategy)) {
+    return invalid("deduction", "is for games priced by quoted, ratio/pre or ratio/post");
+  }
+  if (deduction === "rule4") {
+    return pricesOf(game).odds[outcome] === 0
+      ? invalid("deduction", "rule4 needs odds, and the outcome has none; give a percent")
+      : undefined;
+  }
+  return isDeduction(deduction)
+    ? undefined
+    : invalid("deduction", `must be a multiple of 5 up to ${DEDUCTION_MAX}, or "rule4"`);
+}
+
+interface WithdrawalPlan {
+  readonly withdrawal: Withdrawal;
+  /** A copy of the game as the withdrawal would leave it. */
+  readonly after: GameRecord;
+  /**
+   * By how much the game could then lose more than it may. In a book that refuses unsafe pricing, also by how much the
+   * margin would be too wide for the outcomes that are left.
+   */
+  readonly excess: number;
+  readonly beyondMargin: number;
+}
+
+export function planWithdrawal(state: BookState, game: GameRecord, command: WithdrawOutcome): WithdrawalPlan {
+  const { index, at, counters } = state;
+  const { pricing } = game.text;
+  const outcome = outcomePosition(command.outcome);
+  const deduction =
+    command.deduction === "rule4"
+      ? rule4Deduction(pricesOf(game).odds[outcome] as number)
+      : (command.deduction ?? 0);
+  const withdrawal = { outcome, index, at, forced: false, ...(deduction === 0 ? {} : { deduction }) };
+  const after = copyGame(game, game.generation);
+  takeOutcomeOut(after, withdrawal);
+  if (deduction > 0) sumLiabilities(state, after);
+  const tooWide = counters.refuseUnsafePricing ? tooWideFor(after) - tooWideFor(game) : 0;
+  const excess = Math.max(tooWide, excessOf(game, after, bearableLossOf(pricing)));
+  return { withdrawal, after, excess, beyondMargin: excessOf(game, after, pricing.margin) };
+}
+
+/** Each payout is rounded by itself, so the sums after a deduction come from the bets. */
+function sumLiabilities(state: BookState, game: GameRecord): void {
+  const allWon = game.staked.map((): Grade => "won");
+  game.liabilities = sumPayouts(state, game, allWon).map((sum) => sum + (game.cashedOut?.promised ?? 0));
+}
+
+/** How much of the game's margin would let bettors win for sure on the outcomes that are left. */
+function tooWideFor(game: GameRecord): number {
+  const { text } = game;
+  const opening = positionsLeft(game).map((position) => text.virtual[position] as number);
+  return Math.max(0, text.pricing.margin - safeMarginOf(text.pricing, opening));
+}

@@ -1,0 +1,93 @@
+// The rules of a book: which hold, which are allowed, and the command that changes them.
+
+import type { Rules, RulesChange, SetRules } from "../../commands.ts";
+import { DEFAULT_PRICING, DEFAULT_RULES } from "../../pricing/default-pricing.ts";
+import type { Outcome } from "../../outcomes.ts";
+import { present } from "../../base/present.ts";
+import { filledPricing } from "../../pricing/filled-pricing.ts";
+import { fault, isIntegerIn } from "../../pricing/parameters.ts";
+import { strategyNamed } from "../../pricing/strategies.ts";
+import { invalid, rejected } from "../../base/rejected.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { AMOUNT_MAX, BASIS_POINTS, type MinorUnits, OUTCOMES_MIN, trusted } from "../../base/units.ts";
+import type { AuditFacts, RulesView } from "../../views.ts";
+
+const EXPONENT_MAX = 4;
+
+export function setRules(state: BookState, command: SetRules): Outcome<"setRules"> {
+  const wrong = rulesFault(command);
+  if (wrong !== undefined) return rejected(invalid(wrong.path, wrong.message));
+  const before = rulesOf(state);
+  const after = changedRules(before, command);
+  const changed = JSON.stringify(before) !== JSON.stringify(after);
+  if (changed) {
+    adoptRules(state, after);
+    const { actor, reason } = command;
+    state.note("setRules", { actor, reason, before: auditOf(before), after: auditOf(after) });
+    state.reference = 1;
+  }
+  return { status: "accepted", type: "setRules", rules: rulesView(state), changed };
+}
+
+/** A book that was opened without rules keeps those of version 1. */
+export function rulesOf({ rules, counters }: BookState): Rules {
+  const welcome = { amount: trusted<MinorUnits>(counters.welcomeBalance), stakeFirst: false };
+  return rules ?? { ...DEFAULT_RULES, welcome, pricing: DEFAULT_PRICING };
+}
+
+export function rulesView(state: BookState): RulesView {
+  return { version: state.version, ...rulesOf(state) };
+}
+
+export function adoptRules(state: BookState, rules: Rules): void {
+  state.rules = rules;
+  state.counters.welcomeBalance = rules.welcome.amount;
+}
+
+/** Fields come in a fixed order, because rules are hashed as JSON. */
+export function changedRules(before: Rules, change: RulesChange): Rules {
+  const { code, exponent } = change.currency ?? before.currency;
+  const { amount, stakeFirst } = change.welcome ?? before.welcome;
+  return {
+    currency: { code, exponent },
+    welcome: { amount, stakeFirst },
+    shareBp: change.shareBp ?? before.shareBp,
+    pricing:
+      change.pricing === undefined ? before.pricing : filledPricing(change.pricing, DEFAULT_RULES.pricing),
+    ...present("stakeMin", change.stakeMin ?? before.stakeMin),
+  };
+}
+
+/** Which field of these rules a book would refuse, and why. */
+export function rulesFault(
+  change: RulesChange,
+): { readonly path: string; readonly message: string } | undefined {
+  const { currency, welcome, shareBp, pricing, stakeMin = 0 } = changedRules(DEFAULT_RULES, change);
+  if (!/^[A-Z]{3}$/.test(currency.code)) {
+    return { path: "currency.code", message: "must be an ISO 4217 code of three capitals, such as EUR" };
+  }
+  const numbers = [
+    ["currency.exponent", currency.exponent, EXPONENT_MAX],
+    ["welcome.amount", welcome.amount, AMOUNT_MAX],
+    ["shareBp", shareBp, BASIS_POINTS],
+    ["stakeMin", stakeMin, AMOUNT_MAX],
+  ] as const;
+  for (const [path, value, max] of numbers) {
+    if (!isIntegerIn(value, 0, max)) return { path, message: `must be 0 to ${max}` };
+  }
+  const own = (["odds", "prior", "pushBp"] as const).find((field) => pricing[field] !== undefined);
+  if (own !== undefined) return fault(own, "belongs to one game, not to the rules");
+  if (pricing.strategy === "quoted")
+    return fault("strategy", "cannot be quoted: a game is quoted by its own odds");
+  return strategyNamed(pricing.strategy).fault(pricing, OUTCOMES_MIN);
+}
+
+function auditOf({ welcome, shareBp, pricing, stakeMin }: Rules): AuditFacts {
+  return {
+    welcome: welcome.amount,
+    stakeFirst: String(welcome.stakeFirst),
+    shareBp,
+    pricing: JSON.stringify(pricing),
+    ...present("stakeMin", stakeMin),
+  };
+}

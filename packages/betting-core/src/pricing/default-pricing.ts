@@ -1,0 +1,24 @@
+// The default pricing and rules.
+
+import type { Pricing, Rules } from "../commands.ts";
+import { BASIS_POINTS, type MinorUnits, trusted } from "../base/units.ts";
+
+/** The default of version 1: virtual stake 100.00, commission 50 %, margin 50.00, odds with two decimals. */
+export const DEFAULT_PRICING: Pricing = {
+  strategy: "ratio/pre",
+  virtualStake: trusted<MinorUnits>(10_000),
+  commissionBp: 5_000,
+  margin: trusted<MinorUnits>(5_000),
+  tick: 100,
+};
+
+/** What a new account is given unless the book says otherwise: 100.00. */
+export const DEFAULT_WELCOME_BALANCE: MinorUnits = trusted<MinorUnits>(10_000);
+
+/** The rules of a new book at version 2. With this pricing 1/odds sum to about 103 percent. */
+export const DEFAULT_RULES: Rules = {
+  currency: { code: "XXX", exponent: 2 },
+  welcome: { amount: DEFAULT_WELCOME_BALANCE, stakeFirst: true },
+  shareBp: BASIS_POINTS,
+  pricing: { ...DEFAULT_PRICING, virtualStake: trusted<MinorUnits>(200_000), commissionBp: 500 },
+};

@@ -1,0 +1,198 @@
+// Restores a book's state from the chunks of a snapshot.
+
+import type { BookOptions, DigestParts } from "../book.ts";
+import { partsHex, rehash } from "./book-digest.ts";
+import { CodecError } from "../base/errors.ts";
+import type { LimitsRecord } from "../state/tables/accounts-table.ts";
+import { gameIn } from "../state/tables/bets-table.ts";
+import { BookState } from "../state/book-state.ts";
+import type { DepartureRecord } from "../state/tables/departures-table.ts";
+import type { GameRecord } from "../state/tables/game-record.ts";
+import { type Table, tablesOf } from "./tables.ts";
+import type { WaitingRecord } from "../state/tables/waiting-table.ts";
+import { type LogIndex, trusted, type UnixMillis, type UserId } from "../base/units.ts";
+import type { AuditView } from "../views.ts";
+import { ArchiveRestore } from "./archive-rows.ts";
+import { ByteReader } from "../base/bytes/byte-reader.ts";
+import { decodeChunks, SNAPSHOT_VERSION_FIRST } from "./snapshot-chunk.ts";
+import { SECTION, type SnapshotHeader } from "./snapshot-header.ts";
+import { decodeDrawRow, decodeGameRow } from "../state/archive/snapshot-rows.ts";
+import { version9Tables } from "./version-9-tables.ts";
+
+const TEXT_MAX = 0x7fff_ffff;
+
+export async function readSnapshot(
+  source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  options: BookOptions,
+): Promise<BookState> {
+  const state = new BookState(options);
+  const archive = new ArchiveRestore(state);
+  let tables: readonly Table[] = [];
+  let finishTables = (): void => undefined;
+  let header: SnapshotHeader | undefined;
+  let parts: DigestParts | undefined;
+  let batch: Uint8Array[] = [];
+  let accounts = 0;
+  for await (const { version, section, payload } of decodeChunks(source)) {
+    if (parts !== undefined) throw new CodecError("CODEC_MALFORMED", "chunks follow the end of the snapshot");
+    if ((header === undefined) !== (section === SECTION.header)) {
+      throw new CodecError("CODEC_MALFORMED", "a snapshot must have exactly one header, at its start");
+    }
+    switch (section) {
+      case SECTION.header:
+        header = JSON.parse(new ByteReader(payload).text(TEXT_MAX)) as SnapshotHeader;
+        begin(state, header, version);
+        if (state.version === 1) ({ tables, finish: finishTables } = version9Tables(state));
+        else tables = tablesOf(state);
+        break;
+      case SECTION.page: {
+        const from = new ByteReader(payload);
+        const column = tables[from.byte()]?.columns[from.byte()];
+        if (column === undefined)
+          throw new CodecError("CODEC_MALFORMED", "a page belongs to an unknown column");
+        const page = from.byte() + from.byte() * 0x100 + from.byte() * 0x1_0000 + from.byte() * 0x100_0000;
+        column.restorePage(page, from.rest());
+        break;
+      }
+      case SECTION.oldKeys:
+        archive.keys(payload);
+        break;
+      case SECTION.keptBets:
+        archive.keptBets(payload);
+        break;
+      case SECTION.end:
+        parts = JSON.parse(new ByteReader(payload).text(TEXT_MAX)) as DigestParts;
+        break;
+      default: {
+        batch.push(new Uint8Array(payload.subarray(1)));
+        if (payload[0] === 1) break;
+        const table = state.recordTables.find(({ declaration }) => declaration.section === section);
+        for (const text of textsOf(batch)) {
+          if (table !== undefined) table.restore(...(JSON.parse(text) as [number, object]));
+          else if (section === SECTION.archive) archive.row(text);
+          else accounts = restoreRow(state, section, text, accounts);
+        }
+        batch = [];
+      }
+    }
+  }
+  if (header === undefined || parts === undefined || batch.length > 0) {
+    throw new CodecError("CODEC_TRUNCATED", "the snapshot is incomplete");
+  }
+  finishTables();
+  finish(state, header, archive.tail);
+  check(state, header, parts, accounts);
+  return state;
+}
+
+/** @returns how many accounts have their names by now */
+function restoreRow(state: BookState, section: number, text: string, accounts: number): number {
+  switch (section) {
+    case SECTION.names: {
+      const row = accounts + 1;
+      state.accounts.names.set(row, trusted<UserId>(text));
+      state.accounts.index(row, trusted<UserId>(text));
+      return row;
+    }
+    case SECTION.games:
+      state.games.restore(decodeGameRow(text));
+      return accounts;
+    case SECTION.limits:
+      state.accounts.limits.set(...(JSON.parse(text) as [number, LimitsRecord]));
+      return accounts;
+    case SECTION.waiting:
+      state.waiting.add(JSON.parse(text) as WaitingRecord);
+      return accounts;
+    case SECTION.draws: {
+      const draw = decodeDrawRow(text);
+      state.draws.restore(draw);
+      state.revealing.watch(draw.game);
+      return accounts;
+    }
+    case SECTION.voids:
+      state.departures.restore(JSON.parse(text) as DepartureRecord);
+      return accounts;
+    case SECTION.audit:
+      state.audit.restore(JSON.parse(text) as AuditView);
+      return accounts;
+    default:
+      throw new CodecError("CODEC_MALFORMED", `a chunk has the unknown section ${section}`);
+  }
+}
+
+/** Sets the counters that the tables need before their pages are read. */
+function begin(state: BookState, header: SnapshotHeader, version: number): void {
+  if (version > SNAPSHOT_VERSION_FIRST) state.raise(2);
+  state.index = trusted<LogIndex>(header.index);
+  state.at = trusted<UnixMillis>(header.at);
+  Object.assign(state.counters, header.counters);
+  state.rules = header.rules ?? null;
+  state.history.salt = header.salt;
+  state.accounts.count = header.rows.accounts;
+  state.games.count = header.rows.games;
+  state.bets.count = header.rows.bets;
+  state.ledger.count = header.rows.ledger;
+  const { kept, day, hour } = state.requests;
+  for (const [position, rows] of [kept, day, hour].entries()) {
+    [rows.first, rows.next] = header.requests[position] ?? [0, 0];
+  }
+}
+
+function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Array[]): void {
+  const { archive, bets, games, history, ledger, order } = state;
+  const { floor, kept } = archive;
+  if (state.version > 1) {
+    bets.startAfter(floor.bets);
+    ledger.stakes.startAfter(floor.ledger, floor.bets);
+    bets.reindex(ledger);
+  }
+  history.restore(header.rows.history, header.rows.runs);
+  for (const leaf of tail) history.addHashed(leaf);
+  state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
+  const held = games.held.map((id) => games.get(id) as GameRecord);
+  const place = (bet: number, words: Int32Array, at: number): void => void order.add(gameIn(words, at), bet);
+  for (const game of kept.games()) {
+    kept.each(game, place);
+    if (games.get(game)?.result === null) kept.prepare(game);
+  }
+  bets.eachYoung(bets.count, place);
+  if (
+    held.reduce((sum, { text }) => sum + order.countOf(text.id), 0) !==
+    kept.count + bets.count - floor.bets
+  )
+    throw new CodecError("CODEC_MALFORMED", "a bet belongs to an unknown game");
+  state.large.restore(held);
+  state.requests.reindex(archive);
+}
+
+/** The rows themselves must add up to the digest that the snapshot claims. */
+function check(state: BookState, header: SnapshotHeader, claimed: DigestParts, accounts: number): void {
+  const { games, audit, voids } = header.rows;
+  rehash(state);
+  const whole =
+    state.games.held.length + state.archive.resting.count === games &&
+    state.audit.count === audit &&
+    state.departures.count === voids;
+  if (accounts !== header.rows.accounts || !whole) {
+    throw new CodecError("CODEC_MALFORMED", "the row counts of the snapshot differ from its header");
+  }
+  const found = partsHex(state);
+  for (const part of Object.keys(found) as (keyof DigestParts)[]) {
+    if (found[part] !== claimed[part]) {
+      throw new CodecError(
+        "CODEC_CHECKSUM",
+        `${part}: digest ${found[part]} is not the snapshot's ${claimed[part]}`,
+      );
+    }
+  }
+}
+
+function textsOf(batch: readonly Uint8Array[]): string[] {
+  const bytes = new Uint8Array(batch.reduce((sum, part) => sum + part.length, 0));
+  let at = 0;
+  for (const part of batch) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  return new ByteReader(bytes).texts();
+}

@@ -1,0 +1,160 @@
+// A frozen book as chunks. Everything is read from frozen pages, so commands may go on between two chunks.
+
+import type { BookSnapshot, DigestParts } from "../book.ts";
+import { partsHex, wholeHex } from "./book-digest.ts";
+import { invariant } from "../base/errors.ts";
+import type { BookState } from "../state/book-state.ts";
+import { freezeArchive, type FrozenArchive } from "./archive-rows.ts";
+import { encodeDrawRow, encodeNumberedRow, encodeGameRow } from "../state/archive/snapshot-rows.ts";
+import { type StoredColumn, tablesOf } from "./tables.ts";
+import { ByteWriter } from "../base/bytes/byte-writer.ts";
+import {
+  encodeChunk,
+  PAYLOAD_BYTES_MAX,
+  SNAPSHOT_VERSION,
+  SNAPSHOT_VERSION_FIRST,
+} from "./snapshot-chunk.ts";
+import { version9Tables } from "./version-9-tables.ts";
+import { headerOf, SECTION, type SnapshotHeader } from "./snapshot-header.ts";
+
+interface FrozenTable {
+  readonly pages: readonly number[];
+  readonly columns: readonly ReturnType<StoredColumn["freeze"]>[];
+}
+
+/** Rows of one kind as JSON texts; undefined is left out. */
+interface FrozenList {
+  readonly section: number;
+  readonly count: number;
+  readonly row: (row: number) => string | undefined;
+}
+
+export function takeSnapshot(state: BookState): BookSnapshot {
+  invariant(isLittleEndian(), "snapshots are made on little-endian machines only");
+  const header = headerOf(state);
+  const parts = partsHex(state);
+  const version = state.version === 1 ? SNAPSHOT_VERSION_FIRST : SNAPSHOT_VERSION;
+  const current = state.version === 1 ? version9Tables(state).tables : tablesOf(state);
+  const tables: FrozenTable[] = current.map(({ columns, pages }) => ({
+    pages,
+    columns: columns.map((column) => column.freeze()),
+  }));
+  const names = state.accounts.names.freeze();
+  const games = state.games.freeze();
+  const limits = state.accounts.limits.freeze();
+  const audit = state.audit.records.freeze();
+  const draws = state.draws.records.freeze();
+  const departures = state.departures.all();
+  const held = [...state.games.held];
+  const archive = freezeArchive(state);
+  const auditFloor = state.audit.floor;
+  const waiting = [...state.waiting.all()];
+  const lists: FrozenList[] = [
+    // It comes first, because it says where the other lists begin.
+    {
+      section: SECTION.archive,
+      count: archive.rows.length,
+      row: (row) => JSON.stringify(archive.rows[row - 1]),
+    },
+    { section: SECTION.names, count: header.rows.accounts, row: (row) => names(row) },
+    {
+      section: SECTION.games,
+      count: held.length,
+      row: (row) => encodeGameRow(games(held[row - 1] as number)),
+    },
+    {
+      section: SECTION.limits,
+      count: header.rows.accounts,
+      row: (row) => encodeNumberedRow(row, limits(row)),
+    },
+    {
+      section: SECTION.audit,
+      count: header.rows.audit - auditFloor,
+      row: (row) => JSON.stringify(audit(auditFloor + row)),
+    },
+    { section: SECTION.draws, count: header.rows.games, row: (row) => encodeDrawRow(draws(row)) },
+    { section: SECTION.voids, count: header.rows.voids, row: (row) => JSON.stringify(departures[row - 1]) },
+    ...state.recordTables.map(({ declaration: { section }, count, records }): FrozenList => {
+      const frozen = records.freeze();
+      return { section, count, row: (row) => encodeNumberedRow(row, frozen(row)) };
+    }),
+    { section: SECTION.waiting, count: waiting.length, row: (row) => JSON.stringify(waiting[row - 1]) },
+  ];
+  return {
+    index: state.index,
+    at: state.at,
+    digest: wholeHex(state),
+    encode: () => encode(version, header, tables, lists, archive, parts),
+  };
+}
+
+async function* encode(
+  version: number,
+  header: SnapshotHeader,
+  tables: readonly FrozenTable[],
+  lists: readonly FrozenList[],
+  archive: FrozenArchive,
+  parts: DigestParts,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  let number = 0;
+  const writer = new ByteWriter();
+  yield encodeChunk(version, number++, SECTION.header, writer.text(JSON.stringify(header)).take());
+  for (const [table, { pages, columns }] of tables.entries()) {
+    for (const [column, frozen] of columns.entries()) {
+      for (const page of pages) {
+        const view = frozen(page);
+        // A page may be missing where all of its rows are reserved and none is written.
+        if (view === undefined) continue;
+        const place = [table, column, page & 0xff, (page >>> 8) & 0xff, (page >>> 16) & 0xff, page >>> 24];
+        yield encodeChunk(
+          version,
+          number++,
+          SECTION.page,
+          Uint8Array.from(place),
+          withoutTrailingZeros(view),
+        );
+      }
+    }
+  }
+  for (const list of lists) {
+    for (const payload of payloadsOf(list, writer))
+      yield encodeChunk(version, number++, list.section, payload);
+  }
+  for (const [section, payload] of archive.chunks()) yield encodeChunk(version, number++, section, payload);
+  yield encodeChunk(version, number++, SECTION.end, writer.text(JSON.stringify(parts)).take());
+}
+
+/** Encodes the rows of a list in batches, and cuts those into payloads. */
+function* payloadsOf({ count, row }: FrozenList, writer: ByteWriter): Generator<Uint8Array> {
+  for (let at = 1; at <= count; at++) {
+    const text = row(at);
+    if (text !== undefined) writer.text(text);
+    while (writer.length > BATCH_BYTES) yield* cut(writer.take());
+  }
+  if (writer.length > 0) yield* cut(writer.take());
+}
+
+/** A batch of whole texts is cut into chunks; the first byte says whether another part follows. */
+function* cut(batch: Uint8Array): Generator<Uint8Array> {
+  const partBytes = PAYLOAD_BYTES_MAX - 1;
+  for (let at = 0; at < batch.length; at += partBytes) {
+    const part = batch.subarray(at, at + partBytes);
+    const payload = new Uint8Array(1 + part.length);
+    payload[0] = at + partBytes < batch.length ? 1 : 0;
+    payload.set(part, 1);
+    yield payload;
+  }
+}
+
+/** Half a chunk: most batches then fit one. */
+const BATCH_BYTES = PAYLOAD_BYTES_MAX >>> 1;
+
+function withoutTrailingZeros(bytes: Uint8Array): Uint8Array {
+  let end = bytes.length;
+  while (end > 0 && bytes[end - 1] === 0) end--;
+  return bytes.subarray(0, end);
+}
+
+function isLittleEndian(): boolean {
+  return new Uint8Array(new Uint16Array([1]).buffer)[0] === 1;
+}

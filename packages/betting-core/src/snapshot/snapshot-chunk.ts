@@ -1,0 +1,120 @@
+// One chunk of a snapshot: a header, a payload, a checksum over both.
+//
+//   0  magic "QBSN"   4  version   5  section   6  zero (2)   8  number of the chunk   12  length of the payload
+//   16 payload        16 + length  checksum, 8 bytes
+//
+// All numbers little-endian.
+
+import { Hasher } from "../base/hash/hasher.ts";
+import { CodecError } from "../base/errors.ts";
+import { TAG } from "../base/tags.ts";
+
+/** A book at version 2 writes format 10, one at version 1 format 9. Formats 7 and 8 are subsets of 9. */
+export const SNAPSHOT_VERSION = 10;
+export const SNAPSHOT_VERSION_FIRST = 9;
+const SNAPSHOT_VERSION_OLDEST = 7;
+/** Chunks stay below 64 KiB, header and checksum included. */
+export const CHUNK_BYTES_MAX = 65_536;
+const HEADER_BYTES = 16;
+const CHECKSUM_BYTES = 8;
+export const PAYLOAD_BYTES_MAX: number = CHUNK_BYTES_MAX - HEADER_BYTES - CHECKSUM_BYTES;
+/** "QBSN" */
+const MAGIC = 0x4e53_4251;
+
+export interface Chunk {
+  readonly version: number;
+  readonly section: number;
+  readonly payload: Uint8Array;
+}
+
+/** @param parts of the payload: copied once, so that a snapshot of a large book makes little garbage */
+export function encodeChunk(
+  version: number,
+  number: number,
+  section: number,
+  ...parts: readonly Uint8Array[]
+): Uint8Array {
+  let length = 0;
+  for (const part of parts) length += part.length;
+  const end = HEADER_BYTES + length;
+  const bytes = new Uint8Array(end + CHECKSUM_BYTES);
+  const view = new DataView(bytes.buffer);
+  view.setUint32(0, MAGIC, true);
+  view.setUint8(4, version);
+  view.setUint8(5, section);
+  view.setUint32(8, number, true);
+  view.setUint32(12, length, true);
+  let at = HEADER_BYTES;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  const checksum = checksumOf(bytes.subarray(0, end));
+  view.setInt32(end, checksum.low, true);
+  view.setInt32(end + 4, checksum.high, true);
+  return bytes;
+}
+
+/** Finds the chunks in a stream of bytes, however it is split. A payload is valid until the next one is read. */
+export async function* decodeChunks(
+  source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): AsyncGenerator<Chunk> {
+  let number = 0;
+  let pending: Uint8Array = new Uint8Array(0);
+  for await (const bytes of source) {
+    pending = pending.length === 0 ? bytes : joined(pending, bytes);
+    for (let length = lengthOf(pending); length !== undefined; length = lengthOf(pending)) {
+      const end = HEADER_BYTES + length + CHECKSUM_BYTES;
+      if (pending.length < end) break;
+      yield decodeChunk(pending.subarray(0, end), number++);
+      pending = pending.subarray(end);
+    }
+    // The source may reuse its buffer, so copy the rest. `Buffer.slice` would not copy.
+    if (pending.length > 0) pending = new Uint8Array(pending);
+  }
+  if (pending.length > 0) throw new CodecError("CODEC_TRUNCATED", `the snapshot ends inside chunk ${number}`);
+}
+
+/** Length of the payload that the pending bytes begin with; undefined if the header is not yet whole. */
+function lengthOf(pending: Uint8Array): number | undefined {
+  if (pending.length < HEADER_BYTES) return undefined;
+  const view = new DataView(pending.buffer, pending.byteOffset, pending.byteLength);
+  if (view.getUint32(0, true) !== MAGIC) throw new CodecError("CODEC_MALFORMED", "not a chunk of a snapshot");
+  const version = view.getUint8(4);
+  if (version < SNAPSHOT_VERSION_OLDEST || version > SNAPSHOT_VERSION) {
+    throw new CodecError(
+      "CODEC_VERSION",
+      `a snapshot of version ${version}; ${SNAPSHOT_VERSION_OLDEST} to ${SNAPSHOT_VERSION} are known here`,
+    );
+  }
+  const length = view.getUint32(12, true);
+  if (length > PAYLOAD_BYTES_MAX) throw new CodecError("CODEC_MALFORMED", `a chunk claims ${length} bytes`);
+  return length;
+}
+
+function decodeChunk(bytes: Uint8Array, expected: number): Chunk {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const end = bytes.length - CHECKSUM_BYTES;
+  const checksum = checksumOf(bytes.subarray(0, end));
+  if (view.getInt32(end, true) !== checksum.low || view.getInt32(end + 4, true) !== checksum.high) {
+    throw new CodecError("CODEC_CHECKSUM", `chunk ${expected} is damaged`);
+  }
+  const number = view.getUint32(8, true);
+  if (number !== expected)
+    throw new CodecError("CODEC_MALFORMED", `chunk ${number} came as number ${expected}`);
+  return { version: view.getUint8(4), section: view.getUint8(5), payload: bytes.subarray(HEADER_BYTES, end) };
+}
+
+const hasher = new Hasher();
+
+/** The result is valid until the next call. */
+function checksumOf(bytes: Uint8Array): Pick<Hasher, "low" | "high"> {
+  return hasher.start(TAG.chunk).bytes(bytes).finish();
+}
+
+function joined(one: Uint8Array, other: Uint8Array): Uint8Array {
+  const both = new Uint8Array(one.length + other.length);
+  both.set(one);
+  both.set(other, one.length);
+  return both;
+}

@@ -1,0 +1,83 @@
+// The counters of a book as the first chunk of its snapshot has them.
+
+import type { Rules } from "../commands.ts";
+import { present } from "../base/present.ts";
+import type { StoredSettlement } from "../state/settlements/pending-settlements.ts";
+import type { BookState } from "../state/book-state.ts";
+import type { HistoryTable } from "../state/tables/history-table.ts";
+
+/** Plain data, written as JSON with its fields in this order. */
+export interface SnapshotHeader {
+  readonly index: number;
+  readonly at: number;
+  readonly counters: BookState["counters"];
+  readonly rows: {
+    readonly accounts: number;
+    readonly games: number;
+    readonly bets: number;
+    readonly ledger: number;
+    readonly audit: number;
+    readonly history: number;
+    readonly runs: number;
+    readonly voids: number;
+  };
+  readonly settlements: readonly StoredSettlement[];
+  /** Log time of the last write of settlement rows. Absent if none are pending, and before format 9. */
+  readonly settledUpTo?: number;
+  /** First row and the one after the last: kept, a day, an hour. */
+  readonly requests: readonly (readonly [number, number])[];
+  readonly rules?: Rules;
+  readonly salt?: HistoryTable["salt"];
+}
+
+export function headerOf(state: BookState): SnapshotHeader {
+  const { accounts, games, bets, ledger, audit, history, requests, settlements } = state;
+  return {
+    index: state.index,
+    at: state.at,
+    counters: { ...state.counters },
+    rows: {
+      accounts: accounts.count,
+      games: games.count,
+      bets: bets.count,
+      ledger: ledger.count,
+      audit: audit.count,
+      history: history.count,
+      runs: history.runCount,
+      voids: state.departures.count,
+    },
+    settlements: settlements.stored(),
+    ...(settlements.isEmpty ? {} : { settledUpTo: settlements.since }),
+    requests: [
+      // Up to format 9, the requests of bets are rows of this table too.
+      [requests.kept.first, state.version === 1 ? requests.keptCount : requests.kept.next],
+      [requests.day.first, requests.day.next],
+      [requests.hour.first, requests.hour.next],
+    ],
+    ...present("rules", state.rules ?? undefined),
+    ...present("salt", history.salt),
+  };
+}
+
+/** Kinds of chunks. */
+export const SECTION = {
+  /** JSON of a {@link SnapshotHeader}. */
+  header: 1,
+  /** Table, column and page (a byte, a byte, four bytes), then the page's bytes. */
+  page: 2,
+  /** Lists of JSON texts, a whole list to a run of chunks. */
+  names: 3,
+  games: 4,
+  limits: 5,
+  audit: 6,
+  /** JSON of the digest parts. */
+  end: 7,
+  draws: 8,
+  voids: 9,
+  // 10 and 11 belong to record tables.
+  waiting: 12,
+  archive: 13,
+  /** The next two are bytes: see archive-rows.ts. */
+  oldKeys: 14,
+  keptBets: 15,
+} as const;

@@ -1,0 +1,92 @@
+// What all replicas know about the archive. Whether a replica has the files is not part of it.
+
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { Hasher } from "../../base/hash/hasher.ts";
+import { TAG } from "../../base/tags.ts";
+import { AccountFloors } from "./account-floors.ts";
+import type { Segment } from "./archive.ts";
+import { KeptBets } from "./kept-bets.ts";
+import { OldKeys } from "./old-keys.ts";
+import { RestingPlaces } from "./resting-places.ts";
+import { NO_SEGMENT } from "./segment-layout.ts";
+
+/** A game that came back into memory. */
+export interface Recalled {
+  readonly at: number;
+  /** Its newest bet that came back. The keys of these bets stay in the archive. */
+  readonly lastBet: number;
+}
+
+/** A part of a recall, until the last one arrives. */
+export interface RecallPart {
+  readonly text?: string;
+  readonly bets?: string;
+}
+
+export class ArchiveTable {
+  /** Oldest first. */
+  readonly segments: Segment[] = [];
+  /** The newest segment. Rows up to its counts are archived. */
+  floor: Segment = NO_SEGMENT;
+  forgotten = 0;
+  /** By node: the hash of its file of the next segment. */
+  readonly reports = new Map<string, string>();
+  /** By game. */
+  readonly recalled = new Map<number, Recalled>();
+  readonly recalling = new Map<number, readonly RecallPart[]>();
+  readonly kept = new KeptBets();
+  readonly keys = new OldKeys();
+  readonly accounts: AccountFloors;
+  readonly resting: RestingPlaces;
+
+  readonly #segmentsDigest = new DigestSum();
+  readonly #hasher: Hasher;
+
+  constructor(hasher: Hasher) {
+    this.#hasher = hasher;
+    this.accounts = new AccountFloors(hasher);
+    this.resting = new RestingPlaces(hasher);
+  }
+
+  /** 0 while nothing is archived or reported. Kept bets count in the digest of the bets. */
+  get digest(): DigestSum {
+    const sum = this.#segmentsDigest
+      .plus(this.accounts.digest)
+      .plus(this.resting.digest)
+      .plus(this.keys.digest);
+    const start = (): Hasher => this.#hasher.start(TAG.archive);
+    if (this.forgotten > 0) sum.add(start().word(this.forgotten).finish());
+    for (const [node, hash] of this.reports) sum.add(start().text(node).text(hash).finish());
+    for (const [game, { at, lastBet }] of this.recalled)
+      sum.add(start().word(game).integer(at).integer(lastBet).finish());
+    for (const [game, parts] of this.recalling) sum.add(start().word(game).word(parts.length).finish());
+    return sum;
+  }
+
+  /** @param number 0 for the place before the first */
+  segment(number: number): Segment {
+    return this.segments[number - 1] ?? NO_SEGMENT;
+  }
+
+  add(segment: Segment): void {
+    this.segments.push(segment);
+    this.floor = segment;
+    this.#segmentsDigest.add(this.#hasher.start(TAG.segment).text(JSON.stringify(segment)).finish());
+  }
+
+  isGameForgotten(game: number): boolean {
+    const segment = this.resting.segmentOf(game);
+    return segment !== 0 && segment <= this.forgotten;
+  }
+
+  /** Whether the bet's row is in files only. */
+  isAway(bet: number): boolean {
+    return bet <= this.floor.bets && bet > 0 && this.kept.find(bet) === undefined;
+  }
+
+  rehash(games: number): void {
+    this.accounts.rehash(this.floor.accounts);
+    this.resting.rehash(games);
+    this.keys.rehash();
+  }
+}

@@ -1,0 +1,90 @@
+// The archive as users of the library see it. Old rows leave memory for files, and queries read them from there.
+
+import type { Command, RecallGame, StoreSegment } from "../../commands.ts";
+import type { Applied } from "../../outcomes.ts";
+import type { GameId, UserId } from "../../base/units.ts";
+import type { TransactionView } from "../../views.ts";
+
+/** A stretch of the book that is in a file. The counts include all earlier segments. */
+export interface Segment {
+  /** The first one has 1. */
+  readonly number: number;
+  /** The name that a majority gave to its file. */
+  readonly hash: string;
+  /** No row of it is newer than this log time, and no later ledger row is older. */
+  readonly at: number;
+  /** Log index of its newest ledger row. */
+  readonly index: number;
+  readonly ledger: number;
+  readonly bets: number;
+  /** Leaves of the history that are not bets. */
+  readonly leaves: number;
+  readonly audit: number;
+  /** Idempotency records of deposits, withdrawals and cash-outs. */
+  readonly keys: number;
+  readonly accounts: number;
+  /** Games that came to rest in this segment alone. */
+  readonly games: number;
+}
+
+/** Where a book reads its archive. */
+export interface ArchiveFiles {
+  /**
+   * One block, exactly as {@link SegmentDraft.blocks} gave it. The book does not check it.
+   *
+   * @param block the first one has 0
+   * @throws ArchiveError `ARCHIVE_UNAVAILABLE` if the block is missing or damaged
+   */
+  read(segment: Segment, block: number): Uint8Array;
+}
+
+/** When rows are due. All replicas should use the same policy, or no majority writes the same file. */
+export interface ArchivePolicy {
+  /** Default 30 days. With less, `apply` reads files, because limits look back that far. */
+  readonly ageMs?: number;
+  /** Ledger rows in a full segment. Default and maximum 16 384. */
+  readonly rows?: number;
+}
+
+/** A segment that is due. */
+export interface SegmentDraft {
+  readonly number: number;
+  /** Equal for drafts with the same content. */
+  readonly plan: string;
+  /**
+   * The content of the file, equal on all replicas. Commands may be applied between two steps. A step that gives
+   * undefined has only worked. The blocks end early if the segment is stored meanwhile.
+   */
+  blocks(): Generator<Uint8Array | undefined, void, undefined>;
+  /** The command by which a node reports that its file is durable. */
+  stored(report: Pick<StoreSegment, "hash" | "node" | "voters">): StoreSegment;
+}
+
+/** What a command names. */
+export type Subject =
+  | { readonly gameId: number }
+  | { readonly betId: number }
+  | { readonly fixtureId: number }
+  | { readonly ref: string };
+
+/**
+ * Nothing leaves memory until `storeSegment` commands say so. From then on every query may throw an `ArchiveError`.
+ * `apply` reads no file: it refuses with `archived` what it cannot decide, and remembers nothing of that. Then ask
+ * `answer`; if that has none, `recall` the games and repeat the command.
+ */
+export interface Archive {
+  /** Oldest first, with the forgotten ones. */
+  readonly segments: readonly Segment[];
+  /** How many of the oldest segments were deleted by `forgetArchive`. */
+  readonly forgotten: number;
+  /** Undefined if none is due, and at version 1. O(games in memory). */
+  next(policy?: ArchivePolicy): SegmentDraft | undefined;
+  /** The answer to a command that `apply` refused with `archived`, if that answer changes nothing. */
+  answer(command: Command): Applied | undefined;
+  /** The games of a subject that are not in memory. */
+  gamesAtRest(subject: Subject): GameId[];
+  /** The commands that bring a game back. Apply them in order. A step that gives undefined has only worked. */
+  recall(id: GameId): Generator<RecallGame | undefined, void, undefined>;
+  /** The statements of all users as far as they are in files, oldest row first. Reads each block once. */
+  transactions(): Iterable<TransactionView & { readonly userId: UserId }>;
+}

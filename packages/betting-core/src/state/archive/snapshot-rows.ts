@@ -1,0 +1,52 @@
+// Games and limits as the JSON texts of a snapshot. What follows from the rest (odds, caps, worst case) is left out.
+
+import { worstCaseOf } from "../payouts/risk.ts";
+import { type DrawRecord, drawText } from "../tables/draws-table.ts";
+import { emptyGame, type GameRecord } from "../tables/game-record.ts";
+
+type Derived = "generation" | "prices" | "worstCase" | "unhashed";
+/** These fields are left out when empty, as older formats lack them. */
+type OptionalField = "reason" | "cashedOut" | "withdrawn" | "desk" | "quotes";
+export type StoredGame = Omit<GameRecord, Derived | OptionalField> & Partial<Pick<GameRecord, OptionalField>>;
+
+export function encodeGameRow(game: GameRecord | undefined): string | undefined {
+  return game === undefined ? undefined : JSON.stringify(storedGame(game));
+}
+
+export function storedGame(game: GameRecord): StoredGame {
+  const { text, status, version, result, closedAt, settledAt, staked, liabilities, betCounts } = game;
+  const { totalStaked, lastBet } = game;
+  const sums = { staked, liabilities, betCounts, totalStaked, lastBet };
+  const { reason, cashedOut, withdrawn, desk, quotes } = game;
+  const rare = {
+    ...(reason === null ? {} : { reason }),
+    ...(cashedOut === null ? {} : { cashedOut }),
+    ...(withdrawn.length === 0 ? {} : { withdrawn }),
+    ...(desk === null ? {} : { desk }),
+    ...(quotes === null ? {} : { quotes }),
+  };
+  return { text, status, version, result, closedAt, settledAt, ...sums, ...rare };
+}
+
+export function decodeGameRow(text: string): GameRecord {
+  return gameOfStored(JSON.parse(text) as StoredGame);
+}
+
+export function gameOfStored(stored: StoredGame): GameRecord {
+  const game = Object.assign(emptyGame(stored.text, 0), stored);
+  game.worstCase = game.result === null ? worstCaseOf(game) : 0;
+  return game;
+}
+
+export function encodeDrawRow(draw: DrawRecord | undefined): string | undefined {
+  return draw === undefined ? undefined : drawText(draw);
+}
+
+export function decodeDrawRow(text: string): DrawRecord {
+  return JSON.parse(text) as DrawRecord;
+}
+
+/** A record with the number of its row. */
+export function encodeNumberedRow(row: number, record: object | undefined): string | undefined {
+  return record === undefined ? undefined : JSON.stringify([row, record]);
+}

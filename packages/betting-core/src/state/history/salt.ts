@@ -1,0 +1,25 @@
+// The secret part of a leaf. Everything else in a bet's leaf is public or can be guessed, so without a salt its hash
+// would reveal the owner to anybody who tries all user ids.
+
+import { fromHex } from "../../base/hash/hex.ts";
+import { HASH_BYTES, sha256 } from "../../base/hash/sha256.ts";
+import type { HistoryTable } from "../tables/history-table.ts";
+import { SALT_BYTES, withSalt } from "./leaf.ts";
+
+/** The secret, then the place in eight bytes. The fixed length and the shortened hash rule out length extension. */
+const input = new Uint8Array(HASH_BYTES + 8);
+const inputView = new DataView(input.buffer);
+let secretInInput: string | undefined;
+
+/** The leaf in the version that its place has. Salts are derived when needed, so a bet stores nothing for them. */
+export function leafAt({ salt }: HistoryTable, place: number, unsalted: Uint8Array): Uint8Array {
+  if (salt === undefined || place < salt.from) return unsalted;
+  if (salt.secret !== secretInInput) {
+    // `saltHistory` accepts only 64 hex digits.
+    input.set(fromHex(salt.secret) as Uint8Array);
+    secretInInput = salt.secret;
+  }
+  inputView.setUint32(HASH_BYTES, Math.floor(place / 0x1_0000_0000));
+  inputView.setUint32(HASH_BYTES + 4, place % 0x1_0000_0000);
+  return withSalt(unsalted, sha256(input).slice(0, SALT_BYTES));
+}

@@ -1,0 +1,191 @@
+// Stakes and agreed payouts by account and outcome, so that a result need not read an account's bets. Kept only for
+// large games at fixed odds whose bettors have many bets each. Derived from the bets: not part of snapshots or digest.
+
+import { strategyOf } from "../payouts/market-prices.ts";
+import { payoutOf } from "../../base/money.ts";
+import { type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+import type { BetOrder } from "../tables/bet-order.ts";
+import type { BetsTable } from "../tables/bets-table.ts";
+import type { DeparturesTable } from "../tables/departures-table.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+
+export interface BettorSumsLimits {
+  /** A game with fewer bets has no sums. */
+  readonly betsMin: number;
+  /** The sums are dropped if they need more numbers than this for each bet. */
+  readonly numbersPerBetMax: number;
+  /** New bets are added in batches of this size, which costs a third of adding them singly. */
+  readonly betsPerStep: number;
+  /** Each batch also adds this many older bets, until all are in. */
+  readonly sweptPerStep: number;
+}
+
+const LIMITS: BettorSumsLimits = {
+  betsMin: 65_536,
+  // Four bytes a bet, or eight with headroom. With three outcomes a bettor needs 14 bets on average.
+  numbersPerBetMax: 0.5,
+  // One stretch of the order of bets.
+  betsPerStep: 32,
+  // Some twenty microseconds: all are in when the game has grown by an eighth.
+  sweptPerStep: 256,
+};
+
+/** How many accounts a game's sums have room for initially. */
+const ACCOUNTS_MIN = 64;
+
+interface Watched {
+  sums: GameSums | undefined;
+  /** The number of bets at which sums are tried again. */
+  again: number;
+}
+
+export class BettorSums {
+  /** Only tests change it. */
+  limits: BettorSumsLimits = LIMITS;
+  readonly #bets: BetsTable;
+  readonly #order: BetOrder;
+  readonly #departures: DeparturesTable;
+  readonly #games = new Map<number, Watched>();
+
+  constructor(bets: BetsTable, order: BetOrder, departures: DeparturesTable) {
+    this.#bets = bets;
+    this.#order = order;
+    this.#departures = departures;
+  }
+
+  /** Call it after each bet on a large game. Amortized O(1). */
+  add(game: GameRecord, count: number): void {
+    const { betsMin, betsPerStep } = this.limits;
+    // During a restore the game may have a result already.
+    if (count >= betsMin && count % betsPerStep === 0 && game.result === null && !strategyOf(game).pool)
+      this.#step(game.text.id, game.staked.length, count);
+  }
+
+  /** Takes out a bet that is about to leave its game. */
+  remove({ text }: GameRecord, bet: number): void {
+    const sums = this.#games.get(text.id)?.sums;
+    if (sums !== undefined && bet >= sums.firstBet && bet <= sums.lastBet) this.take(sums, bet, -1);
+  }
+
+  /** The game's sums, if they cover all its bets. */
+  of(game: number): GameSums | undefined {
+    const sums = this.#games.get(game)?.sums;
+    if (sums?.from !== 1) return undefined;
+    this.#addNewBets(sums, game, this.#order.countOf(game));
+    return sums;
+  }
+
+  /** Stops updating the sums of a game that has a result. Its settlement keeps them. */
+  forget(game: number): void {
+    this.#games.delete(game);
+  }
+
+  #step(game: number, outcomes: number, count: number): void {
+    const { numbersPerBetMax, sweptPerStep } = this.limits;
+    let watched = this.#games.get(game);
+    if (watched === undefined) {
+      watched = { sums: undefined, again: count };
+      this.#games.set(game, watched);
+    }
+    if (count < watched.again) return;
+    watched.sums ??= new GameSums(outcomes, count, this.#order.betAt(game, count));
+    const { sums } = watched;
+    this.#addNewBets(sums, game, count);
+    this.#addOldBets(sums, game, sweptPerStep);
+    if (sums.numbers <= count * numbersPerBetMax) return;
+    watched.sums = undefined;
+    watched.again = count * 2;
+  }
+
+  #addNewBets(sums: GameSums, game: number, count: number): void {
+    while (sums.to < count) {
+      sums.lastBet = this.#order.betAt(game, ++sums.to);
+      this.take(sums, sums.lastBet, 1);
+    }
+  }
+
+  #addOldBets(sums: GameSums, game: number, betsMax: number): void {
+    const end = Math.max(1, sums.from - betsMax);
+    while (sums.from > end) {
+      sums.firstBet = this.#order.betAt(game, --sums.from);
+      this.take(sums, sums.firstBet, 1);
+    }
+  }
+
+  /** Adds a bet that stands to the sums of its game, or takes it out of them. */
+  take(sums: GameSums, bet: number, sign: 1 | -1): void {
+    if (this.#departures.has(bet)) return;
+    const { account, outcome, stake, odds } = this.#bets;
+    const staked = stake.get(bet);
+    const payout = payoutOf(trusted<MinorUnits>(staked), trusted<Odds>(odds.get(bet)));
+    sums.take(account.get(bet), bet, outcome.get(bet), sign * staked, sign * payout);
+  }
+}
+
+/** The sums of one game, by account. */
+export class GameSums {
+  /** The sums cover the places `from` to `to`, inclusive. */
+  from: number;
+  to: number;
+  /** The bets in these places. */
+  firstBet: number = Number.POSITIVE_INFINITY;
+  lastBet: number;
+  /** An account's row: its newest bet, then for each outcome its stakes, and what they are paid if that outcome wins. */
+  #rows: Float64Array;
+  readonly #width: number;
+  readonly #rowOf = new Map<number, number>();
+
+  /**
+   * @param bets   those in the places up to this one are old, and taken in backwards
+   * @param newest the bet in that place
+   */
+  constructor(outcomes: number, bets: number, newest: number) {
+    this.from = bets + 1;
+    this.to = bets;
+    this.lastBet = newest;
+    this.#width = 1 + 2 * outcomes;
+    this.#rows = new Float64Array(ACCOUNTS_MIN * this.#width);
+  }
+
+  /** How many numbers it holds. */
+  get numbers(): number {
+    return this.#rowOf.size * this.#width;
+  }
+
+  take(account: number, bet: number, position: number, stake: number, payout: number): void {
+    const at = this.#rowOf.get(account) ?? this.#newRow(account);
+    const rows = this.#rows;
+    if ((rows[at] as number) < bet) rows[at] = bet;
+    const column = at + 1 + 2 * position;
+    rows[column] = (rows[column] as number) + stake;
+    rows[column + 1] = (rows[column + 1] as number) + payout;
+  }
+
+  /** The account's newest bet on the game, whatever became of it; 0 for none. */
+  newestOf(account: number): number {
+    const at = this.#rowOf.get(account);
+    return at === undefined ? 0 : (this.#rows[at] as number);
+  }
+
+  stakeOn(account: number, position: number): number {
+    const at = this.#rowOf.get(account);
+    return at === undefined ? 0 : (this.#rows[at + 1 + 2 * position] as number);
+  }
+
+  /** What the account's bets on an outcome are paid if it wins. */
+  agreedOn(account: number, position: number): number {
+    const at = this.#rowOf.get(account);
+    return at === undefined ? 0 : (this.#rows[at + 2 + 2 * position] as number);
+  }
+
+  #newRow(account: number): number {
+    const at = this.numbers;
+    if (at === this.#rows.length) {
+      const larger = new Float64Array(at * 2);
+      larger.set(this.#rows);
+      this.#rows = larger;
+    }
+    this.#rowOf.set(account, at);
+    return at;
+  }
+}

@@ -1,0 +1,41 @@
+// The odds of a large game after every so many bets, so that its chart needs no look at them.
+
+import { pricesOf } from "../payouts/market-prices.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import { rowsIn } from "../odds-history/rows-in.ts";
+
+/** Bets between two samples, initially. Under a byte a bet with three outcomes. */
+const STRIDE_MIN = 64;
+/** At so many samples every second one goes, and the stride doubles. */
+const SAMPLES_MAX = 256;
+
+export class OddsSamples {
+  /** By game: the bet and the odds after it, of one sample after another. */
+  readonly #games = new Map<number, { rows: number[]; stride: number }>();
+
+  /** @param place of the bet that the game has just taken, 1 for its first */
+  take(game: GameRecord, bet: number, place: number): void {
+    if (place % STRIDE_MIN === 0 && game.quotes === null) this.#sample(game, bet, place);
+  }
+
+  /** Each sample as `[bet, ...odds]`, oldest first. */
+  of({ text, staked }: GameRecord): number[][] {
+    return rowsIn(this.#games.get(text.id)?.rows ?? [], 1 + staked.length);
+  }
+
+  drop(game: number): void {
+    this.#games.delete(game);
+  }
+
+  #sample(game: GameRecord, bet: number, place: number): void {
+    const samples = this.#games.get(game.text.id) ?? { rows: [], stride: STRIDE_MIN };
+    if (place % samples.stride !== 0) return;
+    this.#games.set(game.text.id, samples);
+    samples.rows.push(bet, ...pricesOf(game).odds);
+    if (place < samples.stride * SAMPLES_MAX) return;
+    samples.rows = this.of(game)
+      .filter((_, at) => at % 2 === 1)
+      .flat();
+    samples.stride *= 2;
+  }
+}

@@ -1,0 +1,24 @@
+// Gives a quoted game its odds, and keeps a history of them that never outgrows 200 points.
+
+import type { BookState } from "../book-state.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import { rowsIn } from "./rows-in.ts";
+
+const POINTS_MAX = 200;
+
+/** @param game a record that may be changed */
+export function quote({ index, at }: BookState, game: GameRecord, odds: readonly number[]): void {
+  const { text, quotes } = game;
+  game.text = { ...text, pricing: { ...text.pricing, odds }, virtual: odds };
+  const changes = quotes === null ? 0 : quotes.changes + 1;
+  let { points = [], stride = 1 } = quotes ?? {};
+  if (changes % stride === 0) points = points.concat(index, at, odds);
+  const width = 2 + odds.length;
+  if (points.length === POINTS_MAX * width) {
+    points = rowsIn(points, width)
+      .filter((_, place) => place % 2 === 0)
+      .flat();
+    stride *= 2;
+  }
+  game.quotes = { points, stride, changes, index, at };
+}

@@ -1,0 +1,148 @@
+// What a result pays to a bet: the agreed payout under its grade, or its share of a pool. The bet's row stores none of
+// this, so one result settles a million bets at once.
+
+import { DEDUCTION_MAX } from "../../markets/deduction.ts";
+import { afterDeduction, type Grade, paidFor, statusOfGrade } from "../../markets/grade.ts";
+import { payoutOf } from "../../base/money.ts";
+import { dividendOf } from "../../pricing/tote.ts";
+import type { BookState } from "../book-state.ts";
+import { BET } from "../../base/codes.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import { type BetFate, type GameResult, type Ruling, winnersOf } from "../tables/game-result.ts";
+import { type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../../base/units.ts";
+import { strategyOf } from "./market-prices.ts";
+
+/** What a bet adds to its outcome's liability when it is placed. */
+export function promiseOf(game: GameRecord, stake: number, odds: number): number {
+  return strategyOf(game).pool ? stake : agreedPayout(stake, odds);
+}
+
+/** What the bet counts for in its outcome's liability: its promise after deductions. */
+export function liabilityOf(state: BookState, game: GameRecord, bet: number): number {
+  const stake = state.bets.stake.get(bet);
+  const promise = promiseOf(game, stake, state.bets.odds.get(bet));
+  return game.withdrawn.length === 0
+    ? promise
+    : afterDeduction(stake, promise, deductionOf(state, game, bet));
+}
+
+/** The percent that withdrawals took off the bet's winnings while it stood. */
+export function deductionOf({ bets, departures }: BookState, { withdrawn }: GameRecord, bet: number): number {
+  let sum = 0;
+  for (const { outcome, index, deduction = 0 } of withdrawn) {
+    if (departures.has(bet) && departures.of(bet).index < index) break;
+    if (outcome === bets.outcome.get(bet)) return 0;
+    if (index > bets.index.get(bet)) sum += deduction;
+  }
+  return Math.min(DEDUCTION_MAX, sum);
+}
+
+export function hasDeductions({ withdrawn }: GameRecord): boolean {
+  return withdrawn.some(({ deduction }) => deduction !== undefined);
+}
+
+/** The grade that a ruling gives to an outcome. A withdrawal is asked about its own outcome only. */
+export function gradeUnder(ruling: Ruling, position: number): Grade {
+  if (ruling.type === "graded") return ruling.grades[position] as Grade;
+  if (ruling.type === "winner") return ruling.winner === position ? "won" : "lost";
+  if (ruling.type !== "shared") return "void";
+  return ruling.winners.includes(position) ? `1/${ruling.winners.length}` : "lost";
+}
+
+/** The status code of a bet with this fate. */
+export function statusUnder(game: GameRecord, fate: BetFate | null, position: number): number {
+  switch (fate?.type) {
+    case undefined:
+      return BET.open;
+    case "cashOut":
+      return BET.cashedOut;
+    case "withdrawn":
+      return fate.outcome === position ? BET.void : BET.open;
+    case "void":
+    case "push":
+      return BET.void;
+    case "winner":
+      if (isRefunded(game, fate)) return BET.void;
+      return fate.winner === position ? BET.won : BET.lost;
+    case "shared":
+      if (isRefunded(game, fate)) return BET.void;
+      return fate.winners.includes(position) ? BET.won : BET.lost;
+    case "graded":
+      return BET[statusOfGrade(fate.grades[position] as Grade)];
+    default:
+      return fate satisfies never;
+  }
+}
+
+/** How the bets on one outcome are paid. */
+export type Terms = {
+  /** Code of their status. */
+  readonly status: number;
+} & (
+  | { readonly pays: "nothing" | "stake" | "agreed" }
+  /** `rate` is a pool's dividend in ten-thousandths, or the price of a cash-out. */
+  | { readonly pays: "share" | "price"; readonly rate: number }
+  /** Halves, parts and deductions: each bet is rounded by itself. */
+  | { readonly pays: "graded"; readonly grade: Grade; readonly game: GameRecord }
+);
+
+/** Looked up once for many bets. */
+export function termsUnder(game: GameRecord, fate: BetFate | null, position: number): Terms {
+  const status = statusUnder(game, fate, position);
+  if (fate === null || status === BET.open) return { status, pays: "nothing" };
+  if (fate.type === "cashOut") return { status, pays: "price", rate: fate.price };
+  if (status === BET.void) return { status, pays: "stake" };
+  const grade = gradeUnder(fate, position);
+  if (grade === "lost") return { status, pays: "nothing" };
+  if (strategyOf(game).pool) {
+    return { status, pays: "share", rate: dividendOf(game, winnersOf(fate), position) };
+  }
+  return grade === "won" && !hasDeductions(game)
+    ? { status, pays: "agreed" }
+    : { status, pays: "graded", grade, game };
+}
+
+/** What a bet gets under such terms, stake included; 0 if it is open or lost. */
+export function paidUnderTerms(state: BookState, terms: Terms, bet: number): number {
+  const stake = state.bets.stake.get(bet);
+  const odds = state.bets.odds.get(bet);
+  switch (terms.pays) {
+    case "nothing":
+      return 0;
+    case "stake":
+      return stake;
+    case "agreed":
+      return agreedPayout(stake, odds);
+    case "graded":
+      return paidFor(terms.grade, stake, liabilityOf(state, terms.game, bet));
+    case "share":
+      // The stake is part of what was backed, so the product is at most pool · scale: below 2^53.
+      return Math.floor((stake * terms.rate) / ODDS_SCALE);
+    case "price":
+      return terms.rate;
+    default:
+      return terms satisfies never;
+  }
+}
+
+/** What a bet with this fate gets, stake included; 0 if it is open or lost. */
+export function payoutUnder(state: BookState, game: GameRecord, fate: BetFate | null, bet: number): number {
+  return paidUnderTerms(state, termsUnder(game, fate, state.bets.outcome.get(bet)), bet);
+}
+
+/** Whether a result returns all stakes. A pool does so if no bet is on a winner. */
+export function isRefunded(game: GameRecord, result: GameResult): boolean {
+  if (result.type === "void" || result.type === "push") return true;
+  return strategyOf(game).pool && winnersOf(result).every((winner) => game.staked[winner] === 0);
+}
+
+/** The most that all bets get if this outcome wins. For a pool it is the sum before rounding. */
+export function liabilityIf(game: GameRecord, winner: number): number {
+  if (!strategyOf(game).pool) return game.liabilities[winner] as number;
+  if (isRefunded(game, { type: "winner", winner })) return game.totalStaked;
+  return Math.floor(((game.staked[winner] as number) * dividendOf(game, [winner], winner)) / ODDS_SCALE);
+}
+
+function agreedPayout(stake: number, odds: number): number {
+  return payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(odds));
+}

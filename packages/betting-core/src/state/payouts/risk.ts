@@ -1,0 +1,52 @@
+// The house's risk: one exact integer test outside of every pricing strategy. With T all stakes of a game, L the
+// payouts promised if an outcome wins and M the margin, slack = T + M − L. A bet of stake s and payout p is taken
+// iff p − s ≤ slack. It starts at M ≥ 0; the bet lowers its own outcome's slack by p − s and raises the others' by
+// s; so it is never below 0 and the house never loses more than M, whatever is bet in whatever order.
+// Where k outcomes win, L is that of the outcome plus the k − 1 greatest of the others.
+
+import type { Pricing } from "../../commands.ts";
+import { isWithdrawn } from "./standing.ts";
+import { slackOf } from "../../pricing/slack.ts";
+import { type GameRecord, placesIn } from "../tables/game-record.ts";
+
+/** The most that a game may lose after a void without force. For a market maker, its virtual stake bounds that too. */
+export function bearableLossOf({ strategy, margin, virtualStake }: Pricing): number {
+  return strategy === "cpmm" || strategy === "lmsr" ? Math.min(margin, virtualStake) : margin;
+}
+
+/** The most the house can lose on the game as it stands, not below 0. */
+export function worstCaseOf(game: GameRecord): number {
+  const { totalStaked, liabilities } = game;
+  const places = placesIn(game);
+  let greatest = 0;
+  if (places > 1) greatest = sumOfGreatest(liabilities, places);
+  else
+    for (let at = 0; at < liabilities.length; at++) greatest = Math.max(greatest, liabilities[at] as number);
+  return greatest > totalStaked ? greatest - totalStaked : 0;
+}
+
+/** The slack of an outcome, if the game may lose so much. */
+export function slackOn(game: GameRecord, position: number, bearable: number): number {
+  const { totalStaked, liabilities } = game;
+  const slack = slackOf(totalStaked, bearable, liabilities[position] as number);
+  const places = placesIn(game);
+  return places === 1 ? slack : slack - sumOfGreatest(liabilities.with(position, 0), places - 1);
+}
+
+/** By how much a change takes the worst outcome beyond what the game may lose. What was forced before does not count again. */
+export function excessOf(before: GameRecord, after: GameRecord, bearable: number): number {
+  let excess = 0;
+  for (const position of after.staked.keys()) {
+    if (isWithdrawn(after, position)) continue;
+    const passed = Math.min(0, slackOn(before, position, bearable));
+    excess = Math.max(excess, passed - slackOn(after, position, bearable));
+  }
+  return excess;
+}
+
+function sumOfGreatest(values: readonly number[], count: number): number {
+  return values
+    .toSorted((one, other) => other - one)
+    .slice(0, count)
+    .reduce((sum, value) => sum + value, 0);
+}

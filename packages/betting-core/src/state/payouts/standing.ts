@@ -1,0 +1,43 @@
+// The sums of a game's standing bets. A sold bet stays in the game's sums with its hedge; a void or withdrawn one does
+// not.
+
+import type { BookState } from "../book-state.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+
+export function isWithdrawn({ withdrawn }: GameRecord, position: number): boolean {
+  return withdrawn.some(({ outcome }) => outcome === position);
+}
+
+/** Stakes of the bets that stand on an outcome. */
+export function standingOn({ staked, cashedOut }: GameRecord, position: number): number {
+  return (staked[position] as number) - (cashedOut?.staked[position] ?? 0);
+}
+
+/** What the bets that stand on an outcome are paid if it wins. */
+export function promisedOn({ liabilities, cashedOut }: GameRecord, position: number): number {
+  return (liabilities[position] as number) - (cashedOut?.promised ?? 0);
+}
+
+/** The stakes of all standing bets, which a void or a push returns. */
+export function standingStakes({ totalStaked, cashedOut }: GameRecord): number {
+  return totalStaked - stakesOf(cashedOut);
+}
+
+/** The stakes in escrow: all stakes, less the prices of cash-outs. */
+export function heldStakes({ totalStaked, cashedOut }: GameRecord): number {
+  return totalStaked - (cashedOut?.promised ?? 0);
+}
+
+/** Stakes of sold bets less their prices: the house's result if all other stakes go back. */
+export function keptOf({ cashedOut }: GameRecord): number {
+  return stakesOf(cashedOut) - (cashedOut?.promised ?? 0);
+}
+
+function stakesOf(cashedOut: GameRecord["cashedOut"]): number {
+  return cashedOut === null ? 0 : cashedOut.staked.reduce((sum, stake) => sum + stake, 0);
+}
+
+/** Whether the bet was neither voided, sold nor withdrawn. */
+export function stands({ bets, departures }: BookState, game: GameRecord, bet: number): boolean {
+  return !departures.has(bet) && !isWithdrawn(game, bets.outcome.get(bet));
+}

@@ -1,0 +1,51 @@
+// Sums what grades pay by one pass over a game's bets. Each payout is rounded by itself, so deductions and parts such as
+// 2/3 cannot be computed from the game's sums.
+
+import { DEDUCTION_MAX } from "../../markets/deduction.ts";
+import { afterDeduction, type Grade, partOf } from "../../markets/grade.ts";
+import { payoutOf } from "../../base/money.ts";
+import type { BookState } from "../book-state.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import { trusted } from "../../base/units.ts";
+import { isWithdrawn } from "./standing.ts";
+
+/** A grade pays ⌊(stake × first + payout × second) / third⌋. Payouts stay below 2e12, so every product is exact. */
+const WEIGHTS: Readonly<Partial<Record<Grade, readonly number[]>>> = {
+  won: [0, 1, 1],
+  lost: [0, 0, 1],
+  void: [1, 0, 1],
+  halfWon: [1, 1, 2],
+  halfLost: [1, 0, 2],
+};
+
+/** What the standing bets on each outcome of a game at fixed odds get. O(bets of the game). */
+export function sumPayouts(
+  { bets, departures }: BookState,
+  game: GameRecord,
+  grades: readonly Grade[],
+): number[] {
+  const weights = Float64Array.from(
+    grades.flatMap((grade) => WEIGHTS[grade] ?? [0].concat(partOf(grade) ?? [])),
+  );
+  const sums = new Float64Array(grades.length);
+  // The pass goes back in time, and meets these two lists from their ends.
+  const gone = Float64Array.from(departures.ofGame(game.text.id), ({ bet }) => bet).sort();
+  const { withdrawn } = game;
+  let goneLeft = gone.length;
+  let withdrawalsLeft = withdrawn.length;
+  let percent = 0;
+  bets.eachOfGame(game.lastBet, (bet, position, stake, odds) => {
+    if (goneLeft > 0 && gone[goneLeft - 1] === bet) {
+      goneLeft--;
+      return;
+    }
+    while (withdrawalsLeft > 0 && bets.index.get(bet) < (withdrawn[withdrawalsLeft - 1]?.index ?? 0)) {
+      percent = Math.min(DEDUCTION_MAX, percent + (withdrawn[--withdrawalsLeft]?.deduction ?? 0));
+    }
+    const payout = afterDeduction(stake, payoutOf(trusted(stake), trusted(odds)), percent);
+    const at = position * 3;
+    const whole = stake * (weights[at] as number) + payout * (weights[at + 1] as number);
+    sums[position] = (sums[position] as number) + Math.floor(whole / (weights[at + 2] as number));
+  });
+  return Array.from(sums, (sum, position) => (isWithdrawn(game, position) ? 0 : sum));
+}

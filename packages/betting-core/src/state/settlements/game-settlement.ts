@@ -1,0 +1,161 @@
+// What settling a game pays, and what is done once a game is over.
+
+import type { Hasher } from "../../base/hash/hasher.ts";
+import type { Grade } from "../../markets/grade.ts";
+import { dividendOf } from "../../pricing/tote.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { settleBets } from "./settle-bets.ts";
+import type { BookState } from "../book-state.ts";
+import { type GameRecord, NONE, setDesk } from "../tables/game-record.ts";
+import {
+  type Decision,
+  type GameResult,
+  resultNumber,
+  type Ruling,
+  winnersOf,
+} from "../tables/game-result.ts";
+import { TAG } from "../../base/tags.ts";
+import { type MinorUnits, ODDS_SCALE, trusted } from "../../base/units.ts";
+import type { SettlementView } from "../../views.ts";
+import { gradesUnder, resultOf, sameResult } from "../payouts/decision.ts";
+import { strategyOf } from "../payouts/market-prices.ts";
+import { hasDeductions, isRefunded, payoutUnder } from "../payouts/payout-rule.ts";
+import { heldStakes, promisedOn, standingOn, standingStakes, stands } from "../payouts/standing.ts";
+import { sumPayouts } from "../payouts/sum-payouts.ts";
+
+/** What settling by that decision pays. */
+export function settlementOf(state: BookState, game: GameRecord, decision: GameResult): SettlementView {
+  const paid = paidUnder(state, game, decision);
+  return {
+    winners: winnersOf(decision).reduce((sum, winner) => sum + (game.betCounts[winner] as number), 0),
+    paid: trusted<MinorUnits>(paid),
+    bookResult: trusted<MinorUnits>(heldStakes(game) - paid),
+  };
+}
+
+/** How much more than its margin a result costs. A correction can do that, if bets were voided under the old result. */
+export function lossBeyondMargin({ text }: GameRecord, bookResult: number): number {
+  return Math.max(0, -bookResult - text.pricing.margin);
+}
+
+/** What the standing bets of a game get under a ruling. */
+export function paidUnder(state: BookState, game: GameRecord, result: Ruling | null): number {
+  if (result === null) return 0;
+  if (result.type === "withdrawn") return standingOn(game, result.outcome);
+  if (isRefunded(game, result)) return standingStakes(game);
+  const { id } = game.text;
+  // A game at rest knows what its own result paid.
+  if (state.games.rests(id))
+    return sameResult(game.result, result) ? state.files.game(id).paid : paidByBets(state, game, result);
+  if (strategyOf(game).pool)
+    return state.large.hasSums(game)
+      ? sharesOf(state, game, winnersOf(result))
+      : paidByBets(state, game, result);
+  const grades = gradesUnder(game, result);
+  const known = grades.map((grade, position) => paidBySums(state, game, position, grade));
+  const sums = known.every((each) => each !== undefined) ? known : sumPayouts(state, game, grades);
+  return sums.reduce((sum, each) => sum + each, 0);
+}
+
+function paidByBets(state: BookState, game: GameRecord, result: GameResult): number {
+  let paid = 0;
+  state.bets.eachOfGame(game.lastBet, (bet) => {
+    if (stands(state, game, bet)) paid += payoutUnder(state, game, result, bet);
+  });
+  return paid;
+}
+
+/** What a grade pays on an outcome, in O(1). Undefined if only the bets tell, as for parts such as 2/3. */
+function paidBySums(
+  { large }: BookState,
+  game: GameRecord,
+  position: number,
+  grade: Grade,
+): number | undefined {
+  if (grade === "lost" || game.betCounts[position] === 0) return 0;
+  if (grade === "won") return promisedOn(game, position);
+  if (grade === "void") return standingOn(game, position);
+  if (!large.hasSums(game) || hasDeductions(game)) return undefined;
+  const { deadHeats } = large;
+  if (grade === "halfWon" || grade === "halfLost")
+    return deadHeats.halved(game, position, grade === "halfWon");
+  const divisor = Number(grade.slice(2));
+  return grade.startsWith("1/") && divisor <= game.staked.length
+    ? deadHeats.divided(game, position, divisor)
+    : undefined;
+}
+
+/** What a pool pays to all stakes on those outcomes. */
+function sharesOf({ large: { residues } }: BookState, game: GameRecord, winners: readonly number[]): number {
+  const { id, pricing } = game.text;
+  // Dividends are on the tick, which divides the scale.
+  const { tick } = pricing;
+  let paid = 0;
+  for (const winner of winners) {
+    const factor = dividendOf(game, winners, winner) / tick;
+    paid += residues.sumOfShares(id, winner, game.staked[winner] as number, factor, ODDS_SCALE / tick);
+  }
+  return paid;
+}
+
+/** Changes when a bet joins the game or leaves it, and only then: sixteen hexadecimal digits. */
+export function previewHashOf(state: BookState, game: GameRecord, decision: Decision): string {
+  const hasher = state.hasher.start(TAG.preview).word(game.text.id);
+  if (decision.type === "winner") hasher.word(decision.winner);
+  else hasher.integer(resultNumber(decision));
+  return hashBets(hasher, game).finish().hex();
+}
+
+/** Feeds the hasher with what changes when a bet joins the game or leaves it. */
+export function hashBets(hasher: Hasher, game: GameRecord): Hasher {
+  hasher.word(game.lastBet);
+  for (const liability of game.liabilities) hasher.integer(liability);
+  return hasher.integer(game.totalStaked);
+}
+
+/** The refusal of a command with a stale preview. */
+export function stalePreview(asked: string | undefined, previewHash: string): Rejection | undefined {
+  return asked === undefined || asked === previewHash ? undefined : { code: "preview_stale", previewHash };
+}
+
+/**
+ * Gives a game its result, or another one, and moves the money. Audit log and `bookChanged` are the caller's.
+ *
+ * @param gain what all bettors get more than they had
+ */
+export function giveResult(
+  state: BookState,
+  before: GameRecord,
+  result: Decision,
+  gain: number,
+  byFacts = false,
+): void {
+  const replaced = before.result;
+  const game = state.games.change(before.text.id, (record) => {
+    record.status = "settled";
+    record.reason = null;
+    record.result = result;
+    record.settledAt = state.at;
+    if (record.closedAt === NONE) record.closedAt = state.at;
+    setDesk(record, { byFacts });
+  });
+  state.events.push({
+    type: "gameSettled",
+    gameId: trusted(game.text.id),
+    version: game.version,
+    ...resultOf(state, game),
+    resettled: replaced !== null,
+  });
+  settleBets(state, game, replaced, result, gain);
+  state.counters.house -= gain;
+  if (replaced === null) retireGame(state, game);
+}
+
+/** Takes a game that is done out of the house's exposure and count, and gives its escrow to the house. */
+export function retireGame(state: BookState, game: GameRecord): void {
+  const held = heldStakes(game) + game.text.pricing.margin;
+  state.counters.escrow -= held;
+  state.counters.house += held;
+  state.exposeGame(game);
+  state.counters.openGames--;
+}

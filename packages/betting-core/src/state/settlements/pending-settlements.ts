@@ -1,0 +1,175 @@
+// Settlements whose ledger rows are not all written yet, oldest first.
+
+import type { Hasher } from "../../base/hash/hasher.ts";
+import { resultNumber } from "../tables/game-result.ts";
+import { TAG } from "../../base/tags.ts";
+import type { UnixMillis } from "../../base/units.ts";
+import type { BookState } from "../book-state.ts";
+import { ReadySums } from "./ready-sums.ts";
+import type { SettlementSums } from "./settlement-sums.ts";
+import {
+  type Effect,
+  effectsOf,
+  firstRowOf,
+  lastRowOf,
+  type OwedRow,
+  type Settlement,
+} from "./settlement.ts";
+
+/** As a snapshot has it. */
+export interface StoredSettlement extends Settlement {
+  /** How many of the game's bets are processed, oldest first. */
+  readonly done: number;
+}
+
+export interface PendingSettlement extends Settlement {
+  done: number;
+  /** What it does to bets, by position. */
+  readonly effects: readonly (Effect | undefined)[];
+  /** The summary row of each account that was credited early: see write-rows.ts. Derived from the ledger. */
+  readonly credited: Map<number, number>;
+  /** Sums by account, for a large game. */
+  sums: SettlementSums | undefined;
+}
+
+/** The sum of the rows that a pending settlement still owes to an account. */
+export interface Owed {
+  readonly settlement: PendingSettlement;
+  readonly gain: number;
+  /** How much leaves the account's open stake. */
+  readonly released: number;
+  readonly last: OwedRow;
+}
+
+/** An account, including all pending settlements. */
+export interface AccountNow {
+  readonly balance: number;
+  readonly openStake: number;
+  /** Its newest ledger row, written or reserved. */
+  readonly seq: number;
+  /** Oldest settlement first. */
+  readonly owed: readonly Owed[];
+  /** Its newest written row when `owed` was computed. */
+  readonly written: number;
+}
+
+/** What the pace needs to know about the current entry. */
+export interface Step {
+  readonly isTick: boolean;
+  /** Whether it settled something. */
+  readonly settles: boolean;
+  /** Log time since the last entry that wrote, or since the first settlement that is pending. */
+  readonly elapsedMs: number;
+}
+
+/**
+ * A settling entry processes at least this many bets, which finishes most games. A tick does too, because log time
+ * stands still while a new leader's clock is behind.
+ */
+const BETS_AT_ONCE = 256;
+/** Bets processed for each millisecond of log time: about 5 % of a core. */
+const BETS_PER_MS = 128;
+/** The most for one entry: about 2 ms of work. */
+const BETS_PER_ENTRY_MAX = 4_096;
+
+/** Smaller games need no sums, which take memory for every account of the book. */
+const SWEPT_BETS_MIN = 65_536;
+/** About 0.3 ms. It is small because a replica that catches up applies many entries in one turn. */
+const SWEPT_BETS_PER_ENTRY = 4_096;
+
+/** How many bets the entry processes. All replicas must use the same rule. */
+function paceOf({ settles, isTick, elapsedMs }: Step): number {
+  const least = settles || isTick ? BETS_AT_ONCE : 0;
+  return Math.min(BETS_PER_ENTRY_MAX, Math.max(least, BETS_PER_MS * elapsedMs));
+}
+
+export class PendingSettlements {
+  readonly list: PendingSettlement[] = [];
+  /** A cache of accounts while settlements are pending. Writing rows does not change their totals. */
+  readonly known = new Map<number, AccountNow>();
+  /** Which games are swept, and how fast. Only tests change it. */
+  sweeps: { readonly betsMin: number; readonly betsPerEntry: number } = {
+    betsMin: SWEPT_BETS_MIN,
+    betsPerEntry: SWEPT_BETS_PER_ENTRY,
+  };
+  /** Only tests change it. */
+  pace: (step: Step) => number = paceOf;
+  /** Log time when bets were last processed; 0 while nothing is pending. */
+  #since = 0;
+  #settles = false;
+
+  get isEmpty(): boolean {
+    return this.list.length === 0;
+  }
+
+  get since(): number {
+    return this.#since;
+  }
+
+  add(state: BookState, settlement: Settlement): void {
+    if (this.isEmpty) this.#since = settlement.at;
+    this.#settles = true;
+    const effects = effectsOf(state, settlement);
+    const sums = ReadySums.for(state, settlement, effects);
+    this.list.push({ ...settlement, done: 0, effects, credited: new Map(), sums });
+    // A withdrawal leaves the game's other bets open.
+    if (settlement.after.type !== "withdrawn") state.bettorSums.forget(settlement.game);
+    this.known.clear();
+  }
+
+  /** How many bets the current entry must process. */
+  take(at: UnixMillis, isTick: boolean): number {
+    const count = this.pace({ isTick, settles: this.#settles, elapsedMs: at - this.#since });
+    this.#settles = false;
+    this.#since = at;
+    return count;
+  }
+
+  /** Removes the oldest settlement once it is written. */
+  finishFirst(): void {
+    this.list.shift();
+    if (!this.isEmpty) return;
+    this.known.clear();
+    this.#since = 0;
+  }
+
+  /** Whether this is a summary row. */
+  isSummaryRow(account: number, row: number): boolean {
+    return this.list.some(({ credited }) => credited.get(account) === row);
+  }
+
+  stored(): StoredSettlement[] {
+    return this.list.map(({ effects: _, credited: __, sums: ___, ...stored }) => stored);
+  }
+
+  /**
+   * @param state its games and ledger
+   * @param since 0 if the snapshot does not say
+   */
+  restore(state: BookState, list: readonly StoredSettlement[], since: number): void {
+    const { ledger } = state;
+    this.#since = since;
+    for (const stored of list) {
+      const credited = new Map<number, number>();
+      // Rows beyond the cursor are summary rows of accounts that were credited early.
+      for (let row = firstRowOf(stored, stored.done + 1); row <= lastRowOf(stored); row++) {
+        if (ledger.has(row)) credited.set(ledger.account.get(row), row);
+      }
+      this.list.push({ ...stored, effects: effectsOf(state, stored), credited, sums: undefined });
+    }
+  }
+
+  hash(hasher: Hasher): Hasher {
+    hasher.start(TAG.pending).word(this.list.length);
+    for (const { game, index, at, before, after, base, bets, done } of this.list) {
+      hasher.word(game).integer(index).integer(at).word(base).word(bets).word(done);
+      for (const number of [resultNumber(before), resultNumber(after)]) {
+        hasher.word(number);
+        if (number >= 0x1_0000_0000) hasher.word(Math.floor(number / 0x1_0000_0000));
+      }
+    }
+    // Snapshots up to version 8 do not have it.
+    if (this.#since > 0) hasher.integer(this.#since);
+    return hasher.finish();
+  }
+}

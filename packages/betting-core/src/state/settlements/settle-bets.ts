@@ -1,0 +1,37 @@
+// Settles all bets of a game, or of a withdrawn outcome. Readers see the result at once; ledger rows are written later.
+
+import type { BookState } from "../book-state.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import type { Ruling } from "../tables/game-result.ts";
+import { type GameId, trusted } from "../../base/units.ts";
+import { balanceCauseOf, lastRowOf, type Settlement } from "./settlement.ts";
+
+/**
+ * Reserves ledger rows and counts the gain as the users' money. The caller updates the game and the house or escrow.
+ * O(outcomes).
+ *
+ * @param before the result that is replaced
+ * @param gain what all users together gain
+ */
+export function settleBets(
+  state: BookState,
+  game: GameRecord,
+  before: Ruling | null,
+  after: Ruling,
+  gain: number,
+): void {
+  const bets = state.order.countOf(game.text.id);
+  if (bets === 0) return;
+  const { index, at, ledger, counters, settlements } = state;
+  const settlement: Settlement = { game: game.text.id, index, at, before, after, base: ledger.count, bets };
+  ledger.reserve(lastRowOf(settlement) - settlement.base);
+  settlements.add(state, settlement);
+  counters.balances += gain;
+  counters.owed += gain;
+  state.events.push({
+    type: "betsSettled",
+    gameId: trusted<GameId>(game.text.id),
+    cause: balanceCauseOf(settlement),
+    settlement,
+  });
+}

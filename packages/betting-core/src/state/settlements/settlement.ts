@@ -1,0 +1,137 @@
+// What one entry decided about all bets of a game: its result, the one before, and the ledger rows that it reserved.
+// Everything that follows for a bet or an account is a function of this.
+
+import type { BalanceCause } from "../../events.ts";
+import { paidUnderTerms, type Terms, termsUnder } from "../payouts/payout-rule.ts";
+import { isWithdrawn } from "../payouts/standing.ts";
+import type { BookState } from "../book-state.ts";
+import { BET, CAUSE } from "../../base/codes.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import type { Ruling } from "../tables/game-result.ts";
+import type { LogIndex, UnixMillis } from "../../base/units.ts";
+
+export interface Settlement {
+  readonly game: number;
+  /** Log index and time of the entry. */
+  readonly index: LogIndex;
+  readonly at: UnixMillis;
+  /** Null if the bets were open until then. */
+  readonly before: Ruling | null;
+  readonly after: Ruling;
+  /** Rows from base + 1 on are reserved, in the order of the game's bets. */
+  readonly base: number;
+  readonly bets: number;
+}
+
+/** One ledger row that a settlement owes to an account. */
+export interface OwedRow {
+  readonly row: number;
+  readonly bet: number;
+  readonly cause: number;
+  /** What the account gains; below 0 if something is taken back. */
+  readonly gain: number;
+  /** How much leaves the account's open stake. */
+  readonly released: number;
+}
+
+/** Why balances change. */
+export function balanceCauseOf({ before, after }: Settlement): BalanceCause {
+  if (before !== null) return "adjustment";
+  return after.type === "winner" || after.type === "shared" || after.type === "graded"
+    ? "settlement"
+    : "refund";
+}
+
+/** A settlement needs one row a bet. A correction needs two: the reversal and the new payout. */
+function rowsPerBet({ before }: Settlement): number {
+  return before === null ? 1 : 2;
+}
+
+export function lastRowOf(settlement: Settlement): number {
+  return settlement.base + settlement.bets * rowsPerBet(settlement);
+}
+
+/**
+ * First of the rows reserved for a bet.
+ *
+ * @param place among the bets of its game, 1 for the oldest
+ */
+export function firstRowOf(settlement: Settlement, place: number): number {
+  return settlement.base + (place - 1) * rowsPerBet(settlement) + 1;
+}
+
+/** The place of the bet that a row is reserved for. */
+export function placeOfRow(settlement: Settlement, row: number): number {
+  return Math.floor((row - settlement.base - 1) / rowsPerBet(settlement)) + 1;
+}
+
+/** What a settlement does to the bets on one outcome. */
+export interface Effect {
+  readonly before: Terms;
+  readonly after: Terms;
+  /** Of the row that closes a bet. */
+  readonly cause: number;
+}
+
+/** By position; undefined if it does nothing to the bets. Stays true whatever happens later. O(outcomes). */
+export function effectsOf(state: BookState, { game: id, before, after }: Settlement): (Effect | undefined)[] {
+  const game = state.games.get(id) as GameRecord;
+  return game.staked.map((_, position) => {
+    if (after.type === "withdrawn" ? after.outcome !== position : isWithdrawn(game, position))
+      return undefined;
+    const now = termsUnder(game, after, position);
+    return { before: termsUnder(game, before, position), after: now, cause: closingCause(now) };
+  });
+}
+
+export function closingCause({ status, pays }: Terms): number {
+  if (status === BET.won) return CAUSE.payout;
+  return pays === "nothing" ? CAUSE.settled : CAUSE.refund;
+}
+
+/** Whether the bet stood when the settlement was made. A correction after the result writes its own rows. */
+export function covers(
+  { bets, departures, games }: BookState,
+  { game, index }: Settlement,
+  bet: number,
+): boolean {
+  if (departures.count === 0 && !games.rests(game)) return true;
+  return bets.index.get(bet) <= index && !(departures.has(bet) && departures.of(bet).index < index);
+}
+
+/** The sum of a bet's rows; undefined if it gets none. */
+export function gainOf(state: BookState, { before, after }: Effect, bet: number): number | undefined {
+  const given = paidUnderTerms(state, after, bet);
+  if (before.status === BET.open) return given;
+  const taken = paidUnderTerms(state, before, bet);
+  if (given === 0 && taken === 0) return undefined;
+  return given === taken && before.status === after.status ? undefined : given - taken;
+}
+
+/**
+ * The rows of a bet, in order. Reserved rows that are not needed stay empty.
+ *
+ * @param effects of the settlement
+ * @param row     first of those reserved for the bet
+ */
+export function owedRows(
+  state: BookState,
+  settlement: Settlement,
+  effects: readonly (Effect | undefined)[],
+  bet: number,
+  row: number,
+): OwedRow[] {
+  const { bets } = state;
+  const effect = effects[bets.outcome.get(bet)];
+  if (effect === undefined || !covers(state, settlement, bet)) return [];
+  const stake = bets.stake.get(bet);
+  const { before, after, cause } = effect;
+  const given = paidUnderTerms(state, after, bet);
+  if (settlement.before === null) return [{ row, bet, cause, gain: given, released: stake }];
+  const taken = paidUnderTerms(state, before, bet);
+  if (given === taken && before.status === after.status) return [];
+  const rows: OwedRow[] = [];
+  if (taken !== 0) rows.push({ row, bet, cause: CAUSE.adjustment, gain: 0 - taken, released: 0 });
+  if (given !== 0) rows.push({ row: row + 1, bet, cause: CAUSE.adjustment, gain: given, released: 0 });
+  return rows;
+}

@@ -1,0 +1,65 @@
+// Sums a settlement by account in one pass over the game's bets. That costs a tenth of walking each user's ledger.
+// Derived from the bets: not part of snapshots or digest.
+
+import type { BookState } from "../book-state.ts";
+import type { PendingSettlement } from "./pending-settlements.ts";
+import { type Brought, NOTHING_BROUGHT, type SettlementSums } from "./settlement-sums.ts";
+import { covers, gainOf } from "./settlement.ts";
+
+const [GAIN, RELEASED, NEWEST, FIELDS] = [0, 1, 2, 3];
+
+export class SweptSums implements SettlementSums {
+  /** By account, side by side: its gain, its released stakes, and its newest bet that gets a row (0 for none). */
+  readonly #sums: Float64Array;
+  /** The unprocessed bets from this place on are in the sums. */
+  #from: number;
+
+  /** @param accounts how many there are: those that are opened later have no bet in it */
+  constructor(accounts: number, bets: number) {
+    this.#sums = new Float64Array((accounts + 1) * FIELDS);
+    this.#from = bets + 1;
+  }
+
+  /** O(1). */
+  of({ order }: BookState, { game, done }: PendingSettlement, account: number): Brought | undefined {
+    if (this.#from > done + 1) return undefined;
+    const [gain = 0, released = 0, newest = 0] = this.#sums.subarray(
+      account * FIELDS,
+      (account + 1) * FIELDS,
+    );
+    return newest < order.betAt(game, done + 1) ? NOTHING_BROUGHT : { gain, released, newest };
+  }
+
+  /** Goes from the newest bet back to the processed ones. */
+  sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void {
+    const end = Math.max(settlement.done + 1, this.#from - betsMax);
+    while (this.#from > end) {
+      const bet = state.order.betAt(settlement.game, --this.#from);
+      this.#count(state, settlement, bet, state.ownerOf(bet), 1);
+    }
+  }
+
+  turn(state: BookState, settlement: PendingSettlement, place: number, bet: number, account: number): void {
+    if (place >= this.#from) this.#count(state, settlement, bet, account, -1);
+  }
+
+  touch(accounts: Uint32Array, count: number): number {
+    let read = 0;
+    for (let at = 0; at < count; at++) read += this.#sums[(accounts[at] as number) * FIELDS + RELEASED] ?? 0;
+    return read;
+  }
+
+  #count(state: BookState, settlement: PendingSettlement, bet: number, account: number, sign: 1 | -1): void {
+    const { bets } = state;
+    const { before, effects } = settlement;
+    const effect = effects[bets.outcome.get(bet)];
+    if (effect === undefined || !covers(state, settlement, bet)) return;
+    const gain = gainOf(state, effect, bet);
+    if (gain === undefined) return;
+    const sums = this.#sums;
+    const at = account * FIELDS;
+    sums[at + GAIN] = (sums[at + GAIN] as number) + sign * gain;
+    if (before === null) sums[at + RELEASED] = (sums[at + RELEASED] as number) + sign * bets.stake.get(bet);
+    sums[at + NEWEST] = Math.max(sums[at + NEWEST] as number, bet);
+  }
+}

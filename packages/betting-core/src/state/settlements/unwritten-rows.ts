@@ -1,0 +1,102 @@
+// What pending settlements owe to one account. Every reader adds it to the written rows.
+
+import type { BookState } from "../book-state.ts";
+import { eachOwnBet } from "./own-bets.ts";
+import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.ts";
+import type { Brought } from "./settlement-sums.ts";
+import { covers, firstRowOf, gainOf, lastRowOf, type OwedRow, owedRows } from "./settlement.ts";
+
+/** Marks an account that no pending settlement affects. */
+const NOTHING: readonly Owed[] = [];
+
+/** The account with all that it is owed. The first call walks its ledger, unless the settlements have sums. */
+export function accountNow(state: BookState, account: number): AccountNow {
+  const { accounts, settlements } = state;
+  const written = accounts.lastPosting.get(account);
+  const known = settlements.known.get(account);
+  if (known !== undefined && known.seq >= written) return known;
+  const now = readAccount(state, account, written);
+  if (now.owed !== NOTHING) settlements.known.set(account, now);
+  return now;
+}
+
+/** What is owed to the account now, one a settlement, oldest first. */
+export function owedTo(state: BookState, account: number): readonly Owed[] {
+  const now = accountNow(state, account);
+  const written = state.accounts.lastPosting.get(account);
+  return now.written === written ? now.owed : readAccount(state, account, written).owed;
+}
+
+function readAccount(state: BookState, account: number, written: number): AccountNow {
+  const { accounts, settlements } = state;
+  let balance = accounts.balance.get(account);
+  let openStake = accounts.openStake.get(account);
+  let seq = written;
+  const waiting = settlements.list.filter(
+    (settlement) => lastRowOf(settlement) > written && !settlement.credited.has(account),
+  );
+  if (waiting.length === 0) return { balance, openStake, seq, owed: NOTHING, written };
+  const owed: Owed[] = [];
+  for (const [at, { gain, released, newest }] of owedBySettlement(state, account, waiting).entries()) {
+    const settlement = waiting[at] as PendingSettlement;
+    const last = newest === 0 ? undefined : rowsOf(state, settlement, newest).at(-1);
+    if (last === undefined) continue;
+    owed.push({ settlement, gain, released, last });
+    balance += gain;
+    openStake -= released;
+    seq = last.row;
+  }
+  return { balance, openStake, seq, owed, written };
+}
+
+/** What each settlement owes for the account's unprocessed bets. O(1) if it has sums. */
+function owedBySettlement(
+  state: BookState,
+  account: number,
+  waiting: readonly PendingSettlement[],
+): readonly Brought[] {
+  const walks: Walk[] = [];
+  const brought = waiting.map((settlement): Brought => {
+    const ready = settlement.sums?.of(state, settlement, account);
+    if (ready !== undefined) return ready;
+    const from = state.order.betAt(settlement.game, settlement.done + 1);
+    const walk: Walk = { settlement, from, gain: 0, released: 0, newest: 0 };
+    walks.push(walk);
+    return walk;
+  });
+  if (walks.length > 0) walkBack(state, account, walks);
+  return brought;
+}
+
+/** The running sums of one settlement during the walk along an account's ledger. */
+interface Walk extends Brought {
+  readonly settlement: PendingSettlement;
+  readonly from: number;
+  gain: number;
+  released: number;
+  newest: number;
+}
+
+function walkBack(state: BookState, account: number, walks: readonly Walk[]): void {
+  const { bets } = state;
+  const games = new Set(walks.map(({ settlement }) => settlement.game));
+  eachOwnBet(state, account, games, Math.min(...walks.map(({ from }) => from)), (bet, game) => {
+    for (const walk of walks) {
+      if (walk.settlement.game !== game || bet < walk.from) continue;
+      const effect = walk.settlement.effects[bets.outcome.get(bet)];
+      if (effect === undefined || !covers(state, walk.settlement, bet)) continue;
+      const stake = bets.stake.get(bet);
+      const gain = gainOf(state, effect, bet);
+      if (gain === undefined) continue;
+      walk.gain += gain;
+      if (walk.settlement.before === null) walk.released += stake;
+      if (walk.newest === 0) walk.newest = bet;
+    }
+  });
+}
+
+/** The rows of a bet in a settlement, in order. */
+export function rowsOf(state: BookState, settlement: PendingSettlement, bet: number): OwedRow[] {
+  const place = state.order.placeOf(settlement.game, bet);
+  return owedRows(state, settlement, settlement.effects, bet, firstRowOf(settlement, place));
+}

@@ -1,0 +1,128 @@
+// Bets that left their game one by one: voided, or cashed out. They leave memory with their game.
+
+import type { RestingGame } from "../archive/resting-game.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { Hasher } from "../../base/hash/hasher.ts";
+import { TAG } from "../../base/tags.ts";
+
+export interface DepartureRecord {
+  readonly bet: number;
+  readonly game: number;
+  /** Log index and time of the entry by which it left. */
+  readonly index: number;
+  readonly at: number;
+  /** Whether the game's margin was overridden by it. */
+  readonly forced: boolean;
+  /** Absent for a void bet, which is in none of the game's sums. */
+  readonly cashOut?: CashOutRecord;
+  /** It was voided after the result. */
+  readonly late?: true;
+  /** The bet that took its stake again at other odds. */
+  readonly replacedBy?: number;
+}
+
+/** What a bet was cashed out for; see bets/hedge.ts. */
+export interface CashOutRecord {
+  readonly price: number;
+  /** The stakes of the hedge, by position. */
+  readonly hedge: readonly number[];
+}
+
+/** Finds a game in the archive; undefined if it is in memory. */
+export interface RestingGames {
+  ofBet(bet: number): RestingGame | undefined;
+  ofGame(game: number): RestingGame | undefined;
+}
+
+export class DeparturesTable {
+  readonly digest = new DigestSum();
+
+  /** Oldest first, as are the lists by game. */
+  readonly #byBet = new Map<number, DepartureRecord>();
+  readonly #byGame = new Map<number, DepartureRecord[]>();
+  readonly #byReplacement = new Map<number, number>();
+  readonly #hasher: Hasher;
+  readonly #resting: RestingGames;
+
+  constructor(hasher: Hasher, resting: RestingGames) {
+    this.#hasher = hasher;
+    this.#resting = resting;
+  }
+
+  /** How many are in memory. */
+  get count(): number {
+    return this.#byBet.size;
+  }
+
+  /** Those in memory. */
+  all(): DepartureRecord[] {
+    return [...this.#byBet.values()];
+  }
+
+  append(record: DepartureRecord): void {
+    this.restore(record);
+    this.digest.add(this.#hash(record));
+  }
+
+  restore(record: DepartureRecord): void {
+    this.#byBet.set(record.bet, record);
+    if (record.replacedBy !== undefined) this.#byReplacement.set(record.replacedBy, record.bet);
+    const others = this.#byGame.get(record.game);
+    if (others === undefined) this.#byGame.set(record.game, [record]);
+    else others.push(record);
+  }
+
+  drop(game: number): void {
+    for (const record of this.#byGame.get(game) ?? []) {
+      this.digest.remove(this.#hash(record));
+      this.#byBet.delete(record.bet);
+      this.#byReplacement.delete(record.replacedBy ?? 0);
+    }
+    this.#byGame.delete(game);
+  }
+
+  has(bet: number): boolean {
+    const records = this.#resting.ofBet(bet)?.byBet ?? this.#byBet;
+    return records.size > 0 && records.has(bet);
+  }
+
+  /** The bet must have left its game. */
+  of(bet: number): DepartureRecord {
+    return (this.#resting.ofBet(bet)?.byBet ?? this.#byBet).get(bet) as DepartureRecord;
+  }
+
+  /** The bet that this one replaces, if any. */
+  replaced(bet: number): number | undefined {
+    const replaced = this.#resting.ofBet(bet)?.byReplacement ?? this.#byReplacement;
+    return replaced.size === 0 ? undefined : replaced.get(bet);
+  }
+
+  /** Oldest first. */
+  ofGame(game: number): readonly DepartureRecord[] {
+    return this.#byGame.get(game) ?? this.#resting.ofGame(game)?.departures ?? [];
+  }
+
+  /** Whether some result may cost more than the margin: a void was forced, or tested against one result only. */
+  wasForced(game: number): boolean {
+    return this.ofGame(game).some(({ forced, late }) => forced || late === true);
+  }
+
+  rehash(): void {
+    this.digest.reset();
+    for (const record of this.#byBet.values()) this.digest.add(this.#hash(record));
+  }
+
+  #hash({ bet, game, index, at, forced, cashOut, late, replacedBy }: DepartureRecord): Hasher {
+    const { values } = this.#hasher;
+    values[0] = bet;
+    values[1] = game;
+    values[2] = index;
+    values[3] = at;
+    values[4] = (forced ? 1 : 0) + (late === true ? 2 : 0) + (replacedBy ?? 0) * 4;
+    if (cashOut === undefined) return this.#hasher.numbers(TAG.departure, 5);
+    const hasher = this.#hasher.start(TAG.departure).word(bet).word(game).integer(index).integer(at);
+    hasher.integer(cashOut.price);
+    for (const stake of cashOut.hedge) hasher.integer(stake);
+    return hasher.finish();
+  }
+}

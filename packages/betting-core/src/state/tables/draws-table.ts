@@ -1,0 +1,71 @@
+// Draws: what a game with a drawn result was opened with, and what has been revealed since.
+
+import { ObjectColumn } from "../../base/columns/object-column.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { Hasher } from "../../base/hash/hasher.ts";
+import { TAG } from "../../base/tags.ts";
+
+/** Replaced as a whole, never changed in place. Binary values are in hexadecimal digits. */
+export interface DrawRecord {
+  readonly game: number;
+  /** SHA-256 of each party's seed. */
+  readonly commitments: readonly string[];
+  readonly revealBy: number;
+  /** Null until it is revealed. */
+  readonly seeds: readonly (string | null)[];
+  /** The history when betting ended, null until then. */
+  readonly closing: { readonly size: number; readonly root: string } | null;
+}
+
+export class DrawsTable {
+  /** Rows are games; most have none. */
+  readonly records = new ObjectColumn<DrawRecord>();
+  readonly digest = new DigestSum();
+
+  readonly #commitments = new Set<string>();
+  readonly #hasher: Hasher;
+
+  constructor(hasher: Hasher) {
+    this.#hasher = hasher;
+  }
+
+  get(game: number): DrawRecord | undefined {
+    return this.records.get(game);
+  }
+
+  /** Whether any draw has that commitment, however long ago. */
+  hasCommitment(commitment: string): boolean {
+    return this.#commitments.has(commitment);
+  }
+
+  put(record: DrawRecord): void {
+    const before = this.records.get(record.game);
+    if (before !== undefined) this.digest.remove(this.#hash(before));
+    this.restore(record);
+    this.digest.add(this.#hash(record));
+  }
+
+  /** Stores a record without updating the digest. */
+  restore(record: DrawRecord): void {
+    this.records.set(record.game, record);
+    for (const commitment of record.commitments) this.#commitments.add(commitment);
+  }
+
+  /** @param games how many there are */
+  rehash(games: number): void {
+    this.digest.reset();
+    for (let game = 1; game <= games; game++) {
+      const record = this.records.get(game);
+      if (record !== undefined) this.digest.add(this.#hash(record));
+    }
+  }
+
+  #hash(record: DrawRecord): Hasher {
+    return this.#hasher.start(TAG.draw).text(drawText(record)).finish();
+  }
+}
+
+/** Fields in a fixed order: the same text on every replica, and in snapshots. */
+export function drawText({ game, commitments, revealBy, seeds, closing }: DrawRecord): string {
+  return JSON.stringify({ game, commitments, revealBy, seeds, closing });
+}

@@ -1,0 +1,288 @@
+// One game as the book holds it.
+
+import type { Category, Pricing } from "../../commands.ts";
+import type { Hasher } from "../../base/hash/hasher.ts";
+import type { MarketKind } from "../../markets/market-kind.ts";
+import type { GameStatus } from "../../views.ts";
+import { type GameResult, resultNumber } from "./game-result.ts";
+import { TAG } from "../../base/tags.ts";
+
+/** No time given: times are never negative. */
+export const NONE = -1;
+
+/** What bets do not change. New times and new quoted odds replace it as a whole. */
+export interface GameText {
+  readonly id: number;
+  readonly question: string;
+  readonly category: Category;
+  readonly labels: readonly string[];
+  readonly pricing: Pricing;
+  /** Opening stakes by position, as the strategy made them. */
+  readonly virtual: readonly number[];
+  readonly totalVirtual: number;
+  readonly startsAt: number;
+  readonly closesAt: number;
+  readonly createdAt: number;
+  readonly createdIndex: number;
+}
+
+/** The part of a game's sums that belongs to sold bets and their hedges. Replaced as a whole, never changed in place. */
+export interface CashedOut {
+  /** Stakes of sold bets and hedges, by position. */
+  readonly staked: readonly number[];
+  /** What they pay, whatever happens: part of each outcome's liability. */
+  readonly promised: number;
+}
+
+export interface Withdrawal {
+  /** Position of the outcome. */
+  readonly outcome: number;
+  /** Log index and time of the entry. */
+  readonly index: number;
+  readonly at: number;
+  /** Whether the game's margin was overridden by it. */
+  readonly forced: boolean;
+  /** Percent taken off the winnings of earlier bets; absent for 0. */
+  readonly deduction?: number;
+}
+
+/** Who stopped a game, weakest first. The same or a stronger side opens it again. */
+export const STOP = { none: 0, clock: 1, fixture: 2, hand: 3 } as const;
+
+/** What markets, quoted games and games with a type have on top. Replaced as a whole. */
+export interface Desk {
+  /** 0 for none. */
+  readonly fixture: number;
+  readonly kind: MarketKind | null;
+  /** How many outcomes win. */
+  readonly places: number;
+  /** The strongest `STOP` since the game was last open. */
+  readonly stop: number;
+  /** Log index of the last stop: bets that have waited since before it are refused. */
+  readonly stoppedIndex: number;
+  /** Whether its result comes from the fixture's facts, so that other facts may change it. */
+  readonly byFacts: boolean;
+  /** 0 unless the game is quoted. */
+  readonly priceVersion: number;
+  /** When its prices run out, or `NONE`. */
+  readonly validUntil: number;
+}
+
+/** The history of a quoted game's odds. Replaced as a whole. */
+export interface QuoteHistory {
+  /** Log index, time and odds of one point after another. */
+  readonly points: readonly number[];
+  /** Every so many changes make a point. */
+  readonly stride: number;
+  readonly changes: number;
+  /** Log index and time of the last change. */
+  readonly index: number;
+  readonly at: number;
+}
+
+/** By position. */
+export interface Prices {
+  /** Ten-thousandths on the tick, 0 if not offered. */
+  readonly odds: readonly number[];
+  /** As if the game were open; views show 0 if it is not. */
+  readonly caps: readonly number[];
+}
+
+/** The changing state of a game. After a snapshot, the next change copies it first (see games-table.ts). */
+export interface GameRecord {
+  text: GameText;
+  /** Snapshot generation in which this copy was made: an older one may be read by a snapshot. */
+  readonly generation: number;
+  status: GameStatus;
+  /** The reason of a suspension, if one was given. */
+  reason: string | null;
+  version: number;
+  /** Null until it is settled or voided. */
+  result: GameResult | null;
+  closedAt: number;
+  settledAt: number;
+  staked: number[];
+  /** By position: the agreed payouts after deductions, or a pool's stakes. */
+  liabilities: number[];
+  /** Bets by position. */
+  betCounts: number[];
+  totalStaked: number;
+  /** The part of the sums above that was cashed out; null if none was. */
+  cashedOut: CashedOut | null;
+  /** Outcomes that cannot win any more, oldest withdrawal first. Replaced as a whole. */
+  withdrawn: readonly Withdrawal[];
+  /** The cache of `pricesOf`. Replaced as a whole, because events share its arrays. */
+  prices: Prices | null;
+  /** max(0, greatest liability − total staked): part of the book's exposure until settled or voided. */
+  worstCase: number;
+  lastBet: number;
+  /** A bit for each outcome whose hash is missing from the digest since a bet changed it; see games-table.ts. */
+  unhashed: number;
+  desk: Desk | null;
+  quotes: QuoteHistory | null;
+}
+
+export function placesIn({ desk }: GameRecord): number {
+  return desk === null ? 1 : desk.places;
+}
+
+/** Changes some fields of the desk, if the game has one. */
+export function setDesk(game: GameRecord, fields: Partial<Desk>): void {
+  if (game.desk !== null) game.desk = { ...game.desk, ...fields };
+}
+
+/** Adds a bet to the sums of a game, or with a sign of -1 takes it out. */
+export function countBet(
+  game: GameRecord,
+  position: number,
+  stake: number,
+  promise: number,
+  sign: 1 | -1,
+): void {
+  game.staked[position] = (game.staked[position] as number) + sign * stake;
+  game.liabilities[position] = (game.liabilities[position] as number) + sign * promise;
+  game.betCounts[position] = (game.betCounts[position] as number) + sign;
+  game.totalStaked += sign * stake;
+  game.prices = null;
+}
+
+export const GAME_STATUSES = [
+  "open",
+  "suspended",
+  "closed",
+  "settled",
+  "voided",
+] as const satisfies readonly GameStatus[];
+
+export function statusCode(status: GameStatus): number {
+  return GAME_STATUSES.indexOf(status);
+}
+
+/** An open game without bets. */
+export function emptyGame(text: GameText, generation: number): GameRecord {
+  const zeros = (): number[] => text.labels.map(() => 0);
+  return {
+    text,
+    generation,
+    status: "open",
+    reason: null,
+    version: 1,
+    result: null,
+    closedAt: NONE,
+    settledAt: NONE,
+    staked: zeros(),
+    liabilities: zeros(),
+    betCounts: zeros(),
+    totalStaked: 0,
+    cashedOut: null,
+    withdrawn: [],
+    prices: null,
+    worstCase: 0,
+    lastBet: 0,
+    unhashed: 0,
+    desk: null,
+    quotes: null,
+  };
+}
+
+export function copyGame(game: GameRecord, generation: number): GameRecord {
+  return {
+    ...game,
+    generation,
+    prices: null,
+    staked: game.staked.slice(),
+    liabilities: game.liabilities.slice(),
+    betCounts: game.betCounts.slice(),
+  };
+}
+
+/** Odds, caps and virtual stakes follow from the rest and are left out. */
+export function hashGame(hasher: Hasher, game: GameRecord): Hasher {
+  const { values } = hasher;
+  values[0] = game.text.id;
+  values[1] = game.version;
+  values[2] = statusCode(game.status);
+  values[3] = resultNumber(game.result);
+  values[4] = game.closedAt;
+  values[5] = game.settledAt;
+  return hasher.numbers(TAG.game, 6);
+}
+
+export function hashReason(hasher: Hasher, { text, reason }: GameRecord): Hasher {
+  return hasher
+    .start(TAG.gameReason)
+    .word(text.id)
+    .text(reason ?? "")
+    .finish();
+}
+
+export function hashCashedOut(hasher: Hasher, { text, cashedOut }: GameRecord): Hasher {
+  hasher
+    .start(TAG.gameCashedOut)
+    .word(text.id)
+    .integer(cashedOut?.promised ?? 0);
+  for (const stakes of cashedOut?.staked ?? []) hasher.integer(stakes);
+  return hasher.finish();
+}
+
+export function hashWithdrawn(hasher: Hasher, { text, withdrawn }: GameRecord): Hasher {
+  hasher.start(TAG.gameWithdrawn).word(text.id);
+  for (const { outcome, index, at, forced, deduction } of withdrawn) {
+    hasher
+      .word(outcome)
+      .integer(index)
+      .integer(at)
+      .word(forced ? 1 : 0);
+    if (deduction !== undefined) hasher.word(deduction);
+  }
+  return hasher.finish();
+}
+
+/** Old points of its odds count by their number only, so that a price costs O(outcomes). */
+export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Desk): Hasher {
+  const { fixture, kind, places, stop, stoppedIndex, byFacts, priceVersion, validUntil } = desk;
+  hasher.start(TAG.gameDesk).word(text.id).word(fixture).word(places).word(stop).integer(stoppedIndex);
+  hasher
+    .word(byFacts ? 1 : 0)
+    .integer(priceVersion)
+    .integer(validUntil);
+  if (kind !== null)
+    hasher
+      .text(kind.type)
+      .word(kind.line ?? 0)
+      .text(kind.period ?? "");
+  if (quotes !== null) hasher.word(quotes.points.length).integer(quotes.changes).integer(quotes.index);
+  return hasher.finish();
+}
+
+export function hashOutcome(hasher: Hasher, game: GameRecord, position: number): Hasher {
+  const { values } = hasher;
+  values[0] = game.text.id;
+  values[1] = position;
+  values[2] = game.staked[position] as number;
+  values[3] = game.liabilities[position] as number;
+  values[4] = game.betCounts[position] as number;
+  return hasher.numbers(TAG.outcome, 5);
+}
+
+export function hashGameText(hasher: Hasher, text: GameText): Hasher {
+  const { pricing } = text;
+  hasher.start(TAG.gameText).word(text.id).text(text.question).text(text.category).word(text.labels.length);
+  for (const label of text.labels) hasher.text(label);
+  hasher
+    .text(pricing.strategy)
+    .integer(pricing.virtualStake)
+    .word(pricing.commissionBp)
+    .integer(pricing.margin)
+    .word(pricing.tick);
+  for (const chance of pricing.prior ?? []) hasher.word(chance);
+  for (const odds of pricing.odds ?? []) hasher.word(odds);
+  if (pricing.pushBp !== undefined) hasher.word(pricing.pushBp);
+  if (pricing.stakeMin !== undefined) hasher.integer(pricing.stakeMin);
+  return hasher
+    .integer(text.startsAt)
+    .integer(text.closesAt)
+    .integer(text.createdAt)
+    .integer(text.createdIndex)
+    .finish();
+}

@@ -1,0 +1,206 @@
+// Games: records in pages; the row's number is the game's id.
+
+import type { SegmentReader } from "../archive/segment-reader.ts";
+import { ObjectColumn } from "../../base/columns/object-column.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { Hasher } from "../../base/hash/hasher.ts";
+import { countWhile } from "../../base/numbers/count-while.ts";
+import { Deadlines } from "./deadlines.ts";
+import {
+  copyGame,
+  countBet,
+  type GameRecord,
+  hashCashedOut,
+  hashDesk,
+  hashGame,
+  hashGameText,
+  hashOutcome,
+  hashReason,
+  hashWithdrawn,
+  NONE,
+} from "./game-record.ts";
+
+export class GamesTable {
+  /** Newest row; rows are 1 … count. */
+  count = 0;
+  /** The games in memory, in ascending order. The others rest in the archive. */
+  held: number[] = [];
+  /** Grows with each snapshot: a record of an older generation is copied before it is changed. */
+  generation = 0;
+  /** When games are to be closed. */
+  readonly closing: Deadlines = new Deadlines((id) => {
+    if (this.rests(id)) return NONE;
+    const { status, text } = this.get(id) as GameRecord;
+    return status === "open" || status === "suspended" ? text.closesAt : NONE;
+  });
+  /** When the prices of open games run out. */
+  readonly expiring: Deadlines = new Deadlines((id) => {
+    if (this.rests(id)) return NONE;
+    const { status, desk } = this.get(id) as GameRecord;
+    return status === "open" && desk !== null ? desk.validUntil : NONE;
+  });
+
+  readonly #records = new ObjectColumn<GameRecord>();
+  readonly #hasher: Hasher;
+  readonly #files: SegmentReader;
+  readonly #sum = new DigestSum();
+  /** Games that took bets since the digest was read. They are hashed at the next read, not after each bet. */
+  readonly #unhashed = new Set<number>();
+
+  constructor(hasher: Hasher, files: SegmentReader) {
+    this.#hasher = hasher;
+    this.#files = files;
+  }
+
+  get digest(): DigestSum {
+    for (const id of this.#unhashed) this.#rehash(id);
+    return this.#sum;
+  }
+
+  /** For reading. Undefined if there is no such game. */
+  get(id: number): GameRecord | undefined {
+    return id >= 1 && id <= this.count ? (this.#records.get(id) ?? this.#files.game(id).game) : undefined;
+  }
+
+  /** Whether the game exists, and is in the archive. */
+  rests(id: number): boolean {
+    return (
+      this.held.length < this.count && id >= 1 && id <= this.count && this.#records.get(id) === undefined
+    );
+  }
+
+  /** The newest game in memory that is older than this one; 0 for none. */
+  heldBefore(id: number): number {
+    return this.held[this.#placeOf(id) - 1] ?? 0;
+  }
+
+  add(game: GameRecord): void {
+    this.restore(game);
+    this.#sum.add(hashGameText(this.#hasher, game.text));
+    this.#hashes(game, (hash) => this.#sum.add(hash));
+  }
+
+  /** Puts a game back without touching the digest. */
+  restore(game: GameRecord): void {
+    this.count = Math.max(this.count, game.text.id);
+    this.held.splice(this.#placeOf(game.text.id), 0, game.text.id);
+    this.#records.set(game.text.id, game);
+    this.#watch(game.text.id);
+  }
+
+  /** Takes games out of memory and of the digest. */
+  drop(ids: readonly number[]): void {
+    for (const id of ids) {
+      this.#rehash(id);
+      const game = this.#records.get(id) as GameRecord;
+      this.#sum.remove(hashGameText(this.#hasher, game.text));
+      this.#hashes(game, (hash) => this.#sum.remove(hash));
+      this.#records.set(id, undefined);
+    }
+    this.held = this.held.filter((id) => this.#records.get(id) !== undefined);
+  }
+
+  /** Changes a game and raises its version. O(outcomes). */
+  change(id: number, change: (game: GameRecord) => void): GameRecord {
+    return this.amend(id, (game) => {
+      change(game);
+      game.version++;
+    });
+  }
+
+  /** Changes what needs no event, and keeps the version. */
+  amend(id: number, change: (game: GameRecord) => void): GameRecord {
+    const game = this.#writable(this.#records.get(id) as GameRecord);
+    const { text } = game;
+    const sum = this.#sum;
+    this.#rehash(id);
+    this.#hashes(game, (hash) => sum.remove(hash));
+    change(game);
+    game.prices = null;
+    this.#hashes(game, (hash) => sum.add(hash));
+    if (game.text !== text) {
+      sum.remove(hashGameText(this.#hasher, text));
+      sum.add(hashGameText(this.#hasher, game.text));
+    }
+    this.#watch(id);
+    return game;
+  }
+
+  /** Adds a bet to the game's sums and raises its version. */
+  addBet(before: GameRecord, bet: number, position: number, stake: number, promise: number): GameRecord {
+    const game = this.#writable(before);
+    this.#unhash(game, position);
+    game.version++;
+    game.lastBet = bet;
+    countBet(game, position, stake, promise, 1);
+    return game;
+  }
+
+  freeze(): (id: number) => GameRecord | undefined {
+    this.generation++;
+    return this.#records.freeze();
+  }
+
+  rehash(): void {
+    this.#sum.reset();
+    this.#unhashed.clear();
+    for (const id of this.held) {
+      const game = this.#records.get(id) as GameRecord;
+      game.unhashed = 0;
+      this.#sum.add(hashGameText(this.#hasher, game.text));
+      this.#hashes(game, (hash) => this.#sum.add(hash));
+    }
+  }
+
+  /** Removes the hashes that a bet is about to change from the digest. */
+  #unhash(game: GameRecord, position: number): void {
+    const positions = game.unhashed;
+    const bit = 1 << position;
+    if ((positions & bit) !== 0) return;
+    if (positions === 0) this.#sum.remove(hashGame(this.#hasher, game));
+    this.#unhashed.add(game.text.id);
+    this.#sum.remove(hashOutcome(this.#hasher, game, position));
+    game.unhashed = positions | bit;
+  }
+
+  /** Puts back into the sum what `#unhash` took out. */
+  #rehash(id: number): void {
+    if (!this.#unhashed.delete(id)) return;
+    const game = this.#records.get(id) as GameRecord;
+    this.#sum.add(hashGame(this.#hasher, game));
+    for (let position = 0; position < game.staked.length; position++) {
+      if ((game.unhashed & (1 << position)) !== 0) this.#sum.add(hashOutcome(this.#hasher, game, position));
+    }
+    game.unhashed = 0;
+  }
+
+  #placeOf(id: number): number {
+    return countWhile(this.held.length, (place) => (this.held[place] as number) < id);
+  }
+
+  #watch(id: number): void {
+    this.closing.watch(id);
+    this.expiring.watch(id);
+  }
+
+  /** Hashes of all that may change of a game. */
+  #hashes(game: GameRecord, visit: (hash: Hasher) => void): void {
+    const hasher = this.#hasher;
+    visit(hashGame(hasher, game));
+    for (let position = 0; position < game.staked.length; position++) {
+      visit(hashOutcome(hasher, game, position));
+    }
+    // These count only when present, so that other games keep their old digests.
+    if (game.reason !== null) visit(hashReason(hasher, game));
+    if (game.cashedOut !== null) visit(hashCashedOut(hasher, game));
+    if (game.withdrawn.length > 0) visit(hashWithdrawn(hasher, game));
+    if (game.desk !== null) visit(hashDesk(hasher, game, game.desk));
+  }
+
+  #writable(game: GameRecord): GameRecord {
+    if (game.generation === this.generation) return game;
+    const copy = copyGame(game, this.generation);
+    this.#records.set(game.text.id, copy);
+    return copy;
+  }
+}

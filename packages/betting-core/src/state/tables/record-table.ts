@@ -1,0 +1,61 @@
+// Rows that change seldom, hashed and stored as JSON. Their fields must be made in a fixed order.
+
+import type { DigestParts } from "../../book.ts";
+import { ObjectColumn } from "../../base/columns/object-column.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { Hasher } from "../../base/hash/hasher.ts";
+
+/** Where a table is stored. Its numbers never change after a release. An empty table adds no byte to a snapshot or digest. */
+export interface TableDeclaration {
+  /** Keeps its hashes apart from those of other tables: a number that `TAG` does not have. */
+  readonly tag: number;
+  /** The kind of its chunks in a snapshot: a number that `SECTION` does not have. */
+  readonly section: number;
+  readonly digestPart: keyof DigestParts;
+}
+
+export class RecordTable<Row> {
+  readonly declaration: TableDeclaration;
+  readonly records = new ObjectColumn<Row>();
+  readonly digest = new DigestSum();
+  /** The highest row that was put. */
+  count = 0;
+
+  readonly #hasher: Hasher;
+
+  constructor(hasher: Hasher, declaration: TableDeclaration) {
+    this.#hasher = hasher;
+    this.declaration = declaration;
+  }
+
+  get(row: number): Row | undefined {
+    return row <= this.count ? this.records.get(row) : undefined;
+  }
+
+  put(row: number, record: Row): void {
+    if (this.get(row) !== undefined) this.digest.remove(this.#hash(row));
+    this.restore(row, record);
+    this.digest.add(this.#hash(row));
+  }
+
+  /** Puts a row without touching the digest. */
+  restore(row: number, record: Row): void {
+    this.records.set(row, record);
+    this.count = Math.max(this.count, row);
+  }
+
+  rehash(): void {
+    this.digest.reset();
+    for (let row = 1; row <= this.count; row++) {
+      if (this.get(row) !== undefined) this.digest.add(this.#hash(row));
+    }
+  }
+
+  #hash(row: number): Hasher {
+    return this.#hasher
+      .start(this.declaration.tag)
+      .word(row)
+      .text(JSON.stringify(this.get(row)))
+      .finish();
+  }
+}

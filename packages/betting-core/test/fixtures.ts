@@ -8,6 +8,7 @@ import {
   type BetDetailView,
   type BetSettled,
   type Book,
+  BOOK_VERSION,
   type BookConfig,
   type BookEvent,
   type Command,
@@ -46,7 +47,7 @@ const BANKROLL: BookConfig = { openingBankroll: minorUnits(100_000_000) };
 /** A book at the newest version. Its gift may be withdrawn at once, so that tests need no bets to free it. */
 export function newestBook(config: BookConfig = BANKROLL): Book {
   const welcome = { amount: config.welcomeBalance ?? DEFAULT_WELCOME_BALANCE, stakeFirst: false };
-  return createBook({ rules: { welcome, pricing: DEFAULT_PRICING }, ...config });
+  return createBook({ version: BOOK_VERSION, rules: { welcome, pricing: DEFAULT_PRICING }, ...config });
 }
 
 export const NEWEST_VERSION: number = newestBook().version;

@@ -1,8 +1,8 @@
 // Small numbers that stand for words in columns and on disk. Append only: a number is never given another meaning.
 
-import type { AcceptPolicy } from "../commands.ts";
-import type { RejectionCode } from "./rejections.ts";
 import type { BetStatus, TransactionCause } from "../views.ts";
+import type { RejectionCode } from "./rejections.ts";
+import type { AcceptPolicy } from "./values.ts";
 
 /** Causes of ledger rows. `settled` marks a user who only lost: no money moved, but the open stake did. */
 export type LedgerCause = TransactionCause | "settled";

@@ -11,3 +11,8 @@ export function rejected(rejection: Rejection): RejectedOutcome {
 export function invalid(path: string, message: string): RejectionOf<"invalid_request"> {
   return { code: "invalid_request", path, message };
 }
+
+/** Whether a decision is a refusal. */
+export function isRefusal(decision: number | object): decision is Rejection {
+  return typeof decision === "object" && "code" in decision;
+}

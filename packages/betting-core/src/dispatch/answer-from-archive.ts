@@ -1,24 +1,25 @@
 // Answers commands about archived things that change nothing: repeats, and whatever a bettor asks. So no bettor and no
 // feed that sends an old file again can make the book recall a game.
 
+import { CAUSE } from "../base/codes.ts";
+import { rejected } from "../base/rejected.ts";
+import type { Command, PlaceBet } from "../commands.ts";
 import { cashOutOffer } from "../features/bets/cash-out.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { numberedOf } from "../features/bets/numbered-bet.ts";
-import type { Command, PlaceBet } from "../commands.ts";
-import { hashCommand } from "./hash-command.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
 import { completeFacts, factsStep } from "../markets/facts.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
-import { rejected } from "../base/rejected.ts";
-import type { RequestHash } from "../state/requests/hash-request.ts";
-import { replayOf } from "./replay-outcome.ts";
-import type { RequestRecord } from "../state/requests/requests-table.ts";
-import type { BookState } from "../state/book-state.ts";
-import { CAUSE } from "../base/codes.ts";
-import { isPayment } from "./needs-archive.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
 import { rowToSearchFrom } from "../state/archive/search-by-date.ts";
+import type { BookState } from "../state/book-state.ts";
+import type { RequestHash } from "../state/requests/hash-request.ts";
+import type { RequestRecord } from "../state/requests/requests-table.ts";
+import { accepted } from "./declared.ts";
+import { hashCommand } from "./hash-command.ts";
+import { isPayment } from "./needs-archive.ts";
+import { replayOf } from "./replay-outcome.ts";
 
 /** The search for a bet's key gives up after so many rows of its account. The bet is refused then, and never doubled. */
 const ROWS_SEARCHED_MAX = 2_000;
@@ -60,7 +61,7 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
   if (command.type !== "recordFacts") return undefined;
   const facts = state.fixtures.get(command.fixtureId)?.facts ?? undefined;
   const isRepeat = facts !== undefined && factsStep(completeFacts(command.facts, facts), facts) === "same";
-  return isRepeat ? factsUnchanged(state, command.fixtureId) : undefined;
+  return isRepeat ? accepted(command, factsUnchanged(state, command.fixtureId)) : undefined;
 }
 
 function archivedRecord(state: BookState, command: Command, request: RequestHash): RequestRecord | undefined {

@@ -1,57 +1,34 @@
 // Applies commands: answers a repeat, or decides the command and records its outcome.
 
-import { deposit } from "../features/accounts/deposit.ts";
-import { openAccount, openAccountFor } from "../features/accounts/open-account.ts";
-import { setLimits } from "../features/accounts/set-limits.ts";
-import { withdraw } from "../features/accounts/withdraw.ts";
-import { forgetArchive } from "../features/archive/forget-archive.ts";
-import { isPayment, needsArchive } from "./needs-archive.ts";
-import { recallGame } from "../features/archive/recall-game.ts";
-import { storeSegment } from "../features/archive/store-segment.ts";
-import { cashOut } from "../features/bets/cash-out.ts";
+import { PLACE_BET, RESULT } from "../base/codes.ts";
+import { InvariantError } from "../base/errors.ts";
+import { invalid, isRefusal, rejected } from "../base/rejected.ts";
+import type { Rejection } from "../base/rejections.ts";
+import { type LogIndex, trusted, type UnixMillis } from "../base/units.ts";
+import type { Command, Entry, PlaceBet } from "../commands.ts";
+import type { BookEvent } from "../events.ts";
+import { openAccountFor } from "../features/accounts/open-account.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { NumberedBet, numberedOf, plainBetOf } from "../features/bets/numbered-bet.ts";
 import { AcceptedBet, placeBet } from "../features/bets/place-bet.ts";
-import { voidBet } from "../features/bets/void-bet.ts";
 import { delayOf, holdBet } from "../features/bets/waiting-bets.ts";
-import { encodeCommand } from "./command-codec.ts";
-import type { Command, Entry, PlaceBet } from "../commands.ts";
-import { answerOf, COMMAND, declarationOf, isDeclared } from "./declared.ts";
-import { hashCommand } from "./hash-command.ts";
-import { revealSeed } from "../features/draws/reveal-seed.ts";
-import { InvariantError } from "../base/errors.ts";
-import type { BookEvent } from "../events.ts";
-import { expire } from "./expire.ts";
-import { changeFixture } from "../features/fixtures/change-fixture.ts";
-import { putFixture } from "../features/fixtures/put-fixture.ts";
-import { recordFacts } from "../features/fixtures/record-facts.ts";
-import { changeStatus } from "../features/games/change-status.ts";
-import { createGame } from "../features/games/create-game.ts";
-import { rescheduleGame } from "../features/games/reschedule-game.ts";
-import { resettleGame } from "../features/games/resettle-game.ts";
-import { setPrices } from "../features/games/set-prices.ts";
-import { settleGame } from "../features/games/settle-game.ts";
-import { voidGame } from "../features/games/void-game.ts";
-import { withdrawOutcome } from "../features/games/withdraw-outcome.ts";
+import type { AcceptedOutcome, Applied, RejectedOutcome } from "../outcomes.ts";
+import type { BookState } from "../state/book-state.ts";
 import { encodeCommandLeaf } from "../state/history/leaf.ts";
 import { appendCommandLeaf } from "../state/history/tree.ts";
-import { addBankroll } from "../features/house/add-bankroll.ts";
-import { openBook } from "../features/house/open-book.ts";
-import { setRules } from "../features/house/rules.ts";
-import { saltHistory } from "../features/house/salt-history.ts";
-import { orderEvents } from "./order-events.ts";
-import type { AcceptedOutcome, Applied, RejectedOutcome } from "../outcomes.ts";
-import { invalid, rejected } from "../base/rejected.ts";
-import type { Rejection } from "../base/rejections.ts";
-import { replayOf } from "./replay-outcome.ts";
 import { DAY, HOUR, KEPT, type Lifetime } from "../state/requests/requests-table.ts";
 import { writeDueRows } from "../state/settlements/write-rows.ts";
-import type { BookState } from "../state/book-state.ts";
-import { PLACE_BET, RESULT } from "../base/codes.ts";
-import { type GameId, type LogIndex, trusted, type UnixMillis } from "../base/units.ts";
+import { encodeCommand } from "./command-codec.ts";
+import type { KeyLifetime } from "./declaration.ts";
+import { accepted, COMMAND, declarationOf, type DeclaredCommand, keyLifetimeOf } from "./declared.ts";
+import { hashCommand } from "./hash-command.ts";
+import { needsArchive } from "./needs-archive.ts";
+import { orderEvents } from "./order-events.ts";
+import { replayOf } from "./replay-outcome.ts";
 import { versionNeeded } from "./version-needed.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
+const LIFETIMES: Readonly<Record<KeyLifetime, Lifetime>> = { hour: HOUR, day: DAY, permanent: KEPT };
 const ARCHIVED: Rejection = { code: "archived" };
 
 /** Applies one command. Read the events of a bet before the next command: see {@link AcceptedBet}. */
@@ -151,7 +128,7 @@ function refused({ index }: BookState, rejection: Rejection): Applied {
   return { outcome: rejected(rejection), replayed: false, commandIndex: index, events: NO_EVENTS };
 }
 
-function applyOther(state: BookState, command: Exclude<Command, PlaceBet>): Applied {
+function applyOther(state: BookState, command: DeclaredCommand): Applied {
   const { requests, index, at, version } = state;
   const needs = versionNeeded(command);
   if (version < needs) return refused(state, { code: "book_version", version, needs });
@@ -160,17 +137,17 @@ function applyOther(state: BookState, command: Exclude<Command, PlaceBet>): Appl
   const slot = request === undefined ? 0 : requests.find(request.low, request.high, request.fingerprint, at);
   if (slot !== 0) return replayOf(state, requests.recordOf(slot), command);
   state.events = [];
-  state.reference = 0;
-  const outcome = decide(state, command);
-  const accepted = outcome.status === "accepted";
-  if (accepted) addToHistory(state, command, outcome);
+  const { outcome, reference } = decide(state, command);
   // An invalid request is not recorded, so the client can correct it and use the same key.
-  if (request !== undefined && (accepted || outcome.rejection.code !== "invalid_request")) {
-    const result = accepted ? RESULT.accepted : RESULT[outcome.rejection.code];
-    const lifetime = accepted ? lifetimeOf(command) : HOUR;
+  if (
+    request !== undefined &&
+    (outcome.status === "accepted" || outcome.rejection.code !== "invalid_request")
+  ) {
+    const result = outcome.status === "accepted" ? RESULT.accepted : RESULT[outcome.rejection.code];
+    const lifetime = outcome.status === "accepted" ? LIFETIMES[keyLifetimeOf(command)] : HOUR;
     // Deciding waiting bets has changed the current request.
     if (command.type === "expire") requests.find(request.low, request.high, request.fingerprint, at);
-    requests.record(lifetime, COMMAND[command.type], state.reference, result, index, at);
+    requests.record(lifetime, COMMAND[command.type], reference, result, index, at);
   }
   return { outcome, replayed: false, commandIndex: index, events: orderEvents(state.events) };
 }
@@ -180,90 +157,21 @@ function onlyMovesRows({ type }: Command | NumberedBet): boolean {
   return type === "storeSegment" || type === "recallGame";
 }
 
-/** Adds a command that changed the book to the history. Bets need no call: their leaves come from their rows. */
-function addToHistory(state: BookState, command: Command, outcome: AcceptedOutcome): void {
-  if ("changed" in outcome && !outcome.changed) return;
-  if (onlyMovesRows(command)) return;
-  // A feed must not fill the memory, and each bet has its odds in its own leaf.
-  if (outcome.type === "setPrices" || (outcome.type === "putFixture" && outcome.result === "same")) return;
-  const leaf = encodeCommandLeaf(encodeCommand(command), state.index, state.at, state.reference);
-  appendCommandLeaf(state, leaf);
-}
-
-function decide(state: BookState, command: Exclude<Command, PlaceBet>): AcceptedOutcome | RejectedOutcome {
-  if (isDeclared(command)) {
-    const reference = declarationOf(command.type).decide(state, command);
-    if (typeof reference !== "number") return rejected(reference);
-    state.reference = reference;
-    return answerOf(state, command, { reference, index: state.index });
-  }
-  switch (command.type) {
-    case "openBook":
-      return openBook(state, command);
-    case "openAccount":
-      return openAccount(state, command);
-    case "deposit":
-      return deposit(state, command);
-    case "withdraw":
-      return withdraw(state, command);
-    case "createGame":
-      return createGame(state, command);
-    case "suspendGame":
-    case "resumeGame":
-    case "closeGame":
-      return changeStatus(state, command);
-    case "settleGame":
-      return refuseIfDrawn(state, command.gameId) ?? settleGame(state, command);
-    case "resettleGame":
-      return refuseIfDrawn(state, command.gameId) ?? resettleGame(state, command);
-    case "voidGame":
-      return voidGame(state, command);
-    case "setLimits":
-      return setLimits(state, command);
-    case "addBankroll":
-      return addBankroll(state, command);
-    case "voidBet":
-      return voidBet(state, command);
-    case "withdrawOutcome":
-      return refuseIfDrawn(state, command.gameId) ?? withdrawOutcome(state, command);
-    case "cashOut":
-      return cashOut(state, command);
-    case "revealSeed":
-      return revealSeed(state, command);
-    case "expire":
-      return expire(state);
-    case "rescheduleGame":
-      return refuseIfDrawn(state, command.gameId) ?? rescheduleGame(state, command);
-    case "putFixture":
-      return putFixture(state, command);
-    case "changeFixture":
-      return changeFixture(state, command);
-    case "recordFacts":
-      return recordFacts(state, command);
-    case "setPrices":
-      return setPrices(state, command);
-    case "setRules":
-      return setRules(state, command);
-    case "saltHistory":
-      return saltHistory(state, command);
-    case "storeSegment":
-      return storeSegment(state, command);
-    case "recallGame":
-      return recallGame(state, command);
-    case "forgetArchive":
-      return forgetArchive(state, command);
-    default:
-      return command satisfies never;
-  }
-}
-
-/** Nobody may choose the result of a game that is drawn. */
-function refuseIfDrawn(state: BookState, gameId: GameId): RejectedOutcome | undefined {
-  return state.draws.get(gameId) === undefined ? undefined : rejected({ code: "drawn_game" });
-}
-
-/** A request that made its own ledger row is kept permanently. */
-function lifetimeOf(command: Command): Lifetime {
-  if (command.type === "setPrices" && command.validMs !== undefined) return HOUR;
-  return isPayment(command) ? KEPT : DAY;
+/** Decides a command, and adds it to the history if it changed the book. The leaves of bets come from their rows. */
+function decide(
+  state: BookState,
+  command: DeclaredCommand,
+): { outcome: AcceptedOutcome | RejectedOutcome; reference: number } {
+  const { index, at } = state;
+  const declaration = declarationOf(command.type);
+  const decision = declaration.decide(state, command);
+  if (isRefusal(decision)) return { outcome: rejected(decision), reference: 0 };
+  const { reference, first } =
+    typeof decision === "number" ? { reference: decision, first: undefined } : decision;
+  const answer = first ?? declaration.answer(state, command, { reference, index });
+  const { isLeaf } = declaration;
+  const changed = !("changed" in answer) || answer.changed === true;
+  if (changed && (typeof isLeaf === "boolean" ? isLeaf : isLeaf(command, answer)))
+    appendCommandLeaf(state, encodeCommandLeaf(encodeCommand(command), index, at, reference));
+  return { outcome: accepted(command, answer), reference };
 }

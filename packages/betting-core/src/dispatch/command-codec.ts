@@ -1,20 +1,25 @@
-// Commands as bytes: version, type, actor, key, body. Canonical, so that equal commands are equal bytes; strict, so
-// that a malformed command cannot come into being.
+// Commands as bytes: format, type, actor, key, body. Equal commands give equal bytes, and the reader refuses all other
+// bytes, so a malformed command cannot come into being.
 
-import type { NumberedBet } from "../features/bets/numbered-bet.ts";
-import type { Command, CommandType, Envelope } from "../commands.ts";
-import { COMMAND, COMMAND_TYPES } from "./declared.ts";
-import { CodecError } from "../base/errors.ts";
-import { SYSTEM, trusted, type UserId } from "../base/units.ts";
-import { decodeBet, encodeBet, NUMBERED_VERSION } from "../features/bets/bet-codec.ts";
 import { ByteReader } from "../base/bytes/byte-reader.ts";
 import { ByteWriter } from "../base/bytes/byte-writer.ts";
-import { readBody, writeBody } from "./command-body.ts";
 import { KEY_MAX } from "../base/bytes/layout.ts";
-import { NEW_FIELDS } from "./version-2-layouts.ts";
+import { CodecError } from "../base/errors.ts";
+import { SYSTEM, trusted, type UserId } from "../base/units.ts";
+import type { Envelope } from "../base/values.ts";
+import { BOOK_VERSION } from "../base/versions.ts";
+import type { Command, CommandType } from "../commands.ts";
+import { decodeBet, encodeBet, NUMBERED_VERSION } from "../features/bets/bet-codec.ts";
+import type { NumberedBet } from "../features/bets/numbered-bet.ts";
+import { readPlainBet, writePlainBet } from "../features/bets/plain-bet-layout.ts";
+import { COMMAND, COMMAND_TYPES, declarationOf } from "./declared.ts";
+import { versionUsedBy } from "./version-needed.ts";
 
-/** First byte of every command. A change of layout takes the next number, and the old one stays readable. */
-export const COMMAND_VERSION = 1;
+/**
+ * The first byte of a command is its format. It is 1 for all that versions 1 and 2 know, and 2 for a numbered bet. From 3
+ * on it is the version that the command needs, so an older program refuses it and cannot misread it.
+ */
+const FIRST_FORMAT = 1;
 const ACTOR_MAX = 128;
 
 const scratch = new ByteWriter();
@@ -22,13 +27,33 @@ const scratch = new ByteWriter();
 /**
  * Canonical bytes: equal commands give equal bytes on every machine.
  *
- * @returns version byte, type byte, actor, key, fields of the type
+ * @returns format byte, type byte, actor, key, fields of the type
  */
 export function encodeCommand(command: Command | NumberedBet): Uint8Array {
   if ("position" in command) return encodeBet(command);
-  scratch.clear();
-  scratch.byte(COMMAND_VERSION).byte(COMMAND[command.type]).text(command.actor).optionalText(command.key);
-  writeBody(scratch, command);
+  begin(command)
+    .byte(scratch.format)
+    .byte(COMMAND[command.type])
+    .text(command.actor)
+    .optionalText(command.key);
+  return withBody(command);
+}
+
+/** The bytes of what a command asks: everything but its type, actor and key. */
+export function encodeBody(command: Command): Uint8Array {
+  begin(command);
+  return withBody(command);
+}
+
+function begin(command: Command): ByteWriter {
+  const version = versionUsedBy(command);
+  scratch.format = version > 2 ? version : FIRST_FORMAT;
+  return scratch.clear();
+}
+
+function withBody(command: Command): Uint8Array {
+  if (command.type === "placeBet") writePlainBet(scratch, command);
+  else declarationOf(command.type).body.write(scratch, command);
   return scratch.take();
 }
 
@@ -41,23 +66,30 @@ export function encodeCommand(command: Command | NumberedBet): Uint8Array {
  */
 export function decodeCommand(bytes: Uint8Array): Command {
   const from = new ByteReader(bytes);
-  const version = from.byte();
-  if (version !== COMMAND_VERSION) {
+  from.format = from.byte();
+  if (from.format !== FIRST_FORMAT && (from.format <= NUMBERED_VERSION || from.format > BOOK_VERSION)) {
     throw new CodecError(
       "CODEC_VERSION",
-      `a command of version ${version}; ${COMMAND_VERSION} is known here`,
+      `a command of version ${from.format}; versions up to ${BOOK_VERSION} are known here`,
     );
   }
   const type = COMMAND_TYPES[from.choice(COMMAND_TYPES.length)] as CommandType;
   const actor = trusted<UserId>(from.text(ACTOR_MAX, 1));
   const key = from.optionalText(KEY_MAX, 1);
   const envelope: Envelope = key === undefined ? { actor } : { actor, key };
-  const command = readBody(from, type, envelope);
+  const declaration = type === "placeBet" ? undefined : declarationOf(type);
+  const command =
+    declaration === undefined
+      ? readPlainBet(from, envelope)
+      : ({ type, ...envelope, ...declaration.body.read(from) } as Command);
   from.end();
-  if ((type in NEW_FIELDS || type === "putFixture") && !isEncodedAs(command, bytes)) {
+  const hasOneForm =
+    from.format === FIRST_FORMAT &&
+    (declaration === undefined || (declaration.since <= 2 && declaration.body.needs === undefined));
+  if (!hasOneForm && !isEncodedAs(command, bytes)) {
     throw new CodecError("CODEC_MALFORMED", `these are not the canonical bytes of this ${type}`);
   }
-  if (actor === SYSTEM && OF_USERS.has(type)) {
+  if (actor === SYSTEM && declaration?.actor !== "any") {
     throw new CodecError("CODEC_MALFORMED", `${type} is a user's command, not the system's`);
   }
   return command;
@@ -68,18 +100,8 @@ export function decodeLogged(bytes: Uint8Array): Command | NumberedBet {
   return bytes[0] === NUMBERED_VERSION ? decodeBet(bytes) : decodeCommand(bytes);
 }
 
-/** New fields and signed lines could be written in more than one way. */
+/** A command could be written with parts, or in a format, that it does not need. */
 function isEncodedAs(command: Command, bytes: Uint8Array): boolean {
   const canonical = encodeCommand(command);
   return canonical.length === bytes.length && canonical.every((byte, at) => byte === bytes[at]);
 }
-
-/** Commands that move the actor's own account. */
-const OF_USERS: ReadonlySet<CommandType> = new Set([
-  "openAccount",
-  "deposit",
-  "withdraw",
-  "placeBet",
-  "cashOut",
-  "setLimits",
-]);

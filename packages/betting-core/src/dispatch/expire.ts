@@ -1,53 +1,84 @@
 // The leader's tick does what log time has made due. It also writes what settlements owe in larger slices than other
 // entries do (see apply.ts), so that an idle book is done with them soon.
 
+import { fieldsOf } from "../base/bytes/layout.ts";
+import { type GameId, SYSTEM, trusted } from "../base/units.ts";
+import type { Envelope } from "../base/values.ts";
 import { decideWaitingBets } from "../features/bets/waiting-bets.ts";
 import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
 import { stopGame } from "../features/games/stops.ts";
 import { voidGame } from "../features/games/void-game.ts";
-import type { AcceptedOutcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, STOP } from "../state/tables/game-record.ts";
-import { type GameId, SYSTEM, trusted } from "../base/units.ts";
+import type { Declaration } from "./declaration.ts";
 
 /** The rest waits for the next tick. Bets are refused from the deadline on in any case. */
 const STOPS_PER_TICK_MAX = 512;
 
-export function expire(state: BookState): AcceptedOutcome<"expire"> {
-  const { games, waiting, requests, at } = state;
-  let stopsLeft = state.version === 1 ? Number.POSITIVE_INFINITY : STOPS_PER_TICK_MAX;
-  let closedGames = 0;
-  for (let id = games.closing.due(at); id !== 0 && stopsLeft > 0; id = games.closing.due(at)) {
-    const gameId = trusted<GameId>(id);
-    changeStatus(
-      state,
-      { type: "closeGame", actor: SYSTEM, gameId, reason: "closesAt has passed" },
-      STOP.clock,
-    );
-    closedGames++;
-    stopsLeft--;
-  }
-  for (let id = games.expiring.due(at); id !== 0 && stopsLeft > 0; id = games.expiring.due(at)) {
-    stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, "Prices are out of date");
-    stopsLeft--;
-  }
-  decideWaitingBets(state);
-  voidOverdue(state);
-  // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
-  const droppedRequests = waiting.hasDue(at) ? 0 : requests.drop(at);
-  return { status: "accepted", type: "expire", closedGames, droppedRequests };
+/** The leader's tick: does what log time has made due, such as closing games and deciding waiting bets. */
+export interface Expire extends Envelope {
+  readonly type: "expire";
 }
 
-/** One game or fixture a tick, because an entry moves house money once at most. Another one is due at the next tick. */
-function voidOverdue(state: BookState): void {
+export const expire: Declaration<
+  Expire,
+  { readonly closedGames: number; readonly droppedRequests: number },
+  false
+> = {
+  type: "expire",
+  since: 1,
+  actor: "any",
+  body: fieldsOf({}),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state) {
+    const { games, waiting, requests, at } = state;
+    let stopsLeft = state.version === 1 ? Number.POSITIVE_INFINITY : STOPS_PER_TICK_MAX;
+    let closedGames = 0;
+    for (let id = games.closing.due(at); id !== 0 && stopsLeft > 0; id = games.closing.due(at)) {
+      const gameId = trusted<GameId>(id);
+      changeStatus(
+        state,
+        { type: "closeGame", actor: SYSTEM, gameId, reason: "closesAt has passed" },
+        STOP.clock,
+      );
+      closedGames++;
+      stopsLeft--;
+    }
+    for (let id = games.expiring.due(at); id !== 0 && stopsLeft > 0; id = games.expiring.due(at)) {
+      stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, "Prices are out of date");
+      stopsLeft--;
+    }
+    decideWaitingBets(state);
+    const reference = voidOverdue(state);
+    // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
+    const droppedRequests = waiting.hasDue(at) ? 0 : requests.drop(at);
+    return { reference, first: { closedGames, droppedRequests } };
+  },
+
+  answer: () => ({ closedGames: 0, droppedRequests: 0 }),
+};
+
+/**
+ * Voids one game or fixture, because an entry moves house money once at most. Another one is due at the next tick.
+ *
+ * @returns the tick's reference: 1 if a drawn game was voided, else 0
+ */
+function voidOverdue(state: BookState): number {
   const gameId = trusted<GameId>(state.revealing.due(state.at));
-  const fixtureId = state.fixtures.abandoning.due(state.at);
   if (gameId !== 0) {
-    voidGame(state, { type: "voidGame", actor: SYSTEM, gameId, reason: "a seed was not revealed in time" });
-  } else if (fixtureId !== 0) {
+    const reason = "a seed was not revealed in time";
+    return voidGame.decide(state, { type: "voidGame", actor: SYSTEM, gameId, reason }) === 1 ? 1 : 0;
+  }
+  const fixtureId = state.fixtures.abandoning.due(state.at);
+  if (fixtureId !== 0) {
     const reason = "postponed for 48 hours without a new start";
-    recordFacts(state, {
+    recordFacts.decide(state, {
       type: "recordFacts",
       actor: SYSTEM,
       fixtureId,
@@ -55,6 +86,7 @@ function voidOverdue(state: BookState): void {
       reason,
     });
   }
+  return 0;
 }
 
 /** Whether an `expire` at that time would do enough to be worth a log entry. */

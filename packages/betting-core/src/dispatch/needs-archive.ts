@@ -1,15 +1,15 @@
 // Which commands `apply` cannot decide from memory.
 
 import type { Command } from "../commands.ts";
-import { declarationOf, isDeclared } from "./declared.ts";
-import type { RequestHash } from "../state/requests/hash-request.ts";
-import type { BookState } from "../state/book-state.ts";
 import type { Subject } from "../state/archive/archive.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
+import type { BookState } from "../state/book-state.ts";
+import type { RequestHash } from "../state/requests/hash-request.ts";
+import { declarationOf, keyLifetimeOf } from "./declared.ts";
 
 export function needsArchive(state: BookState, command: Command, request: RequestHash | undefined): boolean {
   const { archive } = state;
-  if (archive.segments.length === 0 || command.type === "recallGame") return false;
+  if (archive.segments.length === 0) return false;
   if (request !== undefined && isPayment(command) && archive.keys.find(shortKeyOf(request)) !== undefined)
     return true;
   // `gamesAtRest` would read a file for a bet.
@@ -20,15 +20,14 @@ export function needsArchive(state: BookState, command: Command, request: Reques
 
 /** The games, bets and fixtures that a command needs in memory. */
 export function subjectsOf(command: Command): readonly Subject[] {
-  if (isDeclared(command)) return declarationOf(command.type).subjects(command);
-  return "betId" in command || "gameId" in command || "fixtureId" in command || "ref" in command
-    ? [command]
-    : [];
+  return command.type === "placeBet"
+    ? [{ gameId: command.gameId }]
+    : declarationOf(command.type).subjects(command);
 }
 
-/** Whether the command's key is kept for good. */
-export function isPayment({ type }: Command): boolean {
-  return type === "deposit" || type === "withdraw" || type === "cashOut";
+/** Whether the command's key is permanent. The key of a bet is too, but it stays with the bet's row. */
+export function isPayment(command: Command): boolean {
+  return command.type !== "placeBet" && keyLifetimeOf(command) === "permanent";
 }
 
 /** Reads a file only for a bet. */

@@ -1,24 +1,17 @@
-// Which commands a book at version 1 does not know.
+// Which version of the book a command needs.
 
+import { needsOf } from "../base/bytes/layout.ts";
 import type { Command } from "../commands.ts";
-import { COMMAND, declarationOf, isDeclared } from "./declared.ts";
+import { declarationOf } from "./declared.ts";
 
-/** The least version of the book that takes this command. `openBook` needs none: its rules set the version. */
+/** The least version of the book that takes this command. `openBook` needs none, because it sets the version. */
 export function versionNeeded(command: Command): number {
-  if (isDeclared(command)) return declarationOf(command.type).since;
-  return COMMAND[command.type] >= COMMAND.putFixture || hasNewFields(command) ? 2 : 1;
+  return command.type === "openBook" ? 1 : versionUsedBy(command);
 }
 
-function hasNewFields(command: Command): boolean {
-  if (command.type === "createGame") {
-    const { strategy, virtualStake, commissionBp, margin, tick, odds, pushBp, stakeMin } = command.pricing;
-    if (strategy === "quoted" || [strategy, virtualStake, commissionBp, margin, tick].includes(undefined))
-      return true;
-    return (odds ?? pushBp ?? stakeMin ?? command.marketType ?? command.line) !== undefined;
-  }
-  if (command.type === "settleGame") return command.grades !== undefined;
-  if (command.type === "resettleGame")
-    return (command.grades ?? command.voided ?? command.previewHash) !== undefined;
-  if (command.type === "voidBet") return command.odds !== undefined;
-  return command.type === "withdrawOutcome" && command.deduction !== undefined;
+/** The version that brought the newest part of this command. */
+export function versionUsedBy(command: Command): number {
+  if (command.type === "placeBet") return 1;
+  const { since, body } = declarationOf(command.type);
+  return Math.max(since, needsOf(body, command));
 }

@@ -1,7 +1,7 @@
 // The default pricing and rules.
 
-import type { Pricing, Rules } from "../commands.ts";
 import { BASIS_POINTS, type MinorUnits, trusted } from "../base/units.ts";
+import type { Pricing, Rules } from "../base/values.ts";
 
 /** The default of version 1: virtual stake 100.00, commission 50 %, margin 50.00, odds with two decimals. */
 export const DEFAULT_PRICING: Pricing = {

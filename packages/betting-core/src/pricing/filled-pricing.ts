@@ -1,8 +1,8 @@
 // Fills in what a pricing leaves out.
 
-import type { Pricing } from "../commands.ts";
 import { present } from "../base/present.ts";
 import { trusted } from "../base/units.ts";
+import type { Pricing } from "../base/values.ts";
 
 /** Fields come in a fixed order, because snapshots and digests hold them as JSON. */
 export function filledPricing(asked: Partial<Pricing>, defaults: Pricing): Pricing {

@@ -7,8 +7,8 @@
 
 import { payoutOf } from "../base/money.ts";
 import { exp, expm1, ln, log1p, SAFELY_BELOW } from "../base/numbers/elementary.ts";
-import { BASIS_POINTS, type MinorUnits, ODDS_MAX, ODDS_SCALE, type Odds, trusted } from "../base/units.ts";
-import type { Pricing } from "../commands.ts";
+import { BASIS_POINTS, type MinorUnits, type Odds, ODDS_MAX, ODDS_SCALE, trusted } from "../base/units.ts";
+import type { Pricing } from "../base/values.ts";
 import { largestStake } from "./largest-stake.ts";
 import { faultOf, oddsOnTick, roomOf, SMALLEST_STAKE } from "./parameters.ts";
 import type { Market, PricingStrategy } from "./strategy.ts";

@@ -1,11 +1,11 @@
 // A simulated game with stakes, odds and caps, but without a book or users. Use it to try a strategy.
 
-import type { Pricing } from "../commands.ts";
 import { payoutOf } from "../base/money.ts";
-import { slackOf } from "./slack.ts";
 import { type MinorUnits, type Odds, trusted } from "../base/units.ts";
-import type { Market, PricingStrategy } from "./strategy.ts";
+import type { Pricing } from "../base/values.ts";
+import { slackOf } from "./slack.ts";
 import { strategyNamed } from "./strategies.ts";
+import type { Market, PricingStrategy } from "./strategy.ts";
 
 /** A market on paper: bets change its odds as in the book, and nobody pays. */
 export class PaperMarket implements Market {

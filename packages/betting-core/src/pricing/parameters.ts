@@ -1,7 +1,7 @@
 // Validation and formulas that the strategies share.
 
-import type { Pricing } from "../commands.ts";
 import { AMOUNT_MAX, BASIS_POINTS, ODDS_MAX, ODDS_SCALE } from "../base/units.ts";
+import type { Pricing } from "../base/values.ts";
 import type { Market, PricingFault } from "./strategy.ts";
 
 /**

@@ -1,6 +1,6 @@
 // The pricing strategies by name. A new one needs its own file and a line here.
 
-import type { PricingStrategyName } from "../commands.ts";
+import type { PricingStrategyName } from "../base/values.ts";
 import { cpmm } from "./cpmm.ts";
 import { lmsr } from "./lmsr.ts";
 import { quoted } from "./quoted.ts";

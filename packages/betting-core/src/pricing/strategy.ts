@@ -1,7 +1,7 @@
 // Pricing is a strategy chosen per game; risk is not (see risk.ts). A strategy knows stakes, promised payouts and
 // odds, and nothing of margins, balances or users. Its state is the game's own sums: none of them keeps anything.
 
-import type { Pricing, PricingStrategyName } from "../commands.ts";
+import type { Pricing, PricingStrategyName } from "../base/values.ts";
 
 /** What a strategy may look at: the part of a game that prices depend on. */
 export interface Market {

@@ -2,8 +2,6 @@
 // of bets depends on their order, and a wide margin lets a bettor exploit that. Pools and market makers with a cost
 // function (cpmm, lmsr) are safe.
 
-import type { Pricing } from "../commands.ts";
-import { isArbitrage } from "../markets/arbitrage.ts";
 import { exp, log1p } from "../base/numbers/elementary.ts";
 import { mulDiv } from "../base/numbers/mul-div.ts";
 import {
@@ -14,6 +12,8 @@ import {
   outcomeKey,
   trusted,
 } from "../base/units.ts";
+import type { Pricing } from "../base/values.ts";
+import { isArbitrage } from "../markets/arbitrage.ts";
 import { PaperMarket } from "./paper-market.ts";
 
 /** Bets from an empty book, in this order, that win together whatever happens. */

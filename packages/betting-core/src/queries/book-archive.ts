@@ -1,18 +1,18 @@
 // The archive of one book: a thin shell around its state.
 
-import { DAY_MS, WINDOW_MS } from "../features/accounts/limit-windows.ts";
-import type { Command, RecallGame } from "../commands.ts";
-import type { Applied } from "../outcomes.ts";
-import { transactionView } from "../features/accounts/account-queries.ts";
-import type { BookState } from "../state/book-state.ts";
 import { CAUSE } from "../base/codes.ts";
 import { type GameId, SYSTEM, trusted, type UnixMillis } from "../base/units.ts";
+import type { Command } from "../commands.ts";
 import { answerFromArchive } from "../dispatch/answer-from-archive.ts";
-import type { Archive, ArchivePolicy, Segment, SegmentDraft, Subject } from "../state/archive/archive.ts";
 import { gamesAtRest } from "../dispatch/needs-archive.ts";
+import { transactionView } from "../features/accounts/account-queries.ts";
+import { DAY_MS, WINDOW_MS } from "../features/accounts/limit-windows.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "../features/archive/plan-segment.ts";
-import { recallCommands } from "../features/archive/recall-game.ts";
+import { recallCommands, type RecallGame } from "../features/archive/recall-game.ts";
 import { segmentBlocks } from "../features/archive/segment-blocks.ts";
+import type { Applied } from "../outcomes.ts";
+import type { Archive, ArchivePolicy, Segment, SegmentDraft, Subject } from "../state/archive/archive.ts";
+import type { BookState } from "../state/book-state.ts";
 
 export class BookArchive implements Archive {
   readonly #state: BookState;

@@ -1,22 +1,23 @@
 // Restores a book's state from the chunks of a snapshot.
 
-import type { BookOptions, DigestParts } from "../book.ts";
-import { partsHex, rehash } from "./book-digest.ts";
+import { ByteReader } from "../base/bytes/byte-reader.ts";
 import { CodecError } from "../base/errors.ts";
+import { type LogIndex, trusted, type UnixMillis, type UserId } from "../base/units.ts";
+import { versionOfSnapshot } from "../base/versions.ts";
+import type { BookOptions, DigestParts } from "../book.ts";
+import { decodeDrawRow, decodeGameRow } from "../state/archive/snapshot-rows.ts";
+import { BookState } from "../state/book-state.ts";
 import type { LimitsRecord } from "../state/tables/accounts-table.ts";
 import { gameIn } from "../state/tables/bets-table.ts";
-import { BookState } from "../state/book-state.ts";
 import type { DepartureRecord } from "../state/tables/departures-table.ts";
 import type { GameRecord } from "../state/tables/game-record.ts";
-import { type Table, tablesOf } from "./tables.ts";
 import type { WaitingRecord } from "../state/tables/waiting-table.ts";
-import { type LogIndex, trusted, type UnixMillis, type UserId } from "../base/units.ts";
 import type { AuditView } from "../views.ts";
 import { ArchiveRestore } from "./archive-rows.ts";
-import { ByteReader } from "../base/bytes/byte-reader.ts";
-import { decodeChunks, SNAPSHOT_VERSION_FIRST } from "./snapshot-chunk.ts";
+import { partsHex, rehash } from "./book-digest.ts";
+import { decodeChunks } from "./snapshot-chunk.ts";
 import { SECTION, type SnapshotHeader } from "./snapshot-header.ts";
-import { decodeDrawRow, decodeGameRow } from "../state/archive/snapshot-rows.ts";
+import { type Table, tablesOf } from "./tables.ts";
 import { version9Tables } from "./version-9-tables.ts";
 
 const TEXT_MAX = 0x7fff_ffff;
@@ -122,7 +123,7 @@ function restoreRow(state: BookState, section: number, text: string, accounts: n
 
 /** Sets the counters that the tables need before their pages are read. */
 function begin(state: BookState, header: SnapshotHeader, version: number): void {
-  if (version > SNAPSHOT_VERSION_FIRST) state.raise(2);
+  state.raise(versionOfSnapshot(version));
   state.index = trusted<LogIndex>(header.index);
   state.at = trusted<UnixMillis>(header.at);
   Object.assign(state.counters, header.counters);

@@ -1,21 +1,17 @@
 // A frozen book as chunks. Everything is read from frozen pages, so commands may go on between two chunks.
 
-import type { BookSnapshot, DigestParts } from "../book.ts";
-import { partsHex, wholeHex } from "./book-digest.ts";
+import { ByteWriter } from "../base/bytes/byte-writer.ts";
 import { invariant } from "../base/errors.ts";
+import { SNAPSHOT_FORMATS } from "../base/versions.ts";
+import type { BookSnapshot, DigestParts } from "../book.ts";
+import { encodeDrawRow, encodeGameRow, encodeNumberedRow } from "../state/archive/snapshot-rows.ts";
 import type { BookState } from "../state/book-state.ts";
 import { freezeArchive, type FrozenArchive } from "./archive-rows.ts";
-import { encodeDrawRow, encodeNumberedRow, encodeGameRow } from "../state/archive/snapshot-rows.ts";
-import { type StoredColumn, tablesOf } from "./tables.ts";
-import { ByteWriter } from "../base/bytes/byte-writer.ts";
-import {
-  encodeChunk,
-  PAYLOAD_BYTES_MAX,
-  SNAPSHOT_VERSION,
-  SNAPSHOT_VERSION_FIRST,
-} from "./snapshot-chunk.ts";
-import { version9Tables } from "./version-9-tables.ts";
+import { partsHex, wholeHex } from "./book-digest.ts";
+import { encodeChunk, PAYLOAD_BYTES_MAX } from "./snapshot-chunk.ts";
 import { headerOf, SECTION, type SnapshotHeader } from "./snapshot-header.ts";
+import { type StoredColumn, tablesOf } from "./tables.ts";
+import { version9Tables } from "./version-9-tables.ts";
 
 interface FrozenTable {
   readonly pages: readonly number[];
@@ -33,7 +29,7 @@ export function takeSnapshot(state: BookState): BookSnapshot {
   invariant(isLittleEndian(), "snapshots are made on little-endian machines only");
   const header = headerOf(state);
   const parts = partsHex(state);
-  const version = state.version === 1 ? SNAPSHOT_VERSION_FIRST : SNAPSHOT_VERSION;
+  const version = SNAPSHOT_FORMATS[state.version] as number;
   const current = state.version === 1 ? version9Tables(state).tables : tablesOf(state);
   const tables: FrozenTable[] = current.map(({ columns, pages }) => ({
     pages,

@@ -5,13 +5,12 @@
 //
 // All numbers little-endian.
 
-import { Hasher } from "../base/hash/hasher.ts";
 import { CodecError } from "../base/errors.ts";
+import { Hasher } from "../base/hash/hasher.ts";
 import { TAG } from "../base/tags.ts";
+import { BOOK_VERSION, SNAPSHOT_FORMATS } from "../base/versions.ts";
 
-/** A book at version 2 writes format 10, one at version 1 format 9. Formats 7 and 8 are subsets of 9. */
-export const SNAPSHOT_VERSION = 10;
-export const SNAPSHOT_VERSION_FIRST = 9;
+const SNAPSHOT_VERSION = SNAPSHOT_FORMATS[BOOK_VERSION] as number;
 const SNAPSHOT_VERSION_OLDEST = 7;
 /** Chunks stay below 64 KiB, header and checksum included. */
 export const CHUNK_BYTES_MAX = 65_536;

@@ -1,9 +1,9 @@
 // The counters of a book as the first chunk of its snapshot has them.
 
-import type { Rules } from "../commands.ts";
 import { present } from "../base/present.ts";
-import type { StoredSettlement } from "../state/settlements/pending-settlements.ts";
+import type { Rules } from "../base/values.ts";
 import type { BookState } from "../state/book-state.ts";
+import type { StoredSettlement } from "../state/settlements/pending-settlements.ts";
 import type { HistoryTable } from "../state/tables/history-table.ts";
 
 /** Plain data, written as JSON with its fields in this order. */

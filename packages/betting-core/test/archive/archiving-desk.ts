@@ -6,6 +6,7 @@ import {
   type Book,
   type BookConfig,
   type Command,
+  BOOK_VERSION,
   createBook,
   decodeCommand,
   encodeCommand,
@@ -25,12 +26,15 @@ export class ArchivingDesk extends Desk {
   /** Called after each entry of the log. */
   onEntry: (command: Command, applied: Applied) => void = () => undefined;
 
-  constructor(config: Partial<Plain<BookConfig>> = {}) {
+  constructor(config: Partial<Plain<BookConfig>> = {}, version: number = BOOK_VERSION) {
     super(config);
     const rules = { welcome: { amount: GIFT, stakeFirst: false } };
-    this.book = createBook({ openingBankroll: 10_000_000_000, rules, ...config } as BookConfig, {
-      archive: this.files,
-    });
+    this.book = createBook(
+      { openingBankroll: 10_000_000_000, ...(version > 2 && { version }), rules, ...config } as BookConfig,
+      {
+        archive: this.files,
+      },
+    );
   }
 
   /** Answers from the archive, or recalls and repeats. */

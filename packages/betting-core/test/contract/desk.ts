@@ -12,6 +12,7 @@ import {
   type CommandOf,
   type CommandType,
   checkBook,
+  BOOK_VERSION,
   createBook,
   decodeCommand,
   encodeCommand,
@@ -96,7 +97,12 @@ export class Desk {
 
   constructor(config: Partial<Plain<BookConfig>> = {}) {
     const rules = { welcome: { amount: GIFT, stakeFirst: false } };
-    this.book = createBook({ openingBankroll: 10_000_000_000, rules, ...config } as BookConfig);
+    this.book = createBook({
+      openingBankroll: 10_000_000_000,
+      version: BOOK_VERSION,
+      rules,
+      ...config,
+    } as BookConfig);
   }
 
   apply(sent: Command): Applied {

@@ -9,7 +9,7 @@ const QUESTION = { question: "Who wins?", category: "real", outcomes: ["Red", "B
 
 /** `commands` are those of the archive. */
 export function livedWithArchive(): { readonly desk: ArchivingDesk; readonly commands: readonly Command[] } {
-  const desk = new ArchivingDesk();
+  const desk = new ArchivingDesk({}, 2);
   desk.policy = { rows: 4 };
   const commands: Command[] = [];
   desk.onEntry = (command) => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { encodeBody } from "../../src/dispatch/command-body.ts";
+import { encodeBody } from "../../src/dispatch/command-codec.ts";
 import { amount, type Command, encodeCommand, userId } from "../../src/index.ts";
 
 test.each([encodeCommand, encodeBody])(

@@ -14,6 +14,9 @@ const shortLists: readonly number[][] = Array.from({ length: SHORT_UNITS + 1 }, 
 );
 
 export class ByteReader {
+  /** The format of the command that is being read. It decides whether `added` fields have bytes. */
+  format = 1;
+
   readonly #bytes: Uint8Array;
   #at = 0;
 

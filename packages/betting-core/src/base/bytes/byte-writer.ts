@@ -3,6 +3,9 @@
 const INITIAL_BYTES = 192;
 
 export class ByteWriter {
+  /** The format of the command that is being written. It decides whether `added` fields have bytes. */
+  format = 1;
+
   #bytes = new Uint8Array(INITIAL_BYTES);
   #length = 0;
 

@@ -1,4 +1,8 @@
 // Layouts of bytes, each described once for both writing and reading.
+//
+// Released bytes never change. A later version of the book may still give a released layout more: a field by `added`, a
+// word by the second argument of `oneOf`. Only a command that uses them is written in that version's format, and only a
+// book of that version takes it.
 
 import type { GameId, MinorUnits, UnixMillis, UserId } from "../units.ts";
 import type { ByteReader } from "./byte-reader.ts";
@@ -7,6 +11,8 @@ import type { ByteWriter } from "./byte-writer.ts";
 export interface Layout<Value> {
   write(to: ByteWriter, value: Value): void;
   read(from: ByteReader): Value;
+  /** The first version of the book that knows all parts of this value. Without it, every version does. */
+  needs?(value: Value): number;
 }
 
 /** Longest texts in UTF-16 units: 200 characters may be 400 units. */
@@ -17,25 +23,44 @@ export const KEY_MAX = 64;
 /** Longer than any list that the book takes: the book gives the refusal. */
 const LIST_MAX = 0xffff;
 
-/** 0 … 2^53 − 1. */
-export function whole<Value extends number>(): Layout<Value> {
-  return { write: (to, value) => void to.integer(value), read: (from) => from.integer() as Value };
+/** A whole number. The reader refuses one outside the range. */
+export function whole<Value extends number>(min = 0, max: number = Number.MAX_SAFE_INTEGER): Layout<Value> {
+  return { write: (to, value) => void to.integer(value), read: (from) => from.integer(max, min) as Value };
+}
+
+/** A whole number or none, in the form of version 1: it is written one higher, and 0 stands for none. */
+export function wholeOrNone<Value extends number>(max?: number): Layout<Value | undefined> {
+  return {
+    write: (to, value) => void to.optional(value),
+    read: (from) => from.optional(max) as Value | undefined,
+  };
 }
 
 export const signed: Layout<number> = {
   write: (to, value) => void to.byte(value < 0 ? 1 : 0).integer(Math.abs(value)),
-  read: (from) => (from.choice(2) === 1 ? 0 - from.integer() : from.integer()),
+  read: (from) => (from.choice(2) === 1 ? 0 - from.integer(Number.MAX_SAFE_INTEGER, 1) : from.integer()),
 };
 
-export function text<Value extends string>(lengthMax: number): Layout<Value> {
-  return { write: (to, value) => void to.text(value), read: (from) => from.text(lengthMax) as Value };
+export function text<Value extends string>(lengthMax: number, lengthMin = 0): Layout<Value> {
+  return {
+    write: (to, value) => void to.text(value),
+    read: (from) => from.text(lengthMax, lengthMin) as Value,
+  };
 }
 
-/** One byte: the place of the value in a list that only ever grows. */
-export function oneOf<const Value>(values: readonly Value[]): Layout<Value> {
+/**
+ * One byte: the place of the value in a list that only ever grows.
+ *
+ * @param later the values that a later version has appended
+ */
+export function oneOf<const Value>(
+  values: readonly Value[],
+  later?: { readonly since: number; readonly values: readonly NoInfer<Value>[] },
+): Layout<Value> {
   return {
     write: (to, value) => void to.byte(values.indexOf(value)),
     read: (from) => values[from.choice(values.length)] as Value,
+    ...(later && { needs: (value) => (later.values.includes(value) ? later.since : 1) }),
   };
 }
 
@@ -43,16 +68,30 @@ export function optional<Value>(layout: Layout<Value>): Layout<Value | undefined
   return {
     write: (to, value) => (value === undefined ? void to.byte(0) : layout.write(to.byte(1), value)),
     read: (from) => (from.choice(2) === 0 ? undefined : layout.read(from)),
+    ...(layout.needs && { needs: (value) => (value === undefined ? 1 : needsOf(layout, value)) }),
   };
 }
 
-export function listOf<Item>(layout: Layout<Item>): Layout<readonly Item[]> {
+/** An optional field that a later version has added to a released layout. Older formats have no byte for it. */
+export function added<Value>(since: number, layout: Layout<Value>): Layout<Value | undefined> {
+  const field = optional(layout);
+  return {
+    write: (to, value) => (to.format < since ? undefined : field.write(to, value)),
+    read: (from) => (from.format < since ? undefined : field.read(from)),
+    needs: (value) => (value === undefined ? 1 : Math.max(since, needsOf(layout, value))),
+  };
+}
+
+export function listOf<Item>(layout: Layout<Item>, lengthMax: number = LIST_MAX): Layout<readonly Item[]> {
   return {
     write(to, items) {
       to.integer(items.length);
       for (const item of items) layout.write(to, item);
     },
-    read: (from) => Array.from({ length: from.integer(LIST_MAX) }, () => layout.read(from)),
+    read: (from) => Array.from({ length: from.integer(lengthMax) }, () => layout.read(from)),
+    ...(layout.needs && {
+      needs: (items) => items.reduce((most, item) => Math.max(most, needsOf(layout, item)), 1),
+    }),
   };
 }
 
@@ -61,6 +100,7 @@ type Fields<Value> = { readonly [Name in keyof Required<Value>]: Layout<Value[Na
 /** Fields in the order given. The compiler asks for each field of the type. */
 export function fieldsOf<Value>(layouts: NoInfer<Fields<Value>>): Layout<Value> {
   const names = Object.keys(layouts) as (keyof Value)[];
+  const growing = names.filter((name) => layouts[name].needs !== undefined);
   return {
     write(to, value) {
       for (const name of names) layouts[name].write(to, value[name]);
@@ -73,7 +113,16 @@ export function fieldsOf<Value>(layouts: NoInfer<Fields<Value>>): Layout<Value> 
       }
       return value as Value;
     },
+    ...(growing.length > 0 && {
+      needs: (value) =>
+        growing.reduce((most, name) => Math.max(most, needsOf(layouts[name], value[name])), 1),
+    }),
   };
+}
+
+/** The first version of the book that knows all parts of the value. */
+export function needsOf<Value>(layout: Layout<Value>, value: Value): number {
+  return layout.needs?.(value) ?? 1;
 }
 
 export const flag: Layout<boolean> = oneOf([false, true]);
@@ -83,3 +132,6 @@ export const money: Layout<MinorUnits> = whole();
 export const time: Layout<UnixMillis> = whole();
 export const gameId: Layout<GameId> = whole();
 export const userId: Layout<UserId> = text(WORD_MAX);
+
+export const label: Layout<string> = text(LABEL_MAX);
+export const word: Layout<string> = text(WORD_MAX);

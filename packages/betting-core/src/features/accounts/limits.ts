@@ -1,14 +1,14 @@
 // Which limits hold for an account now, and whether an amount would pass one.
 
-import type { Limits } from "../../commands.ts";
+import { CAUSE } from "../../base/codes.ts";
 import { DEPOSITS_MAX } from "../../base/money.ts";
 import type { LimitKind, RejectionOf } from "../../base/rejections.ts";
-import type { LimitsRecord } from "../../state/tables/accounts-table.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { CAUSE } from "../../base/codes.ts";
 import { type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
+import type { Limits } from "../../base/values.ts";
+import type { BookState } from "../../state/book-state.ts";
 import type { Owed } from "../../state/settlements/pending-settlements.ts";
 import { owedTo } from "../../state/settlements/unwritten-rows.ts";
+import type { LimitsRecord } from "../../state/tables/accounts-table.ts";
 import { type Gain, LimitUsage } from "./limit-usage.ts";
 import { DAY_MS, LIMIT_WINDOWS } from "./limit-windows.ts";
 

@@ -1,33 +1,49 @@
 // Opens an account, with the welcome balance paid by the house.
 
-import type { OpenAccount } from "../../commands.ts";
-import { WELCOME_DEBT_MAX } from "../../base/money.ts";
-import type { AcceptedOutcome } from "../../outcomes.ts";
-import { credit } from "../../state/settlements/write-rows.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { fieldsOf } from "../../base/bytes/layout.ts";
 import { CAUSE } from "../../base/codes.ts";
-import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
+import { WELCOME_DEBT_MAX } from "../../base/money.ts";
+import type { UserId } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { credit } from "../../state/settlements/write-rows.ts";
+import { booked, type Booked, type Changed } from "../../state/views/answers.ts";
 import { STAKE_FIRST } from "./locked-gifts.ts";
 
-export function openAccount(state: BookState, command: OpenAccount): AcceptedOutcome<"openAccount"> {
-  const existing = state.accounts.find(command.actor);
-  const account = existing === 0 ? openAccountFor(state, command.actor) : existing;
-  // A repeat rebuilds its answer from the newest ledger row, so that row must be written.
-  if (!state.settlements.isEmpty) credit(state, account);
-  if (existing === 0) {
-    state.emitBalance(account, "welcome");
-    state.emitBook();
-  }
-  const seq = state.accounts.lastPosting.get(account);
-  state.reference = seq;
-  return {
-    status: "accepted",
-    type: "openAccount",
-    balance: trusted<MinorUnits>(state.accounts.balance.get(account)),
-    seq: trusted<Sequence>(seq),
-    changed: existing === 0,
-  };
+/** Opens the actor's account. Any other command of a new user does so implicitly, if it is accepted. */
+export interface OpenAccount extends Envelope {
+  readonly type: "openAccount";
 }
+
+export const openAccount: Declaration<OpenAccount, Booked & Changed, false> = {
+  type: "openAccount",
+  since: 1,
+  actor: "customer",
+  body: fieldsOf({}),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const existing = state.accounts.find(command.actor);
+    const account = existing === 0 ? openAccountFor(state, command.actor) : existing;
+    // A repeat rebuilds its answer from the newest ledger row, so that row must be written.
+    if (!state.settlements.isEmpty) credit(state, account);
+    if (existing === 0) {
+      state.emitBalance(account, "welcome");
+      state.emitBook();
+    }
+    return state.accounts.lastPosting.get(account);
+  },
+
+  answer: (state, command, decided) => ({
+    ...booked(state, command, decided),
+    changed: state.ledger.isWrittenBy(decided.reference, decided.index),
+  }),
+};
 
 /** The user's balance, or the welcome gift if the account is not open yet. */
 export function balanceOrWelcome(state: BookState, account: number): number {

@@ -1,46 +1,81 @@
 // Replaces a user's limits. Tighter limits hold at once, looser ones after 24 hours. Self-exclusion is never shortened.
 // A request that changes nothing stores nothing.
 
-import type { Limits, LimitWindows, SetLimits } from "../../commands.ts";
-import type { AcceptedOutcome } from "../../outcomes.ts";
+import { fieldsOf, wholeOrNone } from "../../base/bytes/layout.ts";
 import type { LimitKind } from "../../base/rejections.ts";
+import { AMOUNT_MAX, type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
+import type { Envelope, Limits, LimitWindows } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
 import type { LimitsRecord } from "../../state/tables/accounts-table.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { trusted, type UnixMillis } from "../../base/units.ts";
-import { limitsView } from "./limits-view.ts";
+import type { Changed } from "../../state/views/answers.ts";
+import type { LimitsView } from "../../views.ts";
 import { DAY_MS, LIMIT_WINDOWS } from "./limit-windows.ts";
+import { limitsView } from "./limits-view.ts";
 import { laterOf, limitsAt } from "./limits.ts";
 import { accountOf } from "./open-account.ts";
 
 /** The reference of a request that changed nothing. */
-export const UNCHANGED = 1;
+const UNCHANGED = 1;
 const LIMIT_KINDS: readonly LimitKind[] = ["deposit", "stake", "loss"];
 
-export function setLimits(state: BookState, command: SetLimits): AcceptedOutcome<"setLimits"> {
-  const existing = state.accounts.find(command.actor);
-  const account = accountOf(state, command.actor);
-  if (existing === 0) {
-    state.emitBalance(account, "welcome");
-    state.emitBook();
-  }
-  const before = limitsAt(state.accounts.limits.get(account), state.at);
-  const after = replaced(before, canonical(command.limits), state.at);
-  // Both have their fields in the same order.
-  const changed = existing === 0 || JSON.stringify(after) !== JSON.stringify(before);
-  if (changed) {
-    state.accounts.setLimits(account, after);
-    state.note("setLimits", {
-      actor: command.actor,
-      userId: command.actor,
-      before: { limits: before.current },
-      after: {
-        limits: after.current,
-        ...(after.pending === undefined ? {} : { pending: after.pending.limits }),
-      },
-    });
-  } else state.reference = UNCHANGED;
-  return { status: "accepted", type: "setLimits", limits: limitsView(after, state.at), changed };
+/** Replaces the actor's limits as a whole. Tighter limits hold at once, looser ones after 24 hours. */
+export interface SetLimits extends Envelope {
+  readonly type: "setLimits";
+  readonly limits: Limits;
 }
+
+const bound = wholeOrNone<MinorUnits>(AMOUNT_MAX);
+const windows = fieldsOf<LimitWindows>({ day: bound, week: bound, month: bound });
+
+export const setLimits: Declaration<SetLimits, Changed & { readonly limits: LimitsView }> = {
+  type: "setLimits",
+  since: 1,
+  actor: "customer",
+  body: fieldsOf({
+    limits: fieldsOf<Limits>({
+      deposit: windows,
+      stake: windows,
+      loss: windows,
+      excludedUntil: wholeOrNone(),
+    }),
+  }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const existing = state.accounts.find(command.actor);
+    const account = accountOf(state, command.actor);
+    if (existing === 0) {
+      state.emitBalance(account, "welcome");
+      state.emitBook();
+    }
+    const before = limitsAt(state.accounts.limits.get(account), state.at);
+    const after = replaced(before, canonical(command.limits), state.at);
+    // Both have their fields in the same order.
+    const changed = existing === 0 || JSON.stringify(after) !== JSON.stringify(before);
+    if (changed) {
+      state.accounts.setLimits(account, after);
+      state.note("setLimits", {
+        actor: command.actor,
+        userId: command.actor,
+        before: { limits: before.current },
+        after: {
+          limits: after.current,
+          ...(after.pending === undefined ? {} : { pending: after.pending.limits }),
+        },
+      });
+    }
+    return changed ? 0 : UNCHANGED;
+  },
+
+  answer: ({ accounts, at }, { actor }, { reference }) => ({
+    limits: limitsView(accounts.limits.get(accounts.find(actor)), at),
+    changed: reference !== UNCHANGED,
+  }),
+};
 
 function replaced(before: LimitsRecord, asked: Limits, at: number): LimitsRecord {
   const excludedUntil = laterOf(before.current.excludedUntil, asked.excludedUntil);

@@ -1,31 +1,49 @@
 // Pays money out of an account. Self-exclusion never blocks a withdrawal.
 
-import type { Withdraw } from "../../commands.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { rejected } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { someAmount } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf } from "../../base/bytes/layout.ts";
 import { CAUSE } from "../../base/codes.ts";
-import { type MinorUnits, type Sequence, trusted } from "../../base/units.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { type MinorUnits, trusted } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { booked, type Booked } from "../../state/views/answers.ts";
 import { accountOf, balanceOrWelcome } from "./open-account.ts";
 
-export function withdraw(state: BookState, command: Withdraw): Outcome<"withdraw"> {
-  const existing = state.accounts.find(command.actor);
-  const amount: number = command.amount;
-  if (payableTo(state, existing) < amount) return rejected(tooLittleToWithdraw(state, existing));
-  const account = accountOf(state, command.actor);
-  const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
-  state.counters.withdrawals += amount;
-  state.reference = seq;
-  state.emitBalance(account, "withdrawal");
-  if (existing === 0) state.emitBook();
-  return {
-    status: "accepted",
-    type: "withdraw",
-    balance: trusted<MinorUnits>(state.accounts.balance.get(account)),
-    seq: trusted<Sequence>(seq),
-  };
+export interface Withdraw extends Envelope {
+  readonly type: "withdraw";
+  readonly amount: MinorUnits;
 }
+
+export const withdraw: Declaration<Withdraw, Booked, false> = {
+  type: "withdraw",
+  since: 1,
+  actor: "customer",
+  body: fieldsOf({ amount: someAmount }),
+  keyLifetime: "permanent",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const existing = state.accounts.find(command.actor);
+    const amount: number = command.amount;
+    if (payableTo(state, existing) < amount) return tooLittleToWithdraw(state, existing);
+    const account = accountOf(state, command.actor);
+    const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
+    state.counters.withdrawals += amount;
+    state.emitBalance(account, "withdrawal");
+    if (existing === 0) state.emitBook();
+    return seq;
+  },
+
+  answer: booked,
+
+  refusal: (state, { actor }, code) =>
+    code === "insufficient_balance" ? tooLittleToWithdraw(state, state.accounts.find(actor)) : undefined,
+};
 
 /** @param account 0 for the one that the current command would open */
 export function withdrawableOf(state: BookState, account: number): MinorUnits {
@@ -34,7 +52,7 @@ export function withdrawableOf(state: BookState, account: number): MinorUnits {
   return trusted(Math.max(0, balanceOrWelcome(state, account) - locked));
 }
 
-export function tooLittleToWithdraw(state: BookState, account: number): Rejection {
+function tooLittleToWithdraw(state: BookState, account: number): Rejection {
   return {
     code: "insufficient_balance",
     balance: trusted(balanceOrWelcome(state, account)),

@@ -1,16 +1,18 @@
 // Brings a game at rest back into memory through the log, so that it can be corrected like any other. Its text comes
 // first, then its bets, newest first. The book takes them only if they have the hash that it kept.
 
-import type { RecallGame } from "../../commands.ts";
+import { fieldsOf, flag, gameId, number, optional, text } from "../../base/bytes/layout.ts";
 import { fromBase64, toBase64 } from "../../base/hash/base64.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { invalid } from "../../base/rejected.ts";
 import { type GameId, SYSTEM } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
 import type { RecallPart } from "../../state/archive/archive-table.ts";
 import { KEPT_WORDS, numberIn, writeKept } from "../../state/archive/kept-bets.ts";
 import { decodeRestingGame } from "../../state/archive/resting-game.ts";
 import { IN_MEMORY } from "../../state/archive/resting-places.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
 import { textHashOf } from "./store-segment.ts";
 
 /** Both make an entry of about 100 KB. */
@@ -44,27 +46,55 @@ export function* recallCommands(
   } while (bet !== 0);
 }
 
-/** `changed` says whether the game is back. A part that is not the next one does nothing, so nodes may overlap. */
-export function recallGame(state: BookState, command: RecallGame): Outcome<"recallGame"> {
-  const { type, gameId, part, last, text = "", bets = "" } = command;
-  const { recalling } = state.archive;
-  const earlier = recalling.get(gameId) ?? [];
-  if (!state.games.rests(gameId) || part !== earlier.length)
-    return { status: "accepted", type, changed: false };
-  const parts = [...earlier, { text, bets }];
-  if (!last) {
-    recalling.set(gameId, parts);
-    return { status: "accepted", type, changed: false };
-  }
-  recalling.delete(gameId);
-  const whole = parts.map((each) => each.text).join("");
-  const rows = parts.map((each) => rowsIn(each.bets ?? ""));
-  if (!isIntact(state, gameId, whole, rows))
-    return rejected(invalid("bets", "differ from those that were archived"));
-  bringBack(state, whole, rows);
-  state.reference = 1;
-  return { status: "accepted", type, changed: true };
+/** One part of a game that comes back from the archive. `Archive.recall` makes them. */
+export interface RecallGame extends Envelope {
+  readonly type: "recallGame";
+  readonly gameId: GameId;
+  /** The first one has 0. */
+  readonly part: number;
+  readonly last: boolean;
+  readonly text?: string;
+  readonly bets?: string;
 }
+
+/** `changed` says whether the game is back. A part that is not the next one does nothing, so nodes may overlap. */
+export const recallGame: Declaration<RecallGame, Changed, false> = {
+  type: "recallGame",
+  since: 2,
+  actor: "any",
+  body: fieldsOf({
+    gameId,
+    part: number,
+    last: flag,
+    text: optional(text(131_072)),
+    bets: optional(text(131_072)),
+  }),
+  keyLifetime: "day",
+  isLeaf: false,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { gameId, part, last, text = "", bets = "" } = command;
+    const { recalling } = state.archive;
+    const earlier = recalling.get(gameId) ?? [];
+    if (!state.games.rests(gameId) || part !== earlier.length) return 0;
+    const parts = [...earlier, { text, bets }];
+    if (!last) {
+      recalling.set(gameId, parts);
+      return 0;
+    }
+    recalling.delete(gameId);
+    const whole = parts.map((each) => each.text).join("");
+    const rows = parts.map((each) => rowsIn(each.bets ?? ""));
+    if (!isIntact(state, gameId, whole, rows)) return invalid("bets", "differ from those that were archived");
+    bringBack(state, whole, rows);
+    return 1;
+  },
+
+  answer: changedOrNot,
+};
 
 /** Malformed text gives no rows, and so a wrong hash. */
 function rowsIn(base64: string): Int32Array {

@@ -1,37 +1,66 @@
 // Counts a node's report of a durable file. With a majority for one hash, the segment's rows leave memory.
 
-import { STAKE_FIRST } from "../accounts/locked-gifts.ts";
-import type { StoreSegment } from "../../commands.ts";
-import { DigestSum } from "../../base/hash/digest-sum.ts";
-import { hashHistory } from "../../state/history/tree.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
-import { gameIn } from "../../state/tables/bets-table.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { fieldsOf, listOf, number, time, word } from "../../base/bytes/layout.ts";
 import { CAUSE } from "../../base/codes.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import { invalid } from "../../base/rejected.ts";
 import { TAG } from "../../base/tags.ts";
+import type { UnixMillis } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
 import type { Segment } from "../../state/archive/archive.ts";
 import { shortKeyOf } from "../../state/archive/old-keys.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { hashHistory } from "../../state/history/tree.ts";
+import { gameIn } from "../../state/tables/bets-table.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { STAKE_FIRST } from "../accounts/locked-gifts.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "./plan-segment.ts";
 import { keysOf, leavesToHash, restingTextOf } from "./segment-blocks.ts";
 
-/** `changed` says whether the rows have left. A report of a plan that has changed does not count. */
-export function storeSegment(state: BookState, command: StoreSegment): Outcome<"storeSegment"> {
-  const { type, before, rows, hash, node, voters } = command;
-  if (rows < 1 || rows > SEGMENT_ROWS_MAX)
-    return rejected(invalid("rows", `must be 1 to ${SEGMENT_ROWS_MAX}`));
-  if (before > state.at) return rejected(invalid("before", "must not be in the future"));
-  const { reports } = state.archive;
-  const plan = planSegment(state, before, rows);
-  if (plan?.name !== command.plan) return { status: "accepted", type, changed: false };
-  reports.set(node, hash);
-  const agreeing = new Set(voters.filter((voter) => reports.get(voter) === hash));
-  if (agreeing.size * 2 <= voters.length) return { status: "accepted", type, changed: false };
-  dropRows(state, { ...plan.extent, hash }, plan.games);
-  state.reference = 1;
-  return { status: "accepted", type, changed: true };
+/** A node reports that it has written the next segment of the archive. `SegmentDraft.stored` makes it. */
+export interface StoreSegment extends Envelope {
+  readonly type: "storeSegment";
+  /** The next three say which rows the file has. */
+  readonly before: UnixMillis;
+  readonly rows: number;
+  readonly plan: string;
+  /** Equal for equal files. */
+  readonly hash: string;
+  readonly node: string;
+  /** The rows leave memory when more than half of these have reported the same hash. */
+  readonly voters: readonly string[];
 }
+
+/** `changed` says whether the rows have left. A report of a plan that has changed does not count. */
+export const storeSegment: Declaration<StoreSegment, Changed, false> = {
+  type: "storeSegment",
+  since: 2,
+  actor: "any",
+  body: fieldsOf({ before: time, rows: number, plan: word, hash: word, node: word, voters: listOf(word) }),
+  keyLifetime: "day",
+  isLeaf: false,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { before, rows, hash, node, voters } = command;
+    if (rows < 1 || rows > SEGMENT_ROWS_MAX) return invalid("rows", `must be 1 to ${SEGMENT_ROWS_MAX}`);
+    if (before > state.at) return invalid("before", "must not be in the future");
+    const { reports } = state.archive;
+    const plan = planSegment(state, before, rows);
+    if (plan?.name !== command.plan) return 0;
+    reports.set(node, hash);
+    const agreeing = new Set(voters.filter((voter) => reports.get(voter) === hash));
+    if (agreeing.size * 2 <= voters.length) return 0;
+    dropRows(state, { ...plan.extent, hash }, plan.games);
+    return 1;
+  },
+
+  answer: changedOrNot,
+};
 
 /** The order matters: each step reads rows that a later one drops. */
 function dropRows(state: BookState, segment: Segment, games: readonly GameRecord[]): void {

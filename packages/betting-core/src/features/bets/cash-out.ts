@@ -1,65 +1,97 @@
 // Sells a bet back to the house. The bet and its hedge stay in the game's sums, as if its owner had placed the hedge.
 // O(outcomes²).
 
-import type { CashOut } from "../../commands.ts";
-import { oddsChanged } from "../games/odds-changed.ts";
+import { someBet } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf, oneOf, whole } from "../../base/bytes/layout.ts";
+import { BET_STATUSES, CAUSE, POLICIES } from "../../base/codes.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { type BetId, type MinorUnits, trusted, type UserId } from "../../base/units.ts";
+import type { AcceptPolicy, Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
 import { addHedge } from "../../state/payouts/change-sums.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
-import { statusAt } from "../games/stops.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { betView, fateOf } from "../../state/views/bet-view.ts";
-import { rejected } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { BET_STATUSES, CAUSE } from "../../base/codes.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
+import { booked, type Booked } from "../../state/views/answers.ts";
+import { betView, fateOf } from "../../state/views/bet-view.ts";
 import type { BetStatus } from "../../views.ts";
+import { oddsChanged } from "../games/odds-changed.ts";
+import { statusAt } from "../games/stops.ts";
 import { type Hedge, hedgeOf } from "./hedge.ts";
 import { delayOf } from "./waiting-bets.ts";
 
-export function cashOut(state: BookState, command: CashOut): Outcome<"cashOut"> {
-  const { betId, actor } = command;
-  const offer = cashOutOffer(state, betId, actor, state.at);
-  if ("code" in offer) return rejected(offer);
-  const { price, stakes } = offer;
-  if (!takes(command, price)) {
-    return rejected({ code: "price_changed", currentPrice: trusted<MinorUnits>(price) });
-  }
-
-  const { bets, games, departures, counters } = state;
-  const id = bets.game.get(betId);
-  const own = bets.outcome.get(betId);
-  const stake = bets.stake.get(betId);
-  const { index, at } = state;
-  state.large.remove(games.get(id) as GameRecord, betId);
-  departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
-  const game = games.change(id, (record) => {
-    addHedge(state, record, betId, stakes);
-    record.betCounts[own] = (record.betCounts[own] as number) - 1;
-  });
-  counters.escrow -= price;
-  state.exposeGame(game);
-  const account = state.ownerOf(betId);
-  const seq = state.post(account, CAUSE.payout, betId, price, -stake);
-  state.reference = seq;
-  state.events.push(oddsChanged(game), {
-    type: "betSettled",
-    userId: actor,
-    betId,
-    bet: betView(state, betId),
-  });
-  state.emitBalance(account, "settlement");
-  state.emitBook();
-  return {
-    status: "accepted",
-    type: "cashOut",
-    betId,
-    price: trusted<MinorUnits>(price),
-    balance: trusted<MinorUnits>(state.accounts.balance.get(account)),
-    seq: trusted<Sequence>(seq),
-  };
+/** Sells one of the actor's bets back while its game is open, for what `cashOutPrice` says. */
+export interface CashOut extends Envelope {
+  readonly type: "cashOut";
+  readonly betId: BetId;
+  /** The price that the bettor saw. */
+  readonly price: MinorUnits;
+  /** As with odds: this price and no other, also a higher one, or any. */
+  readonly accept: AcceptPolicy;
 }
+
+export const cashOut: Declaration<
+  CashOut,
+  Booked & { readonly betId: BetId; readonly price: MinorUnits },
+  false
+> = {
+  type: "cashOut",
+  since: 1,
+  actor: "customer",
+  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES) }),
+  keyLifetime: "permanent",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: ({ betId }) => [{ betId }],
+
+  decide(state, command) {
+    const { betId, actor } = command;
+    const offer = cashOutOffer(state, betId, actor, state.at);
+    if ("code" in offer) return offer;
+    const { price, stakes } = offer;
+    if (!takes(command, price)) {
+      return { code: "price_changed", currentPrice: trusted<MinorUnits>(price) };
+    }
+
+    const { bets, games, departures, counters } = state;
+    const id = bets.game.get(betId);
+    const own = bets.outcome.get(betId);
+    const stake = bets.stake.get(betId);
+    const { index, at } = state;
+    state.large.remove(games.get(id) as GameRecord, betId);
+    departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
+    const game = games.change(id, (record) => {
+      addHedge(state, record, betId, stakes);
+      record.betCounts[own] = (record.betCounts[own] as number) - 1;
+    });
+    counters.escrow -= price;
+    state.exposeGame(game);
+    const account = state.ownerOf(betId);
+    const seq = state.post(account, CAUSE.payout, betId, price, -stake);
+    state.events.push(oddsChanged(game), {
+      type: "betSettled",
+      userId: actor,
+      betId,
+      bet: betView(state, betId),
+    });
+    state.emitBalance(account, "settlement");
+    state.emitBook();
+    return seq;
+  },
+
+  answer: (state, command, decided) => ({
+    betId: command.betId,
+    price: trusted(state.ledger.amountOf(decided.reference)),
+    ...booked(state, command, decided),
+  }),
+
+  refusal(state, { betId, actor }, code) {
+    if (code !== "price_changed") return undefined;
+    const offer = cashOutOffer(state, betId, actor, state.at);
+    return { code, currentPrice: "code" in offer ? null : trusted<MinorUnits>(offer.price) };
+  },
+};
 
 /** What the bet can be sold for at that time, or why it cannot. */
 export function cashOutOffer(state: BookState, bet: number, user: UserId, at: number): Hedge | Rejection {

@@ -1,54 +1,89 @@
 // Voids a single bet: it never stood, and its stake goes back or is taken again at other odds.
 
-import type { VoidBet } from "../../commands.ts";
-import { strategyOf } from "../../state/payouts/market-prices.ts";
-import { stands } from "../../state/payouts/standing.ts";
+import { force, secondField, someBet, twoParts } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf, reason, whole } from "../../base/bytes/layout.ts";
 import { payoutOf } from "../../base/money.ts";
-import type { AcceptedOutcome, Outcome } from "../../outcomes.ts";
 import { present } from "../../base/present.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { type BetId, type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Body, Declaration } from "../../dispatch/declaration.ts";
 import { POOL_MAX } from "../../pricing/parameters.ts";
 import { isQuotable } from "../../pricing/quoted.ts";
-import { betView, gameOfBet } from "../../state/views/bet-view.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import type { BookState } from "../../state/book-state.ts";
+import { strategyOf } from "../../state/payouts/market-prices.ts";
+import { stands } from "../../state/payouts/standing.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import { type BetId, type MinorUnits, type Odds, ODDS_SCALE } from "../../base/units.ts";
-import { beingDrawn, closedToVoids, voidAll } from "./voiding.ts";
+import type { Changed } from "../../state/views/answers.ts";
+import { betView, gameOfBet } from "../../state/views/bet-view.ts";
+import { beingDrawn, closedToVoids, excessOfVoiding, voidAll } from "./voiding.ts";
 
-export function voidBet(state: BookState, command: VoidBet): Outcome<"voidBet"> {
-  const { type, actor, betId, reason, force, odds } = command;
-  if (betId > state.bets.count) return rejected({ code: "bet_not_found", betId });
-  const game = gameOfBet(state, betId);
-  const { status, gameId, userId, stake, odds: oddsBefore } = betView(state, betId);
-  if (status === "cashedOut") return rejected({ code: "bet_closed", betStatus: status });
-  if (!stands(state, game, betId)) return voidedBet(state, betId, false);
-  const refusal = closedToVoids(state, game) ?? beingDrawn(state, game) ?? oddsFault(game, stake, odds);
-  const audit = refusal ?? voidAll(state, { game, bets: [betId], odds }, force);
-  if ("code" in audit) return rejected(audit);
-
-  const before = { betId, status, ...audit.before };
-  const after = { betId, status: "void", ...audit.after };
-  state.note(type, {
-    actor,
-    gameId,
-    userId,
-    reason,
-    before: odds === undefined ? before : { ...before, odds: oddsBefore / ODDS_SCALE },
-    after: odds === undefined ? after : { ...after, odds: odds / ODDS_SCALE, replacedBy: state.bets.count },
-  });
-  return voidedBet(state, betId, true);
+/** Voids one bet; at version 2 also after the result. */
+export interface VoidBet extends Envelope {
+  readonly type: "voidBet";
+  readonly betId: BetId;
+  readonly reason: string;
+  /** Proceeds even if the game may then cost the house more than its margin. */
+  readonly force?: boolean;
+  /** Takes the stake again at these odds, as a new bet. */
+  readonly odds?: Odds;
 }
 
-export function voidedBet(state: BookState, betId: BetId, changed: boolean): AcceptedOutcome<"voidBet"> {
-  return {
-    status: "accepted",
+export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; readonly replacedBy?: BetId }> =
+  {
     type: "voidBet",
-    betId,
-    changed,
-    ...present("replacedBy", betView(state, betId).replacedBy),
+    since: 1,
+    actor: "any",
+    body: twoParts<Body<VoidBet>, Omit<Body<VoidBet>, "odds">, Pick<VoidBet, "odds">>(
+      fieldsOf({ betId: someBet, reason, force }),
+      fieldsOf({ odds: secondField(whole<Odds>()) }),
+      ({ odds }) => odds !== undefined,
+    ),
+    keyLifetime: "day",
+    isLeaf: true,
+    audited: true,
+    houseCause: "adjustment",
+    subjects: ({ betId }) => [{ betId }],
+
+    decide(state, command) {
+      const { type, actor, betId, reason, force, odds } = command;
+      if (betId > state.bets.count) return { code: "bet_not_found", betId };
+      const game = gameOfBet(state, betId);
+      const { status, gameId, userId, stake, odds: oddsBefore } = betView(state, betId);
+      if (status === "cashedOut") return { code: "bet_closed", betStatus: status };
+      if (!stands(state, game, betId)) return 0;
+      const refusal = closedToVoids(state, game) ?? beingDrawn(state, game) ?? oddsFault(game, stake, odds);
+      const audit = refusal ?? voidAll(state, { game, bets: [betId], odds }, force);
+      if ("code" in audit) return audit;
+
+      const before = { betId, status, ...audit.before };
+      const after = { betId, status: "void", ...audit.after };
+      state.note(type, {
+        actor,
+        gameId,
+        userId,
+        reason,
+        before: odds === undefined ? before : { ...before, odds: oddsBefore / ODDS_SCALE },
+        after:
+          odds === undefined ? after : { ...after, odds: odds / ODDS_SCALE, replacedBy: state.bets.count },
+      });
+      return 1;
+    },
+
+    answer: (state, { betId }, { reference }) => ({
+      betId,
+      changed: reference === 1,
+      ...present("replacedBy", betView(state, betId).replacedBy),
+    }),
+
+    refusal(state, { betId, odds }, code) {
+      if (code !== "margin_exceeded") return undefined;
+      const game = gameOfBet(state, betId);
+      // Version 1 tests the outcomes, also once there is a result.
+      const tested = state.version === 1 ? { ...game, result: null } : game;
+      return { code, excess: trusted(excessOfVoiding(state, { game: tested, bets: [betId], odds })) };
+    },
   };
-}
 
 function oddsFault(game: GameRecord, stake: MinorUnits, odds: Odds | undefined): Rejection | undefined {
   if (odds === undefined) return undefined;

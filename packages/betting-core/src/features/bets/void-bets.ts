@@ -1,14 +1,14 @@
 // Voids all bets that a game took in a span of time, such as those after a goal.
 
 import { fieldsOf, flag, gameId, optional, reason, time } from "../../base/bytes/layout.ts";
-import type { Envelope } from "../../commands.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { stands } from "../../state/payouts/standing.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
 import { invalid } from "../../base/rejected.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
 import { type GameId, type MinorUnits, trusted, type UnixMillis } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { stands } from "../../state/payouts/standing.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
 import { beingDrawn, closedToVoids, excessOfVoiding, stakesOf, voidAll } from "./voiding.ts";
 
 const VOIDED_MAX = 1_000;
@@ -34,7 +34,11 @@ export interface BetsVoided {
 export const voidBets: Declaration<VoidBets, BetsVoided> = {
   type: "voidBets",
   since: 2,
+  actor: "any",
   body: fieldsOf({ gameId, from: time, until: optional(time), reason, force: optional(flag) }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
   houseCause: "adjustment",
   subjects: ({ gameId }) => [{ gameId }],
 

@@ -116,7 +116,6 @@ export function voidAll(
   state.exposeGame(changed);
   state.events.push(oddsChanged(changed));
   state.emitBook();
-  state.reference = 1;
   const after = { refunded: stakesOf(state, bets), ...overridden(excess, beyondMargin) };
   return late === true
     ? { before: { house }, after: { ...after, house: counters.house } }

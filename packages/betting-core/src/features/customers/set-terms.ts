@@ -1,12 +1,12 @@
 // Replaces a customer's terms.
 
 import { fieldsOf, money, number, optional, reason, userId } from "../../base/bytes/layout.ts";
-import type { Envelope } from "../../commands.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
 import { present } from "../../base/present.ts";
-import { isIntegerIn } from "../../pricing/parameters.ts";
 import { invalid } from "../../base/rejected.ts";
 import { AMOUNT_MAX, BASIS_POINTS, type UserId } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { isIntegerIn } from "../../pricing/parameters.ts";
 import type { CustomerTerms } from "./terms.ts";
 
 /** Replaces a customer's terms as a whole. */
@@ -19,7 +19,11 @@ export interface SetTerms extends Envelope, CustomerTerms {
 export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; readonly changed: boolean }> = {
   type: "setTerms",
   since: 2,
+  actor: "any",
   body: fieldsOf({ userId, stakeMax: optional(money), shareBp: optional(number), reason }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
   houseCause: null,
   subjects: () => [],
 

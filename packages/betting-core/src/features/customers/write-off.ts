@@ -1,12 +1,12 @@
 // The house pays a customer's whole debt.
 
 import { fieldsOf, reason, userId } from "../../base/bytes/layout.ts";
-import type { Envelope } from "../../commands.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
-import { invalid } from "../../base/rejected.ts";
-import { credit } from "../../state/settlements/write-rows.ts";
 import { CAUSE } from "../../base/codes.ts";
+import { invalid } from "../../base/rejected.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { credit } from "../../state/settlements/write-rows.ts";
 
 /** The house pays a customer's whole debt. */
 export interface WriteOff extends Envelope {
@@ -25,7 +25,11 @@ export interface WrittenOff {
 export const writeOff: Declaration<WriteOff, WrittenOff> = {
   type: "writeOff",
   since: 2,
+  actor: "any",
   body: fieldsOf({ userId, reason }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
   houseCause: "adjustment",
   subjects: () => [],
 

@@ -2,50 +2,77 @@
 // Any user may send a seed, because its commitment proves it. Parties keep their seeds until then: a seed stored on a
 // node would be known to the house, which runs the nodes.
 
-import type { RevealSeed } from "../../commands.ts";
+import { someGame } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf, word } from "../../base/bytes/layout.ts";
 import { invariant } from "../../base/errors.ts";
-import { settleGame } from "../games/settle-game.ts";
 import { fromHex, toHex } from "../../base/hash/hex.ts";
 import { sha256 } from "../../base/hash/sha256.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { rejected } from "../../base/rejected.ts";
+import { isRefusal } from "../../base/rejected.ts";
+import { type GameId, outcomeKey, trusted, type UnixMillis } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { DrawRecord } from "../../state/tables/draws-table.ts";
-import { outcomeKey, trusted, type UnixMillis } from "../../base/units.ts";
+import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
+import { settle } from "../games/settle-game.ts";
 import { drawResult } from "./draw-result.ts";
 import { weightsOf } from "./weights.ts";
 
-export function revealSeed(state: BookState, command: RevealSeed): Outcome<"revealSeed"> {
-  const { gameId, seed } = command;
-  const type = "revealSeed";
-  const game = state.games.get(gameId);
-  if (game === undefined) return rejected({ code: "game_not_found", gameId });
-  const draw = state.draws.get(gameId);
-  const bytes = fromHex(seed);
-  const commitment = bytes === undefined ? "" : toHex(sha256(bytes));
-  if (draw === undefined || !draw.commitments.includes(commitment)) return rejected({ code: "unknown_seed" });
-  if (draw.seeds.includes(seed)) return { status: "accepted", type, gameId, changed: false };
-  if (game.status !== "closed") return rejected({ code: "wrong_status", gameStatus: game.status });
-  if (state.at >= draw.revealBy) {
-    return rejected({ code: "reveal_too_late", revealBy: trusted<UnixMillis>(draw.revealBy) });
-  }
-
-  const seeds = draw.commitments.map((each, at) => (each === commitment ? seed : (draw.seeds[at] ?? null)));
-  state.draws.put({ ...draw, seeds });
-  state.note(type, {
-    actor: command.actor,
-    gameId,
-    before: { revealed: revealed(draw.seeds) },
-    after: { revealed: revealed(seeds), commitments: seeds.length },
-  });
-  if (!seeds.includes(null)) {
-    const winner = outcomeKey(resultOf(state, { ...draw, seeds }));
-    const settled = settleGame(state, { type: "settleGame", actor: command.actor, gameId, winner });
-    invariant(settled.status === "accepted", "a closed game takes its drawn result");
-  }
-  state.reference = 1;
-  return { status: "accepted", type, gameId, changed: true };
+/** Reveals a seed of a closed game's draw. Anyone who knows the seed may send it. The last seed settles the game. */
+export interface RevealSeed extends Envelope {
+  readonly type: "revealSeed";
+  readonly gameId: GameId;
+  /** 32 bytes in 64 lower-case hexadecimal digits. */
+  readonly seed: string;
 }
+
+export const revealSeed: Declaration<RevealSeed, GameChanged> = {
+  type: "revealSeed",
+  since: 1,
+  actor: "any",
+  body: fieldsOf({ gameId: someGame, seed: word }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: ({ gameId }) => [{ gameId }],
+
+  decide(state, command) {
+    const { gameId, seed } = command;
+    const type = "revealSeed";
+    const game = state.games.get(gameId);
+    if (game === undefined) return { code: "game_not_found", gameId };
+    const draw = state.draws.get(gameId);
+    const bytes = fromHex(seed);
+    const commitment = bytes === undefined ? "" : toHex(sha256(bytes));
+    if (draw === undefined || !draw.commitments.includes(commitment)) return { code: "unknown_seed" };
+    if (draw.seeds.includes(seed)) return 0;
+    if (game.status !== "closed") return { code: "wrong_status", gameStatus: game.status };
+    if (state.at >= draw.revealBy) {
+      return { code: "reveal_too_late", revealBy: trusted<UnixMillis>(draw.revealBy) };
+    }
+
+    const seeds = draw.commitments.map((each, at) => (each === commitment ? seed : (draw.seeds[at] ?? null)));
+    state.draws.put({ ...draw, seeds });
+    state.note(type, {
+      actor: command.actor,
+      gameId,
+      before: { revealed: revealed(draw.seeds) },
+      after: { revealed: revealed(seeds), commitments: seeds.length },
+    });
+    if (!seeds.includes(null)) {
+      const winner = outcomeKey(resultOf(state, { ...draw, seeds }));
+      const settled = settle(state, { type: "settleGame", actor: command.actor, gameId, winner });
+      invariant(!isRefusal(settled), "a closed game takes its drawn result");
+    }
+    return 1;
+  },
+
+  answer: gameChanged,
+
+  refusal: ({ draws }, { gameId }, code) =>
+    code === "reveal_too_late" ? { code, revealBy: trusted(draws.get(gameId)?.revealBy ?? 0) } : undefined,
+};
 
 function resultOf(state: BookState, { game: gameId, seeds, closing }: DrawRecord): number {
   const game = state.games.get(gameId);

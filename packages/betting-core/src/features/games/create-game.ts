@@ -1,21 +1,8 @@
 // Opens a game: prices it, and escrows from the house the most that it may lose on it.
 
-import type { CreateGame } from "../../commands.ts";
-import { faultOf, openDraw } from "./open-draw.ts";
-import {
-  type FieldFault,
-  kindFault,
-  type MarketKind,
-  normalKind,
-  placesOf,
-} from "../../markets/market-kind.ts";
-import { quote } from "../../state/odds-history/quote.ts";
-import type { Outcome } from "../../outcomes.ts";
 import { present } from "../../base/present.ts";
-import { strategyNamed } from "../../pricing/strategies.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { emptyGame, type GameRecord, type GameText, NONE, STOP } from "../../state/tables/game-record.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
 import {
   type GameId,
   type MinorUnits,
@@ -23,8 +10,27 @@ import {
   OUTCOMES_MIN,
   ROWS_MAX,
   trusted,
+  type UnixMillis,
 } from "../../base/units.ts";
+import type { Category, Draw, Envelope, Pricing } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import {
+  type FieldFault,
+  kindFault,
+  type MarketKind,
+  type MarketType,
+  normalKind,
+  placesOf,
+} from "../../markets/market-kind.ts";
+import { strategyNamed } from "../../pricing/strategies.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { quote } from "../../state/odds-history/quote.ts";
+import { emptyGame, type GameRecord, type GameText, NONE, STOP } from "../../state/tables/game-record.ts";
+import { gameMovement, numberOf } from "../../state/views/house-movement.ts";
+import { rulesOf } from "../house/rules.ts";
+import { gameLayout } from "./game-layout.ts";
 import { gamePricing } from "./game-pricing.ts";
+import { faultOf, openDraw } from "./open-draw.ts";
 import { hasPassed } from "./stops.ts";
 
 /** A game that has passed all tests. */
@@ -35,24 +41,69 @@ export interface NewGame
   readonly fixture: number;
 }
 
-export function createGame(state: BookState, command: CreateGame): Outcome<"createGame"> {
-  const planned = planGame(state, command);
-  if ("path" in planned) return rejected(invalid(planned.path, planned.message));
-  const { margin } = planned.pricing;
-  const house = freeMoneyOf(state);
-  if (house < margin) return rejected({ code: "house_underfunded", house, margin });
-
-  const gameId = trusted<GameId>(openGame(state, planned).text.id);
-  if (command.draw !== undefined) openDraw(state, gameId, command.draw);
-  state.reference = gameId;
-  state.note("createGame", { actor: command.actor, gameId, after: { status: "open", margin } });
-  state.emitBook();
-  return { status: "accepted", type: "createGame", gameId };
+export interface CreateGame extends Envelope {
+  readonly type: "createGame";
+  /** 1–200 characters of text. */
+  readonly question: string;
+  readonly category: Category;
+  /** Labels of 2–32 outcomes, each 1–200 characters of text. */
+  readonly outcomes: readonly string[];
+  readonly startsAt?: UnixMillis;
+  /** From then on no bets; the leader's next tick closes the game. */
+  readonly closesAt?: UnixMillis;
+  /** At version 2 the rules fill in what it leaves out, and `odds` make the game `quoted`. */
+  readonly pricing: Partial<Pricing>;
+  /** Only `outright`: other types need a fixture. */
+  readonly marketType?: MarketType;
+  /** The places of an outright, in quarters like all lines: 12 for three. */
+  readonly line?: number;
+  /** Virtual games only: the result is drawn, not chosen. Absent: an admin settles it. */
+  readonly draw?: Draw;
 }
+
+export const createGame: Declaration<CreateGame, { readonly gameId: GameId }> = {
+  type: "createGame",
+  since: 1,
+  actor: "any",
+  body: gameLayout,
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: (_state, row) => gameMovement("margin", row, 0 - numberOf(row.after, "margin")),
+  subjects: () => [],
+
+  decide(state, command) {
+    const planned = planGame(state, command);
+    if ("path" in planned) return invalid(planned.path, planned.message);
+    const { margin } = planned.pricing;
+    const house = freeMoneyOf(state);
+    if (house < margin) return { code: "house_underfunded", house, margin };
+
+    const gameId = trusted<GameId>(openGame(state, planned).text.id);
+    if (command.draw !== undefined) openDraw(state, gameId, command.draw);
+    state.note("createGame", { actor: command.actor, gameId, after: { status: "open", margin } });
+    state.emitBook();
+    return gameId;
+  },
+
+  answer: (_state, _command, { reference }) => ({ gameId: trusted(reference) }),
+
+  refusal: (state, command, code) =>
+    code === "house_underfunded" ? underfunded(state, [command]) : undefined,
+};
 
 /** The house money that may back new games. From version 2 on, what customers owe does not count. */
 export function freeMoneyOf({ version, counters, accounts }: BookState): MinorUnits {
   return trusted(counters.house - (version === 1 ? 0 : accounts.debts));
+}
+
+/** The refusal of games whose margins the house cannot pay. */
+export function underfunded(state: BookState, games: readonly Pick<CreateGame, "pricing">[]): Rejection {
+  const margin = games.reduce(
+    (sum, { pricing }) => sum + (pricing.margin ?? rulesOf(state).pricing.margin),
+    0,
+  );
+  return { code: "house_underfunded", house: freeMoneyOf(state), margin: trusted(margin) };
 }
 
 /** Adds the game and escrows its margin. Audit log and `bookChanged` are the caller's. */

@@ -1,7 +1,6 @@
 // The pricing of a new game: what it asks for, the defaults of the book, and whether the two together are allowed.
 
-import type { Pricing } from "../../commands.ts";
-import { rulesOf } from "../house/rules.ts";
+import type { Pricing } from "../../base/values.ts";
 import { isArbitrage } from "../../markets/arbitrage.ts";
 import { defaultPushBp, hasQuarterLine, type MarketKind, placesOf } from "../../markets/market-kind.ts";
 import { filledPricing } from "../../pricing/filled-pricing.ts";
@@ -11,6 +10,7 @@ import { strategyNamed } from "../../pricing/strategies.ts";
 import type { PricingFault } from "../../pricing/strategy.ts";
 import { explainUnsafePricing, type UnsafePricing } from "../../pricing/sure-win.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { rulesOf } from "../house/rules.ts";
 
 export function gamePricing(
   state: BookState,

@@ -1,7 +1,8 @@
 // Validates and stores the draw of a new game.
 
-import type { CreateGame, Draw } from "../../commands.ts";
+import type { Draw } from "../../base/values.ts";
 import type { BookState } from "../../state/book-state.ts";
+import type { CreateGame } from "./create-game.ts";
 
 /** The house and at least one other party, or the house could choose the result. */
 const PARTIES_MIN = 2;

@@ -1,44 +1,71 @@
 // Gives a game without a result new times, and opens it if it is closed.
 
-import type { RescheduleGame } from "../../commands.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
+import { fieldsOf, gameId, optional, reason, time } from "../../base/bytes/layout.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { GameId, UnixMillis } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { type GameRecord, type GameText, NONE, STOP } from "../../state/tables/game-record.ts";
+import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import type { AuditFacts } from "../../views.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { hasPassed, reopenGame } from "./stops.ts";
 
 type Times = Pick<GameText, "startsAt" | "closesAt">;
 
-export function rescheduleGame(state: BookState, command: RescheduleGame): Outcome<"rescheduleGame"> {
-  const { type, gameId, actor, reason } = command;
-  const game = state.games.get(gameId);
-  if (game === undefined) return rejected({ code: "game_not_found", gameId });
-  if (game.result !== null) return rejected({ code: "wrong_status", gameStatus: game.status });
-  const closesAt = command.closesAt ?? command.startsAt ?? NONE;
-  if (hasPassed(closesAt, state.at)) {
-    return rejected(invalid(command.closesAt === undefined ? "startsAt" : "closesAt", "has passed"));
-  }
-  const before = auditOf(game);
-  const changed = moveGame(
-    state,
-    game,
-    { startsAt: command.startsAt ?? game.text.startsAt, closesAt },
-    STOP.hand,
-  );
-  if (changed) {
-    state.note(type, {
-      actor,
-      gameId,
-      reason,
-      before,
-      after: auditOf(state.games.get(gameId) as GameRecord),
-    });
-    state.reference = 1;
-  }
-  return { status: "accepted", type, gameId, changed };
+/** Gives a game without a result new times, and opens it if it is closed. */
+export interface RescheduleGame extends Envelope {
+  readonly type: "rescheduleGame";
+  readonly gameId: GameId;
+  readonly startsAt?: UnixMillis;
+  /** Default: the new `startsAt`, or none. */
+  readonly closesAt?: UnixMillis;
+  readonly reason: string;
 }
+
+export const rescheduleGame: Declaration<RescheduleGame, GameChanged> = {
+  type: "rescheduleGame",
+  since: 2,
+  actor: "any",
+  body: fieldsOf({ gameId, startsAt: optional(time), closesAt: optional(time), reason }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: ({ gameId }) => [{ gameId }],
+
+  decide(state, command) {
+    if (state.draws.get(command.gameId) !== undefined) return { code: "drawn_game" };
+    const { type, gameId, actor, reason } = command;
+    const game = state.games.get(gameId);
+    if (game === undefined) return { code: "game_not_found", gameId };
+    if (game.result !== null) return { code: "wrong_status", gameStatus: game.status };
+    const closesAt = command.closesAt ?? command.startsAt ?? NONE;
+    if (hasPassed(closesAt, state.at)) {
+      return invalid(command.closesAt === undefined ? "startsAt" : "closesAt", "has passed");
+    }
+    const before = auditOf(game);
+    const changed = moveGame(
+      state,
+      game,
+      { startsAt: command.startsAt ?? game.text.startsAt, closesAt },
+      STOP.hand,
+    );
+    if (changed) {
+      state.note(type, {
+        actor,
+        gameId,
+        reason,
+        before,
+        after: auditOf(state.games.get(gameId) as GameRecord),
+      });
+    }
+    return changed ? 1 : 0;
+  },
+
+  answer: gameChanged,
+};
 
 /** Sets the times, and opens a closed game unless a `STOP` stronger than `by` closed it. @returns whether anything changed */
 export function moveGame(state: BookState, game: GameRecord, times: Times, by: number): boolean {

@@ -1,33 +1,71 @@
 // Settles a closed game. Each winning bet is paid once, and the rest of the escrow goes to the house.
 
-import type { SettleGame } from "../../commands.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { rejected } from "../../base/rejected.ts";
+import { fieldsOf, optional, word } from "../../base/bytes/layout.ts";
+import type { GameId } from "../../base/units.ts";
+import type { Envelope, Verdict } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { decisionOf, resultFacts, resultOf, sameResult } from "../../state/payouts/decision.ts";
+import { heldStakes } from "../../state/payouts/standing.ts";
 import {
   giveResult,
   previewHashOf,
   settlementOf,
   stalePreview,
 } from "../../state/settlements/game-settlement.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { gameMovement, type HouseMovement, numberOf } from "../../state/views/house-movement.ts";
+import type { AuditView } from "../../views.ts";
+import { type GameSettled, gameSettled, verdictRefusal, withVerdict } from "./verdicts.ts";
 
-export function settleGame(state: BookState, command: SettleGame): Outcome<"settleGame"> {
+/** Settles a closed game by a verdict. */
+export type SettleGame = Envelope &
+  Verdict & {
+    readonly type: "settleGame";
+    readonly gameId: GameId;
+    /** As given by `settlePreview`; settles only while it still holds. */
+    readonly previewHash?: string;
+  };
+
+export const settleGame: Declaration<SettleGame, GameSettled> = {
+  type: "settleGame",
+  since: 1,
+  actor: "any",
+  body: withVerdict(
+    fieldsOf<Pick<SettleGame, "previewHash">>({ previewHash: optional(word) }),
+    fieldsOf<object>({}),
+    () => false,
+  ),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: resultMovement,
+  subjects: ({ gameId }) => [{ gameId }],
+
+  // Nobody may choose the result of a game that is drawn.
+  decide: (state, command) =>
+    state.draws.get(command.gameId) === undefined ? settle(state, command) : { code: "drawn_game" },
+  answer: gameSettled,
+  refusal: verdictRefusal,
+};
+
+/** Settles any closed game, also a drawn one. */
+export function settle(state: BookState, command: SettleGame): ReturnType<typeof settleGame.decide> {
   const { gameId } = command;
   const game = state.games.get(gameId);
-  if (game === undefined) return rejected({ code: "game_not_found", gameId });
+  if (game === undefined) return { code: "game_not_found", gameId };
   const result = decisionOf(game, command);
-  if ("code" in result) return rejected(result);
+  if ("code" in result) return result;
   const type = "settleGame";
   if (game.status === "settled") {
     if (!sameResult(game.result, result)) {
-      return rejected({ code: "already_settled", ...resultOf(state, game) });
+      return { code: "already_settled", ...resultOf(state, game) };
     }
-    return { status: "accepted", type, gameId, changed: false, ...settlementOf(state, game, result) };
+    return 0;
   }
-  if (game.status !== "closed") return rejected({ code: "wrong_status", gameStatus: game.status });
+  if (game.status !== "closed") return { code: "wrong_status", gameStatus: game.status };
   const stale = stalePreview(command.previewHash, previewHashOf(state, game, result));
-  if (stale !== undefined) return rejected(stale);
+  if (stale !== undefined) return stale;
 
   const settlement = settlementOf(state, game, result);
   const { paid } = settlement;
@@ -39,6 +77,19 @@ export function settleGame(state: BookState, command: SettleGame): Outcome<"sett
     after: { status: "settled", ...resultFacts(result), paid },
   });
   state.emitBook();
-  state.reference = 1;
-  return { status: "accepted", type, gameId, changed: true, ...settlement };
+  return { reference: 1, first: { gameId, changed: true, ...settlement } };
+}
+
+function resultMovement(state: BookState, row: AuditView): HouseMovement {
+  const game = state.games.get(row.gameId ?? 0) as GameRecord;
+  const escrowed = heldStakes(game) + voidedLate(state, game) + game.text.pricing.margin;
+  return gameMovement("result", row, escrowed - numberOf(row.after, "paid"));
+}
+
+/** The stakes that left the game's sums after its result. */
+function voidedLate({ bets, departures }: BookState, game: GameRecord): number {
+  const gone = departures
+    .ofGame(game.text.id)
+    .filter(({ late, replacedBy }) => late === true && replacedBy === undefined);
+  return gone.reduce((sum, { bet }) => sum + bets.stake.get(bet), 0);
 }

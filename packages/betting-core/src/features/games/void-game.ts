@@ -1,42 +1,68 @@
 // Voids a game. All stakes go back, and the rest of the escrow goes to the house. O(outcomes).
 
-import type { VoidGame } from "../../commands.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { rejected } from "../../base/rejected.ts";
-import { settleBets } from "../../state/settlements/settle-bets.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { VOID } from "../../state/tables/game-result.ts";
+import { someGame } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf, optional, reason } from "../../base/bytes/layout.ts";
+import type { GameId } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import { keptOf, standingStakes } from "../../state/payouts/standing.ts";
 import { retireGame } from "../../state/settlements/game-settlement.ts";
-import { standingStakes } from "../../state/payouts/standing.ts";
+import { settleBets } from "../../state/settlements/settle-bets.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { VOID } from "../../state/tables/game-result.ts";
+import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
+import { gameMovement } from "../../state/views/house-movement.ts";
 
-export function voidGame(state: BookState, command: VoidGame): Outcome<"voidGame"> {
-  const { gameId } = command;
-  const game = state.games.get(gameId);
-  if (game === undefined) return rejected({ code: "game_not_found", gameId });
-  if (game.status === "settled") return rejected({ code: "wrong_status", gameStatus: game.status });
-  const type = "voidGame";
-  if (game.status === "voided") return { status: "accepted", type, gameId, changed: false };
-
-  const before = game.status;
-  const voided = state.games.change(gameId, (record) => {
-    record.status = "voided";
-    record.reason = null;
-    record.result = VOID;
-    if (record.closedAt < 0) record.closedAt = state.at;
-  });
-  state.events.push({ type: "gameVoided", gameId, version: voided.version, status: "voided" });
-  const refunded = standingStakes(voided);
-  settleBets(state, voided, null, VOID, refunded);
-  state.counters.house -= refunded;
-  retireGame(state, voided);
-  state.note(type, {
-    actor: command.actor,
-    gameId,
-    ...(command.reason === undefined ? {} : { reason: command.reason }),
-    before: { status: before },
-    after: { status: "voided" },
-  });
-  state.emitBook();
-  state.reference = 1;
-  return { status: "accepted", type, gameId, changed: true };
+export interface VoidGame extends Envelope {
+  readonly type: "voidGame";
+  readonly gameId: GameId;
+  readonly reason?: string;
 }
+
+export const voidGame: Declaration<VoidGame, GameChanged> = {
+  type: "voidGame",
+  since: 1,
+  actor: "any",
+  body: fieldsOf({ gameId: someGame, reason: optional(reason) }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: ({ games }, row) => {
+    const game = games.get(row.gameId ?? 0) as GameRecord;
+    return gameMovement("margin", row, game.text.pricing.margin + keptOf(game));
+  },
+  subjects: ({ gameId }) => [{ gameId }],
+
+  decide(state, command) {
+    const { gameId } = command;
+    const game = state.games.get(gameId);
+    if (game === undefined) return { code: "game_not_found", gameId };
+    if (game.status === "settled") return { code: "wrong_status", gameStatus: game.status };
+    const type = "voidGame";
+    if (game.status === "voided") return 0;
+
+    const before = game.status;
+    const voided = state.games.change(gameId, (record) => {
+      record.status = "voided";
+      record.reason = null;
+      record.result = VOID;
+      if (record.closedAt < 0) record.closedAt = state.at;
+    });
+    state.events.push({ type: "gameVoided", gameId, version: voided.version, status: "voided" });
+    const refunded = standingStakes(voided);
+    settleBets(state, voided, null, VOID, refunded);
+    state.counters.house -= refunded;
+    retireGame(state, voided);
+    state.note(type, {
+      actor: command.actor,
+      gameId,
+      ...(command.reason === undefined ? {} : { reason: command.reason }),
+      before: { status: before },
+      after: { status: "voided" },
+    });
+    state.emitBook();
+    return 1;
+  },
+
+  answer: gameChanged,
+};

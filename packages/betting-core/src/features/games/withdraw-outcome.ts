@@ -1,18 +1,25 @@
 // Withdraws an outcome, such as a runner that does not start. Bets on it are void. Their stakes covered payouts on
 // other outcomes, so the margin is tested again. O(outcomes); a deduction reads each bet of the game.
 
-import type { WithdrawOutcome } from "../../commands.ts";
+import { force, secondField, someGame, twoParts } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf, type Layout, number, optional, reason, word } from "../../base/bytes/layout.ts";
+import { present } from "../../base/present.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { type GameId, type MinorUnits, outcomeKey, outcomePosition, trusted } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Body, Declaration } from "../../dispatch/declaration.ts";
 import { DEDUCTION_MAX, isDeduction, rule4Deduction } from "../../markets/deduction.ts";
 import type { Grade } from "../../markets/grade.ts";
-import { quote } from "../../state/odds-history/quote.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { present } from "../../base/present.ts";
 import { safeMarginOf } from "../../pricing/sure-win.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
-import { settleBets } from "../../state/settlements/settle-bets.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { quote } from "../../state/odds-history/quote.ts";
+import { takeOutcomeOut } from "../../state/payouts/change-sums.ts";
+import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
+import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
+import { isWithdrawn, standingOn } from "../../state/payouts/standing.ts";
+import { sumPayouts } from "../../state/payouts/sum-payouts.ts";
+import { settleBets } from "../../state/settlements/settle-bets.ts";
 import {
   copyGame,
   type GameRecord,
@@ -20,67 +27,113 @@ import {
   STOP,
   type Withdrawal,
 } from "../../state/tables/game-record.ts";
-import { type MinorUnits, outcomeKey, outcomePosition, trusted } from "../../base/units.ts";
-import { takeOutcomeOut } from "../../state/payouts/change-sums.ts";
-import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
+import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { overridden } from "./overridden.ts";
-import { isWithdrawn, standingOn } from "../../state/payouts/standing.ts";
 import { stopGame } from "./stops.ts";
-import { sumPayouts } from "../../state/payouts/sum-payouts.ts";
 
-export function withdrawOutcome(state: BookState, command: WithdrawOutcome): Outcome<"withdrawOutcome"> {
-  const { gameId, reason, force = false } = command;
-  const type = "withdrawOutcome";
-  const game = state.games.get(gameId);
-  if (game === undefined) return rejected({ code: "game_not_found", gameId });
-  const outcome = outcomePosition(command.outcome);
-  if (outcome < 0 || outcome >= game.staked.length) {
-    return rejected({ code: "unknown_outcome", outcome: command.outcome });
-  }
-  if (isWithdrawn(game, outcome)) return { status: "accepted", type, gameId, changed: false };
-  if (game.result !== null) return rejected({ code: "wrong_status", gameStatus: game.status });
-  const wrong = faultOf(game, outcome, command);
-  if (wrong !== undefined) return rejected(wrong);
-  const { after, withdrawal, excess, beyondMargin } = planWithdrawal(state, game, command);
-  if (excess > 0 && !force) {
-    return rejected({ code: "margin_exceeded", excess: trusted<MinorUnits>(excess) });
-  }
-
-  const bets = game.betCounts[outcome] as number;
-  const refunded = standingOn(game, outcome);
-  const changed = state.games.change(gameId, (record) => {
-    takeOutcomeOut(record, { ...withdrawal, forced: beyondMargin > 0 });
-    record.liabilities = after.liabilities;
-    if (record.quotes !== null) quote(state, record, record.text.virtual.with(outcome, 0));
-  });
-  state.counters.escrow -= refunded;
-  state.exposeGame(changed);
-  const { version } = changed;
-  state.events.push(
-    { type: "outcomeWithdrawn", gameId, version, outcome: outcomeKey(outcome) },
-    oddsChanged(changed),
-  );
-  // The other prices of a quoted game are too long now.
-  if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, reason);
-  if (bets > 0) settleBets(state, changed, null, { type: "withdrawn", outcome }, refunded);
-  state.note(type, {
-    actor: command.actor,
-    gameId,
-    reason,
-    before: { outcome: command.outcome, status: "offered", bets },
-    after: {
-      outcome: command.outcome,
-      status: "withdrawn",
-      refunded,
-      ...present("deduction", withdrawal.deduction),
-      ...overridden(excess, beyondMargin),
-    },
-  });
-  state.emitBook();
-  state.reference = 1;
-  return { status: "accepted", type, gameId, changed: true };
+/** Takes an outcome out of a game that has no result yet: bets on it are void, and at least two others must be left. */
+export interface WithdrawOutcome extends Envelope {
+  readonly type: "withdrawOutcome";
+  readonly gameId: GameId;
+  readonly outcome: string;
+  readonly reason: string;
+  /** Proceeds even if the game may then cost the house more than its margin. */
+  readonly force?: boolean;
+  /** Percent taken off the winnings of earlier bets: a multiple of 5 up to 90, or by the odds of the outcome. */
+  readonly deduction?: number | "rule4";
 }
+
+/** A percent is written as a number, and `rule4` as no number. */
+const deductionLayout: Layout<number | "rule4"> = {
+  write: (to, value) => optional(number).write(to, value === "rule4" ? undefined : value),
+  read: (from) => optional(number).read(from) ?? "rule4",
+};
+const deductionOrNone = secondField(deductionLayout);
+
+export const withdrawOutcome: Declaration<WithdrawOutcome, GameChanged> = {
+  type: "withdrawOutcome",
+  since: 1,
+  actor: "any",
+  body: twoParts<
+    Body<WithdrawOutcome>,
+    Omit<Body<WithdrawOutcome>, "deduction">,
+    Pick<WithdrawOutcome, "deduction">
+  >(
+    fieldsOf({ gameId: someGame, outcome: word, reason, force }),
+    fieldsOf({ deduction: deductionOrNone }),
+    ({ deduction }) => deduction !== undefined,
+  ),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: ({ gameId }) => [{ gameId }],
+
+  decide(state, command) {
+    if (state.draws.get(command.gameId) !== undefined) return { code: "drawn_game" };
+    const { gameId, reason, force = false } = command;
+    const type = "withdrawOutcome";
+    const game = state.games.get(gameId);
+    if (game === undefined) return { code: "game_not_found", gameId };
+    const outcome = outcomePosition(command.outcome);
+    if (outcome < 0 || outcome >= game.staked.length) {
+      return { code: "unknown_outcome", outcome: command.outcome };
+    }
+    if (isWithdrawn(game, outcome)) return 0;
+    if (game.result !== null) return { code: "wrong_status", gameStatus: game.status };
+    const wrong = faultOf(game, outcome, command);
+    if (wrong !== undefined) return wrong;
+    const { after, withdrawal, excess, beyondMargin } = planWithdrawal(state, game, command);
+    if (excess > 0 && !force) {
+      return { code: "margin_exceeded", excess: trusted<MinorUnits>(excess) };
+    }
+
+    const bets = game.betCounts[outcome] as number;
+    const refunded = standingOn(game, outcome);
+    const changed = state.games.change(gameId, (record) => {
+      takeOutcomeOut(record, { ...withdrawal, forced: beyondMargin > 0 });
+      record.liabilities = after.liabilities;
+      if (record.quotes !== null) quote(state, record, record.text.virtual.with(outcome, 0));
+    });
+    state.counters.escrow -= refunded;
+    state.exposeGame(changed);
+    const { version } = changed;
+    state.events.push(
+      { type: "outcomeWithdrawn", gameId, version, outcome: outcomeKey(outcome) },
+      oddsChanged(changed),
+    );
+    // The other prices of a quoted game are too long now.
+    if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, reason);
+    if (bets > 0) settleBets(state, changed, null, { type: "withdrawn", outcome }, refunded);
+    state.note(type, {
+      actor: command.actor,
+      gameId,
+      reason,
+      before: { outcome: command.outcome, status: "offered", bets },
+      after: {
+        outcome: command.outcome,
+        status: "withdrawn",
+        refunded,
+        ...present("deduction", withdrawal.deduction),
+        ...overridden(excess, beyondMargin),
+      },
+    });
+    state.emitBook();
+    return 1;
+  },
+
+  answer: gameChanged,
+
+  refusal(state, command, code) {
+    const { gameId, outcome } = command;
+    if (code === "unknown_outcome") return { code, outcome };
+    const game = state.games.get(gameId);
+    if (code !== "margin_exceeded" || game === undefined) return undefined;
+    const isGone = isWithdrawn(game, outcomePosition(outcome));
+    return { code, excess: trusted(isGone ? 0 : planWithdrawal(state, game, command).excess) };
+  },
+};
 
 function faultOf(
   game: GameRecord,

@@ -1,37 +1,112 @@
 // Opens the book with the house's money and the rules that all replicas share.
 
-import type { OpenBook } from "../../commands.ts";
-import { DEFAULT_RULES } from "../../pricing/default-pricing.ts";
+import { secondField, twoParts } from "../../base/bytes/first-layouts.ts";
+import {
+  added,
+  fieldsOf,
+  flag,
+  money,
+  needsOf,
+  number,
+  optional,
+  whole,
+  word,
+} from "../../base/bytes/layout.ts";
 import { BANKROLL_MAX } from "../../base/money.ts";
-import type { Outcome } from "../../outcomes.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
+import { invalid } from "../../base/rejected.ts";
+import { AMOUNT_MAX, type MinorUnits, trusted } from "../../base/units.ts";
+import type { Envelope, Rules, RulesChange } from "../../base/values.ts";
+import { BOOK_VERSION } from "../../base/versions.ts";
+import type { Body, Declaration } from "../../dispatch/declaration.ts";
+import { DEFAULT_RULES } from "../../pricing/default-pricing.ts";
+import { isIntegerIn } from "../../pricing/parameters.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { numberOf } from "../../state/views/house-movement.ts";
+import { FIRST_RULES, LAST_RULES } from "./rules-layout.ts";
 import { adoptRules, changedRules, rulesFault } from "./rules.ts";
 
-export function openBook(state: BookState, command: OpenBook): Outcome<"openBook"> {
-  const { counters } = state;
-  if (counters.opened) return { status: "accepted", type: "openBook", changed: false };
-  const wrong = command.rules === undefined ? undefined : rulesFault(command.rules);
-  if (wrong !== undefined) return rejected(invalid(`rules.${wrong.path}`, wrong.message));
-  counters.opened = true;
-  counters.welcomeBalance = command.welcomeBalance;
-  // Rules that were set before the book was opened give way to these.
-  state.rules = null;
-  if (command.rules !== undefined) {
-    const welcome = { amount: command.welcomeBalance, stakeFirst: true };
-    state.raise(2);
-    adoptRules(state, changedRules({ ...DEFAULT_RULES, welcome }, command.rules));
+/** Opens the book: money and rules that all replicas must share. The first one counts, later ones do nothing. */
+export interface OpenBook extends Envelope {
+  readonly type: "openBook";
+  /** House money to begin with; 0 … 2^53 − 1, in practice a bankroll. */
+  readonly openingBankroll: MinorUnits;
+  /** What a new account is given by the house. 0 for none. */
+  readonly welcomeBalance: MinorUnits;
+  /** Refuse games whose pricing is known to allow a sure win, instead of warning. */
+  readonly refuseUnsafePricing: boolean;
+  /** With rules, even `{}`, the book opens at version 2 at least. Their `welcome` replaces `welcomeBalance`. */
+  readonly rules?: RulesChange;
+  /** The version to open at, from 3 on. Such a book has rules, also if the command names none. */
+  readonly version?: number;
+}
+
+const currency = optional(fieldsOf<Rules["currency"]>({ code: word, exponent: number }));
+const rules = fieldsOf<RulesChange>({ currency, ...FIRST_RULES, ...LAST_RULES });
+const body = twoParts<
+  Body<OpenBook>,
+  Omit<Body<OpenBook>, "rules" | "version">,
+  Pick<OpenBook, "rules" | "version">
+>(
+  fieldsOf({ openingBankroll: money, welcomeBalance: whole(0, AMOUNT_MAX), refuseUnsafePricing: flag }),
+  fieldsOf({ rules: secondField(rules), version: added(3, number) }),
+  ({ rules }) => rules !== undefined,
+);
+
+export const openBook: Declaration<OpenBook, Changed> = {
+  type: "openBook",
+  since: 1,
+  actor: "any",
+  body: body,
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: (state, { after }) => ({
+    cause: "bankroll",
+    amount: trusted(numberOf(after, "openingBankroll") - bankrollBefore(state)),
+  }),
+  subjects: () => [],
+
+  decide(state, command) {
+    const { counters } = state;
+    if (counters.opened) return 0;
+    const wrong = command.rules === undefined ? undefined : rulesFault(command.rules);
+    if (wrong !== undefined) return invalid(`rules.${wrong.path}`, wrong.message);
+    const { version = needsOf(body, command) } = command;
+    if (command.version !== undefined && !isIntegerIn(version, 3, BOOK_VERSION))
+      return invalid("version", `must be 3 to ${BOOK_VERSION}`);
+    counters.opened = true;
+    counters.welcomeBalance = command.welcomeBalance;
+    // Rules that were set before the book was opened give way to these.
+    state.rules = null;
+    if (version > 1) {
+      const welcome = { amount: command.welcomeBalance, stakeFirst: true };
+      state.raise(version);
+      adoptRules(state, changedRules({ ...DEFAULT_RULES, welcome }, command.rules ?? {}));
+    }
+    counters.refuseUnsafePricing = command.refuseUnsafePricing;
+    // House money that was added before the opening still counts.
+    const bankroll = Math.min(command.openingBankroll, BANKROLL_MAX - counters.openingBankroll);
+    counters.house += bankroll;
+    counters.openingBankroll += bankroll;
+    state.note("openBook", {
+      actor: command.actor,
+      after: { openingBankroll: counters.openingBankroll, welcomeBalance: counters.welcomeBalance },
+    });
+    state.emitBook();
+    return 1;
+  },
+
+  answer: changedOrNot,
+};
+
+/** House money may have been added before the book was opened. */
+function bankrollBefore({ audit }: BookState): number {
+  let sum = 0;
+  for (let row = 1; row <= audit.count; row++) {
+    const { action, before, after } = audit.get(row);
+    if (action === "openBook") break;
+    if (action === "addBankroll") sum += numberOf(after, "house") - numberOf(before, "house");
   }
-  counters.refuseUnsafePricing = command.refuseUnsafePricing;
-  // House money that was added before the opening still counts.
-  const bankroll = Math.min(command.openingBankroll, BANKROLL_MAX - counters.openingBankroll);
-  counters.house += bankroll;
-  counters.openingBankroll += bankroll;
-  state.note("openBook", {
-    actor: command.actor,
-    after: { openingBankroll: counters.openingBankroll, welcomeBalance: counters.welcomeBalance },
-  });
-  state.emitBook();
-  state.reference = 1;
-  return { status: "accepted", type: "openBook", changed: true };
+  return sum;
 }

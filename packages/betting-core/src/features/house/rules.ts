@@ -1,33 +1,16 @@
-// The rules of a book: which hold, which are allowed, and the command that changes them.
+// The rules of a book: which hold, and which are allowed.
 
-import type { Rules, RulesChange, SetRules } from "../../commands.ts";
-import { DEFAULT_PRICING, DEFAULT_RULES } from "../../pricing/default-pricing.ts";
-import type { Outcome } from "../../outcomes.ts";
 import { present } from "../../base/present.ts";
+import { AMOUNT_MAX, BASIS_POINTS, type MinorUnits, OUTCOMES_MIN, trusted } from "../../base/units.ts";
+import type { Rules, RulesChange } from "../../base/values.ts";
+import { DEFAULT_PRICING, DEFAULT_RULES } from "../../pricing/default-pricing.ts";
 import { filledPricing } from "../../pricing/filled-pricing.ts";
 import { fault, isIntegerIn } from "../../pricing/parameters.ts";
 import { strategyNamed } from "../../pricing/strategies.ts";
-import { invalid, rejected } from "../../base/rejected.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { AMOUNT_MAX, BASIS_POINTS, type MinorUnits, OUTCOMES_MIN, trusted } from "../../base/units.ts";
-import type { AuditFacts, RulesView } from "../../views.ts";
+import type { RulesView } from "../../views.ts";
 
 const EXPONENT_MAX = 4;
-
-export function setRules(state: BookState, command: SetRules): Outcome<"setRules"> {
-  const wrong = rulesFault(command);
-  if (wrong !== undefined) return rejected(invalid(wrong.path, wrong.message));
-  const before = rulesOf(state);
-  const after = changedRules(before, command);
-  const changed = JSON.stringify(before) !== JSON.stringify(after);
-  if (changed) {
-    adoptRules(state, after);
-    const { actor, reason } = command;
-    state.note("setRules", { actor, reason, before: auditOf(before), after: auditOf(after) });
-    state.reference = 1;
-  }
-  return { status: "accepted", type: "setRules", rules: rulesView(state), changed };
-}
 
 /** A book that was opened without rules keeps those of version 1. */
 export function rulesOf({ rules, counters }: BookState): Rules {
@@ -80,14 +63,4 @@ export function rulesFault(
   if (pricing.strategy === "quoted")
     return fault("strategy", "cannot be quoted: a game is quoted by its own odds");
   return strategyNamed(pricing.strategy).fault(pricing, OUTCOMES_MIN);
-}
-
-function auditOf({ welcome, shareBp, pricing, stakeMin }: Rules): AuditFacts {
-  return {
-    welcome: welcome.amount,
-    stakeFirst: String(welcome.stakeFirst),
-    shareBp,
-    pricing: JSON.stringify(pricing),
-    ...present("stakeMin", stakeMin),
-  };
 }

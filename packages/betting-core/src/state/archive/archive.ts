@@ -1,8 +1,10 @@
 // The archive as users of the library see it. Old rows leave memory for files, and queries read them from there.
 
-import type { Command, RecallGame, StoreSegment } from "../../commands.ts";
-import type { Applied } from "../../outcomes.ts";
 import type { GameId, UserId } from "../../base/units.ts";
+import type { Command } from "../../commands.ts";
+import type { RecallGame } from "../../features/archive/recall-game.ts";
+import type { StoreSegment } from "../../features/archive/store-segment.ts";
+import type { Applied } from "../../outcomes.ts";
 import type { TransactionView } from "../../views.ts";
 
 /** A stretch of the book that is in a file. The counts include all earlier segments. */

@@ -1,15 +1,15 @@
 // Turns verdicts into the decisions that the book stores, and decisions into views.
 
-import type { Verdict } from "../../commands.ts";
-import { type Grade, tieGrade } from "../../markets/grade.ts";
-import { readHandGrades } from "../../markets/hand-grades.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
+import { outcomeKey, outcomePosition } from "../../base/units.ts";
+import type { Verdict } from "../../base/values.ts";
+import { type Grade, tieGrade } from "../../markets/grade.ts";
+import { readHandGrades } from "../../markets/hand-grades.ts";
+import type { AuditFacts, ResultKeys } from "../../views.ts";
 import type { BookState } from "../book-state.ts";
 import { type GameRecord, placesIn } from "../tables/game-record.ts";
 import { type Decision, type GameResult, resultNumber, winnersOf } from "../tables/game-result.ts";
-import { outcomeKey, outcomePosition } from "../../base/units.ts";
-import type { AuditFacts, ResultKeys } from "../../views.ts";
 import { strategyOf } from "./market-prices.ts";
 import { gradeUnder } from "./payout-rule.ts";
 import { isWithdrawn } from "./standing.ts";

@@ -4,10 +4,10 @@
 // s; so it is never below 0 and the house never loses more than M, whatever is bet in whatever order.
 // Where k outcomes win, L is that of the outcome plus the k − 1 greatest of the others.
 
-import type { Pricing } from "../../commands.ts";
-import { isWithdrawn } from "./standing.ts";
+import type { Pricing } from "../../base/values.ts";
 import { slackOf } from "../../pricing/slack.ts";
 import { type GameRecord, placesIn } from "../tables/game-record.ts";
+import { isWithdrawn } from "./standing.ts";
 
 /** The most that a game may lose after a void without force. For a market maker, its virtual stake bounds that too. */
 export function bearableLossOf({ strategy, margin, virtualStake }: Pricing): number {

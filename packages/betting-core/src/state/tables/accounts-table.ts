@@ -4,13 +4,13 @@ import { FixedColumn } from "../../base/columns/fixed-column.ts";
 import { ObjectColumn } from "../../base/columns/object-column.ts";
 import { PAGE_MASK, pageOf } from "../../base/columns/page.ts";
 import type { Scatter } from "../../base/columns/scatter.ts";
-import type { Limits } from "../../commands.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
+import { TAG } from "../../base/tags.ts";
 import type { UserId } from "../../base/units.ts";
+import type { Limits } from "../../base/values.ts";
 import { hashLimits } from "./hash-limits.ts";
 import { NameIndex } from "./name-index.ts";
-import { TAG } from "../../base/tags.ts";
 
 /** A user's limits in force and those that will replace them. Replaced as a whole, never changed in place. */
 export interface LimitsRecord {

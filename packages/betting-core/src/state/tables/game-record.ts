@@ -1,11 +1,11 @@
 // One game as the book holds it.
 
-import type { Category, Pricing } from "../../commands.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
+import { TAG } from "../../base/tags.ts";
+import type { Category, Pricing } from "../../base/values.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
 import type { GameStatus } from "../../views.ts";
 import { type GameResult, resultNumber } from "./game-result.ts";
-import { TAG } from "../../base/tags.ts";
 
 /** No time given: times are never negative. */
 export const NONE = -1;

@@ -1,9 +1,9 @@
 // The hash of an account's limits.
 
-import type { Limits, LimitWindows } from "../../commands.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
-import type { LimitsRecord } from "./accounts-table.ts";
 import { TAG } from "../../base/tags.ts";
+import type { Limits, LimitWindows } from "../../base/values.ts";
+import type { LimitsRecord } from "./accounts-table.ts";
 
 export function hashLimits(hasher: Hasher, row: number, record: LimitsRecord): Hasher {
   hasher.start(TAG.accountLimits).word(row);

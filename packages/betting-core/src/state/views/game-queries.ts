@@ -1,18 +1,7 @@
 // Games, their exposure, and what a result would pay.
 
-import type { GamesQuery } from "../../book.ts";
-import type { Verdict } from "../../commands.ts";
-import { decisionOf, gradesUnder, resultOf } from "../payouts/decision.ts";
-import { positionsLeft, pricesOf, strategyOf } from "../payouts/market-prices.ts";
-import { liabilityIf } from "../payouts/payout-rule.ts";
-import { previewHashOf, settlementOf } from "../settlements/game-settlement.ts";
-import { wordSearch } from "../../markets/word-search.ts";
 import { present } from "../../base/present.ts";
-import { isUnsafe } from "../../pricing/sure-win.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { slackOn, worstCaseOf } from "../payouts/risk.ts";
-import type { BookState } from "../book-state.ts";
-import { type Desk, type GameRecord, NONE, placesIn } from "../tables/game-record.ts";
 import {
   type GameId,
   type MinorUnits,
@@ -21,7 +10,18 @@ import {
   trusted,
   type UnixMillis,
 } from "../../base/units.ts";
+import type { Verdict } from "../../base/values.ts";
+import type { GamesQuery } from "../../book.ts";
+import { wordSearch } from "../../markets/word-search.ts";
+import { isUnsafe } from "../../pricing/sure-win.ts";
 import type { ExposureView, GameView, Page, SettlePreviewView } from "../../views.ts";
+import type { BookState } from "../book-state.ts";
+import { decisionOf, gradesUnder, resultOf } from "../payouts/decision.ts";
+import { positionsLeft, pricesOf, strategyOf } from "../payouts/market-prices.ts";
+import { liabilityIf } from "../payouts/payout-rule.ts";
+import { slackOn, worstCaseOf } from "../payouts/risk.ts";
+import { previewHashOf, settlementOf } from "../settlements/game-settlement.ts";
+import { type Desk, type GameRecord, NONE, placesIn } from "../tables/game-record.ts";
 import { pageOf } from "./paging.ts";
 
 export function gameView(state: BookState, game: GameRecord): GameView {

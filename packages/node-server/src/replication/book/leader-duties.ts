@@ -46,9 +46,10 @@ export async function performDuties({
 }: Duties): Promise<boolean> {
   if (log.status().role !== "leader") return false;
   const isNew = book().index === 0;
-  if (logVersion() < (isNew ? BOOK_VERSIONS.max : book().version)) await tryToRaise(log);
+  const version = isNew ? BOOK_VERSIONS.max : book().version;
+  if (logVersion() < version) await tryToRaise(log, version);
   // The book follows a raised log with its next command. Fixtures and rules should not have to wait for one.
-  const isRaised = book().version === 1 && logVersion() > 1;
+  const isRaised = book().version < logVersion();
   // Log time never goes back. A leader whose clock is behind it must not keep open what is past its time.
   const isDue =
     isNew || isRaised || needsSalt(book()) || book().tickDue(unixMillis(Math.max(log.now(), book().at)));
@@ -63,6 +64,7 @@ export async function performDuties({
             welcomeBalance: DEFAULT_WELCOME_BALANCE,
             refuseUnsafePricing: false,
             rules,
+            version,
           }
         : { type: "expire", actor: SYSTEM },
       COMMIT_WAIT_MS,
@@ -88,9 +90,9 @@ function needsSalt({ version, history }: Book): boolean {
  * A new book has the newest version. Its log follows once all members are there, and then keeps older programs out. An old
  * book is raised only by an operator, because there is no way back.
  */
-async function tryToRaise(log: ReplicatedLog): Promise<void> {
+async function tryToRaise(log: ReplicatedLog, version: number): Promise<void> {
   try {
-    await log.raiseVersion(BOOK_VERSIONS.max, COMMIT_WAIT_MS);
+    await log.raiseVersion(version, COMMIT_WAIT_MS);
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
   }

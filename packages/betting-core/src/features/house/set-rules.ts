@@ -1,0 +1,55 @@
+// Changes the rules of the book.
+
+import { fieldsOf, reason } from "../../base/bytes/layout.ts";
+import { present } from "../../base/present.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Envelope, Rules, RulesChange } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { Changed } from "../../state/views/answers.ts";
+import type { AuditFacts, RulesView } from "../../views.ts";
+import { FIRST_RULES, LAST_RULES } from "./rules-layout.ts";
+import { adoptRules, changedRules, rulesFault, rulesOf, rulesView } from "./rules.ts";
+
+/** Replaces the rules that it names, for what comes later. */
+export interface SetRules extends Envelope, Omit<RulesChange, "currency"> {
+  readonly type: "setRules";
+  readonly reason: string;
+}
+
+export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesView }> = {
+  type: "setRules",
+  since: 2,
+  actor: "any",
+  body: fieldsOf({ ...FIRST_RULES, reason, ...LAST_RULES }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const wrong = rulesFault(command);
+    if (wrong !== undefined) return invalid(wrong.path, wrong.message);
+    const before = rulesOf(state);
+    const after = changedRules(before, command);
+    const changed = JSON.stringify(before) !== JSON.stringify(after);
+    if (changed) {
+      adoptRules(state, after);
+      const { actor, reason } = command;
+      state.note("setRules", { actor, reason, before: auditOf(before), after: auditOf(after) });
+    }
+    return changed ? 1 : 0;
+  },
+
+  answer: (state, _command, { reference }) => ({ rules: rulesView(state), changed: reference === 1 }),
+};
+
+function auditOf({ welcome, shareBp, pricing, stakeMin }: Rules): AuditFacts {
+  return {
+    welcome: welcome.amount,
+    stakeFirst: String(welcome.stakeFirst),
+    shareBp,
+    pricing: JSON.stringify(pricing),
+    ...present("stakeMin", stakeMin),
+  };
+}

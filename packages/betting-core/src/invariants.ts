@@ -5,6 +5,7 @@ import type { Book } from "./book.ts";
 import { partsHex, rehash } from "./snapshot/book-digest.ts";
 import { invariant } from "./base/errors.ts";
 import type { MarketRecord } from "./features/fixtures/markets-of.ts";
+import { limitOf } from "./state/payouts/margin.ts";
 import { pricesOf, strategyOf } from "./state/payouts/market-prices.ts";
 import { liabilityOf, payoutUnder, promiseOf } from "./state/payouts/payout-rule.ts";
 import { paidUnder } from "./state/settlements/game-settlement.ts";
@@ -420,6 +421,7 @@ function checkBettorSums(state: BookState, game: GameRecord): void {
 function checkSlack(state: BookState, game: GameRecord): void {
   if (state.departures.wasForced(game.text.id) || game.withdrawn.some(({ forced }) => forced)) return;
   const { margin } = game.text.pricing;
+  invariant(margin <= limitOf(game), () => `the margin of game ${game.text.id} is above its marginMax`);
   for (const position of game.liabilities.keys()) {
     const slack = slackOn(game, position, margin);
     invariant(

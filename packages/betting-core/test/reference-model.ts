@@ -245,6 +245,7 @@ export class ReferenceModel {
   }
 
   #decide(command: Command): string {
+    // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- The model knows only the commands of version 1.
     switch (command.type) {
       case "openBook":
         if (!this.opened) {
@@ -361,22 +362,8 @@ export class ReferenceModel {
         }
         this.#voidLate();
         return "accepted";
-      case "putFixture":
-      case "changeFixture":
-      case "recordFacts":
-      case "setPrices":
-      case "rescheduleGame":
-      case "voidBets":
-      case "setTerms":
-      case "setRules":
-      case "writeOff":
-      case "saltHistory":
-      case "storeSegment":
-      case "recallGame":
-      case "forgetArchive":
-        throw new Error(`The model lacks ${command.type}.`);
       default:
-        return command satisfies never;
+        throw new Error(`The model lacks ${command.type}.`);
     }
   }
 

@@ -28,6 +28,8 @@ export interface Pricing {
   readonly commissionBp: number;
   /** The most that the house loses on this game whatever happens (M), escrowed at creation. May be 0. */
   readonly margin: MinorUnits;
+  /** Of a quoted game: how far `margin` may grow when bets need more. Without it the margin never grows. */
+  readonly marginMax?: MinorUnits;
   /** Odds are multiples of this many ten-thousandths: 100 shows two decimals. Divides 10_000. */
   readonly tick: number;
   /** Opening chances in basis points, one for each outcome, summing to 10_000. Without it all are alike. */

@@ -15,6 +15,9 @@ export const DEFAULT_PRICING: Pricing = {
 /** What a new account is given unless the book says otherwise: 100.00. */
 export const DEFAULT_WELCOME_BALANCE: MinorUnits = trusted<MinorUnits>(10_000);
 
+/** From version 3 on, the most that the house loses on a market of a fixture unless told otherwise: 2 000.00. */
+export const DEFAULT_MARGIN_MAX: MinorUnits = trusted<MinorUnits>(200_000);
+
 /** The rules of a new book at version 2. With this pricing 1/odds sum to about 103 percent. */
 export const DEFAULT_RULES: Rules = {
   currency: { code: "XXX", exponent: 2 },

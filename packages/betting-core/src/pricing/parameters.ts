@@ -34,8 +34,16 @@ export function faultOf(pricing: Pricing, outcomes: number, chanceMin = 0): Pric
 }
 
 /** What is wrong with the fields that every strategy has. */
-export function sharedFaultOf({ margin, tick, pushBp = 0, stakeMin }: Pricing): PricingFault | undefined {
+export function sharedFaultOf({
+  margin,
+  marginMax = margin,
+  tick,
+  pushBp = 0,
+  stakeMin,
+}: Pricing): PricingFault | undefined {
   if (!isIntegerIn(margin, 0, AMOUNT_MAX)) return fault("margin", `must be 0 to ${AMOUNT_MAX}`);
+  if (!isIntegerIn(marginMax, margin, AMOUNT_MAX))
+    return fault("marginMax", `must be at least the margin, ${margin}, and at most ${AMOUNT_MAX}`);
   if (!isIntegerIn(tick, 1, ODDS_SCALE) || ODDS_SCALE % tick !== 0) {
     return fault("tick", `must divide ${ODDS_SCALE}`);
   }

@@ -1,6 +1,15 @@
 // The bytes of a pricing, as games, markets and rules carry it.
 
-import { fieldsOf, type Layout, listOf, money, number, oneOf, optional } from "../base/bytes/layout.ts";
+import {
+  added,
+  fieldsOf,
+  type Layout,
+  listOf,
+  money,
+  number,
+  oneOf,
+  optional,
+} from "../base/bytes/layout.ts";
 import type { Pricing, PricingStrategyName } from "../base/values.ts";
 
 export const STRATEGIES: readonly PricingStrategyName[] = [
@@ -22,4 +31,5 @@ export const pricingLayout: Layout<Partial<Pricing>> = fieldsOf({
   odds: optional(listOf(number)),
   pushBp: optional(number),
   stakeMin: optional(money),
+  marginMax: added(3, money),
 });

@@ -176,8 +176,9 @@ it("without force, no result costs the house more than the margin, under any str
         const loss = bets.some(({ status }) => status === "open")
           ? 0 - (desk.book.settlePreview(id, life.verdict(game))?.bookResult ?? 0)
           : total(bets.map(({ payout, stake }) => payout! - stake));
-        expect(loss).toBeLessThanOrEqual(game.pricing.margin);
-        if (loss > game.pricing.margin - 3) atTheMargin++;
+        const { margin, marginMax = margin } = game.pricing;
+        expect(loss).toBeLessThanOrEqual(voidedLate.has(id) ? marginMax : margin);
+        if (loss > marginMax - 3) atTheMargin++;
       }
     });
   }

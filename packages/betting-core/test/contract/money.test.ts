@@ -20,11 +20,18 @@ import {
 it("a new book has the documented rules, and prices a game at about 103 percent", () => {
   const desk = deskWith(undefined, { rules: {} });
   expect(desk.book.rules()).toEqual({
-    version: 2,
+    version: 3,
     currency: { code: "XXX", exponent: 2 },
     welcome: { amount: 10_000, stakeFirst: true },
     shareBp: 10_000,
-    pricing: { strategy: "ratio/pre", virtualStake: 200_000, commissionBp: 500, margin: 5000, tick: 100 },
+    pricing: {
+      strategy: "ratio/pre",
+      virtualStake: 200_000,
+      commissionBp: 500,
+      margin: 5000,
+      marginMax: 200_000,
+      tick: 100,
+    },
   });
   desk.accept("createGame", { question: "Who wins?", category: "real", outcomes: ["A", "B"], pricing: {} });
   expect(desk.game(1).outcomes.map(({ odds }) => odds)).toEqual(prices(1.95, 1.95));

@@ -65,7 +65,7 @@ export class NaiveBook {
       if (market === undefined || bet === undefined) return "bet_not_found";
       return command.type === "cashOut" ? this.#cashOut(market, bet) : this.#voidBet(command, market, bet);
     }
-    if ("fixtureId" in command) {
+    if (command.type === "recordFacts" || command.type === "changeFixture") {
       const markets = this.markets.filter(({ fixtureId }) => fixtureId === command.fixtureId);
       return command.type === "recordFacts"
         ? this.#record(command, markets)
@@ -95,7 +95,9 @@ export class NaiveBook {
   }
 
   #putFixture({ markets, delayMs = 0 }: CommandOf<"putFixture">): string {
-    const opened = markets.map((kind) => new NaiveMarket(kind, this.#fixtures.length + 1));
+    const opened = markets.map(
+      (kind) => new NaiveMarket(kind, this.#fixtures.length + 1, () => this.house() - this.debts()),
+    );
     if (sum(opened.map(({ margin }) => margin)) > this.house() - this.debts()) return "house_underfunded";
     this.#fixtures.push({ delayMs });
     this.markets.push(...opened);
@@ -154,6 +156,7 @@ export class NaiveBook {
       ...market.bets,
       { id: ++this.#bets, user: slip.actor, position, stake, odds, placedAt: this.#now, deduction: 0n },
     ];
+    market.growMargin();
     account.locked = max(0n, account.locked - stake);
     return ACCEPTED;
   }
@@ -173,6 +176,7 @@ export class NaiveBook {
     const soldFor = market.cashOutPrice(bet);
     if (soldFor === undefined || this.#fixtures[market.fixtureId - 1]!.delayMs > 0) return "no_cash_out";
     market.bets = market.bets.with(market.bets.indexOf(bet), { ...bet, soldFor });
+    market.growMargin();
     return ACCEPTED;
   }
 
@@ -248,6 +252,7 @@ function withdrawOutcome(
   const others = market.running.filter((other) => other !== position);
   if (!force && market.exceedsMargin(bets, others)) return "margin_exceeded";
   market.bets = bets;
+  market.growMargin();
   market.withdrawn.add(position);
   market.odds = market.odds.with(position, 0);
   market.stop(market.status === "closed" ? "closed" : "suspended", true);
@@ -257,5 +262,6 @@ function withdrawOutcome(
 function replaceBets(market: NaiveMarket, bets: readonly NaiveBet[], force = false): string {
   if (!force && market.exceedsMargin(bets)) return "margin_exceeded";
   market.bets = bets;
+  market.growMargin();
   return ACCEPTED;
 }

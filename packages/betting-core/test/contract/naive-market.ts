@@ -25,7 +25,10 @@ export const stands = (bet: NaiveBet): boolean => bet.voided === undefined && be
 export class NaiveMarket {
   readonly kind: MarketRequest;
   readonly fixtureId: number;
-  readonly margin: bigint;
+  margin: bigint;
+  readonly marginMax: bigint;
+  /** The free money of the house. */
+  readonly #free: () => bigint;
   readonly places: number;
   readonly withdrawn = new Set<number>();
   odds: readonly number[];
@@ -37,16 +40,32 @@ export class NaiveMarket {
   stoppedByHand = false;
   decidedByHand = false;
 
-  constructor(kind: MarketRequest, fixtureId: number) {
+  constructor(kind: MarketRequest, fixtureId: number, free: () => bigint) {
+    this.#free = free;
     this.kind = kind;
     this.fixtureId = fixtureId;
     this.odds = kind.pricing.odds!;
     this.margin = BigInt(kind.pricing.margin!);
+    this.marginMax = BigInt(kind.pricing.marginMax ?? this.margin);
     this.places = kind.type === "outright" ? kind.line! / 4 : 1 + Number(kind.type === "doubleChance");
   }
 
   get running(): number[] {
     return [...this.odds.keys()].filter((position) => !this.withdrawn.has(position));
+  }
+
+  /** What the margin could become. */
+  get reach(): bigint {
+    return min(this.marginMax, this.margin + max(0n, this.#free()));
+  }
+
+  /** Doubles the margin until it covers the worst outcome, and the gains of sales if all stakes go back. */
+  growMargin(): void {
+    const { reach } = this;
+    if (this.grades !== undefined) return;
+    const worst = this.odds.map((_, position) => reach - this.slack(position, this.bets, reach));
+    const loss = max(...worst, -this.kept(this.bets.filter((bet) => !stands(bet))));
+    while (this.margin < min(loss, reach)) this.margin = min(reach, max(1n, 2n * this.margin));
   }
 
   stop(status: GameStatus, byHand: boolean): void {
@@ -79,16 +98,19 @@ export class NaiveMarket {
   }
 
   /** What is left of the margin if this outcome wins, together with the most costly others. */
-  slack(position: number, bets = this.bets): bigint {
+  slack(position: number, bets = this.bets, reach = this.reach): bigint {
     const promised = this.odds.map(() => 0n);
     for (const bet of bets.filter(stands)) promised[bet.position]! += this.paid(bet, "won")!;
     const others = promised.toSpliced(position, 1).sort((a, b) => Number(b - a));
-    return this.margin + this.kept(bets) - promised[position]! - sum(others.slice(0, this.places - 1));
+    return reach + this.kept(bets) - promised[position]! - sum(others.slice(0, this.places - 1));
   }
 
   /** Whether these bets go further beyond the margin than the present ones: on any outcome, or by the result. */
   exceedsMargin(bets: readonly NaiveBet[], positions = this.running): boolean {
-    if (this.grades !== undefined) return this.kept(bets) < min(-this.margin, this.kept());
+    if (this.grades !== undefined) {
+      const beyond = max(-this.marginMax, this.kept() - this.#free());
+      return this.kept(bets) < min(-this.margin, this.kept(), beyond);
+    }
     return positions.some((position) => this.slack(position, bets) < min(0n, this.slack(position)));
   }
 
@@ -110,6 +132,6 @@ export class NaiveMarket {
     const cut = divideUp(max(0n, payout - hedge - bet.stake) * BigInt(this.kind.pricing.pushBp!), 10_000n);
     const price = payout - hedge - cut;
     const gainedBySales = price - bet.stake - this.kept(this.bets.filter((other) => !stands(other)));
-    return this.places === 1 && price > 0n && gainedBySales <= this.margin ? price : undefined;
+    return this.places === 1 && price > 0n && gainedBySales <= this.reach ? price : undefined;
   }
 }

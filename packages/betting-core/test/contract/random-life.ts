@@ -99,8 +99,12 @@ export class RandomLife {
   #pricing(kind: MarketKind, outcomes: number): Market["pricing"] {
     const margin = this.#random.magnitude(200, 20_000);
     if (!this.#options.everything || placesOf(kind) > 1 || this.#chance(30)) {
+      const growing = {
+        margin: this.#random.below(margin >> 3),
+        marginMax: margin * this.#random.pick([1, 1, 30]),
+      };
       return {
-        margin,
+        ...(this.#desk.book.version >= 3 && this.#chance(60) ? growing : { margin }),
         pushBp: this.#random.pick([0, 1250, 2500]),
         odds: Array.from({ length: outcomes }, () => this.#odds(outcomes)),
       };

@@ -8,11 +8,12 @@ const LINE_MAX = 1_000;
 
 /** Only what the request says: the book adds its defaults. */
 export function wirePricing(request: PricingRequest, path: string): Partial<Pricing> {
-  const { virtualStake, margin, stakeMin, odds: prices, ...others } = request;
+  const { virtualStake, margin, marginMax, stakeMin, odds: prices, ...others } = request;
   return {
     ...others,
     ...(virtualStake !== undefined && { virtualStake: minorUnits(virtualStake) }),
     ...(margin !== undefined && { margin: minorUnits(margin) }),
+    ...(marginMax !== undefined && { marginMax: minorUnits(marginMax) }),
     ...(stakeMin !== undefined && { stakeMin: minorUnits(stakeMin) }),
     ...(prices !== undefined && { odds: wirePrices(prices, `${path}/odds`) }),
   };

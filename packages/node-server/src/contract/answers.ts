@@ -214,6 +214,7 @@ export const StatementPage = pageOf(
 
 export const ExposureAnswer = closed({
   margin: Count,
+  marginMax: Type.Optional(Count),
   worstCase: Count,
   outcomes: Type.Array(closed({ key: Key, staked: Count, liability: Count, result: Balance })),
   warnings: Type.Array(Type.String()),
@@ -243,6 +244,7 @@ export const TermsAnswer = closed({
   virtualStake: Count,
   commissionBp: Count,
   margin: Count,
+  marginMax: Type.Optional(Count),
   tick: Count,
   prior: Type.Optional(Type.Array(Count)),
   odds: Type.Optional(Type.Array(OddsOrNull)),

@@ -94,6 +94,9 @@ export const defaultPricingFields = {
   virtualStake: Type.Optional(Amount),
   commissionBp: Type.Optional(Type.Integer({ minimum: 0, maximum: 9_999 })),
   margin: Type.Optional(AmountOrZero),
+  marginMax: Type.Optional(
+    Type.With(AmountOrZero, { description: "How far the margin of a quoted game may grow" }),
+  ),
   tick: Type.Optional(Type.Integer({ minimum: 1, maximum: 10_000 })),
   stakeMin: Type.Optional(Amount),
 };

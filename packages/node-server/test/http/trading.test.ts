@@ -23,7 +23,14 @@ describe("a new book", () => {
       currency: { code: "XXX", exponent: 2 },
       welcome: { amount: 10_000, stakeFirst: true },
       shareBp: 10_000,
-      pricing: { strategy: "ratio/pre", virtualStake: 200_000, commissionBp: 500, margin: 5_000, tick: 100 },
+      pricing: {
+        strategy: "ratio/pre",
+        virtualStake: 200_000,
+        commissionBp: 500,
+        margin: 5_000,
+        marginMax: 200_000,
+        tick: 100,
+      },
     });
     const { body } = await node.post("/api/withdrawals", { amount: 1 }, { as: "new" });
     expect(body).toMatchObject({ code: "insufficient_balance", balance: 10_000, withdrawable: 0 });

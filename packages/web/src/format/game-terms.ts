@@ -45,11 +45,19 @@ export function readTerms(
 }
 
 /** The terms of a game as the book's own formulas take them. */
-export function asPricing({ virtualStake, margin, odds, stakeMin, ...others }: GameTerms): Pricing {
+export function asPricing({
+  virtualStake,
+  margin,
+  marginMax,
+  odds,
+  stakeMin,
+  ...others
+}: GameTerms): Pricing {
   return {
     ...others,
     virtualStake: minorUnits(virtualStake),
     margin: minorUnits(margin),
+    ...(marginMax !== undefined && { marginMax: minorUnits(marginMax) }),
     ...(odds && { odds: odds.map((price) => oddsToUnits(price ?? 0)) }),
     ...(stakeMin !== undefined && { stakeMin: minorUnits(stakeMin) }),
   };

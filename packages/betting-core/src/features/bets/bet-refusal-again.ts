@@ -4,7 +4,7 @@ import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type Odds, outcomePosition, trusted } from "../../base/units.ts";
 import type { PlaceBet } from "../../commands.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { oddsFor, pricesOf, strategyOf } from "../../state/payouts/market-prices.ts";
+import { oddsFor, pricesNow, pricesOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { betLimitReached } from "../accounts/limits.ts";
 import { capFor } from "../customers/terms.ts";
 import { tooSmall } from "./decide-bet.ts";
@@ -24,7 +24,7 @@ export function betRefusalAgain(state: BookState, bet: PlaceBet, code: Rejection
     return { code, currentOdds: current === 0 ? null : trusted<Odds>(current), version: game.version };
   }
   if (code === "stake_above_cap") {
-    const cap = game.status === "open" ? (pricesOf(game).caps[position] ?? 0) : 0;
+    const cap = game.status === "open" ? (pricesNow(state, game).caps[position] ?? 0) : 0;
     return { code, cap: trusted(capFor(state, account, cap)) };
   }
   if (code !== "limit_reached") return undefined;

@@ -10,7 +10,10 @@ import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { addHedge } from "../../state/payouts/change-sums.ts";
+import { growMargin } from "../../state/payouts/margin.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
+import { worstCaseOf } from "../../state/payouts/risk.ts";
+import { keptOf } from "../../state/payouts/standing.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { betView, fateOf } from "../../state/views/bet-view.ts";
@@ -66,10 +69,12 @@ export const cashOut: Declaration<
       record.betCounts[own] = (record.betCounts[own] as number) - 1;
     });
     counters.escrow -= price;
+    // If all stakes go back, the house still bears what the sales have gained.
+    growMargin(state, game, Math.max(worstCaseOf(game), 0 - keptOf(game)));
     state.exposeGame(game);
     const account = state.ownerOf(betId);
     const seq = state.post(account, CAUSE.payout, betId, price, -stake);
-    state.events.push(oddsChanged(game), {
+    state.events.push(oddsChanged(state, game), {
       type: "betSettled",
       userId: actor,
       betId,

@@ -1,5 +1,6 @@
 // Whether a bet is taken, and at which odds: the tests in the order of `BET_REJECTION_ORDER`. Changes nothing.
 
+import { reachOf } from "../../state/payouts/margin.ts";
 import { betLimitReached, exclusionOf } from "../accounts/limits.ts";
 import { balanceOrWelcome } from "../accounts/open-account.ts";
 import { capFor } from "../customers/terms.ts";
@@ -34,7 +35,9 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   const excludedUntil = exclusionOf(state, account, at);
   if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
   const strategy = strategyOf(game);
-  const { odds: shown, cap: wholeCap } = priceOf(game, strategy, position);
+  // The house pays the gift of a new account before it takes the bet.
+  const reach = reachOf(state, game, account === 0 ? balanceOrWelcome(state, 0) : 0);
+  const { odds: shown, cap: wholeCap } = priceOf(game, strategy, position, reach);
   if (shown === 0) return { code: "outcome_not_offered", outcome: plainBetOf(state, bet).outcome };
   const { tick } = pricing;
   if (bet.odds % tick !== 0 || bet.odds < ODDS_SCALE + tick) return { code: "invalid_odds", tick };
@@ -49,7 +52,7 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   if (payout <= stake || stake < stakeMinOf(state, game)) return tooSmall(state, game, stake);
   if (stake > cap) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const promise = strategy.pool ? stake : payout;
-  const slack = slackOn(game, position, pricing.margin);
+  const slack = slackOn(game, position, reach);
   // The cap already implies this test. It is repeated so that a bug in a strategy cannot break the margin.
   if (promise - stake > slack) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const reached = betLimitReached(state, account, stake, at);

@@ -4,6 +4,7 @@
 // The book would accept each hedge bet at the current odds. So a cash-out wins nothing that plain bets could not win.
 // Pricing by the bet's own odds would be unsafe: the bet shortens them, and could be sold at a profit at once.
 
+import { reachOf } from "../../state/payouts/margin.ts";
 import { oddsFor, positionsLeft, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
 import { keptOf } from "../../state/payouts/standing.ts";
@@ -30,12 +31,13 @@ export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge 
   const own = bets.outcome.get(bet);
   const stake = bets.stake.get(bet);
   const payout = liabilityOf(state, game, bet);
+  const reach = reachOf(state, game);
   const market = copyGame(game, game.generation);
   const stakes = game.staked.map(() => 0);
   let price = payout;
   for (const position of positionsLeft(game)) {
     if (position === own) continue;
-    const needed = stakeFor(market, strategy, position, payout);
+    const needed = stakeFor(market, strategy, position, payout, reach);
     if (needed === undefined || needed >= price) return undefined;
     price -= needed;
     stakes[position] = needed;
@@ -44,13 +46,13 @@ export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge 
     market.totalStaked += needed;
   }
   // If stakes go back, a bet that was kept gains nothing. So the gain of a sale is cut by the chance of that.
-  const { margin, pushBp = 0 } = game.text.pricing;
+  const { pushBp = 0 } = game.text.pricing;
   const cut = mulDivCeil(Math.max(0, price - stake), pushBp, BASIS_POINTS);
   const last = stakes.findLastIndex((needed) => needed > 0);
   stakes[last] = (stakes[last] as number) + cut;
   price -= cut;
   // The risk test does not cover refunds. If all stakes go back, the margin must cover the gains of all cash-outs.
-  return margin + keptOf(game) + stake - price < 0 ? undefined : { price, stakes };
+  return reach + keptOf(game) + stake - price < 0 ? undefined : { price, stakes };
 }
 
 /** The smallest stake that gives this payout; undefined if the cap pays less. */
@@ -59,8 +61,9 @@ function stakeFor(
   strategy: PricingStrategy,
   position: number,
   payout: number,
+  reach: number,
 ): number | undefined {
-  const { odds: shown, cap } = priceOf(market, strategy, position);
+  const { odds: shown, cap } = priceOf(market, strategy, position, reach);
   const pays = (stake: number): boolean => {
     const odds = oddsFor(market, strategy, position, stake, shown);
     return odds > 0 && payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(odds)) >= payout;

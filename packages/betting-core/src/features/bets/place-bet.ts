@@ -74,7 +74,7 @@ export class AcceptedBet implements Applied<"placeBet">, AcceptedOutcome<"placeB
     const state = this.#state;
     const { bet, balance, seq } = this;
     return [
-      oddsChanged(state.games.get(bet.gameId) as GameRecord),
+      oddsChanged(state, state.games.get(bet.gameId) as GameRecord),
       { type: "betPlaced", userId: bet.userId, bet, balance, seq },
       state.balanceChanged(state.ownerOf(this.#bet), "stake"),
       state.bookChanged(),

@@ -1,5 +1,7 @@
 // What a bet would do, without doing it.
 
+import { marginFor, setPricing } from "../../state/payouts/margin.ts";
+import { worstCaseOf } from "../../state/payouts/risk.ts";
 import { balanceOrWelcome } from "../accounts/open-account.ts";
 import type { BetPreview } from "../../book.ts";
 import type { PlaceBet } from "../../commands.ts";
@@ -37,6 +39,7 @@ export function previewBet(state: BookState, command: PlaceBet, at: UnixMillis):
   const game = copyGame(taken.game, taken.game.generation);
   game.version++;
   countBet(game, position, stake, promise, 1);
+  setPricing(game, { margin: marginFor(state, game, worstCaseOf(game)) });
   const balance = balanceOrWelcome(state, account);
   return {
     outcome: {

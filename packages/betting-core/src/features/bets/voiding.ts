@@ -1,6 +1,7 @@
 // What voiding bets would cost, and how it is done. The other stakes stood against these bets, so without them the game
 // may cost the house more than its margin.
 
+import { freeMoneyOf, growMargin, limitOf, reachOf } from "../../state/payouts/margin.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import { overridden } from "../games/overridden.ts";
@@ -17,7 +18,7 @@ import { paidFor } from "../../markets/grade.ts";
 import { present } from "../../base/present.ts";
 import { betView, betViewAsPlaced } from "../../state/views/bet-view.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
+import { bearableLossOf, excessOf, worstCaseOf } from "../../state/payouts/risk.ts";
 import { closingCause } from "../../state/settlements/settlement.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { CAUSE } from "../../base/codes.ts";
@@ -51,17 +52,22 @@ export function beingDrawn({ draws }: BookState, { text, closedAt }: GameRecord)
 export function excessOfVoiding(
   state: BookState,
   voiding: Voiding,
-  bearable = bearableLossOf(voiding.game.text.pricing),
+  bearable = bearableLossOf(state, voiding.game),
 ): number {
-  const { game, odds } = voiding;
+  const { game } = voiding;
   if (game.result !== null) return excessUnder(state, voiding, game.result);
+  return excessOf(game, gameAfter(state, voiding), bearable);
+}
+
+/** A copy of the game with the sums that the voiding would leave. */
+function gameAfter(state: BookState, { game, bets, odds }: Voiding): GameRecord {
   const after = copyGame(game, game.generation);
-  for (const bet of voiding.bets) {
+  for (const bet of bets) {
     const [position, stake] = [state.bets.outcome.get(bet), state.bets.stake.get(bet)];
     countBet(after, position, stake, liabilityOf(state, game, bet), -1);
     if (odds !== undefined) countBet(after, position, stake, promiseOf(game, stake, odds), 1);
   }
-  return excessOf(game, after, bearable);
+  return after;
 }
 
 function excessUnder(state: BookState, { game, bets, odds }: Voiding, result: GameResult): number {
@@ -72,8 +78,10 @@ function excessUnder(state: BookState, { game, bets, odds }: Voiding, result: Ga
     cost += odds === undefined ? stake : paidFor(grade, stake, promiseOf(game, stake, odds));
     cost -= payoutUnder(state, game, result, bet);
   }
-  const room = game.text.pricing.margin + settlementOf(state, game, result).bookResult;
-  return Math.max(0, cost - Math.max(0, room));
+  const { bookResult } = settlementOf(state, game, result);
+  // The margin has gone back to the house, so a loss beyond it comes straight from the house's free money.
+  const beyond = Math.min(limitOf(game) + bookResult, freeMoneyOf(state));
+  return Math.max(0, cost - Math.max(0, game.text.pricing.margin + bookResult, beyond));
 }
 
 /** Voids the bets unless that breaks the margin. @returns what the audit log is to keep of it, or the refusal */
@@ -84,11 +92,13 @@ export function voidAll(
 ): { readonly before: AuditFacts; readonly after: AuditFacts } | Rejection {
   const { counters, departures, index, at } = state;
   const { game, bets, odds } = voiding;
-  const { id, pricing } = game.text;
+  const { id } = game.text;
   const excess = excessOfVoiding(state, voiding);
   if (excess > 0 && !force) return { code: "margin_exceeded", excess: trusted(excess) };
 
-  const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, pricing.margin);
+  const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, reachOf(state, game));
+  // This comes first, because a refund can bring a debt to light and so lower the free money that was just counted.
+  if (game.result === null) growMargin(state, game, worstCaseOf(gameAfter(state, voiding)));
   const { house } = counters;
   const late = game.result === null ? undefined : (true as const);
   const changed = state.games.change(id, (record) => {
@@ -114,7 +124,7 @@ export function voidAll(
     state.emitBalance(account, late === true ? "adjustment" : "refund");
   }
   state.exposeGame(changed);
-  state.events.push(oddsChanged(changed));
+  state.events.push(oddsChanged(state, changed));
   state.emitBook();
   const after = { refunded: stakesOf(state, bets), ...overridden(excess, beyondMargin) };
   return late === true

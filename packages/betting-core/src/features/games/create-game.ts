@@ -5,7 +5,6 @@ import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import {
   type GameId,
-  type MinorUnits,
   OUTCOMES_MAX,
   OUTCOMES_MIN,
   ROWS_MAX,
@@ -25,6 +24,7 @@ import {
 import { strategyNamed } from "../../pricing/strategies.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { quote } from "../../state/odds-history/quote.ts";
+import { freeMoneyOf } from "../../state/payouts/margin.ts";
 import { emptyGame, type GameRecord, type GameText, NONE, STOP } from "../../state/tables/game-record.ts";
 import { gameMovement, numberOf } from "../../state/views/house-movement.ts";
 import { rulesOf } from "../house/rules.ts";
@@ -91,11 +91,6 @@ export const createGame: Declaration<CreateGame, { readonly gameId: GameId }> = 
   refusal: (state, command, code) =>
     code === "house_underfunded" ? underfunded(state, [command]) : undefined,
 };
-
-/** The house money that may back new games. From version 2 on, what customers owe does not count. */
-export function freeMoneyOf({ version, counters, accounts }: BookState): MinorUnits {
-  return trusted(counters.house - (version === 1 ? 0 : accounts.debts));
-}
 
 /** The refusal of games whose margins the house cannot pay. */
 export function underfunded(state: BookState, games: readonly Pick<CreateGame, "pricing">[]): Rejection {
@@ -166,6 +161,9 @@ function planGame(state: BookState, command: CreateGame): NewGame | FieldFault {
   if (hasPassed(closesAt, state.at)) return invalid("closesAt", "has passed");
   const drawn = draw === undefined ? undefined : faultOf(state, draw, command);
   if (drawn !== undefined) return drawn;
+  // A draw has the chances of the prior, which quoted odds lack. With equal chances every long price would gain.
+  if (draw !== undefined && pricing.strategy === "quoted" && state.version >= 3)
+    return invalid("pricing.odds", "cannot go with a draw; give the chances as prior");
   if (state.games.count >= ROWS_MAX) return invalid("gameId", "the book is full");
   return { question, category, labels: [...outcomes], pricing, startsAt, closesAt, kind, fixture: 0 };
 }

@@ -1,9 +1,10 @@
 // The pricing of a new game: what it asks for, the defaults of the book, and whether the two together are allowed.
 
+import { present } from "../../base/present.ts";
 import type { Pricing } from "../../base/values.ts";
 import { isArbitrage } from "../../markets/arbitrage.ts";
 import { defaultPushBp, hasQuarterLine, type MarketKind, placesOf } from "../../markets/market-kind.ts";
-import { filledPricing } from "../../pricing/filled-pricing.ts";
+import { filledPricing, withLimit } from "../../pricing/filled-pricing.ts";
 import { fault } from "../../pricing/parameters.ts";
 import { ARBITRAGE_MESSAGE } from "../../pricing/quoted.ts";
 import { strategyNamed } from "../../pricing/strategies.ts";
@@ -14,10 +15,15 @@ import { rulesOf } from "../house/rules.ts";
 
 export function gamePricing(
   state: BookState,
-  asked: Partial<Pricing>,
+  { marginMax, ...others }: Partial<Pricing>,
   outcomes: number,
   kind: MarketKind | null,
 ): Pricing | PricingFault {
+  const isQuoted = others.odds !== undefined;
+  // A program may send the pricing of the rules as that of a game. Their `marginMax` is then left out.
+  if (!isQuoted && marginMax !== undefined && marginMax !== rulesOf(state).pricing.marginMax)
+    return fault("marginMax", "is for quoted games only; give a margin");
+  const asked = { ...others, ...present("marginMax", isQuoted ? marginMax : undefined) };
   const filled = filledPricing(asked, rulesOf(state).pricing);
   const strategy = strategyNamed(filled.strategy);
   const pushBp = kind === null || strategy.pool ? 0 : defaultPushBp(kind);
@@ -31,6 +37,12 @@ export function gamePricing(
   }
   const unsafe = explainUnsafePricing(pricing, outcomes);
   return unsafe === undefined ? pricing : { path: "pricing", message: unsafeText(unsafe) };
+}
+
+/** What a market asks for, with the limit that a quoted one gets from its fixture or from the rules. */
+export function marketPricing(state: BookState, fixture: number, asked: Partial<Pricing>): Partial<Pricing> {
+  if (asked.odds === undefined) return asked;
+  return withLimit(asked, state.fixtureLimits.get(fixture) ?? rulesOf(state).pricing.marginMax);
 }
 
 /** A field that does not go with the strategy, or a strategy that does not go with the market. */
@@ -47,6 +59,7 @@ function mismatchOf(
     );
     return field === undefined ? undefined : fault(field, "must be left out where odds are given");
   }
+
   if (asked.odds !== undefined)
     return fault("strategy", `must be quoted or left out where odds are given, not ${strategy}`);
   if (kind !== null && placesOf(kind) > 1)

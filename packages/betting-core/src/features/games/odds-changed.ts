@@ -1,13 +1,14 @@
 // Builds the `oddsChanged` event of a game in any status.
 
 import type { OddsChanged } from "../../events.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { pricesNow } from "../../state/payouts/market-prices.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import { pricesOf } from "../../state/payouts/market-prices.ts";
 import { type GameId, type MinorUnits, type Odds, trusted } from "../../base/units.ts";
 
-export function oddsChanged(game: GameRecord): OddsChanged {
+export function oddsChanged(state: BookState, game: GameRecord): OddsChanged {
   const { staked, totalStaked, status, version, text } = game;
-  const { odds, caps } = pricesOf(game);
+  const { odds, caps } = pricesNow(state, game);
   const event: OddsChanged = {
     type: "oddsChanged",
     gameId: trusted<GameId>(text.id),

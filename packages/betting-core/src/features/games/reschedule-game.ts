@@ -77,7 +77,7 @@ export function moveGame(state: BookState, game: GameRecord, times: Times, by: n
     record.text = { ...record.text, ...times };
   };
   if (opened) state.games.amend(id, setTimes);
-  else state.events.push(oddsChanged(state.games.change(id, setTimes)));
+  else state.events.push(oddsChanged(state, state.games.change(id, setTimes)));
   return true;
 }
 

@@ -69,7 +69,7 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
       quote(state, record, odds);
       record.version++;
     });
-    if (changed) state.events.push(oddsChanged(priced));
+    if (changed) state.events.push(oddsChanged(state, priced));
     if (changed && validMs === undefined) {
       state.note(type, {
         actor,

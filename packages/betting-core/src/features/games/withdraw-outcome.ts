@@ -15,6 +15,7 @@ import { safeMarginOf } from "../../pricing/sure-win.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { quote } from "../../state/odds-history/quote.ts";
 import { takeOutcomeOut } from "../../state/payouts/change-sums.ts";
+import { reachOf } from "../../state/payouts/margin.ts";
 import { positionsLeft, pricesOf } from "../../state/payouts/market-prices.ts";
 import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
 import { isWithdrawn, standingOn } from "../../state/payouts/standing.ts";
@@ -101,7 +102,7 @@ export const withdrawOutcome: Declaration<WithdrawOutcome, GameChanged> = {
     const { version } = changed;
     state.events.push(
       { type: "outcomeWithdrawn", gameId, version, outcome: outcomeKey(outcome) },
-      oddsChanged(changed),
+      oddsChanged(state, changed),
     );
     // The other prices of a quoted game are too long now.
     if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, reason);
@@ -174,7 +175,6 @@ interface WithdrawalPlan {
 
 export function planWithdrawal(state: BookState, game: GameRecord, command: WithdrawOutcome): WithdrawalPlan {
   const { index, at, counters } = state;
-  const { pricing } = game.text;
   const outcome = outcomePosition(command.outcome);
   const deduction =
     command.deduction === "rule4"
@@ -185,8 +185,8 @@ export function planWithdrawal(state: BookState, game: GameRecord, command: With
   takeOutcomeOut(after, withdrawal);
   if (deduction > 0) sumLiabilities(state, after);
   const tooWide = counters.refuseUnsafePricing ? tooWideFor(after) - tooWideFor(game) : 0;
-  const excess = Math.max(tooWide, excessOf(game, after, bearableLossOf(pricing)));
-  return { withdrawal, after, excess, beyondMargin: excessOf(game, after, pricing.margin) };
+  const excess = Math.max(tooWide, excessOf(game, after, bearableLossOf(state, game)));
+  return { withdrawal, after, excess, beyondMargin: excessOf(game, after, reachOf(state, game)) };
 }
 
 /** Each payout is rounded by itself, so the sums after a deduction come from the bets. */

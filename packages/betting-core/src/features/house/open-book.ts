@@ -82,7 +82,10 @@ export const openBook: Declaration<OpenBook, Changed> = {
     if (version > 1) {
       const welcome = { amount: command.welcomeBalance, stakeFirst: true };
       state.raise(version);
-      adoptRules(state, changedRules({ ...DEFAULT_RULES, welcome }, command.rules ?? {}));
+      adoptRules(
+        state,
+        changedRules({ ...DEFAULT_RULES, welcome }, { pricing: {}, ...command.rules }, version),
+      );
     }
     counters.refuseUnsafePricing = command.refuseUnsafePricing;
     // House money that was added before the opening still counts.

@@ -3,8 +3,9 @@
 import { present } from "../../base/present.ts";
 import { AMOUNT_MAX, BASIS_POINTS, type MinorUnits, OUTCOMES_MIN, trusted } from "../../base/units.ts";
 import type { Rules, RulesChange } from "../../base/values.ts";
-import { DEFAULT_PRICING, DEFAULT_RULES } from "../../pricing/default-pricing.ts";
-import { filledPricing } from "../../pricing/filled-pricing.ts";
+import { BOOK_VERSION } from "../../base/versions.ts";
+import { DEFAULT_MARGIN_MAX, DEFAULT_PRICING, DEFAULT_RULES } from "../../pricing/default-pricing.ts";
+import { filledPricing, withLimit } from "../../pricing/filled-pricing.ts";
 import { fault, isIntegerIn } from "../../pricing/parameters.ts";
 import { strategyNamed } from "../../pricing/strategies.ts";
 import type { BookState } from "../../state/book-state.ts";
@@ -28,15 +29,15 @@ export function adoptRules(state: BookState, rules: Rules): void {
 }
 
 /** Fields come in a fixed order, because rules are hashed as JSON. */
-export function changedRules(before: Rules, change: RulesChange): Rules {
+export function changedRules(before: Rules, change: RulesChange, version: number): Rules {
+  const pricing = change.pricing && withLimit(change.pricing, version < 3 ? undefined : DEFAULT_MARGIN_MAX);
   const { code, exponent } = change.currency ?? before.currency;
   const { amount, stakeFirst } = change.welcome ?? before.welcome;
   return {
     currency: { code, exponent },
     welcome: { amount, stakeFirst },
     shareBp: change.shareBp ?? before.shareBp,
-    pricing:
-      change.pricing === undefined ? before.pricing : filledPricing(change.pricing, DEFAULT_RULES.pricing),
+    pricing: pricing === undefined ? before.pricing : filledPricing(pricing, DEFAULT_RULES.pricing),
     ...present("stakeMin", change.stakeMin ?? before.stakeMin),
   };
 }
@@ -45,7 +46,13 @@ export function changedRules(before: Rules, change: RulesChange): Rules {
 export function rulesFault(
   change: RulesChange,
 ): { readonly path: string; readonly message: string } | undefined {
-  const { currency, welcome, shareBp, pricing, stakeMin = 0 } = changedRules(DEFAULT_RULES, change);
+  const {
+    currency,
+    welcome,
+    shareBp,
+    pricing,
+    stakeMin = 0,
+  } = changedRules(DEFAULT_RULES, change, BOOK_VERSION);
   if (!/^[A-Z]{3}$/.test(currency.code)) {
     return { path: "currency.code", message: "must be an ISO 4217 code of three capitals, such as EUR" };
   }

@@ -31,7 +31,7 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
     const wrong = rulesFault(command);
     if (wrong !== undefined) return invalid(wrong.path, wrong.message);
     const before = rulesOf(state);
-    const after = changedRules(before, command);
+    const after = changedRules(before, command, state.version);
     const changed = JSON.stringify(before) !== JSON.stringify(after);
     if (changed) {
       adoptRules(state, after);

@@ -2,6 +2,8 @@
 
 import { strategyNamed } from "../../pricing/strategies.ts";
 import type { Market, PricingStrategy } from "../../pricing/strategy.ts";
+import type { BookState } from "../book-state.ts";
+import { limitOf, reachOf } from "./margin.ts";
 import { slackOn } from "./risk.ts";
 import type { GameRecord, Prices } from "../tables/game-record.ts";
 import { OUTCOMES_MAX } from "../../base/units.ts";
@@ -13,15 +15,20 @@ export function strategyOf(game: GameRecord): PricingStrategy {
 
 /** Odds and caps by position. Computed on demand and cached until the game changes. O(outcomes). */
 export function pricesOf(game: GameRecord): Prices {
-  game.prices ??= priced(game, strategyOf(game));
+  game.prices ??= priced(game, strategyOf(game), limitOf(game));
   return game.prices;
 }
 
-function priced(game: GameRecord, strategy: PricingStrategy): Prices {
+/** The same, but with lower caps while the house lacks the money that the game's margin could grow by. */
+export function pricesNow(state: BookState, game: GameRecord): Prices {
+  const reach = reachOf(state, game);
+  return reach === limitOf(game) ? pricesOf(game) : priced(game, strategyOf(game), reach);
+}
+
+function priced(game: GameRecord, strategy: PricingStrategy, reach: number): Prices {
   const odds = game.staked.slice();
   const caps = game.staked.slice();
-  for (let position = 0; position < caps.length; position++)
-    caps[position] = slackOn(game, position, game.text.pricing.margin);
+  for (let position = 0; position < caps.length; position++) caps[position] = slackOn(game, position, reach);
   if (game.withdrawn.length === 0) strategy.price(game, odds, caps, 0, odds.length);
   else priceRest(game, strategy, odds, caps);
   return { odds, caps };
@@ -35,11 +42,12 @@ export function priceOf(
   game: GameRecord,
   strategy: PricingStrategy,
   position: number,
+  reach: number = limitOf(game),
 ): { readonly odds: number; readonly cap: number } {
   if (isWithdrawn(game, position)) return { odds: 0, cap: 0 };
   const left = game.withdrawn.length === 0 ? undefined : positionsLeft(game);
   const place = left === undefined ? position : left.indexOf(position);
-  oneCap[place] = slackOn(game, position, game.text.pricing.margin);
+  oneCap[place] = slackOn(game, position, reach);
   const market = left === undefined ? game : marketOf(game, left);
   strategy.price(market, oneOdds, oneCap, place, place + 1);
   return { odds: oneOdds[place] as number, cap: oneCap[place] };

@@ -4,14 +4,16 @@
 // s; so it is never below 0 and the house never loses more than M, whatever is bet in whatever order.
 // Where k outcomes win, L is that of the outcome plus the k − 1 greatest of the others.
 
-import type { Pricing } from "../../base/values.ts";
 import { slackOf } from "../../pricing/slack.ts";
+import type { BookState } from "../book-state.ts";
 import { type GameRecord, placesIn } from "../tables/game-record.ts";
+import { reachOf } from "./margin.ts";
 import { isWithdrawn } from "./standing.ts";
 
 /** The most that a game may lose after a void without force. For a market maker, its virtual stake bounds that too. */
-export function bearableLossOf({ strategy, margin, virtualStake }: Pricing): number {
-  return strategy === "cpmm" || strategy === "lmsr" ? Math.min(margin, virtualStake) : margin;
+export function bearableLossOf(state: BookState, game: GameRecord): number {
+  const { strategy, margin, virtualStake } = game.text.pricing;
+  return strategy === "cpmm" || strategy === "lmsr" ? Math.min(margin, virtualStake) : reachOf(state, game);
 }
 
 /** The most the house can lose on the game as it stands, not below 0. */

@@ -4,6 +4,7 @@ import type { Hasher } from "../../base/hash/hasher.ts";
 import type { Grade } from "../../markets/grade.ts";
 import { dividendOf } from "../../pricing/tote.ts";
 import type { Rejection } from "../../base/rejections.ts";
+import { limitOf } from "../payouts/margin.ts";
 import { settleBets } from "./settle-bets.ts";
 import type { BookState } from "../book-state.ts";
 import { type GameRecord, NONE, setDesk } from "../tables/game-record.ts";
@@ -34,8 +35,8 @@ export function settlementOf(state: BookState, game: GameRecord, decision: GameR
 }
 
 /** How much more than its margin a result costs. A correction can do that, if bets were voided under the old result. */
-export function lossBeyondMargin({ text }: GameRecord, bookResult: number): number {
-  return Math.max(0, -bookResult - text.pricing.margin);
+export function lossBeyondMargin(game: GameRecord, bookResult: number): number {
+  return Math.max(0, -bookResult - limitOf(game));
 }
 
 /** What the standing bets of a game get under a ruling. */

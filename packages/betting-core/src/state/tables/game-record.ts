@@ -279,6 +279,7 @@ export function hashGameText(hasher: Hasher, text: GameText): Hasher {
   for (const odds of pricing.odds ?? []) hasher.word(odds);
   if (pricing.pushBp !== undefined) hasher.word(pricing.pushBp);
   if (pricing.stakeMin !== undefined) hasher.integer(pricing.stakeMin);
+  if (pricing.marginMax !== undefined) hasher.text("marginMax").integer(pricing.marginMax);
   return hasher
     .integer(text.startsAt)
     .integer(text.closesAt)

@@ -17,7 +17,7 @@ import { isUnsafe } from "../../pricing/sure-win.ts";
 import type { ExposureView, GameView, Page, SettlePreviewView } from "../../views.ts";
 import type { BookState } from "../book-state.ts";
 import { decisionOf, gradesUnder, resultOf } from "../payouts/decision.ts";
-import { positionsLeft, pricesOf, strategyOf } from "../payouts/market-prices.ts";
+import { positionsLeft, pricesNow, strategyOf } from "../payouts/market-prices.ts";
 import { liabilityIf } from "../payouts/payout-rule.ts";
 import { slackOn, worstCaseOf } from "../payouts/risk.ts";
 import { previewHashOf, settlementOf } from "../settlements/game-settlement.ts";
@@ -26,7 +26,7 @@ import { pageOf } from "./paging.ts";
 
 export function gameView(state: BookState, game: GameRecord): GameView {
   const { text } = game;
-  const { odds, caps } = pricesOf(game);
+  const { odds, caps } = pricesNow(state, game);
   const open = game.status === "open";
   return {
     id: trusted<GameId>(text.id),
@@ -104,6 +104,7 @@ export function exposureView(game: GameRecord): ExposureView {
   return {
     gameId: trusted<GameId>(text.id),
     margin: text.pricing.margin,
+    ...present("marginMax", text.pricing.marginMax),
     worstCase: trusted<MinorUnits>(worstCaseOf(game)),
     totalStaked: trusted<MinorUnits>(totalStaked),
     outcomes: text.labels.map((_, position) => ({

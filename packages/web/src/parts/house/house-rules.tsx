@@ -45,6 +45,7 @@ export function HouseRules() {
           [words.welcome, welcome.stakeFirst ? words.giftToStake(gift) : gift],
           [customers.share, editablePercent(shareBp)],
           [words.margin, formatMoney(pricing.margin)],
+          [words.marginMax, formatMoney(pricing.marginMax ?? pricing.margin)],
           [words.stakeMin, formatMoney(pricing.stakeMin ?? 1)],
           [admin.strategy, admin.strategies[pricing.strategy] ?? pricing.strategy],
           [admin.commission, editablePercent(pricing.commissionBp)],
@@ -59,6 +60,7 @@ function RuleFields({ rules: { welcome, shareBp, pricing } }: { rules: Rules }) 
     ["welcome", words.welcome, editableMoney(welcome.amount)],
     ["share", customers.share, editablePercent(shareBp)],
     ["margin", words.margin, editableMoney(pricing.margin)],
+    ["marginMax", words.marginMax, editableMoney(pricing.marginMax ?? pricing.margin)],
     ["stakeMin", words.stakeMin, editableMoney(pricing.stakeMin ?? 1)],
     ["virtualStake", admin.virtualStake, editableMoney(pricing.virtualStake)],
     ["commission", admin.commission, editablePercent(pricing.commissionBp)],
@@ -83,8 +85,13 @@ function sendRules({ pricing }: Rules, { form, reason, key }: ActionInput) {
   if (shareBp === null) return strings.notPercent(customers.share);
   const terms = readTerms(form, 0, pricing);
   if (typeof terms === "string") return admin.badFigure();
+  const marginMax = parseMoneyOrZero(formText(form, "marginMax"));
+  if (marginMax === null) return strings.notMoney(words.marginMax);
+  const wanted = { ...pricing, ...terms, marginMax };
+  // A limit that is not above the margin is the same as none, which older books take too.
+  if (marginMax <= wanted.margin) Reflect.deleteProperty(wanted, "marginMax");
   // One minor unit is the same as no least stake.
-  const { stakeMin = 1, ...others } = { ...pricing, ...terms };
+  const { stakeMin = 1, ...others } = wanted;
   return commands.setRules(
     {
       welcome: { amount, stakeFirst: form.has("stakeFirst") },

@@ -2,8 +2,9 @@
 // and `bookChanged` last. One event covers all bets of a settlement; `book.settledFor` gives each user's part.
 
 import type { Rejection } from "./base/rejections.ts";
-import type { Settlement } from "./state/settlements/settlement.ts";
 import type { BetId, GameId, MinorUnits, Odds, OutcomeKey, Sequence, UserId } from "./base/units.ts";
+import type { MultipleEvent } from "./features/multiples/events.ts";
+import type { Settlement } from "./state/settlements/settlement.ts";
 import type { BetView, GameStatus, ResultKeys, WaitingBetView } from "./views.ts";
 
 /** A game was created. */
@@ -148,6 +149,7 @@ export type BookEvent =
   | BetPlaced
   | BetsSettled
   | BetSettled
+  | MultipleEvent
   | BalanceChanged
   | BookChanged;
 

@@ -1,30 +1,31 @@
 // The invariants of a book. The cheap checks may run after every command. The full check reads every row, and is for
 // tests, simulations and restores.
 
-import type { Book } from "./book.ts";
-import { partsHex, rehash } from "./snapshot/book-digest.ts";
+import { CAUSE, multipleCauseOf } from "./base/codes.ts";
 import { invariant } from "./base/errors.ts";
+import type { GameId } from "./base/units.ts";
+import type { Book } from "./book.ts";
 import type { MarketRecord } from "./features/fixtures/markets-of.ts";
 import { limitOf } from "./state/payouts/margin.ts";
+import { checkMultiples } from "./features/multiples/check-multiples.ts";
+import { openingHouseMoney } from "./queries/house-statement.ts";
+import { partsHex, rehash } from "./snapshot/book-digest.ts";
+import type { BookState } from "./state/book-state.ts";
+import { recomputedRun } from "./state/history/tree.ts";
 import { pricesOf, strategyOf } from "./state/payouts/market-prices.ts";
 import { liabilityOf, payoutUnder, promiseOf } from "./state/payouts/payout-rule.ts";
-import { paidUnder } from "./state/settlements/game-settlement.ts";
-import { heldStakes, isWithdrawn, keptOf } from "./state/payouts/standing.ts";
-import { recomputedRun } from "./state/history/tree.ts";
-import { fateOf } from "./state/views/bet-view.ts";
-import { openingHouseMoney } from "./queries/house-statement.ts";
 import { slackOn, worstCaseOf } from "./state/payouts/risk.ts";
+import { heldStakes, isWithdrawn, keptOf } from "./state/payouts/standing.ts";
 import { type ComingRow, comingRows } from "./state/settlements/coming-rows.ts";
+import { paidUnder } from "./state/settlements/game-settlement.ts";
 import { ownBetsOn } from "./state/settlements/own-bets.ts";
 import { accountNow } from "./state/settlements/unwritten-rows.ts";
-import type { BookState } from "./state/book-state.ts";
-import { CAUSE } from "./base/codes.ts";
+import { stateOf } from "./state/state-of.ts";
 import type { CashOutRecord } from "./state/tables/departures-table.ts";
 import { isOver } from "./state/tables/fixtures-table.ts";
 import { copyGame, type GameRecord, STOP } from "./state/tables/game-record.ts";
 import { RUN_LEAVES } from "./state/tables/history-table.ts";
-import { stateOf } from "./state/state-of.ts";
-import type { GameId } from "./base/units.ts";
+import { fateOf } from "./state/views/bet-view.ts";
 
 /**
  * All money is somewhere: balances + escrow + house = openingBankroll + deposits − withdrawals. O(1).
@@ -38,7 +39,8 @@ export function checkConservation(book: Book): void {
     () =>
       `balances ${balances} + escrow ${escrow} + house ${house} are not what came in: ${openingBankroll} + ${deposits} − ${withdrawals}`,
   );
-  invariant(escrow >= 0, () => `escrow is ${escrow}`);
+  const { fund } = book.multiples.totals();
+  invariant(escrow >= fund, () => `escrow is ${escrow}, of which the fund of multiples has ${fund}`);
 }
 
 /**
@@ -64,7 +66,7 @@ export function checkBook(book: Book): void {
   checkLedger(state);
   checkPaid(state);
   const bets = sumsOfBets(state);
-  let escrow = 0;
+  let escrow = state.multiplesIndex.fund;
   let exposure = 0;
   let openGames = 0;
   same(
@@ -90,6 +92,7 @@ export function checkBook(book: Book): void {
   }
   checkHistory(state);
   checkFixtures(state);
+  checkMultiples(state);
   const { counters } = state;
   if (state.archive.segments.length === 0)
     same(openingHouseMoney(state), 0, "the house's money before its first movement");
@@ -129,6 +132,9 @@ function checkAccounts(state: BookState): void {
     const owner = state.ownerOf(bet);
     if (fateOf(state, bet) === null) openStakes[owner] = (openStakes[owner] as number) + bets.stake.get(bet);
   });
+  for (const [, { account, status, cost }] of state.multiples.entries()) {
+    if (status === "open") openStakes[account]! += cost;
+  }
   for (let row = 1; row <= accounts.count; row++) {
     const now = accountNow(state, row);
     balances += now.balance;
@@ -161,6 +167,7 @@ function checkLedger(state: BookState): void {
     );
     const corrects =
       ledger.cause.get(row) === CAUSE.adjustment ||
+      multipleCauseOf(ledger.cause.get(row))?.shown === "adjustment" ||
       (ledger.cause.get(row) === CAUSE.stake &&
         state.departures.replaced(ledger.reference.get(row)) !== undefined);
     const taken = amount < 0 && !corrects;

@@ -5,7 +5,17 @@ import type { RejectionCode } from "./rejections.ts";
 import type { AcceptPolicy } from "./values.ts";
 
 /** Causes of ledger rows. `settled` marks a user who only lost: no money moved, but the open stake did. */
-export type LedgerCause = TransactionCause | "settled";
+export type LedgerCause = TransactionCause | "settled" | keyof typeof MULTIPLE_CAUSES;
+
+/** A row of a multiple has its id as the reference. `opens` says whether it adds the cost to the open stake, or takes it out. */
+const MULTIPLE_CAUSES = {
+  multipleStake: { shown: "stake", opens: 1 },
+  multiplePayout: { shown: "payout", opens: -1 },
+  multipleRefund: { shown: "refund", opens: -1 },
+  multipleAdjustment: { shown: "adjustment", opens: 0 },
+  multipleOpenAgain: { shown: "adjustment", opens: 1 },
+  multipleEndedAgain: { shown: "adjustment", opens: -1 },
+} as const;
 
 export const LEDGER_CAUSES = [
   "welcome",
@@ -16,9 +26,30 @@ export const LEDGER_CAUSES = [
   "refund",
   "adjustment",
   "settled",
+  "multipleStake",
+  "multiplePayout",
+  "multipleRefund",
+  "multipleAdjustment",
+  "multipleOpenAgain",
+  "multipleEndedAgain",
 ] as const satisfies readonly LedgerCause[];
 
 export const CAUSE: Readonly<Record<LedgerCause, number>> = numbered(LEDGER_CAUSES);
+
+type MultipleCause = { readonly shown: TransactionCause; readonly opens: number };
+const MULTIPLE_CAUSE_BY_CODE = LEDGER_CAUSES.map(
+  (name) => (MULTIPLE_CAUSES as Partial<Record<LedgerCause, MultipleCause>>)[name],
+);
+
+/** Undefined for the cause of a row that is not about a multiple. */
+export function multipleCauseOf(cause: number): MultipleCause | undefined {
+  return MULTIPLE_CAUSE_BY_CODE[cause];
+}
+
+/** Whether statements show a ledger row. A loss has a row too, but it moves no money. */
+export function isPosted({ cause, amount }: { readonly cause: number; readonly amount: number }): boolean {
+  return cause !== CAUSE.settled && (amount !== 0 || multipleCauseOf(cause) === undefined);
+}
 
 export const BET_STATUSES = [
   "open",
@@ -69,6 +100,7 @@ export const REQUEST_RESULTS = [
   "prices_changed",
   "waiting",
   "archived",
+  "not_combinable",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

@@ -1,6 +1,7 @@
 // Why the book refuses: facts, not exceptions. The command is in the log, so every replica refuses alike.
 // A bet that fails several tests is refused by the first one in the order of `BET_REJECTION_ORDER`.
 
+import type { SlipLeg } from "../features/multiples/slip.ts";
 import type { Facts } from "../markets/facts.ts";
 import type { BetId, GameId, MinorUnits, Odds, UnixMillis } from "./units.ts";
 import type { BetStatus, FixtureState, GameStatus, ResultKeys } from "../views.ts";
@@ -11,7 +12,12 @@ export type LimitKind = "deposit" | "stake" | "loss";
 export type LimitWindow = "day" | "week" | "month";
 
 /** Why a command was refused, by precedence. */
-export type Rejection =
+export type Rejection = Reason & {
+  /** Of a multiple: the first leg that fails, from 0. */
+  readonly leg?: number;
+};
+
+type Reason =
   /** The key was used before by this actor with another body or for another command. */
   | { readonly code: "idempotency_conflict" }
   | { readonly code: "game_not_found"; readonly gameId: GameId }
@@ -23,7 +29,15 @@ export type Rejection =
   | { readonly code: "outcome_not_offered"; readonly outcome: string }
   /** Not a multiple of the game's tick (in ten-thousandths), or below 1 + tick. */
   | { readonly code: "invalid_odds"; readonly tick: number }
-  | { readonly code: "odds_changed"; readonly currentOdds: Odds | null; readonly version: number }
+  | {
+      readonly code: "odds_changed";
+      readonly currentOdds: Odds | null;
+      readonly version: number;
+      /** Of a multiple: all legs with their current odds. */
+      readonly legs?: readonly SlipLeg<Odds | null>[];
+    }
+  /** The leg cannot be part of this multiple. `message` says why, as a sentence. */
+  | { readonly code: "not_combinable"; readonly message: string }
   /** The payout would not exceed the stake, or the stake is below `stakeMin`. */
   | { readonly code: "stake_too_small"; readonly stake: MinorUnits; readonly stakeMin?: MinorUnits }
   /** `cap` is the largest stake that would be taken at the current odds. */

@@ -54,10 +54,25 @@ export interface Rules {
   readonly pricing: Pricing;
   /** The least stake in games whose pricing names none. */
   readonly stakeMin?: MinorUnits;
+  /** From version 3 on. */
+  readonly multiples?: MultipleRules;
 }
 
-/** Rules to replace, each as a whole. What `pricing` leaves out is as in a new book. */
-export type RulesChange = Partial<Omit<Rules, "pricing">> & { readonly pricing?: Partial<Pricing> };
+/** The limits and the margin of multiples. */
+export interface MultipleRules {
+  /** The most that the open multiples of one customer may pay together, in minor units. */
+  readonly payoutMax: number;
+  /** An outcome's load may reach so many times its game's limit. */
+  readonly loadFactor: number;
+  /** What the house takes off the odds of a builder, in basis points. */
+  readonly builderCutBp: number;
+}
+
+/** Rules to replace, each as a whole. What `pricing` and `multiples` leave out is as in a new book. */
+export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples">> & {
+  readonly pricing?: Partial<Pricing>;
+  readonly multiples?: Partial<MultipleRules>;
+};
 
 /** The pricing strategies that a game can have. */
 export type PricingStrategyName = "ratio/pre" | "ratio/post" | "cpmm" | "lmsr" | "tote" | "quoted";

@@ -165,7 +165,7 @@ function decide(
   const { index, at } = state;
   const declaration = declarationOf(command.type);
   const decision = declaration.decide(state, command);
-  if (isRefusal(decision)) return { outcome: rejected(decision), reference: 0 };
+  if (isRefusal(decision)) return { outcome: rejected(decision), reference: decision.leg ?? 0 };
   const { reference, first } =
     typeof decision === "number" ? { reference: decision, first: undefined } : decision;
   const answer = first ?? declaration.answer(state, command, { reference, index });

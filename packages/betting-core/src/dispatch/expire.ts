@@ -9,6 +9,7 @@ import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
 import { stopGame } from "../features/games/stops.ts";
 import { voidGame } from "../features/games/void-game.ts";
+import { visitMultiples } from "../features/multiples/visit-multiples.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, STOP } from "../state/tables/game-record.ts";
 import type { Declaration } from "./declaration.ts";
@@ -56,6 +57,7 @@ export const expire: Declaration<
     }
     decideWaitingBets(state);
     const reference = voidOverdue(state);
+    visitMultiples(state);
     // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
     const droppedRequests = waiting.hasDue(at) ? 0 : requests.drop(at);
     return { reference, first: { closedGames, droppedRequests } };
@@ -97,6 +99,7 @@ export function tickDue(state: BookState, at: number): boolean {
     deadlines.some((each) => each.due(at) !== 0) ||
     waiting.hasDue(at) ||
     !settlements.isEmpty ||
+    state.multiplesIndex.queue.length > 0 ||
     requests.dropDue(at)
   );
 }

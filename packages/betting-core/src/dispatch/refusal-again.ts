@@ -18,11 +18,16 @@ import type { BetStatus } from "../views.ts";
 import { declarationOf } from "./declared.ts";
 import { subjectsOf } from "./needs-archive.ts";
 
-export function refusalAgain(state: BookState, command: Command, code: RejectionCode): Rejection {
+export function refusalAgain(
+  state: BookState,
+  command: Command,
+  code: RejectionCode,
+  leg: number,
+): Rejection {
   const own =
     command.type === "placeBet"
       ? betRefusalAgain(state, command, code)
-      : declarationOf(command.type).refusal?.(state, command, code);
+      : declarationOf(command.type).refusal?.(state, command, code, leg);
   return own ?? refusalBySubject(state, command, code) ?? invalid("", "refused before with the same key");
 }
 
@@ -65,6 +70,7 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "house_underfunded":
     case "limit_reached":
     case "margin_exceeded":
+    case "not_combinable":
     case "odds_changed":
     case "outcome_not_offered":
     case "outcome_withdrawn":

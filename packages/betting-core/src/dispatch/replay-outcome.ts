@@ -37,7 +37,7 @@ export function replayOf(state: BookState, record: RequestRecord, command: Comma
     outcome:
       result === RESULT.accepted
         ? replayAcceptance(state, command, reference, commandIndex)
-        : rejected(refusalAgain(state, command, REQUEST_RESULTS[result] as RejectionCode)),
+        : rejected(refusalAgain(state, command, REQUEST_RESULTS[result] as RejectionCode, reference)),
     replayed: true,
     commandIndex,
     events: [],

@@ -1,6 +1,6 @@
 // The archive of one book: a thin shell around its state.
 
-import { CAUSE } from "../base/codes.ts";
+import { isPosted } from "../base/codes.ts";
 import { type GameId, SYSTEM, trusted, type UnixMillis } from "../base/units.ts";
 import type { Command } from "../commands.ts";
 import { answerFromArchive } from "../dispatch/answer-from-archive.ts";
@@ -61,7 +61,7 @@ export class BookArchive implements Archive {
     const end = archive.floor.ledger;
     for (let row = archive.segment(archive.forgotten).ledger + 1; row <= end; row++) {
       const posting = files.posting(row);
-      if (posting.account === 0 || posting.cause === CAUSE.settled) continue;
+      if (posting.account === 0 || !isPosted(posting)) continue;
       yield Object.assign(transactionView(row, posting), { userId: accounts.nameOf(posting.account) });
     }
   }

@@ -164,6 +164,7 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
     throw new CodecError("CODEC_MALFORMED", "a bet belongs to an unknown game");
   state.large.restore(held);
   state.requests.reindex(archive);
+  state.multiplesIndex.fill();
 }
 
 /** The rows themselves must add up to the digest that the snapshot claims. */

@@ -5,7 +5,14 @@ import { NewRules } from "../contract/market-requests.ts";
 import { compileGuard } from "../contract/validation.ts";
 import { wirePricing } from "./pricing-terms.ts";
 
-export function rulesChange({ currency, welcome, shareBp, stakeMin, pricing }: NewRules): RulesChange {
+export function rulesChange({
+  currency,
+  welcome,
+  shareBp,
+  stakeMin,
+  pricing,
+  multiples,
+}: NewRules): RulesChange {
   return {
     ...(currency !== undefined && { currency }),
     ...(welcome !== undefined && {
@@ -14,6 +21,7 @@ export function rulesChange({ currency, welcome, shareBp, stakeMin, pricing }: N
     ...(shareBp !== undefined && { shareBp }),
     ...(stakeMin !== undefined && { stakeMin: minorUnits(stakeMin) }),
     ...(pricing !== undefined && { pricing: wirePricing(pricing, "/pricing") }),
+    ...(multiples !== undefined && { multiples }),
   };
 }
 

@@ -1,6 +1,7 @@
 // What a game node answers, over REST and inside WebSocket messages.
 import { Type } from "typebox";
 import { COMMIT_BUCKETS } from "../commit-times.ts";
+import { MultiplesTotals } from "../features/multiples/schemas.ts";
 import {
   Amount,
   Balance,
@@ -145,6 +146,7 @@ export const TransactionsPage = pageOf(
     balance: Balance,
     gameId: Type.Optional(Id),
     betId: Type.Optional(Id),
+    multipleId: Type.Optional(Id),
   }),
 );
 
@@ -188,7 +190,7 @@ export type DrawAnswer = Type.Static<typeof DrawAnswer>;
 export const BookAnswer = closed({
   index: Index,
   house: Balance,
-  escrow: Count,
+  escrow: Balance,
   balances: Balance,
   openingBankroll: Count,
   deposits: Count,
@@ -197,13 +199,14 @@ export const BookAnswer = closed({
   openGames: Count,
   debts: Type.Optional(Count),
   customerFunds: Type.Optional(Count),
+  multiples: Type.Optional(MultiplesTotals),
 });
 
 export const StatementPage = pageOf(
   closed({
     index: Index,
     at: Time,
-    cause: Type.Enum(["bankroll", "welcome", "margin", "result", "adjustment"]),
+    cause: Type.Enum(["bankroll", "welcome", "margin", "result", "adjustment", "multiples"]),
     amount: Balance,
     house: Balance,
     gameId: Type.Optional(Id),
@@ -216,7 +219,9 @@ export const ExposureAnswer = closed({
   margin: Count,
   marginMax: Type.Optional(Count),
   worstCase: Count,
-  outcomes: Type.Array(closed({ key: Key, staked: Count, liability: Count, result: Balance })),
+  outcomes: Type.Array(
+    closed({ key: Key, staked: Count, liability: Count, result: Balance, load: Type.Optional(Count) }),
+  ),
   warnings: Type.Array(Type.String()),
   arbitrage: Type.Optional(
     closed(

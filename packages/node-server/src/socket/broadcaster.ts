@@ -150,6 +150,10 @@ export class Broadcaster implements MachineListener {
         case "betWaiting":
         case "betRefused":
         case "betSettled":
+        case "multiplePlaced":
+        case "multipleSettled":
+        case "multipleWaiting":
+        case "multipleRefused":
         case "balanceChanged":
           this.#addPersonal({ index, event });
           break;

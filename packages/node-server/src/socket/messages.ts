@@ -10,6 +10,7 @@ import type { BetGameAnswer, ClusterAnswer, ClusterFiguresAnswer } from "../cont
 import { priceToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
+import { multipleText } from "../features/multiples/messages.ts";
 import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts";
 import { betAnswer } from "../views/bet-answer.ts";
 import { fixtureAnswer } from "../views/fixture-answer.ts";
@@ -71,6 +72,11 @@ export function personalText({ index, event, requestId, odds }: PersonalItem, bo
       return betRejectedText(event.key, rejectionProblem(event.rejection), index);
     case "betSettled":
       return JSON.stringify({ type: "betSettled", index, bet: betAnswer(event.bet) });
+    case "multiplePlaced":
+    case "multipleSettled":
+    case "multipleWaiting":
+    case "multipleRefused":
+      return multipleText(index, event, book);
     case "balanceChanged": {
       const { balance, openStake, seq, cause } = event;
       return JSON.stringify({ type: "balanceChanged", index, balance, openStake, seq, cause });

@@ -1,9 +1,10 @@
 // The book's refusals as clients see them: the code, a sentence, and the facts to act on.
 import type { FixtureState, Rejection } from "@quorumbook/betting-core";
 import { STILL_RECALLING } from "../archive/archive-refusals.ts";
-import { oddsToWire } from "../contract/odds.ts";
+import { oddsToWire, priceToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
+import { legsAnswer } from "../features/multiples/answers.ts";
 import { resultAnswer } from "./game-answer.ts";
 
 const STATE_DETAILS: Readonly<Record<FixtureState, string>> = {
@@ -15,6 +16,18 @@ const STATE_DETAILS: Readonly<Record<FixtureState, string>> = {
 };
 
 export function rejectionProblem(rejection: Rejection): Refusal {
+  const problem = problemOf(rejection);
+  const { leg } = rejection;
+  if (leg === undefined) return problem;
+  const legs = "legs" in rejection && { legs: legsAnswer(rejection.legs, priceToWire) };
+  return {
+    ...problem,
+    detail: `Leg ${leg + 1}: ${problem.detail}`,
+    facts: { ...problem.facts, leg, ...legs },
+  };
+}
+
+function problemOf(rejection: Rejection): Refusal {
   const { code } = rejection;
   switch (code) {
     case "idempotency_conflict":
@@ -151,6 +164,8 @@ export function rejectionProblem(rejection: Rejection): Refusal {
         detail: `The bet is ${rejection.betStatus === "cashedOut" ? "cashed out" : rejection.betStatus}.`,
         facts: { betStatus: rejection.betStatus },
       };
+    case "not_combinable":
+      return { code, detail: rejection.message };
     case "no_cash_out":
       return { code, detail: "This bet cannot be cashed out at the moment." };
     case "price_changed":

@@ -20,6 +20,7 @@ export const house = {
       margin: "Margin set aside",
       result: "Result",
       adjustment: "Correction",
+      multiples: "Fund of multiples",
     } satisfies Record<HouseMovement["cause"], string>,
   },
   ladder: {
@@ -116,6 +117,8 @@ export const house = {
       voidBets: "Voided late bets",
       setTerms: "Set a customer's terms",
       setRules: "Changed the rules",
+      fundMultiples: "Moved money of the fund of multiples",
+      voidMultiple: "Voided a multiple",
       writeOff: "Wrote off a debt",
       setMarginMax: "Moved a limit",
       growMargin: "Reserved more money for a market",

@@ -1,14 +1,6 @@
 // Accounts and their ledger.
 
-import { welcomeOf } from "./open-account.ts";
-import { withdrawableOf } from "./withdraw.ts";
-import { rowToSearchFrom } from "../../state/archive/search-by-date.ts";
-import type { Posting } from "../../state/archive/segment-layout.ts";
-import type { TransactionsQuery } from "../../book.ts";
-import type { ComingRow } from "../../state/settlements/coming-rows.ts";
-import { accountNow } from "../../state/settlements/unwritten-rows.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { CAUSE, LEDGER_CAUSES } from "../../base/codes.ts";
+import { isPosted, LEDGER_CAUSES, multipleCauseOf } from "../../base/codes.ts";
 import {
   type BetId,
   type GameId,
@@ -19,9 +11,17 @@ import {
   type UnixMillis,
   type UserId,
 } from "../../base/units.ts";
-import type { AccountView, Page, TransactionCause, TransactionView } from "../../views.ts";
+import type { TransactionsQuery } from "../../book.ts";
+import { rowToSearchFrom } from "../../state/archive/search-by-date.ts";
+import type { Posting } from "../../state/archive/segment-layout.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { ComingRow } from "../../state/settlements/coming-rows.ts";
+import { accountNow } from "../../state/settlements/unwritten-rows.ts";
 import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
+import type { AccountView, Page, TransactionCause, TransactionView } from "../../views.ts";
+import { welcomeOf } from "./open-account.ts";
 import { Statement } from "./statement.ts";
+import { withdrawableOf } from "./withdraw.ts";
 
 export function accountView(state: BookState, userId: UserId): AccountView | undefined {
   const row = state.accounts.find(userId);
@@ -58,7 +58,7 @@ export function transactionsPage(
     (row) => {
       const coming = statement.coming(row);
       const posting = coming === undefined ? (ledger.postingOf(row) as Posting) : postingOf(coming);
-      return posting.cause === CAUSE.settled || posting.at >= to ? undefined : transactionView(row, posting);
+      return !isPosted(posting) || posting.at >= to ? undefined : transactionView(row, posting);
     },
     // A cursor of somebody else's list must not lead into it.
     (cursor) => (statement.isOwn(cursor) ? statement.before(cursor) : 0),
@@ -73,13 +73,15 @@ function postingOf({ owed, settlement: { game, index, at }, balance }: ComingRow
 
 export function transactionView(row: number, posting: Shown): TransactionView {
   const { index, at, cause, amount, balance, game, reference } = posting;
+  const ofMultiple = multipleCauseOf(cause);
   return {
     seq: trusted<Sequence>(row),
     index: trusted<LogIndex>(index),
     at: trusted<UnixMillis>(at),
-    cause: LEDGER_CAUSES[cause] as TransactionCause,
+    cause: ofMultiple?.shown ?? (LEDGER_CAUSES[cause] as TransactionCause),
     amount: trusted<MinorUnits>(amount),
     balance: trusted<MinorUnits>(balance),
     ...(game === 0 ? {} : { gameId: trusted<GameId>(game), betId: trusted<BetId>(reference) }),
+    ...(ofMultiple && { multipleId: reference }),
   };
 }

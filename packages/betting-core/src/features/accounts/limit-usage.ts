@@ -1,13 +1,13 @@
 // Sliding sums over the ledger that say how much of a limit a user has used. Summing a busy user's rows for each bet
 // would slow the whole book. Derived from the ledger: not part of the digest.
 
-import { betStatusOf } from "../../state/views/bet-view.ts";
+import { BET, CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import type { LimitKind, LimitWindow } from "../../base/rejections.ts";
+import type { BookState } from "../../state/book-state.ts";
 import type { PendingSettlements } from "../../state/settlements/pending-settlements.ts";
 import type { AccountsTable } from "../../state/tables/accounts-table.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { BET, CAUSE } from "../../base/codes.ts";
 import type { LedgerTable } from "../../state/tables/ledger-table.ts";
+import { betStatusOf } from "../../state/views/bet-view.ts";
 import { LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 
 /** Rows that have left all windows are dropped in batches of this size. */
@@ -92,6 +92,11 @@ export class LimitUsage {
     return Number(sums.returned);
   }
 
+  /** Makes `returned` look again. A tick voids multiples without a row in the audit log. */
+  forgetReturned(account: number): void {
+    for (const sums of Object.values(this.#byAccount.get(account)?.windows ?? {})) sums.audited = -1;
+  }
+
   /** Forgets the sums that still count rows which leave memory. They are made again on demand. */
   dropUpTo(last: number): void {
     for (const [account, { rows, windows }] of this.#byAccount) {
@@ -100,6 +105,10 @@ export class LimitUsage {
   }
 
   #voidStakeOf(row: number): bigint {
+    if (this.#ledger.cause.get(row) === CAUSE.multipleStake) {
+      const multiple = this.#state.multiples.get(this.#ledger.reference.get(row));
+      return multiple?.status === "void" ? BigInt(multiple.cost) : 0n;
+    }
     if (this.#ledger.cause.get(row) !== CAUSE.stake) return 0n;
     const bet = this.#ledger.reference.get(row);
     return betStatusOf(this.#state, bet) === BET.void ? BigInt(this.#state.bets.stake.get(bet)) : 0n;
@@ -150,7 +159,7 @@ export class LimitUsage {
       sums.deposit += gained;
       return;
     }
-    if (cause === CAUSE.stake) sums.stake -= gained;
+    if (cause === CAUSE.stake || cause === CAUSE.multipleStake) sums.stake -= gained;
     sums.loss -= gained;
     if (sums.audited === this.#state.audit.count) sums.returned += sign * this.#voidStakeOf(row);
   }
@@ -162,6 +171,7 @@ function noSums(): Sums {
 
 function counts(cause: number): boolean {
   return (
+    multipleCauseOf(cause) !== undefined ||
     cause === CAUSE.deposit ||
     cause === CAUSE.stake ||
     cause === CAUSE.payout ||

@@ -103,6 +103,7 @@ function gamesToRest(
   const { games, order, settlements, waiting } = state;
   const busy = new Set([
     ...settlements.list.map(({ game }) => game),
+    ...state.multiplesIndex.queue,
     ...Array.from(waiting.all(), ({ gameId }) => gameId),
   ]);
   const found: GameRecord[] = [];

@@ -1,7 +1,7 @@
 // The bytes of the rules. `openBook` and `setRules` carry the same fields, but for the currency and the reason.
 
-import { fieldsOf, flag, money, number, optional } from "../../base/bytes/layout.ts";
-import type { Rules } from "../../base/values.ts";
+import { added, fieldsOf, flag, money, number, optional } from "../../base/bytes/layout.ts";
+import type { MultipleRules, Rules } from "../../base/values.ts";
 import { pricingLayout } from "../../pricing/pricing-layout.ts";
 
 /** The rules that version 2 wrote first. */
@@ -12,4 +12,14 @@ export const FIRST_RULES = {
 };
 
 /** The rules that come last in both commands. A new rule is `added` here. */
-export const LAST_RULES = { stakeMin: optional(money) };
+export const LAST_RULES = {
+  stakeMin: optional(money),
+  multiples: added(
+    3,
+    fieldsOf<Partial<MultipleRules>>({
+      payoutMax: optional(number),
+      loadFactor: optional(number),
+      builderCutBp: optional(number),
+    }),
+  ),
+};

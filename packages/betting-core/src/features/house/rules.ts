@@ -10,6 +10,7 @@ import { fault, isIntegerIn } from "../../pricing/parameters.ts";
 import { strategyNamed } from "../../pricing/strategies.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { RulesView } from "../../views.ts";
+import { filledMultipleRules, multipleRulesFault, multipleRulesOf } from "./multiple-rules.ts";
 
 const EXPONENT_MAX = 4;
 
@@ -20,7 +21,11 @@ export function rulesOf({ rules, counters }: BookState): Rules {
 }
 
 export function rulesView(state: BookState): RulesView {
-  return { version: state.version, ...rulesOf(state) };
+  return {
+    version: state.version,
+    ...rulesOf(state),
+    ...(state.version >= 3 && { multiples: multipleRulesOf(state) }),
+  };
 }
 
 export function adoptRules(state: BookState, rules: Rules): void {
@@ -39,6 +44,7 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     shareBp: change.shareBp ?? before.shareBp,
     pricing: pricing === undefined ? before.pricing : filledPricing(pricing, DEFAULT_RULES.pricing),
     ...present("stakeMin", change.stakeMin ?? before.stakeMin),
+    ...present("multiples", change.multiples ? filledMultipleRules(change.multiples) : before.multiples),
   };
 }
 
@@ -65,6 +71,8 @@ export function rulesFault(
   for (const [path, value, max] of numbers) {
     if (!isIntegerIn(value, 0, max)) return { path, message: `must be 0 to ${max}` };
   }
+  const ofMultiples = multipleRulesFault(change.multiples);
+  if (ofMultiples !== undefined) return ofMultiples;
   const own = (["odds", "prior", "pushBp"] as const).find((field) => pricing[field] !== undefined);
   if (own !== undefined) return fault(own, "belongs to one game, not to the rules");
   if (pricing.strategy === "quoted")

@@ -44,12 +44,13 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   answer: (state, _command, { reference }) => ({ rules: rulesView(state), changed: reference === 1 }),
 };
 
-function auditOf({ welcome, shareBp, pricing, stakeMin }: Rules): AuditFacts {
+function auditOf({ welcome, shareBp, pricing, stakeMin, multiples }: Rules): AuditFacts {
   return {
     welcome: welcome.amount,
     stakeFirst: String(welcome.stakeFirst),
     shareBp,
     pricing: JSON.stringify(pricing),
     ...present("stakeMin", stakeMin),
+    ...present("multiples", multiples && JSON.stringify(multiples)),
   };
 }

@@ -2,7 +2,8 @@
 
 import { CodecError } from "../../base/errors.ts";
 import { fromBase64 } from "../../base/hash/base64.ts";
-import { type BetStatement, decodeBetLeaf } from "../../state/history/leaf.ts";
+import { type BetStatement, decodeBetLeaf, KIND } from "../../state/history/leaf.ts";
+import { decodeMultipleLeaf, type MultipleStatement } from "../../state/history/multiple-leaf.ts";
 import { leafHashOf } from "../../state/history/tree.ts";
 import { leafIsAt } from "../../state/history/verify-path.ts";
 import { type Checkpoint, type CheckpointFault, openCheckpoint } from "./checkpoint.ts";
@@ -23,19 +24,22 @@ export type ReceiptFault =
   | CheckpointFault
   | /** The leaf is not in the tree that was signed. */ "not_in_history";
 
+/** What is proven. Compare it with what you believe you have bet. */
+interface Proven {
+  readonly bet: { readonly bet: BetStatement };
+  readonly multiple: { readonly multiple: MultipleStatement };
+}
+
 /** What a receipt proves, or why it does not. */
-export type ReceiptVerdict =
-  | {
-      readonly valid: true;
-      /** The bet that is proven: to be compared with what one believes to have bet. */
-      readonly bet: BetStatement;
-      readonly checkpoint: Checkpoint;
-    }
+export type ReceiptVerdict<Kind extends keyof Proven = "bet"> =
+  | ({ readonly valid: true; readonly checkpoint: Checkpoint } & Proven[Kind])
   | { readonly valid: false; readonly fault: ReceiptFault };
 
 /**
- * Whether the owner of the key has signed a history in which the bet was accepted.
+ * Whether the owner of the key has signed a history in which the bet was accepted. For the receipt of a multiple, the
+ * verdict has `multiple` in place of `bet`.
  *
+ * @template Kind     what the caller expects; give `"bet" | "multiple"` for a receipt from somebody else
  * @param receipt     anything; what is no receipt is `malformed`
  * @param verifierKey got from the house once, and kept: `<name>+<key id>+<key>`
  * @throws Error where the platform cannot check Ed25519 signatures
@@ -44,21 +48,24 @@ export type ReceiptVerdict =
  * const verdict = await verifyReceipt(receipt, "quorumbook.example+7b2f0b1c+AQ…");
  * if (verdict.valid) console.log(verdict.bet.stake, verdict.bet.odds);
  */
-export async function verifyReceipt(receipt: Receipt, verifierKey: string): Promise<ReceiptVerdict> {
+export async function verifyReceipt<Kind extends keyof Proven = "bet">(
+  receipt: Receipt,
+  verifierKey: string,
+): Promise<ReceiptVerdict<Kind>> {
   const parsed = parse(receipt);
   if (parsed === undefined) return { valid: false, fault: "malformed" };
-  const { leaf, bet, path } = parsed;
+  const { leaf, proven, path } = parsed;
   const checkpoint = await openCheckpoint(receipt.checkpoint, verifierKey);
   if (typeof checkpoint === "string") return { valid: false, fault: checkpoint };
   if (!leafIsAt(leafHashOf(leaf), receipt.leafIndex, checkpoint, path)) {
     return { valid: false, fault: "not_in_history" };
   }
-  return { valid: true, bet, checkpoint };
+  return { valid: true, ...proven, checkpoint } as unknown as ReceiptVerdict<Kind>;
 }
 
 function parse(
   receipt: Receipt | null | undefined,
-): { leaf: Uint8Array; bet: BetStatement; path: readonly Uint8Array[] } | undefined {
+): { leaf: Uint8Array; proven: Proven[keyof Proven]; path: readonly Uint8Array[] } | undefined {
   if (typeof receipt !== "object" || receipt === null) return undefined;
   const { leaf: leafText, leafIndex, path: texts, checkpoint } = receipt;
   if (typeof leafText !== "string" || typeof checkpoint !== "string") return undefined;
@@ -72,7 +79,9 @@ function parse(
   }
   if (leaf === undefined) return undefined;
   try {
-    return { leaf, bet: decodeBetLeaf(leaf), path };
+    const proven =
+      leaf[1] === KIND.multiple ? { multiple: decodeMultipleLeaf(leaf) } : { bet: decodeBetLeaf(leaf) };
+    return { leaf, proven, path };
   } catch (error) {
     if (error instanceof CodecError) return undefined;
     throw error;

@@ -3,6 +3,7 @@
 //   version, kind, log index, log time, then
 //     kind 0, a command:  what it made (number of a game or ledger row, 1 or 0 for changed or not), the command's bytes
 //     kind 1, a bet:      bet, user, game, position of the outcome, stake, odds, payout agreed
+//     kind 2, a multiple: see multiple-leaf.ts
 //   and in version 2, 16 bytes of salt
 //
 // All numbers as in commands. Never changed: a new layout takes the next version, and old leaves keep theirs.
@@ -26,10 +27,10 @@ import {
   type UserId,
 } from "../../base/units.ts";
 
-const LEAF_VERSION = 1;
+export const LEAF_VERSION = 1;
 const SALTED_VERSION = 2;
 export const SALT_BYTES = 16;
-const KIND = { command: 0, bet: 1 } as const;
+export const KIND = { command: 0, bet: 1, multiple: 2 } as const;
 const USER_MAX = 128;
 
 /** The terms of a bet, as its leaf states them. */
@@ -93,12 +94,32 @@ export function withSalt(leaf: Uint8Array, salt: Uint8Array): Uint8Array {
  * @throws CodecError for bytes that {@link encodeBetLeaf} cannot have made
  */
 export function decodeBetLeaf(bytes: Uint8Array): BetStatement {
+  return readLeaf(bytes, "bet", readBet);
+}
+
+/**
+ * Reads what lies between a leaf's kind and its salt.
+ *
+ * @throws CodecError for bytes that are no leaf of this kind
+ */
+export function readLeaf<Content>(
+  bytes: Uint8Array,
+  kind: keyof typeof KIND,
+  read: (from: ByteReader) => Content,
+): Content {
   const from = new ByteReader(bytes);
   const version = from.byte();
   if (version !== LEAF_VERSION && version !== SALTED_VERSION) {
     throw new CodecError("CODEC_VERSION", `leaf version ${version} is not supported; update this program`);
   }
-  if (from.byte() !== KIND.bet) throw new CodecError("CODEC_MALFORMED", "the leaf is not of a bet");
+  if (from.byte() !== KIND[kind]) throw new CodecError("CODEC_MALFORMED", `the leaf is not of a ${kind}`);
+  const content = read(from);
+  if (version === SALTED_VERSION) for (let left = SALT_BYTES; left > 0; left--) from.byte();
+  from.end();
+  return content;
+}
+
+function readBet(from: ByteReader): BetStatement {
   const index = trusted<LogIndex>(from.integer());
   const placedAt = trusted<UnixMillis>(from.integer());
   const betId = trusted<BetId>(from.integer(Number.MAX_SAFE_INTEGER, 1));
@@ -108,7 +129,5 @@ export function decodeBetLeaf(bytes: Uint8Array): BetStatement {
   const stake = trusted<MinorUnits>(from.integer(AMOUNT_MAX, 1));
   const odds = trusted<Odds>(from.integer(ODDS_MAX, 1));
   const payout = trusted<MinorUnits>(from.integer());
-  if (version === SALTED_VERSION) for (let left = SALT_BYTES; left > 0; left--) from.byte();
-  from.end();
   return { betId, userId, gameId, outcome, stake, odds, payout, placedAt, index };
 }

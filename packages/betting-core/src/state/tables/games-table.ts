@@ -40,6 +40,9 @@ export class GamesTable {
     return status === "open" && desk !== null ? desk.validUntil : NONE;
   });
 
+  /** Called when a game gets a result, another one, or a withdrawal. */
+  onGraded: (id: number) => void = () => undefined;
+
   readonly #records = new ObjectColumn<GameRecord>();
   readonly #hasher: Hasher;
   readonly #files: SegmentReader;
@@ -111,7 +114,7 @@ export class GamesTable {
   /** Changes what needs no event, and keeps the version. */
   amend(id: number, change: (game: GameRecord) => void): GameRecord {
     const game = this.#writable(this.#records.get(id) as GameRecord);
-    const { text } = game;
+    const { text, result, withdrawn } = game;
     const sum = this.#sum;
     this.#rehash(id);
     this.#hashes(game, (hash) => sum.remove(hash));
@@ -123,6 +126,7 @@ export class GamesTable {
       sum.add(hashGameText(this.#hasher, game.text));
     }
     this.#watch(id);
+    if (game.result !== result || game.withdrawn !== withdrawn) this.onGraded(id);
     return game;
   }
 

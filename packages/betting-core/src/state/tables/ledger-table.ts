@@ -2,18 +2,18 @@
 // Stakes are read from the rows of their bets; all other rows are stored here. A settlement reserves rows and writes
 // them later; those that it does not need stay empty.
 
-import type { ArchiveTable } from "../archive/archive-table.ts";
-import type { Posting } from "../archive/segment-layout.ts";
-import type { SegmentReader } from "../archive/segment-reader.ts";
+import { CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import { FixedColumn } from "../../base/columns/fixed-column.ts";
 import { IntegerColumn } from "../../base/columns/integer-column.ts";
 import { Marks } from "../../base/columns/marks.ts";
 import { dropPages } from "../../base/columns/page.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
-import type { BetsTable, Field } from "./bets-table.ts";
-import { CAUSE } from "../../base/codes.ts";
 import { TAG } from "../../base/tags.ts";
+import type { ArchiveTable } from "../archive/archive-table.ts";
+import type { Posting } from "../archive/segment-layout.ts";
+import type { SegmentReader } from "../archive/segment-reader.ts";
+import type { BetsTable, Field } from "./bets-table.ts";
 
 type LedgerRow = { readonly [Name in keyof LedgerFields]: number };
 export type LedgerFields = Readonly<
@@ -166,7 +166,8 @@ export class LedgerTable implements LedgerFields {
     if (!this.has(row)) return undefined;
     if (row <= this.#archive.floor.ledger) return this.#files.posting(row);
     const { account, cause, reference, balance, previous, at, index } = this.#rowAt(row);
-    const game = reference === 0 || cause === CAUSE.welcome ? 0 : this.#bets.game.get(reference);
+    const hasBet = reference !== 0 && cause !== CAUSE.welcome && multipleCauseOf(cause) === undefined;
+    const game = !hasBet ? 0 : this.#bets.game.get(reference);
     const amount = balance - this.balanceAfter(account, previous);
     return { account, game, cause, reference, previous, index, at, balance, amount };
   }

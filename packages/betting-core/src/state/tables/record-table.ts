@@ -38,6 +38,20 @@ export class RecordTable<Row> {
     this.digest.add(this.#hash(row));
   }
 
+  remove(row: number): void {
+    if (this.get(row) === undefined) return;
+    this.digest.remove(this.#hash(row));
+    this.records.set(row, undefined);
+  }
+
+  /** All rows, in ascending order. */
+  *entries(): Generator<readonly [number, Row]> {
+    for (let row = 1; row <= this.count; row++) {
+      const record = this.records.get(row);
+      if (record !== undefined) yield [row, record];
+    }
+  }
+
   /** Puts a row without touching the digest. */
   restore(row: number, record: Row): void {
     this.records.set(row, record);

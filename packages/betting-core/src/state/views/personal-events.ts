@@ -1,10 +1,9 @@
 // One user's events of a settlement. They are the same before and after its rows are written.
 
-import type { BalanceChanged, BetSettled } from "../../events.ts";
-import { betViewUnder } from "./bet-view.ts";
-import type { BookState } from "../book-state.ts";
-import { CAUSE } from "../../base/codes.ts";
+import { CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import { type BetId, type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
+import type { BalanceChanged, BetSettled } from "../../events.ts";
+import type { BookState } from "../book-state.ts";
 import { comingRows } from "../settlements/coming-rows.ts";
 import { eachOwnBet } from "../settlements/own-bets.ts";
 import type { Owed } from "../settlements/pending-settlements.ts";
@@ -16,6 +15,7 @@ import {
   type Settlement,
 } from "../settlements/settlement.ts";
 import { owedTo } from "../settlements/unwritten-rows.ts";
+import { betViewUnder } from "./bet-view.ts";
 
 /**
  * @param settlements oldest first
@@ -159,7 +159,9 @@ class BalanceHistory {
   }
 
   #openStakeChangeOf(row: number): number {
-    const { ledger, bets } = this.#state;
+    const { ledger, bets, multiples } = this.#state;
+    const ofMultiple = multipleCauseOf(ledger.cause.get(row));
+    if (ofMultiple !== undefined) return ofMultiple.opens * multiples.get(ledger.reference.get(row))!.cost;
     switch (ledger.cause.get(row)) {
       case CAUSE.stake:
         return bets.stake.get(ledger.reference.get(row));

@@ -14,6 +14,7 @@ import type {
   GameSettled,
   GameStatusChanged,
   GameView,
+  MultipleEvent,
   OddsChanged,
   OutcomeWithdrawn,
   UserId,
@@ -28,7 +29,7 @@ export type PublicEvent =
   | GameCreated
   | OutcomeWithdrawn
   | FixtureChanged;
-export type PersonalEvent = BetPlaced | BetWaiting | BetRefused | BetSettled | BalanceChanged;
+export type PersonalEvent = BetPlaced | BetWaiting | BetRefused | BetSettled | MultipleEvent | BalanceChanged;
 
 export interface PublicItem {
   readonly index: number;

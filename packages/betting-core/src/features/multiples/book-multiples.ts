@@ -1,0 +1,269 @@
+// Multiples as users of the library read them.
+
+import { ArchiveError } from "../../base/errors.ts";
+import { toBase64 } from "../../base/hash/base64.ts";
+import { bytesOf } from "../../base/hash/sha256.ts";
+import { countWhile } from "../../base/numbers/count-while.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import {
+  AMOUNT_MAX,
+  type GameId,
+  type MinorUnits,
+  outcomeKey,
+  trusted,
+  type UserId,
+} from "../../base/units.ts";
+import type { PageQuery } from "../../book.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { leafAt } from "../../state/history/salt.ts";
+import { hashHistory, inclusionPath } from "../../state/history/tree.ts";
+import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
+import type { BetStatus, Page } from "../../views.ts";
+import type { Receipt } from "../receipts/verify-receipt.ts";
+import { BuilderPricer } from "./builder-price.ts";
+import { Risk } from "./cap.ts";
+import { multiplesTotals } from "./fund.ts";
+import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
+import { type MultipleRecord, picksOf } from "./multiple-record.ts";
+import { Offer } from "./offer.ts";
+import { type GradedPick, linesOf } from "./payout.ts";
+import { saleOf } from "./sale-price.ts";
+import { type BuilderPrice, foldsOf, type Slip, type SlipLeg, slipFault } from "./slip.ts";
+import type {
+  LegView,
+  MultiplePreview,
+  MultiplesExposureView,
+  MultiplesTotalsView,
+  MultipleView,
+  PickFacts,
+} from "./views.ts";
+
+/** Which multiples to list. */
+export interface MultiplesQuery extends PageQuery {
+  readonly userId?: UserId;
+  readonly gameId?: GameId;
+  readonly status?: BetStatus;
+}
+
+/** The exposure names so many results and customers. */
+const LARGEST = 20;
+
+/** The queries about multiples. Those with a time take the book's own by default, and never an earlier one. */
+export class BookMultiples {
+  readonly #state: BookState;
+  readonly #pricer: BuilderPricer;
+
+  constructor(state: BookState) {
+    this.#state = state;
+    this.#pricer = new BuilderPricer(state);
+  }
+
+  get(id: number): MultipleView | undefined {
+    const record = this.#recordOf(id);
+    return record && this.viewOf(id, record);
+  }
+
+  /** The multiple as it was accepted, whatever became of it since. */
+  asPlaced(id: number): MultipleView | undefined {
+    const record = this.#recordOf(id);
+    if (record === undefined) return undefined;
+    const parts = record.parts.map((part) =>
+      part.map(({ odds, picks }) => ({
+        odds,
+        picks: picks.map(({ game, position }) => ({ game, position })),
+      })),
+    );
+    return this.viewOf(id, { ...record, parts, status: "open", corrections: [] });
+  }
+
+  /** The multiple that an event carries. */
+  viewOf(id: number, record: MultipleRecord): MultipleView {
+    const { stake, folds, parts, status, corrections = [] } = record;
+    const legs = parts[0]!.map(({ odds, picks }, leg): LegView => {
+      const place = parts[1]?.[leg];
+      return {
+        picks: picks.map((pick) => ({ ...this.#factsOf(pick), outcome: outcomeKey(pick.position) })),
+        odds: trusted(odds),
+        ...(place && { place: { ...this.#factsOf(place.picks[0]!), odds: trusted(place.odds) } }),
+      };
+    });
+    return {
+      id,
+      userId: this.#state.accounts.nameOf(record.account),
+      stake: trusted(stake),
+      folds,
+      lines: linesOf(legs.length, folds) * parts.length,
+      cost: trusted(record.cost),
+      potentialPayout: trusted(record.potentialPayout),
+      placedAt: trusted(record.placedAt),
+      index: trusted(record.index),
+      status,
+      payout: status === "open" ? null : trusted(record.payout),
+      settledAt: status === "open" ? null : trusted(record.changedAt!),
+      legs,
+      ...(corrections.length > 0 && { corrections }),
+    };
+  }
+
+  /** Newest first. */
+  list(query: MultiplesQuery = {}): Page<MultipleView> {
+    const { accounts, files, multiples, multiplesIndex, newestMultiples } = this.#state;
+    const { userId, gameId, status } = query;
+    const view = (id: number): MultipleView | undefined => {
+      // An open multiple is in memory, so that search reads no file.
+      const record = status === "open" ? multiples.get(id) : this.#recordOf(id);
+      if (record === undefined || (status !== undefined && record.status !== status)) return undefined;
+      return gameId === undefined || picksOf(record).some(({ game }) => game === gameId)
+        ? this.viewOf(id, record)
+        : undefined;
+    };
+    if (userId === undefined) {
+      const before = (id: number): number => Math.min(id - 1, multiples.count);
+      return pageOf(files, query, multiples.count, before, view, before);
+    }
+    const account = accounts.find(userId);
+    if (account === 0) return NO_ITEMS;
+    if (status === "open") {
+      const ids = Uint32Array.from(multiplesIndex.openByAccount.get(account) ?? []).toSorted();
+      const before = (id: number): number =>
+        ids[countWhile(ids.length, (place) => ids[place]! < id) - 1] ?? 0;
+      return pageOf(files, query, ids.at(-1) ?? 0, before, view, before);
+    }
+    // A cursor of somebody else's list must not lead into it.
+    const before = (id: number): number => {
+      const record = this.#recordOf(id);
+      return record?.account === account ? record.previous : 0;
+    };
+    return pageOf(files, query, newestMultiples.get(account)?.id ?? 0, before, view, before);
+  }
+
+  /** The prices that a `placeMultiple` of this slip must carry for its builders. This runs the match model. */
+  priceBuilders(slip: Slip, at = 0): BuilderPrice[] {
+    return slipFault(slip) === undefined ? this.#pricer.pricesOf(slip, Math.max(at, this.#state.at)) : [];
+  }
+
+  /** What the book offers this user for the slip, or its refusal up to `outcome_not_offered`. */
+  preview(userId: UserId, slip: Slip, time = 0): MultiplePreview | Rejection {
+    const state = this.#state;
+    const at = Math.max(time, state.at);
+    const fault = slipFault(slip);
+    if (fault !== undefined) return fault;
+    if (state.version < 3) return { code: "book_version", version: state.version, needs: 3 };
+    const account = state.accounts.find(userId);
+    const offer = new Offer(state, { ...slip, builders: this.priceBuilders(slip, at) }, at);
+    const refusal = offer.refusal(account);
+    if (refusal !== undefined) return refusal;
+    const risk = new Risk(state, { folds: foldsOf(slip), parts: offer.parts });
+    const { lines } = risk;
+    const preview = {
+      legs: offer.legs as SlipLeg[],
+      lines,
+      cap: trusted<MinorUnits>(risk.cap(account, offer.delayMs > 0)),
+    };
+    if (slip.stake === undefined) return preview;
+    const payout = risk.potentialPayout(slip.stake);
+    return {
+      ...preview,
+      cost: trusted(slip.stake * lines),
+      potentialPayout: payout > AMOUNT_MAX ? null : trusted(payout),
+    };
+  }
+
+  /** What the user's multiple can be sold for, or why it cannot. */
+  cashOutPrice(id: number, userId: UserId, at = 0): { readonly price: MinorUnits } | Rejection {
+    const state = this.#state;
+    const asked = { id, multiple: this.#recordOf(id), account: state.accounts.find(userId) };
+    const sale = saleOf(state, asked, Math.max(at, state.at));
+    return "code" in sale ? sale : { price: trusted(sale.price) };
+  }
+
+  /** By position: the stakes of multiples on the outcome, times their leg's odds less 1. Empty if the game has none. */
+  loads(game: GameId): readonly number[] {
+    return this.#state.multipleGames.get(game)?.loads ?? [];
+  }
+
+  /** O(1). */
+  totals(): MultiplesTotalsView {
+    return multiplesTotals(this.#state);
+  }
+
+  /** O(games and customers with open multiples). */
+  exposure(): MultiplesExposureView {
+    const { accounts, multiplesIndex } = this.#state;
+    const { reserves, openByAccount } = multiplesIndex;
+    const results = largest(reserves.byGame, ({ greatest }) => greatest).map(
+      ([game, { outcomes, greatest }]) => {
+        const position = outcomes.indexOf(greatest);
+        const { gameId, question, label } = this.#factsOf({ game, position });
+        const result =
+          position < 0 ? { outcome: null, label: null } : { outcome: outcomeKey(position), label };
+        return { gameId, question, ...result, reserved: trusted<MinorUnits>(greatest) };
+      },
+    );
+    const customers = largest(reserves.byAccount, (sum) => sum).map(([account, sum]) => ({
+      userId: accounts.nameOf(account),
+      open: openByAccount.get(account)?.size ?? 0,
+      potentialPayout: trusted<MinorUnits>(sum),
+    }));
+    return { results, customers };
+  }
+
+  /** The place of the multiple's leaf in the history. */
+  leafIndexOf(id: number): number | undefined {
+    return this.#recordOf(id)?.leaf;
+  }
+
+  /**
+   * The proof that the multiple is in the history. Undefined if it is not among the first `size` leaves.
+   *
+   * @param checkpoint the signed root of the history at that size
+   */
+  receipt(id: number, size: number, checkpoint: string): Receipt | undefined {
+    const state = this.#state;
+    const record = this.#recordOf(id);
+    if (record === undefined || record.leaf >= size) return undefined;
+    hashHistory(state, Math.max(0, size - state.history.hashed));
+    const leaf = leafAt(
+      state.history,
+      record.leaf,
+      encodeMultipleLeaf(id, state.accounts.nameOf(record.account), record),
+    );
+    const path = inclusionPath(state, record.leaf, size).map((hash) => toBase64(bytesOf(hash)));
+    return { leaf: toBase64(leaf), leafIndex: record.leaf, path, checkpoint };
+  }
+
+  #recordOf(id: number): MultipleRecord | undefined {
+    return Number.isInteger(id) && id >= 1 ? this.#state.multiples.get(id) : undefined;
+  }
+
+  #factsOf({ game, position, grade, deduction }: GradedPick): PickFacts {
+    const { question, labels } = this.#textOf(game);
+    return {
+      gameId: trusted(game),
+      question,
+      label: labels[position] ?? outcomeKey(position),
+      ...(grade !== undefined && { grade }),
+      ...(deduction !== undefined && { deduction }),
+    };
+  }
+
+  /** A multiple can outlive the records of its first games. Without their file it is still shown, with less in words. */
+  #textOf(game: number): { readonly question: string; readonly labels: readonly string[] } {
+    try {
+      return this.#state.games.get(game)!.text;
+    } catch (error) {
+      if (!(error instanceof ArchiveError)) throw error;
+      return { question: `Game ${game}`, labels: [] };
+    }
+  }
+}
+
+/** The entries with the largest sizes; at a tie, those with the lower keys. */
+function largest<Value>(
+  map: ReadonlyMap<number, Value>,
+  sizeOf: (value: Value) => number,
+): [number, Value][] {
+  return [...map]
+    .sort((one, other) => sizeOf(other[1]) - sizeOf(one[1]) || one[0] - other[0])
+    .slice(0, LARGEST);
+}

@@ -1,0 +1,100 @@
+// The price of several picks of one match. The node that takes a request makes it; `apply` runs no model.
+
+import { BASIS_POINTS, type GameId, ODDS_SCALE, trusted } from "../../base/units.ts";
+import { fairChances, jointChance } from "../../match-model/chances.ts";
+import { fitMatch } from "../../match-model/fit-match.ts";
+import type { ModelSource } from "../../match-model/model-source.ts";
+import { offeredOdds } from "../../match-model/price-markets.ts";
+import type { MatchModel } from "../../match-model/scores.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { pricesOf } from "../../state/payouts/market-prices.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { statusAt } from "../games/stops.ts";
+import { fixtureOf, kindOf, whyNotCombinable } from "./combinable.ts";
+import { multipleRulesOf } from "../house/multiple-rules.ts";
+import { gamesOf, positionIn } from "./offer.ts";
+import type { BuilderPrice, Slip } from "./slip.ts";
+
+/** More fixtures than this seldom take builders at one time. */
+const FITS_MAX = 2_048;
+/** Without it, rounding errors could turn odds of exactly 6.40 into 6.39. */
+const HAIR = 1 + 1e-12;
+
+export class BuilderPricer {
+  readonly #state: BookState;
+  /** By source, oldest first. Undefined if the source has no fit. */
+  readonly #fits = new Map<string, MatchModel | undefined>();
+
+  constructor(state: BookState) {
+    this.#state = state;
+  }
+
+  /** The prices of the slip's builders. It leaves out those that the book refuses before it looks at odds. */
+  pricesOf({ legs }: Slip, at: number): BuilderPrice[] {
+    return legs.flatMap((leg, number) => {
+      const games = leg.picks.length > 1 ? gamesOf(this.#state, leg) : undefined;
+      if (games === undefined || whyNotCombinable(this.#state, games, [], at) !== undefined) return [];
+      const positions = games.picks.map((game, pick) => positionIn(game, leg.picks[pick]!.outcome));
+      return positions.includes(-1) ? [] : [{ leg: number, ...this.#priceOf(games.picks, positions, at) }];
+    });
+  }
+
+  /** odds = (1 − cut) ÷ joint chance × the product, over the picks, of min(1, quoted odds × chance). */
+  #priceOf(
+    games: readonly GameRecord[],
+    positions: readonly number[],
+    at: number,
+  ): Omit<BuilderPrice, "leg"> {
+    const state = this.#state;
+    const { source, markets } = sourceOf(state, fixtureOf(state, games[0]!)!, at);
+    const versions = [...new Set([...games, ...markets])].map(({ text, desk }) => ({
+      gameId: trusted<GameId>(text.id),
+      priceVersion: desk!.priceVersion,
+    }));
+    const model = source && this.#fit(source);
+    const picks = games.map((game, pick) => ({ kind: kindOf(game), position: positions[pick]! }));
+    const joint = model === undefined ? 0 : jointChance(model, picks);
+    if (model === undefined || joint === 0) return { odds: 0, versions };
+    let odds = (1 - multipleRulesOf(state).builderCutBp / BASIS_POINTS) / joint;
+    for (const [pick, { kind, position }] of picks.entries()) {
+      const quoted = pricesOf(games[pick]!).odds[position]! / ODDS_SCALE;
+      odds *= Math.min(1, quoted * fairChances(model, kind)[position]!);
+    }
+    return { odds: offeredOdds(odds * HAIR) ?? 0, versions };
+  }
+
+  #fit(source: ModelSource): MatchModel | undefined {
+    const fits = this.#fits;
+    const key = JSON.stringify(source);
+    if (!fits.has(key)) {
+      if (fits.size === FITS_MAX) fits.delete(fits.keys().next().value!);
+      fits.set(key, fitMatch(source));
+    }
+    return fits.get(key);
+  }
+}
+
+/** The fixture's `1x2`, and its `total` whose odds differ least. Both are of the whole match, open and fully priced. */
+function sourceOf(
+  state: BookState,
+  fixture: FixtureRecord,
+  at: number,
+): { readonly source?: ModelSource; readonly markets: readonly GameRecord[] } {
+  const usable = fixture.gameIds
+    .filter((id) => !state.games.rests(id))
+    .map((id) => state.games.get(id)!)
+    .filter((game) => game.text.pricing.strategy === "quoted" && kindOf(game).period === undefined)
+    .filter((game) => statusAt(game, at) === "open" && !pricesOf(game).odds.includes(0));
+  const gapOf = (game: GameRecord): number => Math.abs(pricesOf(game).odds[0]! - pricesOf(game).odds[1]!);
+  const result = usable.find((game) => kindOf(game).type === "1x2");
+  const [total] = usable
+    .filter((game) => kindOf(game).type === "total")
+    .toSorted((one, other) => gapOf(one) - gapOf(other) || one.text.id - other.text.id);
+  if (result === undefined || total === undefined) return { markets: [] };
+  const markets = [result, total];
+  return {
+    source: { from: markets.map((game) => ({ ...kindOf(game), odds: pricesOf(game).odds })) },
+    markets,
+  };
+}

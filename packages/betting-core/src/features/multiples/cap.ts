@@ -1,0 +1,160 @@
+// The largest stake of a multiple, its anchor, and its loads. All tests are linear in the stake, so each is solved exactly.
+
+import { AMOUNT_MAX, BASIS_POINTS, ODDS_SCALE } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { limitOf } from "../../state/payouts/margin.ts";
+import { multipleRulesOf } from "../house/multiple-rules.ts";
+import { hasOneWinner } from "./combinable.ts";
+import { freeOf } from "./fund.ts";
+import type { Anchor, Claim } from "./multiple-record.ts";
+import {
+  type Fraction,
+  type Leg,
+  linesOf,
+  type MultipleTerms,
+  oddsFactor,
+  paidOn,
+  returnOf,
+} from "./payout.ts";
+
+type Shape = Omit<MultipleTerms, "stake">;
+
+/** A multiple at known odds, for any stake. */
+export class Risk {
+  readonly lines: number;
+  readonly #state: BookState;
+  readonly #shape: Shape;
+  /** What a stake of 1 returns if all legs win. */
+  readonly #return: Fraction;
+  /** The legs that could be its anchor. */
+  readonly #anchors: readonly number[];
+
+  constructor(state: BookState, shape: Shape) {
+    const { folds, parts } = shape;
+    const legs = parts[0]!;
+    this.#state = state;
+    this.#shape = shape;
+    this.lines = linesOf(legs.length, folds) * parts.length;
+    this.#return = returnOf(
+      folds,
+      parts.map((part) => part.map(({ odds }) => oddsFactor(odds))),
+    );
+    const canAnchor = ({ picks }: Leg): boolean =>
+      picks.length === 1 && hasOneWinner(state.games.get(picks[0]!.game)!);
+    this.#anchors = this.lines === 1 ? [...legs.keys()].filter((leg) => canAnchor(legs[leg]!)) : [];
+  }
+
+  potentialPayout(stake: number): number {
+    return paidOn(stake, this.#return);
+  }
+
+  /** @param waits whether the cost enters the fund only later */
+  cap(account: number, waits: boolean): number {
+    const state = this.#state;
+    const free = freeOf(state);
+    if (free < 0 || state.isFull) return 0;
+    const paidIn = waits ? 0 : this.lines;
+    const byAnchor = this.#anchors.map((leg) => {
+      const room = this.#roomAt(leg);
+      return Math.min(
+        largestStake(this.#return, paidIn, free + room.ifWon),
+        largestStake(this.#returnIfVoid(leg), paidIn, free + room.ifVoid - 1),
+      );
+    });
+    const byFund = byAnchor.length === 0 ? largestStake(this.#return, paidIn, free) : Math.max(...byAnchor);
+    const open = state.multiplesIndex.reserves.byAccount.get(account) ?? 0;
+    const byPayout = largestStake(this.#return, 0, multipleRulesOf(state).payoutMax - open);
+    const cap = Math.min(byFund, byPayout, this.#byLoads());
+    const terms = state.terms.get(account);
+    const shareBp = terms?.shareBp ?? state.rules?.shareBp ?? BASIS_POINTS;
+    const byTerms = Math.floor((terms?.stakeMax ?? AMOUNT_MAX) / this.lines);
+    return Math.min(Math.floor((cap * shareBp) / BASIS_POINTS), byTerms);
+  }
+
+  /** @param anchorLeg the anchor that a waiting multiple got on arrival */
+  claim(account: number, stake: number, anchorLeg?: number): Claim {
+    const { folds, parts } = this.#shape;
+    const potentialPayout = this.potentialPayout(stake);
+    const anchor =
+      anchorLeg === undefined
+        ? this.#cheapestAnchor(stake, potentialPayout)
+        : this.#anchorAt(anchorLeg, stake);
+    return { account, stake, folds, parts, cost: stake * this.lines, potentialPayout, anchor };
+  }
+
+  /** The anchor that raises the reserve least; at a tie the one with the longest odds, then the first. */
+  #cheapestAnchor(stake: number, potentialPayout: number): Anchor | null {
+    let best: { anchor: Anchor; raise: number; odds: number } | undefined;
+    for (const leg of this.#anchors) {
+      const anchor = this.#anchorAt(leg, stake);
+      const room = this.#roomAt(leg);
+      const raise = Math.max(0, potentialPayout - room.ifWon, anchor.ifVoid - room.ifVoid);
+      const { odds } = this.#shape.parts[0]![leg]!;
+      if (best === undefined || raise < best.raise || (raise === best.raise && odds > best.odds)) {
+        best = { anchor, raise, odds };
+      }
+    }
+    return best?.anchor ?? null;
+  }
+
+  #anchorAt(leg: number, stake: number): Anchor {
+    return { leg, ifVoid: paidOn(stake, this.#returnIfVoid(leg)) + 1 };
+  }
+
+  #roomAt(leg: number): { readonly ifWon: number; readonly ifVoid: number } {
+    return this.#state.multiplesIndex.reserves.roomAt(this.#shape.parts[0]![leg]!.picks[0]!);
+  }
+
+  /** Only for a multiple of one line, whose return is a product. */
+  #returnIfVoid(leg: number): Fraction {
+    const [odds, scale] = oddsFactor(this.#shape.parts[0]![leg]!.odds);
+    return [this.#return[0] * scale, this.#return[1] * odds];
+  }
+
+  #byLoads(): number {
+    const state = this.#state;
+    const { loadFactor } = multipleRulesOf(state);
+    let cap = AMOUNT_MAX;
+    for (const leg of this.#shape.parts.flat()) {
+      const perStake = loadPerStake(this.#shape, leg);
+      for (const { game, position } of leg.picks) {
+        const limit = loadFactor * limitOf(state.games.get(game)!);
+        const load = state.multipleGames.get(game)?.loads[position] ?? 0;
+        cap = Math.min(cap, largestStake(perStake, 0, limit - load));
+      }
+    }
+    return cap;
+  }
+}
+
+/** Adds a multiple's loads to its picks, or takes back those of a waiting one with a sign of −1. */
+export function countLoads({ games, multipleGames }: BookState, terms: MultipleTerms, sign: 1 | -1): void {
+  for (const { game, position, load } of loadsOf(terms)) {
+    const { loads, queued } = multipleGames.get(game) ?? {
+      loads: games.get(game)!.staked.map(() => 0),
+      queued: null,
+    };
+    multipleGames.put(game, { loads: loads.with(position, loads[position]! + sign * load), queued });
+  }
+}
+
+/** For each pick: what the lines with its leg would win as single bets on that leg. */
+export function loadsOf(terms: MultipleTerms): { game: number; position: number; load: number }[] {
+  return terms.parts.flat().flatMap((leg) => {
+    const load = paidOn(terms.stake, loadPerStake(terms, leg));
+    return leg.picks.map(({ game, position }) => ({ game, position, load }));
+  });
+}
+
+/** The lines with this leg, times its odds less 1. */
+function loadPerStake({ folds, parts }: Shape, { odds }: Leg): Fraction {
+  const others = folds.map((fold) => fold - 1);
+  return [BigInt(linesOf(parts[0]!.length - 1, others) * (odds - ODDS_SCALE)), BigInt(ODDS_SCALE)];
+}
+
+/** The largest stake s with ⌊s × rate⌋ − s × paidIn ≤ room. The rate is above `paidIn`. */
+function largestStake([numerator, denominator]: Fraction, paidIn: number, room: number): number {
+  if (room < 0) return 0;
+  const largest = (BigInt(room + 1) * denominator - 1n) / (numerator - BigInt(paidIn) * denominator);
+  return Math.min(AMOUNT_MAX, Number(largest));
+}

@@ -1,0 +1,83 @@
+// Sells an open multiple back to the fund.
+
+import { fieldsOf, money, number, oneOf } from "../../base/bytes/layout.ts";
+import { POLICIES } from "../../base/codes.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { type MinorUnits, type Sequence, trusted } from "../../base/units.ts";
+import type { AcceptPolicy, Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { changeMultiple } from "./change-multiple.ts";
+import { changeFund } from "./fund.ts";
+import { type Sale, saleOf } from "./sale-price.ts";
+
+/** Sells the actor's open multiple for its current price. */
+export interface CashOutMultiple extends Envelope {
+  readonly type: "cashOutMultiple";
+  readonly multipleId: number;
+  /** The price that the customer has seen. */
+  readonly price: MinorUnits;
+  readonly accept: AcceptPolicy;
+}
+
+/** A multiple, and its owner's money right after the command. `book.multiples` shows the multiple. */
+export interface MultipleBooked {
+  readonly multipleId: number;
+  readonly balance: MinorUnits;
+  readonly seq: Sequence;
+}
+
+export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false> = {
+  type: "cashOutMultiple",
+  since: 3,
+  actor: "customer",
+  body: fieldsOf({ multipleId: number, price: money, accept: oneOf(POLICIES) }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { multipleId, accept } = command;
+    const sale = saleFor(state, command);
+    if ("code" in sale) return sale;
+    const { price, parts } = sale;
+    const isTaken =
+      accept === "any" || price === command.price || (accept === "better" && price > command.price);
+    if (!isTaken) return { code: "price_changed", currentPrice: trusted(price) };
+    const change = { parts, status: "cashedOut", payout: price } as const;
+    changeFund(state, { paid: changeMultiple(state, multipleId, state.multiples.get(multipleId)!, change) });
+    state.emitBook();
+    return multipleId;
+  },
+
+  answer(state, { multipleId }) {
+    const { account, lastRow } = state.multiples.get(multipleId)!;
+    return bookedAt(state, multipleId, account, lastRow);
+  },
+
+  refusal(state, command, code) {
+    const sale = saleFor(state, command);
+    if (code === "price_changed") return { code, currentPrice: "code" in sale ? null : trusted(sale.price) };
+    if (code === "bet_not_found") return { code, betId: trusted(command.multipleId) };
+    return "code" in sale && sale.code === code ? sale : undefined;
+  },
+};
+
+export function bookedAt(
+  { ledger }: BookState,
+  multipleId: number,
+  account: number,
+  row: number,
+): MultipleBooked {
+  return { multipleId, balance: trusted(ledger.balanceAfter(account, row)), seq: trusted(row) };
+}
+
+function saleFor(state: BookState, { multipleId: id, actor }: CashOutMultiple): Sale | Rejection {
+  return saleOf(
+    state,
+    { id, multiple: state.multiples.get(id), account: state.accounts.find(actor) },
+    state.at,
+  );
+}

@@ -1,0 +1,78 @@
+// The invariants of multiples, for `checkBook`. It makes all their sums again from the rows in memory.
+
+import { multipleCauseOf } from "../../base/codes.ts";
+import { invariant } from "../../base/errors.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { loadsOf } from "./cap.ts";
+import { gradedParts } from "./grade-picks.ts";
+import { picksOf } from "./multiple-record.ts";
+import { MultiplesIndex } from "./multiples-index.ts";
+import { type MultipleTerms, standingOf } from "./payout.ts";
+import { followsResults } from "./visit-multiples.ts";
+
+export function checkMultiples(state: BookState): void {
+  checkIndex(state);
+  checkMoney(state);
+  const queued = new Set(state.multiplesIndex.queue);
+  for (const [id, multiple] of state.multiples.entries()) {
+    if (!followsResults(multiple, state.at)) continue;
+    const { status, payout } = standingOf(multiple);
+    equal([multiple.status, multiple.payout], [status, payout], `status and payout of multiple ${id}`);
+    if (picksOf(multiple).some(({ game }) => queued.has(game))) continue;
+    equal(multiple.parts, gradedParts(state, multiple), `grades of multiple ${id}`);
+  }
+}
+
+function checkIndex(state: BookState): void {
+  const sumsOf = ({ reserves, count, queue, openByAccount }: MultiplesIndex): unknown => ({
+    reserved: reserves.total,
+    byGame: sorted(reserves.byGame, ({ greatest, ifVoid }) => [greatest, ifVoid]),
+    byAccount: sorted(reserves.byAccount, (sum) => sum),
+    open: sorted(openByAccount, (ids) => [...ids].sort((one, other) => one - other)),
+    count,
+    queue,
+  });
+  equal(sumsOf(state.multiplesIndex), sumsOf(new MultiplesIndex(state).fill()), "sums of multiples");
+}
+
+/** The fund, the loads and the ledger agree with the multiples, as far as all their rows are in memory. */
+function checkMoney(state: BookState): void {
+  const { archive, ledger, multipleGames, multiples, multiplesFund } = state;
+  const gains = new Map<number, number>();
+  for (let row = archive.floor.ledger + 1; row <= ledger.count; row++) {
+    if (!ledger.has(row) || multipleCauseOf(ledger.cause.get(row)) === undefined) continue;
+    const id = ledger.reference.get(row);
+    gains.set(id, (gains.get(id) ?? 0) + ledger.amountOf(row));
+  }
+  const loads = new Map<string, number>();
+  const addLoads = (terms: MultipleTerms): void => {
+    for (const { game, position, load } of loadsOf(terms)) {
+      loads.set(`${game} ${position}`, (loads.get(`${game} ${position}`) ?? 0) + load);
+    }
+  };
+  const found = { count: 0, staked: 0, paid: 0 };
+  for (const [id, multiple] of multiples.entries()) {
+    const { cost, payout, firstRow } = multiple;
+    found.count++;
+    found.staked += cost;
+    found.paid += payout;
+    if (firstRow > archive.floor.ledger) equal(gains.get(id), payout - cost, `ledger rows of multiple ${id}`);
+    addLoads(multiple);
+  }
+  if (found.count < multiples.count) return;
+  const { staked = 0, paid = 0 } = multiplesFund.get(1) ?? {};
+  equal([staked, paid], [found.staked, found.paid], "stakes and payouts of the fund");
+  for (const [game, row] of multipleGames.entries()) {
+    const sums = row.loads.map((_, position) => loads.get(`${game} ${position}`) ?? 0);
+    equal(row.loads, sums, `loads of game ${game}`);
+  }
+}
+
+function sorted<Value>(map: ReadonlyMap<number, Value>, show: (value: Value) => unknown): unknown[] {
+  return [...map].sort(([one], [other]) => one - other).map(([key, value]) => [key, show(value)]);
+}
+
+function equal(kept: unknown, found: unknown, what: string): void {
+  const [one, other] = [JSON.stringify(kept), JSON.stringify(found)];
+  invariant(one === other, () => `${what}: kept ${one}, found ${other}`);
+}

@@ -1,0 +1,115 @@
+// Which legs may be combined. The odds of legs are multiplied, so their results must not depend on each other.
+
+import { lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
+import { isModelled } from "../../match-model/chances.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+
+/** The games of a leg. */
+export interface LegGames {
+  readonly picks: readonly GameRecord[];
+  readonly place: GameRecord | undefined;
+}
+
+/** Fixtures with the same participants that start so close are one match, imported twice. */
+const SAME_MATCH_MS = 24 * 3_600_000;
+const ALWAYS_DECIDED: readonly string[] = [
+  "1x2",
+  "doubleChance",
+  "europeanHandicap",
+  "bothScore",
+  "correctScore",
+  "halfFull",
+];
+
+/** Why the leg cannot follow the earlier ones, as a sentence. Those have passed this test. */
+export function whyNotCombinable(
+  state: BookState,
+  leg: LegGames,
+  earlier: readonly LegGames[],
+  at: number,
+): string | undefined {
+  const games = leg.place === undefined ? leg.picks : [...leg.picks, leg.place];
+  const plain = games.find(
+    (game) => game.text.pricing.strategy !== "quoted" || fixtureOf(state, game) === undefined,
+  );
+  if (plain !== undefined) return `Game ${plain.text.id} is not a market of a fixture with quoted odds.`;
+  const first = leg.picks[0]!;
+  const fixture = fixtureOf(state, first)!;
+  if (games.some(({ desk }) => desk!.fixture !== fixture.id))
+    return "The games of a leg must be of one fixture.";
+  for (const { picks } of earlier) {
+    const other = fixtureOf(state, picks[0]!)!;
+    if (other.id === fixture.id) return "An earlier leg is of the same fixture. Put its picks into one leg.";
+    const shared = sharedNames(fixture, other);
+    if (shared === 0) continue;
+    const hasSameNames = shared === fixture.participants.length && shared === other.participants.length;
+    if (hasSameNames && Math.abs(fixture.startsAt - other.startsAt) <= SAME_MATCH_MS) {
+      return "An earlier leg is of a fixture with the same participants within 24 hours.";
+    }
+    if (isOutright(first) || isOutright(picks[0]!)) {
+      return "An earlier leg shares a participant with it, and one of the two is an outright.";
+    }
+  }
+  if (
+    leg.place !== undefined &&
+    !(isOutright(first) && placesOf(kindOf(leg.place)) > placesOf(kindOf(first)))
+  ) {
+    return "A place must be in an outright that pays more places than that of the pick.";
+  }
+  return leg.picks.length > 1 ? whyNoBuilder(leg.picks, fixture, at) : undefined;
+}
+
+export function fixtureOf({ fixtures }: BookState, { desk }: GameRecord): FixtureRecord | undefined {
+  return desk === null ? undefined : fixtures.get(desk.fixture);
+}
+
+/** Every market of a fixture has a kind. */
+export function kindOf({ desk }: GameRecord): MarketKind {
+  return desk!.kind!;
+}
+
+/** Whether exactly one outcome wins, and none can be withdrawn. Only such a market has anchors and cash-outs. */
+export function hasOneWinner(game: GameRecord): boolean {
+  return !isOutright(game) && kindOf(game).type !== "doubleChance";
+}
+
+function whyNoBuilder(games: readonly GameRecord[], fixture: FixtureRecord, at: number): string | undefined {
+  if (fixture.participants.length !== 2) return "Several picks in one leg need a football match.";
+  if (at >= fixture.startsAt) return "Several picks in one leg need a match that has not begun.";
+  if (new Set(games).size < games.length) return "The picks of a leg must be in different markets.";
+  const unfit = games.find((game) => !winsOrLoses(kindOf(game)));
+  return unfit && `A pick in game ${unfit.text.id} does not simply win or lose in regular time.`;
+}
+
+function winsOrLoses(kind: MarketKind): boolean {
+  if (!isModelled(kind)) return false;
+  if (kind.type === "total" || kind.type === "handicap")
+    return Math.abs(lineOf(kind) % QUARTERS) === QUARTERS / 2;
+  return ALWAYS_DECIDED.includes(kind.type);
+}
+
+function isOutright(game: GameRecord): boolean {
+  return kindOf(game).type === "outright";
+}
+
+/** Fixtures are never changed in place, so each one's names are folded once. */
+const foldedNames = new WeakMap<FixtureRecord, ReadonlySet<string>>();
+
+function sharedNames(one: FixtureRecord, other: FixtureRecord): number {
+  const others = namesOf(other);
+  let shared = 0;
+  for (const name of namesOf(one)) if (others.has(name)) shared++;
+  return shared;
+}
+
+function namesOf(fixture: FixtureRecord): ReadonlySet<string> {
+  let names = foldedNames.get(fixture);
+  if (names === undefined) {
+    // Only ASCII letters are folded, because the tables of Unicode differ between versions of the engine.
+    names = new Set(fixture.participants.map((name) => name.replace(/[A-Z]+/g, (run) => run.toLowerCase())));
+    foldedNames.set(fixture, names);
+  }
+  return names;
+}

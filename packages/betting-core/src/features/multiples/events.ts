@@ -1,0 +1,35 @@
+// What happens to a customer's multiples.
+
+import type { Rejection } from "../../base/rejections.ts";
+import type { UnixMillis, UserId } from "../../base/units.ts";
+import type { MultipleRecord } from "./multiple-record.ts";
+
+/** A multiple was accepted, or its status or payout has changed. `book.multiples.viewOf` shows it as it was then. */
+export interface MultipleChanged {
+  readonly type: "multiplePlaced" | "multipleSettled";
+  readonly userId: UserId;
+  readonly multipleId: number;
+  /** The book's record. It is plain data and stays valid. */
+  readonly record: MultipleRecord;
+  /** With `multiplePlaced`: the key of its request. */
+  readonly key?: string;
+}
+
+/** A multiple with a leg in play waits for its decision: `multiplePlaced` or `multipleRefused`. */
+export interface MultipleWaiting {
+  readonly type: "multipleWaiting";
+  readonly userId: UserId;
+  readonly key?: string;
+  readonly decideAt: UnixMillis;
+}
+
+/** A multiple that waited was refused. */
+export interface MultipleRefused {
+  readonly type: "multipleRefused";
+  readonly userId: UserId;
+  readonly key?: string;
+  readonly rejection: Rejection;
+}
+
+/** Every event about multiples. */
+export type MultipleEvent = MultipleChanged | MultipleWaiting | MultipleRefused;

@@ -1,0 +1,65 @@
+// Moves house money into the fund of multiples, or back.
+
+import { fieldsOf, reason, signed } from "../../base/bytes/layout.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { AMOUNT_MAX, trusted } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { freeMoneyOf } from "../../state/payouts/margin.ts";
+import { changeFund, freeOf, fundOf, multiplesTotals } from "./fund.ts";
+import type { MultiplesTotalsView } from "./views.ts";
+
+/** Moves house money into the fund of multiples. A negative amount moves it back. */
+export interface FundMultiples extends Envelope {
+  readonly type: "fundMultiples";
+  /** In minor units. */
+  readonly amount: number;
+  readonly reason: string;
+}
+
+export const fundMultiples: Declaration<FundMultiples, { readonly multiples: MultiplesTotalsView }> = {
+  type: "fundMultiples",
+  since: 3,
+  actor: "any",
+  body: fieldsOf({ amount: signed, reason }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: "multiples",
+  subjects: () => [],
+
+  decide(state, { type, actor, amount, reason }) {
+    if (amount === 0 || Math.abs(amount) > AMOUNT_MAX) {
+      return invalid("amount", `must be 1 to ${AMOUNT_MAX}, or as much below 0`);
+    }
+    if (amount > 0 && amount > availableTo(state)) return underfunded(state, amount);
+    if (amount < 0 && -amount > freeOf(state)) return exceeded(state, amount);
+    const { counters } = state;
+    const before = { house: counters.house, fund: fundOf(state) };
+    counters.house -= amount;
+    changeFund(state, { movedIn: amount });
+    state.note(type, { actor, reason, before, after: { house: counters.house, fund: fundOf(state) } });
+    state.emitBook();
+    return 0;
+  },
+
+  answer: (state) => ({ multiples: multiplesTotals(state) }),
+
+  refusal: (state, { amount }, code) =>
+    code === "house_underfunded" ? underfunded(state, amount) : exceeded(state, amount),
+};
+
+/** The house's free money already counts what a negative fund lacks, so that much can always follow it. */
+function availableTo(state: BookState): number {
+  return freeMoneyOf(state) + Math.max(0, -fundOf(state));
+}
+
+function underfunded(state: BookState, amount: number): Rejection {
+  return { code: "house_underfunded", house: trusted(availableTo(state)), margin: trusted(amount) };
+}
+
+function exceeded(state: BookState, amount: number): Rejection {
+  return { code: "margin_exceeded", excess: trusted(Math.max(0, -amount - freeOf(state))) };
+}

@@ -1,0 +1,246 @@
+// Whether the book offers a slip, and at which odds. Each test runs over all legs before the next. Nothing changes.
+
+import type { Rejection, RejectionCode } from "../../base/rejections.ts";
+import { type GameId, type Odds, ODDS_SCALE, outcomePosition, trusted } from "../../base/units.ts";
+import type { AcceptPolicy } from "../../base/values.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { pricesOf } from "../../state/payouts/market-prices.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { exclusionOf } from "../accounts/limits.ts";
+import { delayOf } from "../bets/waiting-bets.ts";
+import { statusAt } from "../games/stops.ts";
+import { type LegGames, whyNotCombinable } from "./combinable.ts";
+import type { Leg } from "./payout.ts";
+import type { BuilderPrice, Slip, SlipLeg } from "./slip.ts";
+
+/** A slip with the prices that a node made for its builders. */
+export interface PricedSlip extends Slip {
+  readonly builders?: readonly BuilderPrice[];
+}
+
+/** A slip with the odds that the customer has seen. */
+export interface AskedSlip extends PricedSlip {
+  readonly legs: readonly SlipLeg[];
+  readonly accept: AcceptPolicy;
+}
+
+/** A builder's odds move in steps of 0.01. */
+const BUILDER_TICK = 100;
+
+/** A slip as the book sees it at one moment. Each test assumes that the earlier ones have passed. */
+export class Offer {
+  readonly #state: BookState;
+  readonly #slip: PricedSlip;
+  readonly #at: number;
+  /** Undefined for a leg with a game that is unknown or archived. */
+  readonly #games: readonly (LegGames | undefined)[];
+
+  constructor(state: BookState, slip: PricedSlip, at: number) {
+    this.#state = state;
+    this.#slip = slip;
+    this.#at = at;
+    this.#games = slip.legs.map((leg) => gamesOf(state, leg));
+  }
+
+  /** The refusals up to `outcome_not_offered`. */
+  refusal(account: number): Rejection | undefined {
+    const excludedUntil = exclusionOf(this.#state, account, this.#at);
+    return (
+      this.#first((leg) => this.#notFound(leg)) ??
+      this.#first((leg) => this.#unknownOutcome(leg)) ??
+      this.#first((leg) => this.#notCombinable(leg)) ??
+      this.stop() ??
+      (excludedUntil === undefined ? undefined : { code: "excluded", excludedUntil }) ??
+      this.notOffered()
+    );
+  }
+
+  /** @param since a log index; a game that stopped after it counts as closed */
+  stop(since = Number.POSITIVE_INFINITY): Rejection | undefined {
+    return this.#first((leg) => {
+      // An archived game has a result, and `apply` reads no file to tell which.
+      if (this.#games[leg] === undefined) return { code: "betting_closed", gameStatus: "closed", leg };
+      const stopped = this.#allOf(leg).find(
+        (game) => statusAt(game, this.#at) !== "open" || game.desk!.stoppedIndex > since,
+      );
+      return stopped && { code: "betting_closed", gameStatus: statusAt(stopped, this.#at), leg };
+    });
+  }
+
+  notOffered(): Rejection | undefined {
+    return this.#first((leg) => {
+      const { picks } = this.#slip.legs[leg]!;
+      const outcomeOf = (number: number): string => (picks[number] ?? picks[0]!).outcome;
+      const missing = this.#allOf(leg).findIndex((game, number) => oddsIn(game, outcomeOf(number)) === 0);
+      if (missing < 0 && (this.#isStale(leg) || this.#oddsOf(leg) > 0)) return undefined;
+      return { code: "outcome_not_offered", outcome: outcomeOf(missing), leg };
+    });
+  }
+
+  invalidOdds({ legs }: AskedSlip): Rejection | undefined {
+    return this.#first((leg) => {
+      const { odds, place } = legs[leg]!;
+      const games = this.#games[leg]!;
+      const ticks: [number, number][] = [
+        [odds, games.picks.length > 1 ? BUILDER_TICK : tickOf(games.picks[0]!)],
+      ];
+      if (place !== undefined) ticks.push([place.odds, tickOf(games.place!)]);
+      const wrong = ticks.find(([asked, tick]) => asked % tick !== 0 || asked < ODDS_SCALE + tick);
+      return wrong && { code: "invalid_odds", tick: wrong[1], leg };
+    });
+  }
+
+  changedOdds({ legs, accept }: AskedSlip): Rejection | undefined {
+    const takes = (asked: number, current: number): boolean =>
+      current > 0 && (accept === "any" || current === asked || (accept === "better" && current > asked));
+    return this.#first((leg) => {
+      const { odds, place } = legs[leg]!;
+      const isTaken =
+        takes(odds, this.#oddsOf(leg)) && (place === undefined || takes(place.odds, this.#placeOdds(leg)));
+      return isTaken ? undefined : this.#oddsChanged(leg);
+    });
+  }
+
+  /** The legs with the current odds; null where there are none. */
+  get legs(): SlipLeg<Odds | null>[] {
+    const shown = (odds: number): Odds | null => (odds === 0 ? null : trusted<Odds>(odds));
+    return this.#slip.legs.map(({ picks, place }, leg) => ({
+      picks,
+      odds: shown(this.#oddsOf(leg)),
+      ...(place && { place: { gameId: place.gameId, odds: shown(this.#placeOdds(leg)) } }),
+    }));
+  }
+
+  /** The parts of the multiple at the current odds. */
+  get parts(): Leg[][] {
+    const { legs } = this.#slip;
+    const wins = legs.map(({ picks }, leg) => ({
+      odds: this.#oddsOf(leg),
+      picks: picks.map(({ gameId, outcome }) => ({ game: gameId, position: outcomePosition(outcome) })),
+    }));
+    if (legs[0]!.place === undefined) return [wins];
+    const places = legs.map(({ picks, place }, leg) => ({
+      odds: this.#placeOdds(leg),
+      picks: [{ game: place!.gameId, position: outcomePosition(picks[0]!.outcome) }],
+    }));
+    return [wins, places];
+  }
+
+  /** The longest delay of a leg in play. */
+  get delayMs(): number {
+    return Math.max(...this.#games.map((games) => delayOf(this.#state, games!.picks[0]!, this.#at)));
+  }
+
+  /** The refusal of that leg for a repeat: the code is the first answer's, and the details are current. */
+  again(code: RejectionCode, leg: number): Rejection | undefined {
+    const { picks } = this.#slip.legs[leg]!;
+    const { gameId, outcome } = picks[0]!;
+    const first = this.#games[leg]?.picks[0];
+    if (code === "game_not_found") return this.#notFound(leg) ?? { code, gameId, leg };
+    if (code === "unknown_outcome") return this.#unknownOutcome(leg) ?? { code, outcome, leg };
+    if (code === "not_combinable")
+      return this.#notCombinable(leg) ?? { code, message: "It was refused before.", leg };
+    if (code === "outcome_not_offered") return { code, outcome, leg };
+    if (code === "odds_changed") return this.#oddsChanged(leg);
+    if (code === "invalid_odds")
+      return { code, tick: first && picks.length === 1 ? tickOf(first) : BUILDER_TICK, leg };
+    if (code !== "betting_closed") return undefined;
+    const statuses =
+      first === undefined ? ["closed" as const] : this.#allOf(leg).map((game) => statusAt(game, this.#at));
+    return { code, gameStatus: statuses.find((status) => status !== "open") ?? "open", leg };
+  }
+
+  #first(test: (leg: number) => Rejection | undefined): Rejection | undefined {
+    for (let leg = 0; leg < this.#games.length; leg++) {
+      const refusal = test(leg);
+      if (refusal !== undefined) return refusal;
+    }
+    return undefined;
+  }
+
+  #notFound(leg: number): Rejection | undefined {
+    if (this.#games[leg] !== undefined) return undefined;
+    const gameId = gameIdsOf(this.#slip.legs[leg]!).find((id) => id < 1 || id > this.#state.games.count);
+    return gameId === undefined ? undefined : { code: "game_not_found", gameId, leg };
+  }
+
+  #unknownOutcome(leg: number): Rejection | undefined {
+    const games = this.#games[leg];
+    const unknown = this.#slip.legs[leg]!.picks.find(
+      ({ outcome }, pick) => games !== undefined && positionIn(games.picks[pick]!, outcome) < 0,
+    );
+    return unknown && { code: "unknown_outcome", outcome: unknown.outcome, leg };
+  }
+
+  #notCombinable(leg: number): Rejection | undefined {
+    const games = this.#games[leg];
+    const earlier = this.#games.slice(0, leg).filter((each) => each !== undefined);
+    const message = games && whyNotCombinable(this.#state, games, earlier, this.#at);
+    return message === undefined ? undefined : { code: "not_combinable", message, leg };
+  }
+
+  #oddsChanged(leg: number): Rejection {
+    const { legs } = this;
+    const version = this.#games[leg]?.picks[0]!.version ?? 0;
+    return { code: "odds_changed", currentOdds: legs[leg]!.odds, version, leg, legs };
+  }
+
+  #allOf(leg: number): readonly GameRecord[] {
+    const { picks, place } = this.#games[leg]!;
+    return place === undefined ? picks : [...picks, place];
+  }
+
+  /** 0 if there are none. */
+  #oddsOf(leg: number): number {
+    const { picks } = this.#slip.legs[leg]!;
+    if (picks.length === 1) return oddsIn(this.#games[leg]?.picks[0], picks[0]!.outcome);
+    return this.#isStale(leg) ? 0 : this.#builderPrice(leg)!.odds;
+  }
+
+  #placeOdds(leg: number): number {
+    return oddsIn(this.#games[leg]?.place, this.#slip.legs[leg]!.picks[0]!.outcome);
+  }
+
+  #builderPrice(leg: number): BuilderPrice | undefined {
+    return this.#slip.builders?.find((price) => price.leg === leg);
+  }
+
+  /** Whether the leg is a builder whose price is missing, or was made from other prices than the current ones. */
+  #isStale(leg: number): boolean {
+    if (this.#slip.legs[leg]!.picks.length === 1) return false;
+    const holds = this.#builderPrice(leg)?.versions.every(
+      ({ gameId, priceVersion }) => heldGame(this.#state, gameId)?.desk?.priceVersion === priceVersion,
+    );
+    return holds !== true;
+  }
+}
+
+/** Undefined if a game of the leg is unknown or archived. */
+export function gamesOf(state: BookState, leg: Slip["legs"][number]): LegGames | undefined {
+  const games = gameIdsOf(leg).map((id) => heldGame(state, id));
+  if (!games.every((game) => game !== undefined)) return undefined;
+  const place = leg.place === undefined ? undefined : games.pop();
+  return { picks: games, place };
+}
+
+/** -1 if the game has no such outcome. */
+export function positionIn({ staked }: GameRecord, outcome: string): number {
+  const position = outcomePosition(outcome);
+  return position < staked.length ? position : -1;
+}
+
+function gameIdsOf({ picks, place }: Slip["legs"][number]): GameId[] {
+  return (place === undefined ? picks : [...picks, place]).map(({ gameId }) => gameId);
+}
+
+function heldGame({ games }: BookState, id: number): GameRecord | undefined {
+  return games.rests(id) ? undefined : games.get(id);
+}
+
+function oddsIn(game: GameRecord | undefined, outcome: string): number {
+  return game === undefined ? 0 : (pricesOf(game).odds[outcomePosition(outcome)] ?? 0);
+}
+
+function tickOf({ text }: GameRecord): number {
+  return text.pricing.tick;
+}

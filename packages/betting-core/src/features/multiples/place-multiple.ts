@@ -1,0 +1,149 @@
+// Places a multiple: the tests in the order of the manual, then its row, its money and its leaf.
+
+import { fieldsOf, gameId, listOf, money, number, oneOf, optional } from "../../base/bytes/layout.ts";
+import { CAUSE, POLICIES } from "../../base/codes.ts";
+import { present } from "../../base/present.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { type MinorUnits, trusted } from "../../base/units.ts";
+import type { AcceptPolicy, Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { appendCommandLeaf, historySize } from "../../state/history/tree.ts";
+import { betLimitReached, tightestBetLimit } from "../accounts/limits.ts";
+import { accountOf, balanceOrWelcome } from "../accounts/open-account.ts";
+import { countLoads, Risk } from "./cap.ts";
+import { bookedAt, type MultipleBooked } from "./cash-out-multiple.ts";
+import { changeFund } from "./fund.ts";
+import { encodeMultipleLeaf, LEG } from "../../state/history/multiple-leaf.ts";
+import type { Claim, MultipleRecord } from "./multiple-record.ts";
+import { Offer } from "./offer.ts";
+import { type BuilderPrice, foldsOf, linesOfSlip, type SlipLeg, slipFault } from "./slip.ts";
+
+/** Places an accumulator, a system, an each-way bet or a builder. */
+export interface PlaceMultiple extends Envelope {
+  readonly type: "placeMultiple";
+  /** For each line. */
+  readonly stake: MinorUnits;
+  /** The sizes of the lines, ascending. The default is one line of all legs. */
+  readonly folds?: readonly number[];
+  /** It applies to the odds of every leg. */
+  readonly accept: AcceptPolicy;
+  readonly legs: readonly SlipLeg[];
+  /** From `book.multiples.priceBuilders`. The book takes these as current odds, so they must never come from a customer. */
+  readonly builders?: readonly BuilderPrice[];
+}
+
+export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = {
+  type: "placeMultiple",
+  since: 3,
+  actor: "customer",
+  body: fieldsOf({
+    stake: money,
+    folds: optional(listOf(number)),
+    accept: oneOf(POLICIES),
+    legs: listOf(LEG),
+    builders: optional(
+      listOf(
+        fieldsOf({ leg: number, odds: number, versions: listOf(fieldsOf({ gameId, priceVersion: number })) }),
+      ),
+    ),
+  }),
+  request: ({ builders: _prices, ...asked }) => asked,
+  keyLifetime: "day",
+  // It has a leaf of its own kind, which a receipt can show.
+  isLeaf: false,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { actor, key, stake } = command;
+    const fault = slipFault(command);
+    if (fault !== undefined) return fault;
+    const existing = state.accounts.find(actor);
+    const offer = new Offer(state, command, state.at);
+    const refusal = offer.refusal(existing) ?? offer.invalidOdds(command) ?? offer.changedOdds(command);
+    if (refusal !== undefined) return refusal;
+    if (offer.delayMs > 0) return { code: "betting_closed", gameStatus: "open" };
+    const risk = new Risk(state, { folds: foldsOf(command), parts: offer.parts });
+    const cost = stake * risk.lines;
+    if (risk.potentialPayout(stake) <= cost || cost < (state.rules?.stakeMin ?? 0))
+      return tooSmall(state, command);
+    const cap = risk.cap(existing, offer.delayMs > 0);
+    if (stake > cap) return { code: "stake_above_cap", cap: trusted(cap) };
+    const reached = betLimitReached(state, existing, cost, state.at);
+    if (reached !== undefined) return reached;
+    const balance = balanceOrWelcome(state, existing);
+    if (balance < cost) return { code: "insufficient_balance", balance: trusted(balance) };
+    return acceptMultiple(state, risk.claim(accountOf(state, actor), stake), key);
+  },
+
+  answer(state, _command, { reference }) {
+    const { account, firstRow } = state.multiples.get(reference)!;
+    return bookedAt(state, reference, account, firstRow);
+  },
+
+  refusal(state, command, code, leg) {
+    const { at } = state;
+    const account = state.accounts.find(command.actor);
+    const offer = new Offer(state, command, at);
+    if (code === "stake_too_small") return tooSmall(state, command);
+    if (code === "limit_reached") {
+      return (
+        betLimitReached(state, account, command.stake * linesOfSlip(command), at) ??
+        tightestBetLimit(state, account, at) ?? { code, limit: "stake", window: "day", remaining: trusted(0) }
+      );
+    }
+    if (code !== "stake_above_cap") return offer.again(code, leg);
+    const hasOdds = offer.refusal(account) === undefined && offer.legs.every(({ odds }) => odds !== null);
+    const risk = hasOdds ? new Risk(state, { folds: foldsOf(command), parts: offer.parts }) : undefined;
+    return { code, cap: trusted(risk?.cap(account, offer.delayMs > 0) ?? 0) };
+  },
+};
+
+function tooSmall({ rules }: BookState, command: PlaceMultiple): Rejection {
+  const { stakeMin = 0 } = rules ?? {};
+  const isBelow = command.stake * linesOfSlip(command) < stakeMin;
+  return {
+    code: "stake_too_small",
+    stake: command.stake,
+    ...(isBelow && { stakeMin: trusted<MinorUnits>(stakeMin) }),
+  };
+}
+
+/** Writes a multiple that has passed all tests. @returns its id */
+function acceptMultiple(state: BookState, claim: Claim, key: string | undefined): number {
+  const { multiples, newestMultiples, index, at } = state;
+  const { account, stake, folds, parts, cost, potentialPayout, anchor } = claim;
+  const id = multiples.count + 1;
+  const row = state.post(account, CAUSE.multipleStake, id, -cost, cost);
+  const record: MultipleRecord = {
+    account,
+    stake,
+    folds: [...folds],
+    parts,
+    cost,
+    potentialPayout,
+    anchor,
+    previous: newestMultiples.get(account)?.id ?? 0,
+    placedAt: at,
+    index,
+    leaf: historySize(state),
+    firstRow: row,
+    lastRow: row,
+    status: "open",
+    payout: 0,
+    changedAt: null,
+  };
+  const userId = state.accounts.nameOf(account);
+  multiples.put(id, record);
+  newestMultiples.put(account, { id });
+  countLoads(state, record, 1);
+  state.multiplesIndex.add(id, record);
+  changeFund(state, { staked: cost });
+  appendCommandLeaf(state, encodeMultipleLeaf(id, userId, record));
+  state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });
+  state.emitBalance(account, "stake");
+  state.emitBook();
+  return id;
+}

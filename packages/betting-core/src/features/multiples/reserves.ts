@@ -1,0 +1,70 @@
+// What the fund reserves for open and waiting multiples. It follows from their rows, so no snapshot holds it.
+//
+// The bound: whatever the results are, these multiples pay at most `total`.
+// 1. No factor exceeds the agreed odds. So a multiple pays at most its potential payout, and at most its `ifVoid` if its
+//    anchor is void.
+// 2. An anchor's market has one place and cannot lose an outcome. With one winner, or with parts that sum to at most 1,
+//    its multiples pay at most the greatest sum of an outcome. With a void they pay at most the void sum. With halves
+//    they pay at most the mean of one outcome's sum and the void sum.
+// 3. `total` adds the greatest sum of each game, and the potential payouts of multiples without an anchor.
+
+import type { Anchor, Claim } from "./multiple-record.ts";
+import type { GradedPick } from "./payout.ts";
+
+/** What the multiples that are anchored in one game pay at most. */
+export interface AnchorSums {
+  /** By position; it ends with the last outcome that was an anchor. */
+  readonly outcomes: number[];
+  ifVoid: number;
+  greatest: number;
+}
+
+const NO_SUMS: Readonly<AnchorSums> = { outcomes: [], ifVoid: 0, greatest: 0 };
+
+export class Reserves {
+  total = 0;
+  /** Only games in which something is anchored have sums. */
+  readonly byGame = new Map<number, AnchorSums>();
+  /** The potential payouts of each account that has some. */
+  readonly byAccount = new Map<number, number>();
+
+  /** Adds a claim, or takes it out with a sign of −1. */
+  count(claim: Claim, sign: 1 | -1): void {
+    const { account, potentialPayout, anchor } = claim;
+    const ofAccount = (this.byAccount.get(account) ?? 0) + sign * potentialPayout;
+    if (ofAccount === 0) this.byAccount.delete(account);
+    else this.byAccount.set(account, ofAccount);
+    if (anchor === null) {
+      this.total += sign * potentialPayout;
+      return;
+    }
+    const { game, position } = anchorPick(claim, anchor);
+    const sums = this.byGame.get(game) ?? { outcomes: [], ifVoid: 0, greatest: 0 };
+    while (sums.outcomes.length <= position) sums.outcomes.push(0);
+    sums.outcomes[position]! += sign * potentialPayout;
+    sums.ifVoid += sign * anchor.ifVoid;
+    const greatest = Math.max(sums.ifVoid, ...sums.outcomes);
+    this.total += greatest - sums.greatest;
+    sums.greatest = greatest;
+    if (greatest === 0) this.byGame.delete(game);
+    else this.byGame.set(game, sums);
+  }
+
+  /** How much an outcome's sum and the void sum can grow before the game reserves more. */
+  roomAt({ game, position }: GradedPick): { readonly ifWon: number; readonly ifVoid: number } {
+    const { outcomes, ifVoid, greatest } = this.byGame.get(game) ?? NO_SUMS;
+    return { ifWon: greatest - (outcomes[position] ?? 0), ifVoid: greatest - ifVoid };
+  }
+
+  /** What `total` would be if this counted claim were taken out. */
+  without(claim: Claim): number {
+    this.count(claim, -1);
+    const { total } = this;
+    this.count(claim, 1);
+    return total;
+  }
+}
+
+function anchorPick({ parts }: Claim, { leg }: Anchor): GradedPick {
+  return parts[0]![leg]!.picks[0]!;
+}

@@ -1,0 +1,73 @@
+// An admin voids one multiple, also after its end.
+
+import { fieldsOf, flag, number, optional, reason } from "../../base/bytes/layout.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { trusted } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { changeMultiple } from "./change-multiple.ts";
+import { changeFund, fundOf } from "./fund.ts";
+import { isFinal, type MultipleRecord } from "./multiple-record.ts";
+
+/** Makes a multiple's payout equal to its cost. Later results do not change it. */
+export interface VoidMultiple extends Envelope {
+  readonly type: "voidMultiple";
+  readonly multipleId: number;
+  readonly reason: string;
+  /** What the customer may read. */
+  readonly publicReason?: string;
+  /** Proceeds even if the fund then has less than it reserves. */
+  readonly force?: boolean;
+}
+
+export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: number }> = {
+  type: "voidMultiple",
+  since: 3,
+  actor: "any",
+  body: fieldsOf({ multipleId: number, reason, publicReason: optional(reason), force: optional(flag) }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, { type, actor, multipleId, reason, publicReason, force }) {
+    const multiple = state.multiples.get(multipleId);
+    if (multiple === undefined) return { code: "bet_not_found", betId: trusted(multipleId) };
+    const { account, parts, status, payout, cost } = multiple;
+    if (status === "void" || status === "cashedOut" || isFinal(multiple, state.at)) {
+      return { code: "bet_closed", betStatus: status };
+    }
+    const excess = excessOf(state, multiple);
+    if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
+    const change = { parts, status: "void", payout: cost, isVoidedByHand: true, publicReason } as const;
+    changeFund(state, { paid: changeMultiple(state, multipleId, multiple, change) });
+    state.note(type, {
+      actor,
+      userId: state.accounts.nameOf(account),
+      reason,
+      before: { multipleId, status, payout },
+      after: { multipleId, status: "void", payout: cost, ...(excess > 0 && { marginExceededBy: excess }) },
+    });
+    state.emitBook();
+    return multipleId;
+  },
+
+  answer: (_state, { multipleId }) => ({ multipleId }),
+
+  refusal(state, { multipleId }, code): Rejection | undefined {
+    const multiple = state.multiples.get(multipleId);
+    if (multiple === undefined || code === "bet_not_found")
+      return { code: "bet_not_found", betId: trusted(multipleId) };
+    if (code === "margin_exceeded") return { code, excess: trusted(excessOf(state, multiple)) };
+    return { code: "bet_closed", betStatus: multiple.status };
+  },
+};
+
+/** How much less than its reserve the fund would have after the void. */
+function excessOf(state: BookState, multiple: MultipleRecord): number {
+  const { reserves } = state.multiplesIndex;
+  const reserved = multiple.status === "open" ? reserves.without(multiple) : reserves.total;
+  return Math.max(0, reserved - (fundOf(state) + multiple.payout - multiple.cost));
+}

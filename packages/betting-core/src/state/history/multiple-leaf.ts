@@ -1,0 +1,91 @@
+// The leaf of a multiple in the history. It has the head of all leaves with kind 2, and then `STATEMENT`.
+
+import { ByteWriter } from "../../base/bytes/byte-writer.ts";
+import {
+  fieldsOf,
+  gameId,
+  listOf,
+  money,
+  number,
+  optional,
+  time,
+  userId,
+  whole,
+  word,
+} from "../../base/bytes/layout.ts";
+import {
+  type LogIndex,
+  type MinorUnits,
+  type Odds,
+  outcomeKey,
+  trusted,
+  type UnixMillis,
+  type UserId,
+} from "../../base/units.ts";
+import { KIND, LEAF_VERSION, readLeaf } from "./leaf.ts";
+import type { MultipleRecord } from "../../features/multiples/multiple-record.ts";
+import type { SlipLeg } from "../../features/multiples/slip.ts";
+
+/** The terms of a multiple, as its leaf states them. */
+export interface MultipleStatement {
+  /** The log index and time of the acceptance. */
+  readonly index: LogIndex;
+  readonly placedAt: UnixMillis;
+  readonly id: number;
+  readonly userId: UserId;
+  /** For each line. */
+  readonly stake: MinorUnits;
+  readonly folds: readonly number[];
+  readonly potentialPayout: MinorUnits;
+  /** With the agreed odds. */
+  readonly legs: readonly SlipLeg[];
+}
+
+/** A leg in a command and in a leaf. */
+export const LEG = fieldsOf<SlipLeg>({
+  picks: listOf(fieldsOf({ gameId, outcome: word })),
+  odds: whole<Odds>(),
+  place: optional(fieldsOf({ gameId, odds: whole<Odds>() })),
+});
+
+const STATEMENT = fieldsOf<MultipleStatement>({
+  index: whole<LogIndex>(),
+  placedAt: time,
+  id: number,
+  userId,
+  stake: money,
+  folds: listOf(number),
+  potentialPayout: money,
+  legs: listOf(LEG),
+});
+
+const scratch = new ByteWriter();
+
+/** The leaf before its salt. */
+export function encodeMultipleLeaf(id: number, user: UserId, multiple: MultipleRecord): Uint8Array {
+  const [wins, places] = multiple.parts;
+  const legs = wins!.map(({ odds, picks }, leg): SlipLeg => {
+    const place = places?.[leg];
+    return {
+      picks: picks.map(({ game, position }) => ({ gameId: trusted(game), outcome: outcomeKey(position) })),
+      odds: trusted(odds),
+      ...(place && { place: { gameId: trusted(place.picks[0]!.game), odds: trusted(place.odds) } }),
+    };
+  });
+  STATEMENT.write(scratch.byte(LEAF_VERSION).byte(KIND.multiple), {
+    index: trusted(multiple.index),
+    placedAt: trusted(multiple.placedAt),
+    id,
+    userId: user,
+    stake: trusted(multiple.stake),
+    folds: multiple.folds,
+    potentialPayout: trusted(multiple.potentialPayout),
+    legs,
+  });
+  return scratch.take();
+}
+
+/** @throws CodecError for bytes that are not the leaf of a multiple */
+export function decodeMultipleLeaf(bytes: Uint8Array): MultipleStatement {
+  return readLeaf(bytes, "multiple", (from) => STATEMENT.read(from));
+}

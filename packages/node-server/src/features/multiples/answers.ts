@@ -1,0 +1,48 @@
+// Multiples as clients see them.
+import type { MultipleView, Odds, SlipLeg } from "@quorumbook/betting-core";
+import type { Static } from "typebox";
+import { oddsToWire } from "../../contract/odds.ts";
+import { timeToWire } from "../../contract/times.ts";
+import type { CustomerMultipleAnswer, MultipleAnswer } from "./schemas.ts";
+
+export function multipleAnswer(multiple: MultipleView): Static<typeof MultipleAnswer> {
+  const { id, stake, folds, lines, cost, potentialPayout, status, payout, index } = multiple;
+  const { placedAt, settledAt, legs, corrections } = multiple;
+  return {
+    id,
+    stake,
+    folds: [...folds],
+    lines,
+    cost,
+    potentialPayout,
+    status,
+    payout,
+    index,
+    placedAt: timeToWire(placedAt),
+    settledAt: settledAt === null ? null : timeToWire(settledAt),
+    legs: legs.map(({ picks, odds, place }) => ({
+      picks: [...picks],
+      odds: oddsToWire(odds),
+      ...(place && { place: { ...place, odds: oddsToWire(place.odds) } }),
+    })),
+    ...(corrections && {
+      corrections: corrections.map(({ at, amount, reason }) => ({ at: timeToWire(at), amount, reason })),
+    }),
+  };
+}
+
+export function customerMultipleAnswer(multiple: MultipleView): Static<typeof CustomerMultipleAnswer> {
+  return { ...multipleAnswer(multiple), userId: multiple.userId };
+}
+
+/** The legs of a preview or a refusal, with their current odds. */
+export function legsAnswer<Price extends Odds | null, Shown>(
+  legs: readonly SlipLeg<Price>[],
+  show: (odds: Price) => Shown,
+): { picks: { gameId: number; outcome: string }[]; odds: Shown; place?: { gameId: number; odds: Shown } }[] {
+  return legs.map(({ picks, odds, place }) => ({
+    picks: [...picks],
+    odds: show(odds),
+    ...(place && { place: { gameId: place.gameId, odds: show(place.odds) } }),
+  }));
+}

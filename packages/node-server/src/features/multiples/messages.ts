@@ -1,0 +1,40 @@
+// The socket's messages about a customer's multiples.
+import type { Book, MultipleEvent, UserId } from "@quorumbook/betting-core";
+import { timeToWire } from "../../contract/times.ts";
+import { rejectionProblem } from "../../views/rejection-problem.ts";
+import { multipleAnswer } from "./answers.ts";
+
+/** A snapshot has this many pages of 200 open multiples. Clients read further ones over REST. */
+const OPEN_PAGES_MAX = 5;
+
+export function multipleText(index: number, event: MultipleEvent, book: Book): string {
+  const requestId = event.key;
+  if (event.type === "multipleWaiting") {
+    return JSON.stringify({ type: "betWaiting", index, requestId, decideAt: timeToWire(event.decideAt) });
+  }
+  if (event.type === "multipleRefused") {
+    const { code, detail, facts } = rejectionProblem(event.rejection);
+    return JSON.stringify({ type: "betRejected", index, requestId, code, detail, ...facts });
+  }
+  const type = event.type === "multiplePlaced" ? "multipleConfirmed" : "multipleSettled";
+  const multiple = multipleAnswer(book.multiples.viewOf(event.multipleId, event.record));
+  return JSON.stringify({ type, index, requestId, multiple });
+}
+
+/** The newest 1 000, for a personal snapshot. */
+export function openMultiplesOf(book: Book, userId: UserId): object[] {
+  const open: object[] = [];
+  let cursor: number | null = null;
+  for (let pages = 0; pages < OPEN_PAGES_MAX; pages++) {
+    const page = book.multiples.list({
+      userId,
+      status: "open",
+      limit: 200,
+      ...(cursor !== null && { cursor }),
+    });
+    open.push(...page.items.map(multipleAnswer));
+    cursor = page.nextCursor;
+    if (cursor === null) break;
+  }
+  return open;
+}

@@ -1,0 +1,119 @@
+// Requests and answers about multiples: see docs/multiples.md.
+import { Type } from "typebox";
+import {
+  AcceptPolicy,
+  Amount,
+  Balance,
+  BetStatus,
+  closed,
+  Count,
+  Grade,
+  Id,
+  Index,
+  Name,
+  Odds,
+  OutcomeKey,
+  Time,
+  UserId,
+} from "../../contract/scalars.ts";
+
+const Folds = Type.Array(Type.Integer({ minimum: 1, maximum: 20 }), {
+  minItems: 1,
+  maxItems: 20,
+  description: "The sizes of the lines, ascending. The default is one line of all legs",
+});
+const Picks = Type.Array(closed({ gameId: Id, outcome: Name }), {
+  minItems: 1,
+  maxItems: 6,
+  description: "One pick, or several of one football match: a builder",
+});
+
+function legsWith<Price extends Type.TSchema>(odds: Price) {
+  const place = closed({ gameId: Id, odds }, { description: "Each-way: the same outcome with more places" });
+  return Type.Array(closed({ picks: Picks, odds, place: Type.Optional(place) }), {
+    minItems: 1,
+    maxItems: 20,
+  });
+}
+
+const slipFields = { folds: Type.Optional(Folds), accept: Type.Optional(AcceptPolicy) };
+export const MultipleBody = closed({ stake: Amount, ...slipFields, legs: legsWith(Odds) });
+export const SlipBody = closed({
+  stake: Type.Optional(Amount),
+  ...slipFields,
+  legs: legsWith(Type.Optional(Odds)),
+});
+
+export const MultiplePreviewAnswer = closed({
+  legs: legsWith(Odds),
+  lines: Count,
+  cap: Count,
+  cost: Type.Optional(Count),
+  potentialPayout: Type.Optional(Type.Union([Count, Type.Null()])),
+});
+
+const pickFields = {
+  gameId: Id,
+  question: Type.String(),
+  label: Type.String(),
+  grade: Type.Optional(Grade),
+  deduction: Type.Optional(
+    Type.Integer({ minimum: 0, maximum: 90, description: "Percent off the winnings" }),
+  ),
+};
+const multipleFields = {
+  id: Id,
+  stake: Amount,
+  folds: Folds,
+  lines: Count,
+  cost: Amount,
+  potentialPayout: Count,
+  status: BetStatus,
+  payout: Type.Union([Count, Type.Null()]),
+  placedAt: Time,
+  settledAt: Type.Union([Time, Type.Null()]),
+  index: Index,
+  legs: Type.Array(
+    closed({
+      picks: Type.Array(closed({ ...pickFields, outcome: OutcomeKey })),
+      odds: Odds,
+      place: Type.Optional(closed({ ...pickFields, odds: Odds })),
+    }),
+  ),
+  corrections: Type.Optional(
+    Type.Array(closed({ at: Time, amount: Balance, reason: Type.Union([Type.String(), Type.Null()]) })),
+  ),
+};
+export const MultipleAnswer = closed(multipleFields);
+/** A multiple as admins see it. */
+export const CustomerMultipleAnswer = closed({ ...multipleFields, userId: UserId });
+export const MultipleBookedAnswer = closed({ multiple: MultipleAnswer, balance: Balance, seq: Count });
+
+export const MultiplesTotals = closed({
+  fund: Balance,
+  reserved: Count,
+  free: Balance,
+  open: Count,
+  staked: Count,
+  paid: Count,
+  pending: Count,
+});
+
+export const MultiplesExposureAnswer = closed({
+  results: Type.Array(
+    closed({
+      gameId: Id,
+      question: Type.String(),
+      outcome: Type.Union([OutcomeKey, Type.Null()], { description: "Null if a void would cost most" }),
+      label: Type.Union([Type.String(), Type.Null()]),
+      reserved: Count,
+    }),
+  ),
+  customers: Type.Array(closed({ userId: UserId, open: Count, potentialPayout: Count })),
+});
+
+export const multipleRuleFields = {
+  payoutMax: Amount,
+  loadFactor: Type.Integer({ minimum: 1, maximum: 1_000 }),
+  builderCutBp: Type.Integer({ minimum: 0, maximum: 5_000 }),
+};

@@ -23,6 +23,7 @@ export interface RaftNodeOptions {
   readonly tuning: ResolvedTuning;
   /** See `RaftStoreOptions`. */
   readonly begin?: "majority" | "all" | undefined;
+  readonly newFormatsFromVersion?: number | undefined;
   readonly answer?: Answerer | undefined;
 }
 
@@ -31,6 +32,7 @@ export interface NodeStatus extends CoreStatus {
   readonly ready: boolean;
   readonly waitsFor: readonly NodeId[];
   readonly machineVersion: number;
+  readonly history: string | undefined;
   /** Messages that were skipped because a newer program sent them. */
   readonly unknownMessages: number;
   readonly clockOffsetMs: number;

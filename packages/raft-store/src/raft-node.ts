@@ -276,6 +276,7 @@ export class RaftNode {
       appliedIndex,
       ready,
       machineVersion,
+      history: this.#core.history,
       unknownMessages,
       clockOffsetMs,
     };
@@ -378,7 +379,11 @@ export class RaftNode {
 
   #tick(): void {
     this.#ticks += 1;
-    this.#step({ type: "tick", ...this.#leaseClock() });
+    const { data, newFormatsFromVersion = Number.POSITIVE_INFINITY } = this.#options;
+    // Without ticks the node never campaigns, so it serves nothing.
+    if (data.mustNotLead !== true) this.#step({ type: "tick", ...this.#leaseClock() });
+    if (this.#core.keepsOldFormats && this.#replica.machineVersion >= newFormatsFromVersion)
+      this.#step({ type: "upgradeFormats" });
     const now = this.#nowMs();
     const { leader, term, role, lastIndex } = this.#core.status();
     this.#submissions.expire(now, leader !== null);

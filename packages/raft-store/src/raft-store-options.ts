@@ -16,6 +16,11 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
    */
   readonly members: Readonly<Record<string, string>>;
   /**
+   * The `host:port` at which the others reach this node, if that is not where it listens: behind NAT, or in a container
+   * with mapped ports. Default: its entry in `members`.
+   */
+  readonly advertise?: string | undefined;
+  /**
    * Joins a running cluster. Set it at every start until the node is a member. `members` then lists the current members
    * and this node. The node waits until `addLearner` is called on any member.
    */
@@ -32,6 +37,11 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
    * log then records. All default to 1. See `RaftStore.raiseMachineVersion`.
    */
   readonly machineVersions?: { readonly min: number; readonly max: number; readonly initial?: number };
+  /**
+   * Keeps the way back to the release with protocol 3 open: a cluster that it began keeps its formats until the machine
+   * is raised to this version. Default: the formats change as soon as all members run this program.
+   */
+  readonly newFormatsFromVersion?: number;
   /** Default: MessagePack. */
   readonly codec?: CommandCodec<Command>;
   /** Answers the other members' calls of `RaftStore.ask`. */

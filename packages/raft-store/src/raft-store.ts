@@ -90,7 +90,7 @@ export class RaftStore<Command, Result> {
     const named = configuration(
       Object.entries(options.members).map(([member, address]) => ({
         nodeId: checkedId(member),
-        address,
+        address: member === id ? (options.advertise ?? address) : address,
         voter: true,
       })),
     );
@@ -101,6 +101,7 @@ export class RaftStore<Command, Result> {
     const listen = options.members[id];
     if (listen === undefined)
       throw new RaftError("RAFT_CONFIG_INVALID", `node ${id} is not among the members`);
+    if (options.advertise !== undefined) checkAdvertised(options.advertise);
     const codec = options.codec ?? messagePack<Command>();
     // The process may change its working directory later.
     const directory = resolvePath(options.dataDir);
@@ -132,6 +133,7 @@ export class RaftStore<Command, Result> {
           epoch,
           firstList,
           listen,
+          advertise: options.advertise,
           frameBytesMax: frameBytesMax(tuning),
           ...(secret !== undefined && { secret }),
           otherSecret: options.otherSecret,
@@ -151,6 +153,7 @@ export class RaftStore<Command, Result> {
         machineVersions,
         tuning,
         begin: options.begin,
+        newFormatsFromVersion: options.newFormatsFromVersion,
         answer: options.answer,
       });
       await node.start();
@@ -337,6 +340,7 @@ export class RaftStore<Command, Result> {
       ready,
       waitsFor: rest.waitsFor,
       machineVersion: rest.machineVersion,
+      history: rest.history,
       unknownMessages: rest.unknownMessages,
       clockOffsetMs: rest.clockOffsetMs,
       members: members.map(({ nodeId: id, address, voter, reachable, matchIndex, lagMs }) => ({
@@ -390,6 +394,14 @@ function assertReadable(codec: CommandCodec<unknown>, data: Uint8Array): void {
  */
 function frameBytesMax({ inFlightBytesMax, appendBytesMax, commandBytesMax }: ResolvedTuning): number {
   return Math.max(FRAME_BYTES_MAX, inFlightBytesMax + appendBytesMax + commandBytesMax);
+}
+
+function checkAdvertised(address: string): void {
+  try {
+    parseAddress(address);
+  } catch (cause) {
+    throw new RaftError("RAFT_CONFIG_INVALID", `advertise: ${(cause as Error).message}`, { cause });
+  }
 }
 
 async function lockOf(dataDir: string): Promise<DirectoryLock> {

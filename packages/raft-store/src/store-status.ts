@@ -17,6 +17,11 @@ export interface StoreStatus {
   readonly waitsFor: readonly NodeId[];
   /** Which version of the machine is in force after `appliedIndex`. */
   readonly machineVersion: number;
+  /**
+   * Names the history that indexes belong to. Each restore, each recovery and each new cluster with `begin: "all"` gets a
+   * new name. It is empty for other clusters and those of older releases, and undefined until this node knows it.
+   */
+  readonly history?: string | undefined;
   /** Messages that were skipped because a newer program sent them. */
   readonly unknownMessages: number;
   /** With `clockSkewMsMax`: this node's wall clock minus the median of the voters'. */

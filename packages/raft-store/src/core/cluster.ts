@@ -5,7 +5,7 @@
 // `beginsWithAll`, commands wait until every member has it on disk. Then no node counts the vote of a member that has
 // lost a command.
 import type { NodeId, UnixMillis } from "../units.ts";
-import { bindsOtherIncarnation, type Cluster } from "./configuration.ts";
+import { bindsOtherIncarnation, UNNAMED, type Cluster } from "./configuration.ts";
 import type { Sender } from "./effects.ts";
 import type { Message } from "./messages.ts";
 import { appendConfiguration } from "./own-entry.ts";
@@ -23,12 +23,16 @@ const QUORUM_MESSAGES: ReadonlySet<Message["type"]> = new Set([
 /** Like a no-op, these entries take the time of the entry before them. */
 const NO_TIME = 0 as UnixMillis;
 
-/** Runs at the end of each leader step: binds the voters, then opens the cluster for commands. */
+/** Runs at the end of each leader step: names a restored history, binds the voters, then opens the cluster for commands. */
 export function advanceCluster(state: RaftState): void {
-  const { members, cluster } = state.configuration;
+  const { members, cluster, history } = state.configuration;
   if (cluster?.begun === true || state.transfer !== undefined || !state.mayChangeConfiguration) return;
+  // No other history has this leader's data directory, so its incarnation serves as a name.
+  const { incarnation } = state.options;
+  const named = incarnation !== undefined && (history === UNNAMED || (cluster === undefined && !state.hasBegun)) && { history: incarnation };
   const next = cluster === undefined ? firstEntry(state) : begunEntry(state, cluster);
-  if (next !== undefined) appendConfiguration(state, { members, cluster: next }, NO_TIME);
+  if (next !== undefined) appendConfiguration(state, { members, cluster: next, ...named }, NO_TIME);
+  else if (history === UNNAMED && named) appendConfiguration(state, { members, ...named }, NO_TIME);
 }
 
 /** Adds bindings for these voters, each to the incarnation that has replied to this leader. */
@@ -67,6 +71,8 @@ export function recordSender(state: RaftState, from: NodeId, sender: Sender | un
 
 function firstEntry(state: RaftState): Cluster | undefined {
   if (state.options.incarnation === undefined) return undefined;
+  // The previous release cannot read this entry, so it ends the way back.
+  if (state.keepsOldFormats && state.hasBegun) return undefined;
   if (!everyFollower(state, ({ isAlive, sender }) => isAlive && sender?.isUpgraded === true))
     return undefined;
   return bindVoters(state, { bound: new Map(), begun: state.hasBegun }, state.voters);

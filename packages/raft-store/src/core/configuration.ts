@@ -16,7 +16,15 @@ export interface Configuration {
   readonly members: readonly Member[];
   /** Present from the first cluster entry on. */
   readonly cluster?: Cluster;
+  /**
+   * The random name of this history of the cluster. It is {@link UNNAMED} after a restore, until the first leader names
+   * it. Clusters of older releases have none, and their programs ignore it.
+   */
+  readonly history?: string;
 }
+
+/** Each member is restored by itself, so only the log can give all of them one name that was never used. */
+export const UNNAMED = "";
 
 /** What a cluster entry adds to the members (cluster.ts). */
 export interface Cluster {
@@ -72,24 +80,24 @@ export function isConfiguration(type: EntryType): boolean {
 /** Format versions of the two entry types. Both are UTF-8 JSON, so that they are readable in a hex dump. */
 const VERSION = { config: 1, cluster: 2 };
 
-export function encodeConfiguration({ cluster, ...config }: Configuration): Uint8Array {
+export function encodeConfiguration({ cluster, history, ...config }: Configuration): Uint8Array {
   const members = config.members.map(({ nodeId: id, address, voter }) => ({ nodeId: id, address, voter }));
   const fields =
     cluster === undefined
       ? { version: VERSION.config, members }
       : { version: VERSION.cluster, members, bound: Object.fromEntries(cluster.bound), begun: cluster.begun };
-  return new TextEncoder().encode(JSON.stringify(fields));
+  return new TextEncoder().encode(JSON.stringify({ ...fields, history }));
 }
 
 /** @throws RaftError `RAFT_STORAGE_CORRUPT` if the bytes are not a valid configuration */
 export function decodeConfiguration(bytes: Uint8Array): Configuration {
   try {
     const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    const { version, members, bound, begun } = JSON.parse(text) as Record<string, unknown>;
+    const { version, members, bound, begun, history } = JSON.parse(text) as Record<string, unknown>;
     if ((version !== VERSION.config && version !== VERSION.cluster) || !Array.isArray(members)) {
       throw new TypeError("not a configuration");
     }
-    const config = configuration(members.map(checkedMember));
+    const config = { ...configuration(members.map(checkedMember)), ...(typeof history === "string" && { history }) };
     return version === VERSION.config ? config : { ...config, cluster: checkedCluster(bound, begun) };
   } catch (cause) {
     throw new RaftError("RAFT_STORAGE_CORRUPT", "a configuration entry cannot be read", { cause });

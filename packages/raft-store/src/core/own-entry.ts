@@ -21,10 +21,12 @@ export function appendOwnEntry(state: RaftState, type: EntryType, data: Uint8Arr
   return entry;
 }
 
-/** Appends a configuration. It is in force at once (§6). */
+/** Appends a configuration. It is in force at once (§6), and keeps the history's name unless it has its own. */
 export function appendConfiguration(state: RaftState, next: Configuration, now: UnixMillis): Entry {
   const type = next.cluster === undefined ? "config" : "cluster";
-  const entry = appendOwnEntry(state, type, encodeConfiguration(next), now);
+  const { history } = state.configuration;
+  const named = { ...(history !== undefined && { history }), ...next };
+  const entry = appendOwnEntry(state, type, encodeConfiguration(named), now);
   appendConfigurations(state, [entry]);
   trackMembers(state);
   return entry;

@@ -41,6 +41,7 @@ import { becomeFollower } from "./roles.ts";
 import { countDigest, proposeDigest } from "./state-digest.ts";
 import { tick } from "./tick.ts";
 import { advanceTransfer, beginTransfer } from "./transfer.ts";
+import { UNNAMED } from "./configuration.ts";
 
 export type { CoreOptions, RecoveredState } from "./core-options.ts";
 
@@ -114,6 +115,17 @@ export class RaftCore {
     return this.#state.hasBegun;
   }
 
+  get keepsOldFormats(): boolean {
+    return this.#state.keepsOldFormats;
+  }
+
+  /** The name of the cluster's history; empty if it has none, and undefined while this node does not know it. */
+  get history(): string | undefined {
+    const { configuration, hasBegun } = this.#state;
+    const { members, history } = configuration;
+    return members.length === 0 || !hasBegun || history === UNNAMED ? undefined : (history ?? "");
+  }
+
   /** Whether the driver should take a snapshot now, however short the log is. */
   get needsSnapshot(): boolean {
     return needsVersionSnapshot(this.#state);
@@ -183,6 +195,9 @@ export class RaftCore {
         return undefined;
       case "message":
         this.#receive(input);
+        return undefined;
+      case "upgradeFormats":
+        state.keepsOldFormats = false;
         return undefined;
       case "propose":
         propose(state, input);

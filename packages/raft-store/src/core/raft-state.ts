@@ -8,6 +8,7 @@ import {
   decodeConfiguration,
   isVoter,
   voters,
+  UNNAMED,
 } from "./configuration.ts";
 import type { CoreOptions, RecoveredState } from "./core-options.ts";
 import type { SnapshotMeta } from "./entry.ts";
@@ -107,10 +108,13 @@ export class RaftState {
   uncommittedBytes = 0;
   /** The disk is nearly full (low-space.ts). */
   lowSpace = false;
+  /** See `CoreOptions`. */
+  keepsOldFormats: boolean;
   transfer: { readonly to: NodeId; readonly expiresAt: number; sent: boolean } | undefined;
 
   constructor(options: CoreOptions, recovered: RecoveredState) {
     this.options = options;
+    this.keepsOldFormats = options.keepsOldFormats === true;
     this.currentTerm = checkedTerm(recovered.hardState.currentTerm);
     this.votedFor = recovered.hardState.votedFor;
     this.log = new RaftLog(recovered.base, recovered.entries);
@@ -156,6 +160,14 @@ export class RaftState {
 
   get latestConfiguration(): IndexedConfiguration {
     return this.configurations.at(-1) as IndexedConfiguration;
+  }
+
+  /**
+   * Whether reads may be answered. Members that lost their disks look like a new cluster, and must not show its empty
+   * state as the current one.
+   */
+  get isReadable(): boolean {
+    return this.hasBegun && this.committedConfiguration.history !== UNNAMED;
   }
 
   get committedConfiguration(): Configuration {

@@ -6,6 +6,9 @@ import type { ReadIndex, ReadIndexReply } from "./messages.ts";
 import { quorumValue } from "./quorum.ts";
 import type { RaftState, ReadOrigin } from "./raft-state.ts";
 
+/** A cluster can wait for its first members for days, while readers keep asking. */
+const WAITING_READS_MAX = 1_024;
+
 /** Handles a local read request. A follower forwards it to the leader. */
 export function requestReadIndex(state: RaftState, id: number): void {
   if (state.role === "leader") return enqueue(state, { type: "local", id });
@@ -51,7 +54,7 @@ export function expireForwardedReads(state: RaftState): void {
 export function advanceReads(state: RaftState): void {
   if (state.role !== "leader") return;
   const mayServe = state.commitIndex >= state.termStart;
-  if (mayServe && state.readsAwaitingCommit.length > 0) {
+  if (mayServe && state.readsAwaitingCommit.length > 0 && state.isReadable) {
     const leased = holdsLease(state);
     // The round starts after the request arrived, so its replies prove leadership at a later time.
     if (!leased) startRound(state);
@@ -83,6 +86,9 @@ function answer(state: RaftState, origin: ReadOrigin, index: LogIndex): void {
 
 function enqueue(state: RaftState, origin: ReadOrigin): void {
   state.readsAwaitingCommit.push(origin);
+  if (state.readsAwaitingCommit.length <= WAITING_READS_MAX) return;
+  const oldest = state.readsAwaitingCommit.shift();
+  if (oldest?.type === "local") state.out.read({ id: oldest.id, outcome: "refused" });
 }
 
 /** The latest round that a majority of voters has acknowledged, counting the leader. */

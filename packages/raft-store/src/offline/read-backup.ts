@@ -1,4 +1,4 @@
-import type { StoredSnapshot } from "./read-snapshot.ts";
+import { describeSnapshot, type StoredSnapshot } from "./read-snapshot.ts";
 import { BackupReader } from "./backup-reader.ts";
 
 export interface OpenedBackup extends StoredSnapshot {
@@ -17,7 +17,7 @@ export interface OpenedBackup extends StoredSnapshot {
  */
 export async function readBackup(source: AsyncIterable<Uint8Array>): Promise<OpenedBackup> {
   const reader = new BackupReader(source);
-  const { index, term, at } = await reader.readHead();
+  const meta = await reader.readHead();
   const { clusterId = "", nodeId = "" } = reader.head ?? {};
-  return { clusterId, nodeId, index, term, at, data: reader.data() };
+  return { clusterId, nodeId, ...describeSnapshot(meta), data: reader.data() };
 }

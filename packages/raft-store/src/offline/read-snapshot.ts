@@ -1,6 +1,7 @@
 import { latestSnapshotName, readSnapshotFile, verifySnapshotFile } from "../storage/file-snapshot-store.ts";
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
 import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
+import type { SnapshotMeta } from "../core/entry.ts";
 
 /** The latest snapshot of a node's machine. */
 export interface StoredSnapshot {
@@ -9,6 +10,10 @@ export interface StoredSnapshot {
   readonly term: Term;
   /** Time of the log at that entry. */
   readonly at: UnixMillis;
+  /** The machine's version at that entry. */
+  readonly machineVersion?: number;
+  /** See `StoreStatus.history`. */
+  readonly history?: string;
   /** The output of the machine's `encode`, for its `restore`. Can be read once. */
   readonly data: AsyncIterable<Uint8Array>;
 }
@@ -28,8 +33,13 @@ export async function readSnapshot(
   const directory = `${dataDir}/${SNAPSHOTS}`;
   const latest = latestSnapshotName(await fileSystem.list(directory));
   if (latest === undefined) return undefined;
-  const { index, term, at } = await verifySnapshotFile(fileSystem, directory, latest);
-  return { index, term, at, data: readSnapshotFile(fileSystem, `${directory}/${latest}`) };
+  const meta = await verifySnapshotFile(fileSystem, directory, latest);
+  return { ...describeSnapshot(meta), data: readSnapshotFile(fileSystem, `${directory}/${latest}`) };
+}
+
+/** The part of a snapshot's head that programs may rely on. */
+export function describeSnapshot({ index, term, at, machineVersion, configuration: { history } }: SnapshotMeta): Omit<StoredSnapshot, "data"> {
+  return { index, term, at, ...(machineVersion !== undefined && { machineVersion }), ...(history && { history }) };
 }
 
 const SNAPSHOTS = "snapshots";

@@ -84,7 +84,7 @@ export async function recoverLostMajority(
       incarnation: randomName(random),
       peers: {},
     });
-    const entry = forcedEntry(data.recovered, configuration.members);
+    const entry = forcedEntry(data.recovered, configuration.members, epoch);
     await data.log.append([{ hardState: { currentTerm: entry.term, votedFor: self }, entries: [entry] }]);
     await data.log.close();
     return { index: entry.index, term: entry.term, epoch };
@@ -95,7 +95,7 @@ export async function recoverLostMajority(
 
 const SEGMENT_BYTES = 16 << 20;
 
-function forcedEntry(recovered: RecoveredState, members: readonly Member[]): Entry {
+function forcedEntry(recovered: RecoveredState, members: readonly Member[], history: string): Entry {
   const last = recovered.entries.at(-1);
   return {
     index: logIndex((last ?? recovered.base).index + 1),
@@ -104,6 +104,6 @@ function forcedEntry(recovered: RecoveredState, members: readonly Member[]): Ent
     type: "config",
     session: 0,
     seq: 0,
-    data: encodeConfiguration({ members }),
+    data: encodeConfiguration({ members, history }),
   };
 }

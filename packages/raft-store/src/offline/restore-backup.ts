@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import type { Configuration } from "../core/configuration.ts";
+import { type Configuration, UNNAMED } from "../core/configuration.ts";
 import type { SnapshotMeta } from "../core/entry.ts";
 import { addressesOf } from "../driver/members/first-members.ts";
 import { RaftError } from "../errors.ts";
@@ -126,5 +126,5 @@ function refuseSameCluster(from: string, clusterId: string): void {
 
 /** Replaces the members but keeps the index, because the machine's state may refer to log indexes. */
 function forNewCluster(meta: SnapshotMeta, configuration: Configuration): SnapshotMeta {
-  return { ...meta, configuration, configurationIndex: logIndex(0) };
+  return { ...meta, configuration: { ...configuration, history: UNNAMED }, configurationIndex: logIndex(0) };
 }

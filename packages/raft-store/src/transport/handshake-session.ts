@@ -43,7 +43,7 @@ type Admit = (peer: PeerIdentity) => Promise<string | undefined>;
 /** The listener's part: `hello` → `welcome`, `proof` → `ready`. */
 export function listenerHandshake(
   self: Self,
-  context: { certifies(id: string): boolean; admit: Admit },
+  context: { certifies(id: string): boolean; admit: Admit; onDialled?(address: string | undefined): void },
 ): HandshakeSession {
   const me = partyOf(self);
   const nonce = randomBytes(24).toString("base64");
@@ -62,6 +62,7 @@ export function listenerHandshake(
         return refuse(`cluster ${clusterId}; this node belongs to cluster ${self.clusterId}`);
       if (to !== self.nodeId) return refuse(`a connection meant for ${to}; this node is ${self.nodeId}`);
       if (!context.certifies(from.nodeId)) return refuse(`the certificate shown is not for ${from.nodeId}`);
+      context.onDialled?.(handshake.toAddress);
       transcript = {
         version,
         clusterId,
@@ -94,6 +95,7 @@ export function dialerHandshake(
   self: Self,
   peer: NodeId,
   admit: Admit,
+  toAddress?: string,
 ): HandshakeSession & { readonly hello: Uint8Array } {
   const me = partyOf(self);
   const nonce = randomBytes(24).toString("base64");
@@ -132,6 +134,7 @@ export function dialerHandshake(
     clusterId,
     from: me,
     to: peer,
+    toAddress,
     nonce,
   });
   return { hello, receive };

@@ -17,6 +17,8 @@ export type Handshake =
       readonly clusterId: string;
       readonly from: Party;
       readonly to: string;
+      /** The address that was dialled. Older programs do not say it. */
+      readonly toAddress?: string | undefined;
       readonly nonce: string;
     }
   | {
@@ -88,6 +90,7 @@ export function decodeHandshake(bytes: Uint8Array): Handshake {
         clusterId: textIn(value, "clusterId"),
         from: partyIn(value, "from"),
         to: textIn(value, "to"),
+        ...(typeof value["toAddress"] === "string" && { toAddress: value["toAddress"] }),
         nonce: textIn(value, "nonce"),
       };
     case "welcome":

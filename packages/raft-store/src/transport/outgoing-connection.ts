@@ -56,7 +56,8 @@ export class OutgoingConnection {
   setAddresses(addresses: readonly [string, ...string[]]): void {
     if (addresses.join() === this.#addresses.join()) return;
     this.#addresses = addresses;
-    if (this.#ready) return;
+    // A dial that is under way keeps its address: its success must not count for another one.
+    if (this.#socket !== undefined) return;
     this.#address = addresses[0];
     this.dialNow();
   }
@@ -99,7 +100,7 @@ export class OutgoingConnection {
 
   #dial(): void {
     this.#redial = undefined;
-    const session = dialerHandshake(this.#options, this.#peer, (peer) => this.#handler.admit(peer));
+    const session = dialerHandshake(this.#options, this.#peer, (peer) => this.#handler.admit(peer), this.#address);
     const tcp = this.#link.connect(this.#address, this.#peer, () =>
       socket.send(FrameKind.handshake, [session.hello]),
     );

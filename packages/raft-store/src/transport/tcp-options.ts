@@ -14,6 +14,8 @@ export interface TcpTransportOptions {
   readonly firstList?: string | undefined;
   /** Host and port to listen on. Port 0 takes a free one; `address()` then tells which. */
   readonly listen: string;
+  /** Where the others reach this node, if not where it listens. */
+  readonly advertise?: string | undefined;
   /** Known to every member and nobody else. Empty: the cluster id alone keeps clusters apart. */
   readonly secret?: string;
   /** Accepted from peers as well, while the secret is being changed. */
@@ -35,6 +37,7 @@ export type ResolvedTcpOptions = Required<Omit<TcpTransportOptions, "tls">>;
 
 export function resolveTcpOptions({ tls: _, ...options }: TcpTransportOptions): ResolvedTcpOptions {
   return {
+    advertise: undefined,
     secret: "",
     otherSecret: undefined,
     epoch: "",

@@ -21,6 +21,8 @@ import { HandshakeSlots, originOf } from "./handshake-slots.ts";
 interface Caller {
   readonly socket: FramedSocket;
   readonly identity: PeerIdentity;
+  /** The address at which it reached this node. */
+  readonly dialled: string | undefined;
 }
 
 /**
@@ -92,7 +94,11 @@ export class TcpTransport implements Transport {
   }
 
   addressOf(node: NodeId): string | undefined {
-    if (node === this.#options.nodeId) return this.#self.address;
+    if (node === this.#options.nodeId) {
+      // Behind NAT, nobody reaches a node at the address that it listens on.
+      const own = this.#self.address;
+      return [...this.#incoming.values()].some(({ dialled }) => dialled === own) ? own : undefined;
+    }
     const address = this.#outgoing.get(node)?.address;
     return address === this.#incoming.get(node)?.identity.address ? address : undefined;
   }
@@ -154,8 +160,8 @@ export class TcpTransport implements Transport {
 
   /** This node's identity for handshakes. */
   get #self(): ResolvedTcpOptions & { readonly address: string; readonly process: string } {
-    const { listen } = this.#options;
-    const address = parseAddress(listen).port === 0 ? this.address() : listen;
+    const { listen, advertise } = this.#options;
+    const address = advertise ?? (parseAddress(listen).port === 0 ? this.address() : listen);
     return { ...this.#options, address, process: this.#process };
   }
 
@@ -183,8 +189,10 @@ export class TcpTransport implements Transport {
     }
     const origin = originOf(socket);
     let caller: PeerIdentity | undefined;
+    let dialled: string | undefined;
     const session = listenerHandshake(this.#self, {
       certifies,
+      onDialled: (address) => (dialled = address),
       admit: (identity) => {
         caller = identity;
         return this.#admit(identity);
@@ -201,7 +209,7 @@ export class TcpTransport implements Transport {
         peer = step.admitted;
         sender = { incarnation: caller.incarnation, isUpgraded: isUpgraded(step.version) };
         this.#slots.admit(origin);
-        this.#onAdmitted({ identity: caller, socket: framed });
+        this.#onAdmitted({ identity: caller, socket: framed, dialled });
       }
     };
     const { silenceMsMax } = this.#options;

@@ -29,7 +29,7 @@ export interface Transport {
    * itself is left out. Other callers are dialled back while they stay connected.
    */
   setPeers(peers: ReadonlyMap<NodeId, readonly string[]>): void;
-  /** The advertised address of this node, or of a peer that is connected at that address. */
+  /** The advertised address of this node or of a peer, if an open connection proves that it works. */
   addressOf(node: NodeId): string | undefined;
   /**
    * Sends the chunks as one frame. Never throws and never waits: without a connection, or over the bound of

@@ -128,7 +128,7 @@ test("a command that cannot be read stops the node, and nothing after it is appl
   apply([command(2), command(3)]);
   apply([command(4, "poison"), command(5)]);
   expect(reported).toEqual(["2: c2 0", "3: c3 1"]);
-  expect(errors).toEqual([new Error("cannot be read")]);
+  expect(errors).toEqual([new Error("cannot be read (entry 4 cannot be applied)")]);
 });
 
 test("a machine that leaves out a result stops the node", () => {

@@ -92,7 +92,7 @@ test("a startup warning reaches the first listener", async () => {
   await until(async () => (events.some(({ type }) => type === "warning") ? true : undefined));
   const late: RaftEvent[] = [];
   store?.on((event) => late.push(event));
-  await store?.submit("two");
+  await expect(store?.submit("two", { timeoutMs: 50 })).rejects.toMatchObject({ retry: "safe" });
   expect(late.filter(({ type }) => type === "warning")).toEqual([]);
 });
 

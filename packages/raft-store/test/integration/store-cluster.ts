@@ -69,7 +69,8 @@ export class StoreCluster {
   async leader(): Promise<LedgerStore> {
     return await until(async () => {
       const store = [...this.stores.values()].find((each) => each.status().role === "leader");
-      if (store === undefined) return undefined;
+      // A cluster that waits for its first members answers no read.
+      if (store === undefined || store.status().waitsFor.length > 0) return store;
       try {
         await store.readBarrier({ timeoutMs: 1000 });
         return store;

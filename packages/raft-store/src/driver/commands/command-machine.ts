@@ -13,7 +13,11 @@ export function commandMachine<Command, Result>(
   const ahead = new PredecodedCommands(codec);
   const apply = (entry: Entry, version: number): Result => {
     const { index, term, at } = entry;
-    return synchronous("apply", machine.apply({ index, term, at, command: ahead.take(entry), version }));
+    try {
+      return synchronous("apply", machine.apply({ index, term, at, command: ahead.take(entry), version }));
+    } catch (error) {
+      throw namingEntry(error, index);
+    }
   };
   return {
     apply,
@@ -21,8 +25,12 @@ export function commandMachine<Command, Result>(
       applyRuns: (runs: readonly Run[], version: number) => {
         const { index, term, at } = runs[0] as Run;
         const commands: Command[] = [];
-        for (const run of runs) {
-          for (let offset = 0; offset < run.length; offset++) commands.push(codec.decode(run.dataAt(offset)));
+        try {
+          for (const run of runs) {
+            for (let offset = 0; offset < run.length; offset++) commands.push(codec.decode(run.dataAt(offset)));
+          }
+        } catch (error) {
+          throw namingEntry(error, index + commands.length);
         }
         const results = synchronous(
           "applyRun",
@@ -41,6 +49,12 @@ export function commandMachine<Command, Result>(
     onVersion: (version) => machine.onVersion?.(version),
     ...(machine.digest !== undefined && { stateDigest: machine.digest.bind(machine) }),
   };
+}
+
+/** Adds the index to the message. The error keeps its class and code, by which callers recognise it. */
+function namingEntry(error: unknown, index: number): unknown {
+  if (error instanceof Error) Reflect.set(error, "message", `${error.message} (entry ${index} cannot be applied)`);
+  return error;
 }
 
 /** Promises settle in another order on each replica, so the replicas would differ. */

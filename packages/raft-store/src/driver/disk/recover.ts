@@ -27,6 +27,8 @@ export interface DataDirectory {
   readonly bootstrap: Configuration;
   /** A warning about the options. */
   readonly warning?: string;
+  /** See `FirstMembers`. */
+  readonly mustNotLead?: true;
 }
 
 export interface DataDirectoryOptions {
@@ -67,7 +69,7 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
     throw new StorageDamage(`${directory}/log`, 0, "the log is missing");
   const reconciled = await reconcile(directory, log, await log.open(), snapshot);
   const recovered = { ...reconciled, ...(snapshot !== undefined && { snapshot }) };
-  const { configuration: bootstrap, areNew, warning } = firstMembers(identity, options.bootstrap, recovered);
+  const { configuration: bootstrap, areNew, ...doubts } = firstMembers(identity, options.bootstrap, recovered);
   const begun = {
     firstMembers: addressesOf(bootstrap),
     ...identity,
@@ -83,7 +85,7 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
     snapshots,
     recovered,
     bootstrap,
-    ...(warning !== undefined && { warning }),
+    ...doubts,
   };
 }
 

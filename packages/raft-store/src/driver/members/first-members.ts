@@ -36,6 +36,8 @@ export interface FirstMembers {
   readonly areNew: boolean;
   /** A warning about the given list. */
   readonly warning?: string;
+  /** The node is a cluster of one, although its options name members that it never had. */
+  readonly mustNotLead?: true;
 }
 
 /**
@@ -47,10 +49,11 @@ export interface FirstMembers {
  * @throws RaftError `RAFT_CONFIG_INVALID` if a node created to join is given members before it has been added
  */
 export function firstMembers(
-  { firstMembers: kept }: Identity,
+  identity: Identity,
   given: Configuration,
   recovered: RecoveredState,
 ): FirstMembers {
+  const { firstMembers: kept } = identity;
   if (kept === undefined) return { configuration: given, areNew: false };
   const addresses = Object.entries(kept) as [NodeId, string][];
   const ids = addresses.map(([id]) => id);
@@ -75,10 +78,29 @@ export function firstMembers(
   });
   // If the members have changed since, the given list may be a later one, which is no mistake.
   if (latest !== undefined && !hasIds(latest, ids)) return { configuration: { members }, areNew: false };
+  if (ids.length === 1 && !hasHadAny(identity, given, recovered)) {
+    const warning =
+      `this node began as a cluster of one, but is now started with the members ${names}. It does not serve, because ` +
+      `it would acknowledge commands on one disk. To keep its data, list only ${ids.join()} and add the others as ` +
+      "learners. To discard its data, start it with an empty directory";
+    return { configuration: { members }, areNew: false, warning, mustNotLead: true };
+  }
   const warning =
     `this node was created with the members ${ids.join(", ")}, and ignores the list ${names}: the members of a running ` +
     "cluster are changed by addLearner, promote and removeMember";
   return { configuration: { members }, areNew: false, warning };
+}
+
+/** Whether the list is merely out of date: another node in it was a member once, as far as the node's data can tell. */
+function hasHadAny({ nodeId: self, epoch, peers }: Identity, given: Configuration, recovered: RecoveredState): boolean {
+  const known = [
+    ...(recovered.snapshot === undefined ? [] : [recovered.snapshot.configuration]),
+    ...runsOf(recovered.entries).flatMap((run) => (isConfiguration(run.type) ? [decodeConfiguration(run.dataAt(0))] : [])),
+  ];
+  // A recovery erases the traces of the lost members. It names the history after its epoch.
+  if (epoch !== "" && (known.at(-1)?.history ?? epoch) === epoch) return true;
+  const wasMember = (id: NodeId): boolean => Object.hasOwn(peers, id) || known.some((each) => memberOf(each, id) !== undefined);
+  return given.members.some(({ nodeId }) => nodeId !== self && wasMember(nodeId));
 }
 
 function isUntouched({ snapshot, entries, hardState }: RecoveredState): boolean {

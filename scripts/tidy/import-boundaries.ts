@@ -90,6 +90,7 @@ const boundaries: readonly Boundary[] = [
         "@quorumbook/client",
         "@quorumbook/server-kit",
         "@quorumbook/node-server/archive",
+        "@quorumbook/node-server/operations",
         "@quorumbook/node-server/fixtures-csv",
       )(one) ||
       builtIn(one) ||

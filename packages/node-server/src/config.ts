@@ -36,6 +36,8 @@ export interface NodeConfig {
   readonly raftPort: number;
   /** The whole initial membership, this node included: id → "host:port" of the Raft transport. None on NATS. */
   readonly peers: ReadonlyMap<string, string>;
+  /** Where the other members reach this node, if not where it listens. */
+  readonly advertise?: string | undefined;
   /** The node waits to be added as a learner. `peers` are then the current members. */
   readonly join: boolean;
   /** Where the other nodes answer `/statusz` and `/figuresz`: id → base URL. May lack some, or all. */
@@ -95,7 +97,12 @@ export const VARIABLES: Variables = [
     "raft-store",
     "what replicates the book: raft-store, or nats://host:port,host:port,… (tls://…)",
   ],
-  ["QUORUMBOOK_RAFT_PORT", undefined, "port of the Raft transport; not on NATS"],
+  ["QUORUMBOOK_RAFT_PORT", "", "has no effect: Raft listens on this node's address in QUORUMBOOK_PEERS"],
+  [
+    "QUORUMBOOK_RAFT_ADVERTISE",
+    "",
+    "host:port at which the other members reach this node, if not where it listens",
+  ],
   [
     "QUORUMBOOK_PEERS",
     undefined,
@@ -181,9 +188,9 @@ export function readConfig(env: Environment): NodeConfig {
     nodeId,
     host: readHost("QUORUMBOOK_HOST", optional(env, "QUORUMBOOK_HOST")),
     httpPort: readPort("QUORUMBOOK_HTTP_PORT", required(env, "QUORUMBOOK_HTTP_PORT")),
-    raftPort:
-      nats === undefined ? readPort("QUORUMBOOK_RAFT_PORT", required(env, "QUORUMBOOK_RAFT_PORT")) : 0,
+    raftPort: nats === undefined ? readRaftPort(env, peers.get(nodeId)) : 0,
     peers,
+    advertise: readAdvertised(optional(env, "QUORUMBOOK_RAFT_ADVERTISE")),
     join: readSwitch("QUORUMBOOK_JOIN", optional(env, "QUORUMBOOK_JOIN")),
     peerUrls: readPeerUrls(optional(env, "QUORUMBOOK_PEER_URLS")),
     dataDir: required(env, "QUORUMBOOK_NODE_DATA"),
@@ -414,6 +421,15 @@ function readPeers(value: string): ReadonlyMap<string, string> {
     peers.set(id, address);
   }
   return peers;
+}
+
+function readRaftPort(env: Environment, listen = ""): number {
+  return readPort("QUORUMBOOK_RAFT_PORT", optional(env, "QUORUMBOOK_RAFT_PORT") || listen.replace(/.*:/, ""));
+}
+
+function readAdvertised(value: string): string | undefined {
+  if (value === "" || /^.+:\d{1,5}$/.test(value)) return value || undefined;
+  throw new ConfigError("QUORUMBOOK_RAFT_ADVERTISE", `"${value}" is not host:port`);
 }
 
 function readPeerUrls(value: string): ReadonlyMap<string, URL> {

@@ -1,6 +1,6 @@
 // A game node put together: machine, log, gateway, routes, sockets. `main.ts` gives it a replicated log and the
 // real clock; tests a log in memory.
-import { hash, type KeyObject } from "node:crypto";
+import type { KeyObject } from "node:crypto";
 import type { RulesChange } from "@quorumbook/betting-core";
 import { clientAddressBy } from "@quorumbook/server-kit";
 import type { FastifyBaseLogger } from "fastify";
@@ -17,7 +17,7 @@ import { createApp, type App } from "./http/app.ts";
 import { RequestLog } from "./http/request-log.ts";
 import { CommitTimes } from "./commit-times.ts";
 import { createMetrics } from "./metrics.ts";
-import { PeerReporter } from "./peer-reports.ts";
+import { asksForReports, encodeReports, PeerReporter } from "./peer-reports.ts";
 import { peerUrls } from "./peer-urls.ts";
 import { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import { CommandGateway } from "./replication/book/command-gateway.ts";
@@ -44,6 +44,9 @@ import { startUnreadLimit } from "./socket/unread-bytes.ts";
 import type { UwsModule } from "./uws/uws-module.ts";
 import { ownReport } from "./views/cluster-answer.ts";
 import { clusterFigures, ownFigures } from "./views/cluster-figures.ts";
+import { watchBookId } from "./replication/book/book-id.ts";
+import { BOOK_VERSIONS } from "./replication/book/book-versions.ts";
+import { VERSION } from "./version.ts";
 
 export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly openLog: (machine: BettingStateMachine, answer?: AnswerPeer) => Promise<Log>;
@@ -118,7 +121,13 @@ export async function createGameNode<Log extends ReplicatedLog>(
       appliedAt = performance.now();
     },
   });
-  const log = await options.openLog(machine, files && ((asked) => answerPeer(files, machine.book, asked)));
+  let started: Services | undefined;
+  const log = await options.openLog(machine, async (asked) => {
+    if (started !== undefined && asksForReports(asked))
+      return encodeReports(started.ownReport(), started.ownFigures());
+    if (files === undefined) throw new RangeError("this node has no archive");
+    return await answerPeer(files, machine.book, asked);
+  });
   const archive =
     files &&
     (await NodeArchive.start({ ...options.archive, log, book: () => machine.book, files, onWarning }));
@@ -139,7 +148,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
   });
   const isRevoked = (identity: Identity) => revocations?.isRevoked(identity) === true;
   const tokens = new TokenVerifier({ ...options, now, isRevoked, programKeys });
-  const peers = new PeerReporter(() => peerUrls(options.peerUrls, log.status()));
+  const peers = new PeerReporter(() => peerUrls(options.peerUrls, log.status()), log);
   const readiness = new ReadinessWatch({
     log,
     opened: () => machine.opened,
@@ -163,8 +172,11 @@ export async function createGameNode<Log extends ReplicatedLog>(
       sockets: front?.sockets.connections ?? 0,
       commits,
     });
+  const bookId = watchBookId(options.clusterId, log);
   const services: Services = {
-    bookId: hash("sha256", options.clusterId).slice(0, 16),
+    get bookId() {
+      return bookId();
+    },
     machine,
     log,
     gateway,
@@ -183,13 +195,19 @@ export async function createGameNode<Log extends ReplicatedLog>(
     }),
     rates: new RateLimiter(options.rateLimit, () => performance.now()),
     addressOf: clientAddressBy(options.trustedProxies ?? []),
-    ownReport: () => ownReport(log.status(), machine, performance.now() - appliedAt),
+    ownReport: () => ({
+      ...ownReport(log.status(), machine, performance.now() - appliedAt),
+      release: VERSION,
+      bookVersionMax: BOOK_VERSIONS.max,
+      filesMissing: archive?.archivist.missing.length ?? 0,
+    }),
     peerReports: () => peers.reports,
     ownFigures: figuresNow,
     clusterFigures: () => clusterFigures(log.status(), figuresNow(), peers.figures),
     readiness: () => readiness.readiness,
     metrics: metrics.text,
   };
+  started = services;
   const clock = {
     now: () => performance.now(),
     after: (ms: number, then: () => void) => {

@@ -14,5 +14,5 @@ export {
   type ReplicatedLog,
 } from "./replication/log/replicated-log.ts";
 export { TokenVerifier, type TokenVerifierOptions } from "./security/token-verifier.ts";
-export { loadUws, UwsUnavailableError } from "./uws/load-uws.ts";
+export { type LoadedUws, loadUws, UwsUnavailableError } from "./uws/load-uws.ts";
 export type { UwsModule } from "./uws/uws-module.ts";

@@ -3,6 +3,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { FiguresReport, NodeAnswer } from "./contract/answers.ts";
 import { compileGuard } from "./contract/validation.ts";
 import type { HeardFigures } from "./views/cluster-figures.ts";
+import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
 
 const ASK_EVERY_MS = 1_000;
 const ANSWER_MS_MAX = 800;
@@ -10,14 +11,30 @@ const ANSWER_MS_MAX = 800;
 const isStatus = compileGuard(NodeAnswer).accepts;
 const isFigures = compileGuard(FiguresReport).accepts;
 
+const QUESTION = Buffer.from(JSON.stringify({ ask: "reports" }));
+
+/** Whether another member's question, over the log's connections, is for this node's reports. */
+export function asksForReports(question: Uint8Array): boolean {
+  return QUESTION.equals(question);
+}
+
+export function encodeReports(status: NodeAnswer, figures: FiguresReport): Uint8Array {
+  return Buffer.from(JSON.stringify([status, figures]));
+}
+
 export class PeerReporter {
+  readonly #log: Pick<ReplicatedLog, "ask" | "status">;
   readonly #urls: () => ReadonlyMap<string, URL>;
   readonly #reports = new Map<string, NodeAnswer>();
   readonly #figures = new Map<string, { readonly report: FiguresReport; readonly at: number }>();
   readonly #stop = new AbortController();
 
-  /** @param urls base URLs by node id, this node's own not among them */
-  constructor(urls: () => ReadonlyMap<string, URL>) {
+  /**
+   * @param urls base URLs by node id, this node's own not among them
+   * @param log asks the members that have no URL
+   */
+  constructor(urls: () => ReadonlyMap<string, URL>, log: Pick<ReplicatedLog, "ask" | "status">) {
+    this.#log = log;
     this.#urls = urls;
   }
 
@@ -41,17 +58,25 @@ export class PeerReporter {
   async #watch(): Promise<void> {
     while (!this.#stop.signal.aborted) {
       const urls = this.#urls();
-      for (const nodeId of this.#reports.keys()) if (!urls.has(nodeId)) this.#reports.delete(nodeId);
-      const asked = [...urls].map(([nodeId, url]) => this.#askNode(nodeId, url));
+      const { nodeId: own, members } = this.#log.status();
+      const others = new Set([
+        ...urls.keys(),
+        ...members.map(({ nodeId }) => nodeId).filter((id) => id !== own),
+      ]);
+      for (const nodeId of this.#reports.keys()) if (!others.has(nodeId)) this.#reports.delete(nodeId);
+      const asked = [...others].map((nodeId) => this.#askNode(nodeId, urls.get(nodeId)));
       await Promise.all([...asked, wait(ASK_EVERY_MS, undefined, { ref: false })]);
     }
   }
 
-  async #askNode(nodeId: string, url: URL): Promise<void> {
-    const [said, report] = await Promise.all([
-      this.#ask(new URL("/statusz", url), isStatus),
-      this.#ask(new URL("/figuresz", url), isFigures),
-    ]);
+  async #askNode(nodeId: string, url: URL | undefined): Promise<void> {
+    const answers = await (url === undefined
+      ? this.#askMember(nodeId)
+      : Promise.all([this.#ask(new URL("/statusz?all", url)), this.#ask(new URL("/figuresz", url))]));
+    const report = isFigures(answers[1]) ? answers[1] : undefined;
+    const said = isStatus(answers[0])
+      ? { ...(report && { release: report.version }), ...answers[0] }
+      : undefined;
     if (report?.nodeId === nodeId) this.#figures.set(nodeId, { report, at: performance.now() });
     const before = this.#reports.get(nodeId);
     if (said?.nodeId === nodeId) this.#reports.set(nodeId, said);
@@ -59,11 +84,15 @@ export class PeerReporter {
       this.#reports.set(nodeId, { ...before, role: "unknown", reachable: false });
   }
 
-  async #ask<Report>(url: URL, is: (answer: unknown) => answer is Report): Promise<Report | undefined> {
+  async #askMember(nodeId: string): Promise<readonly unknown[]> {
+    const answer = await this.#log.ask?.(nodeId, QUESTION, ANSWER_MS_MAX).catch(() => undefined);
+    return answer === undefined ? [] : (JSON.parse(Buffer.from(answer).toString()) as unknown[]);
+  }
+
+  async #ask(url: URL): Promise<unknown> {
     try {
       const signal = AbortSignal.any([this.#stop.signal, AbortSignal.timeout(ANSWER_MS_MAX)]);
-      const answer: unknown = await (await fetch(url, { signal })).json();
-      return is(answer) ? answer : undefined;
+      return await (await fetch(url, { signal })).json();
     } catch {
       // The node is down, paused or cut off: report it as unreachable.
       return undefined;

@@ -18,8 +18,8 @@ import type { TokenVerifier } from "./security/token-verifier.ts";
 import type { PeerReports } from "./views/cluster-answer.ts";
 
 export interface Services {
-  /** Names this book's history in answers. A restored or new book has another id. */
-  readonly bookId: string;
+  /** Names this book's history in answers. A restored or new book has another id. Undefined until the node knows it. */
+  readonly bookId: string | undefined;
   readonly machine: BettingStateMachine;
   readonly log: ReplicatedLog;
   readonly gateway: CommandGateway;

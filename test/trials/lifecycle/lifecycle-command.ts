@@ -16,7 +16,7 @@ import { type DocCommands, docCommands } from "./doc-commands.ts";
 import { Machines } from "./machines.ts";
 import { type Progress, SteadyBets } from "./steady-bets.ts";
 
-const HELP = `Runs the commands of docs/install.md, docs/operating.md and docs/recovery.md, in this order, on a cluster of
+const HELP = `Runs the commands of docs/install.md, docs/operating.md, docs/upgrading.md and docs/recovery.md, in this order, on a cluster of
 processes on loopback addresses, while people bet through the entry point.
 
   npm run lifecycle             everything: start, replace a dead node, add two, remove one, restart one by one,
@@ -30,7 +30,7 @@ alike. Exits 1 if a command fails, a bet is not decided in the end, or a check f
 `;
 
 /** Their blocks continue one another. */
-const PAGES = ["docs/install.md", "docs/operating.md", "docs/recovery.md"] as const;
+const PAGES = ["docs/install.md", "docs/operating.md", "docs/upgrading.md", "docs/recovery.md"] as const;
 /** How long one block may take, in ms. */
 const BLOCK_MS = 300_000;
 /** How long two programs are watched side by side, in ms. */
@@ -199,7 +199,7 @@ class Lifecycle {
     const { acknowledged = 0 } = this.#bets?.take() ?? {};
     if (acknowledged === 0) throw new CommandError("no bet was taken by two programs side by side");
     this.#say(`two programs side by side: ${acknowledged} bets in ${SIDE_BY_SIDE_MS / 1000} s`);
-    const { code, complaints } = await this.#shell("quorumbook raise-version 3");
+    const { code, complaints } = await this.#shell("quorumbook raise-version");
     if (code === 0 || !complaints.includes("membership_invalid")) {
       throw new CommandError(`the version was raised before all knew it: ${code} ${complaints}`);
     }

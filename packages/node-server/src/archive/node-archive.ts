@@ -5,7 +5,7 @@ import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import { Archivist, type ArchivistOptions, type ArchivistPace } from "./archivist.ts";
 import type { NodeFiles } from "./node-files.ts";
 import { PeerFiles } from "./peer-files.ts";
-import { shortOfCopies } from "./short-of-copies.ts";
+import { type Holder, shortOfCopies, stillToCopy } from "./short-of-copies.ts";
 
 export interface ArchiveSettings {
   /** Its parent must exist. */
@@ -46,21 +46,41 @@ export class NodeArchive {
    */
   async requireCopiesWithout(leaving: string): Promise<void> {
     const { segments, forgotten } = this.#book().archive;
-    const { nodeId, members } = this.#log.status();
     if (segments.length === forgotten) return;
-    const own = Uint8Array.from(segments, (segment) => Number(this.files.has(segment)));
-    const held = await Promise.all(
-      members.map(async (member) => ({
-        ...member,
-        files: member.nodeId === nodeId ? own : await this.peers.filesOf(member.nodeId),
-      })),
-    );
-    const short = shortOfCopies(held, leaving, [...segments.keys()].slice(forgotten));
+    const short = shortOfCopies(await this.#holders(), leaving, [...segments.keys()].slice(forgotten));
     if (short.length === 0) return;
     throw new ProblemError({
       code: "archive_not_copied",
       detail: `Without ${leaving}, too few voters would have ${short.length} of the archive's files. Members copy them by themselves: try again later.`,
       retryAfter: 5,
     });
+  }
+
+  /**
+   * A voter counts as a copy of the book, so it must have the archive too.
+   *
+   * @throws ProblemError `not_caught_up` while the learner lacks files that other members have
+   */
+  async requireCopiesOn(learner: string): Promise<void> {
+    const { segments, forgotten } = this.#book().archive;
+    if (segments.length === forgotten) return;
+    const lacking = stillToCopy(await this.#holders(), learner, [...segments.keys()].slice(forgotten));
+    if (lacking.length === 0) return;
+    throw new ProblemError({
+      code: "not_caught_up",
+      detail: `${learner} lacks ${lacking.length} of the archive's files. It copies them by itself: try again later.`,
+      retryAfter: 1,
+    });
+  }
+
+  #holders(): Promise<Holder[]> {
+    const { nodeId, members } = this.#log.status();
+    const own = Uint8Array.from(this.#book().archive.segments, (segment) => Number(this.files.has(segment)));
+    return Promise.all(
+      members.map(async (member) => ({
+        ...member,
+        files: member.nodeId === nodeId ? own : await this.peers.filesOf(member.nodeId),
+      })),
+    );
   }
 }

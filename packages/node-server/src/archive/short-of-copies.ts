@@ -21,3 +21,20 @@ export function shortOfCopies(members: readonly Holder[], leaving: string, segme
     (segment) => copies(sources, segment) > 0 && copies(staying, segment) * 2 <= staying.length,
   );
 }
+
+/** New segments keep coming, so a learner is always a few behind. */
+const RECENT_SEGMENTS = 4;
+
+/** The segments, counted from 0, that a learner must copy before it may vote. */
+export function stillToCopy(members: readonly Holder[], learner: string, segments: number[]): number[] {
+  const member = members.find(({ nodeId }) => nodeId === learner);
+  // The log itself refuses to promote a stranger or a voter.
+  if (member === undefined || member.voter) return [];
+  const voters = members.filter(({ voter }) => voter);
+  const recentFrom = (segments.at(-1) ?? 0) - RECENT_SEGMENTS + 1;
+  return segments.filter((segment) => {
+    const copies = voters.filter(({ files }) => files?.[segment] === 1).length;
+    if (copies === 0 || member.files?.[segment] === 1) return false;
+    return segment < recentFrom || copies * 2 <= voters.length + 1;
+  });
+}

@@ -309,12 +309,18 @@ export const NodeAnswer = closed({
   appliedIndex: orNull(Index),
   lagMs: orNull(Type.Number({ minimum: 0 })),
   digest: orNull(Digest),
+  release: Type.Optional(Type.String({ description: "Of the node's program" })),
+  bookVersionMax: Type.Optional(
+    Type.Integer({ description: "The newest version of the book that it can run" }),
+  ),
+  filesMissing: Type.Optional(Type.Integer({ description: "How many of the archive's files it lacks" })),
 });
 export type NodeAnswer = Type.Static<typeof NodeAnswer>;
 export const ClusterAnswer = closed({
   nodeId: Type.String(),
   leader: orNull(Type.String()),
   term: Count,
+  bookVersion: Type.Optional(Count),
   nodes: Type.Array(NodeAnswer),
 });
 export type ClusterAnswer = Type.Static<typeof ClusterAnswer>;

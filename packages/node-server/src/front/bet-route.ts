@@ -54,7 +54,7 @@ export class BetRoute {
     const authorization = head.header("authorization") ?? "";
     if (!isKey(key) || !authorization.startsWith(BEARER)) return undefined;
     const { bookId } = this.#services;
-    if ((head.header("book-id") ?? bookId) !== bookId) return undefined;
+    if (bookId === undefined || (head.header("book-id") ?? bookId) !== bookId) return undefined;
     const minIndex = head.header("book-min-index");
     const seen = minIndex === undefined ? 0 : indexOf(minIndex);
     if (seen === undefined || seen > this.#services.gateway.index) return undefined;
@@ -138,7 +138,7 @@ export class BetRoute {
     commandIndex: number | undefined,
   ): void {
     const all = [...SECURITY_HEADERS, ...headers, REQUEST_ID_HEADER, requestId];
-    all.push("book-id", this.#services.bookId, "book-index", String(this.#services.gateway.index));
+    all.push("book-id", this.#services.bookId ?? "", "book-index", String(this.#services.gateway.index));
     if (commandIndex !== undefined) all.push("book-command-index", String(commandIndex));
     exchange.answer(status, all, text);
     this.#log.answered({

@@ -120,7 +120,7 @@ export function asReplay(text: string): string {
   return `${text.slice(0, -1)},"replay":true}`;
 }
 
-export function welcomeText(nodeId: string, bookId: string, index: number, now: number): string {
+export function welcomeText(nodeId: string, bookId: string | undefined, index: number, now: number): string {
   return JSON.stringify({ type: "welcome", nodeId, bookId, index, serverTime: timeToWire(now) });
 }
 

@@ -16,13 +16,20 @@ export class UwsUnavailableError extends Error {
   }
 }
 
+/** What `loadUws` returned in the first release. Programs written for it still find these fields. */
+export interface LoadedUws {
+  readonly uws: UwsModule;
+  /** Always false: the module is never changed. */
+  readonly rebound: boolean;
+}
+
 /** @throws UwsUnavailableError */
-export function loadUws(): UwsModule {
+export function loadUws(): UwsModule & LoadedUws {
   // Read by the module when it is loaded.
   process.env["UWS_HTTP_MAX_HEADERS_SIZE"] = String(HEAD_BYTES_MAX);
   const uws = requireUws();
   uws._cfg?.(SAY_NO_NAME);
-  return uws;
+  return Object.assign(uws, { uws, rebound: false });
 }
 
 function requireUws(): UwsModule & { readonly _cfg?: (key: string) => void } {

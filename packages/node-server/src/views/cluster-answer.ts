@@ -48,6 +48,7 @@ export function clusterAnswer(
 function otherReport(member: LogMember, status: LogStatus, said: NodeAnswer | undefined): NodeAnswer {
   const reachable = said?.reachable ?? member.reachable;
   return {
+    ...said,
     nodeId: member.nodeId,
     role: reachable ? roleOf(member, status, said) : "unknown",
     reachable,
@@ -64,4 +65,10 @@ function roleOf({ nodeId, voter }: LogMember, { leader }: LogStatus, said?: Node
   if (nodeId === leader) return "leader";
   if (said === undefined || said.role === "learner") return voter ? "follower" : "learner";
   return said.role === "leader" ? "follower" : said.role;
+}
+
+/** The fields that nodes of release 0.1.0 know. They discard a report that has others. */
+export function releasedReport(report: NodeAnswer): NodeAnswer {
+  const { nodeId, role, reachable, lastIndex, commitIndex, appliedIndex, lagMs, digest } = report;
+  return { nodeId, role, reachable, lastIndex, commitIndex, appliedIndex, lagMs, digest };
 }

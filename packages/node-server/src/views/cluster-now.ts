@@ -3,6 +3,6 @@ import type { ClusterAnswer } from "../contract/answers.ts";
 import type { Services } from "../services.ts";
 import { clusterAnswer } from "./cluster-answer.ts";
 
-export function clusterNow({ log, ownReport, peerReports }: Services): ClusterAnswer {
-  return clusterAnswer(log, ownReport(), peerReports());
+export function clusterNow({ log, machine, ownReport, peerReports }: Services): ClusterAnswer {
+  return { ...clusterAnswer(log, ownReport(), peerReports()), bookVersion: machine.version };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { shortOfCopies } from "../../src/archive/short-of-copies.ts";
+import { shortOfCopies, stillToCopy } from "../../src/archive/short-of-copies.ts";
 
 const member = (nodeId: string, has: boolean | "silent", voter = true) => ({
   nodeId,
@@ -24,4 +24,14 @@ it.each([
     member("x", row.leaving, row.voter),
   ];
   expect(shortOfCopies(members, "x", [0])).toEqual(row.refused ? [0] : []);
+});
+
+it("a learner copies all old files before it votes, and those new ones that would be on no majority", () => {
+  const holder = (nodeId: string, voter: boolean, files: string) => ({
+    nodeId,
+    voter,
+    files: Uint8Array.from(files, Number),
+  });
+  const members = [holder("a", true, "011111"), holder("b", true, "011110"), holder("c", false, "001000")];
+  expect(stillToCopy(members, "c", [0, 1, 2, 3, 4, 5])).toEqual([1, 5]);
 });

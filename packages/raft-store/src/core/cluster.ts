@@ -29,7 +29,8 @@ export function advanceCluster(state: RaftState): void {
   if (cluster?.begun === true || state.transfer !== undefined || !state.mayChangeConfiguration) return;
   // No other history has this leader's data directory, so its incarnation serves as a name.
   const { incarnation } = state.options;
-  const named = incarnation !== undefined && (history === UNNAMED || (cluster === undefined && !state.hasBegun)) && { history: incarnation };
+  const named = incarnation !== undefined &&
+    (history === UNNAMED || (cluster === undefined && !state.hasBegun)) && { history: incarnation };
   const next = cluster === undefined ? firstEntry(state) : begunEntry(state, cluster);
   if (next !== undefined) appendConfiguration(state, { members, cluster: next, ...named }, NO_TIME);
   else if (history === UNNAMED && named) appendConfiguration(state, { members, ...named }, NO_TIME);

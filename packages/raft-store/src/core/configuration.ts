@@ -97,7 +97,10 @@ export function decodeConfiguration(bytes: Uint8Array): Configuration {
     if ((version !== VERSION.config && version !== VERSION.cluster) || !Array.isArray(members)) {
       throw new TypeError("not a configuration");
     }
-    const config = { ...configuration(members.map(checkedMember)), ...(typeof history === "string" && { history }) };
+    const config = {
+      ...configuration(members.map(checkedMember)),
+      ...(typeof history === "string" && { history }),
+    };
     return version === VERSION.config ? config : { ...config, cluster: checkedCluster(bound, begun) };
   } catch (cause) {
     throw new RaftError("RAFT_STORAGE_CORRUPT", "a configuration entry cannot be read", { cause });

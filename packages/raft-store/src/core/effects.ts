@@ -80,7 +80,7 @@ export type Input =
   | { readonly type: "proposeDigest"; readonly digest: StateDigest; readonly now: UnixMillis }
   /** Leadership is handed to `to`, or to the most caught-up voter; leader only (thesis §3.10). */
   | { readonly type: "transfer"; readonly to?: NodeId }
-  /** The way back to the previous release is no longer needed. */
+  /** The operator has given up the way back to the previous release. */
   | { readonly type: "upgradeFormats" }
   /** Whether the disk is nearly full. */
   | { readonly type: "space"; readonly low: boolean }

@@ -38,8 +38,20 @@ export async function readSnapshot(
 }
 
 /** The part of a snapshot's head that programs may rely on. */
-export function describeSnapshot({ index, term, at, machineVersion, configuration: { history } }: SnapshotMeta): Omit<StoredSnapshot, "data"> {
-  return { index, term, at, ...(machineVersion !== undefined && { machineVersion }), ...(history && { history }) };
+export function describeSnapshot({
+  index,
+  term,
+  at,
+  machineVersion,
+  configuration: { history },
+}: SnapshotMeta): Omit<StoredSnapshot, "data"> {
+  return {
+    index,
+    term,
+    at,
+    ...(machineVersion !== undefined && { machineVersion }),
+    ...(history && { history }),
+  };
 }
 
 const SNAPSHOTS = "snapshots";

@@ -100,7 +100,12 @@ export class OutgoingConnection {
 
   #dial(): void {
     this.#redial = undefined;
-    const session = dialerHandshake(this.#options, this.#peer, (peer) => this.#handler.admit(peer), this.#address);
+    const session = dialerHandshake(
+      this.#options,
+      this.#peer,
+      (peer) => this.#handler.admit(peer),
+      this.#address,
+    );
     const tcp = this.#link.connect(this.#address, this.#peer, () =>
       socket.send(FrameKind.handshake, [session.hello]),
     );

@@ -32,7 +32,13 @@ test("a history keeps its name over restarts and snapshots, and each restore and
   expect(await nameAfterStart()).toBe(names[0]);
   for (let turn = 0; turn < 2; turn++) {
     await rm(dataDir, { recursive: true });
-    await restoreBackup({ source: createReadStream(file), dataDir, clusterId: "again", nodeId: "a", members });
+    await restoreBackup({
+      source: createReadStream(file),
+      dataDir,
+      clusterId: "again",
+      nodeId: "a",
+      members,
+    });
     names.push(await nameAfterStart("again"));
   }
   await recoverLostMajority({ dataDir, nodeId: "a", members, acceptDataLoss: true });
@@ -56,7 +62,9 @@ test("a cluster of one does not serve with a list of members that it never had",
   await (await cluster.start("a", alone)).submit({ id: 1, pad: "" });
   await cluster.stop("a");
   const listed = await cluster.start("a", { electionTimeoutMs: 100, heartbeatMs: 20 });
-  await expect(listed.submit({ id: 2, pad: "" }, { timeoutMs: 1_000 })).rejects.toMatchObject({ retry: "safe" });
+  await expect(listed.submit({ id: 2, pad: "" }, { timeoutMs: 1_000 })).rejects.toMatchObject({
+    retry: "safe",
+  });
   expect(cluster.warnings.join()).toContain("began as a cluster of one");
   await cluster.stop("a");
   await (await cluster.start("a", alone)).submit({ id: 2, pad: "" });

@@ -34,8 +34,8 @@ export class Gateway {
   /** Connections that have become WebSockets, which the server does not track. */
   readonly #upgraded = new Set<Socket>();
 
-  private constructor(settings: GatewaySettings) {
-    const pool = new NodePool(settings.silentMs);
+  private constructor(settings: GatewaySettings, warn?: (message: string) => void) {
+    const pool = new NodePool(settings.silentMs, warn);
     const auth = new Upstream(settings.auth);
     this.#pool = pool;
     this.#auth = auth;
@@ -66,8 +66,8 @@ export class Gateway {
   }
 
   /** Listens, once every node was asked whether it is ready. */
-  static async open(settings: GatewaySettings): Promise<Gateway> {
-    const gateway = new Gateway(settings);
+  static async open(settings: GatewaySettings, warn?: (message: string) => void): Promise<Gateway> {
+    const gateway = new Gateway(settings, warn);
     await gateway.setNodes(settings.nodes);
     try {
       await once(gateway.#server.listen(settings.port, settings.host), "listening");

@@ -25,7 +25,7 @@ await runCommand("gateway", async () => {
 
 async function open(settings: ReturnType<typeof readGatewaySettings>): Promise<Gateway> {
   try {
-    return await Gateway.open(settings);
+    return await Gateway.open(settings, log);
   } catch (error) {
     if (!isSystemError(error, "EADDRINUSE", "EACCES")) throw error;
     throw new CommandError(

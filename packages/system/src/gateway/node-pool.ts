@@ -1,6 +1,7 @@
 import type { Address } from "./settings.ts";
 import type { Targets, Upstream } from "./upstream.ts";
 import { WatchedNode } from "./watched-node.ts";
+import { ServedBook } from "./served-book.ts";
 
 /** The game nodes behind the gateway. */
 export class NodePool implements Targets {
@@ -8,8 +9,14 @@ export class NodePool implements Targets {
   readonly #silentAfterMs: number;
   #nodes: readonly WatchedNode[] = [];
   #next = 0;
+  readonly #book = new ServedBook();
+  readonly #warn: (message: string) => void;
+  /** Nodes of another book that have been reported. */
+  readonly #refused = new WeakSet<WatchedNode>();
+  #isOpen = false;
 
-  constructor(silentAfterMs: number) {
+  constructor(silentAfterMs: number, warn: (message: string) => void = () => undefined) {
+    this.#warn = warn;
     this.#silentAfterMs = silentAfterMs;
   }
 
@@ -19,10 +26,28 @@ export class NodePool implements Targets {
     this.#nodes = addresses.map(
       ({ host, port }) =>
         before.find(({ address }) => address.host === host && address.port === port) ??
-        new WatchedNode({ host, port }, this.#silentAfterMs),
+        new WatchedNode({ host, port }, this.#silentAfterMs, () => this.#compareBooks()),
     );
     for (const node of before) if (!this.#nodes.includes(node)) node.stop();
     await Promise.all(this.#nodes.filter((node) => !before.includes(node)).map((node) => node.watch()));
+    this.#isOpen = true;
+    this.#compareBooks();
+  }
+
+  #compareBooks(): void {
+    // The first choice waits for all nodes, or the quickest would decide.
+    if (!this.#isOpen) return;
+    this.#book.update(this.#nodes);
+    for (const node of this.#nodes) {
+      if (this.#book.admits(node)) this.#refused.delete(node);
+      else if (node.answers && !this.#refused.has(node)) {
+        this.#refused.add(node);
+        this.#warn(
+          `${node.address.host}:${node.address.port} has the book ${node.bookId}, not ${this.#book.id}, and gets no ` +
+            "requests. List only the nodes of one book",
+        );
+      }
+    }
   }
 
   /** The healthiest node; among equals the one with the fewest waiting requests; among those, each in turn. */
@@ -30,7 +55,8 @@ export class NodePool implements Targets {
     let best: WatchedNode | undefined;
     for (let step = 0; step < this.#nodes.length; step += 1) {
       const node = this.#nodes[(this.#next + step) % this.#nodes.length];
-      if (node === undefined || node.health === "out" || tried.has(node)) continue;
+      if (node === undefined || node.health === "out" || tried.has(node) || !this.#book.admits(node))
+        continue;
       if (best === undefined || (rankOf(node) - rankOf(best) || node.waiting - best.waiting) < 0) best = node;
     }
     if (best !== undefined) this.#next = this.#nodes.indexOf(best) + 1;

@@ -18,6 +18,8 @@ const TICK_MS = 25;
 
 export class WatchedNode extends Upstream {
   health: Health = "out";
+  bookId: string | undefined;
+  readonly #onProbed: () => void;
   readonly #silentAfterMs: number;
   readonly #waiting = new Set<() => void>();
   readonly #sockets = new Set<() => void>();
@@ -25,9 +27,14 @@ export class WatchedNode extends Upstream {
   #nextProbe: { readonly timer: NodeJS.Timeout; readonly pauseMs: number } | undefined;
   #isStopped = false;
 
-  constructor(address: Address, silentAfterMs: number) {
+  constructor(address: Address, silentAfterMs: number, onProbed: () => void) {
     super(address);
+    this.#onProbed = onProbed;
     this.#silentAfterMs = silentAfterMs;
+  }
+
+  get answers(): boolean {
+    return this.health !== "out";
   }
 
   /** How many requests wait for its answer. */
@@ -58,7 +65,10 @@ export class WatchedNode extends Upstream {
     this.#silenceMs = 0;
     const giveUp = new AbortController();
     const ticker = setInterval(() => this.#tick(giveUp), TICK_MS);
-    this.health = await probe(this.address, giveUp.signal);
+    const { health, bookId } = await probe(this.address, giveUp.signal);
+    this.health = health;
+    if (health !== "out") this.bookId = bookId;
+    this.#onProbed();
     clearInterval(ticker);
     if (!giveUp.signal.aborted) this.#onResponse();
     if (!this.#isStopped) this.#probeAfter(this.waiting > 0 ? PROBE_BUSY_MS : PROBE_IDLE_MS);
@@ -97,16 +107,20 @@ export class WatchedNode extends Upstream {
 }
 
 /** Each probe opens a new connection, so that it also tests the listener. */
-function probe({ host, port }: Address, signal: AbortSignal): Promise<Health> {
+function probe(
+  { host, port }: Address,
+  signal: AbortSignal,
+): Promise<{ health: Health; bookId?: string | undefined }> {
   return new Promise((resolve) => {
     const asked = request({ host, port, path: "/readyz", agent: false, signal }, (answer) => {
       let body = "";
       answer.on("data", (chunk: Buffer) => (body += chunk.toString()));
       answer.once("close", () => {
-        if (answer.statusCode === 200) resolve("ready");
-        else resolve(/"(behind|cut-off)"/.test(body) ? "impaired" : "out");
+        const bookId = answer.headers["book-id"]?.toString();
+        if (answer.statusCode === 200) resolve({ health: "ready", bookId });
+        else resolve({ health: /"(behind|cut-off)"/.test(body) ? "impaired" : "out", bookId });
       });
     });
-    asked.on("error", () => resolve("out")).end();
+    asked.on("error", () => resolve({ health: "out" })).end();
   });
 }

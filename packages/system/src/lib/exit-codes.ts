@@ -2,6 +2,8 @@
 export const exitCodes = {
   ok: 0,
   failed: 1,
+  /** A backup was kept, but a part of it is missing. */
+  incomplete: 3,
   /** Data that were read are damaged, or contradict themselves (EX_DATAERR). */
   damaged: 65,
   /** A broken invariant or a failed disk (EX_SOFTWARE). */

@@ -14,6 +14,8 @@ import { membersCommands } from "./online/members-commands.ts";
 import { partCommands, type SystemCommand, systemCommands } from "../system-commands.ts";
 import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
+import { VERSION } from "@quorumbook/node-server/operations";
+import { backupCommand } from "./backup/backup-command.ts";
 
 /** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
 export function createProgram(
@@ -25,6 +27,8 @@ export function createProgram(
     .description(
       "Runs Quorumbook and its match days, operates a cluster, and reads the data of stopped nodes.",
     )
+    .version(VERSION, "-V, --version", "print the release")
+    .enablePositionalOptions()
     .exitOverride()
     .configureOutput({ writeOut: (text) => out.write(text), writeErr: (text) => err.write(text) })
     .showHelpAfterError("(add --help for usage)");
@@ -42,6 +46,7 @@ export function createProgram(
   keyCommands(program, onDesk);
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
+  backupCommand(program, shell);
   membersCommands(program, shell);
   archiveCommands(program, shell, onDesk);
   program.commandsGroup("Read, verify and restore the data of a stopped node:");

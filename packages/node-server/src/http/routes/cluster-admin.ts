@@ -59,6 +59,7 @@ export function clusterAdminRoutes(app: App, services: Services): void {
     },
     async (request, reply) => {
       const nodeId = memberOf(services, request.params.id);
+      await services.archive?.requireCopiesOn(nodeId);
       await withRefusals(
         log.changeMembers({ type: "promote", nodeId }, request.deadline.within(REQUEST_WAIT_MS)),
       );
@@ -105,7 +106,11 @@ export function clusterAdminRoutes(app: App, services: Services): void {
       config,
     },
     async (request, reply) => {
-      await withRefusals(log.raiseVersion(request.body.version, request.deadline.within(REQUEST_WAIT_MS)));
+      await withRefusals(
+        log.raiseVersion(request.body.version, request.deadline.within(REQUEST_WAIT_MS)),
+      ).catch((error: unknown) => {
+        throw namingOlderNodes(error, services, request.body.version);
+      });
       // The book changes its version with the next command. Reads after this answer must show that.
       if (services.machine.book.version < request.body.version) {
         await services.gateway.submit({ type: "expire", actor: SYSTEM }, request.deadline);
@@ -181,6 +186,17 @@ async function withRefusals<T>(asked: Promise<T>): Promise<T> {
     const detail = "The request may or may not take effect. Look at the cluster to find out.";
     throw new ProblemError({ ...refusal.refusal, detail }, { cause: error });
   }
+}
+
+/** Adds to a refused raise which members are in its way. */
+function namingOlderNodes(error: unknown, services: Services, version: number): unknown {
+  if (!(error instanceof ProblemError) || error.refusal.code !== "membership_invalid") return error;
+  const older = clusterNow(services).nodes.flatMap(({ nodeId, reachable, release, bookVersionMax = 0 }) => {
+    if (!reachable) return [`${nodeId} does not answer`];
+    return bookVersionMax >= version ? [] : [`${nodeId} runs ${release ?? "an older release"}`];
+  });
+  const detail = `Every member must run a release that knows version ${version}${older.length > 0 ? `, but ${older.join(", ")}` : ""}.`;
+  return new ProblemError({ ...error.refusal, detail }, { cause: error });
 }
 
 function memberOf({ log }: Services, id: string): string {

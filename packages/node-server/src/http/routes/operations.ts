@@ -1,6 +1,7 @@
 // Health, readiness, metrics and status. Only the node's own port serves them.
 import type { Services } from "../../services.ts";
 import type { App } from "../app.ts";
+import { releasedReport } from "../../views/cluster-answer.ts";
 
 export function operationRoutes(app: App, services: Services): void {
   const config = { internal: true };
@@ -17,6 +18,9 @@ export function operationRoutes(app: App, services: Services): void {
   );
 
   // What the other nodes ask for, to show the whole cluster.
-  app.get("/statusz", { config }, (_request, reply) => reply.send(services.ownReport()));
+  app.get("/statusz", { config }, (request, reply) => {
+    const report = services.ownReport();
+    reply.send(request.url.endsWith("?all") ? report : releasedReport(report));
+  });
   app.get("/figuresz", { config }, (_request, reply) => reply.send(services.ownFigures()));
 }

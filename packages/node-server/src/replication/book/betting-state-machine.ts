@@ -13,6 +13,7 @@ import {
   restoreBook,
   unixMillis,
 } from "@quorumbook/betting-core";
+import { applyNamingFailure } from "./apply-naming-failure.ts";
 
 /** What a log holds: commands, and bets in numbers. */
 export type LoggedCommand = Command | NumberedBet;
@@ -120,7 +121,12 @@ export class BettingStateMachine {
     // Split the run at the next digest point.
     const count = Math.min(commands.length, this.#passed + DIGEST_EVERY + 1 - index);
     const entry = { index: logIndex(index), at: unixMillis(at), version };
-    const applied = this.#book.applyAll(commands.slice(0, count), entry, this.#notifier(index, commands));
+    const applied = applyNamingFailure(
+      this.#book,
+      commands.slice(0, count),
+      entry,
+      this.#notifier(index, commands),
+    );
     if (count === commands.length) return applied;
     const others = { index: index + count, at, version, commands: commands.slice(count) };
     return [...applied, ...this.applyRun(others)];

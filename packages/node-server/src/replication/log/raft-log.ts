@@ -33,6 +33,8 @@ export interface RaftLogOptions {
   readonly dataDir: string;
   /** The first members: id → host:port. */
   readonly peers: ReadonlyMap<string, string>;
+  /** Where the other members reach this node, if not where it listens. */
+  readonly advertise?: string | undefined;
   /** This node is to join a cluster that runs: `peers` are its members now, and this node. */
   readonly join: boolean;
   /** What an operator should read. */
@@ -93,6 +95,9 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     lowSpaceBytes: LOW_SPACE_BYTES,
     clockSkewMsMax: CLOCK_SKEW_MS_MAX,
     machineVersions: BOOK_VERSIONS,
+    // The release of version 1 can return until the operator raises the book.
+    newFormatsFromVersion: 2,
+    advertise: options.advertise,
     machine,
     // The gateway checks what it submits, whatever the log is.
     codec: { encode: (command) => machine.encode(command), decode: decodeLogged, checked: true },
@@ -262,6 +267,7 @@ export class RaftLog implements ReplicatedLog {
       snapshotIndex,
       ready,
       clockOffsetMs,
+      history: status.history,
       members,
     };
   }

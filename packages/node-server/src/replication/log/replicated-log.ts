@@ -32,6 +32,8 @@ export interface LogStatus {
   readonly ready: boolean;
   /** By how much this machine's clock is ahead of the others', in milliseconds, where that is known. */
   readonly clockOffsetMs?: number;
+  /** Names the history that indexes belong to; empty if it has no name. Undefined while this node does not know it. */
+  readonly history?: string | undefined;
   readonly members: readonly LogMember[];
 }
 

@@ -1,10 +1,12 @@
-// Game nodes of the previous release are replaced one by one while bets are placed. The tests run in order, on one cluster.
-import { mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+// Game nodes of a release are replaced one by one while bets are placed. The tests run in order, on one cluster a release.
+import { mkdtempSync } from "node:fs";
+import { readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
 import {
   eventually,
   insist,
@@ -16,120 +18,150 @@ import {
 
 const PATIENCE_MS = 90_000;
 const STAKE = 100;
-const folder = await mkdtemp(join(tmpdir(), "quorumbook-released-"));
-const released = join(folder, "node.mjs");
-const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =
-  [];
-let cluster: TestCluster;
-let gameId = 0;
-let keys = 0;
+/** What 93bb1bc3 calls the book of the cluster "test". */
+const BOOK_ID = "9f86d081884c7d65";
 
-beforeAll(async () => {
-  await writeFile(released, gunzipSync(await readFile(new URL("released-node.js.gz", import.meta.url))));
-  await symlink(new URL("../../../../../node_modules", import.meta.url), join(folder, "node_modules"));
-  cluster = await TestCluster.start({ QUORUMBOOK_SOCKETS: "ws" }, released);
-  const game = {
-    question: "Who wins?",
-    category: "real",
-    outcomes: ["Home", "Away"],
-    pricing: { margin: 5_000_000 },
-  };
-  gameId = (await post("/api/games", "admin", game)).body["id"] as number;
-});
-
-afterAll(async () => {
-  await cluster.stop();
-  await rm(folder, { recursive: true, force: true });
-});
-
-const newKey = (): string => `rolling-upgrade-${++keys}`;
-const node = (place: number): NodeProcess => cluster.nodes[place % 3] as NodeProcess;
-const betId = ({ body }: Reply): number => (body["bet"] as { id: number }).id;
-
-/** Sends a request to one node after another until it succeeds. */
-async function post(path: string, user: string, body: object, key = newKey()): Promise<Reply> {
-  const reply = await insist(
-    () => [node(keys), node(keys + 1), node(keys + 2)],
-    path,
-    user,
-    key,
-    body,
-    PATIENCE_MS,
-  );
-  expect(reply.status, JSON.stringify(reply.body)).toBeLessThan(300);
-  return reply;
+async function bookIdOn({ httpPort }: NodeProcess): Promise<string | null> {
+  return (await fetch(`http://127.0.0.1:${httpPort}/healthz`, { method: "HEAD" })).headers.get("book-id");
 }
 
-async function placeBet(): Promise<void> {
-  const key = newKey();
-  const user = `bettor${keys % 50}`;
-  const body = { gameId, outcome: `opt${1 + (keys % 2)}`, stake: STAKE, odds: 1.01, accept: "any" };
-  bets.push({ user, key, body, id: betId(await post("/api/bets", user, body, key)) });
-}
+describe.each(
+  [
+    { release: "a43b6c0", file: "released-node.js.gz", version: 1 },
+    { release: "93bb1bc3", file: "released-node-93bb1bc3.js.gz", version: 2 },
+  ].filter(({ version }) => version < BOOK_VERSIONS.max),
+)("a cluster of $release", ({ file, version }) => {
+  const folder = mkdtempSync(join(tmpdir(), "quorumbook-released-"));
+  const released = join(folder, "node.mjs");
+  const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =
+    [];
+  let cluster: TestCluster;
+  let gameId = 0;
+  let keys = 0;
 
-/** Places bets before, during and after the work. Then every node must have each bet once, and the same digest. */
-async function underBets(work: () => Promise<void>): Promise<void> {
-  const done = new AbortController();
-  const bettor = async (): Promise<void> => {
-    while (!done.signal.aborted) await Promise.all([placeBet(), sleep(100)]);
-    for (let i = 0; i < 3; i++) await placeBet();
-  };
-  await placeBet();
-  await Promise.all([bettor(), bettor(), work().finally(() => done.abort())]);
-  await cluster.commonDigest();
-  for (const each of cluster.nodes) {
-    await expect
-      .poll(async () => (await each.ask("GET", `/api/games/${gameId}`)).body["totalStaked"])
-      .toBe(STAKE * bets.length);
+  beforeAll(async () => {
+    await writeFile(released, gunzipSync(await readFile(new URL(file, import.meta.url))));
+    await symlink(new URL("../../../../../node_modules", import.meta.url), join(folder, "node_modules"));
+    cluster = await TestCluster.start({ QUORUMBOOK_SOCKETS: "ws" }, released);
+    const game = {
+      question: "Who wins?",
+      category: "real",
+      outcomes: ["Home", "Away"],
+      pricing: { margin: 5_000_000 },
+    };
+    gameId = (await post("/api/games", "admin", game)).body["id"] as number;
+  });
+
+  afterAll(async () => {
+    await cluster.stop();
+    await rm(folder, { recursive: true, force: true });
+  });
+
+  const newKey = (): string => `rolling-upgrade-${++keys}`;
+  const node = (place: number): NodeProcess => cluster.nodes[place % 3] as NodeProcess;
+  const betId = ({ body }: Reply): number => (body["bet"] as { id: number }).id;
+
+  /** Sends a request to one node after another until it succeeds. */
+  async function post(path: string, user: string, body: object, key = newKey()): Promise<Reply> {
+    const reply = await insist(
+      () => [node(keys), node(keys + 1), node(keys + 2)],
+      path,
+      user,
+      key,
+      body,
+      PATIENCE_MS,
+    );
+    expect(reply.status, JSON.stringify(reply.body)).toBeLessThan(300);
+    return reply;
   }
-}
 
-async function restart(one: NodeProcess, program: string): Promise<void> {
-  await one.end("SIGTERM");
-  one.program = program;
-  one.start();
-  await one.ready();
-}
+  async function placeBet(): Promise<void> {
+    const key = newKey();
+    const user = `bettor${keys % 50}`;
+    const body = { gameId, outcome: `opt${1 + (keys % 2)}`, stake: STAKE, odds: 1.01, accept: "any" };
+    bets.push({ user, key, body, id: betId(await post("/api/bets", user, body, key)) });
+  }
 
-/** Repeats an operator's request until it succeeds. */
-function operate(one: NodeProcess, what: string, body: object = {}): Promise<void> {
-  return eventually(
-    what,
-    async () => (await one.ask("POST", `/api/cluster/${what}`, { as: "admin", body })).status < 300,
-    PATIENCE_MS,
-  );
-}
+  /** Places bets before, during and after the work. Then every node must have each bet once, and the same digest. */
+  async function underBets(work: () => Promise<void>): Promise<void> {
+    const done = new AbortController();
+    const bettor = async (): Promise<void> => {
+      while (!done.signal.aborted) await Promise.all([placeBet(), sleep(100)]);
+      for (let i = 0; i < 3; i++) await placeBet();
+    };
+    await placeBet();
+    await Promise.all([bettor(), bettor(), work().finally(() => done.abort())]);
+    await cluster.commonDigest();
+    for (const each of cluster.nodes) {
+      // The first release sends no id.
+      expect([BOOK_ID, null]).toContain(await bookIdOn(each));
+      await expect
+        .poll(async () => (await each.ask("GET", `/api/games/${gameId}`)).body["totalStaked"])
+        .toBe(STAKE * bets.length);
+    }
+  }
 
-test("a new node replays the released node's log, and leads the released nodes", () =>
-  underBets(async () => {
-    await restart(node(0), PRESENT_PROGRAM);
-    await operate(node(0), "leader", { nodeId: node(0).nodeId });
-  }));
+  async function restart(one: NodeProcess, program: string): Promise<void> {
+    await one.end("SIGTERM");
+    one.program = program;
+    one.start();
+    await one.ready();
+  }
 
-test("a new node starts from the released node's snapshot, and follows a released leader", () =>
-  underBets(async () => {
-    await operate(node(1), "snapshot");
-    await restart(node(1), PRESENT_PROGRAM);
-    await operate(node(2), "leader", { nodeId: node(2).nodeId });
-  }));
+  /** Repeats an operator's request until it succeeds. */
+  function operate(one: NodeProcess, what: string, body: object = {}): Promise<void> {
+    return eventually(
+      what,
+      async () => (await one.ask("POST", `/api/cluster/${what}`, { as: "admin", body })).status < 300,
+      PATIENCE_MS,
+    );
+  }
 
-test("the released program can return while one node still runs it, also to a new node's snapshot", () =>
-  underBets(async () => {
-    const raised = await node(0).ask("POST", "/api/cluster/version", { as: "admin", body: { version: 2 } });
-    expect(raised.status).toBeGreaterThanOrEqual(400);
-    await operate(node(0), "snapshot");
-    await restart(node(0), released);
-  }));
+  test("a new node replays the released node's log, and leads the released nodes", () =>
+    underBets(async () => {
+      await restart(node(0), PRESENT_PROGRAM);
+      await operate(node(0), "leader", { nodeId: node(0).nodeId });
+    }));
 
-test("the book is raised to version 2 when all nodes are new", () =>
-  underBets(async () => {
-    await restart(node(0), PRESENT_PROGRAM);
-    await restart(node(2), PRESENT_PROGRAM);
-    await operate(node(0), "version", { version: 2 });
-  }));
+  test("a new node starts from the released node's snapshot, and follows a released leader", () =>
+    underBets(async () => {
+      await operate(node(1), "snapshot");
+      await restart(node(1), PRESENT_PROGRAM);
+      await operate(node(2), "leader", { nodeId: node(2).nodeId });
+    }));
 
-test("a request from any stage of the upgrade returns the same bet when it is repeated", async () => {
-  expect(new Set(bets.map(({ id }) => id)).size).toBe(bets.length);
-  for (const { user, key, body, id } of bets.filter((_, place) => place % 5 === 0))
-    expect(betId(await post("/api/bets", user, body, key))).toBe(id);
+  test("the book cannot be raised while a node runs the release, and the refusal names that node", async () => {
+    const body = { version: BOOK_VERSIONS.max };
+    await expect
+      .poll(async () => (await node(0).ask("POST", "/api/cluster/version", { as: "admin", body })).body, {
+        timeout: PATIENCE_MS,
+      })
+      .toMatchObject({
+        code: "membership_invalid",
+        detail: expect.stringContaining("node3 runs 0.1.0") as string,
+      });
+  });
+
+  test("the release can return after all nodes ran the new program, also to its snapshots", () =>
+    underBets(async () => {
+      await restart(node(2), PRESENT_PROGRAM);
+      await operate(node(0), "leader", { nodeId: node(0).nodeId });
+      await placeBet();
+      await operate(node(0), "snapshot");
+      for (const each of cluster.nodes) await restart(each, released);
+    }));
+
+  test("the book is raised when all nodes are new", () =>
+    underBets(async () => {
+      for (const each of cluster.nodes) await restart(each, PRESENT_PROGRAM);
+      expect((await node(0).cluster()).bookVersion).toBe(version);
+      await operate(node(0), "version", { version: BOOK_VERSIONS.max });
+      expect((await node(0).cluster()).bookVersion).toBe(BOOK_VERSIONS.max);
+    }));
+
+  test("a request from any stage of the upgrade returns the same bet when it is repeated", async () => {
+    expect(new Set(bets.map(({ id }) => id)).size).toBe(bets.length);
+    for (const { user, key, body, id } of bets.filter((_, place) => place % 5 === 0))
+      expect(betId(await post("/api/bets", user, body, key))).toBe(id);
+  });
 });

@@ -27,7 +27,8 @@ export function commandMachine<Command, Result>(
         const commands: Command[] = [];
         try {
           for (const run of runs) {
-            for (let offset = 0; offset < run.length; offset++) commands.push(codec.decode(run.dataAt(offset)));
+            for (let offset = 0; offset < run.length; offset++)
+              commands.push(codec.decode(run.dataAt(offset)));
           }
         } catch (error) {
           throw namingEntry(error, index + commands.length);
@@ -53,7 +54,8 @@ export function commandMachine<Command, Result>(
 
 /** Adds the index to the message. The error keeps its class and code, by which callers recognise it. */
 function namingEntry(error: unknown, index: number): unknown {
-  if (error instanceof Error) Reflect.set(error, "message", `${error.message} (entry ${index} cannot be applied)`);
+  if (error instanceof Error)
+    Reflect.set(error, "message", `${error.message} (entry ${index} cannot be applied)`);
   return error;
 }
 

@@ -69,7 +69,11 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
     throw new StorageDamage(`${directory}/log`, 0, "the log is missing");
   const reconciled = await reconcile(directory, log, await log.open(), snapshot);
   const recovered = { ...reconciled, ...(snapshot !== undefined && { snapshot }) };
-  const { configuration: bootstrap, areNew, ...doubts } = firstMembers(identity, options.bootstrap, recovered);
+  const {
+    configuration: bootstrap,
+    areNew,
+    ...doubts
+  } = firstMembers(identity, options.bootstrap, recovered);
   const begun = {
     firstMembers: addressesOf(bootstrap),
     ...identity,

@@ -92,14 +92,21 @@ export function firstMembers(
 }
 
 /** Whether the list is merely out of date: another node in it was a member once, as far as the node's data can tell. */
-function hasHadAny({ nodeId: self, epoch, peers }: Identity, given: Configuration, recovered: RecoveredState): boolean {
+function hasHadAny(
+  { nodeId: self, epoch, peers }: Identity,
+  given: Configuration,
+  recovered: RecoveredState,
+): boolean {
   const known = [
     ...(recovered.snapshot === undefined ? [] : [recovered.snapshot.configuration]),
-    ...runsOf(recovered.entries).flatMap((run) => (isConfiguration(run.type) ? [decodeConfiguration(run.dataAt(0))] : [])),
+    ...runsOf(recovered.entries).flatMap((run) =>
+      isConfiguration(run.type) ? [decodeConfiguration(run.dataAt(0))] : [],
+    ),
   ];
   // A recovery erases the traces of the lost members. It names the history after its epoch.
   if (epoch !== "" && (known.at(-1)?.history ?? epoch) === epoch) return true;
-  const wasMember = (id: NodeId): boolean => Object.hasOwn(peers, id) || known.some((each) => memberOf(each, id) !== undefined);
+  const wasMember = (id: NodeId): boolean =>
+    Object.hasOwn(peers, id) || known.some((each) => memberOf(each, id) !== undefined);
   return given.members.some(({ nodeId }) => nodeId !== self && wasMember(nodeId));
 }
 

@@ -28,7 +28,7 @@ export async function checkFiles(
   return { missing, damaged };
 }
 
-export async function missingFiles(folder: ArchiveFolder, segments: readonly Segment[]): Promise<Segment[]> {
+async function missingFiles(folder: ArchiveFolder, segments: readonly Segment[]): Promise<Segment[]> {
   const names = new Set(segments.length === 0 ? [] : await folder.list());
   return segments.filter((segment) => !names.has(fileNameOf(segment)));
 }

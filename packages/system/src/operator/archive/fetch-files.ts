@@ -1,12 +1,8 @@
 // Copies the archive's files from a running cluster.
 import { setTimeout as pause } from "node:timers/promises";
-import type { Book } from "@quorumbook/betting-core";
-import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { CommandError } from "../../lib/command-error.ts";
-import { counter } from "../lib/counter.ts";
 import { type ClusterApi, Refused } from "../online/api.ts";
-import { checkFiles } from "./check-files.ts";
-import { keptSegments } from "./kept-segments.ts";
+import type { FileSource } from "./copy-archive.ts";
 
 const PAUSE_MS = 500;
 
@@ -16,38 +12,46 @@ export interface Patience {
   readonly progress: (line: string) => void;
 }
 
-/**
- * Fetches the book's segments that are missing or damaged in the folder.
- *
- * @returns how many it fetched
- */
-export async function fetchFiles(
-  api: ClusterApi,
-  book: Book,
-  folder: ArchiveFolder,
-  patience: Patience,
-): Promise<number> {
-  const { missing, damaged } = await checkFiles(folder, keptSegments(book), patience.progress);
-  for (const { what } of damaged) patience.progress(what);
-  const wanted = [...damaged.map(({ segment }) => segment), ...missing];
-  const count = counter(patience.progress, `copying the archive to ${folder.path}`, wanted.length);
-  for (const segment of wanted) {
-    count();
-    await patiently(`segment ${segment.number} of the archive`, patience, async () => {
-      const data = await api.archiveFile(segment.number, book.index);
+/** A node that lacks a file asks all members for it. So after a few such answers, nobody has it. */
+const UNAVAILABLE_MAX = 3;
+
+/** @param index an entry at which the book had the segments */
+export function fromCluster(api: ClusterApi, index: number, patience: Patience): FileSource {
+  return (segment, target) => {
+    let unavailable = 0;
+    return patiently(`segment ${segment.number} of the archive`, patience, async () => {
+      const data = await api.archiveFile(segment.number, index).catch((error: unknown) => {
+        const isLacking = error instanceof Refused && error.code === "archive_unavailable";
+        if (isLacking && (++unavailable === UNAVAILABLE_MAX || patience.waitMs === 0)) return undefined;
+        throw error;
+      });
+      if (data === undefined) return `no node that answers has segment ${segment.number} of the archive`;
       try {
-        await folder.receive(segment, data);
+        await target.receive(segment, data);
+        return undefined;
       } finally {
         // A failure of the disk can leave the answer unread.
         await data.cancel().catch(() => undefined);
       }
     });
-  }
-  return wanted.length;
+  };
+}
+
+export function hasArchive(api: ClusterApi, minIndex: number, patience: Patience): Promise<boolean> {
+  return patiently("the archive's list", patience, async () => {
+    try {
+      const { forgotten, segments } = await api.archive(minIndex);
+      return forgotten + segments.length > 0;
+    } catch (error) {
+      // A node of an older release has no such route.
+      if (error instanceof Refused && error.code === "not_found") return false;
+      throw error;
+    }
+  });
 }
 
 /** Repeats a read after a failure that can pass: a busy or lost node, or a copy that was cut short. */
-export async function patiently<Result>(
+async function patiently<Result>(
   what: string,
   { waitMs, progress }: Patience,
   read: () => Promise<Result>,

@@ -29,9 +29,10 @@ export function archiveBeside(backup: string): ArchiveFolder {
 }
 
 /** Such as `1–3, 7`. */
-export function numbersOf(segments: readonly { readonly number: number }[]): string {
+export function numbersOf(segments: readonly (number | { readonly number: number })[]): string {
   const runs: [number, number][] = [];
-  for (const { number } of segments) {
+  for (const segment of segments) {
+    const number = typeof segment === "number" ? segment : segment.number;
     const run = runs.at(-1);
     if (run?.[1] === number - 1) run[1] = number;
     else runs.push([number, number]);

@@ -1,45 +1,31 @@
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { ArchiveError } from "@quorumbook/betting-core";
-import type { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
-import { counter } from "../lib/counter.ts";
 import { exitCodeOf } from "../lib/exit-code-of.ts";
 import { loadBook } from "../offline/load-book.ts";
-import { missingFiles } from "./check-files.ts";
-import { archiveIn, keptSegments, numbersOf } from "./kept-segments.ts";
+import { type CopiedArchive, copyArchive, type FileSource } from "./copy-archive.ts";
+import { archiveIn, numbersOf } from "./kept-segments.ts";
 
-/**
- * Completes a data folder that was just restored. If that fails, the folder is empty again.
- *
- * @returns how many files it copied
- */
+/** Completes a data folder that was just restored. If that fails, the folder is empty again. */
 export async function restoreArchive(
-  source: ArchiveFolder,
+  source: FileSource,
   dataDir: string,
+  acceptsGaps: boolean,
   progress: (line: string) => void,
-): Promise<number> {
+): Promise<CopiedArchive> {
   try {
-    const segments = keptSegments(await loadBook(dataDir));
-    const missing = await missingFiles(source, segments);
-    if (missing.length > 0) {
-      throw new CommandError(
-        `${source.path} lacks segments that the backup needs: ${numbersOf(missing)}. Copy them from another ` +
-          "backup, or from the folder archive of a node",
-        exitCodes.damaged,
-      );
-    }
-    const target = archiveIn(dataDir);
-    const count = counter(progress, "copying the archive", segments.length);
-    for (const segment of segments) {
-      count();
-      await target.receive(segment, source.pieces(segment));
-    }
-    return segments.length;
+    const copied = await copyArchive(await loadBook(dataDir), source, archiveIn(dataDir), progress);
+    if (copied.gaps === undefined || acceptsGaps) return copied;
+    throw new CommandError(
+      `the folder archive lacks segments that the backup needs: ${numbersOf(copied.gaps)}. Each is missing or is damaged. Copy ` +
+        "them from another backup or a node. Balances and open bets are whole: to restore them now, add --accept-gaps",
+      exitCodes.damaged,
+    );
   } catch (error) {
     for (const name of await readdir(dataDir)) await rm(join(dataDir, name), { recursive: true });
-    const exitCode = error instanceof ArchiveError ? exitCodes.damaged : exitCodeOf(error);
-    throw new CommandError(`nothing was restored: ${(error as Error).message}`, exitCode, { cause: error });
+    throw new CommandError(`nothing was restored: ${(error as Error).message}`, exitCodeOf(error), {
+      cause: error,
+    });
   }
 }

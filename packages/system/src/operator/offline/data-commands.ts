@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import type { Command } from "commander";
-import { checkBook } from "@quorumbook/betting-core";
+import { CodecError, checkBook } from "@quorumbook/betting-core";
 import {
   type DataDirReport,
   readLog,
@@ -19,6 +19,7 @@ import { readCount, readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { commandReader } from "./command-reader.ts";
 import { loadBackup, loadBook } from "./load-book.ts";
+import { fromFolder } from "../archive/copy-archive.ts";
 
 const FETCH_ADVICE =
   "A node can start here. It fetches the segments named below from other members; if none has them, copy them from a backup.";
@@ -31,12 +32,19 @@ export function dataCommands(program: Command, shell: Shell): void {
         .description("check every byte of a stopped node's data, or of a backup")
         .argument("<path>", "a data folder, a copy of one, or a backup file", shell.readPath)
         .option("--backup", "the path is a backup file")
+        .option("--index <entry>", "replay a node's log only up to this entry", readCount)
         .option("--no-book", "check only log and snapshot, not the book's invariants or its archive"),
     )
-    .action(async (path: string, options: { readonly backup?: true; readonly book: boolean }, command) => {
-      const { output } = shell.of(command);
-      await (options.backup === true ? verifyBackup(path, output) : verifyFolder(path, options.book, output));
-    });
+    .action(
+      async (
+        path: string,
+        options: { readonly backup?: true; readonly book: boolean; readonly index?: number },
+        command,
+      ) => {
+        const { output } = shell.of(command);
+        await (options.backup === true ? verifyBackup(path, output) : verifyFolder(path, options, output));
+      },
+    );
 
   shell
     .local(
@@ -52,6 +60,7 @@ export function dataCommands(program: Command, shell: Shell): void {
           "all first members, the same on each: a=host:port,b=host:port,c=host:port",
           readMembers,
         )
+        .option("--accept-gaps", "go on although files of the archive are missing or damaged")
         .addHelpText(
           "after",
           "\nRun it once for every member, with the same file and the same --members, before any of them is started.",
@@ -65,6 +74,7 @@ export function dataCommands(program: Command, shell: Shell): void {
           readonly cluster: string;
           readonly node: string;
           readonly members: Record<string, string>;
+          readonly acceptGaps?: true;
         },
         command,
       ) => {
@@ -72,7 +82,12 @@ export function dataCommands(program: Command, shell: Shell): void {
         const { data: dataDir, cluster: clusterId, node: nodeId, members } = options;
         const source = createReadStream(file);
         const restored = await restoreBackup({ source, dataDir, clusterId, nodeId, members });
-        const segments = await restoreArchive(archiveBeside(file), dataDir, output.progress);
+        const { segments } = await restoreArchive(
+          fromFolder(archiveBeside(file)),
+          dataDir,
+          options.acceptGaps === true,
+          output.progress,
+        );
         output.answer(
           { ...restored, dataDir, clusterId, nodeId, segments },
           `${dataDir} is ${nodeId} of cluster ${clusterId}, with what cluster ${restored.from} had up to entry ` +
@@ -149,7 +164,10 @@ export function dataCommands(program: Command, shell: Shell): void {
       for await (const { index, term, at, type, data } of readLog(folder, { from: options.from })) {
         if (index > options.to) break;
         const time = new Date(at).toISOString();
-        const what = type === "command" ? await readCommand(data) : undefined;
+        const what =
+          type === "command"
+            ? await readCommand(data).catch((error: unknown) => unreadable(error, data))
+            : undefined;
         const words = what === undefined ? type : JSON.stringify(what);
         output.answer(
           { index, term, at: time, type, ...(what && { command: what }) },
@@ -157,6 +175,12 @@ export function dataCommands(program: Command, shell: Shell): void {
         );
       }
     });
+}
+
+/** The log is most needed when an entry cannot be read, so such an entry is shown with its bytes. */
+function unreadable(error: unknown, data: Uint8Array): object {
+  if (!(error instanceof CodecError)) throw error;
+  return { type: "unreadable", why: error.message, hex: Buffer.from(data).toString("hex") };
 }
 
 async function verifyBackup(file: string, output: Output): Promise<void> {
@@ -173,12 +197,16 @@ async function verifyBackup(file: string, output: Output): Promise<void> {
   );
   if (sound) return;
   throw new CommandError(
-    `${file} cannot be restored without these segments. Another backup to its folder copies them again`,
+    `${file} lacks these segments: restore needs --accept-gaps. Another backup to its folder copies them again`,
     exitCodes.damaged,
   );
 }
 
-async function verifyFolder(path: string, withBook: boolean, output: Output): Promise<void> {
+async function verifyFolder(
+  path: string,
+  { book: withBook, index }: { readonly book: boolean; readonly index?: number },
+  output: Output,
+): Promise<void> {
   const report = await verifyDataDir(path);
   if (!report.sound) {
     output.answer(report, formatDamage(report));
@@ -189,7 +217,7 @@ async function verifyFolder(path: string, withBook: boolean, output: Output): Pr
     return;
   }
   output.progress("log and snapshot are sound; replaying the book …");
-  const book = await loadBook(path);
+  const book = await loadBook(path, undefined, index);
   checkBook(book);
   const { json: archive, lines } = await verifyArchive(book, archiveIn(path), output.progress);
   const sound = archive.damaged.length === 0;

@@ -1,37 +1,31 @@
 // Loads the book of a stopped node from its snapshot and log, or that of a backup.
-import {
-  type ArchiveFiles,
-  type Book,
-  createBook,
-  decodeLogged,
-  logIndex,
-  restoreBook,
-  unixMillis,
-} from "@quorumbook/betting-core";
+import { type ArchiveFiles, type Book, restoreBook } from "@quorumbook/betting-core";
 import { readBackup, readLog, readSnapshot } from "@quorumbook/raft-store";
 import { archiveIn } from "../archive/kept-segments.ts";
 import { BOOK_OPTIONS } from "./book-options.ts";
+import { Replay } from "./replay.ts";
 
 /**
- * Applies the whole log, although its last entries may not be committed.
+ * Applies the log up to the entry `until`, although its last entries may not be committed. If the snapshot is later than
+ * that, the book is the snapshot's.
  *
  * @throws RaftError `RAFT_STORAGE_CORRUPT`; CodecError or InvariantError if the book is damaged
  */
-export async function loadBook(dataDir: string, archive: ArchiveFiles = archiveIn(dataDir)): Promise<Book> {
-  const options = { ...BOOK_OPTIONS, archive };
-  const snapshot = await readSnapshot(dataDir);
-  const book =
-    snapshot === undefined ? createBook(undefined, options) : await restoreBook(snapshot.data, options);
-  const from = (snapshot?.index ?? 0) + 1;
-  let version = book.version;
-  for await (const { index, at, type, data } of readLog(dataDir, { from })) {
-    // The book's version from this entry on: four bytes, little-endian.
-    if (type === "version") version = new DataView(data.buffer, data.byteOffset).getUint32(0, true);
-    if (type === "command") {
-      book.applyAll([decodeLogged(data)], { index: logIndex(index), at: unixMillis(at), version });
-    }
+export async function replayFolder(
+  dataDir: string,
+  archive: ArchiveFiles = archiveIn(dataDir),
+  until = Number.POSITIVE_INFINITY,
+): Promise<Replay> {
+  const replay = await Replay.from(await readSnapshot(dataDir), archive);
+  for await (const entry of readLog(dataDir, { from: replay.index + 1 })) {
+    if (entry.index > until) break;
+    replay.take(entry);
   }
-  return book;
+  return replay;
+}
+
+export async function loadBook(dataDir: string, archive?: ArchiveFiles, until?: number): Promise<Book> {
+  return (await replayFolder(dataDir, archive, until)).book;
 }
 
 /** Reads no file of the archive. */

@@ -23,12 +23,17 @@ export interface NodeRow {
   readonly appliedIndex: number | null;
   readonly lagMs: number | null;
   readonly digest: { readonly index: number; readonly value: string } | null;
+  /** These three are missing if the node has not reported them, or runs an older release. */
+  readonly release?: string;
+  readonly bookVersionMax?: number;
+  readonly filesMissing?: number;
 }
 
 export interface ClusterView {
   readonly nodeId: string;
   readonly leader: string | null;
   readonly term: number;
+  readonly bookVersion?: number;
   readonly nodes: readonly NodeRow[];
 }
 

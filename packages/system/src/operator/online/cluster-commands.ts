@@ -1,18 +1,14 @@
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
-import { backUpArchive } from "../archive/back-up-archive.ts";
-import { archiveBeside } from "../archive/kept-segments.ts";
 import { readCount, readUrl } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import type { ClusterView } from "./api.ts";
-import { backupOf } from "./backup-of.ts";
 import { formatCluster } from "./format-cluster.ts";
 import { takeSnapshot } from "./take-snapshot.ts";
 import { waitUntilReady } from "./wait-until-ready.ts";
-import { writeBackup } from "./write-backup.ts";
 
 /** The default wait for a snapshot: enough for 38 GB at a node's 64 MiB/s. */
-const SNAPSHOT_S = 600;
+export const SNAPSHOT_S = 600;
 
 export function clusterCommands(program: Command, shell: Shell): void {
   shell
@@ -62,10 +58,15 @@ export function clusterCommands(program: Command, shell: Shell): void {
       program
         .command("raise-version")
         .description("raise the book's version, after all nodes were upgraded")
-        .argument("<version>", "the new version; it cannot be lowered again", readCount),
+        .argument(
+          "[version]",
+          "it cannot be lowered again (default: the newest that a member knows)",
+          readCount,
+        ),
     )
-    .action(async (version: number, _, command) => {
+    .action(async (given: number | undefined, _, command) => {
       const { api, output } = shell.of(command);
+      const version = given ?? newestVersionIn(await api.cluster());
       const view = await api.raiseVersion(version);
       output.answer(view, `the book is at version ${version} at least\n\n${formatCluster(view)}`);
     });
@@ -82,45 +83,12 @@ export function clusterCommands(program: Command, shell: Shell): void {
       const taken = await takeSnapshot(api, options.wait * 1000, output.progress);
       output.answer(taken, `${taken.nodeId} has a snapshot up to entry ${taken.index}`);
     });
+}
 
-  shell
-    .online(
-      program
-        .command("backup")
-        .description("save a snapshot of the running cluster to a file")
-        .argument("<file>", "created only when the backup is complete and verified", shell.readPath)
-        .option("--latest", "use a node's latest snapshot instead of a new one")
-        .option(
-          "--wait <seconds>",
-          "the longest wait for the snapshot, and for each segment",
-          readCount,
-          SNAPSHOT_S,
-        )
-        .addHelpText(
-          "after",
-          "\nThe archive's files go to the folder archive beside it. Only those that are not there yet are copied.",
-        ),
-    )
-    .action(
-      async (file: string, options: { readonly latest?: true; readonly wait: number }, command: Command) => {
-        const { api, output } = shell.of(command);
-        const { index, data } =
-          options.latest === true
-            ? await api.backup(0)
-            : await backupOf(api, await takeSnapshot(api, options.wait * 1000, output.progress));
-        const patience = { waitMs: options.wait * 1000, progress: output.progress };
-        const { added: archive, ...sizes } = await writeBackup(data, file, (draft) =>
-          backUpArchive(api, { file: draft, index }, archiveBeside(file), patience),
-        );
-        const needs =
-          archive &&
-          `\nit needs ${archive.segments} files in ${archive.folder}; ${archive.copied} were copied now`;
-        output.answer(
-          { file, index, ...sizes, archive },
-          `${file}: everything up to entry ${index}, ${sizes.bytes} bytes${needs ?? ""}`,
-        );
-      },
-    );
+function newestVersionIn({ nodes }: ClusterView): number {
+  const known = nodes.flatMap(({ bookVersionMax }) => bookVersionMax ?? []);
+  if (known.length === 0) throw new CommandError("no member says which versions it knows: name the version");
+  return Math.max(...known);
 }
 
 function successorIn({ leader, nodes }: ClusterView): string {

@@ -12,9 +12,30 @@ export function formatCluster(view: ClusterView): string {
     shown(node.appliedIndex),
     node.lagMs === null ? "–" : `${node.lagMs} ms`,
     node.digest === null ? "–" : `${node.digest.value} at ${node.digest.index}`,
+    node.release ?? "–",
   ]);
-  const head = ["node", "role", "reachable", "last", "commit", "applied", "lag", "digest"];
-  return `${table([head, ...rows])}\n\n${healthOf(view)}\n`;
+  const head = ["node", "role", "reachable", "last", "commit", "applied", "lag", "digest", "release"];
+  return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), healthOf(view)].join("\n")}\n`;
+}
+
+function versionLines({ bookVersion, nodes }: ClusterView): string[] {
+  if (bookVersion === undefined) return [];
+  const known = Math.min(...nodes.map(({ bookVersionMax = 0 }) => bookVersionMax));
+  const advice = known > bookVersion ? `; all members know version ${known}: see raise-version` : "";
+  return [`the book is at version ${bookVersion}${advice}`];
+}
+
+function archiveLines({ nodes }: ClusterView): string[] {
+  const lacking = nodes.flatMap(({ nodeId, reachable, filesMissing = 0 }) =>
+    reachable && filesMissing > 0 ? [`${nodeId} lacks ${filesMissing} files`] : [],
+  );
+  return lacking.length === 0
+    ? []
+    : [`whole copies of the archive: ${archiveCopies(nodes)}; ${lacking.join(", ")}`];
+}
+
+function archiveCopies(nodes: ClusterView["nodes"]): number {
+  return nodes.filter(({ reachable, filesMissing = 0 }) => reachable && filesMissing === 0).length;
 }
 
 function shown(index: number | null): string {
@@ -26,7 +47,8 @@ function healthOf({ leader, term, nodes, nodeId }: ClusterView): string {
   if (leader === null) return `no leader in term ${term}, ${seen}: nothing can be written at the moment`;
   const voters = nodes.filter(({ role }) => role !== "learner");
   const up = voters.filter(({ reachable }) => reachable).length;
-  const spare = up - (Math.floor(voters.length / 2) + 1);
+  // A node that may be lost for the vote may still have the only copy of old bets.
+  const spare = Math.min(up - (Math.floor(voters.length / 2) + 1), Math.max(0, archiveCopies(nodes) - 1));
   const margin =
     spare < 0
       ? "a majority is out of reach"

@@ -4,6 +4,7 @@ import type { Shell } from "../shell.ts";
 import { formatCluster } from "./format-cluster.ts";
 import { removeWhenCopied } from "./remove-when-copied.ts";
 import { promoteWhenCaughtUp } from "./wait-until-caught-up.ts";
+import { CommandError } from "../../lib/command-error.ts";
 
 /** The default wait for a learner to catch up, and for copies of the archive. */
 const CATCH_UP_S = "600";
@@ -96,6 +97,10 @@ export function membersCommands(program: Command, shell: Shell): void {
         const { nodes } = await api.cluster();
         const present = nodes.find((node) => node.nodeId === nodeId);
         if (present === undefined) {
+          if (!nodes.some((node) => node.nodeId === old)) {
+            const ids = nodes.map((node) => node.nodeId).join(", ");
+            throw new CommandError(`${old} is not a member, so nothing was changed. The members are ${ids}`);
+          }
           await api.addLearner(nodeId, address);
           output.progress(`${nodeId} is a learner`);
         }

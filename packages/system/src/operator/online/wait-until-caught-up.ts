@@ -41,6 +41,7 @@ export async function promoteWhenCaughtUp(
 async function progressOf(api: ClusterApi, nodeId: string): Promise<string> {
   const { nodes } = await api.cluster();
   const newest = Math.max(0, ...nodes.map(({ lastIndex }) => lastIndex ?? 0));
-  const own = nodes.find((node) => node.nodeId === nodeId)?.lastIndex ?? 0;
-  return `${nodeId} has ${own} of ${newest} entries`;
+  const own = nodes.find((node) => node.nodeId === nodeId);
+  const files = own?.filesMissing ? `, and lacks ${own.filesMissing} of the archive's files` : "";
+  return `${nodeId} has ${own?.lastIndex ?? 0} of ${newest} entries${files}`;
 }

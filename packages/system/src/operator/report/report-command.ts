@@ -9,10 +9,11 @@ import type { Book } from "@quorumbook/betting-core";
 import { ArchiveFolder } from "@quorumbook/node-server/archive";
 import { type Cell, writeTable } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
-import { fetchFiles } from "../archive/fetch-files.ts";
+import { copyArchive } from "../archive/copy-archive.ts";
+import { fromCluster } from "../archive/fetch-files.ts";
 import { archiveBeside, recordsFrom } from "../archive/kept-segments.ts";
 import { readCount } from "../lib/readers.ts";
-import { loadBackup, loadBook } from "../offline/load-book.ts";
+import { loadBackup, replayFolder } from "../offline/load-book.ts";
 import { backupOf } from "../online/backup-of.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
@@ -60,7 +61,7 @@ export function reportCommand(program: Command, shell: Shell): void {
       const { from = "", to = from, out } = options;
       if (from > to) throw new CommandError(`--from ${from} is after --to ${to}`);
       const context = shell.of(command);
-      const { json, csv } = await withBook(options, context, (book) => reportOf(book, options));
+      const { json, csv } = await withBook(options, context, (book, last) => reportOf(book, options, last));
       if (json.recordsFrom !== undefined)
         context.output.progress(
           `The records begin at ${json.recordsFrom}. Older ones were deleted: only their balances count.`,
@@ -72,12 +73,16 @@ export function reportCommand(program: Command, shell: Shell): void {
 
 /** Opens the book with its archive, for as long as `use` runs. */
 async function withBook<Result>(
-  { data, backup, archive }: Options,
+  { data, backup, archive, index }: Options,
   context: ReturnType<Shell["of"]>,
-  use: (book: Book) => Result,
+  use: (book: Book, lastEntry?: number) => Result,
 ): Promise<Result> {
   const named = archive === undefined ? undefined : new ArchiveFolder(archive);
-  if (data !== undefined) return use(await loadBook(data, named));
+  if (data !== undefined) {
+    // It stops at `index`, so that a later entry that cannot be applied is not in the way.
+    const replay = await replayFolder(data, named, index);
+    return use(replay.book, replay.index);
+  }
   if (backup !== undefined)
     return use((await loadBackup(createReadStream(backup), named ?? archiveBeside(backup))).book);
   if (named !== undefined) return use(await download(context, named));
@@ -97,12 +102,16 @@ async function download(
   progress("Fetching a snapshot of the book …");
   const { data } = await backupOf(api, await takeSnapshot(api, WAIT_MS, progress));
   const { book } = await loadBackup(data, folder);
-  await fetchFiles(api, book, folder, { waitMs: WAIT_MS, progress });
+  await copyArchive(book, fromCluster(api, book.index, { waitMs: WAIT_MS, progress }), folder, progress);
   return book;
 }
 
-function reportOf(book: Book, { by, from, to, timeZone, index = book.index, locale }: Options) {
-  if (index > book.index)
+function reportOf(
+  book: Book,
+  { by, from, to, timeZone, index = book.index, locale }: Options,
+  lastEntry = 0,
+) {
+  if (index > Math.max(lastEntry, book.index))
     throw new CommandError(`--index ${index} is past the book's last entry, ${book.index}`);
   const query = { by, from, to, timeZone, index };
   const { currency } = book.rules();

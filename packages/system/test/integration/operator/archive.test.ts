@@ -102,7 +102,7 @@ async function cluster(first?: Record<string, StubAnswer[]>) {
   return opened;
 }
 
-async function restore(file: string) {
+async function restore(file: string, ...more: string[]) {
   const data = join(await mkdtemp(join(root, "restored-")), "x");
   const words = [
     "restore",
@@ -115,6 +115,7 @@ async function restore(file: string) {
     "x",
     "--members",
     "x=127.0.0.1:1",
+    ...more,
   ];
   return { data, ...(await runProgram(words)) };
 }
@@ -152,14 +153,20 @@ describe("quorumbook backup", () => {
     expect((await runProgram(["verify", "--backup", file])).error).toBeUndefined();
   });
 
-  it.each([
-    [problem(503, "archive_unavailable"), "0"],
-    [problem(410, "archive_forgotten"), "600"],
-  ])("leaves the earlier backup in place if it cannot get a file", async (refusal, wait) => {
-    const { run } = await cluster({ [fileRoute(1)]: [refusal] });
+  it("keeps a backup without a file that no node has, and says so", async () => {
+    const { run } = await cluster({ [fileRoute(1)]: [problem(503, "archive_unavailable")] });
+    const file = await newFile();
+    const { error, json } = await run("backup", file, "--wait", "0", "--json");
+    expect(error).toMatchObject({ exitCode: exitCodes.incomplete });
+    expect(json).toMatchObject([{ archive: { gaps: [forgotten + 2] } }]);
+    expect(await readFile(file)).toEqual(snapshot);
+  });
+
+  it("leaves the earlier backup in place if a file was forgotten meanwhile", async () => {
+    const { run } = await cluster({ [fileRoute(1)]: [problem(410, "archive_forgotten")] });
     const file = await newFile();
     await writeFile(file, "yesterday");
-    const { error } = await run("backup", file, "--wait", wait);
+    const { error } = await run("backup", file);
     expect(String(error)).toContain(`the backup was not kept: cannot get segment ${forgotten + 2}`);
     expect(await readFile(file, "utf8")).toBe("yesterday");
     expect((await readdir(dirname(file))).toSorted()).toEqual(["archive", "book.backup"]);
@@ -189,6 +196,9 @@ describe("quorumbook restore", () => {
       message: expect.stringMatching(words) as string,
     });
     expect(await readdir(data)).toEqual([]);
+    const forced = await restore(file, "--accept-gaps");
+    expect(forced.error).toBeUndefined();
+    expect(await namesIn(forced.data)).toHaveLength(segments.length - 1);
   });
 });
 

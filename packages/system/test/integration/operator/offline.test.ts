@@ -168,7 +168,7 @@ describe("quorumbook backup", () => {
       QUORUMBOOK_TOKEN: "x.y.z",
     });
     expect(error).toBeUndefined();
-    expect(out).toContain(`${file}: everything up to entry 100, ${bytes.length} bytes`);
+    expect(out).toContain(`${file}: everything up to entry 16, ${bytes.length} bytes`);
     expect(await readdir(kept)).toEqual(["book.backup"]);
   });
 });

@@ -33,6 +33,7 @@ import { type SlipEntry, SlipStore } from "./stores/slip.ts";
 import { TickerStore } from "./stores/ticker.ts";
 
 export const SIGNED_IN_HINT = "quorumbook.signed-in-as";
+export const STAKE_KEY = "quorumbook.stake";
 
 /** Longer than the entry point's timeout of 7 s, so that its answer arrives. A connection can die silently. */
 const REQUEST_MS = 10_000;
@@ -64,7 +65,7 @@ export const games = new GamesStore();
 export const fixtures = new FixturesStore(games);
 export const account = new AccountStore();
 export const bets = new BetsStore();
-export const slip = new SlipStore(storedPicks.load());
+export const slip = new SlipStore(storedPicks.load(), tabStorage.getItem(STAKE_KEY) ?? "");
 export const cluster = new ClusterStore();
 export const book = new BookStore();
 export const ticker = new TickerStore();

@@ -11,8 +11,6 @@ import "./styles/dialogs.css";
 import "./styles/forms.css";
 import "./styles/pages.css";
 import "./styles/match-day.css";
-import "./styles/match.css";
-import "./styles/virtual.css";
 import "./styles/touch.css";
 import "./styles/high-contrast.css";
 import { render } from "preact";

@@ -7,7 +7,6 @@ export type Route =
   | { readonly page: "game"; readonly gameId: number }
   /** The draw of a game; without one, of whatever values the reader has. */
   | { readonly page: "draw"; readonly gameId: number | null }
-  /** The matches, with "My bets" open. */
   | { readonly page: "bets" }
   | { readonly page: "settings" }
   | { readonly page: "account" }
@@ -32,7 +31,7 @@ export function parsePath(address: string): Route {
 
 /** Pages with prices have the slip. */
 export function hasSlip({ page }: Route): boolean {
-  return page === "games" || page === "match" || page === "game" || page === "bets";
+  return page === "games" || page === "match" || page === "game";
 }
 
 /** The state of the history entry that an open sheet adds, so that "Back" closes it. */

@@ -37,11 +37,20 @@ export function badAmountText(): string {
   return strings.badAmount(editableMoney(1250));
 }
 
-/** The notice for an own bet that was just decided. */
-export function settledNotice({ id, status, grade, payout }: Bet): [Tone, string] {
-  const sentence = strings.settled[status === "lost" && grade === "halfLost" ? grade : status];
-  return [
-    status === "won" || status === "cashedOut" ? "good" : "plain",
-    sentence(id, formatMoney(payout ?? 0)),
-  ];
+/**
+ * The notice for an own bet that was just decided.
+ *
+ * @param name says what the bet was on
+ * @param paidBefore what it had paid, if this is a correction
+ */
+export function settledNotice(
+  name: string,
+  { status, grade, payout }: Pick<Bet, "status" | "grade" | "payout">,
+  paidBefore: number | null,
+): [Tone, string] {
+  const words = strings.settled;
+  const sentence = words[status === "lost" && grade === "halfLost" ? grade : status](name, formatMoney(payout ?? 0));
+  if (paidBefore === null) return [status === "won" || status === "cashedOut" ? "good" : "plain", sentence];
+  const taken = paidBefore - (payout ?? 0);
+  return ["plain", [words.corrected, sentence, taken > 0 && words.takenBack(formatMoney(taken))].filter(Boolean).join(" ")];
 }

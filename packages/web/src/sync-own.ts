@@ -18,14 +18,18 @@ import {
   notices,
   orders,
   preferences,
+  readGame,
   refreshes,
   session,
   slip,
   ticker,
 } from "./client.ts";
+import { matchName, pickName } from "./format/market-names.ts";
 import { editableMoney } from "./format/money.ts";
+import type { BetRecord } from "./stores/bets.ts";
+import type { Tone } from "./stores/notices.ts";
 import type { Decision } from "./stores/orders.ts";
-import { settledNotice } from "./strings.ts";
+import { settledNotice, strings } from "./strings.ts";
 
 /** Starts over whenever another user signs in, or the user signs out. */
 export function followUser(onUser: (userId: string | null) => void): void {
@@ -39,13 +43,22 @@ export function followUser(onUser: (userId: string | null) => void): void {
     });
   });
   cashOuts.onSold = applyPlaced;
-  bets.onSettled = (bet) => {
-    const [tone, text] = settledNotice(bet);
-    notices.show(tone, text);
-    if (preferences.notifications.peek() === "on" && !document.hasFocus()) {
-      void notifyDevice(text, games.peek(bet.gameId)?.question ?? bet.question ?? "", `bet-${bet.id}`);
-    }
-  };
+  bets.onSettled = (bet, paidBefore) => void announceBet(bet, paidBefore);
+}
+
+async function announceBet(bet: BetRecord, paidBefore: number | null): Promise<void> {
+  const user = session.user.peek();
+  if (!games.peek(bet.gameId)) await readGame(bet.gameId);
+  if (session.user.peek() !== user) return;
+  const game = games.peek(bet.gameId);
+  const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label;
+  const name = game && label ? `${pickName(game, label)} (${matchName(game)})` : strings.bets.reference(bet.id);
+  announce(settledNotice(name, bet, paidBefore), `bet-${bet.id}`);
+}
+
+function announce([tone, text]: [Tone, string], tag: string): void {
+  notices.show(tone, text);
+  if (preferences.notifications.peek() === "on" && !document.hasFocus()) void notifyDevice(text, tag);
 }
 
 /** @returns what to do when the user leaves */
@@ -69,7 +82,7 @@ export async function readOwn(): Promise<boolean> {
   const balance = await commands.balance();
   const [newest, hasLimits] = await Promise.all([commands.bets({}), readLimits()]);
   if (session.user.peek() !== user) return true;
-  if (balance.ok) account.apply(balance.value);
+  if (balance.ok) account.apply(balance.value, balance.index);
   if (newest.ok) bets.putAll(newest.value.items, newest.index);
   return balance.ok && newest.ok && hasLimits;
 }
@@ -136,10 +149,10 @@ export function takePersonal(message: PersonalMessage): void {
       bets.settled(message.bet, message.index);
       break;
     case "balanceChanged":
-      account.apply(message);
+      account.apply(message, message.index);
       break;
     case "personalSnapshot":
-      account.apply(message);
+      account.apply(message, message.index);
       bets.putAll(message.openBets, message.index);
       void readOwn();
       break;

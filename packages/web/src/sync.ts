@@ -19,6 +19,7 @@ import {
   refreshes,
   rules,
   SIGNED_IN_HINT,
+  STAKE_KEY,
   serverClock,
   session,
   slip,
@@ -30,7 +31,9 @@ import {
   wait,
   watched,
 } from "./client.ts";
+import { LATE_MATCH_MS } from "./format/match-day.ts";
 import { currency } from "./format/money.ts";
+import { startOfDay } from "./format/time.ts";
 import { followUser, readOwn, takePersonal } from "./sync-own.ts";
 
 const BOOK_KEY = "quorumbook.book";
@@ -85,6 +88,7 @@ export async function start(): Promise<void> {
   followUser((userId) => stream.switchUser(userId));
   effect(() => stream.watch(watched.value));
   effect(() => storedPicks.save(slip.picks.value));
+  effect(() => tabStorage.setItem(STAKE_KEY, slip.stakeText.value));
   setInterval(() => serverClock.tick(), 1000);
   // Tabs share one cookie: whoever signs out, or in as somebody else, in one tab ends the session of the others.
   addEventListener("storage", (event) => {
@@ -94,7 +98,7 @@ export async function start(): Promise<void> {
   const bookId = tabStorage.getItem(BOOK_KEY);
   if (bookId !== null) http.history.sawBook(bookId);
   http.history.onChanged(startOver);
-  keepReading(() => offer.readAll());
+  keepReading(() => offer.readAll(startOfDay(serverClock.now.peek()) - LATE_MATCH_MS));
 
   // Every later answer is at least as new as this one, so the stream can begin at its index and miss nothing.
   while (!(await readRules())) await wait(POLL_MS / 5);

@@ -15,8 +15,8 @@ export async function allowNotifications(): Promise<boolean> {
 }
 
 /** @param tag notifications with the same tag replace each other, so that two tabs show one */
-export async function notifyDevice(title: string, body: string, tag: string): Promise<void> {
+export async function notifyDevice(title: string, tag: string): Promise<void> {
   if (!canNotify || Notification.permission !== "granted") return;
   const worker = await navigator.serviceWorker.ready;
-  await worker.showNotification(title, { body, tag, icon: "/icon-192.png" });
+  await worker.showNotification(title, { tag, icon: "/icon-192.png" });
 }

@@ -1,52 +1,65 @@
 // The list of the match day: which lines it has, and how they are grouped.
-import type { Fixture } from "@quorumbook/client";
 import { type CatalogEntry, isOnOffer } from "../stores/games.ts";
 import { strings } from "../strings.ts";
+import { type Fixture, type Sport, sportOf, type Stage, stageOf } from "./play.ts";
 import { startOfDay } from "./time.ts";
 
 /** A fixture, or a game that has none. */
 export interface Line {
   readonly path: string;
   readonly name: string;
-  /** Home and away, or the name alone. */
-  readonly sides: readonly string[];
   /** What a search looks at. */
   readonly words: string;
+  readonly sport: Sport;
   readonly competition: string;
   /** The start in milliseconds, or `ANY_TIME`. */
   readonly at: number;
-  /** The reader's midnight before the start, `IN_PLAY` or `ANY_TIME`. */
+  /** The reader's midnight before the start, or `ANY_TIME`. What has begun belongs to today. */
   readonly day: number;
+  /** A line that has neither prices nor a score to show is `off`. */
+  readonly stage: Stage;
   /** The game whose prices the line shows. */
   readonly gameId: number;
-  readonly moreMarkets: number;
+  readonly fixture?: Fixture;
 }
 
-export const IN_PLAY = 0;
-export const ANY_TIME = Number.MAX_SAFE_INTEGER;
+export interface Group {
+  readonly day: number;
+  readonly sport: Sport;
+  readonly competition: string;
+  readonly lines: readonly Line[];
+}
 
-/** Everything that can be bet on at `now`, earliest start first. */
+export const ANY_TIME = Number.MAX_SAFE_INTEGER;
+/** A match that began this long before midnight still counts as today's. */
+export const LATE_MATCH_MS = 3 * 3_600_000;
+
+const STAGES: readonly Stage[] = ["live", "later", "over", "off"];
+
+/** A line for every fixture and game that the page knows. */
 export function linesOf(fixtures: readonly Fixture[], games: readonly CatalogEntry[], now: number): Line[] {
   const ended = new Set(games.filter((game) => !isOnOffer(game)).map(({ id }) => id));
-  const matches = fixtures
-    .filter(({ state }) => state === "scheduled" || state === "halfTime")
-    .filter(({ inPlay, startsAt }) => inPlay || Date.parse(startsAt) > now)
-    .filter(({ gameIds }) => gameIds.some((id) => !ended.has(id)));
-  const others = games.filter((game) => game.fixtureId === undefined && isOnOffer(game));
-  return [...matches.map(fixtureLine), ...others.map(gameLine)]
-    .map((line) => ({ ...line, day: dayOf(line.at, now) }))
-    .sort((a, b) => a.at - b.at);
+  const today = startOfDay(now);
+  return [
+    ...fixtures.map((fixture) => fixtureLine(fixture, listedStage(fixture, ended, now))),
+    ...games.filter((game) => game.fixtureId === undefined).map(gameLine),
+  ].map((line) => ({ ...line, day: line.at === ANY_TIME ? ANY_TIME : Math.max(today, startOfDay(line.at)) }));
 }
 
-/** The lines of each day and competition. Within a day, the competition with most matches comes first. */
-export function groupsOf(lines: readonly Line[]): { day: number; competition: string; lines: Line[] }[] {
-  return groupBy(lines, (line) => line.day).flatMap(([day, ofDay]) =>
-    byCompetition(ofDay).map(([competition, lines]) => ({ day, competition, lines })),
+/** Live matches come first, then those to come. Finished ones are last, with the latest on top. */
+export function inOrder(lines: readonly Line[]): Line[] {
+  return [...lines].sort(
+    (a, b) => a.day - b.day || rankOf([a]) - rankOf([b]) || (a.stage === "over" ? b.at - a.at : a.at - b.at),
   );
 }
 
-export function byCompetition(lines: readonly Line[]): [string, Line[]][] {
-  return groupBy(lines, (line) => line.competition).sort((a, b) => b[1].length - a[1].length);
+/** Groups by day, sport and competition. Within a day, what is live comes first, and then what has most matches. */
+export function groupsOf(lines: readonly Line[]): Group[] {
+  return groupBy(inOrder(lines), (line) => line.day).flatMap(([day, ofDay]) =>
+    ranked(ofDay, (line) => line.sport).flatMap(([sport, ofSport]) =>
+      ranked(ofSport, (line) => line.competition).map(([competition, lines]) => ({ day, sport, competition, lines })),
+    ),
+  );
 }
 
 /** Groups in the order of their first items. iOS 16 has no `Map.groupBy`. */
@@ -60,34 +73,46 @@ export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) =
   return [...groups];
 }
 
-function dayOf(at: number, now: number): number {
-  if (at === ANY_TIME) return ANY_TIME;
-  return at <= now ? IN_PLAY : startOfDay(at);
+function ranked<Key>(lines: readonly Line[], keyOf: (line: Line) => Key): [Key, Line[]][] {
+  return groupBy(lines, keyOf).sort(([, a], [, b]) => rankOf(a) - rankOf(b) || b.length - a.length);
 }
 
-function fixtureLine({ id, name, participants, competition, startsAt, gameIds }: Fixture): Omit<Line, "day"> {
+function rankOf([first]: readonly Line[]): number {
+  return STAGES.indexOf(first?.stage ?? "off");
+}
+
+function listedStage(fixture: Fixture, endedGames: ReadonlySet<number>, now: number): Stage {
+  const stage = stageOf(fixture, now);
+  if (stage === "over") return Date.parse(fixture.startsAt) < startOfDay(now) - LATE_MATCH_MS ? "off" : stage;
+  const takesBets = (fixture.inPlay || stage === "later") && fixture.gameIds.some((id) => !endedGames.has(id));
+  return takesBets || fixture.live ? stage : "off";
+}
+
+function fixtureLine(fixture: Fixture, stage: Stage): Omit<Line, "day"> {
+  const { id, name, participants, competition, startsAt, gameIds } = fixture;
   return {
     path: `/matches/${id}`,
     name,
-    sides: name === participants.join(" – ") ? participants : [name],
     words: [name, competition, ...participants].join(" "),
+    sport: sportOf(fixture),
     competition,
     at: Date.parse(startsAt),
+    stage,
     gameId: gameIds[0] ?? 0,
-    moreMarkets: gameIds.length - 1,
+    fixture,
   };
 }
 
-function gameLine({ id, question, category, startsAt, closesAt }: CatalogEntry): Omit<Line, "day"> {
-  const time = startsAt ?? closesAt;
+function gameLine(game: CatalogEntry): Omit<Line, "day"> {
+  const time = game.startsAt ?? game.closesAt;
   return {
-    path: `/games/${id}`,
-    name: question,
-    sides: [question],
-    words: question,
-    competition: category === "virtual" ? strings.category.virtual : strings.day.specials,
+    path: `/games/${game.id}`,
+    name: game.question,
+    words: game.question,
+    sport: "other",
+    competition: game.category === "virtual" ? strings.category.virtual : strings.day.specials,
     at: time === undefined ? ANY_TIME : Date.parse(time),
-    gameId: id,
-    moreMarkets: 0,
+    stage: isOnOffer(game) ? "later" : "off",
+    gameId: game.id,
   };
 }

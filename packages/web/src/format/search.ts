@@ -14,9 +14,13 @@ const LETTERS: Record<string, string> = {
 };
 /** Short names that are no part of the full name. */
 const SHORT_NAMES = new Map([
-  ["utd", "united"],
-  ["spurs", "hotspur"],
-  ["wolves", "wolverhampton"],
+  ["utd", /united/],
+  ["spurs", /hotspur|tottenham/],
+  ["wolves", /wolverhampton/],
+  ["barca", /barcelona/],
+  ["munich", /munchen/],
+  ["cologne", /koln/],
+  ["psg", /paris s/],
 ]);
 
 /** Whether the text has every word of the query: "man city" finds "Manchester City", "koeln" and "koln" find "Köln". */
@@ -26,7 +30,7 @@ export function matchesWords(text: string, query: string): boolean {
   const folded = fold(`${text} ${text.normalize("NFD").replaceAll("\u0308", "e")}`);
   return words
     .filter((word, position) => position === 0 || !/^vs?$/.test(word))
-    .every((word) => folded.includes(word) || folded.includes(SHORT_NAMES.get(word) ?? word));
+    .every((word) => folded.includes(word) || SHORT_NAMES.get(word)?.test(folded));
 }
 
 function fold(text: string): string {

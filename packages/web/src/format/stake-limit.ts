@@ -16,11 +16,11 @@ export interface Bettor {
 
 const WHOLE_BP = 10_000;
 
-/** @param reserved the stakes of earlier picks on the slip, which use the same balance and limits */
+/** @param lines so many bets get this stake each, and share the balance and the limits */
 export function stakeLimit(
   cap: number,
   { balance, limits, shareBp = WHOLE_BP }: Bettor,
-  reserved: number,
+  lines: number,
 ): StakeLimit {
   const { terms, remaining } = limits ?? {};
   const share = terms?.shareBp ?? shareBp;
@@ -29,8 +29,8 @@ export function stakeLimit(
   ];
   if (terms?.stakeMax !== undefined) all.push({ most: terms.stakeMax, setBy: "terms" });
   if (remaining)
-    all.push({ most: remaining.amount - reserved, setBy: `${remaining.limit} ${remaining.window}` });
-  if (balance !== undefined) all.push({ most: balance - reserved, setBy: "balance" });
+    all.push({ most: Math.floor(remaining.amount / lines), setBy: `${remaining.limit} ${remaining.window}` });
+  if (balance !== undefined) all.push({ most: Math.floor(balance / lines), setBy: "balance" });
   const lowest = all.reduce((a, b) => (b.most < a.most ? b : a));
   return { ...lowest, most: Math.max(0, lowest.most) };
 }

@@ -14,16 +14,20 @@ export class AccountStore {
   #balanceSeq = -1;
   /** Answers to writes have only the balance, so the open stake may have an older seq. */
   #openStakeSeq = -1;
+  /** A lost bet lowers the open stake and moves no money, so `seq` stays. Then the log index decides. */
+  #openStakeIndex = 0;
 
-  /** Stores a balance if it is newer than the current one. */
-  apply(change: { balance: number; seq: number; openStake?: number }): void {
+  /** Stores a balance if it is newer than the current one. @param asOf its log index */
+  apply(change: { balance: number; seq: number; openStake?: number }, asOf = 0): void {
     const before = this.#money.peek() ?? { balance: 0, openStake: 0 };
     let { balance, openStake } = before;
     if (change.seq > this.#balanceSeq) {
       this.#balanceSeq = change.seq;
       balance = change.balance;
     }
-    if (change.openStake !== undefined && change.seq > this.#openStakeSeq) {
+    const isLater = change.seq === this.#openStakeSeq && asOf > this.#openStakeIndex;
+    if (change.openStake !== undefined && (change.seq > this.#openStakeSeq || isLater)) {
+      this.#openStakeIndex = asOf;
       this.#openStakeSeq = change.seq;
       openStake = change.openStake;
     }

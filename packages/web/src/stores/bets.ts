@@ -17,8 +17,8 @@ interface Known {
 export class BetsStore {
   readonly #known = new Map<number, Known>();
   readonly #changes = signal(0);
-  /** Called once for each result or correction that the page sees happen. */
-  onSettled: (bet: BetRecord) => void = () => undefined;
+  /** Called once for each result or correction that the page sees happen. `paidBefore` is set for a correction. */
+  onSettled: (bet: BetRecord, paidBefore: number | null) => void = () => undefined;
   /** Newest first. */
   readonly all: ReadonlySignal<readonly BetRecord[]> = computed(() => {
     void this.#changes.value;
@@ -32,7 +32,7 @@ export class BetsStore {
 
   /** Stores a bet that was just decided, and reports it even if the page had not read it. */
   settled(bet: Bet, asOf: number): void {
-    if (!this.#known.has(bet.id)) this.onSettled(bet);
+    if (!this.#known.has(bet.id)) this.onSettled(bet, null);
     this.put(bet, asOf);
   }
 
@@ -58,7 +58,7 @@ export class BetsStore {
     const { question, label, status, payout } = before.bet;
     const now = { ...(question !== undefined && label !== undefined && { question, label }), ...bet };
     this.#known.set(bet.id, { bet: now, asOf });
-    if (now.status !== status || now.payout !== payout) this.onSettled(now);
+    if (now.status !== status || now.payout !== payout) this.onSettled(now, payout);
     return true;
   }
 }

@@ -1,13 +1,27 @@
 // The fixtures that the page has read or received. Their markets are in the store of games.
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { Fixture, Game } from "@quorumbook/client";
+import type { Game } from "@quorumbook/client";
+import type { Fixture } from "../format/play.ts";
 import type { GamesStore } from "./games.ts";
+
+/** A goal that the page has seen fall, or seen taken back. */
+export interface ScoreChange {
+  /** 0 is the home side. */
+  readonly side: number;
+  readonly isTakenBack: boolean;
+  /** The server's time in milliseconds. */
+  readonly at: number;
+}
 
 export class FixturesStore {
   readonly #games: GamesStore;
   readonly #known = new Map<number, { readonly fixture: Fixture; readonly asOf: number }>();
   readonly #marketIds = new Set<number>();
   readonly #changes = signal(0);
+
+  readonly #scoreChanges = signal<ReadonlyMap<number, ScoreChange>>(new Map());
+  /** The last change of each match's score, by the id of its fixture. */
+  readonly scoreChanges: ReadonlySignal<ReadonlyMap<number, ScoreChange>> = this.#scoreChanges;
 
   /** Earliest start first. */
   readonly all: ReadonlySignal<readonly Fixture[]> = computed(() => {
@@ -36,6 +50,7 @@ export class FixturesStore {
       for (const game of games ?? (main ? [main] : [])) this.#games.put(game);
       if (asOf < (this.#known.get(fixture.id)?.asOf ?? 0)) return;
       for (const id of fixture.gameIds) this.#marketIds.add(id);
+      this.#noteScore(fixture);
       this.#known.set(fixture.id, { fixture, asOf });
       this.#changes.value = this.#changes.peek() + 1;
     });
@@ -46,5 +61,14 @@ export class FixturesStore {
     const known = this.#known.get(fixtureId);
     if (!known || this.isMarket(id)) return;
     this.put({ ...known.fixture, gameIds: [...known.fixture.gameIds, id] }, known.asOf);
+  }
+
+  #noteScore({ id, live }: Fixture): void {
+    const before = this.#known.get(id)?.fixture.live?.score;
+    const side = live?.score.findIndex((goals, at) => goals !== before?.[at]) ?? -1;
+    if (!live || !before || side < 0) return;
+    const isTakenBack = (live.score[side] ?? 0) < (before[side] ?? 0);
+    const change = { side, isTakenBack, at: Date.parse(live.at) };
+    this.#scoreChanges.value = new Map(this.#scoreChanges.peek()).set(id, change);
   }
 }

@@ -23,11 +23,17 @@ export class Offer {
     this.#fixtures = fixtures;
   }
 
-  /** Reads all that the match day lists. @returns false if a request failed */
-  async readAll(): Promise<boolean> {
+  /**
+   * Reads all that the match day lists.
+   *
+   * @param resultsFrom finished matches are read if they started at this time or later
+   * @returns false if a request failed
+   */
+  async readAll(resultsFrom: number): Promise<boolean> {
     const read = await Promise.all([
       this.#readFixtures("scheduled"),
       this.#readFixtures("halfTime"),
+      this.#readFixtures("final", new Date(resultsFrom).toISOString()),
       this.readGames("open"),
       this.readGames("suspended"),
     ]);
@@ -62,10 +68,10 @@ export class Offer {
     return answer;
   }
 
-  #readFixtures(state: "scheduled" | "halfTime"): Promise<boolean> {
-    const listed = this.#fixtures.all.peek().filter((fixture) => fixture.state === state);
+  #readFixtures(state: "scheduled" | "halfTime" | "final", from?: string): Promise<boolean> {
+    const listed = this.#fixtures.all.peek().filter((fixture) => fixture.state === state && from === undefined);
     return readList(
-      (cursor) => this.#source.fixtures({ state, limit: PAGE_SIZE, cursor }),
+      (cursor) => this.#source.fixtures({ state, from, limit: PAGE_SIZE, cursor }),
       (fixture, index) => this.#fixtures.put(fixture, index),
       { listed, readOne: (id) => this.readFixture(id) },
     );

@@ -26,7 +26,8 @@ export class Preferences {
 
   constructor(storage: TextStorage) {
     this.oddsFormat = storedSignal(storage, "quorumbook.odds-format", ODDS_FORMATS, "decimal");
-    this.accept = storedSignal(storage, "quorumbook.accept", ACCEPT_POLICIES, "exact");
+    // The key `quorumbook.accept` holds the default of an earlier page, which nobody chose.
+    this.accept = storedSignal(storage, "quorumbook.if-odds-change", ACCEPT_POLICIES, "better");
     this.language = storedSignal(storage, "quorumbook.language", ["auto", ...LANGUAGES], "auto");
     this.shortcuts = storedSignal(storage, "quorumbook.shortcuts", SWITCH, "on");
     this.notifications = storedSignal(storage, "quorumbook.notifications", SWITCH, "off");

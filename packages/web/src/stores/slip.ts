@@ -24,7 +24,6 @@ export interface SlipEntry {
   readonly outcome: string;
   /** The odds that the bettor saw and agreed to. */
   readonly odds: number;
-  readonly stakeText: string;
   readonly state: EntryState;
 }
 
@@ -45,8 +44,13 @@ export class SlipStore {
     this.#entries.value.filter(isEditable),
   );
 
-  /** @param picks what was on the slip before the page was reloaded */
-  constructor(picks: readonly SlipEntry[] = []) {
+  readonly #stakeText = signal("");
+  /** One stake serves all picks. */
+  readonly stakeText: ReadonlySignal<string> = this.#stakeText;
+
+  /** Takes what was on the slip before the page was reloaded. */
+  constructor(picks: readonly SlipEntry[] = [], stakeText = "") {
+    this.#stakeText.value = stakeText;
     this.#entries.value = picks.map((pick) => ({ ...pick, state: { type: "editing" } }));
   }
 
@@ -59,24 +63,35 @@ export class SlipStore {
       this.remove(id);
       return;
     }
-    const entry: SlipEntry = { gameId, outcome, odds, stakeText: "", state: { type: "editing" } };
+    // A new slip begins without a stake.
+    if (this.picks.value.length === 0) this.#stakeText.value = "";
+    const entry: SlipEntry = { gameId, outcome, odds, state: { type: "editing" } };
     // Placed bets make room: they are under "My bets".
     const others = this.#entries.value.filter(
       (other) => entryId(other) !== id && other.state.type !== "placed",
     );
-    this.#entries.value = [entry, ...others];
+    this.#entries.value = [...others, entry];
   }
 
   remove(id: string): void {
     this.#entries.value = this.#entries.value.filter((entry) => entryId(entry) !== id || isInFlight(entry));
   }
 
+  /** Takes everything off that is not under way. */
+  removeAll(): void {
+    this.#entries.value = this.#entries.value.filter(isInFlight);
+  }
+
   clear(): void {
     this.#entries.value = [];
   }
 
-  setStake(id: string, stakeText: string): void {
-    this.#change(id, (entry) => ({ ...entry, stakeText, state: { type: "editing" } }));
+  /** A refusal was about the earlier stake, so it goes. */
+  setStake(stakeText: string): void {
+    this.#stakeText.value = stakeText;
+    this.#entries.value = this.#entries.value.map((entry) =>
+      entry.state.type === "refused" ? { ...entry, state: { type: "editing" } } : entry,
+    );
   }
 
   /** The bettor agrees to the odds as they are now. */
@@ -89,7 +104,7 @@ export class SlipStore {
   /** The entry's order, or null if it has no stake or was already sent. */
   order(id: string, accept: AcceptPolicy): BetOrder | null {
     const entry = this.#entries.value.find((candidate) => entryId(candidate) === id);
-    const stake = entry ? parseMoney(entry.stakeText) : null;
+    const stake = parseMoney(this.#stakeText.value);
     if (!entry || stake === null || isInFlight(entry) || isOver(entry)) return null;
     return { gameId: entry.gameId, outcome: entry.outcome, stake, odds: entry.odds, accept };
   }
@@ -111,7 +126,8 @@ export class SlipStore {
     const { gameId, outcome, odds } = order.bet;
     const state: EntryState = { type: "checking", key: order.key };
     const others = this.#entries.value.filter((entry) => entryId(entry) !== entryId(order.bet));
-    this.#entries.value = [{ gameId, outcome, odds, stakeText, state }, ...others];
+    this.#entries.value = [...others, { gameId, outcome, odds, state }];
+    if (this.picks.value.length === 0) this.#stakeText.value = stakeText;
   }
 
   decided(key: string, decision: Decision): void {

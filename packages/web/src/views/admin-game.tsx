@@ -16,7 +16,7 @@ import { CustomerLink, customerPath, MatchLink } from "../parts/staff/links.tsx"
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { Panel, Screen } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
-import { useThrottled } from "../parts/staff/use-throttled.ts";
+import { useThrottled } from "../parts/controls/use-throttled.ts";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings/staff.ts";
 import { DrawLink } from "../virtual/draw-link.tsx";

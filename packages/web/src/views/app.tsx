@@ -1,11 +1,15 @@
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { refreshes, session, slip } from "../client.ts";
+import { offer, refreshes, session, slip } from "../client.ts";
+import { SideFilters } from "../parts/day/filters.tsx";
+import { LatestGoals } from "../parts/day/latest-goals.tsx";
+import { SameDay } from "../parts/day/same-day.tsx";
 import { Footer } from "../parts/frame/footer.tsx";
 import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
+import { isNarrow, isWide } from "../parts/frame/screen-width.ts";
 import { SlipPanel } from "../parts/slip/slip-panel.tsx";
 import { showSlip } from "../parts/slip/slip-view.ts";
 import { useShortcuts } from "../parts/controls/use-shortcuts.ts";
@@ -17,6 +21,7 @@ import { NotFoundPage } from "./not-found.tsx";
 
 const MatchPage = lazyPage(async () => (await import("./match.tsx")).MatchPage);
 const GamePage = lazyPage(async () => (await import("./game.tsx")).GamePage);
+const MyBetsPage = lazyPage(async () => (await import("./my-bets.tsx")).MyBetsPage);
 const AccountPage = lazyPage(async () => (await import("./account.tsx")).AccountPage);
 const SettingsPage = lazyPage(async () => (await import("./settings.tsx")).SettingsPage);
 const LoginPage = lazyPage(async () => (await import("./login.tsx")).LoginPage);
@@ -33,37 +38,52 @@ export function App() {
   useShortcuts();
   const route = router.route.value;
   const withSlip = hasSlip(route);
-  useLayoutEffect(() => {
-    if (route.page !== "bets") return;
-    router.go("/", { replace: true });
-    showSlip("bets");
-  }, [route]);
   return (
-    <>
+    <div class={withSlip && slip.entries.value.length > 0 ? "app with-sheet" : "app"}>
       <a class="skip" href={`#${CONTENT_ID}`}>
         {strings.skipToContent}
       </a>
       <Header />
-      <div class={withSlip ? "frame with-slip" : "frame"}>
+      <div class={withSlip ? "frame with-slip flush" : route.page === "bets" ? "frame narrow" : "frame"}>
+        {withSlip && isWide.value && <Side route={route} />}
         <main id={CONTENT_ID} tabIndex={-1} lang={IN_ENGLISH.includes(route.page) ? "en" : undefined}>
           <Page route={route} />
         </main>
-        {withSlip && <SlipPanel />}
+        {withSlip && <Rail />}
       </div>
       <Footer />
       <NoticeList />
-    </>
+    </div>
+  );
+}
+
+function Side({ route }: { route: Route }) {
+  if (!offer.isLoaded.value) return <div class="side" />;
+  return route.page === "games" ? <SideFilters /> : <SameDay />;
+}
+
+function Rail() {
+  return (
+    <aside class="rail">
+      <SlipPanel />
+      {!isNarrow.value && <LatestGoals />}
+    </aside>
   );
 }
 
 function Page({ route }: { route: Route }) {
   // These pages read amounts, which takes the book's currency.
-  const readsMoney = route.page === "account" || route.page === "admin";
+  const readsMoney = ["account", "admin", "bets"].includes(route.page);
   if (readsMoney && !hasRules.value) return <p class="quiet">{strings.loading}</p>;
   switch (route.page) {
     case "games":
-    case "bets":
       return <MatchDayPage />;
+    case "bets":
+      return (
+        <SignedIn>
+          <MyBetsPage />
+        </SignedIn>
+      );
     case "match":
       return <MatchPage key={route.fixtureId} fixtureId={route.fixtureId} />;
     case "game":
@@ -112,7 +132,7 @@ function SignedIn({ roles, children }: { roles?: readonly string[]; children: Co
 function BackToSlip() {
   useLayoutEffect(() => {
     router.go(router.previousPath, { replace: true });
-    if (slip.picks.peek().length > 0 && hasSlip(router.route.peek())) showSlip("slip");
+    if (slip.picks.peek().length > 0 && hasSlip(router.route.peek())) showSlip();
   }, []);
   return null;
 }

@@ -1,16 +1,20 @@
+import "../styles/match.css";
+import "../styles/virtual.css";
 import { games, offer, session } from "../client.ts";
 import { pathOf } from "../format/market-names.ts";
 import { formatMoney } from "../format/money.ts";
 import { formatPercent } from "../format/odds.ts";
 import { formatTime } from "../format/time.ts";
-import { Market } from "../parts/betting/markets.tsx";
-import { OwnBets } from "../parts/betting/my-bets.tsx";
-import { OddsHistory } from "../parts/betting/odds-history.tsx";
-import { statusText } from "../parts/betting/outcome-group.tsx";
+import { OwnBets } from "../parts/bets/own-bets.tsx";
+import { OutcomeGroup, statusText } from "../parts/betting/outcome-group.tsx";
 import { Countdown } from "../parts/controls/countdown.tsx";
 import { useFound } from "../parts/controls/use-found.ts";
-import { MatchFrame } from "../parts/day/match-frame.tsx";
+import { useTitle } from "../parts/controls/use-title.ts";
+import { BreakBanner } from "../parts/day/break-banner.tsx";
 import { Meter } from "../parts/look/meter.tsx";
+import { layoutOf, MarketNotes } from "../parts/match/market.tsx";
+import { Stopped, TitleBoard } from "../parts/match/match-board.tsx";
+import { OddsHistory } from "../parts/match/odds-history.tsx";
 import type { LiveGame } from "../stores/games.ts";
 import { strings } from "../strings.ts";
 import { VirtualShow } from "../virtual/virtual-show.tsx";
@@ -21,31 +25,30 @@ export function GamePage({ gameId }: { gameId: number }) {
   const isFound = useFound(() => offer.readGame(gameId));
   const game = games.find(gameId)?.value;
   if (!game) return isFound === false ? <NotFoundPage /> : <p class="empty">{strings.loading}</p>;
-  const details = (
-    <>
-      {game.startsAt !== undefined && <strong>{formatTime(game.startsAt)}</strong>}
-      <Countdown game={game} />
-      {game.fixtureId !== undefined && <a href={pathOf(game)}>{strings.game.allMarkets}</a>}
-      {session.user.value?.role === "admin" && <a href={`/admin/games/${game.id}`}>{strings.game.manage}</a>}
-    </>
-  );
+  return <Game game={game} />;
+}
+
+function Game({ game }: { game: LiveGame }) {
+  useTitle(game.question);
+  const state = game.status === "suspended" ? <Stopped text={statusText(game)} /> : statusText(game);
   return (
-    <MatchFrame name={game.question} details={details}>
-      <p
-        class={game.status === "suspended" ? "banner stopped" : "banner"}
-        role="status"
-        data-testid="match-state"
-      >
-        {statusText(game)}
-      </p>
-      <div class="panel markets">
-        <Market gameId={gameId} />
-        <OddsHistory gameId={gameId} />
+    <article class="page match">
+      <TitleBoard back={strings.nav.matches} title={game.question} state={state}>
+        {game.startsAt !== undefined && <span>{formatTime(game.startsAt)}</span>}
+        <Countdown game={game} />
+        {game.fixtureId !== undefined && <a href={pathOf(game)}>{strings.game.allMarkets}</a>}
+        {session.user.value?.role === "admin" && <a href={`/admin/games/${game.id}`}>{strings.game.manage}</a>}
+      </TitleBoard>
+      <BreakBanner />
+      <div class="card panel market">
+        <OutcomeGroup game={game} layout={layoutOf(game)} />
+        <MarketNotes game={game} />
       </div>
+      <OwnBets gameIds={[game.id]} />
       {game.category === "virtual" && <VirtualShow game={game} />}
-      <OwnBets gameIds={[gameId]} />
+      <OddsHistory gameId={game.id} />
       <Totals game={game} />
-    </MatchFrame>
+    </article>
   );
 }
 

@@ -12,7 +12,7 @@ import { Subject } from "../parts/staff/links.tsx";
 import { PagedTable } from "../parts/staff/paged.tsx";
 import { Figures, Panel, Screen, Signed } from "../parts/staff/panel.tsx";
 import { Trouble } from "../parts/staff/trouble.tsx";
-import { useThrottled } from "../parts/staff/use-throttled.ts";
+import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { strings } from "../strings/staff.ts";
 
 const FIGURES = ["house", "escrow", "exposure", "customerFunds", "debts"] as const;

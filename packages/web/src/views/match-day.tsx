@@ -1,82 +1,167 @@
-import { games, offer, serverClock } from "../client.ts";
-import { ANY_TIME, groupsOf } from "../format/match-day.ts";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { games, offer, serverClock, session } from "../client.ts";
+import { ANY_TIME, type Group, groupsOf, inOrder, type Line } from "../format/match-day.ts";
 import { formatRemaining } from "../format/time.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { BreakBanner } from "../parts/day/break-banner.tsx";
-import { Filters } from "../parts/day/filters.tsx";
-import { allLines, dayName, searchFor, shownLines, today } from "../parts/day/listing.ts";
-import { hasColumns, MatchLine } from "../parts/day/match-line.tsx";
+import {
+  allLines,
+  dayName,
+  filter,
+  fits,
+  foundLines,
+  listedLines,
+  search,
+  searchFor,
+  SPORT_ICONS,
+  today,
+} from "../parts/day/listing.ts";
+import { columnsOf, FeaturedMatch, GameLine, MatchLine } from "../parts/day/match-line.tsx";
+import { isWide } from "../parts/frame/screen-width.ts";
+import { Icon } from "../parts/look/icon.tsx";
+import { KeptPlaces } from "../stores/kept-places.ts";
 import { strings } from "../strings.ts";
+
+const FEATURED = 3;
 
 export function MatchDayPage() {
   useTitle(strings.nav.matches);
   return (
-    <div class="with-side">
+    <div class="page" data-testid="games">
       <h1 class="visually-hidden">{strings.nav.matches}</h1>
-      <Filters />
-      <div data-testid="games">
-        <BreakBanner />
-        {offer.isLoaded.value ? (
-          <Matches />
-        ) : (
-          <p class="match-blanks" role="status">
-            {strings.day.loading}
-          </p>
-        )}
-      </div>
+      <BreakBanner />
+      {offer.isLoaded.value ? (
+        <Matches />
+      ) : (
+        <p class="match-blanks" role="status">
+          {strings.day.loading}
+        </p>
+      )}
     </div>
   );
 }
 
 function Matches() {
-  const words = strings.day;
-  const [first] = allLines.value;
-  if (!first)
-    return (
-      <p class="empty" role="status">
-        {words.none}
-      </p>
-    );
-  if (shownLines.value.length === 0) {
-    return (
-      <p class="empty" role="status">
-        {words.noMatch}{" "}
-        <button type="button" class="link" onClick={() => searchFor("")}>
-          {words.showAll}
-        </button>
-      </p>
-    );
-  }
+  const wanted = filter.value;
+  const shown = [wanted, search.value, useReturns()];
+  const places = useMemo(() => new KeptPlaces(), shown);
+  const lines = places.arrange(
+    foundLines.value.filter((line) => fits(line, wanted)),
+    allLines.value,
+    wanted.when === "over" || search.value !== "",
+  );
+  const isWhole = search.value === "" && Object.values(wanted).every((choice) => choice === undefined);
+  const chosen = useMemo(() => (isWhole && isWide.value ? featuredOf(groupsOf(lines)) : []), [places, isWide.value]);
+  if (lines.length === 0) return listedLines.value.length === 0 ? <NoMatches /> : <NoneFits />;
+  const featured = chosen.flatMap((path) => lines.find((line) => line.path === path)?.fixture ?? []);
+  const groups = groupsOf(lines.filter(({ path }) => !chosen.includes(path)));
   return (
     <>
-      {first.day > today.value && first.day !== ANY_TIME && <NoneToday next={first.at} />}
-      {groupsOf(shownLines.value).map(({ day, competition, lines }) => (
-        <section key={`${day} ${competition}`}>
-          <div class="match-group">
-            <h2>
-              {dayName(day)} <small>{competition}</small>
-            </h2>
-            {lines.some((line) => hasColumns(games.peek(line.gameId))) && (
-              <p aria-hidden="true">
-                {words.columns.map((name) => (
-                  <small key={name}>{name}</small>
-                ))}
-              </p>
-            )}
-          </div>
-          <ul>
-            {lines.map((line) => (
-              <MatchLine key={line.path} line={line} />
-            ))}
-          </ul>
-        </section>
-      ))}
+      {isWhole && <NoneToday />}
+      {featured.length > 0 && (
+        <ul class="featured">
+          {featured.map((fixture) => (
+            <FeaturedMatch key={fixture.id} fixture={fixture} />
+          ))}
+        </ul>
+      )}
+      <div class="card matches" hidden={groups.length === 0}>
+        {groups.map((group) => (
+          <Competition key={`${group.day} ${group.sport} ${group.competition}`} group={group} />
+        ))}
+      </div>
     </>
   );
 }
 
-function NoneToday({ next }: { next: number }) {
+/** Counts how often the reader has come back to this tab. Nobody's finger is on the list at that moment. */
+function useReturns(): number {
+  const [returns, setReturns] = useState(0);
+  useEffect(() => {
+    const count = (): void => setReturns((before) => before + 1);
+    document.addEventListener("visibilitychange", count);
+    return () => document.removeEventListener("visibilitychange", count);
+  }, []);
+  return returns;
+}
+
+/** The first live match of each competition, and further ones if there are few competitions. */
+function featuredOf(groups: readonly Group[]): string[] {
+  const hasScore = ({ stage, fixture }: Line): boolean => stage === "live" && fixture?.live !== undefined;
+  return groups
+    .flatMap(({ lines }) => lines.filter(hasScore).map(({ path }, position) => ({ path, position })))
+    .sort((a, b) => a.position - b.position)
+    .slice(0, FEATURED)
+    .map(({ path }) => path);
+}
+
+function Competition({ group: { day, sport, competition, lines } }: { group: Group }) {
+  const priced = lines.filter(({ stage }) => stage !== "over");
+  const columns = priced.map(({ gameId }) => columnsOf(games.peek(gameId))).find((names) => names.length > 0);
   return (
-    <p class="none-today">{strings.day.noneToday(formatRemaining(next - serverClock.now.value) ?? "")}</p>
+    <section>
+      <div class="match-group">
+        <h2>
+          <Icon name={SPORT_ICONS[sport]} />
+          {day === today.value ? <span>{strings.day.sports[sport]} ·</span> : <time>{dayName(day)} ·</time>}{" "}
+          <b class="cut">{competition}</b>
+        </h2>
+        <p aria-hidden="true">
+          {columns?.map((name) => (
+            <span key={name}>{name}</span>
+          ))}
+        </p>
+      </div>
+      <ul>
+        {lines.map(({ path, fixture, gameId }) =>
+          fixture ? <MatchLine key={path} fixture={fixture} /> : <GameLine key={path} gameId={gameId} />,
+        )}
+      </ul>
+    </section>
+  );
+}
+
+function NoneToday() {
+  const [first] = inOrder(listedLines.value);
+  if (!first || first.day === today.value || first.day === ANY_TIME) return null;
+  return (
+    <p class="note">
+      <Icon name="day" />
+      {strings.day.noneToday(formatRemaining(first.at - serverClock.now.value) ?? "")}
+    </p>
+  );
+}
+
+function NoMatches() {
+  const words = strings.day;
+  return (
+    <div class="card empty" role="status">
+      <Icon name="pitch" />
+      <p>{words.none}</p>
+      {session.user.value?.role === "admin" && (
+        <ul class="ways" lang="en">
+          <li>
+            <a href="/admin">Add a match, or import a file, on the desk.</a>
+          </li>
+          <li>
+            Follow a league: <code>quorumbook feed --help</code>
+          </li>
+          <li>
+            See a simulated Saturday: <code>quorumbook demo</code>
+          </li>
+        </ul>
+      )}
+    </div>
+  );
+}
+
+function NoneFits() {
+  return (
+    <p class="card empty" role="status">
+      <b>{strings.day.noMatch}</b>{" "}
+      <button type="button" class="link" onClick={() => searchFor("")}>
+        {strings.day.showAll}
+      </button>
+    </p>
   );
 }

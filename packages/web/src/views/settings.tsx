@@ -24,6 +24,10 @@ export function SettingsPage() {
           <Choice label={words.oddsFormat} names={words.oddsFormats} chosen={preferences.oddsFormat} />
         </label>
         <label>
+          <span>{strings.slip.policy}</span>
+          <Choice label={strings.slip.policy} names={strings.slip.policies} chosen={preferences.accept} />
+        </label>
+        <label>
           <span>{words.language}</span>
           <Choice
             label={words.language}

@@ -6,54 +6,57 @@ import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
 import { useFlash } from "../controls/use-flash.ts";
-import { focusStake, showSlip } from "../slip/slip-view.ts";
+import { afterPick, focusStake } from "../slip/slip-view.ts";
 
-/** One outcome at its odds. A press puts it on the slip at the odds that it shows. */
-export function OutcomeButton({ game, outcome }: { game: LiveGame; outcome: LiveOutcome }) {
+/**
+ * One outcome at its odds. A press puts it on the slip at the odds that it shows.
+ *
+ * @param sign is shown in place of the outcome's name
+ */
+export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sign?: string | undefined }) {
+  const { game, outcome } = props;
   const { arrow, flash } = useFlash(outcome.move);
   const { odds, key } = outcome;
   const isSelected = slip.selected.value.has(entryId({ gameId: game.id, outcome: key }));
-  const price = odds === null ? "" : formatOdds(odds, preferences.oddsFormat.value);
+  // The prices of a suspended market are out of date.
+  const isPriced = odds !== null && game.status !== "suspended";
+  const price = isPriced ? formatOdds(odds, preferences.oddsFormat.value) : "–";
   const isWinner = hasWon(game, key);
+  const words = strings.outcome;
   const press = (event: MouseEvent): void => {
     if (odds === null) return;
-    const isFirst = slip.picks.peek().length === 0;
     slip.toggle(game.id, key, odds);
     if (isSelected) return;
     // A press by a key has no count of clicks.
     if (event.detail === 0) focusStake();
-    else showSlip("slip", isFirst);
+    else afterPick();
   };
   return (
     <button
       type="button"
-      class={["outcome", arrow, flash && "flash", isWinner && "won", outcome.withdrawn && "withdrawn"]
+      class={["outcome", isPriced && arrow, flash && "flash", isWinner && "won", outcome.withdrawn && "withdrawn"]
         .filter(Boolean)
         .join(" ")}
       aria-pressed={isSelected}
       disabled={odds === null || game.status !== "open" || breakUntil.value !== null}
       data-testid={`outcome-${game.id}-${key}`}
+      data-sign={props.sign}
       onClick={press}
     >
-      <span class="outcome-label">{outcomeName(game, outcome.label)}</span>
-      {isWinner && (
-        <span class="winner-mark">
-          ✓{" "}
-          {(game.winners?.length ?? 1) > (game.places ?? 1)
-            ? strings.outcome.deadHeat
-            : strings.outcome.winner}
-        </span>
-      )}
-      {odds === null ? (
+      <span class="outcome-label">{outcomeName(game, outcome.label)}</span>{" "}
+      {isWinner || outcome.withdrawn ? (
         <span class="odds in-words">
-          {outcome.withdrawn ? strings.outcome.withdrawn : strings.outcome.notOffered}
+          {outcome.withdrawn
+            ? words.withdrawn
+            : `✓ ${(game.winners?.length ?? 1) > (game.places ?? 1) ? words.deadHeat : words.winner}`}
         </span>
       ) : (
         <span class={price.length > 5 ? "odds long" : "odds"} translate={false}>
           {price}
         </span>
       )}
-      {arrow && <span class="visually-hidden">{strings.outcome[arrow]}</span>}
+      {odds === null && !outcome.withdrawn && !isWinner && <span class="visually-hidden">{words.notOffered}</span>}
+      {isPriced && arrow && <span class="visually-hidden">{words[arrow]}</span>}
     </button>
   );
 }

@@ -1,40 +1,45 @@
 import { gameName } from "../../format/market-names.ts";
-import type { LiveGame } from "../../stores/games.ts";
+import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeButton } from "./outcome-button.tsx";
 
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+/** The book itself gives this reason after a goal. The page says that in its own way. */
+const OUT_OF_DATE = "Prices are out of date";
+const SIGNS = ["1", "X", "2"];
 
 /**
  * The prices of a game. Arrow keys go from one to the next.
  *
- * @param layout where the names stand: next to the prices, above them, or in the head of the list
+ * @param layout where the names stand: next to the prices, above them, in the head of the list, or as 1, X and 2
+ * @param outcomes those to show; all unless stated
  */
-export function OutcomeGroup({ game, layout }: { game: LiveGame; layout: "rows" | "stacked" | "columns" }) {
+export function OutcomeGroup(props: {
+  game: LiveGame;
+  layout: "rows" | "stacked" | "columns" | "signs";
+  outcomes?: readonly LiveOutcome[];
+}) {
+  const { game, layout, outcomes = game.outcomes } = props;
   return (
-    <div
-      class={`outcomes in-${layout}`}
-      data-count={game.outcomes.length}
-      role="group"
-      aria-label={gameName(game)}
-      onKeyDown={moveFocus}
-    >
-      {game.outcomes.map((outcome) => (
-        <OutcomeButton key={outcome.key} game={game} outcome={outcome} />
+    <div class={`outcomes in-${layout}`} role="group" aria-label={gameName(game)} onKeyDown={moveFocus}>
+      {outcomes.map((outcome, position) => (
+        <OutcomeButton
+          key={outcome.key}
+          game={game}
+          outcome={outcome}
+          sign={layout === "signs" ? SIGNS[position] : undefined}
+        />
       ))}
-      {game.status !== "open" && game.status !== "settled" && (
-        <small class="veil">{strings.status[game.status]}</small>
-      )}
     </div>
   );
 }
 
 /** `Suspended: Team news` */
 export function statusText({ status, reason }: LiveGame): string {
-  return reason === undefined ? strings.status[status] : `${strings.status[status]}: ${reason}`;
+  return reason === undefined || reason === OUT_OF_DATE ? strings.status[status] : `${strings.status[status]}: ${reason}`;
 }
 
-function moveFocus(event: KeyboardEvent): void {
+export function moveFocus(event: KeyboardEvent): void {
   const step = STEPS[event.key];
   const group = event.currentTarget;
   if (step === undefined || !(group instanceof HTMLElement)) return;

@@ -12,7 +12,7 @@ import { userName } from "../staff/links.tsx";
 import { PagedTable } from "../staff/paged.tsx";
 import { Figures, Panel, Signed } from "../staff/panel.tsx";
 import { Pending, Trouble } from "../staff/trouble.tsx";
-import { useThrottled } from "../staff/use-throttled.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
 import { CustomerAccess } from "./customer-access.tsx";
 import { CustomerBets } from "./customer-bets.tsx";
 import { HouseTerms, OwnLimits } from "./customer-terms.tsx";

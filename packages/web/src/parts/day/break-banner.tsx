@@ -1,18 +1,20 @@
 import { breakUntil } from "../../client.ts";
 import { formatTime } from "../../format/time.ts";
 import { strings } from "../../strings.ts";
-
-/** Free advice in many languages. */
-const HELP = "https://www.gamblingtherapy.org/";
+import { HELP_URL } from "../frame/footer.tsx";
+import { Icon } from "../look/icon.tsx";
 
 export function BreakBanner() {
   if (breakUntil.value === null) return null;
   return (
-    <p class="banner" data-testid="break">
-      <strong>{strings.pause.until(formatTime(breakUntil.value))}</strong> {strings.pause.effect}{" "}
-      <a href={HELP} rel="noreferrer">
-        {strings.pause.help}
-      </a>
+    <p class="note warn" data-testid="break">
+      <Icon name="pause" />
+      <span>
+        <strong>{strings.pause.until(formatTime(breakUntil.value))}</strong> {strings.pause.effect}{" "}
+        <a href={HELP_URL} rel="noreferrer">
+          {strings.pause.help}
+        </a>
+      </span>
     </p>
   );
 }

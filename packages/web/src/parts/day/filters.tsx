@@ -1,29 +1,74 @@
-import type { Signal } from "@preact/signals";
-import { offer } from "../../client.ts";
-import { byCompetition, groupBy, type Line } from "../../format/match-day.ts";
+// Days, sports and competitions: a column next to the list, or one row in the header.
+import type { ComponentChildren } from "preact";
+import { groupBy, type Line } from "../../format/match-day.ts";
 import { strings } from "../../strings.ts";
-import { chosenCompetition, chosenDay, dayName, foundLines } from "./listing.ts";
+import { Icon } from "../look/icon.tsx";
+import { dayName, type Filter, filter, fits, foundLines, SPORT_ICONS } from "./listing.ts";
 
-/** Days and competitions with their counts: a column next to the list, or one row above it. */
-export function Filters() {
-  if (!offer.isLoaded.value) return <div class="side day-filters" />;
+export function SideFilters() {
   const words = strings.day;
-  const competitions = byCompetition(foundLines.value);
+  const row = (key: string, wanted: Filter, children: ComponentChildren, kind?: string) => (
+    <FilterButton key={key} wanted={wanted} kind={kind}>
+      {children} <small>{countOf(wanted)}</small>
+    </FilterButton>
+  );
+  const days = daysOf(foundLines.value);
   return (
-    <nav class="side day-filters" aria-label={words.filters}>
-      <Choices
-        label={words.when}
-        chosen={chosenDay}
-        nameOf={dayName}
-        groups={groupBy(foundLines.value, (line) => line.day)}
-      />
-      <Choices label={words.competition} chosen={chosenCompetition} nameOf={String} groups={competitions} />
+    <nav class="side" aria-label={words.filters}>
+      {row("all", {}, [<Icon key="icon" name="pitch" />, words.all])}
+      {row("live", { when: "live" }, [<Icon key="icon" name="live" />, words.live], "is-live")}
+      {row("over", { when: "over" }, [<Icon key="icon" name="flag" />, words.results])}
+      {days.length > 1 && days.map((when) => row(String(when), { when }, [<Icon key="icon" name="day" />, dayName(when)]))}
+      <hr />
+      {bySize(foundLines.value, (line) => line.sport).flatMap(([sport, lines]) => [
+        row(sport, { sport }, [<Icon key="icon" name={SPORT_ICONS[sport]} />, words.sports[sport]]),
+        ...bySize(lines, (line) => line.competition).map(([competition]) =>
+          row(`${sport} ${competition}`, { sport, competition }, <span class="cut">{competition}</span>, "under"),
+        ),
+      ])}
+    </nav>
+  );
+}
+
+export function FilterRow({ isReady }: { isReady: boolean }) {
+  const words = strings.day;
+  if (!isReady) return <div class="sports" />;
+  const { when, competition = "" } = filter.value;
+  const competitions = bySize(foundLines.value, (line) => line.competition);
+  return (
+    <nav class="sports" aria-label={words.filters}>
+      <select
+        aria-label={words.when}
+        value={typeof when === "number" ? when : ""}
+        onChange={({ currentTarget }) => choose({ when: Number(currentTarget.value) || undefined })}
+      >
+        <option value="">{words.all}</option>
+        {daysOf(foundLines.value).map((day) => (
+          <option key={day} value={day}>
+            {dayName(day)}
+          </option>
+        ))}
+      </select>
+      <FilterButton wanted={{ when: "live" }}>
+        <i class="dot" />
+        {words.live} {countOf({ when: "live" })}
+      </FilterButton>
+      {bySize(foundLines.value, (line) => line.sport).map(([sport]) => (
+        <FilterButton key={sport} wanted={{ sport }}>
+          <Icon name={SPORT_ICONS[sport]} />
+          {words.sports[sport]}
+        </FilterButton>
+      ))}
+      <FilterButton wanted={{ when: "over" }}>
+        <Icon name="flag" />
+        {words.results}
+      </FilterButton>
       <select
         aria-label={words.competition}
-        value={chosenCompetition.value ?? ""}
-        onChange={(event) => choose(chosenCompetition, event.currentTarget.value || null)}
+        value={competition}
+        onChange={({ currentTarget }) => choose({ when, competition: currentTarget.value || undefined })}
       >
-        <option value="">{chosenCompetition.value === null ? words.competition : words.all}</option>
+        <option value="">{competition === "" ? words.competition : words.all}</option>
         {competitions.map(([name]) => (
           <option key={name} value={name}>
             {name}
@@ -34,30 +79,39 @@ export function Filters() {
   );
 }
 
-function Choices<Key extends string | number>(props: {
-  label: string;
-  chosen: Signal<Key | null>;
-  groups: readonly [Key, Line[]][];
-  nameOf: (key: Key) => string;
-}) {
+/** A time and a sport can be chosen together. A second press takes a choice back. */
+function FilterButton(props: { wanted: Filter; kind?: string | undefined; children: ComponentChildren }) {
+  const { wanted } = props;
+  const { when, sport, competition } = filter.value;
+  const isChosen = wanted.sport
+    ? sport === wanted.sport && competition === wanted.competition
+    : when === wanted.when && (when !== undefined || (sport ?? competition) === undefined);
+  const others = wanted.sport ? { when } : wanted.when === undefined ? {} : { sport, competition };
   return (
-    <div role="group" aria-label={props.label}>
-      <p aria-hidden="true">{props.label}</p>
-      {[[null, foundLines.value] as const, ...props.groups].map(([key, lines]) => (
-        <button
-          key={key ?? ""}
-          type="button"
-          aria-pressed={props.chosen.value === key}
-          onClick={() => choose(props.chosen, key)}
-        >
-          {key === null ? strings.day.all : props.nameOf(key)} <small>{lines.length}</small>
-        </button>
-      ))}
-    </div>
+    <button
+      type="button"
+      class={props.kind}
+      aria-pressed={isChosen}
+      onClick={() => choose(isChosen ? others : { ...others, ...wanted })}
+    >
+      {props.children}
+    </button>
   );
 }
 
-function choose<Key>(chosen: Signal<Key>, key: Key): void {
-  chosen.value = key;
+function countOf(wanted: Filter): number {
+  return foundLines.value.filter((line) => fits(line, wanted)).length;
+}
+
+function daysOf(lines: readonly Line[]): number[] {
+  return [...new Set(lines.map((line) => line.day))].sort((a, b) => a - b);
+}
+
+function bySize<Key>(lines: readonly Line[], keyOf: (line: Line) => Key): [Key, Line[]][] {
+  return groupBy(lines, keyOf).sort(([, a], [, b]) => b.length - a.length);
+}
+
+function choose(wanted: Filter): void {
+  filter.value = wanted;
   scrollTo(0, 0);
 }

@@ -1,72 +1,126 @@
 import { games, preferences } from "../../client.ts";
 import { marketName } from "../../format/market-names.ts";
-import { ANY_TIME, type Line } from "../../format/match-day.ts";
 import { formatOdds } from "../../format/odds.ts";
+import { type Fixture, sidesOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
+import type { ScoreChange } from "../../stores/fixtures.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeGroup, statusText } from "../betting/outcome-group.tsx";
-import { Crest } from "../look/crest.tsx";
+import { Icon } from "../look/icon.tsx";
+import { Clock, Score, Team, useGoal } from "./match-parts.tsx";
+import { boardColours, endText, Scoreboard } from "./scoreboard.tsx";
 
 const PRICES_MAX = 3;
 
-export function MatchLine({ line }: { line: Line }) {
-  const [home, away] = line.sides;
-  const game = games.peek(line.gameId);
-  // Prices of a first half, or of places, must not pass for those of the result.
-  const isUnusual = game?.fixtureId !== undefined && game.outcomes.length <= PRICES_MAX && !hasColumns(game);
+export function MatchLine({ fixture }: { fixture: Fixture }) {
+  const goal = useGoal(fixture.id);
+  const [gameId = 0, ...others] = fixture.gameIds;
+  const path = `/matches/${fixture.id}`;
   return (
-    <li class="match-line" data-testid={`game-${line.gameId}`}>
-      <a href={line.path}>
-        <time>{line.at === ANY_TIME ? "" : formatTimeOfDay(line.at)}</time>{" "}
-        <span class="match-sides">
-          <span>
-            <Crest name={home ?? ""} />
-            {home}
-          </span>
-          {away !== undefined && (
-            <span>
-              <span class="wide-only"> – </span>
-              {away}
-            </span>
+    <li class="match-line" data-testid={`game-${gameId}`}>
+      {sidesOf(fixture) && fixture.name === fixture.participants.join(" – ") ? (
+        <a href={path}>
+          <Clock fixture={fixture} /> <Team fixture={fixture} side={0} /> <Score fixture={fixture} goal={goal} />{" "}
+          <Team fixture={fixture} side={1} />{" "}
+          {others.length > 0 && stageOf(fixture, 0) !== "over" && (
+            <small class="more">
+              +{others.length}
+              <span class="visually-hidden"> {strings.day.markets(others.length)}</span>
+              <Icon name="right" />
+            </small>
           )}
-          {isUnusual && <small> {marketName(game)}</small>}
-        </span>{" "}
-        {line.moreMarkets > 0 && (
-          <small>
-            +{line.moreMarkets}
-            <span class="wide-only"> {strings.day.markets(line.moreMarkets)}</span>
-          </small>
-        )}
-      </a>
-      <Prices gameId={line.gameId} path={line.path} />
+        </a>
+      ) : (
+        <a class="race-line" href={path}>
+          <Clock fixture={fixture} /> <span class="cut">{fixture.name}</span>
+        </a>
+      )}
+      <MainPrices fixture={fixture} goal={goal} layout="columns" />
     </li>
   );
 }
 
-/** Whether the columns Home, Draw and Away name the game's prices. */
-export function hasColumns(game: LiveGame | undefined): boolean {
-  return game?.type === "1x2" && game.period === undefined;
-}
-
-/** Only this part is drawn again when a price moves. */
-function Prices({ gameId, path }: { gameId: number; path: string }) {
+/** The line of a game without a fixture. */
+export function GameLine({ gameId }: { gameId: number }) {
   const game = games.find(gameId)?.value;
   if (!game) return null;
+  const at = game.startsAt ?? game.closesAt;
+  return (
+    <li class="match-line" data-testid={`game-${gameId}`}>
+      <a class="race-line" href={`/games/${gameId}`}>
+        <time class="clock">{at && formatTimeOfDay(Date.parse(at))}</time> <span class="cut">{game.question}</span>
+      </a>
+      <Prices game={game} path={`/games/${gameId}`} layout="stacked" />
+    </li>
+  );
+}
+
+/** A live match as a scoreboard, above the list. */
+export function FeaturedMatch({ fixture }: { fixture: Fixture }) {
+  const goal = useGoal(fixture.id);
+  return (
+    <li data-testid={`game-${fixture.gameIds[0]}`}>
+      <a class="board" href={`/matches/${fixture.id}`} style={boardColours(fixture)}>
+        <span class="board-top">
+          <span class="cut">{fixture.competition}</span>
+        </span>
+        <Scoreboard fixture={fixture} goal={goal} />
+      </a>
+      <MainPrices fixture={fixture} goal={goal} layout="signs" />
+    </li>
+  );
+}
+
+/** The names above the prices of a list: Home, Draw and Away, if these name the game's outcomes. */
+export function columnsOf(game: LiveGame | undefined): readonly string[] {
+  return game?.type === "1x2" && game.period === undefined ? strings.day.columns : [];
+}
+
+/** Only this part is drawn again when a price moves. Whatever it shows takes the same room. */
+function MainPrices(props: { fixture: Fixture; goal: ScoreChange | undefined; layout: "columns" | "signs" }) {
+  const { fixture, goal } = props;
+  const game = games.find(fixture.gameIds[0] ?? 0)?.value;
+  const stage = stageOf(fixture, 0);
+  if (stage === "over" || stage === "off") return <p class="no-prices">{afterText(fixture)}</p>;
+  if (!game) return null;
+  if (goal && game.status === "suspended")
+    return (
+      <p class="no-prices goal">
+        <Icon name={goal.isTakenBack ? "undo" : "ball"} />
+        <b>{goal.isTakenBack ? strings.match.noGoal : strings.match.goal}</b>{" "}
+        <span class="cut">{fixture.participants[goal.side]}</span>
+      </p>
+    );
+  const layout = columnsOf(game).length > 0 ? props.layout : "stacked";
+  return <Prices game={game} path={`/matches/${fixture.id}`} layout={layout} />;
+}
+
+function afterText(fixture: Fixture): string {
+  const { facts, live, participants } = fixture;
+  const halfTime = facts?.halfTime ?? live?.halfTime;
+  const [winner = 0] = facts?.order?.[0] ?? [];
+  const detail = halfTime ? `${strings.match.halfTimeShort} ${halfTime.join("–")}` : participants[winner - 1];
+  return detail === undefined ? endText(fixture) : `${endText(fixture)} · ${detail}`;
+}
+
+function Prices(props: { game: LiveGame; path: string; layout: "columns" | "signs" | "stacked" }) {
+  const { game } = props;
   if (game.status !== "open")
     return (
-      <p class="no-prices stopped">
+      <p class={game.status === "suspended" ? "no-prices stopped" : "no-prices"}>
+        {game.status === "suspended" && <Icon name="pause" />}
         <span>{statusText(game)}</span>
       </p>
     );
-  if (game.outcomes.length <= PRICES_MAX)
-    return <OutcomeGroup game={game} layout={hasColumns(game) ? "columns" : "stacked"} />;
+  // Prices of a first half, or of places, must not pass for those of the result.
+  const isUnusual = game.period === "firstHalf" || (game.places ?? 1) > 1;
+  if (game.outcomes.length <= PRICES_MAX && !isUnusual) return <OutcomeGroup game={game} layout={props.layout} />;
   const odds = game.outcomes.flatMap((outcome) => outcome.odds ?? []);
+  const from = () => strings.day.pricesFrom(odds.length, formatOdds(Math.min(...odds), preferences.oddsFormat.value));
   return (
-    <a class="no-prices" href={path}>
-      {odds.length === 0
-        ? strings.outcome.notOffered
-        : strings.day.pricesFrom(odds.length, formatOdds(Math.min(...odds), preferences.oddsFormat.value))}
+    <a class="no-prices" href={props.path}>
+      <span>{isUnusual ? marketName(game) : odds.length === 0 ? strings.outcome.notOffered : from()}</span>
     </a>
   );
 }

@@ -5,7 +5,7 @@ import { readPages } from "../../api/read-pages.ts";
 import { book, commands, fixtures, serverClock } from "../../client.ts";
 import { startOfDay } from "../../format/time.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { useThrottled } from "../staff/use-throttled.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
 import { hasResult, hasStarted } from "./match-state.tsx";
 
 export const VIEWS = ["today", "ahead", "toSettle"] as const;

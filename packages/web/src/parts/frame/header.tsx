@@ -1,12 +1,15 @@
-import { account, session } from "../../client.ts";
+import { account, offer, session } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
 import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
+import { FilterRow } from "../day/filters.tsx";
 import { search, searchFor } from "../day/listing.ts";
+import { Icon } from "../look/icon.tsx";
 import { Brand } from "./brand.tsx";
 import { ConnectionNotice } from "./connection-notice.tsx";
 import { Navigation } from "./navigation.tsx";
+import { isWide } from "./screen-width.ts";
 
 export function Header() {
   const who = session.state.value.type;
@@ -18,17 +21,28 @@ export function Header() {
         <Navigation />
         <div class="top-middle">
           <ConnectionNotice />
-          {!path.startsWith("/admin") && <SearchField />}
+          {!path.startsWith("/admin") && (
+            <div class="search">
+              <Icon name="search" />
+              <SearchField />
+            </div>
+          )}
         </div>
         <div class="top-user">
           {who === "user" && <BalanceLink />}
           {who === "guest" && path !== "/login" && (
-            <a class="tab" href="/login">
-              {strings.nav.signIn}
-            </a>
+            <>
+              <a class="button sign-in" href="/login">
+                {strings.nav.signIn}
+              </a>
+              <a class="button join" href="/login">
+                {strings.nav.join}
+              </a>
+            </>
           )}
         </div>
       </div>
+      {path === "/" && !isWide.value && <FilterRow isReady={offer.isLoaded.value} />}
     </header>
   );
 }
@@ -61,8 +75,12 @@ function SearchField() {
 function BalanceLink() {
   const money = account.money.value;
   return (
-    <a class="tab balance" href="/account">
-      <span class="wide-only">{strings.account.title}</span>
+    <a class="button balance" href="/account">
+      <Icon name="user" />
+      <span class="visually-hidden">{strings.account.title}</span>
+      <span class="wide-only cut" translate={false}>
+        {session.user.value?.username}
+      </span>
       <output data-testid="balance">{money ? formatMoney(money.balance) : "…"}</output>
     </a>
   );

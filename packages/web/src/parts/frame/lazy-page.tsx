@@ -3,44 +3,59 @@ import { useEffect, useState } from "preact/hooks";
 import { strings } from "../../strings.ts";
 
 /**
- * A page that is loaded when it is first opened, to keep the first load small.
+ * A part that is loaded when it is first shown, to keep the first load small.
  *
- * @param load imports the page; asked again after a failure, so that a lost connection costs a press and no reload
+ * @param load imports the part
+ * @param isQuiet nothing is shown while it loads
  */
 export function lazyPage<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
+  isQuiet = false,
 ): ComponentType<Props> {
   let Loaded: ComponentType<Props> | undefined;
   return function LazyPage(props: Props) {
     const [state, setState] = useState<"loading" | "here" | "failed">(Loaded ? "here" : "loading");
     useEffect(() => {
-      if (state !== "loading") return undefined;
-      let isUnmounted = false;
+      if (Loaded) return;
       const fetchPage = async (): Promise<void> => {
         try {
           Loaded = await load();
-          if (!isUnmounted) setState("here");
+          setState("here");
         } catch (cause) {
           console.warn("a page could not be loaded", cause);
-          if (!isUnmounted) setState("failed");
+          setState("failed");
+          await reloadIf((page) => !page.includes(ownScript()));
         }
       };
       void fetchPage();
-      return () => {
-        isUnmounted = true;
-      };
-    }, [state]);
+    }, []);
     if (Loaded) return <Loaded {...props} />;
-    if (state !== "failed") return <p class="quiet">{strings.loading}</p>;
+    if (state !== "failed") return isQuiet ? null : <p class="empty">{strings.loading}</p>;
     return (
-      <section class="page narrow">
+      <section class="empty">
         <p class="trouble" role="alert">
           {strings.notLoaded}
         </p>
-        <button type="button" class="button" onClick={() => setState("loading")}>
+        <button type="button" class="button" onClick={() => void reloadIf(() => true)}>
           {strings.tryAgain}
         </button>
       </section>
     );
   };
+}
+
+/**
+ * After an upgrade the old parts are gone, and a browser remembers a failed import. Only a new load mends either. The
+ * slip and its orders survive it. Without a connection the page stays, because a reload would take it away.
+ *
+ * @param isWanted gets the text of the page that the server has now
+ */
+async function reloadIf(isWanted: (page: string) => boolean): Promise<void> {
+  const answer = await fetch("/", { cache: "no-store" }).catch(() => undefined);
+  if (answer?.ok && isWanted(await answer.text().catch(ownScript))) location.reload();
+}
+
+/** The name of the page's script changes with each build. */
+function ownScript(): string {
+  return document.querySelector("script[type=module]")?.getAttribute("src") ?? "";
 }

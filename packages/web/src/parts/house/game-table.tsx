@@ -9,7 +9,7 @@ import { Segmented } from "../controls/segmented.tsx";
 import { StatusBadge } from "../controls/status-badge.tsx";
 import { Table } from "../controls/table.tsx";
 import { Paged } from "../staff/paged.tsx";
-import { useThrottled } from "../staff/use-throttled.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
 import { GameActions } from "./game-actions.tsx";
 import { useExposure } from "./use-exposure.ts";
 

@@ -9,7 +9,7 @@ import { Bars } from "../charts/bars.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { Panel } from "../staff/panel.tsx";
 import { Trouble } from "../staff/trouble.tsx";
-import { useThrottled } from "../staff/use-throttled.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
 
 interface Risk {
   readonly name: string;

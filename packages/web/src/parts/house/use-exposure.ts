@@ -1,7 +1,7 @@
 import { commands } from "../../client.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { useAnswer } from "../controls/use-answer.ts";
-import { useThrottled } from "../staff/use-throttled.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
 
 /** A game's exposure. It is read again when the game changes, at most once in `everyMs`. */
 export function useExposure({ id, version }: LiveGame, everyMs: number) {

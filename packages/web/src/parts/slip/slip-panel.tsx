@@ -1,74 +1,98 @@
-import type { AcceptPolicy } from "@quorumbook/client";
 import { useEffect } from "preact/hooks";
-import { bets, preferences, session, slip } from "../../client.ts";
+import { bets, session, slip } from "../../client.ts";
+import { outcomeName } from "../../format/market-names.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
-import { Choice } from "../controls/choice.tsx";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { lazyPage } from "../frame/lazy-page.tsx";
+import { isNarrow } from "../frame/screen-width.ts";
+import { Icon } from "../look/icon.tsx";
+import { checkedPicks } from "./checked-picks.ts";
 import { PriceAnnouncer } from "./price-announcer.tsx";
 import { SlipForm } from "./slip-form.tsx";
-import { leaveSlip, SLIP_ID, type SlipTab, showSlip, slipTab } from "./slip-view.ts";
+import { leaveSlip, SLIP_ID, showSlip, slipTab } from "./slip-view.ts";
 
-const MyBets = lazyPage(async () => (await import("../betting/my-bets.tsx")).MyBets);
+const OpenBets = lazyPage(async () => (await import("../bets/bet-lists.tsx")).OpenBets);
 
-/** The slip and "My bets": next to the matches, or a sheet below them that leaves the list usable. */
+/** The slip: next to the matches with the open bets, or a sheet below them. */
 export function SlipPanel() {
   const words = strings.slip;
-  const count = slip.entries.value.length;
-  const tab = slipTab.value;
-  const panel = useKeptFocus<HTMLElement>(String(count));
+  const entries = slip.entries.value;
+  const hasBets = session.user.value !== null && !isNarrow.value;
+  const showsBets = hasBets && slipTab.value === "bets";
+  const isOpen = router.isSheetOpen.value;
+  const panel = useKeptFocus<HTMLElement>(
+    `${entries.map(({ state }) => state.type).join()} ${checkedPicks.value.some(({ movedTo }) => movedTo)}`,
+  );
   useEffect(() => {
-    if (slip.entries.peek().length === 0 && slipTab.peek() === "slip") router.closeSheet();
-  }, [count]);
+    if (entries.length === 0) router.closeSheet();
+  }, [entries.length]);
   return (
     <>
-      <aside
+      {isNarrow.value && isOpen && entries.length > 1 && <div class="scrim" onClick={leaveSlip} />}
+      <section
         ref={panel}
         id={SLIP_ID}
         tabIndex={-1}
-        class={router.isSheetOpen.value ? "slip open" : "slip"}
+        class={isOpen ? "card slip open" : "card slip"}
         aria-label={words.title}
         data-testid="slip"
         onKeyDown={(event) => event.key === "Escape" && leaveSlip()}
       >
-        <div class="slip-head">
-          {(["slip", "bets"] as const).map((one) => (
-            <button
-              key={one}
-              type="button"
-              class="tab"
-              aria-pressed={one === tab}
-              onClick={() => showSlip(one)}
-            >
-              {tabName(one)}
+        <div class="tabs slip-head">
+          <button type="button" aria-pressed={!showsBets} onClick={showSlip}>
+            {words.title} <PickCount />
+          </button>
+          {hasBets && (
+            <button type="button" aria-pressed={showsBets} onClick={() => (slipTab.value = "bets")}>
+              {strings.bets.open} <small>{bets.all.value.filter(({ status }) => status === "open").length}</small>
             </button>
-          ))}
-          {tab === "slip" && (
-            <Choice<AcceptPolicy> label={words.policy} names={words.policies} chosen={preferences.accept} />
           )}
-          <button type="button" class="tab sheet-only" onClick={leaveSlip}>
-            {words.hide}
+          {entries.length > 1 && !showsBets && (
+            <button type="button" class="link" onClick={() => slip.removeAll()}>
+              {words.clear}
+            </button>
+          )}
+          <button type="button" class="icon-button sheet-only" aria-label={words.hide} onClick={leaveSlip}>
+            <Icon name="down" />
           </button>
         </div>
-        {tab === "slip" && (count === 0 ? <p class="empty">{words.empty}</p> : <SlipForm />)}
-        {tab === "bets" &&
-          (session.user.value ? (
-            <MyBets />
-          ) : (
-            <p class="empty">
-              <a href="/login">{strings.bets.signIn}</a>
-            </p>
-          ))}
-      </aside>
-      {/* Outside the sheet, which is hidden from screen readers while it is closed. */}
+        {showsBets && (
+          <div class="slip-rows">
+            <OpenBets />
+          </div>
+        )}
+        {!showsBets && entries.length > 0 && <SlipForm />}
+        {!showsBets && entries.length === 0 && (
+          <p class="empty">
+            <Icon name="slip" />
+            {words.empty}
+          </p>
+        )}
+      </section>
+      {isNarrow.value && !isOpen && <FoldedSlip />}
+      {/* This stands outside the sheet, which is hidden from screen readers while it is closed. */}
       <PriceAnnouncer />
     </>
   );
 }
 
-export function tabName(tab: SlipTab): string {
-  const count =
-    tab === "slip" ? slip.selected.value.size : bets.all.value.filter((bet) => bet.status === "open").length;
-  return count === 0 ? strings[tab].title : `${strings[tab].title} ${count}`;
+export function PickCount() {
+  const count = slip.selected.value.size;
+  return count === 0 ? null : <span class="count">{count}</span>;
+}
+
+function FoldedSlip() {
+  const picks = checkedPicks.value;
+  if (picks.length === 0) return null;
+  return (
+    <button type="button" class="peek" data-testid="folded-slip" onClick={showSlip}>
+      <Icon name="slip" />
+      <span>
+        <b>{strings.slip.onSlip(picks.length)}</b>{" "}
+        <small class="cut">{picks.map(({ game, outcome }) => outcomeName(game, outcome.label)).join(" · ")}</small>
+      </span>
+      <Icon name="up" />
+    </button>
+  );
 }

@@ -1,53 +1,76 @@
-import { games, offer, preferences, refreshes, serverClock, slip } from "../../client.ts";
-import { gameName, outcomeName } from "../../format/market-names.ts";
-import { formatMoney } from "../../format/money.ts";
+import { fixtures, games, offer, preferences, refreshes, slip } from "../../client.ts";
+import { marketName, matchName, outcomeName, pickName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { type EntryState, entryId, isInFlight, type SlipEntry } from "../../stores/slip.ts";
+import { type Fixture, sidesOf, stageOf } from "../../format/play.ts";
+import { entryId, isInFlight, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
-import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { useReading } from "../controls/use-reading.ts";
+import { liveText } from "../day/match-parts.tsx";
+import { Crest } from "../look/crest.tsx";
+import { Icon } from "../look/icon.tsx";
 import type { CheckedPick } from "./checked-picks.ts";
-import { StakeField } from "./stake-field.tsx";
+import { SlipAnswer } from "./slip-answer.tsx";
 
-/** @param pick absent once the entry was sent */
-export function SlipRow({ entry, pick }: { entry: SlipEntry; pick: CheckedPick | undefined }) {
+interface RowProps {
+  readonly entry: SlipEntry;
+  /** Absent once the entry was sent. */
+  readonly pick: CheckedPick | undefined;
+  /** The pick is one of several of a match, which have one price together. */
+  readonly isPart?: boolean;
+}
+
+export function SlipRow({ entry, pick, isPart = false }: RowProps) {
   const { state } = entry;
-  const box = useKeptFocus<HTMLLIElement>(`${state.type} ${pick?.movedTo}`);
   useReading(() => readGameOf(entry), []);
   const game = games.find(entry.gameId)?.value;
-  const outcome = game?.outcomes.find(({ key }) => key === entry.outcome);
-  const label = game && outcome ? outcomeName(game, outcome.label) : strings.loading;
+  const fixture = fixtures.find(game?.fixtureId ?? 0);
+  const { label } = game?.outcomes.find(({ key }) => key === entry.outcome) ?? {};
+  const name = game && label !== undefined ? (isPart ? outcomeName : pickName)(game, label) : strings.loading;
   const odds = state.type === "placed" ? state.bet.odds : (pick?.odds ?? entry.odds);
+  const format = preferences.oddsFormat.value;
   return (
-    <li
-      ref={box}
-      tabIndex={-1}
-      class="slip-row"
-      data-testid={`slip-${entryId(entry)}`}
-      data-state={state.type}
-    >
-      <div class="slip-row-head">
-        <strong>{label}</strong>
+    <li data-testid={`slip-${entryId(entry)}`} data-state={state.type}>
+      <div class={isPart ? "slip-row part" : "slip-row"}>
+        {!isPart && <Mark fixture={fixture} label={label ?? ""} />}
+        <p>
+          <b class="cut">{name}</b>{" "}
+          <small class="cut">
+            {pick?.closed ? <span class="caution">{pick.closed} · </span> : !isPart && <LiveNote fixture={fixture} />}
+            {game && (isPart ? marketName(game) : matchName(game))}
+          </small>
+        </p>
         <span class="odds" translate={false}>
-          {formatOdds(odds, preferences.oddsFormat.value)}
+          {!isPart && pick?.movedTo && <s>{formatOdds(entry.odds, format)} </s>}
+          {!isPart && formatOdds(pick?.movedTo ?? odds, format)}
         </span>
         <button
           type="button"
           class="icon-button"
           disabled={isInFlight(entry)}
-          aria-label={strings.slip.remove(label)}
+          aria-label={strings.slip.remove(name)}
           onClick={() => slip.remove(entryId(entry))}
         >
-          ×
+          <Icon name="close" />
         </button>
       </div>
-      <p class="hint">{game && gameName(game)}</p>
-      {pick && <StakeField pick={pick} label={label} />}
-      <div class="slip-progress" role="status">
-        <Progress state={state} />
-      </div>
+      <SlipAnswer state={state} />
     </li>
   );
+}
+
+function LiveNote({ fixture }: { fixture: Fixture | undefined }) {
+  if (!fixture?.live || stageOf(fixture, 0) !== "live") return null;
+  return (
+    <>
+      <span class="at">{`${liveText(fixture)} ${fixture.live.score.join("–")}`}</span> ·{" "}
+    </>
+  );
+}
+
+function Mark({ fixture, label }: { fixture: Fixture | undefined; label: string }) {
+  const position = fixture?.participants.indexOf(label) ?? -1;
+  if (!fixture || position < 0) return <Icon name={label === "Draw" ? "equal" : fixture ? "ball" : "cup"} />;
+  return <Crest name={label} number={sidesOf(fixture) ? undefined : (fixture.numbers?.[position] ?? position + 1)} />;
 }
 
 /** A pick from before a reload may be on a game that the page has not read. */
@@ -56,45 +79,4 @@ async function readGameOf(entry: SlipEntry): Promise<boolean> {
   const answer = await offer.readGame(entry.gameId);
   if (!answer.ok && answer.problem.code === "game_not_found") slip.remove(entryId(entry));
   return answer.ok;
-}
-
-function Progress({ state }: { state: EntryState }) {
-  const words = strings.slip;
-  switch (state.type) {
-    case "placing":
-    case "checking":
-    case "unknown":
-      return <p>{words[state.type]}</p>;
-    case "waiting":
-      return (
-        <p class="slip-waiting">
-          {/* Screen readers hear the sentence once, and not each second. */}
-          <b aria-hidden="true" data-testid="countdown">
-            {Math.max(1, Math.round((state.decideAt - serverClock.exact()) / 1000))}
-          </b>
-          {words.waiting}
-        </p>
-      );
-    case "placed": {
-      const { id, stake, odds, potentialPayout } = state.bet;
-      return (
-        <>
-          <strong class="gain">✓ {words.placed(id)}</strong>
-          <p>
-            {words.placedReturns(
-              formatMoney(stake),
-              formatOdds(odds, preferences.oddsFormat.value),
-              formatMoney(potentialPayout),
-            )}
-          </p>
-        </>
-      );
-    }
-    case "editing":
-    case "moved":
-    case "refused":
-      return null;
-    default:
-      return state satisfies never;
-  }
 }

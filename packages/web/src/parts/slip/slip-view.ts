@@ -1,28 +1,33 @@
 // Which half of the slip is shown, and where the focus goes. On narrow screens the slip is a sheet that "Back" closes.
 import { signal } from "@preact/signals";
+import { slip } from "../../client.ts";
 import { router } from "../../routing.ts";
+import { isNarrow } from "../frame/screen-width.ts";
 
-export type SlipTab = "slip" | "bets";
-
-export const slipTab = signal<SlipTab>("slip");
+export const slipTab = signal<"slip" | "bets">("slip");
 export const SLIP_ID = "slip";
 
-/** The same width as in the style sheets. */
-const narrow = matchMedia("(max-width: 860px)");
 let cameFrom: Element | null = null;
 
-export function showSlip(tab: SlipTab, opensSheet = true): void {
-  slipTab.value = tab;
+export function showSlip(): void {
+  slipTab.value = "slip";
   if (!document.activeElement?.closest(`#${SLIP_ID}`)) cameFrom = document.activeElement;
-  if (opensSheet && narrow.matches) router.openSheet();
+  if (isNarrow.peek()) router.openSheet();
 }
 
-/** Puts the focus on the newest stake, as soon as it is drawn and before the next key. */
+/** The first pick opens the sheet. The second folds it to a bar, which frees the list for more. */
+export function afterPick(): void {
+  slipTab.value = "slip";
+  if (slip.picks.peek().length === 1) showSlip();
+  else router.closeSheet();
+}
+
+/** Puts the focus on the stake, as soon as it is drawn and before the next key. */
 export function focusStake(): void {
-  showSlip("slip");
+  showSlip();
   queueMicrotask(() => {
     const panel = document.getElementById(SLIP_ID);
-    (panel?.querySelector("input") ?? panel)?.focus();
+    (panel?.querySelector<HTMLElement>(".stake input") ?? panel)?.focus();
   });
 }
 

@@ -23,7 +23,7 @@ export function OddsHistory({ gameId }: { gameId: number }) {
   const drawn = favouritesOf(points, LINES_MAX);
   const [first] = points;
   return (
-    <div ref={box} class="chances" data-testid="odds-history">
+    <div ref={box} class="panel chances" data-testid="odds-history">
       <p class="quiet">
         {first && points.length > 1
           ? strings.game.history(formatTime(first.at))

@@ -1,0 +1,60 @@
+// Where a match stands: its stage, its score and its minute.
+import type { Fixture as Released } from "@quorumbook/client";
+
+export type Sport = "football" | "basketball" | "americanFootball" | "iceHockey" | "tennis" | "racing" | "other";
+export interface Live {
+  readonly phase: "firstHalf" | "halfTime" | "secondHalf" | "ended" | "playing" | "break";
+  readonly minute?: number;
+  readonly score: readonly number[];
+  readonly halfTime?: readonly number[];
+  readonly at: string;
+}
+export type Fixture = Released & {
+  readonly sport?: Sport;
+  readonly live?: Live;
+  readonly goals?: readonly { readonly side: number; readonly minute: number }[];
+  readonly numbers?: readonly number[];
+};
+
+/** A match is `off` when it was postponed or abandoned. */
+export type Stage = "live" | "later" | "over" | "off";
+
+export const FULL_TIME = 90;
+const HALF_TIME = 45;
+const MINUTE_MS = 60_000;
+
+export function stageOf({ state, live, startsAt }: Fixture, now: number): Stage {
+  if (state === "abandoned" || state === "postponed") return "off";
+  if (state === "final" || live?.phase === "ended") return "over";
+  return live || state === "halfTime" || Date.parse(startsAt) <= now ? "live" : "later";
+}
+
+export function sportOf({ sport, participants }: Fixture): Sport {
+  return sport ?? (participants.length === 2 ? "football" : "other");
+}
+
+/** Home and away; nothing for a race, or for a fixture with a name of its own. */
+export function sidesOf({ participants }: Fixture): readonly [string, string] | undefined {
+  const [home = "", away = ""] = participants;
+  return participants.length === 2 ? [home, away] : undefined;
+}
+
+/** A match that nobody reports has no score: the page must not guess 0–0. */
+export function scoreOf({ facts, live }: Fixture): readonly number[] | undefined {
+  return facts?.state === "final" ? facts.score : live?.score;
+}
+
+/** The minute of play. In a half it runs on from the last report. */
+export function minuteOf({ phase, minute, at }: Live, now: number): number | undefined {
+  if (phase === "halfTime") return HALF_TIME;
+  if (minute === undefined || (phase !== "firstHalf" && phase !== "secondHalf")) return minute;
+  return minute + Math.max(0, Math.floor((now - Date.parse(at)) / MINUTE_MS));
+}
+
+/** `67′`, or `45+′` in added time. */
+export function minuteText(live: Live, now: number): string | undefined {
+  const minute = minuteOf(live, now);
+  if (minute === undefined) return undefined;
+  const end = { firstHalf: HALF_TIME, secondHalf: FULL_TIME }[live.phase as string] ?? minute;
+  return minute > end ? `${end}+′` : `${minute}′`;
+}

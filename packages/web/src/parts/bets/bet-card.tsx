@@ -1,0 +1,144 @@
+import type { BetStatus } from "@quorumbook/client";
+import { preferences } from "../../client.ts";
+import { type BetFate, fateOf } from "../../format/bet-fate.ts";
+import { formatList } from "../../format/list.ts";
+import { outcomeName, pathOf } from "../../format/market-names.ts";
+import { formatMoney } from "../../format/money.ts";
+import { formatOdds } from "../../format/odds.ts";
+import { type Fixture, scoreOf, sidesOf } from "../../format/play.ts";
+import { afterDeduction } from "../../format/potential-return.ts";
+import { formatTime } from "../../format/time.ts";
+import type { BetRecord } from "../../stores/bets.ts";
+import type { LiveGame } from "../../stores/games.ts";
+import { strings } from "../../strings.ts";
+import { Icon } from "../look/icon.tsx";
+import { BetCashOut } from "./cash-out.tsx";
+import { Leg, namesOf } from "./leg.tsx";
+import { useMarket } from "./use-market.ts";
+import { useReceipt } from "./use-receipt.tsx";
+
+/** A single bet, and what happened to its money. */
+export function BetCard({ bet }: { bet: BetRecord }) {
+  const words = strings.bets;
+  const { game, fixture } = useMarket(bet.gameId);
+  const { name, match } = namesOf(bet, game);
+  const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label ?? bet.label;
+  const { links, verdict } = useReceipt(bet, { question: game?.question ?? bet.question, label });
+  const { status, payout } = bet;
+  return (
+    <li class={`card panel bet-card ${status}`} data-testid={`bet-${bet.id}`} data-status={status}>
+      {status === "open" ? (
+        <>
+          <div class="spread">
+            <h3>{words.single}</h3>
+            {links}
+          </div>
+          <ul>
+            <Leg pick={bet} odds={bet.odds} />
+          </ul>
+          <BetNotes bet={bet} game={game} />
+          <div class="spread wraps bet-foot">
+            <p class="bet-sum">
+              {termsText(bet)} <br />
+              {words.returns} <b>{formatMoney(afterDeduction(bet))}</b>
+            </p>
+            <BetCashOut bet={bet} game={game} fixture={fixture} />
+          </div>
+        </>
+      ) : (
+        <>
+          <div class="spread">
+            <h3>{name}</h3>
+            <StatusMark status={status} />
+          </div>
+          <p class="hint">
+            <a href={pathOf(game ?? { id: bet.gameId })}>{playedText(fixture) ?? match}</a> · {termsText(bet)} ·{" "}
+            {formatTime(bet.placedAt)}
+          </p>
+          <BetNotes bet={bet} game={game} />
+          <div class="spread wraps">
+            <Paid stake={bet.stake} payout={payout ?? 0} />
+            {links}
+          </div>
+        </>
+      )}
+      {verdict}
+    </li>
+  );
+}
+
+/** `10.00 at 1.62` */
+export function termsText({ stake, odds }: { stake: number; odds: number }): string {
+  return `${formatMoney(stake)} ${strings.bets.at(formatOdds(odds, preferences.oddsFormat.value))}`;
+}
+
+export function StatusMark({ status }: { status: BetStatus }) {
+  return (
+    <span class={`badge bet-${status}`}>
+      {(status === "won" || status === "lost") && <Icon name={status === "won" ? "check" : "close"} />}
+      {strings.bets.status[status]}
+    </span>
+  );
+}
+
+/** A loss shows as plainly as a win. */
+export function Paid({ stake, payout }: { stake: number; payout: number }) {
+  const words = strings.bets;
+  const difference = formatMoney(Math.abs(payout - stake));
+  if (payout === 0)
+    return (
+      <p class="bet-sum">
+        <b class="loss">{difference}</b> {words.lostStake}
+      </p>
+    );
+  return (
+    <p class="bet-sum">
+      <b class={payout > stake ? "gain" : undefined}>{formatMoney(payout)}</b>{" "}
+      {payout === stake ? words.paidBack : words[payout > stake ? "paidMore" : "paidLess"](difference)}
+    </p>
+  );
+}
+
+/** Everything that makes a bet pay another sum than its odds say. */
+export function BetNotes({ bet, game }: { bet: BetRecord; game: LiveGame | undefined }) {
+  const words = strings.bets;
+  const fate = fateOf(bet, game);
+  const { deduction = 0, status, replaces } = bet;
+  const notes = [
+    fate && fateText(fate.type === "result" && game ? { ...fate, winner: outcomeName(game, fate.winner) } : fate),
+    deduction > 0 && (status === "open" || status === "won") && words.deduction(deduction),
+    replaces !== undefined && words.replaces(replaces),
+  ].filter(Boolean);
+  return notes.length === 0 ? null : <p class="hint fate">{notes.join(" ")}</p>;
+}
+
+/** `Liverpool 3–1 Bournemouth` */
+function playedText(fixture: Fixture | undefined): string | undefined {
+  const score = fixture?.state === "final" ? scoreOf(fixture) : undefined;
+  return fixture && score && sidesOf(fixture)?.join(` ${score.join("–")} `);
+}
+
+function fateText(fate: BetFate): string {
+  const words = strings.bets.fate;
+  switch (fate.type) {
+    case "result":
+      return words.result(fate.winner);
+    case "deadHeat":
+      return words.deadHeat(formatList(fate.winners));
+    case "withdrawn":
+      return words.withdrawn(fate.label);
+    case "share":
+      return words.share(fate.part);
+    case "replaced":
+      return words.replaced(fate.by);
+    case "halfWon":
+    case "halfLost":
+    case "waiting":
+    case "gameVoid":
+    case "push":
+    case "betVoid":
+      return words[fate.type];
+    default:
+      return fate satisfies never;
+  }
+}

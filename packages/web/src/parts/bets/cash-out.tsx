@@ -1,0 +1,129 @@
+// Sells an open bet back to the house. The button shows the amount, and a second press sells at that amount.
+import type { Answer } from "@quorumbook/client";
+import { cashOuts, commands } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import type { Fixture } from "../../format/play.ts";
+import { isPool } from "../../format/strategy.ts";
+import type { BetRecord } from "../../stores/bets.ts";
+import type { CashOutDesk, CashOutState } from "../../stores/cash-outs.ts";
+import type { LiveGame } from "../../stores/games.ts";
+import { problemText, strings } from "../../strings.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+import { useKeptFocus } from "../controls/use-kept-focus.ts";
+import { useSteady } from "../controls/use-steady.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
+import { Icon } from "../look/icon.tsx";
+import { standingOf } from "./leg.tsx";
+
+/** A user may ask for 20 prices a second, so this serves all the cards that a page shows. */
+const QUOTE_EVERY_MS = 3_000;
+
+export function BetCashOut(props: { bet: BetRecord; game: LiveGame | undefined; fixture: Fixture | undefined }) {
+  const { bet, game } = props;
+  const words = strings.cashOut;
+  const isUnderWay = cashOuts.states.value.has(bet.id);
+  if (!isUnderWay && standingOf(bet, game, props.fixture) === "won")
+    return (
+      <span class="badge won">
+        <Icon name="check" />
+        {words.alreadyWon}
+      </span>
+    );
+  // Pools and games with several winners never have a price.
+  if (!game || isPool(game) || (game.places ?? 1) > 1) return null;
+  if (!isUnderWay && game.status !== "open") return <span class="badge">{words.notNow}</span>;
+  return (
+    <CashOut
+      desk={cashOuts}
+      id={bet.id}
+      quote={() => commands.cashOutQuote(bet.id)}
+      prices={String(game.version)}
+      testId={`cash-out-${bet.id}`}
+    />
+  );
+}
+
+interface CashOutProps {
+  readonly desk: Pick<CashOutDesk, "states" | "ask" | "sell" | "dismiss">;
+  readonly id: number;
+  readonly quote: () => Promise<Answer<{ readonly price: number }>>;
+  /** Changes whenever the price may have changed. */
+  readonly prices: string;
+  readonly testId: string;
+}
+
+export function CashOut({ desk, id, quote, prices, testId }: CashOutProps) {
+  const state = desk.states.value.get(id);
+  const { value, problem } = useAnswer(quote, [useThrottled(prices, QUOTE_EVERY_MS), state === undefined]);
+  const box = useKeptFocus<HTMLDivElement>(state?.type);
+  const words = strings.cashOut;
+  return (
+    <div ref={box} class="cash-out" role="group" aria-label={words.of(id)} tabIndex={-1} data-testid={testId}>
+      {state && <Step desk={desk} id={id} state={state} />}
+      {!state && problem && <span class="badge">{words.notNow}</span>}
+      {!state && !problem && (
+        <button type="button" class="button small" onClick={() => void desk.ask(id)}>
+          {words.ask} <b class="number">{value ? formatMoney(value.price) : "…"}</b>
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Step({ desk, id, state }: Pick<CashOutProps, "desk" | "id"> & { state: CashOutState }) {
+  const words = strings.cashOut;
+  const keep = (
+    <button type="button" class="button small" onClick={() => desk.dismiss(id)}>
+      {words.keep}
+    </button>
+  );
+  switch (state.type) {
+    case "asking":
+      return <span role="status">{words.asking}</span>;
+    case "offered":
+      return (
+        <>
+          {state.problem && <Trouble text={problemText(state.problem)} />}
+          {keep}
+          <Confirm price={state.price} onPress={() => void desk.sell(id)} />
+        </>
+      );
+    case "selling":
+      return <span role="status">{state.isChecking ? words.checking : words.selling}</span>;
+    case "moved":
+      return (
+        <>
+          <Trouble text={words.moved(formatMoney(state.from), formatMoney(state.to))} />
+          {keep}
+          <Confirm price={state.to} onPress={() => void desk.sell(id)} />
+        </>
+      );
+    case "refused":
+      return (
+        <>
+          <Trouble text={problemText(state.problem)} />
+          {keep}
+        </>
+      );
+    default:
+      return state satisfies never;
+  }
+}
+
+/** It stands where the first press was, so it ignores the second half of a double click. */
+function Confirm({ price, onPress }: { price: number; onPress: () => void }) {
+  return (
+    <BusyButton type="button" class="button small strong" isBusy={!useSteady(price)} onClick={onPress}>
+      {strings.cashOut.confirm(formatMoney(price))}
+    </BusyButton>
+  );
+}
+
+function Trouble({ text }: { text: string }) {
+  return (
+    <span class="trouble" role="alert">
+      {text}
+    </span>
+  );
+}

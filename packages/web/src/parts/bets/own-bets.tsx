@@ -1,0 +1,54 @@
+import { bets, preferences, session } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { formatOdds } from "../../format/odds.ts";
+import { afterDeduction } from "../../format/potential-return.ts";
+import type { BetRecord } from "../../stores/bets.ts";
+import { strings } from "../../strings.ts";
+import { useReading } from "../controls/use-reading.ts";
+import { BetNotes, StatusMark, termsText } from "./bet-card.tsx";
+import { readBets } from "./bet-lists.tsx";
+import { BetCashOut } from "./cash-out.tsx";
+import { namesOf } from "./leg.tsx";
+import { useMarket } from "./use-market.ts";
+
+/** The user's single bets on one match or game, a line each. */
+export function OwnBets({ gameIds }: { gameIds: readonly number[] }) {
+  const user = session.user.value;
+  const [gameId = 0] = gameIds;
+  // The newest bets are known already. One request adds older ones: all of a game, or the open ones.
+  useReading(
+    async () => !user || (await readBets(gameIds.length === 1 ? { gameId } : { status: "open" })).ok,
+    [user],
+  );
+  const own = bets.all.value.filter((bet) => gameIds.includes(bet.gameId));
+  if (own.length === 0) return null;
+  return (
+    <section class="card own-bets" data-testid="own-bets">
+      <h2>{strings.game.yourBets}</h2>
+      <ul>
+        {own.map((bet) => (
+          <OwnBet key={bet.id} bet={bet} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function OwnBet({ bet }: { bet: BetRecord }) {
+  const { game, fixture } = useMarket(bet.gameId);
+  const odds = formatOdds(bet.odds, preferences.oddsFormat.value);
+  return (
+    <li data-testid={`bet-${bet.id}`} data-status={bet.status}>
+      <div>
+        <b>{namesOf(bet, game).name}</b>{" "}
+        <small>
+          {bet.payout === null
+            ? strings.slip.placedReturns(formatMoney(bet.stake), odds, formatMoney(afterDeduction(bet)))
+            : `${termsText(bet)} · ${strings.bets.paid} ${formatMoney(bet.payout)}`}
+        </small>
+        <BetNotes bet={bet} game={game} />
+      </div>
+      {bet.status === "open" ? <BetCashOut bet={bet} game={game} fixture={fixture} /> : <StatusMark status={bet.status} />}
+    </li>
+  );
+}

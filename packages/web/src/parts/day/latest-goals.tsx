@@ -1,0 +1,40 @@
+import { fixtures } from "../../client.ts";
+import { type Fixture, sportOf, stageOf } from "../../format/play.ts";
+import { strings } from "../../strings.ts";
+import { Crest } from "../look/crest.tsx";
+
+const GOALS_SHOWN = 5;
+
+/** The last goal of each live match, the newest first. */
+export function LatestGoals() {
+  const seen = fixtures.scoreChanges.value;
+  const goals = fixtures.all.value
+    .filter((fixture) => stageOf(fixture, 0) === "live" && sportOf(fixture) === "football")
+    .flatMap((fixture: Fixture) => {
+      const goal = fixture.goals?.at(-1);
+      const age = (fixture.live?.minute ?? 0) - (goal?.minute ?? 0);
+      return goal ? [{ ...goal, fixture, age, seenAt: seen.get(fixture.id)?.at ?? 0 }] : [];
+    })
+    .sort((a, b) => b.seenAt - a.seenAt || a.age - b.age);
+  if (goals.length === 0) return null;
+  return (
+    <section class="card panel goals">
+      <h2>{strings.day.latestGoals}</h2>
+      <ul>
+        {goals.slice(0, GOALS_SHOWN).map(({ fixture: { id, participants, live }, side, minute }) => {
+          const [home, away] = participants.map((name, at) => (at + 1 === side ? <b key={name}>{name}</b> : name));
+          return (
+            <li key={id}>
+              <span class="hint">{minute}′</span>
+              <Crest name={participants[side - 1] ?? ""} />
+              <span class="cut">
+                {home} – {away}
+              </span>
+              <b class="number">{live?.score.join("–")}</b>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,68 @@
+// The clock, the score and the sides of a match, as lists and cards show them.
+import { useComputed } from "@preact/signals";
+import { fixtures, serverClock } from "../../client.ts";
+import { type Fixture, FULL_TIME, minuteOf, minuteText, scoreOf, stageOf } from "../../format/play.ts";
+import { formatTimeOfDay } from "../../format/time.ts";
+import type { ScoreChange } from "../../stores/fixtures.ts";
+import { strings } from "../../strings.ts";
+import { Crest } from "../look/crest.tsx";
+import { Meter } from "../look/meter.tsx";
+import { lastStart } from "./listing.ts";
+
+/** A goal is news for this long. The model pauses for 20 seconds unless it is told otherwise. */
+const NEWS_MS = 30_000;
+
+/** The change of the score that the page has just seen. */
+export function useGoal(fixtureId: number): ScoreChange | undefined {
+  return useComputed(() => {
+    const change = fixtures.scoreChanges.value.get(fixtureId);
+    return change && serverClock.now.value - change.at < NEWS_MS ? change : undefined;
+  }).value;
+}
+
+/** `67′`, `HT`, or `In play` for a match that nobody reports. */
+export function liveText({ live }: Fixture): string {
+  const words = strings.match;
+  if (live?.phase === "halfTime") return words.halfTimeShort;
+  if (live?.phase === "break") return words.inBreak;
+  return (live && minuteText(live, serverClock.now.value)) ?? strings.day.inPlay;
+}
+
+export function Clock({ fixture }: { fixture: Fixture }) {
+  const stage = stageOf(fixture, lastStart.value);
+  if (stage === "over") return <span class="clock">{strings.match.fullTimeShort}</span>;
+  if (stage !== "live") return <time class="clock">{formatTimeOfDay(Date.parse(fixture.startsAt))}</time>;
+  const minute = fixture.live && minuteOf(fixture.live, serverClock.now.value);
+  return (
+    <span class={fixture.live ? "clock live" : "clock live in-words"}>
+      {liveText(fixture)}
+      {minute !== undefined && <Meter share={minute / FULL_TIME} />}
+    </span>
+  );
+}
+
+export function Score({ fixture, goal }: { fixture: Fixture; goal?: ScoreChange | undefined }) {
+  const score = scoreOf(fixture);
+  if (!score) return <span class="score">{strings.match.versus}</span>;
+  return (
+    <span class={stageOf(fixture, 0) === "live" ? "score live" : "score over"} translate={false}>
+      {score.map((goals, side) => (
+        <b key={side} class={goal?.side === side && !goal.isTakenBack ? "scored" : undefined}>
+          {goals}{" "}
+        </b>
+      ))}
+    </span>
+  );
+}
+
+export function Team({ fixture, side }: { fixture: Fixture; side: 0 | 1 }) {
+  const name = fixture.participants[side] ?? "";
+  const score = fixture.state === "final" ? scoreOf(fixture) : undefined;
+  const isBeaten = (score?.[side] ?? 0) < (score?.[1 - side] ?? 0);
+  return (
+    <span class={`team ${side === 0 ? "home" : "away"}${isBeaten ? " beaten" : ""}`}>
+      <Crest name={name} />
+      <span class="cut">{name}</span>
+    </span>
+  );
+}

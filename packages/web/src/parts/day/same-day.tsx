@@ -1,0 +1,45 @@
+import { ANY_TIME, inOrder, type Line } from "../../format/match-day.ts";
+import { scoreOf, sidesOf } from "../../format/play.ts";
+import { formatTimeOfDay } from "../../format/time.ts";
+import { router } from "../../routing.ts";
+import { strings } from "../../strings.ts";
+import { allLines, listedLines } from "./listing.ts";
+
+const LINES_MAX = 30;
+
+/** The other matches of the day and competition, next to a match. */
+export function SameDay() {
+  const current = allLines.value.find((line) => line.path === router.path.value);
+  if (!current) return <div class="side" />;
+  const lines = listedLines.value.filter(
+    ({ day, competition }) => day === current.day && competition === current.competition,
+  );
+  return (
+    <nav class="side" aria-label={strings.match.others}>
+      <h2>{current.competition}</h2>
+      {inOrder(lines)
+        .slice(0, LINES_MAX)
+        .map((line) => (
+          <a key={line.path} class="same-day" href={line.path} aria-current={line === current ? "page" : undefined}>
+            <Sides line={line} />
+          </a>
+        ))}
+    </nav>
+  );
+}
+
+function Sides({ line: { fixture, name, at, stage } }: { line: Line }) {
+  const score = fixture && scoreOf(fixture);
+  return ((fixture && sidesOf(fixture)) ?? [name]).flatMap((side, position) => [
+    <span key={side} class="cut">
+      {side}
+    </span>,
+    score ? (
+      <b key={position} class={stage === "live" ? "number at" : "number"}>
+        {score[position]}
+      </b>
+    ) : (
+      <small key={position}>{position === 0 && at !== ANY_TIME && formatTimeOfDay(at)}</small>
+    ),
+  ]);
+}

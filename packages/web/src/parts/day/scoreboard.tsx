@@ -1,0 +1,71 @@
+// The scoreboard: each side's colour, and the lines of a pitch.
+import { Fragment } from "preact";
+import { deepColour } from "../../format/crest.ts";
+import { type Fixture, scoreOf, stageOf } from "../../format/play.ts";
+import { formatTimeOfDay, startOfDay } from "../../format/time.ts";
+import type { ScoreChange } from "../../stores/fixtures.ts";
+import { strings } from "../../strings.ts";
+import { Crest } from "../look/crest.tsx";
+import { dayName, lastStart } from "./listing.ts";
+import { liveText } from "./match-parts.tsx";
+
+/** The away side changes to this if both wear one colour. */
+const SECOND_KIT = "#3b4650";
+
+export function boardColours({ participants }: Fixture): Record<string, string> {
+  const [home = "", away = ""] = participants.map(deepColour);
+  return { "--home": home, "--away": away === home ? SECOND_KIT : away };
+}
+
+/** Both sides with the score between them. It fills an element of the class `board`. */
+export function Scoreboard({ fixture, goal }: { fixture: Fixture; goal: ScoreChange | undefined }) {
+  const [home, away] = fixture.participants.map((name) => (
+    <span key={name} class="board-side">
+      <Crest name={name} />
+      <span class="cut">{name}</span>
+    </span>
+  ));
+  const score = scoreOf(fixture);
+  const isLater = stageOf(fixture, lastStart.value) === "later";
+  return (
+    <>
+      <svg class="pitch" aria-hidden="true">
+        <circle cx="50%" cy="50%" r="19%" />
+        <rect x="-2%" y="22%" width="9%" height="56%" />
+        <rect x="93%" y="22%" width="9%" height="56%" />
+      </svg>
+      {home}
+      <span class="board-score">
+        <b translate={false} class={score ? undefined : "in-words"} data-testid="score">
+          {score?.map((goals, side) => (
+            <Fragment key={side}>
+              {side === 1 && " – "}
+              {goal?.side === side && !goal.isTakenBack ? <mark>{goals}</mark> : goals}
+            </Fragment>
+          )) ?? (isLater ? formatTimeOfDay(Date.parse(fixture.startsAt)) : strings.match.versus)}
+        </b>
+        <Moment fixture={fixture} />
+      </span>
+      {away}
+    </>
+  );
+}
+
+function Moment({ fixture }: { fixture: Fixture }) {
+  const words = strings.match;
+  const stage = stageOf(fixture, lastStart.value);
+  if (stage === "live")
+    return (
+      <span class="board-clock">
+        <i class="dot" />
+        {fixture.live?.phase === "halfTime" ? words.halfTimeLong : liveText(fixture)}
+      </span>
+    );
+  const text = stage === "later" ? dayName(startOfDay(Date.parse(fixture.startsAt))) : endText(fixture);
+  return <span class="board-clock idle">{text}</span>;
+}
+
+/** `Finished`, `Postponed` or `Abandoned` */
+export function endText({ state }: Fixture): string {
+  return strings.match.ends[state === "postponed" || state === "abandoned" ? state : "final"];
+}

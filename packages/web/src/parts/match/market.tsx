@@ -1,0 +1,100 @@
+import { useMemo } from "preact/hooks";
+import { games } from "../../client.ts";
+import { standingsOf } from "../../format/decided.ts";
+import { countedText, marketName } from "../../format/market-names.ts";
+import { type Fixture, sportOf } from "../../format/play.ts";
+import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.ts";
+import { strings } from "../../strings.ts";
+import { OutcomeButton } from "../betting/outcome-button.tsx";
+import { moveFocus, OutcomeGroup } from "../betting/outcome-group.tsx";
+import { Crest } from "../look/crest.tsx";
+
+/** The lines of one type under one heading. Outcomes that the score has decided are left out. */
+export function Market({ gameIds, fixture }: { gameIds: readonly number[]; fixture: Fixture }) {
+  const lines = gameIds.flatMap((id) => games.find(id)?.value ?? []);
+  const { live } = fixture;
+  const standings = useMemo(
+    () => lines.map((game) => standingsOf(game, live)),
+    [lines.length, String(live?.score), String(live?.halfTime)],
+  );
+  const shown = lines
+    .map((game, line) => ({
+      game,
+      outcomes: game.outcomes.filter((_, at) => !isOnOffer(game) || standings[line]?.[at] === "open"),
+    }))
+    .filter(({ outcomes }) => outcomes.length > 0);
+  const [first] = shown;
+  if (!first) return null;
+  const isOpen = shown.some(({ game }) => game.status === "open");
+  return (
+    <div class="market">
+      <h3 class="spread">
+        {marketName(first.game)}{" "}
+        <small>
+          {!isOpen && `${strings.status[first.game.status]} · `}
+          {countedText(first.game, sportOf(fixture))}
+        </small>
+      </h3>
+      {shown.map(({ game, outcomes }) =>
+        game.type === "correctScore" ? (
+          <ScoreColumns key={game.id} game={game} outcomes={outcomes} sides={fixture.participants} />
+        ) : (
+          <OutcomeGroup key={game.id} game={game} outcomes={outcomes} layout={layoutOf(game)} />
+        ),
+      )}
+    </div>
+  );
+}
+
+/** What the withdrawals of a game mean for earlier bets. */
+export function MarketNotes({ game }: { game: LiveGame }) {
+  return (
+    <>
+      {game.outcomes.map(
+        ({ key, label, deduction = 0 }) =>
+          deduction > 0 && (
+            <p key={key} class="note">
+              {strings.outcome.deduction(label, deduction)}
+            </p>
+          ),
+      )}
+      {game.push === true && <p class="note">{strings.game.push}</p>}
+    </>
+  );
+}
+
+export function layoutOf({ outcomes }: LiveGame): "stacked" | "rows" {
+  return outcomes.length === 3 ? "stacked" : "rows";
+}
+
+/** Wins of the home side, draws and wins of the away side each have a column. */
+function ScoreColumns(props: { game: LiveGame; outcomes: readonly LiveOutcome[]; sides: readonly string[] }) {
+  const { game, outcomes } = props;
+  const [home = "", away = ""] = props.sides;
+  const goalsOf = ({ label }: LiveOutcome): number[] => label.split("-").map(Number);
+  const leadOf = (outcome: LiveOutcome): number => Math.sign(goalsOf(outcome).reduce((a, b) => a - b));
+  const button = (outcome: LiveOutcome) => <OutcomeButton key={outcome.key} game={game} outcome={outcome} />;
+  const column = (lead: number, name: string) => (
+    <div role="group" aria-label={name} onKeyDown={moveFocus}>
+      <p aria-hidden="true">
+        {lead !== 0 && <Crest name={name} />}
+        <span class="cut">{name}</span>
+      </p>
+      {outcomes
+        .filter((outcome) => leadOf(outcome) === lead)
+        .sort((a, b) => Math.max(...goalsOf(a)) - Math.max(...goalsOf(b)))
+        .map(button)}
+    </div>
+  );
+  return (
+    <>
+      <div class="score-columns in-rows">
+        {column(1, home)}
+        {column(0, strings.markets.words.Draw)}
+        {column(-1, away)}
+      </div>
+      <div class="in-rows">{outcomes.filter((outcome) => Number.isNaN(leadOf(outcome))).map(button)}</div>
+      {outcomes.length < game.outcomes.length && <p class="hint">{strings.markets.scoresGone}</p>}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+// Each pick becomes a bet of its own, with its own key.
+import { account, limits, rules, slip } from "../../client.ts";
+import { potentialReturn } from "../../format/potential-return.ts";
+import { stakeLimit } from "../../format/stake-limit.ts";
+import { isPool, stakeMovesOdds } from "../../format/strategy.ts";
+import { strings } from "../../strings.ts";
+import { placeEntry } from "../../sync-own.ts";
+import { type CheckedPick, obstacleOf } from "./checked-picks.ts";
+import type { Plan, PriceMove } from "./plan.ts";
+
+export function singlesPlan(picks: readonly CheckedPick[]): Plan {
+  const words = strings.slip;
+  const lines = Math.max(1, picks.length);
+  const bettor = { balance: account.money.value?.balance, limits: limits.value, shareBp: rules.value?.shareBp };
+  const obstacle = obstacleOf(picks);
+  // Two outcomes of one market do not both win, so only the better one counts.
+  const best = picks.filter((pick) =>
+    picks.every((other) => other === pick || other.game !== pick.game || !isRival(other, pick, picks)),
+  );
+  return {
+    lines,
+    sentence: lines > 1 ? [words.betCount(lines), words.eachAlone] : undefined,
+    hints: [
+      ...(picks.some(({ game }) => stakeMovesOdds(game)) ? [words.stakeMovesOdds] : []),
+      ...(picks.some(({ game }) => isPool(game)) ? [words.pool] : []),
+    ],
+    obstacle,
+    moves: movesOf(picks),
+    limit: obstacle ? undefined : stakeLimit(Math.min(...picks.map(({ outcome }) => outcome.cap)), bettor, lines),
+    stakeMin: Math.max(...picks.map(({ game }) => game.stakeMin ?? 1)),
+    returns: (stake) => [
+      [
+        best.length < lines ? words.returnAtMost : words.returnIf(lines),
+        best.reduce((sum, { odds }) => sum + potentialReturn(stake, odds), 0),
+      ],
+    ],
+    place: () => {
+      for (const { id, odds } of picks) {
+        // Pressing the button accepts the odds that the slip shows.
+        slip.acceptOdds(id, odds);
+        placeEntry(id);
+      }
+    },
+  };
+}
+
+export function movesOf(picks: readonly CheckedPick[]): PriceMove[] {
+  return picks.flatMap(({ id, entry, movedTo }) =>
+    movedTo === null ? [] : { from: entry.odds, to: movedTo, accept: () => slip.acceptOdds(id, movedTo) },
+  );
+}
+
+/** Whether `other` takes the place of `pick` in the best case of a market that has one winner. */
+function isRival(other: CheckedPick, pick: CheckedPick, picks: readonly CheckedPick[]): boolean {
+  if ((pick.game.places ?? 1) > 1 || pick.game.type === "doubleChance") return false;
+  return other.odds > pick.odds || (other.odds === pick.odds && picks.indexOf(other) < picks.indexOf(pick));
+}

@@ -1,0 +1,65 @@
+import { preferences, serverClock } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { formatOdds } from "../../format/odds.ts";
+import type { EntryState } from "../../stores/slip.ts";
+import { problemText, strings } from "../../strings.ts";
+import { Icon } from "../look/icon.tsx";
+
+/** How an order is doing. Its box is always there, so that screen readers announce what appears in it. */
+export function SlipAnswer({ state }: { state: EntryState }) {
+  return (
+    <div class="slip-answer" role="status">
+      <Answer state={state} />
+    </div>
+  );
+}
+
+function Answer({ state }: { state: EntryState }) {
+  const words = strings.slip;
+  switch (state.type) {
+    case "editing":
+      return null;
+    case "placing":
+    case "checking":
+    case "unknown":
+      return <p>{words[state.type]}</p>;
+    case "waiting":
+      return (
+        <>
+          {/* Screen readers hear the sentence once, and not each second. */}
+          <i aria-hidden="true" data-testid="countdown">
+            {Math.max(1, Math.round((state.decideAt - serverClock.exact()) / 1000))}
+          </i>
+          <p>
+            <b>{words.waiting}</b> <small>{words.held}</small>
+          </p>
+        </>
+      );
+    case "placed": {
+      const { id, stake, odds, potentialPayout } = state.bet;
+      const price = formatOdds(odds, preferences.oddsFormat.value);
+      return (
+        <Placed title={words.placed(id)} text={words.placedReturns(formatMoney(stake), price, formatMoney(potentialPayout))} />
+      );
+    }
+    case "moved":
+      return <p class="trouble">{`${strings.problems.odds_changed} ${words.untouched}`}</p>;
+    case "refused":
+      return <p class="trouble">{`${problemText(state.problem)} ${words.untouched}`}</p>;
+    default:
+      return state satisfies never;
+  }
+}
+
+function Placed({ title, text }: { title: string; text: string }) {
+  return (
+    <>
+      <i>
+        <Icon name="check" />
+      </i>
+      <p>
+        <b>{title}</b> <small>{text}</small>
+      </p>
+    </>
+  );
+}

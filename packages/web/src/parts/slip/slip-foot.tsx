@@ -1,0 +1,172 @@
+import type { ComponentChildren } from "preact";
+import { useId } from "preact/hooks";
+import { preferences, session, slip } from "../../client.ts";
+import { currency, editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
+import { formatOdds } from "../../format/odds.ts";
+import { badAmountText, strings } from "../../strings.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { useSteady } from "../controls/use-steady.ts";
+import { Icon } from "../look/icon.tsx";
+import type { Plan, PriceMove } from "./plan.ts";
+
+/** Stakes at one press, in hundredths of a unit. A currency without decimals has small units: there they are units. */
+const AMOUNTS = { few: [500, 1_000, 2_500, 5_000], many: [50, 100, 200, 500] };
+
+/** The button's text, and whether a press places the bets. */
+export function readinessOf(plan: Plan): { text: string; isReady: boolean } {
+  const words = strings.slip;
+  const stake = parseMoney(slip.stakeText.value);
+  if (plan.obstacle !== undefined || wrongStake(plan) !== undefined) return { text: words.seeNote, isReady: false };
+  if (plan.moves.length > 0) return { text: words.priceMoved, isReady: false };
+  if (stake === null) return { text: words.enterStake, isReady: false };
+  const isReady = session.user.value !== null && plan.limit !== undefined;
+  return { text: words.place(plan.lines, formatMoney(stake * plan.lines)), isReady };
+}
+
+/** One stake for all bets. The total, the return and the limit stand before the button. */
+export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentChildren }) {
+  const noteId = useId();
+  const words = strings.slip;
+  const { lines, limit, obstacle, sentence } = plan;
+  const wrong = wrongStake(plan);
+  const { text, isReady } = readinessOf(plan);
+  return (
+    <div class="slip-foot">
+      {children}
+      {obstacle !== undefined && <p class="note warn">{obstacle}</p>}
+      {obstacle === undefined && sentence && (
+        <p class="slip-lines" data-testid="lines">
+          <b>{sentence[0]}</b> {sentence[1]}
+        </p>
+      )}
+      <div class="stake">
+        <input
+          inputMode="decimal"
+          autocomplete="off"
+          placeholder={lines > 1 ? words.eachBet : words.stake}
+          aria-label={lines > 1 ? words.stakeOfEach : words.stake}
+          aria-invalid={wrong !== undefined}
+          aria-describedby={noteId}
+          value={slip.stakeText.value}
+          onInput={(event) => slip.setStake(event.currentTarget.value)}
+        />
+        {plan.moves.length > 0 ? <Accept moves={plan.moves} /> : <Amounts plan={plan} />}
+      </div>
+      <Sums plan={plan} />
+      <p id={noteId} class={wrong === undefined ? "limit" : "limit over"} data-testid="stake-note">
+        <Icon name="shield" />
+        {wrong ?? (limit ? words.upTo(eachText(limit.most, lines), words.setBy[limit.setBy]) : "–")}
+      </p>
+      {plan.hints.map((hint) => (
+        <p key={hint} class="hint">
+          {hint}
+        </p>
+      ))}
+      <div data-testid="place">
+        {session.state.value.type === "guest" ? (
+          <a class="button primary wide" href="/login">
+            {words.signIn}
+          </a>
+        ) : (
+          <button type="submit" class="button primary wide" aria-disabled={!isReady}>
+            {text}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Sums({ plan }: { plan: Plan }) {
+  const stake = plan.obstacle === undefined ? parseMoney(slip.stakeText.value) : null;
+  const returns = plan.returns(stake ?? 1);
+  const text = (amount: number | undefined) => (stake === null || amount === undefined ? "–" : formatMoney(amount));
+  return (
+    <dl class="sums">
+      {plan.lines > 1 && (
+        <div class="spread">
+          <dt>
+            {strings.slip.total}
+            {stake !== null && `, ${plan.lines} × ${formatMoney(stake)}`}
+          </dt>
+          <dd class="number">{text((stake ?? 0) * plan.lines)}</dd>
+        </div>
+      )}
+      {returns.map(([name, amount], position) => {
+        const isBest = position === returns.length - 1;
+        return (
+          <div key={name} class={isBest ? "spread return" : "spread"}>
+            <dt>{name}</dt>
+            <dd class="number" data-testid={isBest ? "returns" : undefined}>
+              {text(amount)}
+            </dd>
+          </div>
+        );
+      })}
+    </dl>
+  );
+}
+
+function wrongStake({ limit, lines, stakeMin }: Plan): string | undefined {
+  const words = strings.slip;
+  if (slip.stakeText.value.trim() === "") return undefined;
+  const stake = parseMoney(slip.stakeText.value);
+  if (stake === null) return badAmountText();
+  if (stake < stakeMin) return words.atLeast(formatMoney(stakeMin));
+  return limit && stake > limit.most ? words.atMost(eachText(limit.most, lines), words.setBy[limit.setBy]) : undefined;
+}
+
+function eachText(amount: number, lines: number): string {
+  return lines > 1 ? strings.slip.each(formatMoney(amount)) : formatMoney(amount);
+}
+
+function Amounts({ plan: { lines, limit } }: { plan: Plan }) {
+  const { exponent } = currency.value;
+  const stake = parseMoney(slip.stakeText.value);
+  return AMOUNTS[lines > 2 ? "many" : "few"]
+    .map((hundredths) => (exponent === 0 ? hundredths : (hundredths * 10 ** exponent) / 100))
+    .map((amount) => (
+      <button
+        key={amount}
+        type="button"
+        class="button"
+        aria-pressed={amount === stake}
+        disabled={limit !== undefined && amount > limit.most}
+        onClick={() => slip.setStake(editableMoney(amount))}
+      >
+        {amount % 10 ** exponent === 0 ? amount / 10 ** exponent : editableMoney(amount)}
+      </button>
+    ));
+}
+
+/** Takes the room of the amounts, so that the slip keeps its height. It never takes the focus. */
+function Accept({ moves }: { moves: readonly PriceMove[] }) {
+  const isReadable = useSteady(moves.map(({ to }) => to).join());
+  const [only] = moves.length === 1 ? moves : [];
+  return (
+    <span class="accept" data-testid="price-moved">
+      <BusyButton
+        type="button"
+        class="button wide"
+        isBusy={!isReadable}
+        onClick={() => moves.forEach((move) => move.accept())}
+      >
+        {only ? (
+          <span>
+            {strings.slip.accept} <span translate={false}>{moveText(only)}</span>
+            <span aria-hidden="true">{only.to > only.from ? " ▲" : " ▼"}</span>
+          </span>
+        ) : (
+          strings.slip.acceptAll
+        )}
+      </BusyButton>
+    </span>
+  );
+}
+
+function moveText({ from, to }: PriceMove): string {
+  const chosen = preferences.oddsFormat.value;
+  // A small movement may not show in a fraction.
+  const format = formatOdds(from, chosen) === formatOdds(to, chosen) ? "decimal" : chosen;
+  return `${formatOdds(from, format)} → ${formatOdds(to, format)}`;
+}

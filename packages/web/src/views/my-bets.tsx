@@ -1,0 +1,38 @@
+import { useSignal } from "@preact/signals";
+import { BetList, OpenBets, type Shown } from "../parts/bets/bet-lists.tsx";
+import { OwnLimit } from "../parts/bets/own-limit.tsx";
+import { Choice } from "../parts/controls/choice.tsx";
+import { useTitle } from "../parts/controls/use-title.ts";
+import { strings } from "../strings.ts";
+
+/** This page answers "what happened to my money?". */
+export function MyBetsPage() {
+  const words = strings.bets;
+  useTitle(words.title);
+  const shown = useSignal<Exclude<Shown, "open">>("ended");
+  const { open, ...ends } = words.status;
+  return (
+    <div class="page">
+      <h1>{words.title}</h1>
+      <div class="with-aside">
+        <div class="bet-columns" data-testid="bets">
+          <section class="page">
+            <h2 class="section-title">{open}</h2>
+            <OpenBets />
+          </section>
+          <section class="page">
+            <div class="spread">
+              <h2 class="section-title">{words.ended}</h2>
+              <Choice label={words.filter} names={{ ended: words.all, ...ends }} chosen={shown} />
+            </div>
+            <BetList shown={shown.value} />
+          </section>
+        </div>
+        <section class="page">
+          <h2 class="section-title">{words.myResult}</h2>
+          <OwnLimit />
+        </section>
+      </div>
+    </div>
+  );
+}

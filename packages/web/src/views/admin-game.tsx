@@ -3,7 +3,7 @@ import { gradesText, isPriceable } from "../format/desk-markets.ts";
 import { formatMoney } from "../format/money.ts";
 import { formatOdds } from "../format/odds.ts";
 import { formatTimeExact } from "../format/time.ts";
-import { OddsHistory } from "../parts/betting/odds-history.tsx";
+import { OddsHistory } from "../parts/match/odds-history.tsx";
 import { StatusBadge } from "../parts/controls/status-badge.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { PriceLine } from "../parts/desk/price-input.tsx";

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { onPhone, violations } from "./support/axe.ts";
-import { bet, register } from "./support/browser.ts";
+import { bet, register, stakeField } from "./support/browser.ts";
 import { startSuite } from "./support/suite.ts";
 
 const [SEED, OTHER_SEED] = ["11", "22"].map((byte) => byte.repeat(32)) as [string, string];
@@ -42,13 +42,13 @@ describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
     await bet(anna, open, "opt1", "5");
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await anna.getByTestId(`outcome-${open}-opt2`).click();
-    await anna.getByTestId(`slip-${open}:opt2`).getByRole("textbox").fill("1000000");
+    await stakeField(anna).fill("1000000");
     found.push(...(await violations(anna)));
 
     await check(anna, `/games/${open}`, () => anna.getByText("Chances since").waitFor());
-    await check(anna, "/bets", () => anna.getByTestId("bets").locator("li").first().waitFor());
+    await check(anna, "/bets", () => anna.getByTestId("bets").locator(".bet-card").first().waitFor());
     await anna.getByRole("button", { name: "Cash out" }).click();
-    await anna.getByText(/The house offers/).waitFor();
+    await anna.getByText(/^Confirm \d/).waitFor();
     found.push(...(await violations(anna)));
     await check(anna, "/account", () => anna.getByTestId("statement").waitFor());
     await check(anna, "/cluster", () => anna.getByTestId("node-node1").waitFor());

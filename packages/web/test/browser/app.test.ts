@@ -1,7 +1,7 @@
 // The page against the real system, three nodes and all, as people use it.
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { BLANK, bet, oddsOf, placeButton, openTicker, register, untilConnection } from "./support/browser.ts";
+import { BLANK, bet, oddsOf, placeButton, openTicker, register, stakeField, untilConnection } from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -44,9 +44,9 @@ describe("two bettors and an admin", () => {
     const expected = (90 + Number(promised)).toFixed(2);
     await eventually(() => balance(bert).textContent()).toBe(expected);
     await eventually(() => balance(anna).textContent()).toBe("80.00");
-    await anna.getByText(/Bet \d+ lost/).waitFor();
-    await bert.getByText(/Bet \d+ won/).waitFor();
-    await bert.getByRole("button", { name: "My bets" }).click();
+    await anna.getByText(/^Lost: .* \(Match \d+\)/).waitFor();
+    await bert.getByText(/^Won: Draw \(Match \d+\)/).waitFor();
+    await bert.getByRole("link", { name: "My bets" }).click();
     await eventually(() => bert.getByTestId("bets").textContent()).toContain("Won");
   });
 
@@ -56,15 +56,15 @@ describe("two bettors and an admin", () => {
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
-    await entry.getByRole("textbox").fill("5");
+    await stakeField(anna).fill("5");
 
     await bet(bert, gameId, "opt1", "60");
     await bert.getByText(/Bet \d+ placed/).waitFor();
-    await entry.getByTestId("price-moved").waitFor();
+    await anna.getByTestId("price-moved").waitFor();
     expect(await placeButton(anna).isDisabled()).toBe(true);
-    expect(await entry.getByRole("textbox").evaluate((field) => field === document.activeElement)).toBe(true);
+    expect(await stakeField(anna).evaluate((field) => field === document.activeElement)).toBe(true);
 
-    await entry.getByRole("button", { name: "Accept" }).click();
+    await anna.getByRole("button", { name: "Accept" }).click();
     const agreed = await oddsOf(anna, gameId, "opt1");
     await placeButton(anna).click();
     await entry.getByText(/placed/).waitFor();
@@ -109,12 +109,13 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
     await dialog.getByLabel("No").check();
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
-  await anna.getByText(/Bet \d+ lost/).waitFor();
+  await anna.getByText(/^Lost: .* \(Match \d+\)/).waitFor();
   await act("Correct the result", async () => {
     await dialog.getByLabel("Yes").check();
     await dialog.getByLabel("Reason").fill("typing error");
     await dialog.getByRole("button", { name: "Settle now" }).click();
   });
+  await anna.getByText(/^We made a correction\. Won: Yes/).waitFor();
   const balanceAfter = (90 + Number(returns)).toFixed(2);
   await eventually(() => balance(anna).textContent()).toBe(balanceAfter);
 
@@ -129,7 +130,7 @@ test("a wrong result is corrected, and a void game returns the stakes", async ()
     await dialog.getByLabel("Reason").fill("abandoned");
     await dialog.getByRole("button", { name: "Void" }).click();
   });
-  await anna.getByText(/is void: 20\.00 returned/).waitFor();
+  await anna.getByText(/^Void: No \(Match \d+\)\. 20\.00 returned/).waitFor();
   await eventually(() => balance(anna).textContent()).toBe(balanceAfter);
   await suite.admin.goto("/admin/audit");
   await eventually(() => suite.admin.getByTestId("audit").textContent()).toContain("typing error");
@@ -229,14 +230,14 @@ test("a bet that is in flight while the leader is killed gets through without a 
   const gameId = await newGame();
   await anna.getByTestId(`outcome-${gameId}-opt1`).click();
   const entry = anna.getByTestId(`slip-${gameId}:opt1`);
-  await entry.getByRole("textbox").fill("7");
+  await stakeField(anna).fill("7");
   await watcher.getByTestId("node-node1").waitFor();
   await Promise.all([suite.system.cluster("kill", "leader"), placeButton(anna).click()]);
   await entry.getByText(/placed/).waitFor({ timeout: 30_000 });
   await eventually(() => balance(anna).textContent()).toBe("93.00");
   await untilConnection(anna, "live");
   await anna.goto("/bets");
-  await eventually(() => anna.getByTestId("bets").locator("li").count()).toBe(1);
+  await eventually(() => anna.getByTestId("bets").locator(".bet-card").count()).toBe(1);
 
   // The cluster page shows the lost node and the new leader without a reload.
   await eventually(() => watcher.getByText("Unreachable").count()).toBe(1);

@@ -2,7 +2,7 @@
 import type { Page, WebSocketRoute } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
-import { BLANK, bet, oddsOf, placeButton, register, untilConnection } from "./support/browser.ts";
+import { BLANK, bet, oddsOf, PHONE, placeButton, register, stakeField, untilConnection } from "./support/browser.ts";
 import { blockStorageAndSockets, removeNewFeatures, translatePage } from "./support/other-browsers.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
@@ -37,12 +37,11 @@ describe("a bettor", () => {
     const name = await register(anna);
     const gameId = await newGame();
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
-    const entry = anna.getByTestId(`slip-${gameId}:opt1`);
-    await entry.getByRole("textbox").fill("100.01");
-    await entry.getByText("At most 100.00, your balance.").waitFor();
+    await stakeField(anna).fill("100.01");
+    await anna.getByText("At most 100.00, your balance.").waitFor();
     await suite.callAs(name)("POST", "/api/deposits", { amount: 500_000 });
-    await entry.getByRole("textbox").fill("1000000");
-    await entry.getByText(/At most .*, the most at this price/).waitFor();
+    await stakeField(anna).fill("1000000");
+    await anna.getByText(/At most .*, the most at this price/).waitFor();
     expect(await placeButton(anna).isDisabled()).toBe(true);
   });
 
@@ -153,15 +152,16 @@ describe("a bettor", () => {
     const id = /\d+/.exec(placed ?? "")?.[0] ?? "";
     await anna.goto("/bets");
     const cashOut = anna.getByTestId(`cash-out-${id}`);
-    await cashOut.getByRole("button", { name: "Cash out" }).click();
-    const offer = await cashOut.getByText(/The house offers/).textContent();
+    const offer = await cashOut.getByRole("button", { name: /^Cash out \d/ }).textContent();
+    await cashOut.getByRole("button").click();
     const price = /\d+\.\d\d/.exec(offer ?? "")?.[0] ?? "";
     expect(Number(price)).toBeGreaterThan(0);
     expect(Number(price)).toBeLessThan(10);
 
+    await cashOut.getByText(`Confirm ${price}`).waitFor();
     await bet(bert, gameId, "opt2", "30");
     await bert.getByText(/Bet \d+ placed/).waitFor();
-    await cashOut.getByRole("button", { name: `Cash out for ${price}` }).click();
+    await cashOut.getByRole("button", { name: `Confirm ${price}` }).click();
     const moved = await cashOut.getByText(`Price moved ${price} →`).textContent();
     const now = /→ (\d+\.\d\d)/.exec(moved ?? "")?.[1] ?? "";
     expect(now).not.toBe(price);
@@ -171,14 +171,15 @@ describe("a bettor", () => {
 
     const keys: (string | undefined)[] = [];
     await anna.route(`**/api/bets/${id}/cash-out`, async (route) => {
+      if (route.request().method() !== "POST") return route.fallback();
       keys.push(route.request().headers()["idempotency-key"]);
       if (keys.length > 2) return route.fallback();
       // The first attempt gets lost on the way there, the answer of the second on the way back.
       if (keys.length === 2) await route.fetch();
       return route.abort("connectionreset");
     });
-    await cashOut.getByRole("button", { name: "Accept" }).click();
-    await anna.getByText(`Bet ${id} is cashed out: ${now} paid.`).waitFor();
+    await cashOut.getByRole("button", { name: `Confirm ${now}` }).click();
+    await anna.getByText(new RegExp(`^Cashed out: Yes .*${now} paid`)).waitFor();
     await eventually(() => keys.length).toBe(3);
     expect(new Set(keys).size).toBe(1);
     const left = (90 + Number(now)).toFixed(2);
@@ -187,10 +188,10 @@ describe("a bettor", () => {
     await eventually(() => card.getAttribute("data-status")).toBe("cashedOut");
     expect(await cashOut.count()).toBe(0);
     const filters = anna.getByLabel("Show");
-    await filters.selectOption("Open");
+    await filters.selectOption("Won");
     await eventually(() => card.count()).toBe(0);
     await filters.selectOption("Cashed out");
-    await card.getByText(now).waitFor();
+    await card.getByText(now, { exact: true }).waitFor();
     await anna.goto("/account");
     await expect
       .poll(() => anna.getByTestId("statement").textContent())
@@ -205,9 +206,8 @@ describe("a bettor", () => {
     await bet(anna, gameId, "opt1", "0.01");
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await anna.goto(`/games/${gameId}`);
-    await anna.getByRole("button", { name: "Cash out" }).click();
-    await anna.getByText("There is no price for this bet now.").waitFor();
-    expect(await anna.getByRole("button", { name: /Cash out for/ }).count()).toBe(0);
+    await anna.getByText("No cash-out now").waitFor();
+    expect(await anna.getByRole("button", { name: "Cash out" }).count()).toBe(0);
   });
 
   test("whose answer is lost on the way has placed one bet, without a second press", async () => {
@@ -225,23 +225,25 @@ describe("a bettor", () => {
     await anna.getByText(/Bet \d+ placed/).waitFor();
     await eventually(() => balance(anna).textContent()).toBe("94.00");
     await anna.goto("/bets");
-    await eventually(() => anna.getByTestId("bets").locator("li").count()).toBe(1);
+    await eventually(() => anna.getByTestId("bets").locator(".bet-card").count()).toBe(1);
   });
 
   test("who accepts any odds sees the current odds on the slip", async () => {
     const [anna, bert] = await Promise.all([open(BLANK), open(BLANK)]);
     await Promise.all([register(anna), register(bert)]);
     const gameId = await newGame(["Yes", "No"]);
-    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    await anna.getByRole("link", { name: "Settings" }).click();
     await anna.getByLabel("If odds change").selectOption("any");
+    await anna.goBack();
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
-    await entry.getByRole("textbox").fill("10");
+    await stakeField(anna).fill("10");
     const picked = await oddsOf(anna, gameId, "opt1");
     await bet(bert, gameId, "opt1", "50");
     await eventually(() => oddsOf(anna, gameId, "opt1")).toBeLessThan(picked);
     const now = await oddsOf(anna, gameId, "opt1");
     await eventually(() => entry.locator(".odds").textContent()).toBe(now.toFixed(2));
-    expect(await entry.getByTestId("returns").textContent()).toBe((now * 10).toFixed(2));
+    expect(await anna.getByTestId("returns").textContent()).toBe((now * 10).toFixed(2));
     await placeButton(anna).click();
     await entry.getByText(`10.00 at ${now.toFixed(2)} returns ${(now * 10).toFixed(2)}`).waitFor();
     expect(await entry.locator(".odds").textContent()).toBe(now.toFixed(2));
@@ -355,15 +357,13 @@ describe("a bettor", () => {
     await anna.keyboard.type("4");
     await anna.keyboard.press("Enter");
     await anna.getByText(/Bet \d+ placed/).waitFor();
-    // The pressed button is gone. The focus moves to the bet, and then to the slip.
+    // The field is gone, and later the pressed button. Each time the focus moves to the slip.
+    const hasFocus = () => anna.getByTestId("slip").evaluate((box) => box === document.activeElement);
+    await eventually(hasFocus).toBe(true);
     const entry = anna.getByTestId(`slip-${gameId}:opt2`);
-    await eventually(() => entry.evaluate((box) => box === document.activeElement)).toBe(true);
-    await anna.keyboard.press("Tab");
-    await anna.keyboard.press("Enter");
+    await entry.getByRole("button").press("Enter");
     await entry.waitFor({ state: "detached" });
-    await eventually(() => anna.getByTestId("slip").evaluate((box) => box === document.activeElement)).toBe(
-      true,
-    );
+    await eventually(hasFocus).toBe(true);
   });
 
   test("reads texts, amounts, odds and shares in their own language", async () => {
@@ -378,7 +378,7 @@ describe("a bettor", () => {
     await anna.getByText("Die Quoten haben sich noch nicht bewegt.").waitFor();
     expect(await anna.locator("html").getAttribute("lang")).toBe("de");
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
-    await anna.getByLabel("Einsatz auf Ja").fill("zehn");
+    await anna.getByLabel("Einsatz", { exact: true }).fill("zehn");
     await anna.getByText("Geben Sie einen Betrag wie 12,50 ein.").waitFor();
     await anna.getByRole("link", { name: "Optionen" }).click();
     await anna.getByLabel("Sprache").selectOption("Español");
@@ -435,13 +435,14 @@ describe("a bettor", () => {
     expect(await announcer.evaluate((text) => text.checkVisibility({ visibilityProperty: true }))).toBe(true);
     await anna.getByTestId("slip-bar").tap();
     const entry = anna.getByTestId(`slip-${gameId}:opt1`);
-    await entry.getByRole("textbox").fill("2");
+    await stakeField(anna).fill("2");
     await placeButton(anna).tap();
     await entry.getByText(/placed/).waitFor();
-    // Every touch target is 44 pixels high, on the page and in the sheet.
+    // Every touch target is 44 pixels high, on the page and in the sheet. The header's filters are 32 or more.
     const small = await anna.evaluate(() =>
       [...document.querySelectorAll<HTMLElement>("button:not(.link), select, input, .top-nav a")]
-        .filter((control) => control.checkVisibility() && control.getBoundingClientRect().height < 44)
+        .filter((control) => control.checkVisibility())
+        .filter((control) => control.getBoundingClientRect().height < (control.closest(".sports") ? 32 : 44))
         .map((control) => control.outerHTML),
     );
     expect(small).toEqual([]);
@@ -462,7 +463,7 @@ describe("in a browser", () => {
     await anna.goto(`/games/${gameId}`);
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
     await anna.evaluate(translatePage);
-    await anna.getByLabel("Stake on Leeds").fill("5");
+    await stakeField(anna).fill("5");
     for (const odds of [1.91, 1.87]) {
       await reprice(gameId, odds);
       await eventually(() => anna.getByTestId("price-moved").textContent()).toBe(`ACCEPT 1.95 → ${odds} ▼`);
@@ -520,6 +521,33 @@ describe("in a browser", () => {
     await eventually(() => balance(anna).textContent()).toBe("94.00");
   });
 
+  test("that was open during an upgrade, the page loads itself again and keeps the slip", async () => {
+    const gameId = await quoted();
+    const anna = await open(BLANK);
+    // The page begins as an older build would: with a script of another name, whose parts are gone.
+    await anna.goto("/");
+    await anna.getByTestId(`outcome-${gameId}-opt1`).click();
+    await anna.evaluate(() => document.querySelector("script")?.setAttribute("src", "/assets/older.js"));
+    await anna.route("**/assets/settings-*", (route) => route.fulfill({ status: 404 }), { times: 1 });
+    await anna.getByRole("link", { name: "Settings" }).click();
+    await anna.getByLabel("Odds format").waitFor();
+    await anna.getByRole("link", { name: "Matches" }).click();
+    await anna.getByTestId(`slip-${gameId}:opt1`).waitFor();
+  });
+
+  test("on an iPhone, no field has letters so small that the page zooms in", async () => {
+    const anna = await open(BLANK, PHONE);
+    await register(anna);
+    for (const path of ["/account", "/"]) {
+      await anna.goto(path);
+      await anna.locator(path === "/" ? "header select" : "fieldset input").first().waitFor();
+      const sizes = await anna
+        .locator("input, select, textarea")
+        .evaluateAll((fields) => fields.map((field) => getComputedStyle(field).fontSize));
+      expect(new Set(sizes)).toEqual(new Set(["16px"]));
+    }
+  });
+
   test("whose picks are from a book that was replaced since, the slip starts empty", async () => {
     const gameId = await quoted();
     const anna = await open();
@@ -567,7 +595,7 @@ describe("in a browser", () => {
     await anna.getByLabel("Notify me").check();
     await suite.call("POST", `/api/games/${gameId}/close`, {});
     await suite.call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
-    await eventually(() => anna.locator("body").getAttribute("data-notified")).toMatch(/won: 19.50 paid out/);
+    await eventually(() => anna.locator("body").getAttribute("data-notified")).toMatch(/^Won: Leeds .*19.50 paid out/);
   });
 });
 

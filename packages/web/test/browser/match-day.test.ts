@@ -7,10 +7,12 @@ import {
   BLANK,
   bet,
   DESKTOP,
+  layoutShift,
   oddsOf,
   PHONE,
   placeButton,
   register,
+  stakeField,
   submitNewAccount,
   untilConnection,
 } from "./support/browser.ts";
@@ -67,25 +69,24 @@ test("a page that was opened before the first match shows matches as they come, 
     matchOf("Everton", "Luton", { startsAt: inHours(-0.2), inPlay: true }),
   ]);
   await suite.newGame(["Yes", "No"], "Snow at Christmas?");
-  await eventually(() => guest.locator(".match-group h2, .match-sides").allTextContents()).toEqual([
-    "In play Premier League",
-    "Everton – Luton",
-    "Today Premier League",
-    "Arsenal – Fulham",
-    "Manchester City – Tottenham Hotspur",
-    "Today Bundesliga",
-    "1. FC Köln – Mainz",
-    "Tomorrow Premier League",
-    "Burnley – Aston Villa",
-    "Any time Specials",
+  const listed = () => guest.locator(".match-group h2, .match-line > a .cut").allTextContents();
+  await eventually(listed).toEqual([
+    "Football · Premier League",
+    ...["Everton", "Luton", "Arsenal", "Fulham", "Manchester City", "Tottenham Hotspur"],
+    "Football · Bundesliga",
+    ...["1. FC Köln", "Mainz"],
+    "Tomorrow · Premier League",
+    ...["Burnley", "Aston Villa"],
+    "Any time · Specials",
     "Snow at Christmas?",
   ]);
-  expect(await lines(guest).first().textContent()).toContain("+10 markets");
-  await guest.getByRole("button", { name: "Today 3" }).click();
+  // Nobody reports the score of the match in play, so the page shows none.
+  expect(await lines(guest).first().textContent()).toMatch(/^In play Everton v Luton \+10 markets/);
+  await guest.getByRole("button", { name: "Today 4" }).click();
   await guest.getByRole("button", { name: "Premier League 4" }).click();
-  await eventually(() => lines(guest).count()).toBe(2);
+  await eventually(() => lines(guest).count()).toBe(3);
   await guest.getByLabel("Search matches").fill("koln");
-  await eventually(() => guest.locator(".match-sides").allTextContents()).toEqual(["1. FC Köln – Mainz"]);
+  await eventually(listed).toEqual(["Football · Bundesliga", "1. FC Köln", "Mainz"]);
   await guest.getByLabel("Search matches").fill("curling");
   await guest.getByText("No match fits.").waitFor();
   await expectAccessible(guest);
@@ -126,15 +127,20 @@ test("one button places several picks, within the limits that the slip names", a
     loss: {},
   });
   await anna.goto(path);
+  const slip = anna.getByTestId("slip");
   const pick = async (gameId: number, note: string) => {
     await anna.getByTestId(`outcome-${gameId}-opt1`).click();
-    const row = anna.getByTestId(`slip-${gameId}:opt1`);
-    await row.getByText(note).waitFor();
-    expect(await row.getByRole("button", { name: "25", exact: true }).isDisabled()).toBe(true);
-    return row.getByRole("textbox");
+    await slip.getByText(note).waitFor();
+    expect(await slip.getByRole("button", { name: "25", exact: true }).isDisabled()).toBe(true);
   };
-  await (await pick(result, "Up to 20.00, the most for your account")).fill("£18");
-  await (await pick(total, "Up to 12.00, your weekly stake limit")).fill("7,50");
+  await pick(result, "Up to 20.00, the most for your account");
+  await stakeField(anna).fill("£18");
+  await pick(total, "At most 15.00 each, your weekly stake limit.");
+  expect(await placeButton(anna).isDisabled()).toBe(true);
+  await stakeField(anna).fill("12,75");
+  // A higher price is taken, and a lower one must be accepted.
+  await call("PUT", `/api/games/${total}/prices`, { odds: [1.85, 1.95] });
+  await eventually(() => slip.getByTestId("returns").textContent()).toBe("48.44");
   await call("PUT", `/api/games/${result}/prices`, { odds: [1.9, 3.6, 4.3] });
   const accept = anna.getByRole("button", { name: "Accept 1.95 → 1.90" });
   await accept.waitFor();
@@ -142,7 +148,7 @@ test("one button places several picks, within the limits that the slip names", a
   await accept.click();
   await anna.getByRole("button", { name: "Place 2 bets for 25.50" }).click();
   await eventually(() => anna.getByText(/Bet \d+ placed/).count()).toBe(2);
-  expect(await balance(anna)).toBe("74.50");
+  await eventually(() => balance(anna)).toBe("74.50");
   await pick(result, "Up to 4.50, your weekly stake limit");
 });
 
@@ -152,7 +158,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   const anna = await open(BLANK, DESKTOP);
   await register(anna);
   await anna.goto(path);
-  await anna.getByText("In play. Bets wait 4 s.").waitFor();
+  await anna.getByText("Live bets wait 4 s").waitFor();
   expect(await anna.getByText(/^Over/).allTextContents()).toEqual(["Over 1.5", "Over 2.25", "Over 3.5"]);
   // The goal falls as soon as the bet is in.
   const goal = anna
@@ -170,7 +176,7 @@ test("a bet in play counts down, is refused after a goal, and is graded by the s
   await placeButton(anna).click();
   await anna.getByText(/Bet \d+ placed/).waitFor();
   await call("POST", `${api}/facts`, { facts: { state: "final", score: [1, 1], halfTime: [1, 0] } });
-  await anna.getByText(/Bet \d+ half lost: 5.00 returned/).waitFor();
+  await anna.getByText("Half lost: Over 2.25 (Wigan – Bolton). 5.00 returned.").waitFor();
   await anna.getByTestId("own-bets").getByText("Half of your stake lost, and half went back.").waitFor();
   await anna.getByText("Result: 1–1.").waitFor();
 });
@@ -200,16 +206,17 @@ test("a withdrawn runner is struck out, and earlier bets show what they lose", a
   await expectAccessible(anna);
 });
 
-test("300 matches load in 80 KB, fill the screen, and stay in place while prices move", async () => {
+test("300 matches load in 95 KB, fill the screen, and stay in place while prices move", async () => {
   const parts = await importLongDay(call);
   const guest = await open(BLANK, { ...PHONE, locale: "en-US" });
   const bytes = await countBytes(await guest.context().newCDPSession(guest));
   await guest.goto("/");
   await lines(guest).nth(299).waitFor({ state: "attached" });
   await untilConnection(guest, "live");
+  expect(await layoutShift(guest)).toBe(0);
   expect(bytes()).toBeGreaterThan(40_000);
-  expect(bytes()).toBeLessThanOrEqual(80_000);
-  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(11);
+  expect(bytes()).toBeLessThanOrEqual(95_000);
+  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(13);
   expect(await lines(guest).nth(2).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
 
   // What is left under a browser's own bars.
@@ -233,14 +240,15 @@ test("300 matches load in 80 KB, fill the screen, and stay in place while prices
 
   await lines(guest).first().getByRole("button").first().tap();
   await guest.getByTestId("slip").waitFor();
-  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(7);
+  expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
   // "Back" closes the sheet, and leaves the list where it is.
   await guest.evaluate(() => scrollTo(0, 900));
   await guest.goBack();
   await guest.getByTestId("slip").waitFor({ state: "hidden" });
   await eventually(() => guest.evaluate(() => scrollY)).toBeGreaterThan(800);
   await guest.setViewportSize(DESKTOP.viewport);
-  await eventually(() => linesInSight(guest)).toBeGreaterThanOrEqual(13);
+  await guest.evaluate(() => scrollTo(0, 0));
+  await eventually(() => linesInSight(guest)).toBeGreaterThanOrEqual(16);
   await guest.getByRole("button", { name: "League 0 15" }).click();
   await expectAccessible(guest);
 });

@@ -6,6 +6,8 @@ test.each([
   ["Arsenal – Chelsea", "Arsenal vs. Chelsea"],
   ["Manchester City – Fulham", "man city"],
   ["Manchester United – Tottenham Hotspur", "spurs - man utd"],
+  ["Tottenham – FC Barcelona", "spurs barca"],
+  ["FC Bayern München", "bayern munich"],
   ["1. FC Köln", "koln"],
   ["1. FC Köln", "koeln"],
   ["İstanbul Başakşehir – Kasımpaşa", "istanbul KASIMPASA"],

@@ -25,3 +25,11 @@ test("another user starts with an empty store", () => {
   account.apply({ balance: 10_000, openStake: 0, seq: 3 });
   expect(account.money.value?.balance).toBe(10_000);
 });
+
+test("a lost bet lowers the open stake although no money moves", () => {
+  const account = new AccountStore();
+  account.apply({ balance: 9_000, openStake: 1_000, seq: 2 }, 10);
+  account.apply({ balance: 9_000, openStake: 0, seq: 2 }, 14);
+  account.apply({ balance: 9_000, openStake: 1_000, seq: 2 }, 12);
+  expect(account.money.value).toEqual({ balance: 9_000, openStake: 0 });
+});

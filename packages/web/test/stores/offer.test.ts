@@ -1,6 +1,6 @@
 import type { Answer, Fixture, Game } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { IN_PLAY, linesOf } from "../../src/format/match-day.ts";
+import { linesOf } from "../../src/format/match-day.ts";
 import { FixturesStore } from "../../src/stores/fixtures.ts";
 import { GamesStore } from "../../src/stores/games.ts";
 import { Offer } from "../../src/stores/offer.ts";
@@ -52,12 +52,12 @@ async function readOffer() {
     games,
     fixtures,
   );
-  await offer.readAll();
+  await offer.readAll(0);
   return {
     book,
     offer,
     fixtures,
-    linesAt: (now: number) => linesOf(fixtures.all.value, games.catalog.value, now),
+    linesAt: (now: number) => linesOf(fixtures.all.value, games.catalog.value, now).filter(({ stage }) => stage !== "off"),
   };
 }
 
@@ -66,14 +66,14 @@ test("a game that ended while the stream was down leaves the list at the next re
   expect(linesAt(0).map(({ path }) => path)).toEqual(["/matches/1", "/matches/2", "/games/9"]);
   book.game = { ...GAME, status: "closed", version: 2 };
   book.fixtures[0] = match(1, { state: "postponed" });
-  await offer.readAll();
+  await offer.readAll(0);
   expect(linesAt(0).map(({ path }) => path)).toEqual(["/matches/2"]);
 });
 
 test("at its start a match is in play, or leaves the list", async () => {
   const { linesAt } = await readOffer();
   expect(linesAt(Date.parse(START))).toMatchObject([
-    { path: "/matches/2", day: IN_PLAY },
+    { path: "/matches/2", stage: "live" },
     { path: "/games/9" },
   ]);
 });
@@ -81,7 +81,7 @@ test("at its start a match is in play, or leaves the list", async () => {
 test("a late answer does not undo a newer message", async () => {
   const { offer, fixtures } = await readOffer();
   fixtures.put(match(1, { state: "final" }), 11);
-  await offer.readAll();
+  await offer.readAll(0);
   expect(fixtures.find(1)?.state).toBe("final");
 });
 

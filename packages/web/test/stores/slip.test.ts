@@ -7,7 +7,7 @@ const ID = entryId({ gameId: 1, outcome: "opt1" });
 const picked = (odds = 2.1, stake = "10"): SlipStore => {
   const slip = new SlipStore();
   slip.toggle(1, "opt1", odds);
-  slip.setStake(ID, stake);
+  slip.setStake(stake);
   return slip;
 };
 
@@ -40,6 +40,17 @@ describe("the slip", () => {
       odds: 2.1,
       accept: "exact",
     });
+  });
+
+  test("gives all picks one stake, and begins the next slip without one", () => {
+    const slip = picked();
+    slip.toggle(2, "opt3", 4);
+    expect(slip.order("2:opt3", "exact")?.stake).toBe(1000);
+    slip.sent(ID, "key-1");
+    slip.removeAll();
+    expect(slip.entries.value.map(entryId)).toEqual([ID]);
+    slip.toggle(3, "opt1", 2);
+    expect(slip.order("3:opt1", "exact")).toBeNull();
   });
 
   test("makes no order without an amount", () => {

@@ -1,3 +1,4 @@
+import "../../styles/bets.css";
 import type { BetStatus } from "@quorumbook/client";
 import { preferences } from "../../client.ts";
 import { type BetFate, fateOf } from "../../format/bet-fate.ts";

@@ -1,5 +1,4 @@
 // The user's bets as cards: the open ones, and those that have ended.
-import "../../styles/bets.css";
 import { useSignal } from "@preact/signals";
 import type { BetListing, BetStatus } from "@quorumbook/client";
 import { useMemo } from "preact/hooks";

@@ -1,3 +1,4 @@
+import "../../styles/match.css";
 import { effect, untracked } from "@preact/signals";
 import type { OddsPoint } from "@quorumbook/client";
 import { useEffect, useRef, useState } from "preact/hooks";

@@ -141,9 +141,12 @@ export async function createGame(
 /** Picks an outcome, types a stake and sends the bet; does not wait for what becomes of it. */
 export async function bet(page: Page, gameId: number, outcome: string, stake: string): Promise<void> {
   await page.getByTestId(`outcome-${gameId}-${outcome}`).click();
-  const entry = page.getByTestId(`slip-${gameId}:${outcome}`);
-  await entry.getByRole("textbox").fill(stake);
+  await stakeField(page).fill(stake);
   await placeButton(page).click();
+}
+
+export function stakeField(page: Page): Locator {
+  return page.getByTestId("slip").getByRole("textbox");
 }
 
 export function placeButton(page: Page): Locator {
@@ -174,4 +177,14 @@ export async function openTicker(admin: Page): Promise<void> {
   await admin.goto("/admin");
   await watching.promise;
   admin.off("websocket", listen);
+}
+
+/** How far things have moved since the page was loaded, by the browser's own measure. */
+export function layoutShift(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const observer = new PerformanceObserver(() => undefined);
+    observer.observe({ type: "layout-shift", buffered: true });
+    const shifts = observer.takeRecords() as unknown as { value: number }[];
+    return shifts.reduce((sum, { value }) => sum + value, 0);
+  });
 }

@@ -49,8 +49,14 @@ export function settledNotice(
   paidBefore: number | null,
 ): [Tone, string] {
   const words = strings.settled;
-  const sentence = words[status === "lost" && grade === "halfLost" ? grade : status](name, formatMoney(payout ?? 0));
+  const sentence = words[status === "lost" && grade === "halfLost" ? grade : status](
+    name,
+    formatMoney(payout ?? 0),
+  );
   if (paidBefore === null) return [status === "won" || status === "cashedOut" ? "good" : "plain", sentence];
   const taken = paidBefore - (payout ?? 0);
-  return ["plain", [words.corrected, sentence, taken > 0 && words.takenBack(formatMoney(taken))].filter(Boolean).join(" ")];
+  return [
+    "plain",
+    [words.corrected, sentence, taken > 0 && words.takenBack(formatMoney(taken))].filter(Boolean).join(" "),
+  ];
 }

@@ -52,7 +52,8 @@ async function announceBet(bet: BetRecord, paidBefore: number | null): Promise<v
   if (session.user.peek() !== user) return;
   const game = games.peek(bet.gameId);
   const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label;
-  const name = game && label ? `${pickName(game, label)} (${matchName(game)})` : strings.bets.reference(bet.id);
+  const name =
+    game && label ? `${pickName(game, label)} (${matchName(game)})` : strings.bets.reference(bet.id);
   announce(settledNotice(name, bet, paidBefore), `bet-${bet.id}`);
 }
 

@@ -1,13 +1,12 @@
 // Outcomes that the live score has decided. Nothing is paid before the result, because a goal can be taken back.
-import { gradeMarket, type MarketKind } from "@quorumbook/betting-core";
+import { gradeMarket, QUARTERS } from "@quorumbook/betting-core";
 import type { Game } from "@quorumbook/client";
 import type { Live } from "./play.ts";
 
 /** Further goals of one side that are tried. Any line of a market lies between them. */
 const FURTHER_GOALS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 20];
-const QUARTERS = 4;
 
-/** `closed` can no longer lose, or no longer win, and may still get its stake back. */
+/** `closed` has lost its way to win, or its way to lose, and may still get its stake back. */
 export type Standing = "won" | "lost" | "closed" | "open";
 
 /** For each outcome, what all the scores that can still come make of it. */
@@ -25,7 +24,7 @@ export function standingsOf(
     FURTHER_GOALS.map((others) => {
       const score = [home + more, away + others] as [number, number];
       const halfTime = (live.halfTime ?? score) as [number, number];
-      return gradeMarket(kind as MarketKind, { state: "final", score, halfTime }, outcomes.length) ?? [];
+      return gradeMarket(kind, { state: "final", score, halfTime }, outcomes.length) ?? [];
     }),
   );
   return outcomes.map((_, position) => {

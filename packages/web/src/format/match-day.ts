@@ -57,7 +57,12 @@ export function inOrder(lines: readonly Line[]): Line[] {
 export function groupsOf(lines: readonly Line[]): Group[] {
   return groupBy(inOrder(lines), (line) => line.day).flatMap(([day, ofDay]) =>
     ranked(ofDay, (line) => line.sport).flatMap(([sport, ofSport]) =>
-      ranked(ofSport, (line) => line.competition).map(([competition, lines]) => ({ day, sport, competition, lines })),
+      ranked(ofSport, (line) => line.competition).map(([competition, lines]) => ({
+        day,
+        sport,
+        competition,
+        lines,
+      })),
     ),
   );
 }
@@ -84,7 +89,8 @@ function rankOf([first]: readonly Line[]): number {
 function listedStage(fixture: Fixture, endedGames: ReadonlySet<number>, now: number): Stage {
   const stage = stageOf(fixture, now);
   if (stage === "over") return Date.parse(fixture.startsAt) < startOfDay(now) - LATE_MATCH_MS ? "off" : stage;
-  const takesBets = (fixture.inPlay || stage === "later") && fixture.gameIds.some((id) => !endedGames.has(id));
+  const takesBets =
+    (fixture.inPlay || stage === "later") && fixture.gameIds.some((id) => !endedGames.has(id));
   return takesBets || fixture.live ? stage : "off";
 }
 

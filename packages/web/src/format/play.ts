@@ -1,7 +1,14 @@
 // Where a match stands: its stage, its score and its minute.
 import type { Fixture as Released } from "@quorumbook/client";
 
-export type Sport = "football" | "basketball" | "americanFootball" | "iceHockey" | "tennis" | "racing" | "other";
+export type Sport =
+  | "football"
+  | "basketball"
+  | "americanFootball"
+  | "iceHockey"
+  | "tennis"
+  | "racing"
+  | "other";
 export interface Live {
   readonly phase: "firstHalf" | "halfTime" | "secondHalf" | "ended" | "playing" | "break";
   readonly minute?: number;

@@ -13,7 +13,10 @@ export class KeptPlaces {
    * @returns the lines to show, each with the stage and the time that it had when it was first shown
    */
   arrange(wanted: readonly Line[], all: readonly Line[], showsAllResults: boolean): Line[] {
-    const results = groupBy(inOrder(wanted.filter(({ stage }) => stage === "over")), (line) => line.competition);
+    const results = groupBy(
+      inOrder(wanted.filter(({ stage }) => stage === "over")),
+      (line) => line.competition,
+    );
     const older = new Set(showsAllResults ? [] : results.flatMap(([, lines]) => lines.slice(RESULTS_SHOWN)));
     for (const line of wanted) {
       if (!older.has(line) && !this.#places.has(line.path))

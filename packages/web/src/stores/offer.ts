@@ -69,7 +69,9 @@ export class Offer {
   }
 
   #readFixtures(state: "scheduled" | "halfTime" | "final", from?: string): Promise<boolean> {
-    const listed = this.#fixtures.all.peek().filter((fixture) => fixture.state === state && from === undefined);
+    const listed = this.#fixtures.all
+      .peek()
+      .filter((fixture) => fixture.state === state && from === undefined);
     return readList(
       (cursor) => this.#source.fixtures({ state, from, limit: PAGE_SIZE, cursor }),
       (fixture, index) => this.#fixtures.put(fixture, index),

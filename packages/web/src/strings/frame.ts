@@ -39,7 +39,8 @@ export const frame = {
     install: "To install this page as an app, choose “Add to Home Screen” in the browser's menu.",
     account: "Account, limits and breaks",
     status: "Server status",
-    notificationsHint: "This works while the page is open on a computer. A phone stops a page that is not in front.",
+    notificationsHint:
+      "This works while the page is open on a computer. A phone stops a page that is not in front.",
     noNotifications: "This browser shows no notifications here.",
   },
   status: {

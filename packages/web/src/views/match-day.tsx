@@ -51,7 +51,10 @@ function Matches() {
     wanted.when === "over" || search.value !== "",
   );
   const isWhole = search.value === "" && Object.values(wanted).every((choice) => choice === undefined);
-  const chosen = useMemo(() => (isWhole && isWide.value ? featuredOf(groupsOf(lines)) : []), [places, isWide.value]);
+  const chosen = useMemo(
+    () => (isWhole && isWide.value ? featuredOf(groupsOf(lines)) : []),
+    [places, isWide.value],
+  );
   if (lines.length === 0) return listedLines.value.length === 0 ? <NoMatches /> : <NoneFits />;
   const featured = chosen.flatMap((path) => lines.find((line) => line.path === path)?.fixture ?? []);
   const groups = groupsOf(lines.filter(({ path }) => !chosen.includes(path)));

@@ -1,7 +1,16 @@
 // The page against the real system, three nodes and all, as people use it.
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { BLANK, bet, oddsOf, placeButton, openTicker, register, stakeField, untilConnection } from "./support/browser.ts";
+import {
+  BLANK,
+  bet,
+  oddsOf,
+  placeButton,
+  openTicker,
+  register,
+  stakeField,
+  untilConnection,
+} from "./support/browser.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();

@@ -2,7 +2,16 @@
 import type { Page, WebSocketRoute } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { inAllLooks } from "./support/axe.ts";
-import { BLANK, bet, oddsOf, PHONE, placeButton, register, stakeField, untilConnection } from "./support/browser.ts";
+import {
+  BLANK,
+  bet,
+  oddsOf,
+  PHONE,
+  placeButton,
+  register,
+  stakeField,
+  untilConnection,
+} from "./support/browser.ts";
 import { blockStorageAndSockets, removeNewFeatures, translatePage } from "./support/other-browsers.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
@@ -540,7 +549,10 @@ describe("in a browser", () => {
     await register(anna);
     for (const path of ["/account", "/"]) {
       await anna.goto(path);
-      await anna.locator(path === "/" ? "header select" : "fieldset input").first().waitFor();
+      await anna
+        .locator(path === "/" ? "header select" : "fieldset input")
+        .first()
+        .waitFor();
       const sizes = await anna
         .locator("input, select, textarea")
         .evaluateAll((fields) => fields.map((field) => getComputedStyle(field).fontSize));
@@ -595,7 +607,9 @@ describe("in a browser", () => {
     await anna.getByLabel("Notify me").check();
     await suite.call("POST", `/api/games/${gameId}/close`, {});
     await suite.call("POST", `/api/games/${gameId}/settle`, { winner: "opt1" });
-    await eventually(() => anna.locator("body").getAttribute("data-notified")).toMatch(/^Won: Leeds .*19.50 paid out/);
+    await eventually(() => anna.locator("body").getAttribute("data-notified")).toMatch(
+      /^Won: Leeds .*19.50 paid out/,
+    );
   });
 });
 

@@ -57,7 +57,8 @@ async function readOffer() {
     book,
     offer,
     fixtures,
-    linesAt: (now: number) => linesOf(fixtures.all.value, games.catalog.value, now).filter(({ stage }) => stage !== "off"),
+    linesAt: (now: number) =>
+      linesOf(fixtures.all.value, games.catalog.value, now).filter(({ stage }) => stage !== "off"),
   };
 }
 

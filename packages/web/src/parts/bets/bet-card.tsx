@@ -53,8 +53,8 @@ export function BetCard({ bet }: { bet: BetRecord }) {
             <StatusMark status={status} />
           </div>
           <p class="hint">
-            <a href={pathOf(game ?? { id: bet.gameId })}>{playedText(fixture) ?? match}</a> · {termsText(bet)} ·{" "}
-            {formatTime(bet.placedAt)}
+            <a href={pathOf(game ?? { id: bet.gameId })}>{playedText(fixture) ?? match}</a> · {termsText(bet)}{" "}
+            · {formatTime(bet.placedAt)}
           </p>
           <BetNotes bet={bet} game={game} />
           <div class="spread wraps">
@@ -106,7 +106,8 @@ export function BetNotes({ bet, game }: { bet: BetRecord; game: LiveGame | undef
   const fate = fateOf(bet, game);
   const { deduction = 0, status, replaces } = bet;
   const notes = [
-    fate && fateText(fate.type === "result" && game ? { ...fate, winner: outcomeName(game, fate.winner) } : fate),
+    fate &&
+      fateText(fate.type === "result" && game ? { ...fate, winner: outcomeName(game, fate.winner) } : fate),
     deduction > 0 && (status === "open" || status === "won") && words.deduction(deduction),
     replaces !== undefined && words.replaces(replaces),
   ].filter(Boolean);

@@ -19,7 +19,11 @@ import { standingOf } from "./leg.tsx";
 /** A user may ask for 20 prices a second, so this serves all the cards that a page shows. */
 const QUOTE_EVERY_MS = 3_000;
 
-export function BetCashOut(props: { bet: BetRecord; game: LiveGame | undefined; fixture: Fixture | undefined }) {
+export function BetCashOut(props: {
+  bet: BetRecord;
+  game: LiveGame | undefined;
+  fixture: Fixture | undefined;
+}) {
   const { bet, game } = props;
   const words = strings.cashOut;
   const isUnderWay = cashOuts.states.value.has(bet.id);

@@ -52,7 +52,9 @@ export function Leg({ pick, odds }: { pick: Picked; odds: number | undefined }) 
 /** The pick and its match in the reader's language. */
 export function namesOf(pick: Picked, game: LiveGame | undefined): { name: string; match: string } {
   const label = game?.outcomes.find(({ key }) => key === pick.outcome)?.label ?? pick.label ?? "…";
-  return game ? { name: pickName(game, label), match: matchName(game) } : { name: label, match: pick.question ?? "" };
+  return game
+    ? { name: pickName(game, label), match: matchName(game) }
+    : { name: label, match: pick.question ?? "" };
 }
 
 /** What the live score has made of a pick. Nothing is paid yet. */

@@ -48,7 +48,11 @@ function OwnBet({ bet }: { bet: BetRecord }) {
         </small>
         <BetNotes bet={bet} game={game} />
       </div>
-      {bet.status === "open" ? <BetCashOut bet={bet} game={game} fixture={fixture} /> : <StatusMark status={bet.status} />}
+      {bet.status === "open" ? (
+        <BetCashOut bet={bet} game={game} fixture={fixture} />
+      ) : (
+        <StatusMark status={bet.status} />
+      )}
     </li>
   );
 }

@@ -17,7 +17,9 @@ export function OwnLimit() {
         <>
           <p class="spread">
             <b>{`${words.kinds[remaining.limit]} ${words.windows[remaining.window]}`}</b>{" "}
-            <small class="number">{words.used(formatMoney(whole - remaining.amount), formatMoney(whole))}</small>
+            <small class="number">
+              {words.used(formatMoney(whole - remaining.amount), formatMoney(whole))}
+            </small>
           </p>
           <Meter share={1 - remaining.amount / whole} />
         </>

@@ -8,7 +8,10 @@ import { download } from "../controls/download.ts";
 const receipts = new Receipts(commands, houseKey, canVerify);
 
 /** Saves a bet with its receipt, or checks the receipt here in the browser. @param names go into the file */
-export function useReceipt(bet: BetRecord, names: { question: string | undefined; label: string | undefined }) {
+export function useReceipt(
+  bet: BetRecord,
+  names: { question: string | undefined; label: string | undefined },
+) {
   const words = strings.bets;
   const [verdict, setVerdict] = useState("");
   const verify = async (): Promise<void> => {
@@ -22,7 +25,11 @@ export function useReceipt(bet: BetRecord, names: { question: string | undefined
     if (!answer.ok) return setVerdict(problemText(answer.problem));
     const { id, gameId, outcome, stake, odds, potentialPayout, placedAt, index } = bet;
     const agreed = { id, gameId, ...names, outcome, stake, odds, potentialPayout, placedAt, index };
-    download(`bet-${id}.json`, "application/json", `${JSON.stringify({ bet: agreed, ...answer.value }, null, 2)}\n`);
+    download(
+      `bet-${id}.json`,
+      "application/json",
+      `${JSON.stringify({ bet: agreed, ...answer.value }, null, 2)}\n`,
+    );
   };
   return {
     links: (

@@ -34,7 +34,13 @@ export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sig
   return (
     <button
       type="button"
-      class={["outcome", isPriced && arrow, flash && "flash", isWinner && "won", outcome.withdrawn && "withdrawn"]
+      class={[
+        "outcome",
+        isPriced && arrow,
+        flash && "flash",
+        isWinner && "won",
+        outcome.withdrawn && "withdrawn",
+      ]
         .filter(Boolean)
         .join(" ")}
       aria-pressed={isSelected}
@@ -55,7 +61,9 @@ export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sig
           {price}
         </span>
       )}
-      {odds === null && !outcome.withdrawn && !isWinner && <span class="visually-hidden">{words.notOffered}</span>}
+      {odds === null && !outcome.withdrawn && !isWinner && (
+        <span class="visually-hidden">{words.notOffered}</span>
+      )}
       {isPriced && arrow && <span class="visually-hidden">{words[arrow]}</span>}
     </button>
   );

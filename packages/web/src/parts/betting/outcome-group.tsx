@@ -11,12 +11,12 @@ const SIGNS = ["1", "X", "2"];
 /**
  * The prices of a game. Arrow keys go from one to the next.
  *
- * @param layout where the names stand: next to the prices, above them, in the head of the list, or as 1, X and 2
+ * @param layout where the names stand: next to the prices in one column or two, above them, in the head of the list, or as 1, X and 2
  * @param outcomes those to show; all unless stated
  */
 export function OutcomeGroup(props: {
   game: LiveGame;
-  layout: "rows" | "stacked" | "columns" | "signs";
+  layout: "list" | "rows" | "stacked" | "columns" | "signs";
   outcomes?: readonly LiveOutcome[];
 }) {
   const { game, layout, outcomes = game.outcomes } = props;
@@ -36,7 +36,9 @@ export function OutcomeGroup(props: {
 
 /** `Suspended: Team news` */
 export function statusText({ status, reason }: LiveGame): string {
-  return reason === undefined || reason === OUT_OF_DATE ? strings.status[status] : `${strings.status[status]}: ${reason}`;
+  return reason === undefined || reason === OUT_OF_DATE
+    ? strings.status[status]
+    : `${strings.status[status]}: ${reason}`;
 }
 
 export function moveFocus(event: KeyboardEvent): void {

@@ -5,6 +5,9 @@ import { strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
 import { dayName, type Filter, filter, fits, foundLines, SPORT_ICONS } from "./listing.ts";
 
+/** A whole season would push the sports out of sight. */
+const DAYS_SHOWN = 4;
+
 export function SideFilters() {
   const words = strings.day;
   const row = (key: string, wanted: Filter, children: ComponentChildren, kind?: string) => (
@@ -12,18 +15,24 @@ export function SideFilters() {
       {children} <small>{countOf(wanted)}</small>
     </FilterButton>
   );
-  const days = daysOf(foundLines.value);
+  const days = daysOf(foundLines.value).slice(0, DAYS_SHOWN);
   return (
     <nav class="side" aria-label={words.filters}>
       {row("all", {}, [<Icon key="icon" name="pitch" />, words.all])}
       {row("live", { when: "live" }, [<Icon key="icon" name="live" />, words.live], "is-live")}
       {row("over", { when: "over" }, [<Icon key="icon" name="flag" />, words.results])}
-      {days.length > 1 && days.map((when) => row(String(when), { when }, [<Icon key="icon" name="day" />, dayName(when)]))}
+      {days.length > 1 &&
+        days.map((when) => row(String(when), { when }, [<Icon key="icon" name="day" />, dayName(when)]))}
       <hr />
       {bySize(foundLines.value, (line) => line.sport).flatMap(([sport, lines]) => [
         row(sport, { sport }, [<Icon key="icon" name={SPORT_ICONS[sport]} />, words.sports[sport]]),
         ...bySize(lines, (line) => line.competition).map(([competition]) =>
-          row(`${sport} ${competition}`, { sport, competition }, <span class="cut">{competition}</span>, "under"),
+          row(
+            `${sport} ${competition}`,
+            { sport, competition },
+            <span class="cut">{competition}</span>,
+            "under",
+          ),
         ),
       ])}
     </nav>

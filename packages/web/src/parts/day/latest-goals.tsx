@@ -22,7 +22,9 @@ export function LatestGoals() {
       <h2>{strings.day.latestGoals}</h2>
       <ul>
         {goals.slice(0, GOALS_SHOWN).map(({ fixture: { id, participants, live }, side, minute }) => {
-          const [home, away] = participants.map((name, at) => (at + 1 === side ? <b key={name}>{name}</b> : name));
+          const [home, away] = participants.map((name, at) =>
+            at + 1 === side ? <b key={name}>{name}</b> : name,
+          );
           return (
             <li key={id}>
               <span class="hint">{minute}′</span>

@@ -45,7 +45,10 @@ export const foundLines = computed(() =>
   listedLines.value.filter((line) => matchesWords(line.words, search.value)),
 );
 
-export function fits(line: Line, { when, sport = line.sport, competition = line.competition }: Filter): boolean {
+export function fits(
+  line: Line,
+  { when, sport = line.sport, competition = line.competition }: Filter,
+): boolean {
   const isThen = when === undefined || when === line.day || when === line.stage;
   return isThen && sport === line.sport && competition === line.competition;
 }

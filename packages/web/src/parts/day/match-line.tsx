@@ -21,8 +21,8 @@ export function MatchLine({ fixture }: { fixture: Fixture }) {
     <li class="match-line" data-testid={`game-${gameId}`}>
       {sidesOf(fixture) && fixture.name === fixture.participants.join(" – ") ? (
         <a href={path}>
-          <Clock fixture={fixture} /> <Team fixture={fixture} side={0} /> <Score fixture={fixture} goal={goal} />{" "}
-          <Team fixture={fixture} side={1} />{" "}
+          <Clock fixture={fixture} /> <Team fixture={fixture} side={0} />{" "}
+          <Score fixture={fixture} goal={goal} /> <Team fixture={fixture} side={1} />{" "}
           {others.length > 0 && stageOf(fixture, 0) !== "over" && (
             <small class="more">
               +{others.length}
@@ -49,7 +49,8 @@ export function GameLine({ gameId }: { gameId: number }) {
   return (
     <li class="match-line" data-testid={`game-${gameId}`}>
       <a class="race-line" href={`/games/${gameId}`}>
-        <time class="clock">{at && formatTimeOfDay(Date.parse(at))}</time> <span class="cut">{game.question}</span>
+        <time class="clock">{at && formatTimeOfDay(Date.parse(at))}</time>{" "}
+        <span class="cut">{game.question}</span>
       </a>
       <Prices game={game} path={`/games/${gameId}`} layout="stacked" />
     </li>
@@ -115,9 +116,11 @@ function Prices(props: { game: LiveGame; path: string; layout: "columns" | "sign
     );
   // Prices of a first half, or of places, must not pass for those of the result.
   const isUnusual = game.period === "firstHalf" || (game.places ?? 1) > 1;
-  if (game.outcomes.length <= PRICES_MAX && !isUnusual) return <OutcomeGroup game={game} layout={props.layout} />;
+  if (game.outcomes.length <= PRICES_MAX && !isUnusual)
+    return <OutcomeGroup game={game} layout={props.layout} />;
   const odds = game.outcomes.flatMap((outcome) => outcome.odds ?? []);
-  const from = () => strings.day.pricesFrom(odds.length, formatOdds(Math.min(...odds), preferences.oddsFormat.value));
+  const from = () =>
+    strings.day.pricesFrom(odds.length, formatOdds(Math.min(...odds), preferences.oddsFormat.value));
   return (
     <a class="no-prices" href={props.path}>
       <span>{isUnusual ? marketName(game) : odds.length === 0 ? strings.outcome.notOffered : from()}</span>

@@ -20,7 +20,12 @@ export function SameDay() {
       {inOrder(lines)
         .slice(0, LINES_MAX)
         .map((line) => (
-          <a key={line.path} class="same-day" href={line.path} aria-current={line === current ? "page" : undefined}>
+          <a
+            key={line.path}
+            class="same-day"
+            href={line.path}
+            aria-current={line === current ? "page" : undefined}
+          >
             <Sides line={line} />
           </a>
         ))}

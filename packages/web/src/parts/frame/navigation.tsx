@@ -33,7 +33,13 @@ export function Navigation() {
       {role === "admin" && link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
       {role === "admin" && link("/admin/customers", "people", words.customers, isCustomers)}
       {role !== "bettor" && link("/cluster", "server", words.cluster)}
-      <button type="button" class="tab sheet-only" aria-expanded={isCovered} data-testid="slip-bar" onClick={toggleSlip}>
+      <button
+        type="button"
+        class="tab sheet-only"
+        aria-expanded={isCovered}
+        data-testid="slip-bar"
+        onClick={toggleSlip}
+      >
         <Icon name="slip" />
         {strings.slip.title} <PickCount />
       </button>

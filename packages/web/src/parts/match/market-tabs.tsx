@@ -12,7 +12,10 @@ type Tab = keyof typeof strings.markets.tabs;
 
 /** The types of each tab, as one card or as two. Every type must be in a tab of the whole match. */
 const TABS: Record<Tab, readonly (readonly MarketType[])[]> = {
-  main: [["1x2", "outright", "doubleChance", "total"], ["correctScore"]],
+  main: [
+    ["1x2", "outright", "total"],
+    ["doubleChance", "correctScore"],
+  ],
   goals: [["total"], ["bothScore"]],
   scores: [["correctScore"], ["halfFull"]],
   handicap: [["handicap"], ["europeanHandicap", "drawNoBet"]],
@@ -38,7 +41,12 @@ export function MarketTabs({ fixture }: { fixture: Fixture }) {
       {tabs.length > 1 && (
         <div class="tabs">
           {tabs.map(({ name }) => (
-            <button key={name} type="button" aria-pressed={name === shown?.name} onClick={() => setChosen(name)}>
+            <button
+              key={name}
+              type="button"
+              aria-pressed={name === shown?.name}
+              onClick={() => setChosen(name)}
+            >
               {strings.markets.tabs[name]}
             </button>
           ))}

@@ -63,7 +63,8 @@ export function MarketNotes({ game }: { game: LiveGame }) {
   );
 }
 
-export function layoutOf({ outcomes }: LiveGame): "stacked" | "rows" {
+export function layoutOf({ outcomes, type }: LiveGame): "stacked" | "rows" | "list" {
+  if (type === "doubleChance" || type === "halfFull") return "list";
   return outcomes.length === 3 ? "stacked" : "rows";
 }
 

@@ -34,7 +34,12 @@ export function MatchBoard({ fixture }: { fixture: Fixture }) {
 }
 
 /** The head of a race, or of a game without sides. */
-export function TitleBoard(props: { back: string; title: string; state: ComponentChildren; children: ComponentChildren }) {
+export function TitleBoard(props: {
+  back: string;
+  title: string;
+  state: ComponentChildren;
+  children: ComponentChildren;
+}) {
   return (
     <header class="board large titled">
       <BoardTop back={props.back} state={props.state} />
@@ -81,7 +86,11 @@ function State({ fixture, goal }: { fixture: Fixture; goal: ScoreChange | undefi
   const now = serverClock.now.value;
   if (stageOf(fixture, now) !== "later") return words.liveBets(Math.ceil(delayOf(fixture) / 1000));
   // A screen reader must not count the seconds.
-  return <span aria-hidden="true">{strings.game.startsIn(formatRemaining(Date.parse(fixture.startsAt) - now) ?? "")}</span>;
+  return (
+    <span aria-hidden="true">
+      {strings.game.startsIn(formatRemaining(Date.parse(fixture.startsAt) - now) ?? "")}
+    </span>
+  );
 }
 
 /** With a live score, bets always wait. */
@@ -97,7 +106,7 @@ function GoalLine({ fixture }: { fixture: Fixture }) {
   return (
     <p class="goal-line">
       <Meter share={played / FULL_TIME} />
-      {goals.map(({ side, minute = 0 }, position) => (
+      {goals.map(({ side, minute }, position) => (
         <span key={position} style={{ "--at": `${Math.min(94, Math.max(6, (100 * minute) / FULL_TIME))}%` }}>
           <Crest name={participants[side - 1] ?? ""} />
           {minute}′<span class="visually-hidden"> {`${strings.match.goal}, ${participants[side - 1]}`}</span>

@@ -11,7 +11,11 @@ import type { Plan, PriceMove } from "./plan.ts";
 export function singlesPlan(picks: readonly CheckedPick[]): Plan {
   const words = strings.slip;
   const lines = Math.max(1, picks.length);
-  const bettor = { balance: account.money.value?.balance, limits: limits.value, shareBp: rules.value?.shareBp };
+  const bettor = {
+    balance: account.money.value?.balance,
+    limits: limits.value,
+    shareBp: rules.value?.shareBp,
+  };
   const obstacle = obstacleOf(picks);
   // Two outcomes of one market do not both win, so only the better one counts.
   const best = picks.filter((pick) =>
@@ -26,7 +30,9 @@ export function singlesPlan(picks: readonly CheckedPick[]): Plan {
     ],
     obstacle,
     moves: movesOf(picks),
-    limit: obstacle ? undefined : stakeLimit(Math.min(...picks.map(({ outcome }) => outcome.cap)), bettor, lines),
+    limit: obstacle
+      ? undefined
+      : stakeLimit(Math.min(...picks.map(({ outcome }) => outcome.cap)), bettor, lines),
     stakeMin: Math.max(...picks.map(({ game }) => game.stakeMin ?? 1)),
     returns: (stake) => [
       [

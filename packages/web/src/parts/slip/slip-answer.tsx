@@ -39,7 +39,10 @@ function Answer({ state }: { state: EntryState }) {
       const { id, stake, odds, potentialPayout } = state.bet;
       const price = formatOdds(odds, preferences.oddsFormat.value);
       return (
-        <Placed title={words.placed(id)} text={words.placedReturns(formatMoney(stake), price, formatMoney(potentialPayout))} />
+        <Placed
+          title={words.placed(id)}
+          text={words.placedReturns(formatMoney(stake), price, formatMoney(potentialPayout))}
+        />
       );
     }
     case "moved":

@@ -16,7 +16,8 @@ const AMOUNTS = { few: [500, 1_000, 2_500, 5_000], many: [50, 100, 200, 500] };
 export function readinessOf(plan: Plan): { text: string; isReady: boolean } {
   const words = strings.slip;
   const stake = parseMoney(slip.stakeText.value);
-  if (plan.obstacle !== undefined || wrongStake(plan) !== undefined) return { text: words.seeNote, isReady: false };
+  if (plan.obstacle !== undefined || wrongStake(plan) !== undefined)
+    return { text: words.seeNote, isReady: false };
   if (plan.moves.length > 0) return { text: words.priceMoved, isReady: false };
   if (stake === null) return { text: words.enterStake, isReady: false };
   const isReady = session.user.value !== null && plan.limit !== undefined;
@@ -80,7 +81,8 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
 function Sums({ plan }: { plan: Plan }) {
   const stake = plan.obstacle === undefined ? parseMoney(slip.stakeText.value) : null;
   const returns = plan.returns(stake ?? 1);
-  const text = (amount: number | undefined) => (stake === null || amount === undefined ? "–" : formatMoney(amount));
+  const text = (amount: number | undefined) =>
+    stake === null || amount === undefined ? "–" : formatMoney(amount);
   return (
     <dl class="sums">
       {plan.lines > 1 && (
@@ -113,7 +115,9 @@ function wrongStake({ limit, lines, stakeMin }: Plan): string | undefined {
   const stake = parseMoney(slip.stakeText.value);
   if (stake === null) return badAmountText();
   if (stake < stakeMin) return words.atLeast(formatMoney(stakeMin));
-  return limit && stake > limit.most ? words.atMost(eachText(limit.most, lines), words.setBy[limit.setBy]) : undefined;
+  return limit && stake > limit.most
+    ? words.atMost(eachText(limit.most, lines), words.setBy[limit.setBy])
+    : undefined;
 }
 
 function eachText(amount: number, lines: number): string {

@@ -45,7 +45,8 @@ export function SlipPanel() {
           </button>
           {hasBets && (
             <button type="button" aria-pressed={showsBets} onClick={() => (slipTab.value = "bets")}>
-              {strings.bets.open} <small>{bets.all.value.filter(({ status }) => status === "open").length}</small>
+              {strings.bets.open}{" "}
+              <small>{bets.all.value.filter(({ status }) => status === "open").length}</small>
             </button>
           )}
           {entries.length > 1 && !showsBets && (
@@ -90,7 +91,9 @@ function FoldedSlip() {
       <Icon name="slip" />
       <span>
         <b>{strings.slip.onSlip(picks.length)}</b>{" "}
-        <small class="cut">{picks.map(({ game, outcome }) => outcomeName(game, outcome.label)).join(" · ")}</small>
+        <small class="cut">
+          {picks.map(({ game, outcome }) => outcomeName(game, outcome.label)).join(" · ")}
+        </small>
       </span>
       <Icon name="up" />
     </button>

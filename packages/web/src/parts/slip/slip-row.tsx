@@ -35,7 +35,11 @@ export function SlipRow({ entry, pick, isPart = false }: RowProps) {
         <p>
           <b class="cut">{name}</b>{" "}
           <small class="cut">
-            {pick?.closed ? <span class="caution">{pick.closed} · </span> : !isPart && <LiveNote fixture={fixture} />}
+            {pick?.closed ? (
+              <span class="caution">{pick.closed} · </span>
+            ) : (
+              !isPart && <LiveNote fixture={fixture} />
+            )}
             {game && (isPart ? marketName(game) : matchName(game))}
           </small>
         </p>
@@ -70,7 +74,12 @@ function LiveNote({ fixture }: { fixture: Fixture | undefined }) {
 function Mark({ fixture, label }: { fixture: Fixture | undefined; label: string }) {
   const position = fixture?.participants.indexOf(label) ?? -1;
   if (!fixture || position < 0) return <Icon name={label === "Draw" ? "equal" : fixture ? "ball" : "cup"} />;
-  return <Crest name={label} number={sidesOf(fixture) ? undefined : (fixture.numbers?.[position] ?? position + 1)} />;
+  return (
+    <Crest
+      name={label}
+      number={sidesOf(fixture) ? undefined : (fixture.numbers?.[position] ?? position + 1)}
+    />
+  );
 }
 
 /** A pick from before a reload may be on a game that the page has not read. */

@@ -24,7 +24,7 @@ import type { ArchiveSettings } from "./archive/node-archive.ts";
 import { readRules } from "./commands/rules-change.ts";
 import { receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
-import { GUARDED_ROUTES, type GuardedAction } from "./security/second-person.ts";
+import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
 
 /** The configuration of a game node. */
 export interface NodeConfig {
@@ -266,7 +266,7 @@ function readArchivePolicy(env: Environment): ArchivePolicy | undefined {
 
 function readSecondPerson(value: string): GuardedAction[] {
   return (value.match(/[^\s,]+/g) ?? []).map((action) => {
-    if (Object.hasOwn(GUARDED_ROUTES, action)) return action as GuardedAction;
+    if (GUARDED_ACTIONS.includes(action as GuardedAction)) return action as GuardedAction;
     throw new ConfigError("QUORUMBOOK_SECOND_PERSON", `"${action}" must be settle, void or bankroll`);
   });
 }

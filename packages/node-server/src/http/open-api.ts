@@ -27,7 +27,8 @@ const TAGS = { anyone: "anyone", user: "bettors", admin: "admins", operator: "op
 
 /** Adds to a route's description what its configuration says of token, key and index. */
 export const withHeaders: SwaggerTransform = ({ schema, url, route }) => {
-  const { access = "anyone", key, internal } = route.config ?? {};
+  const { guard, key, internal } = route.config ?? {};
+  const access = guard?.access ?? "anyone";
   const minIndex = { "Book-Min-Index": Type.Optional(Index), "Book-Id": Type.Optional(Type.String()) };
   const keyHeader =
     key === undefined

@@ -15,14 +15,6 @@ export interface AccessEvent {
   readonly token: string;
 }
 
-/** Routes that hand out the book, or whole tables of it. */
-export const EXPORTS: ReadonlyMap<string, AccessEvent["action"]> = new Map([
-  ["GET /api/cluster/backup", "backup_downloaded"],
-  ["GET /api/cluster/archive/:id", "book_exported"],
-  ["GET /api/admin/audit", "book_exported"],
-  ["GET /api/admin/statement", "book_exported"],
-]);
-
 export class AccessLog {
   readonly #logger: FastifyBaseLogger;
   readonly #post: PostToAuth | undefined;

@@ -1,8 +1,8 @@
 // The caller behind an access token or the key of a program.
 import type { UserId } from "@quorumbook/betting-core";
 import { ProblemError } from "../contract/problem-codes.ts";
+import type { Scope } from "../contract/route.ts";
 import type { Role } from "./roles.ts";
-import type { Scope } from "./scopes.ts";
 
 export type { Role };
 

@@ -1,14 +1,14 @@
 // Long-lived keys of feeds and bots. A node asks auth-server about a key at its first use, and then every two seconds,
 // when it also reports the uses. While auth-server is down, its last answer holds.
-import { hash } from "node:crypto";
 import { type UserId, userId } from "@quorumbook/betting-core";
+import { hash } from "node:crypto";
 import { Type } from "typebox";
 import { ProblemError } from "../contract/problem-codes.ts";
+import { SCOPES } from "../contract/route.ts";
 import { compileGuard } from "../contract/validation.ts";
 import type { PostToAuth } from "./auth-link.ts";
 import { type Identity, unauthenticated } from "./identity.ts";
 import { ROLES } from "./roles.ts";
-import { SCOPES } from "./scopes.ts";
 
 export const PROGRAM_KEY = /^qbk_[\w-]{43}$/;
 

@@ -1,5 +1,6 @@
 // Rate limits for users, addresses and connections, each a token bucket.
 import { ProblemError } from "../contract/problem-codes.ts";
+import type { ExpensiveRequest } from "../contract/route.ts";
 import { cpuMs } from "./cpu-time.ts";
 import { TokenBucket } from "./token-bucket.ts";
 
@@ -8,7 +9,7 @@ const REFILL_PER_SECOND = 500;
 /** Requests of one user at once. */
 const BURST = 2_000;
 /** Lower limits for requests that cost far more than a bet. */
-const DEAR = {
+const EXPENSIVE: Readonly<Record<ExpensiveRequest, { burst: number; refillPerSecond: number }>> = {
   /** Pricing a cash-out takes up to two milliseconds on every node. */
   cashOut: { burst: 100, refillPerSecond: 20 },
   /** A proof takes a thousand hashes or more. Public proofs count by address. */
@@ -16,7 +17,6 @@ const DEAR = {
   /** Each change stays in the audit log permanently. */
   limits: { burst: 60, refillPerSecond: 1 / 3 },
 };
-export type DearRequest = keyof typeof DEAR;
 /**
  * Anonymous requests a second from one address: public reads, token checks, unknown paths. A page needs only a few,
  * but many people may share an address.
@@ -81,8 +81,8 @@ export class RateLimiter {
   }
 
   /** @throws ProblemError `rate_limited` if the user or address is over the limit for this kind */
-  takeDear(kind: DearRequest, userIdOrAddress: string): void {
-    const { burst, refillPerSecond } = DEAR[kind];
+  takeExpensive(kind: ExpensiveRequest, userIdOrAddress: string): void {
+    const { burst, refillPerSecond } = EXPENSIVE[kind];
     this.#chargeKey(this.#expensive[kind], userIdOrAddress, burst, refillPerSecond);
   }
 

@@ -4,8 +4,9 @@ import { betCommand } from "../commands/bet-command.ts";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "../contract/socket-messages.ts";
 import { unauthenticated } from "../security/identity.ts";
+import { BET_ROUTES } from "../features/bets/contract.ts";
 import { requireRole } from "../security/roles.ts";
-import { PLACE_BET, requireScope } from "../security/scopes.ts";
+import { requireScope } from "../security/scopes.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";
 import { asReplay, betConfirmedText, betGame, betRejectedText, betWaitingText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
@@ -46,8 +47,10 @@ export class BetDesk {
     this.#waiting += 1;
     try {
       if (identity === undefined || identity.expiresAt <= now()) throw unauthenticated();
-      if (identity.scope !== undefined) requireScope(services.programKeys.use(identity.keyId), PLACE_BET);
-      requireRole(identity.role, "user", PLACE_BET);
+      const guard = BET_ROUTES["POST /api/bets"];
+      if (identity.scope !== undefined)
+        requireScope(services.programKeys.use(identity.keyId), guard.scopes, "POST /api/bets");
+      requireRole(identity.role, guard, true);
       if (this.#waiting > WAITING_MAX) throw new ProblemError(TOO_MANY);
       services.rates.take(identity.userId);
       const command = betCommand(message, { actor: identity.userId, key: requestId });

@@ -8,7 +8,7 @@ import {
 } from "../contract/socket-messages.ts";
 import type { WorkBudget } from "../security/rate-limiter.ts";
 import type { Identity } from "../security/identity.ts";
-import { PERSONAL_STREAM, requireScope } from "../security/scopes.ts";
+import { requireScope } from "../security/scopes.ts";
 import type { Services } from "../services.ts";
 import { BetDesk } from "./bet-desk.ts";
 import type { Broadcaster } from "./broadcaster.ts";
@@ -272,6 +272,6 @@ export class Session implements ConnectionListener {
 }
 
 function allowStream(identity: Identity): Identity {
-  requireScope(identity, PERSONAL_STREAM);
+  requireScope(identity, ["bets", "read", "cashier"], "authenticate on a WebSocket");
   return identity;
 }

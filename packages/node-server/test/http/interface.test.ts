@@ -3,6 +3,9 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { PROBLEMS } from "../../src/contract/problem-codes.ts";
 import { ClusterAnswer } from "../../src/contract/answers.ts";
+import type { Route } from "../../src/contract/route.ts";
+import { ROUTE_LIST } from "../../src/features/route-list.ts";
+import { leastValueOf } from "../support/least-value.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 let node: TestNode;
@@ -15,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => node.close());
 
-/** Every route, with a valid request. */
+/** A route, with a request that its schema takes. */
 interface RouteCase {
   readonly method: string;
   readonly url: string;
@@ -23,84 +26,29 @@ interface RouteCase {
   readonly body?: object;
 }
 
-function route(method: string, url: string, access: RouteCase["access"], body?: object): RouteCase {
-  return { method, url, access, ...(body === undefined ? {} : { body }) };
-}
+/** These bodies need more than their schema can say. A body must get as far as the log. */
+const BODIES: Readonly<Record<string, object>> = {
+  "POST /api/games/:id/reveal": { seed: "ab".repeat(32) },
+  "POST /api/games/:id/settle": { winner: "opt1" },
+  "POST /api/games/:id/resettle": { winner: "opt1", reason: "r" },
+  "POST /api/games/:id/settle/preview": { winner: "opt1" },
+  "POST /api/games/:id/resettle/preview": { push: true },
+  "POST /api/fixtures/:id/facts/preview": { facts: { state: "postponed" } },
+  "POST /api/cluster/learners": { nodeId: "node9", address: "127.0.0.1:8109" },
+};
 
-const ROUTES: readonly RouteCase[] = [
-  route("GET", "/api/games", "anyone"),
-  route("GET", "/api/games/1", "anyone"),
-  route("GET", "/api/games/1/odds-history", "anyone"),
-  route("GET", "/api/games/1/draw", "anyone"),
-  route("GET", "/api/cluster", "anyone"),
-  route("GET", "/api/receipt-key", "anyone"),
-  route("GET", "/api/checkpoint", "anyone"),
-  route("GET", "/api/checkpoint/consistency", "anyone"),
-  route("GET", "/api/balance", "user"),
-  route("POST", "/api/deposits", "user", { amount: 1 }),
-  route("POST", "/api/withdrawals", "user", { amount: 1 }),
-  route("POST", "/api/bets", "user", { gameId: 1, outcome: "opt1", stake: 100, odds: 1.01 }),
-  route("POST", "/api/games/1/reveal", "user", { seed: "ab".repeat(32) }),
-  route("GET", "/api/bets", "user"),
-  route("GET", "/api/bets/1", "user"),
-  route("GET", "/api/bets/1/receipt", "user"),
-  route("GET", "/api/bets/1/cash-out", "user"),
-  route("POST", "/api/bets/1/cash-out", "user", { price: 1 }),
-  route("GET", "/api/transactions", "user"),
-  route("GET", "/api/limits", "user"),
-  route("PUT", "/api/limits", "user", { deposit: {}, stake: {}, loss: {} }),
-  route("POST", "/api/games", "admin", { question: "Q", category: "real", outcomes: ["a", "b"] }),
-  route("POST", "/api/games/1/suspend", "admin", {}),
-  route("POST", "/api/games/1/resume", "admin", {}),
-  route("POST", "/api/games/1/close", "admin", {}),
-  route("POST", "/api/games/1/settle/preview", "admin", { winner: "opt1" }),
-  route("POST", "/api/games/1/settle", "admin", { winner: "opt1" }),
-  route("POST", "/api/games/1/resettle", "admin", { winner: "opt1", reason: "r" }),
-  route("POST", "/api/games/1/void", "admin", {}),
-  route("POST", "/api/games/1/withdraw", "admin", { outcome: "opt1", reason: "r" }),
-  route("GET", "/api/admin/book", "admin"),
-  route("POST", "/api/admin/bets/1/void", "admin", { reason: "r" }),
-  route("POST", "/api/admin/bankroll", "admin", { amount: 1, reason: "r" }),
-  route("GET", "/api/admin/games/1/exposure", "admin"),
-  route("GET", "/api/admin/games/1/terms", "admin"),
-  route("GET", "/api/admin/audit", "admin"),
-  route("GET", "/api/admin/statement", "admin"),
-  route("GET", "/api/fixtures", "anyone"),
-  route("GET", "/api/fixtures/1", "anyone"),
-  route("GET", "/api/rules", "anyone"),
-  route("GET", "/api/admin/fixtures", "admin"),
-  route("GET", "/api/admin/users/1", "admin"),
-  route("GET", "/api/admin/users/1/bets", "admin"),
-  route("GET", "/api/admin/users/1/transactions", "admin"),
-  route("GET", "/api/admin/games/1/bets", "admin"),
-  route("GET", "/api/admin/bets/1", "admin"),
-  route("POST", "/api/fixtures", "admin", {
-    fixtures: [{ ref: "r", competition: "c", participants: ["a", "b"], startsAt: "2999-01-01T00:00:00Z" }],
-  }),
-  route("POST", "/api/fixtures/1/suspend", "admin", {}),
-  route("POST", "/api/fixtures/1/resume", "admin", {}),
-  route("POST", "/api/fixtures/1/facts/preview", "admin", { facts: { state: "postponed" } }),
-  route("POST", "/api/fixtures/1/facts", "admin", { facts: { state: "postponed" } }),
-  route("PUT", "/api/games/1/prices", "admin", { odds: [2, 3, 4] }),
-  route("PUT", "/api/prices", "admin", { prices: [{ gameId: 1, odds: [2, 3, 4] }] }),
-  route("POST", "/api/games/1/reschedule", "admin", { reason: "r" }),
-  route("POST", "/api/games/1/void-bets", "admin", { from: "2999-01-01T00:00:00Z", reason: "r" }),
-  route("POST", "/api/games/1/resettle/preview", "admin", { push: true }),
-  route("PUT", "/api/admin/rules", "admin", { reason: "r" }),
-  route("PUT", "/api/admin/users/1/terms", "admin", { reason: "r" }),
-  route("POST", "/api/admin/users/1/write-off", "admin", { reason: "r" }),
-  route("POST", "/api/cluster/learners", "operator", { nodeId: "node9", address: "127.0.0.1:8109" }),
-  route("POST", "/api/cluster/members/node1/promote", "operator", {}),
-  route("DELETE", "/api/cluster/members/node1", "operator"),
-  route("POST", "/api/cluster/leader", "operator", { nodeId: "node1" }),
-  route("POST", "/api/cluster/version", "operator", { version: 1 }),
-  route("POST", "/api/cluster/snapshot", "operator", {}),
-  route("GET", "/api/cluster/backup", "operator"),
-  route("GET", "/api/cluster/figures", "operator"),
-  route("GET", "/api/cluster/archive", "operator"),
-  route("GET", "/api/cluster/archive/1", "operator"),
-  route("POST", "/api/admin/archive/forget", "admin", { before: "2020-01-01T00:00:00Z", reason: "r" }),
-];
+const ROUTES: readonly RouteCase[] = ROUTE_LIST.flatMap((routes) => Object.entries<Route>(routes)).map(
+  ([name, route]) => {
+    const [method = "", pattern = ""] = name.split(" ");
+    const url = pattern.replace("members/:id", "members/node1").replaceAll(/:\w+/g, "1");
+    return {
+      method,
+      url,
+      access: route.access,
+      ...(route.body && { body: BODIES[name] ?? (leastValueOf(route.body) as object) }),
+    };
+  },
+);
 
 describe("every route", () => {
   it.each(ROUTES.filter(({ access }) => access !== "anyone"))(

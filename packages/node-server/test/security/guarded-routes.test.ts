@@ -1,6 +1,6 @@
 // The list is written out here, so that a route cannot lose its guard unnoticed.
 import { expect, it, onTestFinished } from "vitest";
-import type { GuardedAction } from "../../src/security/second-person.ts";
+import type { GuardedAction } from "../../src/contract/route.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
 

@@ -31,7 +31,7 @@ it("cash-outs and changes of limits have lower rates, which do not block bets", 
   const granted = (kind: "cashOut" | "limits", user: string): number => {
     let count = 0;
     try {
-      for (; count < 1_000; count += 1) limiter.takeDear(kind, user);
+      for (; count < 1_000; count += 1) limiter.takeExpensive(kind, user);
     } catch (error) {
       expect((error as ProblemError).refusal.code).toBe("rate_limited");
     }

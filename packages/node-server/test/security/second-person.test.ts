@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import type { GuardedAction } from "../../src/security/second-person.ts";
+import type { GuardedAction } from "../../src/contract/route.ts";
 import { expectProblem, startMemoryNode } from "../support/memory-node.ts";
 
 const BANKROLL = "/api/admin/bankroll";

@@ -17,7 +17,7 @@ import { createGameNode, type GameNode } from "../../src/game-node.ts";
 import { loadUws } from "../../src/uws/load-uws.ts";
 import { receiptKeyFor } from "../../src/receipts/receipt-key.ts";
 import { MemoryLog } from "../../src/replication/log/memory-log.ts";
-import type { GuardedAction } from "../../src/security/second-person.ts";
+import type { GuardedAction } from "../../src/contract/route.ts";
 import { carrier } from "./carrier.ts";
 import { createTokenIssuer, type TokenIssuer } from "./token-issuer.ts";
 

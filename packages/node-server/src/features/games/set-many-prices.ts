@@ -1,16 +1,13 @@
 // PUT /api/prices: a feed's prices for many games. Each is its own log entry, and they share one write to disk.
 import { gameId, type UserId } from "@quorumbook/betting-core";
 import { wirePrices } from "../../commands/pricing-terms.ts";
-import { ManyPricesAnswer, type PricesItem } from "../../contract/market-answers.ts";
-import { type GamePrices, ManyPricesBody } from "../../contract/market-requests.ts";
+import type { PricesItem } from "../../contract/market-answers.ts";
+import type { GamePrices } from "../../contract/market-requests.ts";
 import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";
-import { NoQuery } from "../../contract/requests.ts";
+import type { Call } from "../../http/serve.ts";
 import type { Deadline } from "../../replication/log/deadline.ts";
 import type { Services } from "../../services.ts";
 import { rejectionProblem } from "../../views/rejection-problem.ts";
-import type { App } from "../app.ts";
-import { askerOf } from "../request-hooks.ts";
-import { ADMIN_WRITE } from "../route-steps.ts";
 
 interface Step {
   readonly item: PricesItem;
@@ -18,31 +15,18 @@ interface Step {
   readonly commandIndex?: number;
 }
 
-export function pricesRoutes(app: App, services: Services): void {
-  app.put(
-    "/api/prices",
-    {
-      schema: {
-        summary: "Sets the odds of many quoted games; a refusal of one stops no other",
-        body: ManyPricesBody,
-        querystring: NoQuery,
-        response: { 200: ManyPricesAnswer },
-      },
-      config: ADMIN_WRITE,
-    },
-    async (request, reply) => {
-      services.gateway.requireVersion(2);
-      const { actor } = askerOf(request);
-      const steps = allOrProblem(
-        await Promise.allSettled(
-          request.body.prices.map((prices) => submit(services, actor, prices, request.deadline)),
-        ),
-      );
-      const newest = Math.max(...steps.map(({ commandIndex = 0 }) => commandIndex));
-      if (newest > 0) reply.header("book-command-index", newest);
-      return reply.send({ items: steps.map(({ item }) => item) });
-    },
+export async function setManyPrices(
+  services: Services,
+  all: readonly GamePrices[],
+  { actor, deadline, reply }: Call,
+): Promise<PricesItem[]> {
+  services.gateway.requireVersion(2);
+  const steps = allOrProblem(
+    await Promise.allSettled(all.map((prices) => submit(services, actor, prices, deadline))),
   );
+  const newest = Math.max(...steps.map(({ commandIndex = 0 }) => commandIndex));
+  if (newest > 0) reply.header("book-command-index", newest);
+  return steps.map(({ item }) => item);
 }
 
 async function submit(

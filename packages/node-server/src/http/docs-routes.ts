@@ -1,9 +1,9 @@
 // The interface described: for programs as OpenAPI 3.1, for people as a page made of it.
-import { NoQuery } from "../../contract/requests.ts";
-import type { Services } from "../../services.ts";
-import type { App } from "../app.ts";
-import { completeOpenApi } from "../complete-open-api.ts";
-import { docsPage } from "../docs-page.ts";
+import { NoQuery } from "../contract/requests.ts";
+import type { Services } from "../services.ts";
+import type { App } from "./app.ts";
+import { completeOpenApi } from "./complete-open-api.ts";
+import { docsPage } from "./docs-page.ts";
 
 const PAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'; base-uri 'none'";
 

@@ -1,7 +1,7 @@
 // Health, readiness, metrics and status. Only the node's own port serves them.
-import type { Services } from "../../services.ts";
-import type { App } from "../app.ts";
-import { releasedReport } from "../../views/cluster-answer.ts";
+import { releasedReport } from "../views/cluster-answer.ts";
+import type { Services } from "../services.ts";
+import type { App } from "./app.ts";
 
 export function operationRoutes(app: App, services: Services): void {
   const config = { internal: true };

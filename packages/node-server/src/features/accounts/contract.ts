@@ -1,0 +1,65 @@
+// The routes of a customer's own account: balance, payments, statement and limits.
+
+import { BalanceAnswer, BookedAnswer, LimitsAnswer, TransactionsPage } from "../../contract/answers.ts";
+import {
+  AmountBody,
+  LimitsBody,
+  LimitsQuery,
+  ReadQuery,
+  TransactionsQuery,
+} from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+
+export const ACCOUNT_ROUTES = {
+  "GET /api/balance": {
+    summary: "Own balance",
+    query: ReadQuery,
+    answer: BalanceAnswer,
+    access: "user",
+    scopes: ["bets", "read"],
+  },
+  "POST /api/deposits": {
+    summary: "Pays in",
+    body: AmountBody,
+    answer: BookedAnswer,
+    status: 201,
+    access: "user",
+    scopes: [],
+    key: "required",
+    secondPerson: null,
+  },
+  "POST /api/withdrawals": {
+    summary: "Pays out",
+    body: AmountBody,
+    answer: BookedAnswer,
+    status: 201,
+    access: "user",
+    scopes: [],
+    key: "required",
+    secondPerson: null,
+  },
+  "GET /api/transactions": {
+    summary: "Own ledger, newest first",
+    query: TransactionsQuery,
+    answer: TransactionsPage,
+    access: "user",
+    scopes: ["bets", "read"],
+  },
+  "GET /api/limits": {
+    summary: "Own limits",
+    query: LimitsQuery,
+    answer: LimitsAnswer,
+    access: "user",
+    scopes: ["bets", "read"],
+  },
+  "PUT /api/limits": {
+    summary: "Replaces the limits: tighter at once, looser after 24 h",
+    body: LimitsBody,
+    answer: LimitsAnswer,
+    access: "user",
+    scopes: [],
+    key: "optional",
+    secondPerson: null,
+    expensive: "limits",
+  },
+} as const satisfies Routes;

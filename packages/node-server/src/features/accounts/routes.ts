@@ -1,0 +1,49 @@
+// The handlers of the routes in `contract.ts`.
+
+import { amount, type UserId, type Book } from "@quorumbook/betting-core";
+import type { LimitsAnswer } from "../../contract/answers.ts";
+import type { App } from "../../http/app.ts";
+import { pageAnswer, pageQuery } from "../../http/paging.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { balanceAnswer, transactionAnswer } from "../../views/account-answer.ts";
+import { limitsAnswer, limitsFromWire } from "../../views/limits-answer.ts";
+import { ACCOUNT_ROUTES } from "./contract.ts";
+
+export function accountRoutes(app: App, services: Services): void {
+  const { machine } = services;
+  serve(app, services, ACCOUNT_ROUTES, {
+    "GET /api/balance": (_request, { actor }) => balanceAnswer(machine.book, actor),
+    async "POST /api/deposits"({ body }, { submit }) {
+      const { balance, seq, commandIndex } = await submit("deposit", { amount: amount(body.amount) });
+      return { balance, seq, index: commandIndex };
+    },
+    async "POST /api/withdrawals"({ body }, { submit }) {
+      const { balance, seq, commandIndex } = await submit("withdraw", { amount: amount(body.amount) });
+      return { balance, seq, index: commandIndex };
+    },
+    "GET /api/transactions": ({ query }, { actor }) =>
+      pageAnswer(machine.book.transactions(actor, pageQuery(query)), transactionAnswer),
+    "GET /api/limits": ({ query }, { actor }) => ({
+      ...limitsAnswer(machine.book.limits(actor)),
+      ...termsOf(machine.book, actor),
+      ...(query.remaining === "true" && remainingOf(machine.book, actor)),
+    }),
+    async "PUT /api/limits"({ body }, { submit, actor }) {
+      const { limits } = await submit("setLimits", { limits: limitsFromWire(body) });
+      return { ...limitsAnswer(limits), ...termsOf(machine.book, actor) };
+    },
+  });
+}
+
+/** Absent for a customer without terms. */
+function termsOf(book: Book, userId: UserId) {
+  const terms = book.terms(userId);
+  return Object.keys(terms).length === 0 ? {} : { terms };
+}
+
+function remainingOf(book: Book, user: UserId): Pick<LimitsAnswer, "remaining"> {
+  const tightest = book.tightestBetLimit(user, Date.now());
+  if (tightest === undefined || tightest.limit === "deposit") return {};
+  return { remaining: { amount: tightest.remaining, limit: tightest.limit, window: tightest.window } };
+}

@@ -1,0 +1,34 @@
+// The routes of the archive: operators fetch its files for backups, and admins delete old ones for good.
+
+import { ArchiveAnswer } from "../../contract/answers.ts";
+import { ForgetBody, IdParams, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+
+export const ARCHIVE_ROUTES = {
+  "GET /api/cluster/archive": {
+    summary: "The segments of the archive, oldest first",
+    query: ReadQuery,
+    answer: ArchiveAnswer,
+    access: "operator",
+    scopes: [],
+  },
+  "GET /api/cluster/archive/:id": {
+    summary: "The file of one segment",
+    params: IdParams,
+    query: ReadQuery,
+    answer: null,
+    access: "operator",
+    scopes: [],
+    exported: "book_exported",
+  },
+  "POST /api/admin/archive/forget": {
+    summary: "Deletes the segments that end before a time, on all nodes and for good",
+    body: ForgetBody,
+    answer: ArchiveAnswer,
+    access: "admin",
+    scopes: [],
+    staff: [],
+    key: "optional",
+    secondPerson: "void",
+  },
+} as const satisfies Routes;

@@ -1,0 +1,78 @@
+// The handlers of the routes in `contract.ts`.
+
+import { betId, gameId, minorUnits } from "@quorumbook/betting-core";
+import { betCommand } from "../../commands/bet-command.ts";
+import { wireOdds } from "../../commands/pricing-terms.ts";
+import { wireTime } from "../../contract/wire-time.ts";
+import type { App } from "../../http/app.ts";
+import { pageAnswer } from "../../http/paging.ts";
+import { accepted } from "../../http/request-hooks.ts";
+import { refused } from "../../http/route-steps.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { betAnswer, betDetailAnswer, secondsToDecision, waitingAnswer } from "../../views/bet-answer.ts";
+import { betGameAnswer } from "../../views/game-answer.ts";
+import { placedAnswer } from "../../views/placed-answer.ts";
+import { BET_ROUTES } from "./contract.ts";
+import { betNotFound, betsQuery } from "./find-bets.ts";
+
+export function betRoutes(app: App, services: Services): void {
+  const { machine, gateway } = services;
+  serve(app, services, BET_ROUTES, {
+    async "POST /api/bets"({ body }, { asker, deadline, reply }) {
+      const outcome = accepted(reply, await gateway.submit(betCommand(body, asker), deadline));
+      if (outcome.status !== "waiting") return placedAnswer(outcome, machine.book);
+      reply.code(202).header("retry-after", secondsToDecision(outcome.waiting, services.log.now()));
+      return { waiting: waitingAnswer(outcome.waiting) };
+    },
+    "GET /api/bets": ({ query }, { actor }) =>
+      pageAnswer(machine.book.bets({ userId: actor, ...betsQuery(query) }), betDetailAnswer),
+    "GET /api/bets/:id"({ params }, { actor }) {
+      const bet = machine.book.bet(betId(params.id));
+      // Another user's bet gets the same answer as a missing one, so ids cannot be probed.
+      if (bet?.userId !== actor) throw betNotFound(params.id);
+      return betDetailAnswer(bet);
+    },
+    "GET /api/bets/:id/cash-out"({ params }, { actor }) {
+      const quote = machine.book.cashOutPrice(betId(params.id), actor);
+      if ("code" in quote) throw refused(quote);
+      return { price: quote.price, version: quote.version };
+    },
+    async "POST /api/bets/:id/cash-out"({ params, body: { price, accept = "exact" } }, { submit }) {
+      const id = betId(params.id);
+      const { balance, seq } = await submit("cashOut", { betId: id, price: minorUnits(price), accept });
+      const bet = machine.book.bet(id);
+      const game = bet === undefined ? undefined : machine.book.game(bet.gameId);
+      if (bet === undefined || game === undefined) throw betNotFound(id);
+      return { bet: betAnswer(bet), balance, seq, game: betGameAnswer(game) };
+    },
+    async "POST /api/admin/bets/:id/void"(
+      { params, body: { reason, force, gameId: meant, odds } },
+      { submit },
+    ) {
+      const id = betId(params.id);
+      const notFound = { code: "bet_not_found", betId: id } as const;
+      // A mistyped number usually names another bet.
+      if (meant !== undefined && machine.book.bet(id)?.gameId !== meant) throw refused(notFound);
+      await submit("voidBet", {
+        betId: id,
+        reason,
+        ...(force === true && { force }),
+        ...(odds !== undefined && { odds: wireOdds(odds, "/odds") }),
+      });
+      const bet = machine.book.bet(id);
+      if (bet === undefined) throw refused(notFound);
+      return betDetailAnswer(bet);
+    },
+    async "POST /api/games/:id/void-bets"({ params, body: { from, until, reason, force } }, { submit }) {
+      const { voided, refunded } = await submit("voidBets", {
+        gameId: gameId(params.id),
+        from: wireTime(from, "/from"),
+        ...(until !== undefined && { until: wireTime(until, "/until") }),
+        reason,
+        ...(force === true && { force }),
+      });
+      return { voided, refunded };
+    },
+  });
+}

@@ -1,0 +1,100 @@
+// The handlers of the routes in `contract.ts`.
+
+import { SYSTEM } from "@quorumbook/betting-core";
+import { Readable } from "node:stream";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import type { App } from "../../http/app.ts";
+import { serve } from "../../http/serve.ts";
+import { backupIncluding, newestIndex } from "../../replication/log/current-backup.ts";
+import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
+import { logRefusalOf } from "../../replication/log/log-refusals.ts";
+import type { Services } from "../../services.ts";
+import { clusterNow } from "../../views/cluster-now.ts";
+import { CLUSTER_ROUTES } from "./contract.ts";
+
+export function clusterRoutes(app: App, services: Services): void {
+  const { log } = services;
+  serve(app, services, CLUSTER_ROUTES, {
+    "GET /api/cluster": () => clusterNow(services),
+    async "POST /api/cluster/learners"({ body }, { deadline }) {
+      const { nodeId, address } = body;
+      await withRefusals(
+        log.changeMembers({ type: "add-learner", nodeId, address }, deadline.within(REQUEST_WAIT_MS)),
+      );
+      return clusterNow(services);
+    },
+    async "POST /api/cluster/members/:id/promote"({ params }, { deadline }) {
+      const nodeId = memberOf(services, params.id);
+      await services.archive?.requireCopiesOn(nodeId);
+      await withRefusals(log.changeMembers({ type: "promote", nodeId }, deadline.within(REQUEST_WAIT_MS)));
+      return clusterNow(services);
+    },
+    async "DELETE /api/cluster/members/:id"({ params }, { deadline }) {
+      const nodeId = memberOf(services, params.id);
+      await services.archive?.requireCopiesWithout(nodeId);
+      await withRefusals(log.changeMembers({ type: "remove", nodeId }, deadline.within(REQUEST_WAIT_MS)));
+      return clusterNow(services);
+    },
+    async "POST /api/cluster/leader"({ body }, { deadline }) {
+      await withRefusals(log.handOver(body.nodeId, deadline.within(REQUEST_WAIT_MS)));
+      return clusterNow(services);
+    },
+    async "POST /api/cluster/version"({ body }, { deadline }) {
+      await withRefusals(log.raiseVersion(body.version, deadline.within(REQUEST_WAIT_MS))).catch(
+        (error: unknown) => {
+          throw namingOlderNodes(error, services, body.version);
+        },
+      );
+      // The book changes its version with the next command. Reads after this answer must show that.
+      if (services.machine.book.version < body.version) {
+        await services.gateway.submit({ type: "expire", actor: SYSTEM }, deadline);
+      }
+      return clusterNow(services);
+    },
+    async "POST /api/cluster/snapshot"() {
+      const index = await withRefusals(log.takeSnapshot());
+      return { nodeId: log.status().nodeId, index };
+    },
+    "GET /api/cluster/figures": () => services.clusterFigures(),
+    async "GET /api/cluster/backup"(_request, { reply }) {
+      const wanted = Number(
+        reply.request.headers["book-min-index"] ?? (await withRefusals(newestIndex(log))),
+      );
+      const backup = await withRefusals(backupIncluding(log, wanted));
+      reply
+        .header("book-index", backup.index)
+        .header("content-length", backup.bytes)
+        .header("content-disposition", `attachment; filename="book-${backup.index}.backup"`)
+        .type("application/octet-stream");
+      return Readable.from(backup.data, { objectMode: false });
+    },
+  });
+}
+
+/** Turns log errors into refusals. Keys have no effect here, so an unknown outcome gets other advice. */
+async function withRefusals<T>(asked: Promise<T>): Promise<T> {
+  try {
+    return await asked;
+  } catch (error) {
+    const refusal = logRefusalOf(error);
+    if (!(refusal instanceof ProblemError) || refusal.refusal.code !== "outcome_unknown") throw refusal;
+    const detail = "The request may or may not take effect. Look at the cluster to find out.";
+    throw new ProblemError({ ...refusal.refusal, detail }, { cause: error });
+  }
+}
+
+/** Adds to a refused raise which members are in its way. */
+function namingOlderNodes(error: unknown, services: Services, version: number): unknown {
+  if (!(error instanceof ProblemError) || error.refusal.code !== "membership_invalid") return error;
+  const older = clusterNow(services).nodes.flatMap(({ nodeId, reachable, release, bookVersionMax = 0 }) => {
+    if (!reachable) return [`${nodeId} does not answer`];
+    return bookVersionMax >= version ? [] : [`${nodeId} runs ${release ?? "an older release"}`];
+  });
+  const detail = `Every member must run a release that knows version ${version}${older.length > 0 ? `, but ${older.join(", ")}` : ""}.`;
+  return new ProblemError({ ...error.refusal, detail }, { cause: error });
+}
+
+function memberOf({ log }: Services, id: string): string {
+  if (log.status().members.some(({ nodeId }) => nodeId === id)) return id;
+  throw new ProblemError({ code: "not_found", detail: `There is no member ${id}.` });
+}

@@ -1,0 +1,37 @@
+// The handlers of the routes in `contract.ts`.
+
+import { gameId } from "@quorumbook/betting-core";
+import type { DrawAnswer } from "../../contract/answers.ts";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import { timeToWire } from "../../contract/times.ts";
+import type { App } from "../../http/app.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { gameNotFound } from "../games/game-now.ts";
+import { DRAW_ROUTES } from "./contract.ts";
+
+export function drawRoutes(app: App, services: Services): void {
+  serve(app, services, DRAW_ROUTES, {
+    "GET /api/games/:id/draw": ({ params }) => drawNow(services, params.id),
+    async "POST /api/games/:id/reveal"({ params, body }, { submit }) {
+      await submit("revealSeed", { gameId: gameId(params.id), seed: body.seed });
+      return drawNow(services, params.id);
+    },
+  });
+}
+
+function drawNow({ machine }: Services, id: number): DrawAnswer {
+  const draw = machine.book.draw(gameId(id));
+  if (draw === undefined) {
+    if (machine.book.game(gameId(id)) === undefined) throw gameNotFound(id);
+    throw new ProblemError({ code: "not_found", detail: `The result of game ${id} is not drawn.` });
+  }
+  const { commitments, revealBy, seeds, weights } = draw;
+  return {
+    ...draw,
+    commitments: [...commitments],
+    revealBy: timeToWire(revealBy),
+    seeds: [...seeds],
+    weights: [...weights],
+  };
+}

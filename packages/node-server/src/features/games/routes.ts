@@ -1,0 +1,155 @@
+// The handlers of the routes in `contract.ts`.
+
+import { type AcceptedOutcome, gameId, logIndex } from "@quorumbook/betting-core";
+import { gameCommand, otherSpellings } from "../../commands/game-command.ts";
+import { wirePrices } from "../../commands/pricing-terms.ts";
+import { verdict } from "../../commands/verdict.ts";
+import { priceToWire } from "../../contract/odds.ts";
+import { timeToWire } from "../../contract/times.ts";
+import { wireTime } from "../../contract/wire-time.ts";
+import type { App } from "../../http/app.ts";
+import { pageAnswer, pageQuery } from "../../http/paging.ts";
+import { accepted } from "../../http/request-hooks.ts";
+import { type Handlers, serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { arbitrageAnswer } from "../../views/arbitrage-answer.ts";
+import { gameAnswer } from "../../views/game-answer.ts";
+import { unchanged } from "../../views/unchanged.ts";
+import { GAME_ROUTES } from "./contract.ts";
+import { gameNotFound, gameNow } from "./game-now.ts";
+import { previewResult } from "./preview-result.ts";
+import { setManyPrices } from "./set-many-prices.ts";
+
+export function gameRoutes(app: App, services: Services): void {
+  const { machine, gateway } = services;
+  const changeBy =
+    (
+      type: "suspendGame" | "resumeGame" | "closeGame" | "voidGame",
+    ): Handlers<typeof GAME_ROUTES>["POST /api/games/:id/close"] =>
+    async ({ params, body }, { submit }) => {
+      await submit(type, { gameId: gameId(params.id), ...body });
+      return gameNow(services, params.id);
+    };
+
+  serve(app, services, GAME_ROUTES, {
+    "GET /api/games"({ query: { status, category, q, standalone, ...page } }) {
+      const games = machine.book.games({
+        ...(status !== undefined && { status }),
+        ...(category !== undefined && { category }),
+        ...(q !== undefined && { q }),
+        standalone: standalone === "true",
+        ...pageQuery(page),
+      });
+      return pageAnswer(games, gameAnswer);
+    },
+    "GET /api/games/:id": ({ params }) => gameNow(services, params.id),
+    "GET /api/games/:id/odds-history"({ params: { id }, query: { since } }) {
+      const points = machine.book.oddsHistory(gameId(id), since === undefined ? undefined : logIndex(since));
+      if (points === undefined) throw gameNotFound(id);
+      return {
+        items: points.map(({ index, at, odds }) => ({
+          index,
+          at: timeToWire(at),
+          odds: odds.map(priceToWire),
+        })),
+      };
+    },
+    async "POST /api/games"({ body }, { asker, deadline, reply }) {
+      const command = gameCommand(body, asker, machine.version);
+      let applied = await gateway.submit(command, deadline);
+      for (const spelling of otherSpellings(command, body, machine.book.rules())) {
+        const { outcome } = applied;
+        if (outcome.status !== "rejected" || outcome.rejection.code !== "idempotency_conflict") break;
+        applied = await gateway.submit(spelling, deadline);
+      }
+      return gameNow(services, accepted(reply, applied).gameId);
+    },
+    "POST /api/games/:id/suspend": changeBy("suspendGame"),
+    "POST /api/games/:id/resume": changeBy("resumeGame"),
+    "POST /api/games/:id/close": changeBy("closeGame"),
+    "POST /api/games/:id/void": changeBy("voidGame"),
+    async "POST /api/games/:id/withdraw"(
+      { params, body: { outcome, reason, force, deduction = 0 } },
+      { submit },
+    ) {
+      await submit("withdrawOutcome", {
+        gameId: gameId(params.id),
+        outcome,
+        reason,
+        ...(force === true && { force }),
+        ...(deduction !== 0 && { deduction }),
+      });
+      return gameNow(services, params.id);
+    },
+    "POST /api/games/:id/settle/preview": (request, call) =>
+      previewResult(services, call, "settleGame", request),
+    "POST /api/games/:id/resettle/preview": (request, call) =>
+      previewResult(services, call, "resettleGame", request),
+    async "POST /api/games/:id/settle"({ params, body }, { submit }) {
+      const { previewHash } = body;
+      const settled = await submit("settleGame", {
+        gameId: gameId(params.id),
+        ...verdict(body),
+        ...(previewHash !== undefined && { previewHash }),
+      });
+      return settledAnswer(services, settled);
+    },
+    async "POST /api/games/:id/resettle"({ params, body }, { submit }) {
+      const { reason, voided, previewHash } = body;
+      const settled = await submit("resettleGame", {
+        gameId: gameId(params.id),
+        ...verdict(body),
+        reason,
+        ...(voided === true && { voided }),
+        ...(previewHash !== undefined && { previewHash }),
+      });
+      return settledAnswer(services, settled);
+    },
+    async "PUT /api/games/:id/prices"({ params, body }, { submit }) {
+      const id = gameId(params.id);
+      await submit("setPrices", { gameId: id, ...body, odds: wirePrices(body.odds, "/odds") });
+      const warnings = [...(machine.book.exposure(id)?.warnings ?? [])];
+      return { ...gameNow(services, id), ...(warnings.length > 0 && { warnings }) };
+    },
+    "PUT /api/prices": async ({ body }, call) => ({
+      items: await setManyPrices(services, body.prices, call),
+    }),
+    async "POST /api/games/:id/reschedule"({ params, body: { startsAt, closesAt, reason } }, { submit }) {
+      await submit("rescheduleGame", {
+        gameId: gameId(params.id),
+        ...(startsAt !== undefined && { startsAt: wireTime(startsAt, "/startsAt") }),
+        ...(closesAt !== undefined && { closesAt: wireTime(closesAt, "/closesAt") }),
+        reason,
+      });
+      return gameNow(services, params.id);
+    },
+    "GET /api/admin/games/:id/exposure"({ params }) {
+      const id = gameId(params.id);
+      const exposure = machine.book.exposure(id);
+      const game = machine.book.game(id);
+      if (exposure === undefined || game === undefined) throw gameNotFound(id);
+      const arbitrage = arbitrageAnswer(game);
+      const { margin, worstCase, outcomes, warnings } = exposure;
+      return {
+        margin,
+        worstCase,
+        outcomes: outcomes.map(({ key, staked, liability, result }) => ({ key, staked, liability, result })),
+        warnings: [...warnings],
+        ...(arbitrage !== undefined && { arbitrage }),
+      };
+    },
+    "GET /api/admin/games/:id/terms"({ params }) {
+      const game = machine.book.game(gameId(params.id));
+      if (game === undefined) throw gameNotFound(params.id);
+      const { odds, ...pricing } = unchanged(game.pricing);
+      return { ...pricing, ...(odds !== undefined && { odds: odds.map(priceToWire) }) };
+    },
+  });
+}
+
+function settledAnswer(
+  services: Services,
+  { gameId, winners, paid, bookResult }: AcceptedOutcome<"settleGame" | "resettleGame">,
+) {
+  return { game: gameNow(services, gameId), winners, paid, bookResult };
+}

@@ -1,0 +1,62 @@
+// The routes of the house: its rules, its money, and what admins did.
+
+import { AuditPage, BookAnswer, StatementPage } from "../../contract/answers.ts";
+import { RulesAnswer } from "../../contract/market-answers.ts";
+import { RulesBody } from "../../contract/market-requests.ts";
+import { BankrollBody, PageQuery, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+
+export const HOUSE_ROUTES = {
+  "GET /api/rules": {
+    summary: "The rules of the book",
+    query: ReadQuery,
+    answer: RulesAnswer,
+    access: "anyone",
+  },
+  "PUT /api/admin/rules": {
+    summary: "Replaces the named rules, for what comes later",
+    body: RulesBody,
+    answer: RulesAnswer,
+    access: "admin",
+    scopes: [],
+    staff: [],
+    key: "optional",
+    secondPerson: null,
+  },
+  "GET /api/admin/book": {
+    summary: "The house's money",
+    query: ReadQuery,
+    answer: BookAnswer,
+    access: "admin",
+    scopes: ["read"],
+    staff: ["trader"],
+  },
+  "POST /api/admin/bankroll": {
+    summary: "Adds house money",
+    body: BankrollBody,
+    answer: BookAnswer,
+    access: "admin",
+    scopes: [],
+    staff: [],
+    key: "optional",
+    secondPerson: "bankroll",
+  },
+  "GET /api/admin/statement": {
+    summary: "The house's own ledger, newest first",
+    query: PageQuery,
+    answer: StatementPage,
+    access: "admin",
+    scopes: ["read"],
+    staff: [],
+    exported: "book_exported",
+  },
+  "GET /api/admin/audit": {
+    summary: "What admins and the system did, newest first",
+    query: PageQuery,
+    answer: AuditPage,
+    access: "admin",
+    scopes: ["read"],
+    staff: [],
+    exported: "book_exported",
+  },
+} as const satisfies Routes;

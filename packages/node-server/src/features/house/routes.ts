@@ -1,0 +1,33 @@
+// The handlers of the routes in `contract.ts`.
+
+import { amount } from "@quorumbook/betting-core";
+import { rulesChange } from "../../commands/rules-change.ts";
+import { timeToWire } from "../../contract/times.ts";
+import type { App } from "../../http/app.ts";
+import { pageAnswer, pageQuery } from "../../http/paging.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { auditAnswer } from "../../views/audit-answer.ts";
+import { bookNow } from "./book-now.ts";
+import { HOUSE_ROUTES } from "./contract.ts";
+
+export function houseRoutes(app: App, services: Services): void {
+  const { machine } = services;
+  serve(app, services, HOUSE_ROUTES, {
+    "GET /api/rules": () => machine.book.rules(),
+    async "PUT /api/admin/rules"({ body: { reason, ...change } }, { submit }) {
+      return (await submit("setRules", { ...rulesChange(change), reason })).rules;
+    },
+    "GET /api/admin/book": () => bookNow(services),
+    async "POST /api/admin/bankroll"({ body }, { submit }) {
+      await submit("addBankroll", { amount: amount(body.amount), reason: body.reason });
+      return bookNow(services);
+    },
+    "GET /api/admin/statement": ({ query }) =>
+      pageAnswer(machine.book.houseStatement(pageQuery(query)), (row) => ({
+        ...row,
+        at: timeToWire(row.at),
+      })),
+    "GET /api/admin/audit": ({ query }) => pageAnswer(machine.book.audit(pageQuery(query)), auditAnswer),
+  });
+}

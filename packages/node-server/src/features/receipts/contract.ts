@@ -1,0 +1,41 @@
+// The routes of proofs: checkpoints of the history, that one begins with another, and a bettor's receipts.
+
+import {
+  CheckpointAnswer,
+  ConsistencyAnswer,
+  ReceiptAnswer,
+  ReceiptKeyAnswer,
+} from "../../contract/answers.ts";
+import { ConsistencyQuery, IdParams, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+
+export const RECEIPT_ROUTES = {
+  "GET /api/receipt-key": {
+    summary: "The public key that checkpoints are signed with",
+    query: ReadQuery,
+    answer: ReceiptKeyAnswer,
+    access: "anyone",
+  },
+  "GET /api/checkpoint": {
+    summary: "Size and root of the history, signed",
+    query: ReadQuery,
+    answer: CheckpointAnswer,
+    access: "anyone",
+  },
+  "GET /api/checkpoint/consistency": {
+    summary: "Proof that the history of one size begins with that of another",
+    query: ConsistencyQuery,
+    answer: ConsistencyAnswer,
+    access: "anyone",
+    expensive: "proofs",
+  },
+  "GET /api/bets/:id/receipt": {
+    summary: "Proof that an own bet is in the history",
+    params: IdParams,
+    query: ReadQuery,
+    answer: ReceiptAnswer,
+    access: "user",
+    scopes: ["bets", "read"],
+    expensive: "proofs",
+  },
+} as const satisfies Routes;

@@ -1,0 +1,26 @@
+// All routes of the interface, by feature. The client's types and the tests of every route follow from this list.
+
+import { ACCOUNT_ROUTES } from "./accounts/contract.ts";
+import { ARCHIVE_ROUTES } from "./archive/contract.ts";
+import { BET_ROUTES } from "./bets/contract.ts";
+import { CLUSTER_ROUTES } from "./cluster/contract.ts";
+import { CUSTOMER_ROUTES } from "./customers/contract.ts";
+import { DRAW_ROUTES } from "./draws/contract.ts";
+import { FIXTURE_ROUTES, IMPORT_ROUTES } from "./fixtures/contract.ts";
+import { GAME_ROUTES } from "./games/contract.ts";
+import { HOUSE_ROUTES } from "./house/contract.ts";
+import { RECEIPT_ROUTES } from "./receipts/contract.ts";
+
+export const ROUTE_LIST = [
+  ACCOUNT_ROUTES,
+  ARCHIVE_ROUTES,
+  BET_ROUTES,
+  CLUSTER_ROUTES,
+  CUSTOMER_ROUTES,
+  DRAW_ROUTES,
+  FIXTURE_ROUTES,
+  GAME_ROUTES,
+  HOUSE_ROUTES,
+  IMPORT_ROUTES,
+  RECEIPT_ROUTES,
+] as const;

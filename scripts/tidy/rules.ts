@@ -1,4 +1,5 @@
 import { bannedCalls } from "./banned-calls.ts";
+import { bookFloors } from "./book-floors.ts";
 import { deadFiles } from "./dead-files.ts";
 import { fileNames } from "./file-names.ts";
 import { importBoundaries } from "./import-boundaries.ts";
@@ -9,6 +10,7 @@ import { testedExamples } from "./tested-examples.ts";
 
 export const rules: readonly Rule[] = [
   importBoundaries,
+  bookFloors,
   bannedCalls,
   deadFiles,
   finishedTexts,

@@ -20,7 +20,7 @@ function partsOf(state: BookState): Readonly<Record<keyof DigestParts, DigestSum
     draws: draws.digest,
     voids: departures.digest,
   };
-  for (const { declaration, digest } of state.recordTables)
+  for (const { declaration, digest } of state.storedTables)
     sums[declaration.digestPart] = sums[declaration.digestPart].plus(digest);
   return sums;
 }
@@ -36,7 +36,7 @@ export function rehash(state: BookState): void {
   state.history.rehash();
   state.draws.rehash(state.games.count);
   state.departures.rehash();
-  for (const table of state.recordTables) table.rehash();
+  for (const table of state.storedTables) table.rehash();
   state.waiting.rehash();
   state.archive.rehash(state.games.count);
 }

@@ -67,7 +67,7 @@ export async function readSnapshot(
       default: {
         batch.push(new Uint8Array(payload.subarray(1)));
         if (payload[0] === 1) break;
-        const table = state.recordTables.find(({ declaration }) => declaration.section === section);
+        const table = state.storedTables.find(({ declaration }) => declaration.section === section);
         for (const text of textsOf(batch)) {
           if (table !== undefined) table.restore(...(JSON.parse(text) as [number, object]));
           else if (section === SECTION.archive) archive.row(text);

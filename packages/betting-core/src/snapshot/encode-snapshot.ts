@@ -70,10 +70,9 @@ export function takeSnapshot(state: BookState): BookSnapshot {
     },
     { section: SECTION.draws, count: header.rows.games, row: (row) => encodeDrawRow(draws(row)) },
     { section: SECTION.voids, count: header.rows.voids, row: (row) => JSON.stringify(departures[row - 1]) },
-    ...state.recordTables.map(({ declaration: { section }, count, records }): FrozenList => {
-      const frozen = records.freeze();
-      return { section, count, row: (row) => encodeNumberedRow(row, frozen(row)) };
-    }),
+    ...state.storedTables.map(
+      (table): FrozenList => ({ section: table.declaration.section, ...table.freeze() }),
+    ),
     { section: SECTION.waiting, count: waiting.length, row: (row) => JSON.stringify(waiting[row - 1]) },
   ];
   return {

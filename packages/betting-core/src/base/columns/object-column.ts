@@ -27,6 +27,10 @@ export class ObjectColumn<Value> {
     this.#pages[page] = [];
   }
 
+  dropPageIfEmpty(page: number): void {
+    if (this.#pages[page]?.every((value) => value === undefined) === true) this.dropPage(page);
+  }
+
   /** Reads the rows as they are now, whatever is written later. */
   freeze(): (row: number) => Value | undefined {
     this.#shared.fill(true);

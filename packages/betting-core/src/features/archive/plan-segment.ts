@@ -1,15 +1,16 @@
 // What the next segment holds. The book alone decides that, so all replicas write the same file.
 
 import { countWhile } from "../../base/numbers/count-while.ts";
+import { TAG } from "../../base/tags.ts";
+import type { ArchivedTable } from "../../state/archive/archived-table.ts";
+import type { Extent } from "../../state/archive/segment-layout.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isOver } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
-import { TAG } from "../../base/tags.ts";
-import type { Extent } from "../../state/archive/segment-layout.ts";
 
 /** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
 export const SEGMENT_ROWS_MAX = 16_384;
-/** Ledger rows that take as long as one audit row, and as one game. */
+/** Ledger rows that take as long as one row of the audit log or of a declared table, and as one game. */
 const ROWS_PER_AUDIT = 8;
 const ROWS_PER_GAME = 128;
 
@@ -17,6 +18,8 @@ export interface SegmentPlan {
   readonly extent: Extent;
   /** The games that come to rest, in ascending order. */
   readonly games: readonly GameRecord[];
+  /** The rows of declared tables that leave. A table without any is not listed. */
+  readonly records: readonly { readonly table: ArchivedTable<object>; readonly ids: readonly number[] }[];
   /** Changes with the content. */
   readonly name: string;
 }
@@ -38,7 +41,11 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
   );
   const gamesMax = Math.ceil(rows / ROWS_PER_GAME);
   const games = gamesToRest(state, bets, at, gamesMax, rows);
-  if (end - floor.ledger < rows && audited < auditMax && games.length < gamesMax) return undefined;
+  const records = state.archivedTables
+    .map((table) => ({ table, ids: table.idsToLeave(at, state.at, auditMax) }))
+    .filter(({ ids }) => ids.length > 0);
+  const isFull = end - floor.ledger >= rows || audited >= auditMax || games.length >= gamesMax;
+  if (!isFull && records.every(({ ids }) => ids.length < auditMax)) return undefined;
 
   const leaves = countWhile(
     Math.min(rows, history.count - floor.leaves),
@@ -56,10 +63,14 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
     keys: floor.keys + countWhile(kept.size, (place) => kept.reference.get(kept.rowAt(place)) <= end),
     accounts: countWhile(accounts.count, (place) => accounts.opening.get(place + 1) <= end),
     games: games.length,
+    ...(records.length > 0 && {
+      records: records.map(({ table, ids }) => [table.declaration.tag, ids.length] as const),
+    }),
   };
   const hasher = state.hasher.start(TAG.segment).text(JSON.stringify(extent));
   for (const { text, version } of games) hasher.word(text.id).integer(version);
-  return { extent, games, name: hasher.finish().hex() };
+  for (const { ids } of records) for (const id of ids) hasher.integer(id);
+  return { extent, games, records, name: hasher.finish().hex() };
 }
 
 /** The last ledger row of the segment, and the segment's time and log index. */

@@ -2,13 +2,7 @@
 
 import { ByteWriter } from "../../base/bytes/byte-writer.ts";
 import { BET_WORDS } from "../../base/columns/bet-rows.ts";
-import { paidUnder } from "../../state/settlements/game-settlement.ts";
-import { hashHistory } from "../../state/history/tree.ts";
-import { oddsHistory } from "../../state/odds-history/odds-history.ts";
-import type { BookState } from "../../state/book-state.ts";
-import type { GameRecord } from "../../state/tables/game-record.ts";
 import { shortKeyOf } from "../../state/archive/old-keys.ts";
-import type { SegmentPlan } from "./plan-segment.ts";
 import { encodeRestingGame } from "../../state/archive/resting-game.ts";
 import {
   BLOCK_ROWS,
@@ -20,10 +14,17 @@ import {
   type Part,
   PARTS,
   POSTING_BYTES,
+  RECORDS_PER_BLOCK,
   rowsOf,
   writeKey,
   writePosting,
 } from "../../state/archive/segment-layout.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { hashHistory } from "../../state/history/tree.ts";
+import { oddsHistory } from "../../state/odds-history/odds-history.ts";
+import { paidUnder } from "../../state/settlements/game-settlement.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import type { SegmentPlan } from "./plan-segment.ts";
 
 /** About two milliseconds of work. */
 const LEAVES_PER_STEP = 512;
@@ -48,6 +49,13 @@ export function* segmentBlocks(
     const rows = rowsOf(part, plan.extent, floor);
     for (let first = 0; first < rows; first += BLOCK_ROWS[part]) {
       yield makers[part](first, Math.min(BLOCK_ROWS[part], rows - first));
+      if (archive.floor !== floor) return;
+    }
+  }
+  for (const { table, ids } of plan.records) {
+    const make = lines((place) => JSON.stringify(table.inMemory(ids[place] as number)));
+    for (let first = 0; first < ids.length; first += RECORDS_PER_BLOCK) {
+      yield make(first, Math.min(RECORDS_PER_BLOCK, ids.length - first));
       if (archive.floor !== floor) return;
     }
   }

@@ -55,6 +55,7 @@ export const storeSegment: Declaration<StoreSegment, Changed, false> = {
     reports.set(node, hash);
     const agreeing = new Set(voters.filter((voter) => reports.get(voter) === hash));
     if (agreeing.size * 2 <= voters.length) return 0;
+    for (const { table, ids } of plan.records) table.leave(state, plan.extent.number, ids);
     dropRows(state, { ...plan.extent, hash }, plan.games);
     return 1;
   },

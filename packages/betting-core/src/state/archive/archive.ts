@@ -27,6 +27,8 @@ export interface Segment {
   readonly accounts: number;
   /** Games that came to rest in this segment alone. */
   readonly games: number;
+  /** The rows of other tables in this segment alone, such as multiples: each table's tag, and how many. */
+  readonly records?: readonly (readonly [tag: number, rows: number])[];
 }
 
 /** Where a book reads its archive. */

@@ -52,6 +52,18 @@ export function firstBlockOf(part: Part, segment: Extent, before: Extent): numbe
   return first;
 }
 
+/** The rows of declared tables come last, as lines of JSON. Each table begins a new block. */
+export const RECORDS_PER_BLOCK = 32;
+
+export function firstRecordBlockOf(tag: number, segment: Extent, before: Extent): number {
+  let first = firstBlockOf("charts", segment, before) + Math.ceil(segment.games / BLOCK_ROWS.charts);
+  for (const [earlier, rows] of segment.records ?? []) {
+    if (earlier === tag) break;
+    first += Math.ceil(rows / RECORDS_PER_BLOCK);
+  }
+  return first;
+}
+
 /** A ledger row, also of a stake. It has amount and game, so that a statement needs no other row. Empty if `account` is 0. */
 export type Posting = Readonly<
   Record<

@@ -5,13 +5,14 @@ import { ArchiveError } from "../../base/errors.ts";
 import { HASH_WORDS, type HashWords } from "../../base/hash/sha256.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
 import type { AuditView, OddsPoint } from "../../views.ts";
-import type { ArchiveFiles, Segment } from "./archive.ts";
 import type { ArchiveTable } from "./archive-table.ts";
+import type { ArchiveFiles, Segment } from "./archive.ts";
 import { shortKeyOf } from "./old-keys.ts";
 import { decodeRestingGame, type RestingGame } from "./resting-game.ts";
 import {
   BLOCK_ROWS,
   firstBlockOf,
+  firstRecordBlockOf,
   KEY_BYTES,
   type KeyRecord,
   LEAF_BYTES,
@@ -21,6 +22,7 @@ import {
   POSTING_BYTES,
   readKey,
   readPosting,
+  RECORDS_PER_BLOCK,
   rowsOf,
 } from "./segment-layout.ts";
 
@@ -110,6 +112,13 @@ export class SegmentReader {
     return JSON.parse(this.#line(this.#ofGame("charts", id))) as OddsPoint[];
   }
 
+  /** The JSON of a row of a declared table, by its place among that table's rows in a segment. */
+  record(tag: number, number: number, place: number): string {
+    const segment = this.#archive.segment(number);
+    const first = firstRecordBlockOf(tag, segment, this.#archive.segment(number - 1));
+    return this.#line(this.#blockAt(segment, first, RECORDS_PER_BLOCK, place));
+  }
+
   clear(): void {
     this.#cache.clear();
     this.#cachedBytes = 0;
@@ -130,10 +139,14 @@ export class SegmentReader {
 
   #block(part: Part, segment: Segment, place: number): Block {
     const first = firstBlockOf(part, segment, this.#archive.segment(segment.number - 1));
-    const number = first + Math.floor(place / BLOCK_ROWS[part]);
+    return this.#blockAt(segment, first, BLOCK_ROWS[part], place);
+  }
+
+  #blockAt(segment: Segment, first: number, blockRows: number, place: number): Block {
+    const number = first + Math.floor(place / blockRows);
     const name = segment.number * 0x10_0000 + number;
     const block = this.#cache.get(name) ?? this.#load(name, segment, number);
-    this.#at = place % BLOCK_ROWS[part];
+    this.#at = place % blockRows;
     return block;
   }
 

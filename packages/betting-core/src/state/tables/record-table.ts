@@ -14,7 +14,24 @@ export interface TableDeclaration {
   readonly digestPart: keyof DigestParts;
 }
 
-export class RecordTable<Row> {
+/** The rows of a table at one moment, as JSON of `[id, row]`. Places count from 1, and one without a row gives undefined. */
+export interface FrozenRows {
+  readonly count: number;
+  readonly row: (place: number) => string | undefined;
+}
+
+/** Digest, snapshot and restore find each field of `BookState` that is such a table. */
+export interface StoredTable {
+  readonly declaration: TableDeclaration;
+  readonly digest: DigestSum;
+  freeze(): FrozenRows;
+  /** Puts a row of a snapshot back, without touching the digest. */
+  restore(id: number, row: object): void;
+  rehash(): void;
+}
+
+/** This table stays in memory for ever, so it suits a row for each account. `ArchivedTable` is for rows that grow with time. */
+export class RecordTable<Row extends object> implements StoredTable {
   readonly declaration: TableDeclaration;
   readonly records = new ObjectColumn<Row>();
   readonly digest = new DigestSum();
@@ -50,6 +67,14 @@ export class RecordTable<Row> {
       const record = this.records.get(row);
       if (record !== undefined) yield [row, record];
     }
+  }
+
+  freeze(): FrozenRows {
+    const rows = this.records.freeze();
+    return {
+      count: this.count,
+      row: (id) => (rows(id) === undefined ? undefined : JSON.stringify([id, rows(id)])),
+    };
   }
 
   /** Puts a row without touching the digest. */

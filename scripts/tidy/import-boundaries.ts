@@ -89,9 +89,9 @@ const boundaries: readonly Boundary[] = [
         "@quorumbook/auth-server",
         "@quorumbook/client",
         "@quorumbook/server-kit",
+        "@quorumbook/sources",
         "@quorumbook/node-server/archive",
         "@quorumbook/node-server/operations",
-        "@quorumbook/node-server/fixtures-csv",
       )(one) ||
       builtIn(one) ||
       library(one),
@@ -114,10 +114,18 @@ const boundaries: readonly Boundary[] = [
     says: "the client runs anywhere without a dependency; of the servers it knows their contract's types alone",
   },
   {
+    folder: "packages/sources/src",
+    may: (one) =>
+      inside("packages/sources/src")(one) ||
+      exactly("@quorumbook/betting-core", "@quorumbook/client", "@quorumbook/server-kit/text")(one) ||
+      library(one),
+    says: "sources reach a book through the client alone, and run in a browser too",
+  },
+  {
     folder: "packages/web/src",
     may: (one) =>
       inside("packages/web/src")(one) ||
-      exactly("@quorumbook/betting-core", "@quorumbook/client")(one) ||
+      exactly("@quorumbook/betting-core", "@quorumbook/client", "@quorumbook/sources")(one) ||
       library(one),
     says: "the web app shares betting-core with the servers, and the client with everybody; it runs in a browser",
   },

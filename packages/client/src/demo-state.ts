@@ -4,6 +4,10 @@ export interface DemoNode {
   readonly name: string;
   readonly state: "up" | "paused" | "waiting" | "down";
   readonly restarts: number;
+  /** `unknown` while the node does not answer. */
+  readonly role?: "leader" | "follower" | "candidate" | "learner" | "unknown";
+  /** The last entry of the log that it has applied; null while it does not answer. */
+  readonly logIndex?: number | null;
 }
 
 /** What the bettors of a demonstration have seen so far. */
@@ -32,6 +36,29 @@ export interface DemoFigures {
 export interface DemoState {
   readonly nodes: readonly DemoNode[];
   readonly load: DemoFigures;
+  /** How often `POST /api/demo/kill-leader` has killed a leader. */
+  readonly kills?: number;
+  readonly lastKill?: DemoKill | null;
+  /** The round of the season that began last, from 1. */
+  readonly round?: number;
+  readonly rounds?: number;
+}
+
+export interface DemoKill {
+  readonly node: string;
+  readonly at: string;
+  /** From the kill until a write that was sent after it was confirmed; null while writes still wait. */
+  readonly pauseMs: number | null;
+}
+
+/** `GET /api/demo/info`, for anybody. The refs of simulated fixtures begin with `demo:`. */
+export interface DemoInfo {
+  /** Whether guests may watch the nodes and kill the leader. Otherwise that takes an operator. */
+  readonly open: boolean;
+  /** By the name of a participant. */
+  readonly clubs: Readonly<
+    Record<string, { readonly code: string; readonly colours: readonly [string, string] }>
+  >;
 }
 
 export type DemoAction = "kill" | "pause" | "resume" | "restart";

@@ -1,4 +1,4 @@
-// Reads fixtures from CSV with one market a row. The route and the command line both use it.
+// Reads fixtures from CSV with one market a row. This is the strict form that `POST /api/fixtures` takes.
 import {
   InputError,
   inSlices,

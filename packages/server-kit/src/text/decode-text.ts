@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import { InputError } from "./input-error.ts";
 
 /** The first bytes of files that are often mistaken for text, in hex. */
@@ -15,24 +14,27 @@ const BINARY_FILES = [
  * @throws InputError for any other file
  */
 export function decodeText(file: Uint8Array | string): string {
-  const text = typeof file === "string" ? file : decodeBytes(Buffer.from(file));
+  const text = typeof file === "string" ? file : decodeBytes(file);
   if (text.includes("\0")) throw new InputError("the file contains zero bytes. Save it as UTF-8 text");
   return text.replace(/^\uFEFF+/, "").replaceAll(/\r\r\n|\r\n?/g, "\n");
 }
 
-function decodeBytes(bytes: Buffer): string {
-  const start = bytes.toString("hex", 0, 4);
+function decodeBytes(bytes: Uint8Array): string {
+  const start = Array.from(bytes.subarray(0, 4), (byte) => byte.toString(16).padStart(2, "0")).join("");
   const binary = BINARY_FILES.find(([signature]) => start.startsWith(signature));
   if (binary !== undefined) throw new InputError(`the file is ${binary[1]}`);
   if (start.startsWith("fffe")) return decodeUtf16(bytes, "utf-16le");
   if (start.startsWith("feff")) return decodeUtf16(bytes, "utf-16be");
-  const text = bytes.toString("utf8");
-  if (isUtf8(bytes)) return text;
-  const line = text.slice(0, text.indexOf("\uFFFD")).split(/\r\n?|\n/).length;
-  throw new InputError(`line ${line} is not UTF-8. Save the file as UTF-8`);
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    const text = new TextDecoder().decode(bytes);
+    const line = text.slice(0, text.indexOf("\uFFFD")).split(/\r\n?|\n/).length;
+    throw new InputError(`line ${line} is not UTF-8. Save the file as UTF-8`);
+  }
 }
 
-function decodeUtf16(bytes: Buffer, encoding: string): string {
+function decodeUtf16(bytes: Uint8Array, encoding: string): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {

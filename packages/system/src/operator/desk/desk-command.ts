@@ -28,9 +28,16 @@ export function onDeskOf(shell: Shell): OnDesk {
   return (command, action) => {
     shell.online(command, "an admin").action(async (...words: unknown[]) => {
       const { api, output } = shell.of(command);
-      const { url = entryPointFrom(shell.env), approval } = command.opts<{ url?: URL; approval?: string }>();
+      const { url = entryPointFrom(shell.env), approval = [] } = command.opts<{
+        url?: URL;
+        approval?: string[];
+      }>();
       const isGuest = Object.keys(credentialsFrom(shell.env)).length === 0;
-      const desk = await Desk.open({ url, approval, token: async () => (isGuest ? null : api.signIn()) });
+      const desk = await Desk.open({
+        url,
+        approvals: approval,
+        token: async () => (isGuest ? null : api.signIn()),
+      });
       await action({ desk, output }, ...(words as never[]));
     });
   };
@@ -43,7 +50,11 @@ export function withPreview(command: Command): Command {
 }
 
 export function withApproval(command: Command): Command {
-  return command.option("--approval <text>", "confirm another admin's request, if two people are required");
+  return command.option(
+    "--approval <text>",
+    "confirm another admin's request, if two people are required",
+    (text, earlier: string[] | undefined) => [...(earlier ?? []), text],
+  );
 }
 
 /**

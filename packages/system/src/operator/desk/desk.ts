@@ -7,6 +7,7 @@ import {
   newKey,
   type Page,
   type Problem,
+  readApproval,
   untilDecided,
 } from "@quorumbook/client";
 import { decimalText } from "@quorumbook/server-kit";
@@ -23,23 +24,24 @@ export interface DeskOptions {
   readonly url: URL;
   /** Null for a guest, who can read fixtures and rules. */
   readonly token: () => Promise<string | null>;
-  /** From the first admin's request, where the action needs two people. */
-  readonly approval: string | undefined;
+  /** From the first admin's requests, where an action needs two people. Each approves one request. */
+  readonly approvals: readonly string[];
 }
 
 export class Desk {
-  readonly #commands: Commands;
+  readonly commands: Commands;
   /** Decimals of the book's currency. */
   readonly decimals: number;
 
   private constructor(commands: Commands, decimals: number) {
-    this.#commands = commands;
+    this.commands = commands;
     this.decimals = decimals;
   }
 
-  static async open({ url, token, approval }: DeskOptions): Promise<Desk> {
+  static async open({ url, token, approvals }: DeskOptions): Promise<Desk> {
     const send = (path: string, init: RequestInit): Promise<Response> => {
       const headers = new Headers(init.headers);
+      const approval = approvals.find((one) => approvals.length === 1 || readApproval(one)?.path === path);
       if (approval !== undefined) headers.set("book-approval", approval);
       return fetch(new URL(path, url), { ...init, headers, signal: AbortSignal.timeout(ANSWER_MS) });
     };
@@ -64,7 +66,7 @@ export class Desk {
     const key = newKey();
     const deadline = performance.now() + REPEAT_MS;
     const decision = await untilDecided(
-      () => request(this.#commands, key),
+      () => request(this.commands, key),
       { wait, random: Math.random },
       { shouldRetry: () => performance.now() < deadline },
     );
@@ -91,7 +93,7 @@ export class Desk {
   }
 }
 
-function refusalOf({ status, code, detail, facts }: Problem): Refused {
+export function refusalOf({ status, code, detail, facts }: Problem): Refused {
   const errors = (facts["errors"] ?? []) as readonly { readonly path: string; readonly message: string }[];
   const fields = errors.filter(({ message }) => !detail.includes(message));
   const words = [detail, ...fields.map(({ path, message }) => `${path} ${message}`), adviceFor(code, facts)];

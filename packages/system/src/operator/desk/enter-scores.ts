@@ -1,99 +1,75 @@
 // `quorumbook score` and `scores`: one preview of all results, one confirmation, then one log entry a fixture.
-import type { Facts, FactsPreview, FactsRecorded, Fixture } from "@quorumbook/client";
+import {
+  type Listing,
+  previewResults,
+  type Report,
+  type Result,
+  resultOf,
+  type Score,
+} from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
-import { table } from "../../lib/table.ts";
-import { Refused } from "../online/api.ts";
 import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
-import type { Desk } from "./desk.ts";
-import { findFixture } from "./find-fixture.ts";
-import { readInputFile } from "./input-file.ts";
-import { factsOf, readScores, type Score, type TypedFacts } from "./read-scores.ts";
-import { formatFacts } from "./words.ts";
+import { formatPreview, printable, refusalInWords } from "./format-report.ts";
+import { type FileFlags, withBookErrors, withListing } from "./input-file.ts";
 
-type Options = PreviewOptions & { readonly reason?: string };
-type Previewed = FactsPreview & { readonly fixture: Fixture; readonly facts: Facts };
+type Options = PreviewOptions & { readonly reason?: string; readonly regularTime?: true };
+type Typed = Partial<Pick<Result, "state" | "halfTime" | "order" | "sets" | "winner">> & {
+  readonly overtime?: Score;
+};
+
+/** A line of progress follows so many results. */
+const PROGRESS_EVERY = 50;
 
 export async function enterScore(
   context: Context,
   ref: string,
-  score: number[] | undefined,
-  options: Options & TypedFacts,
+  score: Score | undefined,
+  options: Options & Typed,
 ): Promise<void> {
-  const facts = factsOf({ ...options, score });
-  if (facts === undefined) throw new CommandError("give a score, --half-time, --order or --state");
-  await settle(context, [{ ref, facts }], options);
+  const result = resultOf({ ...options, score, scoreAfterOvertime: options.overtime });
+  if (result === undefined) throw new CommandError("give a score, --half-time, --order or --state");
+  const matches = [{ place: "", ref, participants: [], result }];
+  await withBookErrors(
+    settle(context, { format: "", origin: "own", matches, hasHalfTime: true, notes: [] }, options),
+  );
 }
 
-export async function enterScores(context: Context, file: string, options: Options): Promise<void> {
-  await settle(context, await readInputFile(file, readScores), options);
+export async function enterScores(
+  context: Context,
+  file: string,
+  options: Options & FileFlags,
+): Promise<void> {
+  await withListing(file, options, (listing) => settle(context, listing, options));
 }
 
 /** A fixture that is refused stops no other. Entering the same results again changes nothing. */
-async function settle({ desk, output }: Context, scores: readonly Score[], options: Options): Promise<void> {
-  const refusals: string[] = [];
-  const unlessRefused = <Value>(ref: string, answer: Promise<Value>): Promise<Value | undefined> =>
-    answer.catch((error: unknown) => {
-      if (!(error instanceof Refused) || error.code === "unauthenticated") throw error;
-      refusals.push(`${ref}: ${error.message}`);
-      return undefined;
-    });
-
-  const previews: Previewed[] = [];
-  for (const { ref, facts } of scores) {
-    const fixture = await findFixture(desk, ref);
-    if (facts === undefined) output.progress(`${ref}: skipped, because it has no result`);
-    const preview =
-      facts &&
-      (await unlessRefused(
-        ref,
-        desk.ask((commands) => commands.previewFacts(fixture.id, facts)),
-      ));
-    if (preview) previews.push({ ...preview, fixture, facts });
+async function settle({ desk, output }: Context, listing: Listing, options: Options): Promise<void> {
+  const preview = await previewResults(desk.commands, listing, options);
+  const isTyped = listing.format === "";
+  const shown = formatPreview(desk, isTyped ? { ...preview, notes: [] } : preview, "result");
+  const words = `${shown}\n${preview.summary}`;
+  let report: Report = preview;
+  if (preview.items.length === 0) {
+    if (!isTyped) output.answer(preview, words);
+  } else if (await confirm(output, options, { json: preview, words })) {
+    const onProgress = (done: number, total: number): void => {
+      if (done % PROGRESS_EVERY === 0) output.progress(`${done} of ${total} matches done`);
+    };
+    report = await preview.apply({ reason: options.reason, onProgress });
+    output.answer(report, report.summary.replace("Results:", "Results recorded:"));
   }
-
-  const words = [formatPreview(desk, previews), ...refusals].join("\n");
-  if (previews.length > 0 && (await confirm(output, options, { json: { items: previews }, words }))) {
-    const items: FactsRecorded[] = [];
-    for (const preview of previews) {
-      const recorded = await unlessRefused(preview.fixture.ref, record(desk, preview, options));
-      if (recorded) items.push(recorded);
-    }
-    output.answer({ items }, formatTotal(desk, items));
+  const refusals = report.rows.flatMap(({ place, ref, name, remarks }) =>
+    remarks
+      .filter(({ isRefusal }) => isRefusal)
+      .map((remark) => {
+        const where = remark.problem === undefined ? (remark.place ?? place) : "";
+        return `${[where, ref || name].filter(Boolean).join(", ")}: ${refusalInWords(remark)}`;
+      }),
+  );
+  if (refusals.length > 0) throw new CommandError(printable(refusals));
+  if (report.items.length === 0 && report.rows.some(({ remarks }) => remarks[0]?.code === "not_offered")) {
+    throw new CommandError(
+      'the book has none of these matches. "quorumbook fixtures" lists those that it has',
+    );
   }
-  if (refusals.length > 0) throw new CommandError(refusals.join("\n"));
-}
-
-function record(
-  desk: Desk,
-  { fixture, facts, previewHash }: Previewed,
-  { reason }: Options,
-): Promise<FactsRecorded> {
-  const confirmation = { previewHash, ...(reason !== undefined && { reason }) };
-  return desk.ask((commands, key) => commands.recordFacts(fixture.id, facts, confirmation, key));
-}
-
-function formatPreview(desk: Desk, previews: readonly Previewed[]): string {
-  return table([
-    ["ref", "fixture", "result", "markets", "paid", "house"],
-    ...previews.map(({ fixture, facts, markets, paid, bookResult }) => [
-      fixture.ref,
-      fixture.name,
-      formatFacts(facts),
-      formatChanges(markets),
-      desk.money(paid),
-      desk.money(bookResult),
-    ]),
-  ]);
-}
-
-function formatTotal(desk: Desk, items: readonly FactsRecorded[]): string {
-  const total = (field: "paid" | "bookResult") =>
-    desk.money(items.reduce((sum, item) => sum + item[field], 0));
-  const markets = formatChanges(items.flatMap((item) => item.markets));
-  return `Results recorded: ${items.length}. Markets: ${markets}. Paid: ${total("paid")}. House: ${total("bookResult")}.`;
-}
-
-function formatChanges(markets: FactsPreview["markets"]): string {
-  const groups = [...Map.groupBy(markets, ({ change }) => change)];
-  return groups.map(([change, { length }]) => `${length} ${change}`).join(", ") || "none";
 }

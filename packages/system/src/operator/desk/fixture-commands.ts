@@ -1,5 +1,5 @@
 // The commands of a match day: import, list, stop and settle fixtures.
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { Fixture, FixtureFilter } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Shell } from "../shell.ts";
@@ -7,25 +7,42 @@ import { type Context, onDeskOf, withApproval, withPreview } from "./desk-comman
 import { enterScore, enterScores } from "./enter-scores.ts";
 import { findFixture } from "./find-fixture.ts";
 import { importFixtures } from "./import-fixtures.ts";
-import { readOrder, readScore, readState, readTime } from "./typed-values.ts";
+import { withFileFlags } from "./input-file.ts";
+import { readOrder, readScore, readState, readTime, readWinner } from "./typed-values.ts";
 import { formatFixtures, formatGames } from "./words.ts";
 
+const FORMATS = `The format is found by the content: a sheet (CSV or .xlsx), iCalendar, a file of football-data.co.uk,
+openfootball or fixturedownload.com, or a saved answer of The Odds API, football-data.org, OpenLigaDB,
+API-Football or ESPN. A file may have 20 MB and 50 000 rows.`;
 const IMPORT_EXAMPLE = `
-One market a row. Rows with the same ref are one fixture. Importing a file again is safe.
+${FORMATS}
+
+A sheet needs the sides and a start. A football match without odds is priced from earlier results.
+  date,time,home,away,1,X,2
+  2027-08-14,15:00,North,South,1.95,3.6,4.1
+Or one market a row. Rows with the same ref are one fixture. Importing a file again is safe.
   ref,competition,home,away,startsAt,type,line,odds
   cup-1,Cup,North,South,2027-08-14T14:00:00Z,1x2,,1.95 3.6 4.1
   cup-1,Cup,North,South,2027-08-14T14:00:00Z,total,2.5,1.9 1.95`;
 const SCORES_EXAMPLE = `
-One fixture a row. Other columns: score (2-1), halfTime (1-0), order, state. A row without a result is skipped.
+${FORMATS}
+
+In a sheet, a row finds its fixture by ref, or by home, away and date. Scores are those of regular time.
+Other columns: score (2-1), halfTime (1-0), overtime, sets, winner, order, state. A row without a result is skipped.
   ref,homeGoals,awayGoals
   cup-1,2,1`;
+const SPORTS = ["football", "basketball", "americanFootball", "iceHockey", "tennis", "racing", "other"];
 
 export function fixtureCommands(program: Command, shell: Shell): void {
   const onDesk = onDeskOf(shell);
   onDesk(
-    withPreview(program.command("import"))
+    withFileFlags(withPreview(program.command("import")))
       .description("create or update fixtures and their markets from a file")
-      .argument("<file>", "CSV or JSON of any length", shell.readPath)
+      .argument("<file>", "fixtures, with or without odds", shell.readPath)
+      .option("--competition <name>", "the competition of all its matches")
+      .addOption(new Option("--sport <sport>", "the sport of matches that name none").choices(SPORTS))
+      .option("--update-prices", "move the prices of known fixtures to those of the file")
+      .option("--no-model", "open no market for a match without odds")
       .addHelpText("after", IMPORT_EXAMPLE),
     importFixtures,
   );
@@ -62,17 +79,28 @@ export function fixtureCommands(program: Command, shell: Shell): void {
     withApproval(withPreview(program.command("score")))
       .description("settle all markets of a fixture by its result")
       .argument("<ref>", "the fixture")
-      .argument("[score]", "home first, such as 2-1", readScore)
+      .argument("[score]", "of regular time, home first, such as 2-1", readScore)
       .option("--half-time <score>", "alone, it settles only the first half", readScore)
-      .option("--order <numbers>", "the order of finish, with = for a tie: 3,1=5,2", readOrder)
+      .option("--overtime <score>", "the score with extra time or overtime, without a shoot-out", readScore)
+      .option("--sets <score>", "in tennis, where the score counts games", readScore)
+      .option("--winner <side>", "home or away: who won by a shoot-out or a retirement", readWinner)
+      .option(
+        "--order <runners>",
+        "the order of finish by card number or name, with = for a tie: 3,1=5,2",
+        readOrder,
+      )
       .option("--state <state>", "abandoned or postponed", readState)
       .option("--reason <text>", "required to correct a result"),
     enterScore,
   );
   onDesk(
-    withPreview(program.command("scores"))
+    withFileFlags(withApproval(withPreview(program.command("scores"))))
       .description("settle many fixtures from a file of results")
-      .argument("<file>", "CSV", shell.readPath)
+      .argument("<file>", "results", shell.readPath)
+      .option(
+        "--regular-time",
+        "take cup scores of a source that does not mark extra time as those of 90 minutes",
+      )
       .option("--reason <text>", "required to correct a result")
       .addHelpText("after", SCORES_EXAMPLE),
     enterScores,

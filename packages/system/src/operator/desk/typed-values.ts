@@ -1,30 +1,32 @@
 // Scores, odds, amounts and times as traders type them.
 import { InvalidArgumentError } from "commander";
-import type { Facts } from "@quorumbook/client";
 import { cleanText, readDecimal } from "@quorumbook/server-kit";
+import * as results from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
 
-const STATES = ["final", "halfTime", "abandoned", "postponed"] as const;
-
-export function readScore(text: string): number[] {
-  const goals = /^(\d{1,3}) ?[-–−:] ?(\d{1,3})$/.exec(cleanText(text));
-  // A spreadsheet turns 2:1 into the time 02:01, and 2-1 into a date such as 01-02.
-  if (goals === null || /\b0\d/.test(text)) throw new InvalidArgumentError("Must be a score such as 2-1.");
-  return goals.slice(1).map(Number);
+export function readScore(text: string): results.Score {
+  return results.readScore(text) ?? refuse("Must be a score such as 2-1.");
 }
 
-export function readOrder(text: string): number[][] {
-  const groups = cleanText(text).replaceAll(/ ?= ?/g, "=").split(/[ ,]+/);
-  if (groups.every((group) => /^\d{1,2}(=\d{1,2})*$/.test(group))) {
-    return groups.map((group) => group.split("=").map(Number));
-  }
-  throw new InvalidArgumentError("Must be participants' numbers, with = for a tie, such as 3,1=5,2.");
+export function readOrder(text: string): string[][] {
+  return (
+    results.readOrder(text) ??
+    refuse("Must be participants' numbers or names, with = for a tie, such as 3,1=5,2.")
+  );
 }
 
-export function readState(text: string): Facts["state"] {
-  const state = STATES.find((one) => one.toLowerCase() === text.toLowerCase().replaceAll(/[ -]/g, ""));
-  if (state === undefined) throw new InvalidArgumentError(`Must be one of ${STATES.join(", ")}.`);
-  return state;
+export function readState(text: string): results.Result["state"] {
+  const state = results.readState(text) ?? "open";
+  return state === "open" ? refuse("Must be one of final, halfTime, abandoned, postponed.") : state;
+}
+
+export function readWinner(text: string): 1 | 2 {
+  if (text === "1" || text === "home") return 1;
+  return text === "2" || text === "away" ? 2 : refuse("Must be home or away.");
+}
+
+function refuse(expected: string): never {
+  throw new InvalidArgumentError(expected);
 }
 
 export function readOdds(text: string): number {

@@ -1,0 +1,99 @@
+// The usual titles of a sheet's columns.
+
+/** Each list begins with the title that the manual uses. Where a sheet has several of a list, the first counts. */
+const TITLES = {
+  ref: "ref matchid fixtureid eventid id uid",
+  competition: "competition league tournament div division liga",
+  sport: "sport",
+  home: "home hometeam homeside team1 country1 teama heim heimmannschaft local",
+  away: "away awayteam awayside team2 country2 teamb visitor visitors gast gastmannschaft visitante",
+  participants: "participants runners",
+  numbers: "numbers",
+  name: "name",
+  startsAt: "startsat start kickoff kickoffdate datetime dateutc utcdate commencetime starttime kickofftime",
+  date: "date matchdate datum fecha",
+  time: "time ko kickoff kickofftime starttime start timeutc uhrzeit zeit hora",
+  inPlay: "inplay",
+  delayMs: "delayms",
+  type: "type market",
+  line: "line",
+  period: "period",
+  odds: "odds",
+  margin: "margin",
+  score: "score result ft fulltime finalscore ergebnis",
+  homeGoals: "homegoals homescore hometeamscore fthg hg",
+  awayGoals: "awaygoals awayscore awayteamscore ftag ag",
+  halfTime: "halftime ht halftimescore",
+  homeHalf: "hthg",
+  awayHalf: "htag",
+  overtime: "scoreafterovertime overtime",
+  sets: "sets",
+  winner: "winner",
+  order: "order",
+  state: "state status",
+  round: "roundnumber",
+  group: "group",
+} as const;
+
+export type Column = keyof typeof TITLES;
+
+/** Markets with a column for each outcome. The first bookmaker that has all prices of a row gives them. */
+export const PRICE_COLUMNS: readonly {
+  type: string;
+  line?: number | string;
+  choices: readonly string[][];
+}[] = [
+  {
+    type: "1x2",
+    choices: [
+      ["1", "x", "2"],
+      ["odds1", "oddsx", "odds2"],
+      ["homeodds", "drawodds", "awayodds"],
+      ["oddshome", "oddsdraw", "oddsaway"],
+      ["homewin", "draw", "awaywin"],
+      // football-data.co.uk's highest prices, Max…, are left out: together they can be a sure win.
+      ...["b365", "avg", "ps", "bw", "wh", "bbav", "b365c", "avgc", "psc"].map((by) => [
+        `${by}h`,
+        `${by}d`,
+        `${by}a`,
+      ]),
+    ],
+  },
+  {
+    type: "total",
+    line: 2.5,
+    choices: [["over25", "under25"], ...["b365", "avg", "p", "bbav"].map((by) => [`${by}>25`, `${by}<25`])],
+  },
+  { type: "handicap", line: "ahh", choices: ["b365", "avg", "p"].map((by) => [`${by}ahh`, `${by}aha`]) },
+];
+
+/** `Starts at`, `starts_at` and `startsAt` are one title. */
+export function titleKey(title: string): string {
+  return title.toLowerCase().replaceAll(/[^\p{L}\p{N}<>]/gu, "");
+}
+
+/** The place of each column that the header has. */
+export function placeColumns(keys: readonly string[]): Map<Column, number> {
+  const places = new Map<Column, number>();
+  const has = (column: Column) => TITLES[column].split(" ").some((title) => keys.includes(title));
+  // Next to a date, "Kick-off" is the time of day. A start that has its own date is told by its cells.
+  const isDated = has("date") && !keys.includes("startsat");
+  for (const column of Object.keys(TITLES) as Column[]) {
+    if (column === "startsAt" && isDated && has("time")) continue;
+    const free = TITLES[column].split(" ").map((title) => keys.indexOf(title));
+    const place = free.find((one) => one >= 0 && ![...places.values()].includes(one));
+    if (place !== undefined) places.set(column, place);
+  }
+  return places;
+}
+
+/** Whether a row with these cells is the header of a sheet of matches. */
+export function isHeader(cells: readonly string[]): boolean {
+  const keys = cells.map(titleKey);
+  const places = placeColumns(keys);
+  if (places.has("participants") || (places.has("home") && places.has("away"))) return true;
+  const results = ["score", "homeGoals", "halfTime", "order", "state"] as const;
+  return (
+    (keys.includes("ref") && places.size > 1) || (places.has("ref") && results.some((one) => places.has(one)))
+  );
+}

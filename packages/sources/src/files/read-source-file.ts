@@ -1,0 +1,131 @@
+// Finds out by its content what a file is, and gives it to the right reader.
+import { decodeText, InputError } from "@quorumbook/server-kit/text";
+import { isApiFootball, readApiFootball } from "../formats/api-football.ts";
+import { isEspn, readEspn } from "../formats/espn.ts";
+import { isFootballDataOrg, readFootballDataOrg } from "../formats/football-data-org.ts";
+import { listAt, textAt, valueAt } from "../formats/json.ts";
+import { isOddsApi, readOddsApi } from "../formats/odds-api.ts";
+import { isOpenfootball, readOpenfootball } from "../formats/openfootball.ts";
+import { isOpenLigaDb, readOpenLigaDb } from "../formats/openligadb.ts";
+import type { Listing, Sport } from "../match.ts";
+import type { TimeOptions } from "../text/starts.ts";
+import { gridOfObjects, gridOfText, gridOfWorkbook } from "./grid.ts";
+import { checkRows, checkSize } from "./limits.ts";
+import { readSheet } from "./sheet.ts";
+import { unknownFile } from "./unknown-file.ts";
+
+export interface FileOptions extends TimeOptions {
+  /** The file's name, without folders. One publisher writes the competition and the zone only there. */
+  readonly name?: string | undefined;
+  /** Replaces the competition that the file names. */
+  readonly competition?: string | undefined;
+  /** The sport of matches that name none. */
+  readonly sport?: Sport | undefined;
+}
+
+const JSON_READERS: readonly (readonly [
+  (json: unknown) => boolean,
+  (json: unknown, options: FileOptions) => Listing,
+])[] = [
+  [isOwnJson, readOwnJson],
+  [isOddsApi, readOddsApi],
+  [isFootballDataOrg, readFootballDataOrg],
+  [isOpenLigaDb, readOpenLigaDb],
+  [isOpenfootball, readOpenfootball],
+  [isApiFootball, readApiFootball],
+  [isEspn, readEspn],
+];
+/** Copies from these two sources come in Windows-1252 too. Their languages leave no doubt about its letters. */
+const WESTERN_SOURCES = /^Div,Date,|"matchID"/;
+
+/**
+ * Reads fixtures, odds and results from a file as its source publishes it, or from pasted rows.
+ *
+ * @throws InputError if the file as a whole cannot be read. A row that cannot be read has `faults` instead.
+ */
+export async function readSourceFile(file: Uint8Array | string, options: FileOptions = {}): Promise<Listing> {
+  checkSize(file.length);
+  const listing = await readListing(file, options);
+  checkRows(listing.matches.length);
+  if (listing.matches.length === 0) throw new InputError(`this is ${listing.format}, but it has no matches`);
+  const matches = listing.matches.map((match) => ({
+    ...match,
+    competition: options.competition ?? match.competition,
+    sport: match.sport ?? options.sport,
+  }));
+  return { ...listing, matches };
+}
+
+async function readListing(file: Uint8Array | string, options: FileOptions): Promise<Listing> {
+  const isZip = typeof file !== "string" && [0x50, 0x4b, 3, 4].every((byte, at) => file[at] === byte);
+  if (isZip) return readSheet(await gridOfWorkbook(file), options);
+  const text = textOf(file);
+  if (text.trim() === "") throw new InputError("the file is empty");
+  if (/^\s*BEGIN:VCALENDAR/i.test(text)) {
+    checkRows(text.split(/^BEGIN:VEVENT/im).length - 1);
+    return (await import("../formats/calendar.ts")).readCalendar(text, options);
+  }
+  if (/^\s*(\{|\[\s*[{\]])/.test(text)) return readJson(text, options);
+  if (/^\s*<[!?a-z]/i.test(text)) throw unknownFile("a web page or XML");
+  try {
+    return readSheet(gridOfText(text), options);
+  } catch (error) {
+    // The parser of JSON has the better message for such a file.
+    if (error instanceof InputError && /\.json$/i.test(options.name ?? "")) return readJson(text, options);
+    throw error;
+  }
+}
+
+function textOf(file: Uint8Array | string): string {
+  try {
+    return decodeText(file);
+  } catch (error) {
+    const western = typeof file === "string" ? "" : new TextDecoder("windows-1252").decode(file);
+    if (WESTERN_SOURCES.test(western.slice(0, 200))) return decodeText(western);
+    throw error;
+  }
+}
+
+function readJson(text: string, options: FileOptions): Listing {
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (error) {
+    throw new InputError(`the file is not valid JSON: ${error instanceof Error ? error.message : ""}`);
+  }
+  const read = JSON_READERS.find(([isFormat]) => isFormat(json))?.[1];
+  if (read !== undefined) return read(json, options);
+  const items = Array.isArray(json) ? json : [json];
+  if (items.length === 0) throw new InputError("the file is an empty list");
+  const grid = gridOfObjects(items);
+  if (grid !== undefined) return readSheet(grid, options);
+  if (textAt(json, "message") !== "")
+    throw new InputError(`this is a service's error: ${textAt(json, "message")}`);
+  throw unknownFile(
+    `JSON with the fields ${Object.keys(items[0] ?? {})
+      .slice(0, 8)
+      .join(", ")}`,
+  );
+}
+
+function isOwnJson(json: unknown): boolean {
+  return Array.isArray(valueAt(json, "fixtures")) || Array.isArray(valueAt(json, "0.participants"));
+}
+
+/** The body of `POST /api/fixtures`, or just its list. */
+function readOwnJson(json: unknown): Listing {
+  const fixtures = listAt(json, Array.isArray(json) ? "" : "fixtures");
+  const matches = fixtures.map((fixture, at) => ({
+    place: `/fixtures/${at}`,
+    ref: textAt(fixture, "ref"),
+    participants: listAt(fixture, "participants").map((name) => textAt(name, "")),
+  }));
+  return {
+    format: "JSON for POST /api/fixtures",
+    origin: "own",
+    matches,
+    fixtures,
+    hasHalfTime: false,
+    notes: [],
+  };
+}

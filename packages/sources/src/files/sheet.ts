@@ -1,0 +1,204 @@
+// Any table with a row for each match, or for each market of a match.
+import { InputError, readWhole } from "@quorumbook/server-kit/text";
+import type { Listing, Match, Start } from "../match.ts";
+import { nameKey, refOfId } from "../text/names.ts";
+import { StartReader, type TimeOptions } from "../text/starts.ts";
+import { placeColumns, PRICE_COLUMNS, titleKey } from "./columns.ts";
+import type { Grid } from "./grid.ts";
+import { checkRows } from "./limits.ts";
+import { publisherOf } from "./publishers.ts";
+import { marketsOf, WHOLE } from "./sheet-markets.ts";
+import { resultOfRows } from "./sheet-result.ts";
+import { cellOf, type CellType, type Layout, oneOf, type Row, SheetRows } from "./sheet-rows.ts";
+
+const TEXT: CellType<string> = {
+  expected: "text of at most 200 characters, without control characters",
+  read: (text) => (text.length <= 200 && !/\p{Cc}/u.test(text) ? text : undefined),
+};
+const LIST: CellType<string[]> = {
+  expected: "names",
+  read: (text) => text.split("|").map((name) => name.trim()),
+};
+const NUMBERS: CellType<number[]> = {
+  expected: "card numbers such as 1|2|4",
+  read: (text) =>
+    /^\d+([ |]+\d+)*$/.test(text) ? text.split(/[ |]+/).map((one) => readWhole(one) ?? 0) : undefined,
+};
+const SPORT = oneOf([
+  "football",
+  "soccer",
+  "basketball",
+  "americanFootball",
+  "iceHockey",
+  "tennis",
+  "racing",
+  "other",
+]);
+const YES_OR_NO = oneOf(["true", "false", "yes", "no"]);
+
+/** @throws InputError if the table as a whole cannot be used */
+export function readSheet(
+  grid: Grid,
+  options: TimeOptions & { readonly name?: string | undefined },
+): Listing {
+  const layout = layoutOf(grid);
+  const { keys, places } = layout;
+  const rows = grid.rows
+    .map((cells, at) => ({ number: grid.headerRow + 1 + at, cells }))
+    .filter(
+      ({ cells }) =>
+        cells.some((cell) => cell !== "") && !grid.header.every((title, at) => title === (cells[at] ?? "")),
+    );
+  if (rows.length === 0) throw new InputError("the file has a header but no rows");
+  checkRows(rows.length);
+  const publisher = publisherOf(keys, options.name);
+  const isInUtc = (["startsAt", "time"] as const).some((column) =>
+    keys[places.get(column) ?? -1]?.includes("utc"),
+  );
+  const starts = new StartReader(
+    options,
+    rows.map((row) => startText(layout, row)),
+    { ...publisher?.times, ...(isInUtc && { zone: "UTC" }) },
+  );
+  const hasGroups = rows.some((row) => cellOf(layout, row, "group") !== "");
+  const matches = [...Map.groupBy(rows, (row) => matchKey(layout, row)).values()].map((group): Match => {
+    const cells = new SheetRows(layout, group);
+    const match = readMatch(cells, starts);
+    return {
+      ...match,
+      competition: publisher?.competitions?.[match.competition ?? ""] ?? match.competition,
+      counts: publisher?.mayCountExtraTime?.((column) => cells.text(column), hasGroups)
+        ? "perhapsExtraTime"
+        : undefined,
+    };
+  });
+  const isOwn = ["ref", "competition", "startsat"].every((title) => keys.includes(title));
+  const { notes, question } = starts.findings;
+  return {
+    format: publisher?.format ?? "a sheet",
+    origin: publisher === undefined ? (isOwn ? "own" : "sheet") : "published",
+    matches,
+    hasHalfTime: places.has("halfTime") || places.has("homeHalf"),
+    competition: publisher?.competition,
+    notes: publisher === undefined ? [...notes, ...unreadColumns(layout)] : notes,
+    question,
+  };
+}
+
+function layoutOf({ header, headerRow, separator }: Grid): Layout {
+  const keys = header.map(titleKey);
+  const places = placeColumns(keys);
+  const twice = [...places.values()].find((place) => keys.lastIndexOf(keys[place] ?? "") !== place);
+  if (twice === undefined) return { header, keys, places, separator };
+  throw new InputError("the header names this column twice", { row: headerRow, column: header[twice] ?? "" });
+}
+
+function unreadColumns({ header, keys, places }: Layout): string[] {
+  const priced = PRICE_COLUMNS.flatMap(({ choices, line }) => [
+    line,
+    ...choices.filter((titles) => titles.every((title) => keys.includes(title))).flat(),
+  ]);
+  const read = new Set(places.values());
+  const unread = header.filter((title, at) => title !== "" && !read.has(at) && !priced.includes(keys[at]));
+  if (unread.length === 0) return [];
+  const shown = unread.slice(0, 12).map((title) => title.slice(0, 40));
+  return [`These columns are not read: ${shown.join(", ")}${unread.length > shown.length ? ", …" : ""}.`];
+}
+
+/** Rows with the same ref are one match. So are rows without one that have the same sides and start. */
+function matchKey(layout: Layout, row: Row): string {
+  const ref = cellOf(layout, row, "ref");
+  if (ref !== "") return `ref ${ref}`;
+  const names = (["competition", "home", "away", "participants"] as const).map((column) =>
+    cellOf(layout, row, column),
+  );
+  return names.slice(1).join("") === ""
+    ? `row ${row.number}`
+    : [...names.map(nameKey), startText(layout, row)].join("\n");
+}
+
+function startText(layout: Layout, row: Row): string {
+  const [start, date, time] = [
+    cellOf(layout, row, "startsAt"),
+    cellOf(layout, row, "date"),
+    cellOf(layout, row, "time"),
+  ];
+  const day = start || date;
+  if (/\d:\d\d/.test(day) && !/ 0?0:00(:00)?$/.test(day)) return day;
+  if (/^\d{1,4}[-/.]\d\d?[-/.]\d/.test(time)) return time;
+  return time === "" || /^tb[acd]$/i.test(time) ? day : `${day.replace(/ 0?0:00(:00)?$/, "")} ${time}`.trim();
+}
+
+function readMatch(cells: SheetRows, starts: StartReader): Match {
+  const id = cells.text("ref");
+  const identity = cells.attempt("match", () => {
+    refuseStrayCell(cells);
+    return { participants: readParticipants(cells), competition: cells.optional("competition", TEXT) };
+  });
+  const participants = identity?.participants ?? [];
+  const terms = cells.attempt("terms", () => {
+    const sport = cells.optional("sport", SPORT);
+    const inPlay = cells.optional("inPlay", YES_OR_NO);
+    return {
+      sport: sport === "soccer" ? ("football" as const) : sport,
+      name: cells.optional("name", TEXT),
+      numbers: cells.optional("numbers", NUMBERS) ?? numbersIn(participants),
+      inPlay: inPlay === undefined ? undefined : inPlay === "true" || inPlay === "yes",
+      delayMs: cells.optional("delayMs", WHOLE),
+    };
+  });
+  return {
+    place: cells.place,
+    ref: id === "" ? undefined : refOfId(id),
+    competition: identity?.competition,
+    participants,
+    ...terms,
+    start: cells.attempt("start", () => readStart(cells, starts)),
+    markets: marketsOf(cells),
+    result: cells.attempt("result", () => resultOfRows(cells, participants)),
+    faults: cells.faults,
+  };
+}
+
+function readParticipants(cells: SheetRows): string[] {
+  const list = cells.optional("participants", LIST);
+  const hasSides = cells.text("home") !== "" || cells.text("away") !== "";
+  if (list !== undefined && hasSides)
+    throw cells.refusal("participants", "give either participants, or home and away");
+  // A result needs only its ref.
+  if (list !== undefined || (!hasSides && cells.text("ref") !== "")) return list ?? [];
+  return [cells.required("home", TEXT), cells.required("away", TEXT)];
+}
+
+/** A race card writes its numbers before the names: `1. Amber|2. Birch|4. Cedar`. */
+function numbersIn(participants: readonly string[]): number[] | undefined {
+  const numbers = participants.map((name) => Number(/^([1-9]\d?)[.)] /.exec(name)?.[1]));
+  const areNumbers =
+    numbers.length > 2 && !numbers.some(Number.isNaN) && new Set(numbers).size === numbers.length;
+  return areNumbers ? numbers : undefined;
+}
+
+function readStart(cells: SheetRows, starts: StartReader): Start | undefined {
+  const { layout, rows } = cells;
+  const column = layout.places.has("date") && !layout.places.has("startsAt") ? "date" : "startsAt";
+  const [first, ...others] = new Set(rows.map((row) => startText(layout, row)).filter((text) => text !== ""));
+  if (first === undefined) return undefined;
+  try {
+    const start = starts.read(first);
+    const other = others.find((text) => starts.read(text).at !== start.at);
+    if (other === undefined) return start;
+    throw new InputError(`"${first}" differs from "${other}" in another row of the same match`);
+  } catch (error) {
+    throw error instanceof InputError ? cells.refusal(column, error.reason) : error;
+  }
+}
+
+/** A value behind the last column often means that the cells before it have shifted. */
+function refuseStrayCell({ layout, rows }: SheetRows): void {
+  for (const { number, cells } of rows) {
+    const stray = cells.slice(layout.header.length).find((cell) => cell !== "");
+    if (stray === undefined) continue;
+    const advice = "Put quotes around cells that contain the separator";
+    throw new InputError(`"${stray.slice(0, 80)}" is in a column without a name. ${advice}`, { row: number });
+  }
+}

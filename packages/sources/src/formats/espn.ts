@@ -1,0 +1,54 @@
+// A saved scoreboard of ESPN. Only football is read: the scores of its other sports hide overtime and shoot-outs.
+import { InputError } from "@quorumbook/server-kit/text";
+import type { Listing, Market, Match } from "../match.ts";
+import { refOfId } from "../text/names.ts";
+import { fromAmerican } from "../text/odds.ts";
+import { exactStart } from "../text/starts.ts";
+import { eachMatch, listAt, numberAt, scoreAt, textAt, unusableResult, valueAt } from "./json.ts";
+
+/** The `uid` of a league begins with its sport. */
+const FOOTBALL = "s:600~";
+
+export function isEspn(json: unknown): boolean {
+  return valueAt(json, "leagues.0.uid") !== undefined && valueAt(json, "events") !== undefined;
+}
+
+export function readEspn(json: unknown): Listing {
+  const competition = textAt(json, "leagues.0.name");
+  if (!textAt(json, "leagues.0.uid").startsWith(FOOTBALL)) {
+    throw new InputError(
+      `this is ESPN's scoreboard of ${competition}. Of ESPN, Quorumbook reads only football (soccer)`,
+    );
+  }
+  const matches = eachMatch(listAt(json, "events"), (event, place) => {
+    const competitors = listAt(event, "competitions.0.competitors");
+    const sides = ["home", "away"].map((side) => competitors.find((one) => textAt(one, "homeAway") === side));
+    return {
+      ref: refOfId(textAt(event, "id")),
+      competition,
+      participants: sides.map((side) => textAt(side, "team.displayName")),
+      start: exactStart(textAt(event, "date")),
+      markets: listAt(event, "competitions.0.odds").flatMap(marketOf).slice(0, 1),
+      ...stateOf(event, sides, place),
+    };
+  });
+  return { format: "a scoreboard of ESPN", origin: "published", matches, hasHalfTime: false, notes: [] };
+}
+
+function marketOf(offer: unknown): Market[] {
+  const outcomes = ["homeTeamOdds", "drawOdds", "awayTeamOdds"];
+  const odds = outcomes.flatMap(
+    (outcome) => fromAmerican(numberAt(offer, `${outcome}.moneyLine`) ?? 0) ?? [],
+  );
+  return odds.length === outcomes.length ? [{ type: "1x2", odds }] : [];
+}
+
+function stateOf(event: unknown, sides: readonly unknown[], place: string): Pick<Match, "result" | "faults"> {
+  const status = textAt(event, "status.type.name");
+  if (status === "STATUS_POSTPONED") return { result: { state: "postponed" } };
+  if (status === "STATUS_CANCELED") return { result: { state: "abandoned" } };
+  if (valueAt(event, "status.type.completed") !== true) return {};
+  const score = scoreAt(sides, "0.score", "1.score");
+  if (status === "STATUS_FULL_TIME" && score !== undefined) return { result: { state: "final", score } };
+  return unusableResult(place, "the source does not give the score of regular time");
+}

@@ -1,0 +1,103 @@
+// football-data.org v4. Its `fullTime` is the running score, and counts extra time and the shoot-out too.
+import type { Listing, Live, Match, Score } from "../match.ts";
+import { refOfId } from "../text/names.ts";
+import { exactStart } from "../text/starts.ts";
+import {
+  eachMatch,
+  listAt,
+  numberAt,
+  sidesScoreAt,
+  stampAt,
+  textAt,
+  unusableResult,
+  valueAt,
+} from "./json.ts";
+
+const WINNERS: Readonly<Record<string, 1 | 2>> = { HOME_TEAM: 1, AWAY_TEAM: 2 };
+
+export function isFootballDataOrg(json: unknown): boolean {
+  return (
+    (valueAt(json, "matches.0.utcDate") ?? valueAt(json, "utcDate") ?? valueAt(json, "resultSet")) !==
+    undefined
+  );
+}
+
+export function readFootballDataOrg(json: unknown): Listing {
+  const items = valueAt(json, "utcDate") === undefined ? listAt(json, "matches") : [json];
+  const matches = eachMatch(items, (match, place) => {
+    const odds = ["homeWin", "draw", "awayWin"].flatMap(
+      (outcome) => numberAt(match, `odds.${outcome}`) ?? [],
+    );
+    return {
+      ref: refOfId(textAt(match, "id")),
+      competition: textAt(match, "competition.name") || textAt(json, "competition.name"),
+      participants: [textAt(match, "homeTeam.name"), textAt(match, "awayTeam.name")],
+      start: exactStart(textAt(match, "utcDate")),
+      updatedAt: stampAt(match, "lastUpdated"),
+      markets: odds.length === 3 ? [{ type: "1x2", odds }] : [],
+      ...stateOf(match, place),
+    };
+  });
+  return {
+    format: "an answer of football-data.org",
+    origin: "published",
+    matches,
+    hasHalfTime: true,
+    notes: [],
+  };
+}
+
+function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" | "faults"> {
+  const status = textAt(match, "status");
+  const halfTime = sidesScoreAt(match, "score.halfTime");
+  const isRegular = ["REGULAR", ""].includes(textAt(match, "score.duration"));
+  const score =
+    sidesScoreAt(match, "score.regularTime") ??
+    (isRegular ? sidesScoreAt(match, "score.fullTime") : undefined);
+  switch (status) {
+    case "POSTPONED":
+      return { result: { state: "postponed" } };
+    case "CANCELLED":
+      return { result: { state: "abandoned" } };
+    case "AWARDED":
+    case "SUSPENDED":
+      return unusableResult(place, `the match was ${status.toLowerCase()}`);
+    case "IN_PLAY":
+    case "PAUSED":
+    case "EXTRA_TIME":
+    case "PENALTY_SHOOTOUT":
+      if (score === undefined) return {};
+      if (!isRegular) return { live: { phase: "ended", score, halfTime } };
+      return { live: liveOf(status === "PAUSED", score, halfTime, numberAt(match, "minute")) };
+    case "FINISHED": {
+      if (score === undefined)
+        return unusableResult(place, "the source does not give the score of regular time");
+      if (isRegular) return { result: { state: "final", score, halfTime } };
+      const extra = sidesScoreAt(match, "score.extraTime");
+      const scoreAfterOvertime = extra && ([score[0] + extra[0], score[1] + extra[1]] as const);
+      const winner = WINNERS[textAt(match, "score.winner")];
+      // In a second leg, the side that goes through may have lost the match.
+      const isLevel = (scoreAfterOvertime ?? score)[0] === (scoreAfterOvertime ?? score)[1];
+      return {
+        result: { state: "final", score, halfTime, scoreAfterOvertime, winner: isLevel ? winner : undefined },
+      };
+    }
+    default:
+      return {};
+  }
+}
+
+function liveOf(
+  isPaused: boolean,
+  score: Score,
+  halfTime: Score | undefined,
+  minute: number | undefined,
+): Live {
+  if (isPaused) return { phase: "halfTime", minute: 45, score, halfTime: halfTime ?? score };
+  // Without the minute, no model may price the match.
+  if (minute === undefined) return { phase: "playing", score };
+  if (minute <= 45) return { phase: "firstHalf", minute, score };
+  return halfTime === undefined
+    ? { phase: "playing", minute, score }
+    : { phase: "secondHalf", minute, score, halfTime };
+}

@@ -1,0 +1,76 @@
+// Looks into the JSON of others, where any field may be missing or of another type.
+import { cleanText, InputError } from "@quorumbook/server-kit/text";
+import type { Match, Score } from "../match.ts";
+
+/** The value at a path such as `score.fullTime.home`. */
+export function valueAt(json: unknown, path: string): unknown {
+  let value = json;
+  for (const field of path === "" ? [] : path.split(".")) {
+    value = value instanceof Object ? (value as Record<string, unknown>)[field] : undefined;
+  }
+  return value ?? undefined;
+}
+
+/** Empty if there is no text or number. */
+export function textAt(json: unknown, path: string): string {
+  const value = valueAt(json, path);
+  return typeof value === "string" || typeof value === "number" ? cleanText(String(value)) : "";
+}
+
+/** Numbers that are sent as text count too. */
+export function numberAt(json: unknown, path: string): number | undefined {
+  const text = textAt(json, path);
+  return text !== "" && Number.isFinite(Number(text)) ? Number(text) : undefined;
+}
+
+export function listAt(json: unknown, path: string): readonly unknown[] {
+  const value = valueAt(json, path);
+  return Array.isArray(value) ? value : [];
+}
+
+/** Undefined unless both sides have a whole number. */
+export function scoreAt(json: unknown, homePath: string, awayPath: string): Score | undefined {
+  const [home = -1, away = -1] = [numberAt(json, homePath), numberAt(json, awayPath)];
+  return [home, away].every((goals) => Number.isInteger(goals) && goals >= 0) ? [home, away] : undefined;
+}
+
+/** Reads `{home, away}`. */
+export function sidesScoreAt(json: unknown, path: string): Score | undefined {
+  return scoreAt(json, `${path}.home`, `${path}.away`);
+}
+
+/** Milliseconds. A time without a zone is taken as UTC, which is good enough to tell older from newer. */
+export function stampAt(json: unknown, path: string): number | undefined {
+  const text = textAt(json, path);
+  const at = /^\d+$/.test(text)
+    ? Number(text) * 1000
+    : Date.parse(/(Z|[+-]\d\d:\d\d)$/.test(text) ? text : `${text}Z`);
+  return Number.isNaN(at) ? undefined : at;
+}
+
+/** Who won a shoot-out, or any other score. */
+export function winnerOf(score: Score | undefined): 1 | 2 | undefined {
+  if (score === undefined || score[0] === score[1]) return undefined;
+  return score[0] > score[1] ? 1 : 2;
+}
+
+/** The fields of a match whose result a person must enter. */
+export function unusableResult(place: string, text: string): Pick<Match, "faults"> {
+  return { faults: [{ about: "result", place, text }] };
+}
+
+/** Reads each item by itself, so that a bad one stops no other. */
+export function eachMatch<Item>(
+  items: readonly Item[],
+  read: (item: Item, place: string) => Omit<Match, "place">,
+): Match[] {
+  return items.map((item, at) => {
+    const place = `match ${at + 1}`;
+    try {
+      return { place, ...read(item, place) };
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      return { place, participants: [], faults: [{ about: "match", place, text: error.message }] };
+    }
+  });
+}

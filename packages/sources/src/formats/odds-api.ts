@@ -1,0 +1,86 @@
+// The Odds API v4: the answers of /odds, /scores and /events. Outcomes and scores are found by name, never by position.
+import type { Listing, Market, Match, Sport } from "../match.ts";
+import { refOfId } from "../text/names.ts";
+import { fromAmerican } from "../text/odds.ts";
+import { exactStart } from "../text/starts.ts";
+import { eachMatch, listAt, numberAt, scoreAt, stampAt, textAt, unusableResult, valueAt } from "./json.ts";
+
+const SPORTS: Readonly<Record<string, Sport>> = {
+  soccer: "football",
+  basketball: "basketball",
+  americanfootball: "americanFootball",
+  icehockey: "iceHockey",
+  tennis: "tennis",
+};
+/** No field says that a match had extra time, so a cup is told by its key. */
+const CUP = /cup|uefa|fifa|conmebol|concacaf|copa|coppa|coupe|pokal|nations|playoff/;
+/** In other sports the score may count a shoot-out, or sets. It then tells only who won. */
+const COUNTS_POINTS = /^(basketball|americanfootball|baseball)_/;
+
+export function isOddsApi(json: unknown): boolean {
+  return valueAt(json, "0.sport_key") !== undefined && valueAt(json, "0.commence_time") !== undefined;
+}
+
+export function readOddsApi(json: unknown): Listing {
+  const matches = eachMatch(listAt(json, ""), readEvent);
+  return { format: "an answer of The Odds API", origin: "published", matches, hasHalfTime: false, notes: [] };
+}
+
+function readEvent(event: unknown, place: string): Omit<Match, "place"> {
+  const key = textAt(event, "sport_key");
+  const sport = SPORTS[key.split("_")[0] ?? ""] ?? "other";
+  const sides = [textAt(event, "home_team"), textAt(event, "away_team")] as const;
+  const time = textAt(event, "commence_time");
+  // The same bookmaker gives the prices each time, in whatever order the answer has them.
+  const offers = listAt(event, "bookmakers")
+    .toSorted((a, b) => textAt(a, "key").localeCompare(textAt(b, "key"), "en"))
+    .flatMap((bookmaker) => listAt(bookmaker, "markets"));
+  const stamps = [event, ...listAt(event, "bookmakers"), ...offers].flatMap(
+    (one) => stampAt(one, "last_update") ?? [],
+  );
+  const scores = sides.map((side) => listAt(event, "scores").find((one) => textAt(one, "name") === side));
+  const score = scoreAt(scores, "0.score", "1.score");
+  const isOver = valueAt(event, "completed") === true;
+  return {
+    ref: refOfId(textAt(event, "id")),
+    sport,
+    competition: textAt(event, "sport_title") || key,
+    participants: sides,
+    start: exactStart(/^\d{9,11}$/.test(time) ? new Date(Number(time) * 1000).toISOString() : time),
+    markets: marketsOf(offers, sides, key),
+    updatedAt: stamps.length > 0 ? Math.max(...stamps) : undefined,
+    counts: sport === "football" ? (CUP.test(key) ? "perhapsExtraTime" : undefined) : "overtime",
+    ...(score && (isOver ? { result: { state: "final", score } } : { live: { phase: "playing", score } })),
+    ...(isOver &&
+      !score &&
+      unusableResult(place, "the match is completed, but has no score for these sides")),
+  };
+}
+
+function marketsOf(
+  offers: readonly unknown[],
+  [home, away]: readonly [string, string],
+  sportKey: string,
+): Market[] {
+  const first = (key: string, names: readonly string[], kind: Pick<Market, "type" | "period">): Market[] => {
+    for (const offer of offers.filter((one) => textAt(one, "key") === key)) {
+      const all = listAt(offer, "outcomes");
+      const outcomes = names.map((name) => all.find((outcome) => textAt(outcome, "name") === name));
+      const prices = outcomes.flatMap((outcome) => numberAt(outcome, "price") ?? []);
+      if (all.length !== names.length || prices.length !== names.length) continue;
+      // Decimal odds of 100 or more on every outcome would be no offer at all.
+      const isAmerican = prices.every((price) => Math.abs(price) >= 100);
+      const odds = prices.map((price) => (isAmerican ? (fromAmerican(price) ?? null) : price));
+      return [{ ...kind, line: numberAt(outcomes[0], "point"), odds }];
+    }
+    return [];
+  };
+  const lines = (period?: string) => [
+    ...first("totals", ["Over", "Under"], { type: "total", period }),
+    ...first("spreads", [home, away], { type: "handicap", period }),
+  ];
+  if (sportKey.startsWith("soccer_"))
+    return [...first("h2h", [home, "Draw", away], { type: "1x2" }), ...lines()];
+  const winner = first("h2h", [home, away], { type: "winner" });
+  return COUNTS_POINTS.test(sportKey) ? [...winner, ...lines("withOvertime")] : winner;
+}

@@ -1,0 +1,48 @@
+// OpenLigaDB. Volunteers enter the results, and what the final one counts differs between cups.
+import type { Listing, Match } from "../match.ts";
+import { refOfId } from "../text/names.ts";
+import { exactStart } from "../text/starts.ts";
+import { eachMatch, listAt, numberAt, scoreAt, stampAt, textAt, unusableResult, valueAt } from "./json.ts";
+
+const HALF_TIME = 1;
+const FINAL = 2;
+/** The rounds that cannot have extra time. */
+const LEAGUE_ROUND = /spieltag|gruppe|vorrunde|ligaphase|matchday/i;
+
+export function isOpenLigaDb(json: unknown): boolean {
+  return (valueAt(json, "0.matchID") ?? valueAt(json, "matchID")) !== undefined;
+}
+
+export function readOpenLigaDb(json: unknown): Listing {
+  const matches = eachMatch(Array.isArray(json) ? json : [json], (match, place) => ({
+    ref: refOfId(textAt(match, "matchID")),
+    competition: textAt(match, "leagueName") || undefined,
+    participants: [textAt(match, "team1.teamName"), textAt(match, "team2.teamName")],
+    start: exactStart(textAt(match, "matchDateTimeUTC")),
+    updatedAt: stampAt(match, "lastUpdateDateTime"),
+    ...stateOf(match, place),
+  }));
+  return { format: "an answer of OpenLigaDB", origin: "published", matches, hasHalfTime: true, notes: [] };
+}
+
+function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" | "counts" | "faults"> {
+  const results = listAt(match, "matchResults");
+  const scoreOf = (type: number) =>
+    scoreAt(
+      results.find((one) => numberAt(one, "resultTypeID") === type),
+      "pointsTeam1",
+      "pointsTeam2",
+    );
+  const score = scoreOf(FINAL);
+  const round = textAt(match, "group.groupName");
+  const isLeague = round === "" || LEAGUE_ROUND.test(round);
+  // In a cup, the running score may count a shoot-out.
+  if (valueAt(match, "matchIsFinished") !== true)
+    return score && isLeague ? { live: { phase: "playing", score } } : {};
+  if (score === undefined) return unusableResult(place, "the match is finished, but has no final score");
+  if (results.some((one) => (numberAt(one, "resultTypeID") ?? 0) > FINAL) && !isLeague) {
+    return unusableResult(place, "the source does not say reliably what regular time ended at");
+  }
+  const result = { state: "final", score, halfTime: scoreOf(HALF_TIME) } as const;
+  return { result, counts: isLeague ? undefined : "perhapsExtraTime" };
+}

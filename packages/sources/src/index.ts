@@ -1,0 +1,19 @@
+// Matches from files and services, and the sync that brings them into a book: see README.md.
+export { InputError } from "@quorumbook/server-kit/text";
+export { FILE_BYTES_MAX } from "./files/limits.ts";
+export { type FileOptions, readSourceFile } from "./files/read-source-file.ts";
+export type { Listing, Live, Match, Result, Score, Sport } from "./match.ts";
+export { OpenQuestion } from "./open-question.ts";
+export { BookError } from "./sync/book.ts";
+export {
+  type ApplyOptions,
+  isRefused,
+  type Preview,
+  type PreviewRow,
+  type Remark,
+  type Report,
+  resultInWords,
+} from "./sync/preview.ts";
+export { type ImportOptions, previewImport } from "./sync/preview-import.ts";
+export { previewResults } from "./sync/preview-results.ts";
+export { readOrder, readScore, readState, resultOf } from "./text/results.ts";

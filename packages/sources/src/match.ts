@@ -1,0 +1,107 @@
+// The one shape that every source makes, and that the sync compares with a book. A source knows nothing of the book.
+import type { OpenQuestion } from "./open-question.ts";
+
+export type Sport =
+  | "football"
+  | "basketball"
+  | "americanFootball"
+  | "iceHockey"
+  | "tennis"
+  | "racing"
+  | "other";
+
+/** Home, away. */
+export type Score = readonly [number, number];
+
+export interface Start {
+  /** Milliseconds since 1970. */
+  readonly at: number;
+  /** The date as the source gives it: `2027-08-14`. */
+  readonly day: string;
+  /** False if the source gives no time of day, or if its zone is not known. */
+  readonly isExact: boolean;
+  /** True if the source gives no time of day. `at` is then midnight. */
+  readonly isWholeDay: boolean;
+}
+
+export interface Market {
+  readonly type: string;
+  readonly line?: number | undefined;
+  readonly period?: string | undefined;
+  /** Decimal, and not yet rounded. Null is not offered. */
+  readonly odds: readonly (number | null)[];
+  readonly margin?: number | undefined;
+  /** Where the market stands, if that is not where its match does. */
+  readonly place?: string | undefined;
+}
+
+export interface Result {
+  readonly state: "halfTime" | "final" | "abandoned" | "postponed";
+  readonly score?: Score | undefined;
+  readonly halfTime?: Score | undefined;
+  readonly scoreAfterOvertime?: Score | undefined;
+  readonly sets?: Score | undefined;
+  readonly winner?: 1 | 2 | undefined;
+  /** Card numbers or names, the winner first. A group of several is a tie. */
+  readonly order?: readonly (readonly string[])[] | undefined;
+}
+
+export interface Live {
+  readonly phase: "firstHalf" | "halfTime" | "secondHalf" | "playing" | "ended";
+  readonly minute?: number | undefined;
+  readonly score: Score;
+  readonly halfTime?: Score | undefined;
+}
+
+/** Something that could not be read. It stops only the work that needs it: a bad price stops no result. */
+export interface Fault {
+  readonly about: "match" | "start" | "terms" | "market" | "result";
+  readonly place: string;
+  readonly text: string;
+}
+
+export interface Match {
+  /** Where it stands in its source: `row 2`, `match 7`. */
+  readonly place: string;
+  /** The source's id, in the form of a ref. */
+  readonly ref?: string | undefined;
+  readonly sport?: Sport | undefined;
+  readonly competition?: string | undefined;
+  /** The home side is first. Empty in a result that has only a ref. */
+  readonly participants: readonly string[];
+  readonly numbers?: readonly number[] | undefined;
+  readonly name?: string | undefined;
+  readonly start?: Start | undefined;
+  readonly inPlay?: boolean | undefined;
+  readonly delayMs?: number | undefined;
+  readonly markets?: readonly Market[] | undefined;
+  /** When the source last changed what it says of this match. An older answer is ignored. */
+  readonly updatedAt?: number | undefined;
+  readonly live?: Live | undefined;
+  readonly result?: Result | undefined;
+  /** What `result.score` counts, if it may be more than regular time. */
+  readonly counts?: "overtime" | "perhapsExtraTime" | undefined;
+  readonly faults?: readonly Fault[] | undefined;
+}
+
+/** All that one file or one answer says. */
+export interface Listing {
+  /** What it was taken for, in words: `a table of football-data.co.uk`. */
+  readonly format: string;
+  /**
+   * - `own`: the columns or the JSON of `POST /api/fixtures`. The book gets exactly what is written.
+   * - `sheet`: a person chose these matches, so each one that cannot be used is a refusal.
+   * - `published`: it lists a whole competition, so matches that do not concern the book are skipped.
+   */
+  readonly origin: "own" | "sheet" | "published";
+  readonly matches: readonly Match[];
+  /** Whether its results will have half-time scores. Without them, no market that needs one is opened. */
+  readonly hasHalfTime: boolean;
+  /** The competition of new matches that name none. */
+  readonly competition?: string | undefined;
+  readonly notes: readonly string[];
+  /** What must be answered before the starts can be trusted. Results that have refs need no answer. */
+  readonly question?: OpenQuestion | undefined;
+  /** Fixtures in the JSON of `POST /api/fixtures`, one for each match. The server checks them. */
+  readonly fixtures?: readonly unknown[] | undefined;
+}

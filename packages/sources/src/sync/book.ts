@@ -1,0 +1,82 @@
+// The sync's way to a book: requests that are repeated until they are decided.
+import {
+  type Answer,
+  type Commands,
+  type Fixture as Listed,
+  type FixtureFilter,
+  newKey,
+  type Page,
+  type Problem,
+  untilDecided,
+} from "@quorumbook/client";
+
+export type Fixture = Listed & {
+  readonly numbers?: readonly number[];
+  readonly live?: object;
+  readonly model?: object;
+};
+
+/** How long a request is repeated. An election takes about a second. */
+const REPEAT_MS = 30_000;
+
+/** The book refused a request, or did not answer it. */
+export class BookError extends Error {
+  readonly problem: Problem;
+  /** Whether all other requests would fail too. */
+  readonly isGeneral: boolean;
+
+  constructor(problem: Problem, isUndecided: boolean) {
+    super(`${problem.code}: ${problem.detail}`);
+    this.name = "BookError";
+    this.problem = problem;
+    this.isGeneral = isUndecided || ["unauthenticated", "history_changed"].includes(problem.code);
+  }
+}
+
+/** Repeats the request under one key until it is decided. @throws BookError */
+export async function ask<Value>(send: (key: string) => Promise<Answer<Value>>): Promise<Value> {
+  const key = newKey();
+  const deadline = performance.now() + REPEAT_MS;
+  const decision = await untilDecided(
+    () => send(key),
+    { wait: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random },
+    { safeRetries: Infinity, shouldRetry: () => performance.now() < deadline },
+  );
+  if (decision.type === "accepted") return decision.value;
+  throw new BookError(decision.problem, decision.type === "undecided");
+}
+
+/** The problem of a refusal that concerns only one match. Any other error is thrown again. */
+export function refusalIn(error: unknown): Problem {
+  if (error instanceof BookError && !error.isGeneral) return error.problem;
+  throw error;
+}
+
+export async function listFixtures(commands: Commands, filter: FixtureFilter): Promise<Fixture[]> {
+  const fixtures: Fixture[] = [];
+  let cursor: string | null = null;
+  do {
+    const from: string | null = cursor;
+    const page: Page<Fixture> = await ask(() => commands.fixtures({ ...filter, cursor: from }));
+    fixtures.push(...page.items);
+    cursor = page.nextCursor;
+  } while (cursor !== null);
+  return fixtures;
+}
+
+export async function findFixture(commands: Commands, ref: string): Promise<Fixture | undefined> {
+  return (await ask(() => commands.fixtures({ ref }))).items[0];
+}
+
+export function wireTime(at: number): string {
+  return new Date(Math.max(0, at)).toISOString();
+}
+
+export function hasBegun(fixture: Fixture, now: number): boolean {
+  if (fixture.state === "postponed") return false;
+  return fixture.state !== "scheduled" || fixture.live !== undefined || Date.parse(fixture.startsAt) <= now;
+}
+
+export function isOver({ state }: Fixture): boolean {
+  return state === "final" || state === "abandoned";
+}

@@ -1,0 +1,73 @@
+// A source's result as the facts of one fixture, or the reason why it cannot be those.
+import type { Commands, Facts } from "@quorumbook/client";
+import type { Match, Result } from "../match.ts";
+import { nameKey } from "../text/names.ts";
+import { ask, type Fixture, wireTime } from "./book.ts";
+import { LIVE_VERSION } from "./offer.ts";
+import { isSameDay } from "./pairing.ts";
+import { refusal, type Remark, resultInWords } from "./preview.ts";
+
+export interface FactsOptions {
+  /** The book's version. */
+  readonly version: number;
+  /** A person vouches that scores which may count extra time do not. */
+  readonly regularTime?: boolean | undefined;
+}
+
+/** The facts, and what they say in words. Runners appear by name, so that a wrong number shows. */
+export async function factsOf(
+  commands: Commands,
+  match: Match,
+  result: Result,
+  fixture: Fixture,
+  { version, regularTime = false }: FactsOptions,
+): Promise<{ facts: Facts; words: string } | Remark> {
+  if (result.state === "final" && match.counts === "perhapsExtraTime" && !regularTime) {
+    const score = result.score?.join("-");
+    return refusal(
+      "extra_time",
+      `the source does not say whether ${score} counts extra time; markets count 90 minutes`,
+    );
+  }
+  const isOvertimeOnly = result.state === "final" && match.counts === "overtime";
+  if (isOvertimeOnly) {
+    const { games } = await ask(() => commands.fixture(fixture.id));
+    const regular = games.find(
+      ({ type, period }) => String(type) !== "winner" && String(period) !== "withOvertime",
+    );
+    if (regular !== undefined) {
+      return refusal(
+        "extra_time",
+        `the source has only the score after overtime, which does not decide "${regular.question}"`,
+      );
+    }
+  }
+  const unknown = result.order?.flat().find((runner) => positionOf(runner, fixture) === 0);
+  if (unknown !== undefined)
+    return refusal("unknown_runner", `no participant has the number or name "${unknown}"`);
+  const order = result.order?.map((tied) => tied.map((runner) => positionOf(runner, fixture)));
+  const names = order?.map((tied) => tied.map((position) => fixture.participants[position - 1] ?? ""));
+  const facts = {
+    ...result,
+    order,
+    ...(result.state === "postponed" &&
+      version >= LIVE_VERSION && { startsAt: postponedStart(match, fixture) }),
+  };
+  return {
+    facts: JSON.parse(JSON.stringify(facts)) as Facts,
+    words: resultInWords({ ...result, order: names }, fixture.participants),
+  };
+}
+
+/** From 1; 0 if there is none. */
+function positionOf(runner: string, { participants, numbers }: Fixture): number {
+  const cards = numbers ?? participants.map((_, at) => at + 1);
+  if (/^\d+$/.test(runner) && cards.includes(Number(runner))) return cards.indexOf(Number(runner)) + 1;
+  const spellings = (name: string) => [name, name.replace(/^\d+[.)] /, "")].map(nameKey);
+  return participants.findIndex((name) => spellings(name).includes(nameKey(runner))) + 1;
+}
+
+/** A postponement names its start, so that an old file does not stop a match that has a new date. */
+function postponedStart({ start }: Match, fixture: Fixture): string | undefined {
+  return start && (isSameDay(start, fixture) ? fixture.startsAt : wireTime(start.at));
+}

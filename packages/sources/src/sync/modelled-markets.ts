@@ -1,0 +1,122 @@
+// Matches that the book prices with its match model.
+import { fitMatch, type ModelSource, priceMarkets, QUARTERS } from "@quorumbook/betting-core";
+import type { Listing, Market, Match, Score } from "../match.ts";
+import { type Played, rateSides } from "../prices-from-results.ts";
+import { nameKey } from "../text/names.ts";
+import type { Fixture } from "./book.ts";
+
+/** Prices that come from results alone are often wrong, so they need a wide overround. */
+export const OVERROUND_FROM_RESULTS_BP = 1500;
+const ODDS_UNITS = 10_000;
+const DAY_MS = 86_400_000;
+/** With more goals a match on average, the results are not those of football. */
+const FOOTBALL_GOALS_MAX = 12;
+
+export type Model =
+  | { readonly expectedGoals: Score; readonly overroundBp: number }
+  | { readonly from: readonly Pick<Market, "type" | "line" | "odds">[] };
+
+/** The results that a source and a book know, by competition. */
+export class History {
+  readonly #played = new Map<string, Map<string, Played>>();
+  readonly #ratings = new Map<string, ReturnType<typeof rateSides>>();
+
+  constructor({ matches, competition: usual }: Listing, fixtures: readonly Fixture[]) {
+    for (const { competition, participants, startsAt, facts } of fixtures) {
+      if (facts?.state === "final") this.#add(competition, participants, Date.parse(startsAt), facts.score);
+    }
+    for (const { competition = usual ?? "", participants, start, result } of matches) {
+      if (result?.state === "final" && start) this.#add(competition, participants, start.at, result.score);
+    }
+  }
+
+  /** The model sees only the results of earlier days. Undefined for what is plainly not football. */
+  modelOf(competition: string, [home = "", away = ""]: readonly string[], at: number) {
+    const until = Math.floor(at / DAY_MS) * DAY_MS;
+    const all = [...(this.#played.get(nameKey(competition))?.values() ?? [])];
+    if (all.reduce((sum, { score }) => sum + score[0] + score[1], 0) > FOOTBALL_GOALS_MAX * all.length)
+      return undefined;
+    const key = `${until} ${nameKey(competition)}`;
+    const goalsOf = this.#ratings.get(key) ?? rateSides(all, until);
+    this.#ratings.set(key, goalsOf);
+    const model = {
+      expectedGoals: goalsOf(nameKey(home), nameKey(away)),
+      overroundBp: OVERROUND_FROM_RESULTS_BP,
+    };
+    return { model, results: all.filter((played) => played.at < until).length };
+  }
+
+  #add(
+    competition: string,
+    participants: readonly string[],
+    at: number,
+    score: readonly number[] | undefined,
+  ): void {
+    const [home, away] = participants.map(nameKey);
+    if (home === undefined || away === undefined || score?.[0] === undefined || score[1] === undefined)
+      return;
+    const played = this.#played.get(nameKey(competition)) ?? new Map<string, Played>();
+    // The book and the source often know the same match.
+    played.set(`${Math.floor(at / DAY_MS)} ${home} ${away}`, {
+      at,
+      sides: [home, away],
+      score: [score[0], score[1]],
+    });
+    this.#played.set(nameKey(competition), played);
+  }
+}
+
+/** A model from the source's own prices: home, draw, away and a total, or the first alone. Undefined without a fit. */
+export function modelOfOdds({ markets = [] }: Match): Model | undefined {
+  const priced = (wanted: string) =>
+    markets
+      .filter(
+        ({ type, period, odds }) =>
+          type === wanted && period === undefined && odds.every((price) => (price ?? 0) > 1),
+      )
+      .map(({ type, line, odds }) => ({
+        type,
+        ...(line !== undefined && { line }),
+        odds: odds.map(toFourPlaces),
+      }))
+      .slice(0, 1);
+  const [result, total] = [priced("1x2"), priced("total")];
+  if (result.length === 0) return undefined;
+  return [{ from: [...result, ...total] }, { from: result }].find(
+    (model) => fitMatch(sourceOf(model)) !== undefined,
+  );
+}
+
+/** What the model will offer on home, draw and away. */
+export function openingOdds(model: Model & { readonly overroundBp: number }): (number | null)[] {
+  const fit = fitMatch(sourceOf(model));
+  const [odds = []] = fit === undefined ? [] : priceMarkets(fit, [{ type: "1x2" }], model);
+  return odds.map((price) => price && price / ODDS_UNITS);
+}
+
+/** The markets for a source that has no half-time scores. Others get the book's own standard set. */
+export function fullTimeMarkets(model: Model): { type: string; line?: number }[] {
+  const { home = 0, away = 0 } = fitMatch(sourceOf(model)) ?? {};
+  const total = Math.max(1, Math.floor(home + away)) + 0.5;
+  const handicap = Math.round(away - home);
+  return [
+    ...["1x2", "doubleChance", "drawNoBet"].map((type) => ({ type })),
+    ...[total - 1, total, total + 1].map((line) => ({ type: "total", line })),
+    ...[handicap - 0.5, handicap + 0.5].map((line) => ({ type: "handicap", line })),
+    ...["bothScore", "correctScore"].map((type) => ({ type })),
+  ];
+}
+
+function toFourPlaces(price: number | null): number {
+  return Math.round(Math.min(price ?? 0, 1000) * ODDS_UNITS) / ODDS_UNITS;
+}
+
+function sourceOf(model: Model): ModelSource {
+  if ("expectedGoals" in model) return { expectedGoals: model.expectedGoals };
+  const from = model.from.map(({ type, line, odds }) => ({
+    type,
+    ...(line !== undefined && { line: line * QUARTERS }),
+    odds: odds.map((price) => Math.round((price ?? 0) * ODDS_UNITS)),
+  }));
+  return { from } as ModelSource;
+}

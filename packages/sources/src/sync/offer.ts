@@ -1,0 +1,148 @@
+// A match as the fixture that the book is asked to offer.
+import type { NewFixture, Rules } from "@quorumbook/client";
+import type { Listing, Match, Start } from "../match.ts";
+import { madeRef } from "../text/names.ts";
+import { type Fixture, hasBegun, wireTime } from "./book.ts";
+import { fullTimeMarkets, type History, type Model, openingOdds } from "./modelled-markets.ts";
+import { isSameDay, likenessOf } from "./pairing.ts";
+import { refusal, refusalOfFault, type Remark } from "./preview.ts";
+import { implausible, marketInWords, roundedOdds, stakeMaxOf } from "./quoted-markets.ts";
+
+/** The book's version that has models, sports and card numbers. */
+export const LIVE_VERSION = 3;
+const NO_COMPETITION = "Matches";
+
+export interface OfferContext {
+  readonly listing: Listing;
+  readonly rules: Rules;
+  readonly now: number;
+  /** Without it, a match without odds gets no market. */
+  readonly history: History | undefined;
+}
+
+export interface Offer {
+  /** Undefined if the match had prices, and all were refused. */
+  readonly fixture: NewFixture | undefined;
+  readonly ref: string;
+  readonly detail: string;
+  readonly stakeMax?: number | undefined;
+  readonly remarks: readonly Remark[];
+  /** The place of each market of the fixture. */
+  readonly marketPlaces: readonly string[];
+}
+
+/** @param known the fixture of this match, if the book has one */
+export function offerOf(
+  match: Match,
+  start: Start,
+  known: Fixture | undefined,
+  context: OfferContext,
+): Offer {
+  const { listing, rules, now } = context;
+  const terms = termsOf(match, start, known, context);
+  // From the start on, a publisher's odds count the score.
+  const isClosed = listing.origin === "published" && known !== undefined && hasBegun(known, now);
+  const remarks = (match.faults ?? [])
+    .filter(({ about }) => about === "market" && !isClosed)
+    .map(refusalOfFault);
+  const markets = (isClosed ? [] : (match.markets ?? [])).flatMap((market) => {
+    const rounded = { ...market, odds: roundedOdds(market.odds, rules.pricing.tick) };
+    const wrong = implausible(rounded);
+    if (wrong !== undefined) remarks.push(refusal(wrong.code, wrong.text, market.place));
+    const isOffered = listing.origin === "own" || rounded.odds.some((price) => price !== null);
+    return wrong === undefined && isOffered ? [rounded] : [];
+  });
+  const marketPlaces = markets.map(({ place = match.place }) => place);
+  const offer = { ref: terms.ref, remarks, marketPlaces, detail: "" };
+  const [main] = markets;
+  if (main !== undefined) {
+    const asked = markets.map(({ type, line, period, odds, margin }) => ({
+      type,
+      line,
+      period,
+      pricing: { odds, margin },
+    }));
+    return {
+      ...offer,
+      fixture: onTheWire({ ...terms, markets: asked }),
+      detail: marketInWords(main) + (markets.length > 1 ? `, and ${markets.length - 1} more` : ""),
+      stakeMax: stakeMaxOf(main.odds, main.margin ?? limitOf(rules)),
+    };
+  }
+  if (remarks.length > 0) return { ...offer, fixture: undefined };
+  const modelled = isClosed ? undefined : modelFromResults(match, start, known, context);
+  if (modelled === undefined)
+    return { ...offer, fixture: onTheWire(terms), detail: known ? "" : "no markets" };
+  const odds = openingOdds(modelled.model);
+  return {
+    ...offer,
+    fixture: withModel(terms, modelled.model, known, listing),
+    detail: `${marketInWords({ type: "1x2", odds })}, from ${modelled.results} results`,
+    stakeMax: stakeMaxOf(odds, limitOf(rules)),
+  };
+}
+
+/** All but the prices. A fixture that was found by its sides keeps its ref, competition and spelling. */
+export function termsOf(
+  match: Match,
+  start: Start,
+  known: Fixture | undefined,
+  { listing, rules }: OfferContext,
+) {
+  const isFoundBySides = known !== undefined && match.ref === undefined;
+  const keepsCompetition =
+    isFoundBySides || listing.origin === "published" || match.competition === undefined;
+  const competition =
+    (keepsCompetition ? known?.competition : undefined) ??
+    match.competition ??
+    listing.competition ??
+    NO_COMPETITION;
+  const keepsStart = known !== undefined && start.isWholeDay && isSameDay(start, known);
+  const keepsNames = isFoundBySides && likenessOf(match, known) === "same";
+  return {
+    ref:
+      known?.ref ??
+      match.ref ??
+      madeRef(competition, match.name ? [match.name] : match.participants, start.day),
+    competition,
+    participants: keepsNames ? known.participants : match.participants,
+    name: match.name,
+    startsAt: keepsStart ? known.startsAt : wireTime(start.at),
+    inPlay: match.inPlay,
+    delayMs: match.delayMs,
+    ...(rules.version >= LIVE_VERSION && { sport: match.sport, numbers: match.numbers }),
+  };
+}
+
+export function withModel(
+  terms: object,
+  model: Model,
+  known: Fixture | undefined,
+  { hasHalfTime }: Listing,
+): NewFixture {
+  const needsMarkets = !hasHalfTime && (known?.gameIds.length ?? 0) === 0;
+  return onTheWire({ ...terms, model, markets: needsMarkets ? fullTimeMarkets(model) : undefined });
+}
+
+function modelFromResults(match: Match, start: Start, known: Fixture | undefined, context: OfferContext) {
+  const { history, listing, rules } = context;
+  const isFootball = (match.sport ?? "football") === "football" && match.participants.length === 2;
+  // Prices from odds, or from a trader, are better.
+  const isPriced =
+    known !== undefined && known.gameIds.length > 0 && !("expectedGoals" in (known.model ?? {}));
+  if (!isFootball || isPriced || rules.version < LIVE_VERSION) return undefined;
+  return history?.modelOf(
+    match.competition ?? listing.competition ?? NO_COMPETITION,
+    match.participants,
+    start.at,
+  );
+}
+
+function limitOf({ pricing }: Rules): number {
+  return (pricing as { readonly marginMax?: number }).marginMax ?? pricing.margin;
+}
+
+/** JSON leaves out what is undefined, and the server checks the rest. */
+function onTheWire(fixture: object): NewFixture {
+  return fixture as NewFixture;
+}

@@ -1,0 +1,115 @@
+// Which fixture of the book is this match? An id decides. Without one, sides and date do.
+import type { Match, Start } from "../match.ts";
+import { nameKey } from "../text/names.ts";
+import { type Fixture, hasBegun } from "./book.ts";
+
+const HOUR_MS = 3_600_000;
+
+/** How the names of a match relate to those of a fixture. `oneDiffers` may be a new spelling, or another match. */
+export type Likeness = "same" | "swapped" | "oneDiffers" | "other";
+
+export function likenessOf(match: Match, fixture: Fixture): Likeness {
+  const [ours, theirs] = [match.participants.map(nameKey), fixture.participants.map(nameKey)];
+  if (ours.length !== theirs.length) return "other";
+  const inPlace = ours.filter((name, at) => name === theirs[at]).length;
+  if (inPlace === ours.length) return "same";
+  if (ours.some((name, at) => name !== theirs[at] && theirs.includes(name))) return "swapped";
+  return inPlace === ours.length - 1 ? "oneDiffers" : "other";
+}
+
+/** Whether the fixture starts on the day of this start. Sides can meet on two days in a row, so it is strict. */
+export function isSameDay(start: Start, fixture: Fixture): boolean {
+  return distanceOf(start, fixture) <= (start.isExact ? 12 : 20) * HOUR_MS;
+}
+
+function distanceOf({ at, isWholeDay }: Start, fixture: Fixture): number {
+  return Math.abs(at + (isWholeDay ? 12 * HOUR_MS : 0) - Date.parse(fixture.startsAt));
+}
+
+/** Gives each fixture to one match at most. Each step pairs only what earlier steps have left. */
+export class Pairing {
+  readonly #pairs = new Map<Match, Fixture>();
+  readonly #taken = new Set<number>();
+  readonly #byRef = new Map<string, Fixture>();
+  readonly #byName = new Map<string, Fixture[]>();
+
+  constructor(fixtures: readonly Fixture[]) {
+    for (const fixture of fixtures) this.#byRef.set(fixture.ref, fixture);
+    for (const fixture of this.#byRef.values()) {
+      for (const name of fixture.participants.map(nameKey)) {
+        const others = this.#byName.get(name) ?? [];
+        others.push(fixture);
+        this.#byName.set(name, others);
+      }
+    }
+  }
+
+  fixtureOf(match: Match): Fixture | undefined {
+    return this.#pairs.get(match);
+  }
+
+  isTaken(fixture: Fixture): boolean {
+    return this.#taken.has(fixture.id);
+  }
+
+  byRef(matches: readonly Match[]): this {
+    for (const match of matches) {
+      const fixture = this.#byRef.get(match.ref ?? "");
+      if (fixture !== undefined) this.#pair(match, fixture);
+    }
+    return this;
+  }
+
+  /** A match without a date is the one fixture of its sides that has begun. */
+  bySidesAndDay(matches: readonly Match[], ...likeness: readonly Likeness[]): this {
+    return this.#nearestFirst(matches, (match, fixture) => {
+      const isNear = match.start === undefined || isSameDay(match.start, fixture);
+      return isNear && likeness.includes(likenessOf(match, fixture));
+    });
+  }
+
+  /** A team cannot play two matches of one competition on a day, so the other side has got a new name. */
+  renamed(matches: readonly Match[]): this {
+    return this.#nearestFirst(matches, (match, fixture) => {
+      if (match.start === undefined || match.competition === undefined) return false;
+      const isAtOnce = distanceOf(match.start, fixture) < HOUR_MS && isSameCompetition(match, fixture);
+      return isAtOnce && likenessOf(match, fixture) === "oneDiffers";
+    });
+  }
+
+  /** A fixture of the same sides that has not begun has moved. So a moved match is not offered twice. */
+  moved(matches: readonly Match[], now: number): this {
+    return this.#nearestFirst(
+      matches,
+      (match, fixture) =>
+        !hasBegun(fixture, now) && isSameCompetition(match, fixture) && likenessOf(match, fixture) === "same",
+    );
+  }
+
+  #nearestFirst(matches: readonly Match[], fits: (match: Match, fixture: Fixture) => boolean): this {
+    const offers = matches
+      .filter((match) => !this.#pairs.has(match))
+      .flatMap((match) => {
+        const named = new Set(match.participants.flatMap((name) => this.#byName.get(nameKey(name)) ?? []));
+        const found = [...named].filter((fixture) => !this.isTaken(fixture) && fits(match, fixture));
+        const { start } = match;
+        if (start !== undefined)
+          return found.map((fixture) => ({ match, fixture, ms: distanceOf(start, fixture) }));
+        const begun = found.filter((fixture) => hasBegun(fixture, Date.now()));
+        return begun.length === 1 ? begun.map((fixture) => ({ match, fixture, ms: 0 })) : [];
+      });
+    for (const { match, fixture } of offers.toSorted((a, b) => a.ms - b.ms)) {
+      if (!this.#pairs.has(match) && !this.isTaken(fixture)) this.#pair(match, fixture);
+    }
+    return this;
+  }
+
+  #pair(match: Match, fixture: Fixture): void {
+    this.#pairs.set(match, fixture);
+    this.#taken.add(fixture.id);
+  }
+}
+
+function isSameCompetition({ competition }: Match, fixture: Fixture): boolean {
+  return competition === undefined || nameKey(competition) === nameKey(fixture.competition);
+}

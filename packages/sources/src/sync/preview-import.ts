@@ -1,0 +1,249 @@
+// Compares the matches of a file with the book, and says what an import would do.
+import type { Commands, ImportItem, NewFixture } from "@quorumbook/client";
+import { InputError } from "@quorumbook/server-kit/text";
+import { listAt, numberAt, textAt, valueAt } from "../formats/json.ts";
+import type { Listing, Market, Match } from "../match.ts";
+import { isPlaceholder } from "../text/names.ts";
+import { ask, type Fixture, findFixture, listFixtures, wireTime } from "./book.ts";
+import { History } from "./modelled-markets.ts";
+import { type OfferContext, offerOf } from "./offer.ts";
+import { Pairing } from "./pairing.ts";
+import {
+  nameOf,
+  type Preview,
+  type PreviewRow,
+  refusal,
+  refusalOfFault,
+  type Remark,
+  type Report,
+  timeInWords,
+  worstFirst,
+} from "./preview.ts";
+import { implausible, marketInWords } from "./quoted-markets.ts";
+import { sendFixtures } from "./send-fixtures.ts";
+
+export interface ImportOptions {
+  /** Moves the prices of known fixtures to those of the file. */
+  readonly updatePrices?: boolean | undefined;
+  /** False opens no market for a match without odds. */
+  readonly pricesFromResults?: boolean | undefined;
+}
+
+/** One match: its row before the book has spoken, and what the book is asked. */
+interface Step {
+  readonly row: PreviewRow;
+  readonly fixture?: NewFixture | undefined;
+  readonly known?: Fixture | undefined;
+  readonly marketPlaces?: readonly string[];
+}
+
+/** So far back the book is searched for postponed matches and for earlier results. */
+const SEASON_MS = 365 * 86_400_000;
+/** The book's clock says which matches have begun. Only a longer file is thinned out by this machine's. */
+const ASKED_MAX = 2000;
+const WARNINGS: Readonly<Record<string, string>> = {
+  arbitrage: "its prices allow a sure win",
+  prices_stay: "it keeps the book's prices",
+};
+
+/** @throws OpenQuestion if the file leaves its starts open, and BookError if the book does not answer */
+export async function previewImport(
+  commands: Commands,
+  listing: Listing,
+  { updatePrices, pricesFromResults = true }: ImportOptions = {},
+): Promise<Preview<ImportItem>> {
+  if (listing.question !== undefined) throw listing.question;
+  if (
+    listing.fixtures === undefined &&
+    listing.matches.every(({ start, faults = [] }) => !start && faults.length === 0)
+  ) {
+    throw new InputError("no row has a start. Add the column date, or startsAt");
+  }
+  const now = Date.now();
+  const rules = await ask(() => commands.rules());
+  const isOwn = listing.origin === "own";
+  const fixtures = isOwn ? [] : await listFixtures(commands, { from: wireTime(now - SEASON_MS) });
+  const history = pricesFromResults && !isOwn ? new History(listing, fixtures) : undefined;
+  const asked = stepsOf({ listing, rules, now, history }, fixtures);
+  const previewed = await send(commands, asked, { dryRun: true, updatePrices });
+  const steps: Step[] = [];
+  for (const step of asked) {
+    const item = previewed.get(step);
+    const isChanged = item?.result === "changed" && step.known === undefined;
+    const known = isChanged ? await findFixture(commands, step.row.ref) : step.known;
+    const isPast =
+      listing.origin === "published" && item?.result === "refused" && item.errors?.[0]?.path === "/startsAt";
+    const next =
+      isPast && known === undefined ? skipped(step.row, "begun", "it has begun") : { ...step, known };
+    if (item !== undefined && next.fixture !== undefined) previewed.set(next, item);
+    steps.push(next);
+  }
+  const notes = [`The file is read as ${listing.format}.`, ...listing.notes];
+  if (steps.some(({ fixture }) => !isOwn && fixture !== undefined && "model" in fixture)) {
+    notes.push("Matches without odds are priced from earlier results. Such prices are for play money.");
+  }
+  return {
+    ...reportOf(notes, steps, previewed),
+    apply: async ({ onProgress } = {}) =>
+      reportOf(notes, steps, await send(commands, steps, { dryRun: false, updatePrices, onProgress })),
+  };
+}
+
+async function send(commands: Commands, steps: readonly Step[], options: Parameters<typeof sendFixtures>[2]) {
+  const sent = steps.flatMap((step) => (step.fixture === undefined ? [] : [{ step, fixture: step.fixture }]));
+  const items = await sendFixtures(
+    commands,
+    sent.map(({ fixture }) => fixture),
+    options,
+  );
+  return new Map(sent.map(({ step }, at) => [step, items[at]]));
+}
+
+function stepsOf(context: OfferContext, fixtures: readonly Fixture[]): Step[] {
+  const { listing, now } = context;
+  if (listing.fixtures !== undefined)
+    return listing.matches.map((match, at) => stepOfJson(match, listing.fixtures?.[at]));
+  const usable = listing.matches.filter(
+    ({ start, participants }) => start !== undefined && participants.length > 0,
+  );
+  const withoutId = usable.filter(({ ref }) => ref === undefined);
+  // The sides may meet again, so a match that was played does not move a later one.
+  const toCome = withoutId.filter(({ result, start }) => result === undefined && (start?.at ?? 0) > now);
+  const pairing = new Pairing(fixtures).byRef(usable).bySidesAndDay(withoutId, "same").moved(toCome, now);
+  if (listing.origin === "published") pairing.renamed(withoutId);
+  return listing.matches.map((match) => stepOf(match, pairing.fixtureOf(match), context));
+}
+
+function stepOf(match: Match, known: Fixture | undefined, context: OfferContext): Step {
+  const { listing, now } = context;
+  const { place, start, participants, result } = match;
+  const startsAt = start && wireTime(start.at);
+  const ref = known?.ref ?? match.ref ?? "";
+  const row: PreviewRow = {
+    place,
+    ref,
+    name: nameOf(match),
+    startsAt,
+    result: "refused",
+    detail: "",
+    remarks: [],
+  };
+  const faults = (match.faults ?? []).filter(({ about }) => about !== "market" && about !== "result");
+  if (faults[0] !== undefined) return { row: { ...row, remarks: [refusalOfFault(faults[0])] } };
+  if (start === undefined) return { row: { ...row, remarks: [refusal("unreadable", "it has no start")] } };
+  if (participants.length === 0)
+    return { row: { ...row, remarks: [refusal("unreadable", "it names no sides")] } };
+  if (listing.origin !== "own") {
+    if (participants.some(isPlaceholder)) return skipped(row, "sides_unknown", "its sides are not known yet");
+    if (result?.state === "postponed" || result?.state === "abandoned")
+      return skipped(row, "called_off", "it is called off");
+    if (known?.state === "final") return skipped(row, "settled", "it is settled");
+    const isHistory =
+      result !== undefined || (listing.origin === "published" && listing.matches.length > ASKED_MAX);
+    const isAsked = listing.origin === "published" && listing.matches.length <= ASKED_MAX;
+    if (isHistory && !isAsked && known === undefined && start.at <= now)
+      return skipped(row, "begun", "it has begun");
+  }
+  const { fixture, marketPlaces, ...offer } = offerOf(match, start, known, context);
+  return { row: { ...row, ...offer, startsAt: fixture?.startsAt ?? startsAt }, fixture, known, marketPlaces };
+}
+
+/** The fixture goes to the book as it is, but for markets whose prices cannot be meant. */
+function stepOfJson(match: Match, json: unknown): Step {
+  const all = listAt(json, "markets").map((given, at) => {
+    const odds = listAt(given, "pricing.odds").map((price) => numberAt(price, "") ?? null);
+    const market: Market = { type: textAt(given, "type"), line: numberAt(given, "line"), odds };
+    return { given, market, wrong: implausible(market), place: `${match.place}/markets/${at}` };
+  });
+  const remarks = all.flatMap(({ wrong, place }) =>
+    wrong === undefined ? [] : [refusal(wrong.code, wrong.text, place)],
+  );
+  const kept = all.filter(({ wrong }) => wrong === undefined);
+  const fixture =
+    remarks.length === 0 ? (json ?? {}) : { ...(json as object), markets: kept.map(({ given }) => given) };
+  const row: PreviewRow = {
+    place: match.place,
+    ref: match.ref ?? "",
+    name: textAt(json, "name") || nameOf(match),
+    startsAt: new Date(textAt(json, "startsAt")).toJSON() ?? undefined,
+    result: "refused",
+    detail: kept[0]?.market.odds.length
+      ? marketInWords(kept[0].market)
+      : valueAt(json, "model")
+        ? "priced by its model"
+        : "",
+    remarks,
+  };
+  const isRefused = remarks.length > 0 && kept.length === 0;
+  return {
+    row,
+    fixture: isRefused ? undefined : (fixture as NewFixture),
+    marketPlaces: kept.map(({ place }) => place),
+  };
+}
+
+function skipped(row: PreviewRow, code: string, text: string): Step {
+  return { row: { ...row, result: "skipped", detail: "", stakeMax: undefined, remarks: [{ code, text }] } };
+}
+
+function reportOf(
+  notes: string[],
+  steps: readonly Step[],
+  answers: ReadonlyMap<Step, ImportItem | undefined>,
+): Report<ImportItem> {
+  const rows = steps.map((step) => rowOf(step, answers.get(step)));
+  const items = steps.flatMap((step): ImportItem[] => {
+    const [{ code, text } = { code: "", text: "" }] = step.row.remarks;
+    const item = answers.get(step) ?? { ref: step.row.ref, result: "refused", code, detail: text };
+    return step.row.result === "skipped" ? [] : [item];
+  });
+  const countOf = (result: PreviewRow["result"]) => rows.filter((row) => row.result === result).length;
+  const results = [
+    "created",
+    "changed",
+    "same",
+    "refused",
+    ...(countOf("skipped") > 0 ? (["skipped"] as const) : []),
+  ] as const;
+  const summary = results.map((result) => `${countOf(result)} ${result}`).join(", ");
+  return { notes, rows: worstFirst(rows), summary, items };
+}
+
+function rowOf(step: Step, item: ImportItem | undefined): PreviewRow {
+  const { row, known } = step;
+  if (item === undefined) return row;
+  if (item.result === "refused") {
+    const { path = "", message = item.detail } = item.errors?.[0] ?? {};
+    return { ...row, remarks: [refusal(item.code, message, placeOf(step, path)), ...row.remarks] };
+  }
+  const { warnings = [], duplicateOf } = item as { warnings?: readonly string[]; duplicateOf?: string };
+  const remarks = warnings.map((code): Remark => {
+    if (code === "duplicate")
+      return { code, text: `the book has these sides on that day already, as ${duplicateOf}` };
+    if (code === "names_differ")
+      return { code, text: `it has bets, so it keeps its names${known ? `: ${known.name}` : ""}` };
+    return { code, text: WARNINGS[code] ?? code };
+  });
+  if (
+    known !== undefined &&
+    row.startsAt !== undefined &&
+    Date.parse(known.startsAt) !== Date.parse(row.startsAt)
+  ) {
+    remarks.push({ code: "start_moves", text: `its start moves from ${timeInWords(known.startsAt)}` });
+  }
+  const isRenamed = known !== undefined && String(known.participants) !== String(step.fixture?.participants);
+  if (isRenamed && !warnings.includes("names_differ"))
+    remarks.push({ code: "renamed", text: `it was ${known.name}` });
+  return { ...row, result: item.result, remarks: [...row.remarks, ...remarks] };
+}
+
+/** @param path a JSON pointer into the fixture, such as `/markets/1/line` */
+function placeOf({ row: { place }, marketPlaces = [] }: Step, path: string): string {
+  const [, field = "", market = "", ...rest] = path.split("/");
+  const marketPlace = (field === "markets" && marketPlaces[Number(market)]) || undefined;
+  if (place.startsWith("/"))
+    return marketPlace === undefined ? place + path : [marketPlace, ...rest].join("/");
+  if (field === "" || !place.startsWith("row")) return place;
+  if (marketPlace === undefined) return `${place}, column ${field}`;
+  return `${marketPlace}, column ${rest[0] === "pricing" ? (rest[1] ?? "odds") : (rest[0] ?? "type")}`;
+}

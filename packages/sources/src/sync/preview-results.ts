@@ -1,0 +1,228 @@
+// Finds the fixture of each result in a file, checks its names, and says what would be paid.
+import type { Commands, Facts, FactsPreview, FactsRecorded, Problem } from "@quorumbook/client";
+import type { Listing, Match } from "../match.ts";
+import { ask, type Fixture, findFixture, listFixtures, refusalIn, wireTime } from "./book.ts";
+import { type FactsOptions, factsOf } from "./facts.ts";
+import { isSameDay, likenessOf, Pairing } from "./pairing.ts";
+import {
+  nameOf,
+  type Preview,
+  type PreviewRow,
+  refusal,
+  refusalOfFault,
+  type Remark,
+  timeInWords,
+  worstFirst,
+} from "./preview.ts";
+
+export type PreviewedFacts = FactsPreview & { readonly fixture: Fixture; readonly facts: Facts };
+
+interface Step<Item> {
+  readonly row: PreviewRow;
+  readonly item?: Item;
+}
+
+const DAY_MS = 86_400_000;
+/** A result without a date and a ref is looked for among the fixtures of this many days. */
+const UNDATED_DAYS = 30;
+
+/** @throws OpenQuestion if the file leaves its dates open, and BookError if the book does not answer */
+export async function previewResults(
+  commands: Commands,
+  listing: Listing,
+  { regularTime }: Pick<FactsOptions, "regularTime"> = {},
+): Promise<Preview<PreviewedFacts, FactsRecorded>> {
+  const { question } = listing;
+  // A match is found by its day, so a missing zone does no harm.
+  const needsDates = listing.matches.some(
+    ({ ref, result }) => ref === undefined || result?.state === "postponed",
+  );
+  if (question?.needs === "dateOrder" && needsDates) throw question;
+  const { version, currency } = await ask(() => commands.rules());
+  const pairing = await pair(commands, listing);
+  const steps: Step<PreviewedFacts>[] = [];
+  for (const match of listing.matches) {
+    steps.push(await stepOf(commands, listing, match, pairing.fixtureOf(match), { version, regularTime }));
+  }
+  const notes = [
+    `The file is read as ${listing.format}.`,
+    ...listing.notes.filter((note) => !note.includes("time of day")),
+  ];
+  const reportOf = <Item extends FactsPreview | FactsRecorded>(done: readonly Step<Item>[]) => {
+    const [rows, items] = [worstFirst(done.map(({ row }) => row)), done.flatMap(({ item }) => item ?? [])];
+    return { notes, rows, items, summary: summaryOf(rows, items, currency.exponent) };
+  };
+  return {
+    ...reportOf(steps),
+    async apply({ reason, onProgress } = {}) {
+      const done: Step<FactsRecorded>[] = [];
+      for (const { row, item } of steps) {
+        done.push(item === undefined ? { row } : await record(commands, row, item, reason));
+        onProgress?.(done.length, steps.length);
+      }
+      return reportOf(done);
+    },
+  };
+}
+
+async function pair(commands: Commands, { matches, origin }: Listing): Promise<Pairing> {
+  // A publisher's ids are unknown to a book that got its fixtures from another source.
+  const bySides = matches.filter(
+    ({ ref, faults = [] }) =>
+      (ref === undefined || origin === "published") && !faults.some(({ about }) => about === "start"),
+  );
+  const starts = bySides.map(({ start }) => start?.at ?? Date.now() - UNDATED_DAYS * DAY_MS);
+  const from = wireTime(starts.reduce((least, at) => Math.min(least, at), Date.now()) - 2 * DAY_MS);
+  const fixtures = bySides.length === 0 ? [] : await listFixtures(commands, { from });
+  const listed = new Set(fixtures.map(({ ref }) => ref));
+  for (const { ref, result } of matches) {
+    const fixture = ref && result && !listed.has(ref) ? await findFixture(commands, ref) : undefined;
+    if (fixture !== undefined) fixtures.push(fixture);
+  }
+  return new Pairing(fixtures)
+    .byRef(matches)
+    .bySidesAndDay(bySides, "same")
+    .bySidesAndDay(bySides, "swapped", "oneDiffers");
+}
+
+async function stepOf(
+  commands: Commands,
+  { origin, question }: Listing,
+  match: Match,
+  fixture: Fixture | undefined,
+  options: FactsOptions,
+): Promise<Step<PreviewedFacts>> {
+  const { place, result, start, faults = [] } = match;
+  const {
+    ref = "",
+    name = nameOf(match),
+    startsAt = start && wireTime(start.at),
+  } = fixture ?? { ref: match.ref };
+  const row: PreviewRow = { place, ref, name, startsAt, result: "refused", detail: "", remarks: [] };
+  const only = (remark: Remark): Step<never> => ({
+    row: { ...row, result: remark.isRefusal ? "refused" : "skipped", remarks: [remark] },
+  });
+  const fault = faults.find(({ about }) => about === "match" || about === "result");
+  if (result === undefined && fault === undefined)
+    return only({ code: "no_result", text: "it has no result" });
+  const isElsewhere = fixture === undefined && origin === "published" && start !== undefined;
+  if (isElsewhere) return only({ code: "not_offered", text: "the book does not have it" });
+  if (fault !== undefined || result === undefined)
+    return only(refusalOfFault(fault ?? { about: "result", place, text: "" }));
+  if (fixture === undefined) return only(notFound(match));
+  const likeness = match.participants.length === 0 ? "same" : likenessOf(match, fixture);
+  if (likeness !== "same") {
+    const names = `the file has ${nameOf({ participants: match.participants })}, and the book ${nameOf({ participants: fixture.participants })}`;
+    return only(
+      likeness === "swapped"
+        ? refusal("sides_swapped", `the sides are swapped: ${names}`)
+        : refusal("names_differ", names),
+    );
+  }
+  const made = await factsOf(commands, match, result, fixture, options);
+  if ("code" in made) return only(made);
+  const isOtherDay = start !== undefined && question?.needs !== "dateOrder" && !isSameDay(start, fixture);
+  const remarks = isOtherDay
+    ? [
+        {
+          code: "date_differs",
+          text: `the file has ${start.day}, and the book ${timeInWords(fixture.startsAt)}`,
+        },
+      ]
+    : [];
+  try {
+    const preview = await ask(() => commands.previewFacts(fixture.id, made.facts));
+    const isSame = preview.markets.every(({ change }) => change === "same" || change === "open");
+    const isCorrection = preview.markets.some(({ change }) => change === "resettled");
+    const isOldNews = result.state === "postponed" && isOtherDay;
+    const outcome = isCorrection
+      ? "corrected"
+      : isSame && (fixture.state === result.state || isOldNews)
+        ? "same"
+        : "settled";
+    return {
+      row: { ...row, result: outcome, detail: made.words, remarks, ...sumsOf(preview) },
+      item: { ...preview, fixture, facts: made.facts },
+    };
+  } catch (error) {
+    return { row: { ...row, detail: made.words, remarks: [refusalOfBook(refusalIn(error))] } };
+  }
+}
+
+function notFound({ ref, start, faults = [] }: Match): Remark {
+  if (ref !== undefined) return refusal("fixture_not_found", `no fixture has the ref "${ref}"`);
+  const unreadable = faults.find(({ about }) => about === "start");
+  if (unreadable !== undefined) return refusalOfFault(unreadable);
+  return refusal(
+    "fixture_not_found",
+    start ? `no fixture has these sides on ${start.day}` : "give its date or its ref",
+  );
+}
+
+async function record(
+  commands: Commands,
+  row: PreviewRow,
+  previewed: PreviewedFacts,
+  reason: string | undefined,
+) {
+  const { fixture, facts, previewHash } = previewed;
+  const confirmation = { previewHash, ...(reason ? { reason } : {}) };
+  try {
+    const item = await ask((key) => commands.recordFacts(fixture.id, facts, confirmation, key));
+    return { row: { ...row, ...sumsOf(item) }, item };
+  } catch (error) {
+    const { place, ref, name, startsAt, detail } = row;
+    return {
+      row: {
+        place,
+        ref,
+        name,
+        startsAt,
+        detail,
+        result: "refused" as const,
+        remarks: [refusalOfBook(refusalIn(error))],
+      },
+    };
+  }
+}
+
+function refusalOfBook(problem: Problem): Remark {
+  return { ...refusal(problem.code, problem.detail), problem };
+}
+
+function sumsOf(answer: FactsPreview | FactsRecorded): Pick<PreviewRow, "paid" | "house" | "takenBack"> {
+  return {
+    paid: answer.paid,
+    house: answer.bookResult,
+    takenBack: (answer as { takenBack?: number }).takenBack,
+  };
+}
+
+function summaryOf(
+  rows: readonly PreviewRow[],
+  items: readonly (FactsPreview | FactsRecorded)[],
+  decimals: number,
+): string {
+  const money = (field: "paid" | "house" | "takenBack") =>
+    (rows.reduce((sum, row) => sum + (row[field] ?? 0), 0) / 10 ** decimals).toFixed(decimals);
+  const changes = Map.groupBy(
+    items.flatMap(({ markets }) => markets),
+    ({ change }) => change,
+  );
+  const markets = [...changes].map(([change, { length }]) => `${length} ${change}`).join(", ") || "none";
+  const parts = [
+    `${items.length}.`,
+    `Markets: ${markets}.`,
+    `Paid: ${money("paid")}.`,
+    `House: ${money("house")}.`,
+  ];
+  if (rows.some(({ takenBack }) => takenBack)) parts.push(`Taken back: ${money("takenBack")}.`);
+  for (const [result, word] of [
+    ["refused", "Refused"],
+    ["skipped", "Skipped"],
+  ]) {
+    const { length } = rows.filter((row) => row.result === result);
+    if (length > 0) parts.push(`${word}: ${length}.`);
+  }
+  return `Results: ${parts.join(" ")}`;
+}

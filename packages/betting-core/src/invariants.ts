@@ -66,7 +66,7 @@ export function checkBook(book: Book): void {
   checkLedger(state);
   checkPaid(state);
   const bets = sumsOfBets(state);
-  let escrow = state.multiplesIndex.fund;
+  let escrow = state.multiplesFund.amount;
   let exposure = 0;
   let openGames = 0;
   same(

@@ -10,7 +10,7 @@ export interface Approval {
 }
 
 const GUARDED_PATH =
-  /^\/api\/(games|fixtures|admin)\/((bets\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|withdraw|bankroll|write-off|forget)$/;
+  /^\/api\/(games|fixtures|admin)\/((bets\/|multiples\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|withdraw|bankroll|fund|write-off|forget)$/;
 
 /** The request in an approval, or null if the text is not one. Only a node can check the signature. */
 export function readApproval(text: string): Approval | null {

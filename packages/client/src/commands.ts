@@ -27,6 +27,10 @@ import type {
   Limits,
   LimitsWanted,
   MoneyMoved,
+  Multiple,
+  MultipleBooked,
+  MultiplePreview,
+  MultipleRequest,
   NewGame,
   OddsPoint,
   NewProgramKey,
@@ -37,6 +41,7 @@ import type {
   SecondFactors,
   Settlement,
   SettlePreview,
+  Slip,
   Transaction,
   UserRow,
   UserSession,
@@ -116,6 +121,38 @@ export class Commands extends MarketCommands {
   /** To be checked with `verifyReceipt` of betting-core. */
   receipt(id: number): Promise<Answer<Receipt>> {
     return this.#http.get(`/api/bets/${id}/receipt`);
+  }
+  /** The current odds, lines and cap of a slip. Stake and odds may be left out. */
+  previewMultiple(body: Slip): Promise<Answer<MultiplePreview>> {
+    return this.#http.post("/api/multiples/preview", { body });
+  }
+  /** One attempt; `untilDecided` repeats it. A multiple that waits in play is the problem `bet_waiting`. */
+  placeMultiple(body: MultipleRequest, key: string): Promise<Answer<MultipleBooked>> {
+    return this.#http.post("/api/multiples", { body, key, retries: 0 });
+  }
+  multiples(
+    filter: { status?: string | undefined; limit?: number; cursor?: string | null } = {},
+  ): Promise<Answer<Page<Multiple>>> {
+    return this.#http.get(`/api/multiples${query({ limit: PAGE_SIZE, ...filter })}`);
+  }
+  multiple(id: number): Promise<Answer<Multiple>> {
+    return this.#http.get(`/api/multiples/${id}`);
+  }
+  multipleCashOutPrice(id: number): Promise<Answer<{ readonly price: number }>> {
+    return this.#http.get(`/api/multiples/${id}/cash-out`);
+  }
+  /** Sells a multiple, as `cashOut` sells a bet. One attempt; `untilDecided` repeats it. */
+  cashOutMultiple(
+    id: number,
+    price: number,
+    accept: AcceptPolicy,
+    key: string,
+  ): Promise<Answer<MultipleBooked>> {
+    return this.#http.post(`/api/multiples/${id}/cash-out`, { body: { price, accept }, key, retries: 0 });
+  }
+  /** To be checked with `verifyReceipt<"multiple">` of betting-core. */
+  multipleReceipt(id: number): Promise<Answer<Receipt>> {
+    return this.#http.get(`/api/multiples/${id}/receipt`);
   }
   receiptKey(): Promise<Answer<ReceiptKey>> {
     return this.#http.get("/api/receipt-key");

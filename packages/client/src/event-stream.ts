@@ -316,6 +316,8 @@ export class EventStream {
         this.#handlers.onPersonal(message);
         break;
       case "betSettled":
+      case "multipleConfirmed":
+      case "multipleSettled":
       case "balanceChanged":
         this.#personalIndex = Math.max(this.#personalIndex, message.index - 1);
         this.#handlers.onPersonal(message);

@@ -9,6 +9,7 @@ import type {
   ClusterFigures,
   Fixture,
   Game,
+  Multiple,
   OutcomePrice,
   TakenBet,
   WaitingBet,
@@ -64,6 +65,8 @@ export interface PersonalSnapshot extends Logged, Omit<Balance, "userId"> {
   readonly type: "personalSnapshot";
   /** The newest 1000. */
   readonly openBets: readonly BetListing[];
+  /** The newest 1000, from version 3 of the book on. */
+  readonly openMultiples?: readonly Multiple[];
   /** Bets in play that are not decided yet. */
   readonly waiting?: readonly (WaitingBet & { readonly requestId: string })[];
 }
@@ -75,10 +78,19 @@ export interface BetWaiting extends Logged {
   readonly decideAt: string;
 }
 
+/** A multiple was accepted, or its status or payout has changed. */
+export interface MultipleChanged extends Logged {
+  readonly type: "multipleConfirmed" | "multipleSettled";
+  /** With `multipleConfirmed`: the key of its request. */
+  readonly requestId?: string;
+  readonly multiple: Multiple;
+}
+
 /** Own bets and money. */
 export type PersonalMessage =
   | BetConfirmed
   | BetWaiting
+  | MultipleChanged
   | (BetRejected & Logged)
   | (Logged & { readonly type: "betSettled"; readonly bet: Bet })
   | (Logged & Omit<Balance, "userId"> & { readonly type: "balanceChanged"; readonly cause: string })

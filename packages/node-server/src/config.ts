@@ -63,6 +63,8 @@ export interface NodeConfig {
   readonly audience: string;
   /** House money of a new book, in minor units. */
   readonly bankroll: number;
+  /** The part of it that starts in the fund of multiples. */
+  readonly fund: number;
   /** What a new book has instead of the default rules. */
   readonly rules: RulesChange;
   /** Factor on all rate limits; 0 switches them off. */
@@ -155,6 +157,7 @@ export const VARIABLES: Variables = [
   ["QUORUMBOOK_ISSUER", "quorumbook", "required `iss` of a token"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],
   ["QUORUMBOOK_BANKROLL", "100000000", "house money of a new book, in minor units"],
+  ["QUORUMBOOK_FUND", "0", "the part of that money that starts in the fund of multiples"],
   ["QUORUMBOOK_RULES", "", "JSON of the rules that a new book has instead of the defaults"],
   ["QUORUMBOOK_RATE_LIMIT", "1", "factor on all rate limits; 0 switches them off"],
   [
@@ -206,6 +209,7 @@ export function readConfig(env: Environment): NodeConfig {
     issuer: optional(env, "QUORUMBOOK_ISSUER"),
     audience: optional(env, "QUORUMBOOK_AUDIENCE"),
     bankroll: readBankroll(optional(env, "QUORUMBOOK_BANKROLL")),
+    fund: readFund(optional(env, "QUORUMBOOK_FUND"), readBankroll(optional(env, "QUORUMBOOK_BANKROLL"))),
     rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),
     rateLimit: readFactor("QUORUMBOOK_RATE_LIMIT", optional(env, "QUORUMBOOK_RATE_LIMIT")),
     trustedProxies: readProxies("QUORUMBOOK_TRUSTED_PROXIES", optional(env, "QUORUMBOOK_TRUSTED_PROXIES")),
@@ -446,6 +450,14 @@ function readBankroll(value: string): number {
     );
   }
   return amount;
+}
+
+function readFund(value: string, bankroll: number): number {
+  if (/^\d{1,12}$/.test(value) && Number(value) <= bankroll) return Number(value);
+  throw new ConfigError(
+    "QUORUMBOOK_FUND",
+    `"${value}" must be a whole number of minor units from 0 to the bankroll, ${bankroll}`,
+  );
 }
 
 function readSockets(value: string): SocketChoice {

@@ -66,6 +66,8 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   /** How the keys are fetched; by default over HTTP. */
   readonly fetchKeys?: TokenVerifierOptions["fetchKeys"];
   readonly bankroll: number;
+  /** The part of it that starts in the fund of multiples. */
+  readonly fund?: number;
   /** What a new book has instead of the default rules. */
   readonly rules?: RulesChange | undefined;
   readonly clusterId: string;
@@ -230,6 +232,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       book: () => machine.book,
       logVersion: () => machine.logVersion,
       bankroll: options.bankroll,
+      fund: options.fund ?? 0,
       rules: options.rules ?? {},
       onDelay: (error) => logger.debug({ err: error }, "the leader's tick will be tried again"),
     },

@@ -149,6 +149,9 @@ export function takePersonal(message: PersonalMessage): void {
     case "betSettled":
       bets.settled(message.bet, message.index);
       break;
+    case "multipleConfirmed":
+    case "multipleSettled":
+      break;
     case "balanceChanged":
       account.apply(message, message.index);
       break;

@@ -11,6 +11,7 @@ import { gamesSuite } from "./suites/games.ts";
 import { gradesSuite } from "./suites/grades.ts";
 import { idempotencySuite } from "./suites/idempotency.ts";
 import { balancedBookSuite, moneySuite } from "./suites/money.ts";
+import { multiplesSuite } from "./suites/multiples.ts";
 import { socketsSuite } from "./suites/sockets.ts";
 import { tourSuite } from "./tour/tour.ts";
 import { World } from "./support/people.ts";
@@ -45,6 +46,7 @@ socketsSuite(world);
 tourSuite(world);
 examplesSuite(world);
 gradesSuite(world);
+multiplesSuite(world);
 faultsSuite(world);
 balancedBookSuite(world);
 

@@ -42,6 +42,7 @@ export const PROBLEMS = {
   unknown_seed: [422, "The game has no commitment of that seed"],
   outcome_not_offered: [422, "The outcome is not offered"],
   not_combinable: [422, "The legs cannot be combined"],
+  no_fit: [422, "The model has no fit for these prices"],
   no_cash_out: [422, "There is no price for the bet"],
   stake_too_small: [422, "The stake is too small"],
   stake_above_cap: [422, "The stake is above the cap"],

@@ -9,6 +9,8 @@ import { DRAW_ROUTES } from "./draws/contract.ts";
 import { FIXTURE_ROUTES, IMPORT_ROUTES } from "./fixtures/contract.ts";
 import { GAME_ROUTES } from "./games/contract.ts";
 import { HOUSE_ROUTES } from "./house/contract.ts";
+import { MATCH_MODEL_ROUTES } from "./match-model/contract.ts";
+import { MULTIPLE_ROUTES } from "./multiples/contract.ts";
 import { RECEIPT_ROUTES } from "./receipts/contract.ts";
 
 export const ROUTE_LIST = [
@@ -22,5 +24,7 @@ export const ROUTE_LIST = [
   GAME_ROUTES,
   HOUSE_ROUTES,
   IMPORT_ROUTES,
+  MATCH_MODEL_ROUTES,
+  MULTIPLE_ROUTES,
   RECEIPT_ROUTES,
 ] as const;

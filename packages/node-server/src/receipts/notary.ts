@@ -60,6 +60,15 @@ export class Notary {
     return makeReceipt(book(), bet, size, note);
   }
 
+  /** @returns undefined where the book has no such multiple */
+  async multipleReceipt(id: number): Promise<Receipt | undefined> {
+    const { book } = this.#options;
+    const leafIndex = book().multiples.leafIndexOf(id);
+    if (leafIndex === undefined) return undefined;
+    const { size, note } = await this.#atLeast(leafIndex + 1);
+    return book().multiples.receipt(id, size, note);
+  }
+
   async #atLeast(size: number): Promise<SignedCheckpoint> {
     const { book, now } = this.#options;
     const covers = (newest = this.#newest) =>

@@ -476,6 +476,7 @@ describe("a game's lifecycle", () => {
       key: "opt1",
       staked: 1_000,
       liability: payout,
+      load: 0,
       result: 1_000 - payout,
     });
     expectProblem(await node.get("/api/admin/games/4000000/exposure", admin), 404, "game_not_found");

@@ -34,6 +34,11 @@ const BODIES: Readonly<Record<string, object>> = {
   "POST /api/games/:id/settle/preview": { winner: "opt1" },
   "POST /api/games/:id/resettle/preview": { push: true },
   "POST /api/fixtures/:id/facts/preview": { facts: { state: "postponed" } },
+  "POST /api/admin/model": {
+    from: [{ type: "1x2", odds: [2, 3.5, 4] }],
+    markets: [{ type: "bothScore" }],
+    overroundBp: 0,
+  },
   "POST /api/cluster/learners": { nodeId: "node9", address: "127.0.0.1:8109" },
 };
 

@@ -92,6 +92,8 @@ const passedOnChecks: Readonly<Record<string, (value: string) => string | undefi
     /^\d{1,12}$/.test(value) && Number(value) >= 1 && Number(value) <= BANKROLL_MAX
       ? undefined
       : `an integer of minor units, 1 to ${BANKROLL_MAX}`,
+  QUORUMBOOK_FUND: (value) =>
+    /^\d{1,12}$/.test(value) ? undefined : "an integer of minor units, 0 to the bankroll",
   // The nodes check its fields.
   QUORUMBOOK_RULES: (value) =>
     /^\s*\{.*\}\s*$/s.test(value) ? undefined : 'JSON such as {"currency":{"code":"EUR","exponent":2}}',

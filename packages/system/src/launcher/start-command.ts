@@ -36,6 +36,7 @@ Settings (environment):
                          random password is generated and printed once
   QUORUMBOOK_NODES       how many game nodes a new book begins with (${DEFAULT_NODES})
   QUORUMBOOK_BANKROLL    house money of a new book in minor units (100000000)
+  QUORUMBOOK_FUND        the part of it that pays multiples; without a fund the book takes none (0)
   QUORUMBOOK_RULES       currency, welcome gift and default pricing of a new book, as JSON
   QUORUMBOOK_ACCESS_TTL  lifetime of an access token in seconds (900)
   QUORUMBOOK_RATE_LIMIT  factor on all rate limits (1); 0 switches them off

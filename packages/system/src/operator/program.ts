@@ -6,6 +6,7 @@ import { onDeskOf } from "./desk/desk-command.ts";
 import { fixtureCommands } from "./desk/fixture-commands.ts";
 import { gameCommands } from "./desk/game-commands.ts";
 import { keyCommands } from "./desk/key-commands.ts";
+import { multipleCommands } from "./desk/multiple-commands.ts";
 import { rulesCommands } from "./desk/rules-commands.ts";
 import { dataCommands } from "./offline/data-commands.ts";
 import { replayCommand } from "./offline/replay-command.ts";
@@ -41,6 +42,7 @@ export function createProgram(
   gameCommands(program, onDesk);
   program.commandsGroup("Answer customers and keep the books:");
   customerCommands(program, onDesk);
+  multipleCommands(program, onDesk);
   reportCommand(program, shell);
   rulesCommands(program, onDesk);
   keyCommands(program, onDesk);

@@ -144,8 +144,14 @@ export function gamesSuite(world: () => World): void {
         margin: 5_000,
         worstCase: bet.potentialPayout - 1_000,
         outcomes: [
-          { key: "opt1", staked: 1_000, liability: bet.potentialPayout, result: 1_000 - bet.potentialPayout },
-          { key: "opt2", staked: 0, liability: 0, result: 1_000 },
+          {
+            key: "opt1",
+            staked: 1_000,
+            liability: bet.potentialPayout,
+            result: 1_000 - bet.potentialPayout,
+            load: 0,
+          },
+          { key: "opt2", staked: 0, liability: 0, result: 1_000, load: 0 },
         ],
         warnings: [],
       });

@@ -52,6 +52,7 @@ export const messages: Readonly<Record<string, Form>> = {
     openStake: form.count,
     seq: form.count,
     openBets: list(form.betDetail),
+    openMultiples: list(form.multiple),
     waiting: list(form.anyObject),
   }),
   oddsChanged: object(
@@ -101,6 +102,11 @@ export const messages: Readonly<Record<string, Form>> = {
     },
     { requestId: text(), ...replay },
   ),
+  multipleConfirmed: object(
+    { type: text(), index: form.index, requestId: text(), multiple: form.multiple },
+    replay,
+  ),
+  multipleSettled: object({ type: text(), index: form.index, multiple: form.multiple }, replay),
   betSettled: object({ type: text(), index: form.index, bet: form.bet }, replay),
   balanceChanged: object(
     {

@@ -74,6 +74,31 @@ export const betGame = object({ id, version: count, outcomes: list(outcome) });
 export const cashOutQuote = object({ price: count, version: count });
 export const placed = object({ bet, balance: money, seq: count, game: betGame });
 
+const pickFields = { gameId: id, question: text(), label: text() };
+const pickExtras = { grade, deduction: count };
+export const multiple = object(
+  {
+    id,
+    stake: integer(1),
+    folds: list(id),
+    lines: id,
+    cost: integer(1),
+    potentialPayout: count,
+    status: betFields.status,
+    payout: orNull(count),
+    placedAt: time,
+    settledAt: orNull(time),
+    index,
+    legs: list(
+      object(
+        { picks: list(object({ ...pickFields, outcome: key }, pickExtras)), odds },
+        { place: object({ ...pickFields, odds }, pickExtras) },
+      ),
+    ),
+  },
+  { userId: text(), corrections: list(object({ at: time, amount: money, reason: orNull(text()) })) },
+);
+
 export const balance = object({
   userId: text(),
   balance: money,
@@ -91,7 +116,7 @@ export const transaction = object(
     amount: money,
     balance: money,
   },
-  { gameId: id, betId: id },
+  { gameId: id, multipleId: id, betId: id },
 );
 
 const windows = object({}, { day: integer(1), week: integer(1), month: integer(1) });
@@ -117,11 +142,20 @@ export const book = object({
   openGames: count,
   debts: count,
   customerFunds: count,
+  multiples: object({
+    fund: money,
+    reserved: count,
+    free: money,
+    open: count,
+    staked: count,
+    paid: count,
+    pending: count,
+  }),
 });
 export const exposure = object({
   margin: count,
   worstCase: count,
-  outcomes: list(object({ key, staked: count, liability: count, result: money })),
+  outcomes: list(object({ key, staked: count, liability: count, result: money, load: count })),
   warnings: list(text()),
 });
 export const anyObject: Form = (value, path) =>
@@ -166,7 +200,7 @@ export const movement = object(
   {
     index: count,
     at: time,
-    cause: oneOf("bankroll", "welcome", "margin", "result", "adjustment"),
+    cause: oneOf("bankroll", "welcome", "margin", "result", "adjustment", "multiples"),
     amount: money,
     house: money,
   },

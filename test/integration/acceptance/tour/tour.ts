@@ -11,6 +11,7 @@ import { messages } from "../suites/sockets.ts";
 import { tourAuth } from "./auth-tour.ts";
 import { Coverage } from "./coverage.ts";
 import { tourMarkets } from "./markets-tour.ts";
+import { tourMultiples } from "./multiples-tour.ts";
 import { refuseFutureIndex, tourRefusals } from "./refusals-tour.ts";
 import { tourRoutes } from "./routes-tour.ts";
 import {
@@ -67,6 +68,7 @@ export function tourSuite(world: () => World): void {
           waits.push(refuseFutureIndex(stop));
           await tourRoutes(stop);
           await tourMarkets(stop);
+          await tourMultiples(stop);
           await tourRefusals(stop);
           await tourSocket(stop);
         }
@@ -100,7 +102,7 @@ export function tourSuite(world: () => World): void {
     });
 
     it("has no row that the documentation leaves out", () => {
-      const page = docs("api.md") + docs("markets.md");
+      const page = docs("api.md") + docs("markets.md") + docs("multiples.md") + docs("match-model.md");
       for (const row of [...NODE_ROUTES, ...AUTH_ROUTES]) {
         const path = row.split(" ")[1] ?? "";
         const last = `/${path.split("/").at(-1) ?? ""}`;

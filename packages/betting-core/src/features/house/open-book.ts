@@ -39,17 +39,19 @@ export interface OpenBook extends Envelope {
   readonly rules?: RulesChange;
   /** The version to open at, from 3 on. Such a book has rules, also if the command names none. */
   readonly version?: number;
+  /** The part of the bankroll that starts in the fund of multiples. */
+  readonly fund?: MinorUnits;
 }
 
 const currency = optional(fieldsOf<Rules["currency"]>({ code: word, exponent: number }));
 const rules = fieldsOf<RulesChange>({ currency, ...FIRST_RULES, ...LAST_RULES });
 const body = twoParts<
   Body<OpenBook>,
-  Omit<Body<OpenBook>, "rules" | "version">,
-  Pick<OpenBook, "rules" | "version">
+  Omit<Body<OpenBook>, "rules" | "version" | "fund">,
+  Pick<OpenBook, "rules" | "version" | "fund">
 >(
   fieldsOf({ openingBankroll: money, welcomeBalance: whole(0, AMOUNT_MAX), refuseUnsafePricing: flag }),
-  fieldsOf({ rules: secondField(rules), version: added(3, number) }),
+  fieldsOf({ rules: secondField(rules), version: added(3, number), fund: added(3, money) }),
   ({ rules }) => rules !== undefined,
 );
 
@@ -75,6 +77,9 @@ export const openBook: Declaration<OpenBook, Changed> = {
     const { version = needsOf(body, command) } = command;
     if (command.version !== undefined && !isIntegerIn(version, 3, BOOK_VERSION))
       return invalid("version", `must be 3 to ${BOOK_VERSION}`);
+    const { fund = 0 } = command;
+    if (fund > Math.min(command.openingBankroll, AMOUNT_MAX))
+      return invalid("fund", "must not be above the bankroll");
     counters.opened = true;
     counters.welcomeBalance = command.welcomeBalance;
     // Rules that were set before the book was opened give way to these.
@@ -96,6 +101,7 @@ export const openBook: Declaration<OpenBook, Changed> = {
       actor: command.actor,
       after: { openingBankroll: counters.openingBankroll, welcomeBalance: counters.welcomeBalance },
     });
+    if (fund > 0) state.multiplesFund.moveIn(fund, command.actor, "The first fund");
     state.emitBook();
     return 1;
   },

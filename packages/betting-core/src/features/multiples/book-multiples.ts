@@ -22,7 +22,6 @@ import type { BetStatus, Page } from "../../views.ts";
 import type { Receipt } from "../receipts/verify-receipt.ts";
 import { BuilderPricer } from "./builder-price.ts";
 import { Risk } from "./cap.ts";
-import { multiplesTotals } from "./fund.ts";
 import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { Offer } from "./offer.ts";
@@ -184,7 +183,17 @@ export class BookMultiples {
 
   /** O(1). */
   totals(): MultiplesTotalsView {
-    return multiplesTotals(this.#state);
+    const { amount, free, sums } = this.#state.multiplesFund;
+    const { reserves, count, queue } = this.#state.multiplesIndex;
+    return {
+      fund: trusted(amount),
+      reserved: trusted(reserves.total),
+      free: trusted(free),
+      open: count,
+      staked: trusted(sums.staked),
+      paid: trusted(sums.paid),
+      pending: queue.length,
+    };
   }
 
   /** O(games and customers with open multiples). */

@@ -5,7 +5,6 @@ import type { BookState } from "../../state/book-state.ts";
 import { limitOf } from "../../state/payouts/margin.ts";
 import { multipleRulesOf } from "../house/multiple-rules.ts";
 import { hasOneWinner } from "./combinable.ts";
-import { freeOf } from "./fund.ts";
 import type { Anchor, Claim } from "./multiple-record.ts";
 import {
   type Fraction,
@@ -51,7 +50,7 @@ export class Risk {
   /** @param waits whether the cost enters the fund only later */
   cap(account: number, waits: boolean): number {
     const state = this.#state;
-    const free = freeOf(state);
+    const free = state.multiplesFund.free;
     if (free < 0 || state.isFull) return 0;
     const paidIn = waits ? 0 : this.lines;
     const byAnchor = this.#anchors.map((leg) => {

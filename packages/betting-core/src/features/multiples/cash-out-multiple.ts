@@ -8,7 +8,6 @@ import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { changeMultiple } from "./change-multiple.ts";
-import { changeFund } from "./fund.ts";
 import { type Sale, saleOf } from "./sale-price.ts";
 
 /** Sells the actor's open multiple for its current price. */
@@ -47,7 +46,9 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
       accept === "any" || price === command.price || (accept === "better" && price > command.price);
     if (!isTaken) return { code: "price_changed", currentPrice: trusted(price) };
     const change = { parts, status: "cashedOut", payout: price } as const;
-    changeFund(state, { paid: changeMultiple(state, multipleId, state.multiples.get(multipleId)!, change) });
+    state.multiplesFund.add({
+      paid: changeMultiple(state, multipleId, state.multiples.get(multipleId)!, change),
+    });
     state.emitBook();
     return multipleId;
   },

@@ -60,7 +60,7 @@ function checkMoney(state: BookState): void {
     addLoads(multiple);
   }
   if (found.count < multiples.count) return;
-  const { staked = 0, paid = 0 } = multiplesFund.get(1) ?? {};
+  const { staked, paid } = multiplesFund.sums;
   equal([staked, paid], [found.staked, found.paid], "stakes and payouts of the fund");
   for (const [game, row] of multipleGames.entries()) {
     const sums = row.loads.map((_, position) => loads.get(`${game} ${position}`) ?? 0);

@@ -3,13 +3,11 @@
 import { fieldsOf, reason, signed } from "../../base/bytes/layout.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { AMOUNT_MAX, trusted } from "../../base/units.ts";
+import { AMOUNT_MAX, type MinorUnits, trusted } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { freeMoneyOf } from "../../state/payouts/margin.ts";
-import { changeFund, freeOf, fundOf, multiplesTotals } from "./fund.ts";
-import type { MultiplesTotalsView } from "./views.ts";
 
 /** Moves house money into the fund of multiples. A negative amount moves it back. */
 export interface FundMultiples extends Envelope {
@@ -19,7 +17,7 @@ export interface FundMultiples extends Envelope {
   readonly reason: string;
 }
 
-export const fundMultiples: Declaration<FundMultiples, { readonly multiples: MultiplesTotalsView }> = {
+export const fundMultiples: Declaration<FundMultiples, { readonly fund: MinorUnits }> = {
   type: "fundMultiples",
   since: 3,
   actor: "any",
@@ -30,22 +28,18 @@ export const fundMultiples: Declaration<FundMultiples, { readonly multiples: Mul
   houseCause: "multiples",
   subjects: () => [],
 
-  decide(state, { type, actor, amount, reason }) {
+  decide(state, { actor, amount, reason }) {
     if (amount === 0 || Math.abs(amount) > AMOUNT_MAX) {
       return invalid("amount", `must be 1 to ${AMOUNT_MAX}, or as much below 0`);
     }
     if (amount > 0 && amount > availableTo(state)) return underfunded(state, amount);
-    if (amount < 0 && -amount > freeOf(state)) return exceeded(state, amount);
-    const { counters } = state;
-    const before = { house: counters.house, fund: fundOf(state) };
-    counters.house -= amount;
-    changeFund(state, { movedIn: amount });
-    state.note(type, { actor, reason, before, after: { house: counters.house, fund: fundOf(state) } });
+    if (amount < 0 && -amount > state.multiplesFund.free) return exceeded(state, amount);
+    state.multiplesFund.moveIn(amount, actor, reason);
     state.emitBook();
     return 0;
   },
 
-  answer: (state) => ({ multiples: multiplesTotals(state) }),
+  answer: (state) => ({ fund: trusted(state.multiplesFund.amount) }),
 
   refusal: (state, { amount }, code) =>
     code === "house_underfunded" ? underfunded(state, amount) : exceeded(state, amount),
@@ -53,7 +47,7 @@ export const fundMultiples: Declaration<FundMultiples, { readonly multiples: Mul
 
 /** The house's free money already counts what a negative fund lacks, so that much can always follow it. */
 function availableTo(state: BookState): number {
-  return freeMoneyOf(state) + Math.max(0, -fundOf(state));
+  return freeMoneyOf(state) + Math.max(0, -state.multiplesFund.amount);
 }
 
 function underfunded(state: BookState, amount: number): Rejection {
@@ -61,5 +55,5 @@ function underfunded(state: BookState, amount: number): Rejection {
 }
 
 function exceeded(state: BookState, amount: number): Rejection {
-  return { code: "margin_exceeded", excess: trusted(Math.max(0, -amount - freeOf(state))) };
+  return { code: "margin_exceeded", excess: trusted(Math.max(0, -amount - state.multiplesFund.free)) };
 }

@@ -34,11 +34,6 @@ export class MultiplesIndex {
     this.#state = state;
   }
 
-  get fund(): number {
-    const row = this.#state.multiplesFund.get(1);
-    return row === undefined ? 0 : row.movedIn + row.staked - row.paid;
-  }
-
   /** Fills an empty index from the book's tables. */
   fill(): this {
     const { multiples, multipleGames } = this.#state;

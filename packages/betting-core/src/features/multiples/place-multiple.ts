@@ -13,7 +13,6 @@ import { betLimitReached, tightestBetLimit } from "../accounts/limits.ts";
 import { accountOf, balanceOrWelcome } from "../accounts/open-account.ts";
 import { countLoads, Risk } from "./cap.ts";
 import { bookedAt, type MultipleBooked } from "./cash-out-multiple.ts";
-import { changeFund } from "./fund.ts";
 import { encodeMultipleLeaf, LEG } from "../../state/history/multiple-leaf.ts";
 import type { Claim, MultipleRecord } from "./multiple-record.ts";
 import { Offer } from "./offer.ts";
@@ -140,7 +139,7 @@ function acceptMultiple(state: BookState, claim: Claim, key: string | undefined)
   newestMultiples.put(account, { id });
   countLoads(state, record, 1);
   state.multiplesIndex.add(id, record);
-  changeFund(state, { staked: cost });
+  state.multiplesFund.add({ staked: cost });
   appendCommandLeaf(state, encodeMultipleLeaf(id, userId, record));
   state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });
   state.emitBalance(account, "stake");

@@ -8,7 +8,6 @@ import { pricesOf } from "../../state/payouts/market-prices.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
 import { statusAt } from "../games/stops.ts";
 import { hasOneWinner } from "./combinable.ts";
-import { fundOf } from "./fund.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { factorOf, type Fraction, type Leg, oddsFactor, paidOn, returnOf } from "./payout.ts";
@@ -38,7 +37,7 @@ export function saleOf(
   const factors = parts.map((part) => part.map((leg) => factorOf(leg) ?? openFactorOf(state, leg, at)));
   if (open.length === 0 || factors.flat().includes(undefined)) return NO_CASH_OUT;
   const price = paidOn(multiple.stake, returnOf(multiple.folds, factors as Fraction[][]));
-  const free = fundOf(state) - price - state.multiplesIndex.reserves.without(multiple);
+  const free = state.multiplesFund.amount - price - state.multiplesIndex.reserves.without(multiple);
   return price === 0 || free < 0 ? NO_CASH_OUT : { price, parts };
 }
 

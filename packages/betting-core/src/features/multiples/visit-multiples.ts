@@ -3,7 +3,6 @@
 
 import type { BookState } from "../../state/book-state.ts";
 import { changeMultiple } from "./change-multiple.ts";
-import { changeFund } from "./fund.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { isFinal, type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { standingOf } from "./payout.ts";
@@ -41,7 +40,7 @@ export function visitMultiples(state: BookState): void {
     done++;
   }
   queue.splice(0, done);
-  changeFund(state, { paid });
+  state.multiplesFund.add({ paid });
   state.emitBook();
 }
 

@@ -7,7 +7,6 @@ import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { changeMultiple } from "./change-multiple.ts";
-import { changeFund, fundOf } from "./fund.ts";
 import { isFinal, type MultipleRecord } from "./multiple-record.ts";
 
 /** Makes a multiple's payout equal to its cost. Later results do not change it. */
@@ -42,7 +41,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
     const excess = excessOf(state, multiple);
     if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
     const change = { parts, status: "void", payout: cost, isVoidedByHand: true, publicReason } as const;
-    changeFund(state, { paid: changeMultiple(state, multipleId, multiple, change) });
+    state.multiplesFund.add({ paid: changeMultiple(state, multipleId, multiple, change) });
     state.note(type, {
       actor,
       userId: state.accounts.nameOf(account),
@@ -69,5 +68,5 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
 function excessOf(state: BookState, multiple: MultipleRecord): number {
   const { reserves } = state.multiplesIndex;
   const reserved = multiple.status === "open" ? reserves.without(multiple) : reserves.total;
-  return Math.max(0, reserved - (fundOf(state) + multiple.payout - multiple.cost));
+  return Math.max(0, reserved - (state.multiplesFund.amount + multiple.payout - multiple.cost));
 }

@@ -7,8 +7,8 @@ import type { BookState } from "../book-state.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 
 /** The house money that may back new risks. From version 2 on, what customers owe does not count, nor what the fund of multiples lacks. */
-export function freeMoneyOf({ version, counters, accounts, multiplesIndex }: BookState): MinorUnits {
-  return trusted(counters.house - (version === 1 ? 0 : accounts.debts) + Math.min(0, multiplesIndex.fund));
+export function freeMoneyOf({ version, counters, accounts, multiplesFund }: BookState): MinorUnits {
+  return trusted(counters.house - (version === 1 ? 0 : accounts.debts) + Math.min(0, multiplesFund.amount));
 }
 
 /** The most that the house may ever lose on the game. People call it the game's limit. */

@@ -130,10 +130,17 @@ export function gameRoutes(app: App, services: Services): void {
       if (exposure === undefined || game === undefined) throw gameNotFound(id);
       const arbitrage = arbitrageAnswer(game);
       const { margin, worstCase, outcomes, warnings } = exposure;
+      const loads = machine.book.version >= 3 && machine.book.multiples.loads(id);
       return {
         margin,
         worstCase,
-        outcomes: outcomes.map(({ key, staked, liability, result }) => ({ key, staked, liability, result })),
+        outcomes: outcomes.map(({ key, staked, liability, result }, at) => ({
+          key,
+          staked,
+          liability,
+          result,
+          ...(loads && { load: loads[at] ?? 0 }),
+        })),
         warnings: [...warnings],
         ...(arbitrage !== undefined && { arbitrage }),
       };

@@ -7,5 +7,6 @@ export function bookNow({ machine, gateway }: Services) {
   const { house, escrow, balances, openingBankroll, deposits, withdrawals } = totals;
   const { exposure, openGames, debts, customerFunds } = totals;
   const money = { house, escrow, balances, openingBankroll, deposits, withdrawals };
-  return { index: gateway.index, ...money, exposure, openGames, debts, customerFunds };
+  const multiples = machine.book.version >= 3 && { multiples: machine.book.multiples.totals() };
+  return { index: gateway.index, ...money, exposure, openGames, debts, customerFunds, ...multiples };
 }

@@ -27,6 +27,8 @@ export interface Duties {
   readonly rules: RulesChange;
   /** House money of a new book, in minor units. */
   readonly bankroll: number;
+  /** The part of it that starts in the fund of multiples. */
+  readonly fund?: number;
   /** Called when a tick fails. The next one tries again. */
   readonly onDelay: (error: LogError) => void;
 }
@@ -41,6 +43,7 @@ export async function performDuties({
   book,
   logVersion,
   bankroll,
+  fund = 0,
   rules,
   onDelay,
 }: Duties): Promise<boolean> {
@@ -65,6 +68,7 @@ export async function performDuties({
             refuseUnsafePricing: false,
             rules,
             version,
+            ...(fund > 0 && { fund: minorUnits(fund) }),
           }
         : { type: "expire", actor: SYSTEM },
       COMMIT_WAIT_MS,

@@ -131,12 +131,12 @@ async function listTransactions(
     (commands, cursor) => commands.customerTransactions(id, { to, cursor }),
     limit,
   );
-  const rows = items.map(({ at, cause, amount, balance, betId }) => [
+  const rows = items.map(({ at, cause, amount, balance, betId, multipleId }) => [
     at,
     cause,
     desk.money(amount),
     desk.money(balance),
-    String(betId ?? ""),
+    multipleId === undefined ? String(betId ?? "") : `multiple ${multipleId}`,
   ]);
   output.answer({ items }, table([["time", "cause", "amount", "balance", "bet"], ...rows]));
 }

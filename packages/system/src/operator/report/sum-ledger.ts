@@ -42,6 +42,9 @@ export interface ReportRow extends Figures {
 
 type Group = Pick<ReportRow, "key" | "name">;
 
+/** A multiple belongs to no single match. No ref has a blank, so this key is no match's. */
+const MULTIPLES: Group = { key: "all multiples", name: "Multiples" };
+
 /** Every time zone changes its day at a multiple of this. */
 const QUARTER_HOUR_MS = 900_000;
 
@@ -56,7 +59,8 @@ export function sumLedger(book: Book, query: ReportQuery): ReportRow[] {
     );
   }
   const matchOf = remembered((id: GameId) => matchGroup(book, id));
-  const groupOf = (userId: UserId, { at, gameId }: TransactionView): Group | undefined => {
+  const groupOf = (userId: UserId, { at, gameId, multipleId }: TransactionView): Group | undefined => {
+    if (by === "match" && multipleId !== undefined && dayOf(at) >= from) return MULTIPLES;
     if (by === "match") return gameId === undefined || dayOf(at) < from ? undefined : matchOf(gameId);
     return { key: by === "day" ? dayOf(at) : userId };
   };
@@ -109,8 +113,9 @@ function noFigures(): Figures {
   ) as Figures;
 }
 
-function addMovement(figures: Figures, { cause, amount, betId }: TransactionView): void {
-  if (betId !== undefined) figures.result -= amount;
+function addMovement(figures: Figures, { cause, amount, betId, multipleId }: TransactionView): void {
+  const isBetting = betId !== undefined || multipleId !== undefined;
+  if (isBetting) figures.result -= amount;
   switch (cause) {
     case "stake":
       figures.bets += 1;
@@ -123,7 +128,7 @@ function addMovement(figures: Figures, { cause, amount, betId }: TransactionView
       figures.payouts += amount;
       break;
     case "adjustment":
-      figures[betId === undefined ? "writeOffs" : "corrections"] += amount;
+      figures[isBetting ? "corrections" : "writeOffs"] += amount;
       break;
     case "deposit":
       figures.deposits += amount;

@@ -1,0 +1,120 @@
+// The handlers of the routes in `contract.ts`.
+
+import {
+  amount,
+  gameId,
+  minorUnits,
+  type MultipleView,
+  type Odds,
+  type Rejection,
+  type Slip,
+  type SlipLeg,
+  type UserId,
+} from "@quorumbook/betting-core";
+import type { Static } from "typebox";
+import { wireOdds } from "../../commands/pricing-terms.ts";
+import { oddsToWire } from "../../contract/odds.ts";
+import { ProblemError } from "../../contract/problem-codes.ts";
+import type { App } from "../../http/app.ts";
+import { pageAnswer, pageQuery } from "../../http/paging.ts";
+import { logTime, refused } from "../../http/route-steps.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { bookNow } from "../house/book-now.ts";
+import { customerMultipleAnswer, legsAnswer, multipleAnswer } from "./answers.ts";
+import { MULTIPLE_ROUTES } from "./contract.ts";
+import type { SlipBody } from "./schemas.ts";
+
+export function multipleRoutes(app: App, services: Services): void {
+  const { machine, notary, rates } = services;
+  /** Another user's multiple gets the same answer as a missing one, so ids cannot be probed. */
+  const find = (id: number, owner?: UserId): MultipleView => {
+    const multiple = machine.book.multiples.get(id);
+    if (multiple !== undefined && (owner === undefined || multiple.userId === owner)) return multiple;
+    throw new ProblemError({
+      code: "bet_not_found",
+      detail: `There is no multiple ${id}${owner === undefined ? "" : " of yours"}.`,
+    });
+  };
+
+  serve(app, services, MULTIPLE_ROUTES, {
+    async "POST /api/multiples"({ body }, { actor, submit }) {
+      const slip = { ...slipOf(body), stake: amount(body.stake) };
+      if (slip.legs.some(({ picks }) => picks.length > 1)) rates.takeExpensive("cashOut", actor);
+      const builders = machine.book.multiples.priceBuilders(slip, logTime(services));
+      const { multipleId, balance, seq } = await submit("placeMultiple", {
+        ...slip,
+        legs: slip.legs as SlipLeg[],
+        accept: body.accept ?? "exact",
+        ...(builders.length > 0 && { builders }),
+      });
+      return { multiple: multipleAnswer(machine.book.multiples.asPlaced(multipleId)!), balance, seq };
+    },
+    "POST /api/multiples/preview"({ body }, { actor }) {
+      const preview = orThrow(machine.book.multiples.preview(actor, slipOf(body), logTime(services)));
+      return { ...preview, legs: legsAnswer(preview.legs, oddsToWire) };
+    },
+    "GET /api/multiples": ({ query: { status, ...page } }, { actor }) =>
+      pageAnswer(
+        machine.book.multiples.list({ userId: actor, ...(status && { status }), ...pageQuery(page) }),
+        multipleAnswer,
+      ),
+    "GET /api/multiples/:id": ({ params }, { actor }) => multipleAnswer(find(params.id, actor)),
+    async "GET /api/multiples/:id/receipt"({ params }, { actor }) {
+      const receipt = (await notary.multipleReceipt(find(params.id, actor).id))!;
+      return { ...receipt, path: [...receipt.path] };
+    },
+    "GET /api/multiples/:id/cash-out": ({ params }, { actor }) =>
+      orThrow(machine.book.multiples.cashOutPrice(params.id, actor, logTime(services))),
+    async "POST /api/multiples/:id/cash-out"({ params, body: { price, accept = "exact" } }, { submit }) {
+      const { balance, seq } = await submit("cashOutMultiple", {
+        multipleId: params.id,
+        price: minorUnits(price),
+        accept,
+      });
+      return { multiple: multipleAnswer(find(params.id)), balance, seq };
+    },
+    "GET /api/admin/multiples"({ query: { userId, gameId: game, status, ...page } }) {
+      const query = {
+        ...(userId !== undefined && { userId: userId as UserId }),
+        ...(game !== undefined && { gameId: gameId(game) }),
+        ...(status && { status }),
+        ...pageQuery(page),
+      };
+      return pageAnswer(machine.book.multiples.list(query), customerMultipleAnswer);
+    },
+    "GET /api/admin/multiples/exposure"() {
+      const { results, customers } = machine.book.multiples.exposure();
+      return { results: [...results], customers: [...customers] };
+    },
+    "GET /api/admin/multiples/:id": ({ params }) => customerMultipleAnswer(find(params.id)),
+    async "POST /api/admin/multiples/:id/void"({ params, body }, { submit }) {
+      await submit("voidMultiple", { multipleId: params.id, ...body });
+      return { multiple: customerMultipleAnswer(find(params.id)) };
+    },
+    async "POST /api/admin/multiples/fund"({ body }, { submit }) {
+      await submit("fundMultiples", body);
+      return bookNow(services);
+    },
+  });
+}
+
+/** @throws ProblemError `invalid_request` for odds of more than four decimals */
+function slipOf({ stake, folds, legs }: Static<typeof SlipBody>): Slip {
+  const oddsAt = (odds: number | undefined, path: string): { odds?: Odds } =>
+    odds === undefined ? {} : { odds: wireOdds(odds, `${path}/odds`) };
+  return {
+    ...(stake !== undefined && { stake: amount(stake) }),
+    ...(folds && { folds }),
+    legs: legs.map(({ picks, odds, place }, leg) => ({
+      picks: picks.map((pick) => ({ gameId: gameId(pick.gameId), outcome: pick.outcome })),
+      ...oddsAt(odds, `/legs/${leg}`),
+      ...(place && { place: { gameId: gameId(place.gameId), ...oddsAt(place.odds, `/legs/${leg}/place`) } }),
+    })),
+  };
+}
+
+function orThrow<Answer extends object>(answer: Answer | Rejection): Answer {
+  if ("code" in answer) throw refused(answer);
+  return answer;
+}

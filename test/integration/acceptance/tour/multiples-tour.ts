@@ -1,0 +1,77 @@
+// The routes and messages of docs/multiples.md and docs/match-model.md: two doubles, one sold and one voided.
+import { expect } from "vitest";
+import * as form from "../support/forms.ts";
+import { expectRefusal } from "../support/http.ts";
+import { newKey } from "../support/people.ts";
+import { expectForm, object } from "../support/shape.ts";
+import { Socket } from "../support/socket.ts";
+import { messages } from "../suites/sockets.ts";
+import { holds, wrote } from "./routes-tour.ts";
+import type { Stop } from "./stop.ts";
+
+const reason = "tour";
+const RESULT = { type: "1x2", odds: [1.95, 3.6, 4.1] };
+
+export async function tourMultiples(stop: Stop): Promise<void> {
+  const { admin, bettor, name, logBook } = stop;
+  await using socket = await Socket.open(stop.node.wsPort);
+  await socket.ask({ type: "authenticate", token: stop.bettorToken }, "authenticated");
+  const model = { from: [RESULT], markets: [{ type: "bothScore" }], overroundBp: 500 };
+  const { markets } = (await admin.post<{ markets: object[] }>("/api/admin/model", model)).body;
+  expectRefusal(
+    await admin.post("/api/admin/model", {
+      ...model,
+      from: [
+        { ...RESULT, odds: [90, 1.001, 90] },
+        { type: "total", line: 2.5, odds: [1.1, 9] },
+      ],
+    }),
+    422,
+    "no_fit",
+  );
+  const fixtures = [1, 2].map((number) => ({
+    ref: `${name}-leg-${number}`,
+    competition: "Tour of multiples",
+    participants: [`Home ${number}`, `Away ${number}`],
+    startsAt: "2099-01-01T15:00:00Z",
+    markets,
+  }));
+  const imported = await admin.post<{ items: { gameIds: [number] }[] }>("/api/fixtures", { fixtures });
+  const picked = imported.body.items.map(({ gameIds }) => ({
+    picks: [{ gameId: gameIds[0], outcome: "opt1" }],
+  }));
+  wrote(await admin.post("/api/admin/multiples/fund", { amount: 1_000, reason }), 200, form.book);
+
+  expectRefusal(
+    await bettor.post("/api/multiples/preview", { legs: [picked[0], picked[0]] }),
+    422,
+    "not_combinable",
+  );
+  const { legs } = (await bettor.post<{ legs: object[] }>("/api/multiples/preview", { legs: picked })).body;
+  const booked = object({ multiple: form.multiple, balance: form.money, seq: form.count });
+  const place = async (): Promise<number> => {
+    const placed = await bettor.post<{ multiple: { id: number } }>(
+      "/api/multiples",
+      { stake: 100, legs },
+      { key: newKey() },
+    );
+    wrote(placed, 201, booked);
+    return placed.body.multiple.id;
+  };
+  const [sold, voided] = [`/api/multiples/${await place()}`, `/api/admin/multiples/${await place()}`];
+  holds(await bettor.get("/api/multiples?status=open"), 200, form.page(form.multiple));
+  holds(await bettor.get(sold), 200, form.multiple);
+  holds(await bettor.get(`${sold}/receipt`), 200, form.receipt);
+  holds(await admin.get("/api/admin/multiples?limit=2"), 200, form.page(form.multiple));
+  holds(await admin.get(voided), 200, form.multiple);
+  expect((await admin.get("/api/admin/multiples/exposure")).body).toHaveProperty("results.0.reserved");
+  const quote = await bettor.get(`${sold}/cash-out`);
+  wrote(await bettor.post(`${sold}/cash-out`, quote.body, { key: newKey() }), 200, booked);
+  wrote(await admin.post(`${voided}/void`, { reason }), 200, object({ multiple: form.multiple }));
+  await socket.settle();
+  expect(socket.all("multipleConfirmed", "multipleSettled")).toHaveLength(4);
+  for (const message of socket.inbox) {
+    logBook.heard.add(message.type);
+    expectForm(message, messages[message.type]!);
+  }
+}

@@ -26,6 +26,11 @@ export interface OddsChanged {
   readonly totalStaked: MinorUnits;
   /** Of a quoted game. */
   readonly priceVersion?: number;
+  /** Of a market that its fixture's model prices, or has priced. */
+  readonly pricedBy?: "model" | "hand";
+  readonly pricesOutOfDate?: true;
+  /** The positions of the outcomes that the score has decided, if there are any. */
+  readonly decided?: readonly number[];
 }
 
 /** A game was suspended, opened again, or closed. */
@@ -83,7 +88,7 @@ export interface BetRefused {
   readonly rejection: Rejection;
 }
 
-/** A fixture is new, was moved, or has new markets or facts. */
+/** A fixture is new, or has other times, names, markets, facts, stops, a model or a live score. */
 export interface FixtureChanged {
   readonly type: "fixtureChanged";
   readonly fixtureId: number;

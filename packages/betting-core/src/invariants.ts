@@ -194,7 +194,11 @@ function checkFixtures(state: BookState): void {
   for (let id = 1; id <= state.fixtures.count; id++) {
     const fixture = state.fixtures.get(id);
     invariant(fixture !== undefined, `fixture ${id} is missing`);
-    same(state.fixtures.find(fixture.ref)?.id, id, `the fixture with the ref ${fixture.ref}`);
+    const newest = state.fixtures.find(fixture.ref)?.id ?? 0;
+    invariant(
+      newest === id || (newest > id && isOver(fixture)),
+      `the ref ${fixture.ref} names ${newest}, not ${id}`,
+    );
     for (const game of fixture.gameIds.filter((each) => !state.games.rests(each))) {
       const { desk, text, status, result } = state.games.get(game) as MarketRecord;
       same(desk.fixture, id, `fixture of game ${text.id}`);

@@ -31,6 +31,10 @@ export interface OddsChanged extends GameMoved {
   readonly totalStaked: number;
   /** Of a quoted game. */
   readonly priceVersion?: number;
+  /** Of a market that its fixture's model prices, or has priced. */
+  readonly pricedBy?: "model" | "hand";
+  /** The market waits for new prices, as after a goal. */
+  readonly pricesOutOfDate?: true;
 }
 
 export interface GameStatusChanged extends GameMoved {

@@ -101,6 +101,8 @@ export const REQUEST_RESULTS = [
   "waiting",
   "archived",
   "not_combinable",
+  "prices_out_of_date",
+  "taken_over",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

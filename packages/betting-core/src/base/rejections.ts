@@ -3,8 +3,9 @@
 
 import type { SlipLeg } from "../features/multiples/slip.ts";
 import type { Facts } from "../markets/facts.ts";
-import type { BetId, GameId, MinorUnits, Odds, UnixMillis } from "./units.ts";
+import type { Phase } from "../markets/live-score.ts";
 import type { BetStatus, FixtureState, GameStatus, ResultKeys } from "../views.ts";
+import type { BetId, GameId, MinorUnits, Odds, UnixMillis } from "./units.ts";
 
 /** What a bettor may limit. */
 export type LimitKind = "deposit" | "stake" | "loss";
@@ -57,8 +58,13 @@ type Reason =
     }
   /** The game's status does not allow the action. */
   | { readonly code: "wrong_status"; readonly gameStatus: GameStatus }
-  /** The fixture's state does not allow the action. */
-  | { readonly code: "wrong_status"; readonly state: FixtureState; readonly gameStatus?: never }
+  /** The fixture's state, or the `phase` of its live score, does not allow the action. */
+  | {
+      readonly code: "wrong_status";
+      readonly state: FixtureState;
+      readonly phase?: Phase;
+      readonly gameStatus?: never;
+    }
   /** With the result of the game, or the facts of the fixture. */
   | ({ readonly code: "already_settled"; readonly facts?: Facts } & ResultKeys)
   /** `previewHash` is the one that holds now. */
@@ -86,6 +92,10 @@ type Reason =
   | { readonly code: "fixture_not_found"; readonly fixtureId: number }
   /** `priceVersion` is the one that holds now. */
   | { readonly code: "prices_changed"; readonly priceVersion: number }
+  /** The market's prices are from before a goal or a like event, or its fixture's live score has run out. */
+  | { readonly code: "prices_out_of_date" }
+  /** A person has taken the fixture away from the feeds. */
+  | { readonly code: "taken_over" }
   /** The command is about something in the archive. Its key is not remembered: see `Archive`. */
   | { readonly code: "archived" }
   /** A well-formed command that no state of the book could accept; `path` names the field. */

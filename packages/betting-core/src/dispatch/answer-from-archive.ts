@@ -7,9 +7,9 @@ import type { Command, PlaceBet } from "../commands.ts";
 import { cashOutOffer } from "../features/bets/cash-out.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { numberedOf } from "../features/bets/numbered-bet.ts";
+import { changesNothing } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
-import { completeFacts, factsStep } from "../markets/facts.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
 import { rowToSearchFrom } from "../state/archive/search-by-date.ts";
@@ -59,8 +59,8 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
     return outcome.status === "rejected" || outcome.result === "same" ? outcome : undefined;
   }
   if (command.type !== "recordFacts") return undefined;
-  const facts = state.fixtures.get(command.fixtureId)?.facts ?? undefined;
-  const isRepeat = facts !== undefined && factsStep(completeFacts(command.facts, facts), facts) === "same";
+  const fixture = state.fixtures.get(command.fixtureId);
+  const isRepeat = fixture !== undefined && changesNothing(state, fixture, command.facts);
   return isRepeat ? accepted(command, factsUnchanged(state, command.fixtureId)) : undefined;
 }
 

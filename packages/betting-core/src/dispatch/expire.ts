@@ -7,7 +7,8 @@ import type { Envelope } from "../base/values.ts";
 import { decideWaitingBets } from "../features/bets/waiting-bets.ts";
 import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
-import { stopGame } from "../features/games/stops.ts";
+import { catchUp } from "../features/games/follow-fixture.ts";
+import { OUT_OF_DATE, stopGame } from "../features/games/stops.ts";
 import { voidGame } from "../features/games/void-game.ts";
 import { visitMultiples } from "../features/multiples/visit-multiples.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -38,7 +39,7 @@ export const expire: Declaration<
   subjects: () => [],
 
   decide(state) {
-    const { games, waiting, requests, at } = state;
+    const { games, fixtures, waiting, requests, at } = state;
     let stopsLeft = state.version === 1 ? Number.POSITIVE_INFINITY : STOPS_PER_TICK_MAX;
     let closedGames = 0;
     for (let id = games.closing.due(at); id !== 0 && stopsLeft > 0; id = games.closing.due(at)) {
@@ -51,8 +52,11 @@ export const expire: Declaration<
       closedGames++;
       stopsLeft--;
     }
+    for (let id = fixtures.outdating.due(at); id !== 0 && stopsLeft > 0; id = fixtures.outdating.due(at)) {
+      stopsLeft -= 1 + catchUp(state, fixtures.get(id));
+    }
     for (let id = games.expiring.due(at); id !== 0 && stopsLeft > 0; id = games.expiring.due(at)) {
-      stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, "Prices are out of date");
+      stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, OUT_OF_DATE);
       stopsLeft--;
     }
     decideWaitingBets(state);
@@ -94,7 +98,7 @@ function voidOverdue(state: BookState): number {
 /** Whether an `expire` at that time would do enough to be worth a log entry. */
 export function tickDue(state: BookState, at: number): boolean {
   const { games, revealing, fixtures, waiting, settlements, requests } = state;
-  const deadlines = [games.closing, games.expiring, revealing, fixtures.abandoning];
+  const deadlines = [games.closing, games.expiring, revealing, fixtures.abandoning, fixtures.outdating];
   return (
     deadlines.some((each) => each.due(at) !== 0) ||
     waiting.hasDue(at) ||

@@ -40,6 +40,8 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "drawn_game":
     case "idempotency_conflict":
     case "no_cash_out":
+    case "prices_out_of_date":
+    case "taken_over":
     case "unknown_seed":
       return { code };
     case "game_not_found":
@@ -52,7 +54,7 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "wrong_status": {
       const fixture = code === "wrong_status" ? state.fixtures.get(fixtureId) : undefined;
       if (fixture !== undefined) return { code: "wrong_status", state: fixtureStateOf(fixture) };
-      return { code, gameStatus: game === undefined ? "closed" : statusAt(game, state.at) };
+      return { code, gameStatus: game === undefined ? "closed" : statusAt(state, game, state.at) };
     }
     case "excluded":
       return { code, excludedUntil: exclusionOf(state, account, state.at) ?? state.at };

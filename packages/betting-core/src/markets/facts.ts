@@ -1,6 +1,8 @@
 // What happened in a fixture, and whether that is enough to grade its markets.
 
-import { type FieldFault, type MarketKind, placesOf } from "./market-kind.ts";
+import type { UnixMillis } from "../base/units.ts";
+import { type FieldFault, type MarketKind, type Period, placesOf } from "./market-kind.ts";
+import type { Sport } from "./sport.ts";
 
 /** Goals of the home side and of the away side. */
 export type Score = readonly [number, number];
@@ -11,41 +13,88 @@ export const FACTS_STATES = ["halfTime", "final", "abandoned", "postponed"] as c
 /** What happened in a fixture. */
 export interface Facts {
   readonly state: (typeof FACTS_STATES)[number];
+  /** The score of regular time. In tennis it counts games. */
   readonly score?: Score;
   readonly halfTime?: Score;
   /** The order of finish: participants by their number from 1 on, with those who tie in one group. */
   readonly order?: readonly (readonly number[])[];
+  /** The score with extra time or overtime. Without it, `score` counts. */
+  readonly scoreAfterOvertime?: Score;
+  /** The sets of a tennis match. */
+  readonly sets?: Score;
+  /** The side that won in the end, 1 or 2, also by a shoot-out or a retirement. */
+  readonly winner?: number;
+}
+
+/** Facts as somebody reports them. */
+export interface ReportedFacts extends Facts {
+  /** With `postponed`: the start that was postponed. If the fixture has another one by now, nothing changes. */
+  readonly startsAt?: UnixMillis;
 }
 
 const GOALS_MAX = 999;
-const FIELDS = ["score", "halfTime", "order"] as const;
+const SCORES = ["score", "halfTime", "scoreAfterOvertime", "sets"] as const;
+const FIELDS = ["score", "halfTime", "order", "scoreAfterOvertime", "sets", "winner"] as const;
 type Field = (typeof FIELDS)[number];
 
 const FIELDS_OF_STATE: Record<Facts["state"], readonly Field[]> = {
   halfTime: ["halfTime"],
   final: FIELDS,
-  abandoned: ["score", "halfTime"],
+  abandoned: [...SCORES, "winner"],
   postponed: [],
 };
 
-/** A copy to store: `final` keeps a half-time score that was recorded before, unless it gives its own. */
-export function completeFacts(facts: Facts, before: Facts | undefined): Facts {
-  const { state, score, order, halfTime = state === "final" ? before?.halfTime : undefined } = facts;
+/** A copy to store. Facts without a half-time score get the one that is known, if they can have it. */
+export function completeFacts(facts: Facts, known: Score | undefined): Facts {
+  const { state, score, order, scoreAfterOvertime, sets, winner } = facts;
+  const canKeep = state === "final" || (state === "abandoned" && !isAbove(known, score));
+  const halfTime = facts.halfTime ?? (canKeep ? known : undefined);
   return {
     state,
     ...(score !== undefined && { score: [...score] }),
     ...(halfTime !== undefined && { halfTime: [...halfTime] }),
     ...(order !== undefined && { order: order.map((group) => [...group]) }),
+    ...(scoreAfterOvertime !== undefined && { scoreAfterOvertime: [...scoreAfterOvertime] }),
+    ...(sets !== undefined && { sets: [...sets] }),
+    ...(winner !== undefined && { winner }),
   };
 }
 
+/** The score that says who won, unless a shoot-out or a retirement followed. */
+export function lastScore({ sets, scoreAfterOvertime, score }: Facts): Score | undefined {
+  return sets ?? scoreAfterOvertime ?? score;
+}
+
+/** Whether a side has more goals in the earlier score than in the later one. */
+export function isAbove(earlier: Score | undefined, later: Score | undefined): boolean {
+  return earlier !== undefined && later !== undefined && (earlier[0] > later[0] || earlier[1] > later[1]);
+}
+
+/** Why this is not a score. */
+export function scoreFault(path: string, goals: readonly number[] = [0, 0]): FieldFault | undefined {
+  if (goals.length === 2 && goals.every((count) => isWithin(count, 0, GOALS_MAX))) return undefined;
+  return { path, message: `Must be two whole numbers from 0 to ${GOALS_MAX}.` };
+}
+
 /** Such as `final, 2-1, half-time 1-0` or `final, order 3 1=5 2`. Facts that mean the same have the same text. */
-export function factsText({ state, score, halfTime, order }: Facts): string {
+export function factsText({
+  state,
+  score,
+  halfTime,
+  order,
+  scoreAfterOvertime,
+  sets,
+  winner,
+}: Facts): string {
   const parts: string[] = [state];
   if (score !== undefined) parts.push(score.join("-"));
   if (halfTime !== undefined) parts.push(`half-time ${halfTime.join("-")}`);
   if (order !== undefined)
     parts.push(`order ${order.map((group) => group.toSorted((a, b) => a - b).join("=")).join(" ")}`);
+  if (scoreAfterOvertime !== undefined && scoreAfterOvertime.join() !== score?.join())
+    parts.push(`after overtime ${scoreAfterOvertime.join("-")}`);
+  if (sets !== undefined) parts.push(`sets ${sets.join("-")}`);
+  if (winner !== undefined) parts.push(`winner ${winner}`);
   return parts.join(", ");
 }
 
@@ -62,34 +111,63 @@ export function factsStep(
   return facts.halfTime?.join() === before.halfTime?.join() ? "next" : "correction";
 }
 
-/** Why completed facts are refused. `markets` are those to grade: all that were not decided by hand. */
-export function factsFault(
-  facts: Facts,
-  participants: number,
-  markets: readonly MarketKind[],
-): FieldFault | undefined {
+/** What facts must fit. */
+export interface GradedFixture {
+  readonly participants: number;
+  readonly sport: Sport;
+  /** The markets to grade: all that were not decided by hand. */
+  readonly markets: readonly MarketKind[];
+  /** The half-time score that the book knows. */
+  readonly halfTime: Score | undefined;
+}
+
+/** Why facts are refused. */
+export function factsFault(asked: ReportedFacts, fixture: GradedFixture): FieldFault | undefined {
+  const facts = completeFacts(asked, fixture.halfTime);
   const extra = FIELDS.find(
     (field) => facts[field] !== undefined && !FIELDS_OF_STATE[facts.state].includes(field),
   );
   if (extra !== undefined) return fault(extra, `Facts with the state ${facts.state} take no ${extra}.`);
-  return scoresFault(facts) ?? orderFault(facts.order ?? [], participants) ?? missingFault(facts, markets);
+  if (asked.startsAt !== undefined && asked.state !== "postponed")
+    return { path: "facts.startsAt", message: `Facts with the state ${asked.state} take no startsAt.` };
+  return (
+    scoresFault(facts) ??
+    orderFault(facts.order ?? [], fixture.participants) ??
+    winnerFault(facts, fixture.participants) ??
+    (facts.state === "final" ? missingFault(facts, fixture) : unfinishedFault(asked))
+  );
 }
 
 function scoresFault(facts: Facts): FieldFault | undefined {
-  for (const field of ["score", "halfTime"] as const) {
-    const goals: readonly number[] = facts[field] ?? [0, 0];
-    if (goals.length !== 2 || !goals.every((count) => isWithin(count, 0, GOALS_MAX))) {
-      return fault(field, `Must be two whole numbers from 0 to ${GOALS_MAX}.`);
-    }
+  for (const field of SCORES) {
+    const wrong = scoreFault(`facts.${field}`, facts[field]);
+    if (wrong !== undefined) return wrong;
   }
-  const { score, halfTime } = facts;
-  if (score !== undefined && halfTime !== undefined && (halfTime[0] > score[0] || halfTime[1] > score[1])) {
+  const { score, halfTime, scoreAfterOvertime } = facts;
+  if (isAbove(halfTime, score)) {
     return fault(
       "halfTime",
-      `The half-time score ${halfTime.join("-")} is above the score ${score.join("-")}.`,
+      `The half-time score ${halfTime?.join("-")} is above the score ${score?.join("-")}.`,
     );
   }
-  return undefined;
+  if (scoreAfterOvertime !== undefined && score === undefined)
+    return fault("score", "Give the score of regular time too.");
+  if (!isAbove(score, scoreAfterOvertime)) return undefined;
+  return fault("scoreAfterOvertime", `Must include the goals of regular time, ${score?.join("-")}.`);
+}
+
+function winnerFault(facts: Facts, participants: number): FieldFault | undefined {
+  const { state, winner, order = [] } = facts;
+  if (winner === undefined) return undefined;
+  if (participants !== 2) return fault("winner", "Only a match has a winner. Give the order of finish.");
+  if (!isWithin(winner, 1, 2)) return fault("winner", "Must be 1 for the home side or 2 for the away side.");
+  if (order[0] !== undefined && order[0].join() !== String(winner))
+    return fault("winner", `Side ${winner} is not first in the order of finish.`);
+  const [home, away] = lastScore(facts) ?? [0, 0];
+  const hasLost = winner === 1 ? home < away : away < home;
+  return state === "final" && hasLost
+    ? fault("winner", `Side ${winner} cannot have won a match that ended ${home}-${away}.`)
+    : undefined;
 }
 
 function orderFault(order: NonNullable<Facts["order"]>, participants: number): FieldFault | undefined {
@@ -106,23 +184,22 @@ function orderFault(order: NonNullable<Facts["order"]>, participants: number): F
   return undefined;
 }
 
-function missingFault(facts: Facts, markets: readonly MarketKind[]): FieldFault | undefined {
-  const { state, score, halfTime, order = [] } = facts;
+function unfinishedFault({ state, score, halfTime }: Facts): FieldFault | undefined {
   if (state === "halfTime" && halfTime === undefined) return fault("halfTime", "Give the half-time score.");
-  if (state === "abandoned" && halfTime !== undefined && score === undefined) {
-    return fault("score", "Give the score at which play was broken off.");
-  }
-  if (state !== "final") return undefined;
-  const finishers = order.flat().length;
+  return state === "abandoned" && halfTime !== undefined && score === undefined
+    ? fault("score", "Give the score at which play was broken off.")
+    : undefined;
+}
+
+function missingFault(facts: Facts, { markets, sport }: GradedFixture): FieldFault | undefined {
+  const finishers = facts.order?.flat().length;
   for (const market of markets) {
-    const missing = fieldsNeeded(market).find((field) => facts[field] === undefined);
+    const missing = fieldsNeeded(market, facts, sport).find((field) => facts[field] === undefined);
     if (missing !== undefined) {
-      return fault(
-        missing,
-        `The ${market.period === undefined ? "" : "first-half "}market ${market.type} needs ${missing}.`,
-      );
+      const half = market.period === "firstHalf" ? "first-half " : "";
+      return fault(missing, `The ${half}market ${market.type} needs ${missing}.`);
     }
-    if (market.type === "outright" && finishers < placesOf(market)) {
+    if (market.type === "outright" && finishers !== undefined && finishers < placesOf(market)) {
       return fault(
         "order",
         `Name at least ${placesOf(market)} of the participants, not ${finishers}. If fewer finished, settle that market by hand first.`,
@@ -132,10 +209,15 @@ function missingFault(facts: Facts, markets: readonly MarketKind[]): FieldFault 
   return undefined;
 }
 
-function fieldsNeeded({ type, period }: MarketKind): readonly Field[] {
-  if (type === "outright") return ["order"];
+const FIELD_OF_PERIOD: Record<Period, Field> = { firstHalf: "halfTime", withOvertime: "score", sets: "sets" };
+
+function fieldsNeeded({ type, period }: MarketKind, facts: Facts, sport: Sport): readonly Field[] {
+  if (type === "outright") return facts.winner === undefined ? ["order"] : [];
   if (type === "halfFull") return ["score", "halfTime"];
-  return period === undefined ? ["score"] : ["halfTime"];
+  if (type !== "winner") return [period === undefined ? "score" : FIELD_OF_PERIOD[period]];
+  // A cup match always has a winner. In tennis, the loser may have won more games.
+  const last = sport === "tennis" ? facts.sets : lastScore(facts);
+  return last === undefined || (sport === "football" && last[0] === last[1]) ? ["winner"] : [];
 }
 
 function isWithin(value: number, least: number, most: number): boolean {

@@ -1,6 +1,6 @@
 // The grader: from facts to one grade for each outcome of a market.
 
-import type { Facts, Score } from "./facts.ts";
+import { type Facts, lastScore, type Score } from "./facts.ts";
 import { type Grade, tieGrade } from "./grade.ts";
 import { lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
 
@@ -9,16 +9,30 @@ import { lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
  * Withdrawals are not facts: the caller makes withdrawn outcomes `void`.
  */
 export function gradeMarket(kind: MarketKind, facts: Facts, outcomes: number): Grade[] | undefined {
-  const { state, score, halfTime, order } = facts;
+  const { state, halfTime, order, winner } = facts;
   if (kind.period === "firstHalf" && halfTime !== undefined) return gradeScore(kind, halfTime);
-  if (state === "abandoned") {
-    return score !== undefined && isDecidedEarly(kind, score)
-      ? gradeScore(kind, score)
-      : all(outcomes, "void");
-  }
+  if (state === "abandoned") return gradeAbandoned(kind, facts, outcomes);
   if (state !== "final" || kind.period === "firstHalf") return undefined;
-  if (kind.type === "outright") return order && gradeOrder(order, placesOf(kind), outcomes);
+  if (kind.type === "outright" && order !== undefined) return gradeOrder(order, placesOf(kind), outcomes);
+  if (winner !== undefined && asksWhoWon(kind)) return oneWinner(2, winner - 1);
+  const score = kind.type === "winner" ? lastScore(facts) : scoreFor(kind, facts);
   return score && gradeScore(kind, score, halfTime);
+}
+
+function gradeAbandoned(kind: MarketKind, facts: Facts, outcomes: number): Grade[] | undefined {
+  if (facts.winner !== undefined && asksWhoWon(kind)) return oneWinner(2, facts.winner - 1);
+  const score = scoreFor(kind, facts) ?? (kind.period === "sets" ? undefined : facts.halfTime);
+  return score !== undefined && isDecidedEarly(kind, score) ? gradeScore(kind, score) : all(outcomes, "void");
+}
+
+/** Facts name a `winner` only in a match, where an outright has the two sides as its outcomes. */
+function asksWhoWon({ type }: MarketKind): boolean {
+  return type === "winner" || type === "outright";
+}
+
+function scoreFor({ period }: MarketKind, { score, scoreAfterOvertime, sets }: Facts): Score | undefined {
+  if (period === "sets") return sets;
+  return period === "withOvertime" ? (scoreAfterOvertime ?? score) : score;
 }
 
 function gradeScore(kind: MarketKind, [home, away]: Score, halfTime?: Score): Grade[] | undefined {
@@ -31,6 +45,7 @@ function gradeScore(kind: MarketKind, [home, away]: Score, halfTime?: Score): Gr
     case "doubleChance":
       return all(3, "won").with(2 - resultPosition(lead), "lost");
     case "drawNoBet":
+    case "winner":
     case "handicap":
       return [gradeLead(lead), gradeLead(-lead)];
     case "total": {

@@ -1,4 +1,4 @@
-// The ten types of market, and the lines and periods that each takes.
+// The types of market, and the lines and periods that each takes.
 
 /** All types of market. Commands store a type by its position: append, never reorder. */
 export const MARKET_TYPES = [
@@ -12,7 +12,14 @@ export const MARKET_TYPES = [
   "correctScore",
   "halfFull",
   "outright",
+  "winner",
 ] as const;
+
+/** The scores that can grade a market in place of that of regular time. Commands store a period by its position. */
+export const PERIODS = ["firstHalf", "withOvertime", "sets"] as const;
+
+/** Which score grades a market. */
+export type Period = (typeof PERIODS)[number];
 
 /** What a market asks about its fixture. */
 export type MarketType = (typeof MARKET_TYPES)[number];
@@ -22,8 +29,8 @@ export interface MarketKind {
   readonly type: MarketType;
   /** In quarters, for all types: -1 is a handicap of -0.25, and 12 is three places. */
   readonly line?: number;
-  /** Absent for the whole match. */
-  readonly period?: "firstHalf";
+  /** Absent for regular time. */
+  readonly period?: Period;
 }
 
 /** A field that cannot be accepted, and why. */
@@ -78,7 +85,7 @@ export function kindFault(kind: MarketKind, participants: number): FieldFault | 
   if (type !== "outright" && participants !== 2) {
     return { path: "type", message: `The type ${type} needs exactly 2 participants, not ${participants}.` };
   }
-  if (kind.period !== undefined && (type === "halfFull" || type === "outright")) {
+  if (kind.period !== undefined && (type === "halfFull" || type === "outright" || type === "winner")) {
     return { path: "period", message: `The type ${type} takes no period.` };
   }
   const rule = brokenLineRule(normalKind(kind), participants);

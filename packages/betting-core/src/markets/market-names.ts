@@ -1,8 +1,9 @@
 // The question and the outcomes of a market, in words.
 
-import { lineOf, type MarketKind, type MarketType, QUARTERS } from "./market-kind.ts";
+import { lineOf, type MarketKind, type MarketType, type Period, QUARTERS } from "./market-kind.ts";
+import type { Sport } from "./sport.ts";
 
-const TITLES: Record<MarketType, (line: number) => string> = {
+const TITLES: Record<MarketType, (line: number, sport: Sport) => string> = {
   "1x2": () => "Result",
   doubleChance: () => "Double chance",
   drawNoBet: () => "Draw no bet",
@@ -13,12 +14,26 @@ const TITLES: Record<MarketType, (line: number) => string> = {
   correctScore: () => "Correct score",
   halfFull: () => "Half-time / full-time",
   outright: (places) => (places === 1 ? "Winner" : `Top ${places}`),
+  winner: (_, sport) => WINNER_TITLES[sport] ?? "Winner",
+};
+
+const WINNER_TITLES: Partial<Record<Sport, string>> = {
+  football: "To qualify",
+  basketball: "Moneyline",
+  americanFootball: "Moneyline",
+  iceHockey: "Moneyline",
+};
+
+const PERIOD_NAMES: Record<Period, string> = {
+  firstHalf: "first half",
+  withOvertime: "with overtime",
+  sets: "sets",
 };
 
 /** Such as `Arsenal – Chelsea: Total 2.5, first half`. */
-export function questionOf(kind: MarketKind, fixtureName: string): string {
-  const title = TITLES[kind.type](lineOf(kind) / QUARTERS);
-  return `${fixtureName}: ${title}${kind.period === undefined ? "" : ", first half"}`;
+export function questionOf(kind: MarketKind, fixtureName: string, sport: Sport = "football"): string {
+  const title = TITLES[kind.type](lineOf(kind) / QUARTERS, sport);
+  return `${fixtureName}: ${title}${kind.period === undefined ? "" : `, ${PERIOD_NAMES[kind.period]}`}`;
 }
 
 /** The labels of the outcomes, in the order of their odds and grades. */
@@ -51,6 +66,7 @@ export function outcomeNames(kind: MarketKind, participants: readonly string[]):
       return pairs(results, " / ");
     case "drawNoBet":
     case "outright":
+    case "winner":
       return [...participants];
     default:
       return kind.type satisfies never;

@@ -27,7 +27,8 @@ export function wordSearch(query: string): (texts: readonly string[]) => boolean
   };
 }
 
-function fold(text: string): string {
+/** The text without case and accents. */
+export function fold(text: string): string {
   return text
     .normalize("NFKD")
     .toLowerCase()

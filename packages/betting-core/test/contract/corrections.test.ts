@@ -62,7 +62,7 @@ describe("a late withdrawal", () => {
     desk.place(1, 1, 1000);
     for (const outcome of [3, 4]) {
       desk.accept("withdrawOutcome", withdrawal(outcome, 50));
-      desk.accept("resumeGame", { gameId: 1 });
+      desk.accept("resumeGame", { gameId: 1, keepPrices: true });
       desk.place(1, 1, 1000);
     }
     desk.record({ state: "final", order: [[1]] });
@@ -75,7 +75,6 @@ describe("a late withdrawal", () => {
     );
     desk.place(1, 1, 1000);
     desk.place(1, 2, 1000);
-    expect(desk.answer("withdrawOutcome", { ...withdrawal(1, 0), gameId: 2 })).toBe("invalid_request");
     desk.accept("voidGame", { gameId: 2, reason });
     expect(
       desk.mending(

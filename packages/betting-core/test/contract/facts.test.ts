@@ -41,7 +41,7 @@ describe("facts", () => {
   it("settle the first half at half-time and the rest at the end, in one line of the house's statement", () => {
     const desk = matchInPlay();
     expect(changes(desk.record(FACTS.half))).toBe("open open settled");
-    expect(desk.statuses()).toEqual(["open", "open", "settled"]);
+    expect(desk.statuses()).toEqual(["suspended", "suspended", "settled"]);
     const final = desk.record({ state: "final", score: [1, 1] });
     expect([changes(final), final.paid, final.bookResult]).toEqual(["settled settled same", 5400, -3400]);
     expect(desk.book.houseStatement().items.filter(({ index }) => index === desk.book.index)).toMatchObject([
@@ -122,12 +122,11 @@ describe("facts", () => {
       facts: { state: "final", order: numbers.map((number) => [number]) },
     });
     desk.accept("withdrawOutcome", { gameId: 1, outcome: "opt4", reason });
-    desk.accept("recordFacts", { fixtureId: 1, facts: { state: "abandoned" } });
     const stale = { fixtureId: 1, previewHash: "0123456789abcdef" };
     expect(
       desk.mending("recordFacts", { ...stale, fixtureId: 2, ...finish(4) }, { fixtureId: 1 }, finish(4, 1)),
     ).toEqual(["fixture_not_found", "invalid_request", "wrong_status"]);
-    desk.now = KICK_OFF;
+    desk.record({ state: "abandoned" });
     expect(desk.mending("recordFacts", { ...stale, ...finish(4, 1) }, { reason }, finish(2, 1))).toEqual([
       "already_settled",
       "outcome_withdrawn",
@@ -177,7 +176,7 @@ describe("a postponed match", () => {
     desk.record(FACTS.postponed);
     desk.accept("putFixture", match([market("bothScore", [1.9, 1.9])]));
     expect(desk.answer("placeBet", desk.slip(4, 1, 100))).toBe("betting_closed");
-    desk.accept("putFixture", match([], { startsAt: KICK_OFF + HOUR }));
+    desk.accept("putFixture", match([], { startsAt: KICK_OFF + 99 * HOUR }));
     desk.tick(KICK_OFF + 100 * HOUR);
     expect([desk.book.fixture(1)?.facts, desk.bet(1).status]).toEqual([undefined, "open"]);
     expect(desk.statuses()).toEqual(["open", "open", "open", "open"]);

@@ -45,7 +45,7 @@ describe("an import", () => {
       state: "scheduled",
       main: { pricing: RESULT.pricing },
     });
-    expect(desk.game(2).closesAt).toBeUndefined();
+    expect(desk.game(2).closesAt).toBe(KICK_OFF + 4 * HOUR);
     desk.accept("putFixture", match([], { inPlay: false }));
     expect(desk.game(2).closesAt).toBe(KICK_OFF);
   });
@@ -238,7 +238,7 @@ describe("a suspension is lifted at the level where it was set", () => {
     expect(desk.game(2).status).toBe("open");
     desk.tick(LATER);
     expect(desk.game(2).status).toBe("closed");
-    desk.accept("rescheduleGame", { gameId: 2, reason });
-    expect(desk.game(2).closesAt).toBeUndefined();
+    // Without times it would get those of its fixture, which have passed.
+    expect(desk.answer("rescheduleGame", { gameId: 2, reason })).toBe("invalid_request");
   });
 });

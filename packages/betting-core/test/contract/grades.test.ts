@@ -44,7 +44,9 @@ describe("the grader", () => {
       ...lines.map((line) => ({ type, line })),
     ])
       .flatMap((kind) => [normalKind(kind), normalKind({ ...kind, period: "firstHalf" })])
-      .filter((kind) => kind.type !== "outright" && kindFault(kind, 2) === undefined);
+      .filter(
+        (kind) => kind.type !== "outright" && kind.type !== "winner" && kindFault(kind, 2) === undefined,
+      );
     const allFacts = Array.from({ length: 36 }, (_, at): Facts[] => {
       const score = [at % 6, Math.floor(at / 6)] as const;
       const halfTime = [score[0] % 3, score[1] % 2] as const;

@@ -147,7 +147,7 @@ it.each<[string, (desk: Desk) => unknown]>([
 ])("%s frees what its stake still uses of the stake limit, and no more", (_, refund) => {
   for (const hoursLater of [1, 30]) {
     const desk = deskWith(race(3, [market("outright", [2, 3, 4])]));
-    desk.accept("putFixture", match([TOTAL], { inPlay: true }));
+    desk.accept("putFixture", match([TOTAL], { startsAt: START + 40 * HOUR }));
     desk.accept("setLimits", { actor: "alice", limits: { ...NO_LIMITS, stake: { day: 1000 } } });
     desk.place(1, 1, 600);
     desk.now = START + hoursLater * HOUR;

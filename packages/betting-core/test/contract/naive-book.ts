@@ -104,13 +104,20 @@ export class NaiveBook {
     return ACCEPTED;
   }
 
-  #record({ fixtureId, facts }: CommandOf<"recordFacts">, markets: readonly NaiveMarket[]): string {
+  #record({ fixtureId, facts: given }: CommandOf<"recordFacts">, markets: readonly NaiveMarket[]): string {
     const fixture = this.#fixtures[fixtureId - 1]!;
+    const known = fixture.facts?.halfTime;
+    const fits = known !== undefined && known.every((goals, side) => goals <= (given.score?.[side] ?? goals));
+    const facts = fits ? { halfTime: known, ...given } : given;
     if (facts.state === "halfTime" && (fixture.facts ?? facts).state !== "halfTime") return "wrong_status";
     fixture.facts = facts;
     for (const market of markets.filter(({ decidedByHand }) => !decidedByHand)) {
       const grades = naiveGrades(market.kind, facts, market.odds.length);
       if (grades !== undefined) market.settle(grades, false);
+      else if (facts.halfTime?.join() !== known?.join()) {
+        market.halfTime = facts.halfTime;
+        market.outdate();
+      }
     }
     return ACCEPTED;
   }
@@ -118,10 +125,22 @@ export class NaiveBook {
   #onMarket(command: Command, market: NaiveMarket): string {
     if (command.type === "placeBet")
       return this.#place(command, market, this.#fixtures[market.fixtureId - 1]!.delayMs);
-    if (command.type === "withdrawOutcome") return withdrawOutcome(command, market);
+    if (command.type === "withdrawOutcome") {
+      const race = this.markets.filter(({ fixtureId }) => fixtureId === market.fixtureId);
+      return withdrawRunner(command, market, race);
+    }
     if (command.type === "voidBets") return voidBets(command, market);
     if (!STATUSES_FOR[command.type]?.includes(market.status)) return "wrong_status";
-    if (command.type === "setPrices") market.odds = command.odds;
+    if (command.type === "setPrices") {
+      market.odds = command.odds;
+      market.isStale = false;
+      if (!market.stoppedByHand && !market.stoppedByFixture) market.open();
+    }
+    if (command.type === "resumeGame") {
+      if (market.isStale && !command.keepPrices) return "prices_out_of_date";
+      if (market.isAllDecided) return "wrong_status";
+      market.isStale = false;
+    }
     if (command.type === "suspendGame") market.stop("suspended", true);
     if (command.type === "closeGame" && market.grades === undefined) market.stop("closed", true);
     if (command.type === "resumeGame" || (command.type === "rescheduleGame" && market.status === "closed"))
@@ -219,6 +238,7 @@ function gradesOf(
 
 function changeFixture({ to }: CommandOf<"changeFixture">, markets: readonly NaiveMarket[]): string {
   for (const market of markets) {
+    if (market.status === "suspended" || to === "suspended") market.stoppedByFixture = to === "suspended";
     if (to === "suspended" && market.status === "open") market.stop(to, false);
     if (to === "open" && market.status === "suspended" && !market.stoppedByHand) market.open();
   }
@@ -236,26 +256,43 @@ function voidBets({ from, until, force }: CommandOf<"voidBets">, market: NaiveMa
   );
 }
 
-function withdrawOutcome(
+function withdrawRunner(
   { outcome, deduction = 0, force }: CommandOf<"withdrawOutcome">,
-  market: NaiveMarket,
+  named: NaiveMarket,
+  race: readonly NaiveMarket[],
 ): string {
   const position = outcomePosition(outcome);
-  if (market.grades !== undefined) return "wrong_status";
-  if (market.kind.type !== "outright" || market.running.length <= market.places + 1) return "invalid_request";
-  const bets = market.bets.map((bet): NaiveBet => {
-    if (!stands(bet)) return bet;
-    return bet.position === position
-      ? { ...bet, voided: true }
-      : { ...bet, deduction: min(90n, bet.deduction + BigInt(deduction)) };
-  });
-  const others = market.running.filter((other) => other !== position);
-  if (!force && market.exceedsMargin(bets, others)) return "margin_exceeded";
-  market.bets = bets;
-  market.growMargin();
-  market.withdrawn.add(position);
-  market.odds = market.odds.with(position, 0);
-  market.stop(market.status === "closed" ? "closed" : "suspended", true);
+  if (named.grades !== undefined) return "wrong_status";
+  if (named.kind.type !== "outright") return "invalid_request";
+  const running = race.filter(({ grades }) => grades === undefined);
+  const staying = running.filter((market) => market.running.length > market.places + 1);
+  const before = staying.map(({ bets, margin }) => ({ bets, margin }));
+  for (const market of staying) {
+    const bets = market.bets.map((bet): NaiveBet => {
+      if (!stands(bet)) return bet;
+      return bet.position === position
+        ? { ...bet, voided: true }
+        : { ...bet, deduction: min(90n, bet.deduction + BigInt(deduction)) };
+    });
+    const others = market.running.filter((other) => other !== position);
+    if (!force && market.exceedsMargin(bets, others)) {
+      for (const [at, each] of staying.entries()) Object.assign(each, before[at]);
+      return "margin_exceeded";
+    }
+    market.bets = bets;
+    market.growMargin();
+  }
+  for (const market of running) {
+    if (!staying.includes(market)) {
+      market.settle(gradesOf({ push: true }, market), true);
+      market.status = "voided";
+      continue;
+    }
+    market.withdrawn.add(position);
+    market.odds = market.odds.with(position, 0);
+    market.stop(market.status === "closed" ? "closed" : "suspended", true);
+    market.outdate();
+  }
   return ACCEPTED;
 }
 

@@ -1,7 +1,7 @@
 // The betting rules once more, by other means than the book's grader: a quarter line is two bets, an abandoned match is
 // played on, and money is BigInt.
 
-import type { Facts, MarketKind } from "../../src/index.ts";
+import type { Facts, MarketKind, Score } from "../../src/index.ts";
 
 type Score = readonly [number, number];
 
@@ -80,4 +80,32 @@ export function naivePaid(grade: string, stake: bigint, odds: bigint, deduction:
   };
   const [numerator = "", denominator = ""] = grade.split("/");
   return named[grade] ?? (payout * BigInt(numerator)) / BigInt(denominator);
+}
+
+const decided = new Map<string, boolean[]>();
+
+/** For each outcome, whether it never wins or never loses with up to eight more goals a side. */
+export function naiveDecided(
+  kind: MarketKind,
+  [home, away]: Score,
+  halfTime: Score | undefined,
+  outcomes: number,
+): boolean[] {
+  const name = JSON.stringify([kind.type, kind.line, kind.period, home, away, halfTime]);
+  if (decided.has(name)) return decided.get(name)!;
+  const scores = Array.from({ length: 81 }, (_, at): Score => [home + (at % 9), away + Math.floor(at / 9)]);
+  const halves = halfTime === undefined ? scores : [halfTime];
+  const endings = halves.flatMap((half) =>
+    scores.map(([more, others]) => {
+      const score: Score =
+        halfTime === undefined ? [half[0] + more - home, half[1] + others - away] : [more, others];
+      return naiveGrades(kind, { state: "final", score, halfTime: half }, outcomes)!;
+    }),
+  );
+  const can = (position: number, grade: RegExp) => endings.some((grades) => grade.test(grades[position]!));
+  decided.set(
+    name,
+    Array.from({ length: outcomes }, (_, at) => !can(at, /won/i) || !can(at, /lost/i)),
+  );
+  return decided.get(name)!;
 }

@@ -1,7 +1,7 @@
 // A quoted market without running sums: every figure is computed again from all bets, in BigInt.
 
-import type { GameStatus, MarketRequest } from "../../src/index.ts";
-import { naivePaid } from "./naive-grades.ts";
+import type { GameStatus, MarketRequest, Score } from "../../src/index.ts";
+import { naiveDecided, naivePaid } from "./naive-grades.ts";
 
 export interface NaiveBet {
   readonly id: number;
@@ -31,23 +31,49 @@ export class NaiveMarket {
   readonly #free: () => bigint;
   readonly places: number;
   readonly withdrawn = new Set<number>();
-  odds: readonly number[];
+  #odds: readonly number[];
+  /** The recorded half-time score of its fixture. */
+  halfTime: Score | undefined;
+  /** Whether it has had no prices since half-time or a non-runner. */
+  isStale = false;
   bets: readonly NaiveBet[] = [];
   status: GameStatus = "open";
   grades: readonly string[] | undefined;
   /** How often it was stopped: a waiting bet must find the same number again. */
   stops = 0;
   stoppedByHand = false;
+  stoppedByFixture = false;
   decidedByHand = false;
 
   constructor(kind: MarketRequest, fixtureId: number, free: () => bigint) {
     this.#free = free;
     this.kind = kind;
     this.fixtureId = fixtureId;
-    this.odds = kind.pricing.odds!;
+    this.#odds = kind.pricing.odds!;
     this.margin = BigInt(kind.pricing.margin!);
     this.marginMax = BigInt(kind.pricing.marginMax ?? this.margin);
     this.places = kind.type === "outright" ? kind.line! / 4 : 1 + Number(kind.type === "doubleChance");
+  }
+
+  get odds(): readonly number[] {
+    return this.halfTime === undefined
+      ? this.#odds
+      : this.#odds.map((odds, at) => (this.isDecided(at) ? 0 : odds));
+  }
+
+  set odds(odds: readonly number[]) {
+    this.#odds = odds.map((each, position) => (this.isDecided(position) ? 0 : each));
+  }
+
+  isDecided(position: number): boolean {
+    const { halfTime } = this;
+    return (
+      halfTime !== undefined && naiveDecided(this.kind, halfTime, halfTime, this.#odds.length)[position]!
+    );
+  }
+
+  get isAllDecided(): boolean {
+    return this.#odds.every((_, position) => this.isDecided(position));
   }
 
   get running(): number[] {
@@ -75,8 +101,13 @@ export class NaiveMarket {
   }
 
   open(): void {
-    this.status = "open";
-    this.stoppedByHand = false;
+    this.status = this.isStale || this.isAllDecided ? "suspended" : "open";
+    this.stoppedByHand = this.stoppedByFixture = false;
+  }
+
+  outdate(): void {
+    this.isStale = true;
+    if (this.status === "open") this.stop("suspended", false);
   }
 
   settle(grades: readonly string[], byHand: boolean): void {
@@ -121,6 +152,7 @@ export class NaiveMarket {
   }
 
   cashOutPrice(bet: NaiveBet): bigint | undefined {
+    if (this.isDecided(bet.position)) return undefined;
     const payout = this.paid(bet, "won")!;
     let hedge = 0n;
     for (const position of this.running.filter((other) => other !== bet.position)) {

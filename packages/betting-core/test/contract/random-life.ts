@@ -121,7 +121,9 @@ export class RandomLife {
   #trade(game: GameView): Command {
     const { id: gameId, fixtureId = 0, outcomes, status } = game;
     if (status !== "open" && this.#chance(70)) {
-      return command(status === "closed" ? "rescheduleGame" : "resumeGame", { gameId, reason });
+      if (status === "closed") return command("rescheduleGame", { gameId, reason });
+      const keepPrices = game.pricesOutOfDate === true && this.#chance(70);
+      return command("resumeGame", { gameId, reason, ...(keepPrices && { keepPrices }) });
     }
     if (this.#chance(12)) return command("expire", { actor: "system" });
     if (this.#chance(3)) return command(this.#random.pick(["suspendGame", "closeGame"]), { gameId });

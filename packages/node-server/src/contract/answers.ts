@@ -20,6 +20,7 @@ import {
   OutcomeKey as Key,
   pageOf,
   Period,
+  PricedBy,
   Strategy,
   Time,
   UserId,
@@ -40,6 +41,9 @@ export const OutcomeAnswer = closed({
   staked: Count,
   withdrawn: Type.Optional(Type.Literal(true, { description: "It cannot win any more" })),
   deduction: Deduction,
+  decided: Type.Optional(
+    Type.Literal(true, { description: "By the score, it can no longer lose or no longer win" }),
+  ),
 });
 /** The result of a settled game: `winners` if several won, `push` if all stakes went back. */
 const resultFields = {
@@ -73,6 +77,10 @@ export const GameAnswer = closed({
   warnings: Type.Optional(Type.Array(Type.String(), { description: "Only in the answer to new prices" })),
   priceVersion: Type.Optional(Count),
   pricesValidUntil: Type.Optional(Time),
+  pricedBy: Type.Optional(PricedBy),
+  pricesOutOfDate: Type.Optional(
+    Type.Literal(true, { description: "It waits for new prices, as after a goal" }),
+  ),
 });
 export type GameAnswer = Type.Static<typeof GameAnswer>;
 export type OutcomeAnswer = Type.Static<typeof OutcomeAnswer>;

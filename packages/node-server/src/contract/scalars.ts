@@ -75,9 +75,25 @@ export const MarketType = Type.Enum([
   "correctScore",
   "halfFull",
   "outright",
+  "winner",
 ]);
 export const Line = Type.Number({ description: "Goals, a head start, or the number of places paid" });
-export const Period = Type.Enum(["firstHalf"], { description: "Absent for the whole match" });
+export const Period = Type.Enum(["firstHalf", "withOvertime", "sets"], {
+  description: "The score that counts; absent for regular time",
+});
+export const Sport = Type.Enum([
+  "football",
+  "basketball",
+  "americanFootball",
+  "iceHockey",
+  "tennis",
+  "racing",
+  "other",
+]);
+export const Phase = Type.Enum(["firstHalf", "halfTime", "secondHalf", "ended", "playing", "break"]);
+export const PricedBy = Type.Enum(["model", "hand"], {
+  description: "Of a market whose fixture has a model",
+});
 export const FixtureState = Type.Enum(["scheduled", "halfTime", "final", "abandoned", "postponed"]);
 export const Grade = Type.String({
   pattern: "^(won|lost|void|halfWon|halfLost|[1-9][0-9]?/[1-9][0-9]?)$",

@@ -37,9 +37,12 @@ export function publicText({ index, event, game, fixture }: PublicItem): string 
           odds: priceToWire(odds),
           cap: event.caps[position],
           staked: event.staked[position],
+          decided: event.decided?.includes(position) || undefined,
         })),
         totalStaked: event.totalStaked,
         priceVersion: event.priceVersion,
+        pricedBy: event.pricedBy,
+        pricesOutOfDate: event.pricesOutOfDate,
       });
     case "gameSettled":
       return JSON.stringify({ type, index, gameId, version, ...resultAnswer(event) });

@@ -36,6 +36,8 @@ function marketFields({
   places,
   priceVersion,
   pricesValidUntil,
+  pricedBy,
+  pricesOutOfDate,
 }: GameView) {
   return {
     ...(pricing.stakeMin !== undefined && { stakeMin: pricing.stakeMin }),
@@ -46,6 +48,8 @@ function marketFields({
     ...(places !== undefined && { places }),
     ...(priceVersion !== undefined && { priceVersion }),
     ...(pricesValidUntil !== undefined && { pricesValidUntil: timeToWire(pricesValidUntil) }),
+    ...(pricedBy !== undefined && { pricedBy }),
+    ...(pricesOutOfDate !== undefined && { pricesOutOfDate }),
   };
 }
 
@@ -59,8 +63,18 @@ export function resultAnswer({ winner, winners, push, grades }: ResultKeys) {
   };
 }
 
-function outcomeAnswer({ key, label, odds, cap, staked, withdrawn, deduction }: OutcomeView): OutcomeAnswer {
+function outcomeAnswer({
+  key,
+  label,
+  odds,
+  cap,
+  staked,
+  withdrawn,
+  deduction,
+  decided,
+}: OutcomeView): OutcomeAnswer {
   const answer = { key, label, odds: priceToWire(odds), cap, staked };
+  if (decided !== undefined) return { ...answer, decided };
   return withdrawn === undefined
     ? answer
     : { ...answer, withdrawn, ...(deduction !== undefined && { deduction }) };

@@ -97,7 +97,26 @@ function problemOf(rejection: Rejection): Refusal {
         : "";
       return { code, detail: `The balance is ${balance}.${why}`, facts: { balance, withdrawable } };
     }
+    case "prices_out_of_date":
+      return {
+        code,
+        detail:
+          "The prices are out of date. Set new ones, or resume with keepPrices. A live score that has run out must be sent again first.",
+      };
+    case "taken_over":
+      return {
+        code,
+        detail: "A person has taken this fixture over. Keys cannot change it until it is given back.",
+      };
     case "wrong_status":
+      if ("state" in rejection && rejection.phase !== undefined) {
+        const { state, phase } = rejection;
+        return {
+          code,
+          detail: `The match has a live score with the phase ${phase}.`,
+          facts: { state, phase },
+        };
+      }
       return "state" in rejection
         ? { code, detail: STATE_DETAILS[rejection.state], facts: { state: rejection.state } }
         : {

@@ -69,6 +69,7 @@ export const bettors = {
       correctScore: "Correct score",
       halfFull: "Half-time / full-time",
       outright: "Winner",
+      winner: "To win",
     } satisfies Record<MarketType, string>,
     top: (places: number) => `Top ${places}`,
     firstHalf: (market: string) => `${market}, first half`,

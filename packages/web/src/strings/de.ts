@@ -124,6 +124,7 @@ export const de: typeof strings = {
       correctScore: "Genaues Ergebnis",
       halfFull: "Halbzeit / Endstand",
       outright: "Sieger",
+      winner: "Sieger des Spiels",
     },
     top: (places) => `Unter den ersten ${places}`,
     firstHalf: (market) => `${market}, 1. Halbzeit`,

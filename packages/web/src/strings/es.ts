@@ -123,6 +123,7 @@ export const es: typeof strings = {
       correctScore: "Marcador exacto",
       halfFull: "Descanso / final",
       outright: "Ganador",
+      winner: "Ganador del partido",
     },
     top: (places) => `Entre los ${places} primeros`,
     firstHalf: (market) => `${market}, 1.ª parte`,

@@ -123,6 +123,12 @@ export const house = {
       setMarginMax: "Moved a limit",
       growMargin: "Reserved more money for a market",
       forgetArchive: "Deleted old records",
+      setLive: "Changed a live score",
+      setModel: "Changed a match's model",
+      setControl: "Changed who runs a match",
+      renameFixture: "Renamed a match",
+      withdrawRunner: "Withdrew a runner",
+      releasePrices: "Gave prices back to the model",
     } satisfies Record<AuditAction, string> as Record<string, string>,
   },
   accessLog: {

@@ -123,6 +123,7 @@ export const it: typeof strings = {
       correctScore: "Risultato esatto",
       halfFull: "Parziale / finale",
       outright: "Vincente",
+      winner: "Vincente dell’incontro",
     },
     top: (places) => `Nei primi ${places}`,
     firstHalf: (market) => `${market}, 1º tempo`,

@@ -111,7 +111,7 @@ export function cashOutOffer(state: BookState, bet: number, user: UserId, at: nu
     const status = statusUnder(game, fate, bets.outcome.get(bet));
     return { code: "bet_closed", betStatus: BET_STATUSES[status] as BetStatus };
   }
-  const gameStatus = statusAt(game, at);
+  const gameStatus = statusAt(state, game, at);
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   // A sale does not wait, so whoever sees a goal first could sell the losing side at its old price.
   if (delayOf(state, game, at) > 0) return { code: "no_cash_out" };

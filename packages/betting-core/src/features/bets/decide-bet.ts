@@ -29,7 +29,7 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   if (position < 0 || position >= game.staked.length) {
     return { code: "unknown_outcome", outcome: plainBetOf(state, bet).outcome };
   }
-  const gameStatus = statusAt(game, at);
+  const gameStatus = statusAt(state, game, at);
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   const { pricing } = game.text;
   const excludedUntil = exclusionOf(state, account, at);

@@ -4,16 +4,16 @@
 // The book would accept each hedge bet at the current odds. So a cash-out wins nothing that plain bets could not win.
 // Pricing by the bet's own odds would be unsafe: the bet shortens them, and could be sold at a profit at once.
 
+import { payoutOf } from "../../base/money.ts";
+import { mulDivCeil } from "../../base/numbers/mul-div.ts";
+import { BASIS_POINTS, type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+import type { PricingStrategy } from "../../pricing/strategy.ts";
+import type { BookState } from "../../state/book-state.ts";
 import { reachOf } from "../../state/payouts/margin.ts";
 import { oddsFor, positionsLeft, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
 import { keptOf } from "../../state/payouts/standing.ts";
-import { payoutOf } from "../../base/money.ts";
-import { mulDivCeil } from "../../base/numbers/mul-div.ts";
-import type { PricingStrategy } from "../../pricing/strategy.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { copyGame, type GameRecord, placesIn } from "../../state/tables/game-record.ts";
-import { BASIS_POINTS, type MinorUnits, type Odds, trusted } from "../../base/units.ts";
+import { copyGame, type GameRecord, isDecided, placesIn } from "../../state/tables/game-record.ts";
 
 /** Bets on all other outcomes that pay what the bet does. */
 export interface Hedge {
@@ -23,12 +23,13 @@ export interface Hedge {
   readonly stakes: readonly number[];
 }
 
-/** Undefined in a pool, with several places, if a hedge bet would be refused, or if the price would be 0. */
+/** Undefined in a pool, with several places, on a decided outcome, if a hedge bet would be refused, or if the price would be 0. */
 export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge | undefined {
   const { bets } = state;
   const strategy = strategyOf(game);
   if (strategy.pool || placesIn(game) > 1) return undefined;
   const own = bets.outcome.get(bet);
+  if (isDecided(game, own)) return undefined;
   const stake = bets.stake.get(bet);
   const payout = liabilityOf(state, game, bet);
   const reach = reachOf(state, game);

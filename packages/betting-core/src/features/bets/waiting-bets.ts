@@ -1,18 +1,19 @@
 // Bets in play wait some seconds, and a tick decides them by what holds then. So nobody gains by seeing a goal first.
 
-import type { Book } from "../../book.ts";
-import type { BookEvent } from "../../events.ts";
-import { statusAt } from "../games/stops.ts";
-import type { Applied, WaitingOutcome } from "../../outcomes.ts";
+import { PLACE_BET, RESULT } from "../../base/codes.ts";
 import { present } from "../../base/present.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { HOUR } from "../../state/requests/requests-table.ts";
+import { outcomeKey, trusted, type UnixMillis, type UserId } from "../../base/units.ts";
+import type { Book } from "../../book.ts";
+import type { BookEvent } from "../../events.ts";
+import type { Applied, WaitingOutcome } from "../../outcomes.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { PLACE_BET, RESULT } from "../../base/codes.ts";
+import { HOUR } from "../../state/requests/requests-table.ts";
+import { delayIn } from "../../state/tables/fixture-life.ts";
 import type { Desk, GameRecord } from "../../state/tables/game-record.ts";
 import type { WaitingRecord } from "../../state/tables/waiting-table.ts";
-import { outcomeKey, trusted, type UnixMillis, type UserId } from "../../base/units.ts";
 import type { WaitingBetView } from "../../views.ts";
+import { statusAt } from "../games/stops.ts";
 import { decideBet } from "./decide-bet.ts";
 import { commandOf, type NumberedBet, numberedOf } from "./numbered-bet.ts";
 import { AcceptedBet, placeBet } from "./place-bet.ts";
@@ -20,9 +21,9 @@ import { AcceptedBet, placeBet } from "./place-bet.ts";
 const DECIDED_PER_TICK_MAX = 256;
 
 /** How long a bet on the game must wait at that time, in milliseconds. */
-export function delayOf({ fixtures }: BookState, { desk }: GameRecord, at: number): number {
-  const fixture = desk === null ? undefined : fixtures.get(desk.fixture);
-  return fixture !== undefined && at >= fixture.startsAt ? fixture.delayMs : 0;
+export function delayOf({ fixtures, version }: BookState, game: GameRecord, at: number): number {
+  const fixture = fixtures.of(game);
+  return fixture === undefined ? 0 : delayIn(fixture, at, version);
 }
 
 /** Keeps a bet that has passed all tests. It holds no money and is in no sum. */
@@ -93,7 +94,7 @@ function decide(state: BookState, record: WaitingRecord): void {
 function stoppedSince(state: BookState, { gameId, index }: WaitingRecord): Rejection | undefined {
   const game = state.games.get(gameId) as GameRecord;
   const wasStopped = (game.desk as Desk).stoppedIndex > index;
-  return wasStopped ? { code: "betting_closed", gameStatus: statusAt(game, state.at) } : undefined;
+  return wasStopped ? { code: "betting_closed", gameStatus: statusAt(state, game, state.at) } : undefined;
 }
 
 function waitingView({ decideAt, gameId, position, stake, odds }: WaitingRecord): WaitingBetView {

@@ -75,7 +75,11 @@ export const gameLayout: Layout<Game> = twoParts<Game, Omit<Game, "marketType" |
     draw: drawOrNone,
   }),
   // The pricing comes again as it was asked, because its first place cannot say what was left out.
-  fieldsOf({ marketType: optional(oneOf(MARKET_TYPES)), line: optional(signed), pricing: pricingLayout }),
+  fieldsOf({
+    marketType: optional(oneOf(MARKET_TYPES, { since: 3, values: ["winner"] })),
+    line: optional(signed),
+    pricing: pricingLayout,
+  }),
   usesSecondPart,
 );
 

@@ -6,11 +6,12 @@ import type { GameId, UnixMillis } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { timesOf } from "../../state/tables/fixture-life.ts";
 import { type GameRecord, type GameText, NONE, STOP } from "../../state/tables/game-record.ts";
 import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import type { AuditFacts } from "../../views.ts";
 import { oddsChanged } from "./odds-changed.ts";
-import { hasPassed, reopenGame } from "./stops.ts";
+import { hasPassed, holdOn, reopenGame } from "./stops.ts";
 
 type Times = Pick<GameText, "startsAt" | "closesAt">;
 
@@ -19,7 +20,7 @@ export interface RescheduleGame extends Envelope {
   readonly type: "rescheduleGame";
   readonly gameId: GameId;
   readonly startsAt?: UnixMillis;
-  /** Default: the new `startsAt`, or none. */
+  /** Default: the new `startsAt`, or none. From version 3 on, a market without either gets the times of its fixture. */
   readonly closesAt?: UnixMillis;
   readonly reason: string;
 }
@@ -41,17 +42,22 @@ export const rescheduleGame: Declaration<RescheduleGame, GameChanged> = {
     const game = state.games.get(gameId);
     if (game === undefined) return { code: "game_not_found", gameId };
     if (game.result !== null) return { code: "wrong_status", gameStatus: game.status };
-    const closesAt = command.closesAt ?? command.startsAt ?? NONE;
-    if (hasPassed(closesAt, state.at)) {
+    const fixture = state.version < 3 ? undefined : state.fixtures.of(game);
+    const hasTimes = (command.startsAt ?? command.closesAt) !== undefined;
+    const times =
+      fixture === undefined || hasTimes
+        ? {
+            startsAt: command.startsAt ?? game.text.startsAt,
+            closesAt: command.closesAt ?? command.startsAt ?? NONE,
+          }
+        : timesOf(fixture, state.version);
+    if (hasPassed(times.closesAt, state.at)) {
       return invalid(command.closesAt === undefined ? "startsAt" : "closesAt", "has passed");
     }
+    if (holdOn(state, game)?.status === "closed") return { code: "wrong_status", gameStatus: "closed" };
     const before = auditOf(game);
-    const changed = moveGame(
-      state,
-      game,
-      { startsAt: command.startsAt ?? game.text.startsAt, closesAt },
-      STOP.hand,
-    );
+    const changed = moveGame(state, game, times, STOP.hand);
+    if (fixture?.model !== undefined) state.fixtures.awaitingModel.add(fixture.id);
     if (changed) {
       state.note(type, {
         actor,

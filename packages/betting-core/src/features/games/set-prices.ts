@@ -1,9 +1,9 @@
 // Sets the odds of a quoted game. Stakes and promises stay as they are, so no price can break the margin. O(outcomes).
 
-import { fieldsOf, gameId, listOf, number, optional } from "../../base/bytes/layout.ts";
+import { added, fieldsOf, flag, gameId, listOf, number, optional } from "../../base/bytes/layout.ts";
 import { invalid } from "../../base/rejected.ts";
-import type { Rejection } from "../../base/rejections.ts";
-import { type GameId, ODDS_SCALE } from "../../base/units.ts";
+import type { Rejection, RejectionOf } from "../../base/rejections.ts";
+import { type GameId, ODDS_SCALE, SYSTEM, type UserId } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { isArbitrage } from "../../markets/arbitrage.ts";
@@ -12,17 +12,19 @@ import { ARBITRAGE_MESSAGE, isQuotable } from "../../pricing/quoted.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { quote } from "../../state/odds-history/quote.ts";
 import { isWithdrawn } from "../../state/payouts/standing.ts";
+import { isStaleDue } from "../../state/tables/fixture-life.ts";
 import { type Desk, type GameRecord, NONE, setDesk, STOP } from "../../state/tables/game-record.ts";
 import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import type { AuditFacts } from "../../views.ts";
+import { catchUp, decidedIn, followFixture, type FromFeed, takenOver } from "./follow-fixture.ts";
 import { oddsChanged } from "./odds-changed.ts";
 import { reopenGame } from "./stops.ts";
 
 const VALID_MS_MIN = 1_000;
 const VALID_MS_MAX = 86_400_000;
 
-/** Sets the odds of a quoted game. */
-export interface SetPrices extends Envelope {
+/** Sets the odds of a quoted game. Prices of anybody but the system take a market out of its fixture's model. */
+export interface SetPrices extends Envelope, FromFeed {
   readonly type: "setPrices";
   readonly gameId: GameId;
   /** One for each outcome, 0 if it is not offered. */
@@ -42,6 +44,7 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
     odds: listOf(number),
     validMs: optional(number),
     ifPriceVersion: optional(number),
+    byKey: added(3, flag),
   }),
   keyLifetime: ({ validMs }) => (validMs === undefined ? "day" : "hour"),
   // A feed must not fill the memory, and each bet has its odds in its own leaf.
@@ -51,34 +54,14 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
   subjects: ({ gameId }) => [{ gameId }],
 
   decide(state, command) {
-    const { type, gameId, actor, validMs } = command;
+    const { gameId } = command;
     const game = state.games.get(gameId);
     if (game === undefined) return { code: "game_not_found", gameId };
-    const refusal = refusalOf(state, game, command);
+    const fixture = state.fixtures.of(game);
+    const refusal = takenOver(fixture, command) ?? refusalOf(state, game, command);
     if (refusal !== undefined) return refusal;
-
-    const odds = command.odds.map((each, position) => (isWithdrawn(game, position) ? 0 : each));
-    const before = game.text.virtual;
-    const changed = odds.some((each, position) => each !== before[position]);
-    const priceVersion = (game.desk as Desk).priceVersion + (changed ? 1 : 0);
-    // The game opens first, so that the event of the new odds has their caps.
-    reopenGame(state, game, STOP.clock);
-    const priced = state.games.amend(gameId, (record) => {
-      setDesk(record, { priceVersion, validUntil: validMs === undefined ? NONE : state.at + validMs });
-      if (!changed) return;
-      quote(state, record, odds);
-      record.version++;
-    });
-    if (changed) state.events.push(oddsChanged(state, priced));
-    if (changed && validMs === undefined) {
-      state.note(type, {
-        actor,
-        gameId,
-        before: auditOf(before, priceVersion - 1),
-        after: auditOf(odds, priceVersion),
-      });
-    }
-    return changed ? 1 : 0;
+    catchUp(state, fixture);
+    return applyPrices(state, command) ? 1 : 0;
   },
 
   answer: gameChanged,
@@ -89,12 +72,82 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
       : undefined,
 };
 
-function refusalOf(
+/** Gives a game prices that have passed all tests. @returns whether its odds changed */
+export function applyPrices(
+  state: BookState,
+  { gameId, actor, validMs, odds: asked }: Pick<SetPrices, "gameId" | "actor" | "validMs" | "odds">,
+): boolean {
+  const { games } = state;
+  const game = games.get(gameId) as GameRecord;
+  const desk = game.desk as Desk;
+  const odds = offeredOdds(state, game, asked);
+  const before = game.text.virtual;
+  const changed = odds.some((each, position) => each !== before[position]);
+  const priceVersion = desk.priceVersion + (changed ? 1 : 0);
+  const validUntil = validMs === undefined ? NONE : state.at + validMs;
+  const marks = marksAfter(state, game, actor);
+  // The game opens first, so that the event of the new odds has their caps.
+  if (game.status !== "open") {
+    reopenGame(
+      state,
+      games.amend(gameId, (record) => setDesk(record, { validUntil, ...marks })),
+      STOP.clock,
+    );
+  }
+  const isNews = changed || desk.stale === true || (desk.byModel === true && actor !== SYSTEM);
+  const priced = games.amend(gameId, (record) => {
+    setDesk(record, { priceVersion, validUntil, ...marks });
+    if (changed) quote(state, record, odds);
+    if (isNews) record.version++;
+  });
+  if (isNews) state.events.push(oddsChanged(state, priced));
+  // A market of a raised book learns of the half-time score with its first prices.
+  if (marks.decided !== undefined) followFixture(state, priced);
+  // The audit log has the model, from which its prices follow.
+  if (changed && validMs === undefined && (desk.byModel !== true || actor !== SYSTEM)) {
+    state.note("setPrices", {
+      actor,
+      gameId,
+      before: auditOf(before, priceVersion - 1),
+      after: auditOf(odds, priceVersion),
+    });
+  }
+  return changed;
+}
+
+/** The odds without those of withdrawn and decided outcomes. */
+export function offeredOdds(state: BookState, game: GameRecord, odds: readonly number[]): number[] {
+  const decided = decidedIn(state, game);
+  return odds.map((each, position) =>
+    isWithdrawn(game, position) || (decided & (1 << position)) !== 0 ? 0 : each,
+  );
+}
+
+/** What new prices change on the desk of a market. A game that never had these fields does not get them. */
+function marksAfter(state: BookState, game: GameRecord, actor: UserId): Partial<Desk> {
+  const { stale, byModel, decided = 0 } = game.desk as Desk;
+  const now = decidedIn(state, game);
+  return {
+    ...(stale === true && { stale: false }),
+    ...(byModel === true && { byModel: actor === SYSTEM, awaitsModel: false }),
+    ...(now !== decided && { decided: now }),
+  };
+}
+
+export function validityFault(validMs: number | undefined): RejectionOf<"invalid_request"> | undefined {
+  return validMs === undefined || isIntegerIn(validMs, VALID_MS_MIN, VALID_MS_MAX)
+    ? undefined
+    : invalid("validMs", `must be ${VALID_MS_MIN} to ${VALID_MS_MAX}`);
+}
+
+/** Why the game cannot have these odds, whatever its status. */
+export function oddsFault(
   state: BookState,
   game: GameRecord,
-  { odds, validMs, ifPriceVersion }: SetPrices,
+  odds: readonly number[],
+  validMs?: number,
 ): Rejection | undefined {
-  const { status, desk, text } = game;
+  const { desk, text } = game;
   const { strategy, tick } = text.pricing;
   if (desk === null || strategy !== "quoted") {
     return invalid("odds", `can be set in quoted games only; this one is priced by ${strategy}`);
@@ -102,16 +155,27 @@ function refusalOf(
   if (odds.length !== text.labels.length) {
     return invalid("odds", `must have ${text.labels.length} prices, one for each outcome`);
   }
-  if (validMs !== undefined && !isIntegerIn(validMs, VALID_MS_MIN, VALID_MS_MAX)) {
-    return invalid("validMs", `must be ${VALID_MS_MIN} to ${VALID_MS_MAX}`);
-  }
+  const wrong = validityFault(validMs);
+  if (wrong !== undefined) return wrong;
   const left = odds.filter((_, position) => !isWithdrawn(game, position));
   if (state.counters.refuseUnsafePricing && isArbitrage(left, desk.places))
     return invalid("odds", ARBITRAGE_MESSAGE);
-  if (!odds.every((each) => isQuotable(each, tick))) return { code: "invalid_odds", tick };
+  return odds.every((each) => isQuotable(each, tick)) ? undefined : { code: "invalid_odds", tick };
+}
+
+function refusalOf(state: BookState, game: GameRecord, command: SetPrices): Rejection | undefined {
+  const wrong = oddsFault(state, game, command.odds, command.validMs);
+  if (wrong !== undefined) return wrong;
+  const { status } = game;
   if (status !== "open" && status !== "suspended") return { code: "wrong_status", gameStatus: status };
-  const { priceVersion } = desk;
-  return (ifPriceVersion ?? priceVersion) === priceVersion
+  const desk = game.desk as Desk;
+  const fixture = state.fixtures.of(game);
+  // The tick that raises the version may still be on its way.
+  const priceVersion = desk.priceVersion + (isStaleDue(fixture, state.at) ? 1 : 0);
+  // A trader who confirms the model's odds, or ends the model, raises no version. The leader's prices may be on their way.
+  const isTooLate =
+    command.actor === SYSTEM && desk.byModel !== undefined && (!desk.byModel || fixture?.model === undefined);
+  return (command.ifPriceVersion ?? priceVersion) === priceVersion && !isTooLate
     ? undefined
     : { code: "prices_changed", priceVersion };
 }

@@ -1,14 +1,32 @@
 // Stops and opens games. A stop ends where it was made: a market remembers the strongest `STOP` since it was last open, and
 // only the same or a stronger side opens it.
 
-import { noteClosing } from "./note-closing.ts";
 import { present } from "../../base/present.ts";
-import type { BookState } from "../../state/book-state.ts";
-import { type GameRecord, NONE, setDesk, STOP } from "../../state/tables/game-record.ts";
 import { trusted } from "../../base/units.ts";
+import type { MarketKind } from "../../markets/market-kind.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { hasEndedFor, isSilent, isStaleDue } from "../../state/tables/fixture-life.ts";
+import {
+  type Desk,
+  type GameRecord,
+  isAllDecided,
+  NONE,
+  setDesk,
+  STOP,
+} from "../../state/tables/game-record.ts";
 import type { GameStatus } from "../../views.ts";
+import { noteClosing } from "./note-closing.ts";
 
 const EVENTS = { open: "gameResumed", suspended: "gameSuspended", closed: "gameClosed" } as const;
+
+export const OUT_OF_DATE = "Prices are out of date";
+
+/** What keeps a market from opening, whoever asks. */
+type Hold = { readonly status: "closed" | "suspended"; readonly reason?: string };
+
+const ENDED: Hold = { status: "closed" };
+const STALE: Hold = { status: "suspended", reason: OUT_OF_DATE };
+const DECIDED: Hold = { status: "suspended", reason: "The score has decided this market" };
 
 /** The statuses of a game without a result. */
 export type LiveStatus = keyof typeof EVENTS;
@@ -32,19 +50,63 @@ export function stopGame(
   return true;
 }
 
-/** Opens a game unless a stronger side stopped it. @returns whether it did */
+/**
+ * Lifts a stop, unless a stronger side made it. A market that its fixture holds back keeps a stop of the clock.
+ *
+ * @returns whether anything changed
+ */
 export function reopenGame(state: BookState, game: GameRecord, by: number): boolean {
   if (game.result !== null || game.status === "open" || (game.desk?.stop ?? STOP.hand) > by) return false;
-  moveStatus(state, game, "open", STOP.none);
+  const hold = holdOn(state, game);
+  if (hold === undefined) moveStatus(state, game, "open", STOP.none);
+  else if (hold.status === game.status && (hold.reason ?? null) === game.reason)
+    return lowerStop(state, game, by);
+  else moveStatus(state, game, hold.status, STOP.clock, hold.reason);
   return true;
 }
 
+/** Leaves a stopped market to the clock, unless a stronger side stopped it. @returns whether anything changed */
+export function lowerStop({ games }: BookState, { text, desk, result }: GameRecord, by: number): boolean {
+  if (result !== null || desk === null || desk.stop <= STOP.clock || desk.stop > by) return false;
+  games.amend(text.id, (record) => setDesk(record, { stop: STOP.clock }));
+  return true;
+}
+
+/** Shows another reason for a suspension. */
+export function replaceReason(
+  state: BookState,
+  game: GameRecord,
+  by: number,
+  reason: string | undefined,
+): void {
+  if (game.status === "suspended" && game.desk?.stop === by && game.reason !== (reason ?? null))
+    moveStatus(state, game, "suspended", by, reason);
+}
+
+/** From version 3 on, a market opens only if its fixture allows that. */
+export function holdOn(state: BookState, game: GameRecord): Hold | undefined {
+  const fixture = state.version < 3 ? undefined : state.fixtures.of(game);
+  if (fixture === undefined) return undefined;
+  if (hasEndedFor(fixture, game.desk?.kind as MarketKind)) return ENDED;
+  if (isAllDecided(game)) return DECIDED;
+  return isOutOfDate(state, game) ? STALE : undefined;
+}
+
+/** Whether a market needs new prices, or its fixture a new live score. */
+export function isOutOfDate({ fixtures, version, at }: BookState, game: GameRecord): boolean {
+  const fixture = version < 3 ? undefined : fixtures.of(game);
+  if (fixture === undefined) return false;
+  const { stale = false, validUntil } = game.desk as Desk;
+  return stale || hasPassed(validUntil, at) || isSilent(fixture, at) || isStaleDue(fixture, at);
+}
+
 /** The status for bets and cash-outs. The tick that stops a game may still be on its way; its time has passed all the same. */
-export function statusAt(game: GameRecord, at: number): GameStatus {
+export function statusAt({ fixtures }: BookState, game: GameRecord, at: number): GameStatus {
   const { status, desk } = game;
   if (status !== "open") return status;
   if (hasPassed(game.text.closesAt, at)) return "closed";
-  return desk !== null && hasPassed(desk.validUntil, at) ? "suspended" : status;
+  const isStale = desk !== null && (hasPassed(desk.validUntil, at) || isStaleDue(fixtures.of(game), at));
+  return isStale ? "suspended" : status;
 }
 
 export function hasPassed(deadline: number, at: number): boolean {

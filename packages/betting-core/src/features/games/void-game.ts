@@ -5,6 +5,7 @@ import { fieldsOf, optional, reason } from "../../base/bytes/layout.ts";
 import type { GameId } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
 import { keptOf, standingStakes } from "../../state/payouts/standing.ts";
 import { retireGame } from "../../state/settlements/game-settlement.ts";
 import { settleBets } from "../../state/settlements/settle-bets.ts";
@@ -42,17 +43,7 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
     if (game.status === "voided") return 0;
 
     const before = game.status;
-    const voided = state.games.change(gameId, (record) => {
-      record.status = "voided";
-      record.reason = null;
-      record.result = VOID;
-      if (record.closedAt < 0) record.closedAt = state.at;
-    });
-    state.events.push({ type: "gameVoided", gameId, version: voided.version, status: "voided" });
-    const refunded = standingStakes(voided);
-    settleBets(state, voided, null, VOID, refunded);
-    state.counters.house -= refunded;
-    retireGame(state, voided);
+    giveVoid(state, gameId);
     state.note(type, {
       actor: command.actor,
       gameId,
@@ -66,3 +57,18 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
 
   answer: gameChanged,
 };
+
+/** Returns all stakes of a game without a result. The caller writes the audit row, and sends `bookChanged`. */
+export function giveVoid(state: BookState, gameId: GameId): void {
+  const voided = state.games.change(gameId, (record) => {
+    record.status = "voided";
+    record.reason = null;
+    record.result = VOID;
+    if (record.closedAt < 0) record.closedAt = state.at;
+  });
+  state.events.push({ type: "gameVoided", gameId, version: voided.version, status: "voided" });
+  const refunded = standingStakes(voided);
+  settleBets(state, voided, null, VOID, refunded);
+  state.counters.house -= refunded;
+  retireGame(state, voided);
+}

@@ -85,7 +85,7 @@ function sourceOf(
     .filter((id) => !state.games.rests(id))
     .map((id) => state.games.get(id)!)
     .filter((game) => game.text.pricing.strategy === "quoted" && kindOf(game).period === undefined)
-    .filter((game) => statusAt(game, at) === "open" && !pricesOf(game).odds.includes(0));
+    .filter((game) => statusAt(state, game, at) === "open" && !pricesOf(game).odds.includes(0));
   const gapOf = (game: GameRecord): number => Math.abs(pricesOf(game).odds[0]! - pricesOf(game).odds[1]!);
   const result = usable.find((game) => kindOf(game).type === "1x2");
   const [total] = usable

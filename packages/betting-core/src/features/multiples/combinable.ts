@@ -1,8 +1,10 @@
 // Which legs may be combined. The odds of legs are multiplied, so their results must not depend on each other.
 
 import { lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
+import { sportOf } from "../../markets/sport.ts";
 import { isModelled } from "../../match-model/chances.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { isReported } from "../../state/tables/fixture-life.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 
@@ -76,8 +78,10 @@ export function hasOneWinner(game: GameRecord): boolean {
 }
 
 function whyNoBuilder(games: readonly GameRecord[], fixture: FixtureRecord, at: number): string | undefined {
-  if (fixture.participants.length !== 2) return "Several picks in one leg need a football match.";
-  if (at >= fixture.startsAt) return "Several picks in one leg need a match that has not begun.";
+  if (fixture.participants.length !== 2 || sportOf(fixture) !== "football")
+    return "Several picks in one leg need a football match.";
+  if (at >= fixture.startsAt || isReported(fixture))
+    return "Several picks in one leg need a match that has not begun.";
   if (new Set(games).size < games.length) return "The picks of a leg must be in different markets.";
   const unfit = games.find((game) => !winsOrLoses(kindOf(game)));
   return unfit && `A pick in game ${unfit.text.id} does not simply win or lose in regular time.`;

@@ -61,9 +61,9 @@ export class Offer {
       // An archived game has a result, and `apply` reads no file to tell which.
       if (this.#games[leg] === undefined) return { code: "betting_closed", gameStatus: "closed", leg };
       const stopped = this.#allOf(leg).find(
-        (game) => statusAt(game, this.#at) !== "open" || game.desk!.stoppedIndex > since,
+        (game) => statusAt(this.#state, game, this.#at) !== "open" || game.desk!.stoppedIndex > since,
       );
-      return stopped && { code: "betting_closed", gameStatus: statusAt(stopped, this.#at), leg };
+      return stopped && { code: "betting_closed", gameStatus: statusAt(this.#state, stopped, this.#at), leg };
     });
   }
 
@@ -146,7 +146,9 @@ export class Offer {
       return { code, tick: first && picks.length === 1 ? tickOf(first) : BUILDER_TICK, leg };
     if (code !== "betting_closed") return undefined;
     const statuses =
-      first === undefined ? ["closed" as const] : this.#allOf(leg).map((game) => statusAt(game, this.#at));
+      first === undefined
+        ? ["closed" as const]
+        : this.#allOf(leg).map((game) => statusAt(this.#state, game, this.#at));
     return { code, gameStatus: statuses.find((status) => status !== "open") ?? "open", leg };
   }
 

@@ -31,7 +31,7 @@ export function saleOf(
   const parts = gradedParts(state, multiple);
   const open = picksOf({ parts }).filter(({ grade }) => grade === undefined);
   for (const { game } of open) {
-    const gameStatus = statusAt(state.games.get(game)!, at);
+    const gameStatus = statusAt(state, state.games.get(game)!, at);
     if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   }
   const factors = parts.map((part) => part.map((leg) => factorOf(leg) ?? openFactorOf(state, leg, at)));

@@ -1,12 +1,12 @@
 // A game's odds and caps, which follow from its stakes.
 
+import { OUTCOMES_MAX } from "../../base/units.ts";
 import { strategyNamed } from "../../pricing/strategies.ts";
 import type { Market, PricingStrategy } from "../../pricing/strategy.ts";
 import type { BookState } from "../book-state.ts";
+import { type GameRecord, isDecided, type Prices } from "../tables/game-record.ts";
 import { limitOf, reachOf } from "./margin.ts";
 import { slackOn } from "./risk.ts";
-import type { GameRecord, Prices } from "../tables/game-record.ts";
-import { OUTCOMES_MAX } from "../../base/units.ts";
 import { isWithdrawn } from "./standing.ts";
 
 export function strategyOf(game: GameRecord): PricingStrategy {
@@ -31,20 +31,23 @@ function priced(game: GameRecord, strategy: PricingStrategy, reach: number): Pri
   for (let position = 0; position < caps.length; position++) caps[position] = slackOn(game, position, reach);
   if (game.withdrawn.length === 0) strategy.price(game, odds, caps, 0, odds.length);
   else priceRest(game, strategy, odds, caps);
+  for (let position = 0; position < caps.length; position++) {
+    if (isDecided(game, position)) odds[position] = caps[position] = 0;
+  }
   return { odds, caps };
 }
 
 const oneOdds: number[] = Array.from({ length: OUTCOMES_MAX }, () => 0);
 const oneCap: number[] = oneOdds.slice();
 
-/** Computes odds and cap of one outcome, without the cache. Both are 0 for a withdrawn outcome. */
+/** Computes odds and cap of one outcome, without the cache. Both are 0 for a withdrawn or decided outcome. */
 export function priceOf(
   game: GameRecord,
   strategy: PricingStrategy,
   position: number,
   reach: number = limitOf(game),
 ): { readonly odds: number; readonly cap: number } {
-  if (isWithdrawn(game, position)) return { odds: 0, cap: 0 };
+  if (isWithdrawn(game, position) || isDecided(game, position)) return { odds: 0, cap: 0 };
   const left = game.withdrawn.length === 0 ? undefined : positionsLeft(game);
   const place = left === undefined ? position : left.indexOf(position);
   oneCap[place] = slackOn(game, position, reach);

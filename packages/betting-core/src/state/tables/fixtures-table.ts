@@ -1,14 +1,20 @@
 // Fixtures: found by id, by the sender's `ref`, and in the order of their starts.
 
-import type { Facts } from "../../markets/facts.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
 import type { GameId, UnixMillis } from "../../base/units.ts";
+import type { Facts } from "../../markets/facts.ts";
+import type { Goal, LiveScore } from "../../markets/live-score.ts";
+import type { Sport } from "../../markets/sport.ts";
+import type { FixtureModel } from "../../match-model/fixture-model.ts";
 import type { FixtureState } from "../../views.ts";
 import { Deadlines } from "./deadlines.ts";
-import { NONE } from "./game-record.ts";
+import { type GameRecord, NONE } from "./game-record.ts";
 import { RecordTable, type TableDeclaration } from "./record-table.ts";
 
-/** Replaced as a whole, never changed in place. */
+/**
+ * A fact of a match is stored here once, and every market follows it. The record is replaced as a whole, never changed
+ * in place. Only books of version 3 have the optional fields.
+ */
 export interface FixtureRecord {
   readonly id: number;
   readonly ref: string;
@@ -20,6 +26,43 @@ export interface FixtureRecord {
   readonly delayMs: number;
   readonly facts: Facts | null;
   readonly gameIds: readonly GameId[];
+  readonly sport?: Sport;
+  /** The card number of each participant. */
+  readonly numbers?: readonly number[];
+  /** Up to two colours for each participant, such as `#ef0107`. */
+  readonly colours?: readonly (readonly string[])[];
+  /** When its markets in play close. */
+  readonly closesAt?: UnixMillis;
+  readonly live?: LiveRecord;
+  readonly goals?: readonly Goal[];
+  /** A person has taken the match away from the feeds. */
+  readonly control?: "hand";
+  readonly suspension?: { readonly reason?: string };
+  /** The non-runners, oldest withdrawal first. */
+  readonly withdrawn?: readonly NonRunner[];
+  readonly model?: FixtureModel;
+  /** When its prices go out of date, unless a command comes first. A time that has passed waits for its tick. */
+  readonly staleAt?: number;
+  /** The clock has abandoned it after a postponement, so a new start under its `ref` makes a new fixture. */
+  readonly lapsed?: true;
+}
+
+/** A live score with its times. */
+export interface LiveRecord extends LiveScore {
+  /** When the match was first reported in this state. */
+  readonly at: UnixMillis;
+  /** From then on no market opens before the next live score. */
+  readonly validUntil?: number;
+  /** When the score last changed. */
+  readonly scoredAt?: number;
+}
+
+/** A participant that was withdrawn. */
+export interface NonRunner {
+  /** Its position, from 1. */
+  readonly participant: number;
+  /** The percent taken off the winnings of earlier bets; absent for 0. */
+  readonly deduction?: number;
 }
 
 export const FIXTURES: TableDeclaration = { tag: 27, section: 10, digestPart: "games" };
@@ -27,6 +70,18 @@ export const FIXTURES: TableDeclaration = { tag: 27, section: 10, digestPart: "g
 /** How long after its start the bets on a postponed fixture stand. */
 const POSTPONED_MS = 48 * 3_600_000;
 const RECENT = 256;
+
+/**
+ * A copy with these fields, in which `undefined` removes a field. The digest has the record as JSON, and a field that
+ * stayed as `undefined` would keep a place that it loses in a snapshot.
+ */
+export function amended(
+  fixture: FixtureRecord,
+  fields: { readonly [Name in keyof FixtureRecord]?: FixtureRecord[Name] | undefined },
+): FixtureRecord {
+  const entries = Object.entries({ ...fixture, ...fields }).filter(([, value]) => value !== undefined);
+  return Object.fromEntries(entries) as unknown as FixtureRecord;
+}
 
 export function fixtureStateOf({ facts }: FixtureRecord): FixtureState {
   return facts?.state ?? "scheduled";
@@ -42,12 +97,24 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
     const { facts, startsAt } = this.get(id) as FixtureRecord;
     return facts?.state === "postponed" ? startsAt + POSTPONED_MS : NONE;
   });
+  /** When the prices of fixtures go out of date. */
+  readonly outdating: Deadlines = new Deadlines((id) => this.get(id)?.staleAt ?? NONE);
+  /** Fixtures with a model and a live score. This set and the next only tell the leader where to look. */
+  readonly modelledInPlay = new Set<number>();
+  /** Fixtures with a model that have changed since the leader last found all their markets priced. */
+  readonly awaitingModel = new Set<number>();
+  /** A `ref` names its newest fixture. */
   readonly #byRef = new Map<string, number>();
   /** Ids, sorted by start and then by id. */
   readonly #byStart: number[] = [];
 
   find(ref: string): FixtureRecord | undefined {
     return this.get(this.#byRef.get(ref) ?? 0);
+  }
+
+  /** The fixture of a market. */
+  of({ desk }: GameRecord): FixtureRecord | undefined {
+    return desk === null || desk.fixture === 0 ? undefined : this.get(desk.fixture);
   }
 
   override restore(id: number, fixture: FixtureRecord): void {
@@ -57,8 +124,12 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
       this.#byStart.splice(this.#placeOf(fixture.startsAt, id), 0, id);
     }
     super.restore(id, fixture);
-    this.#byRef.set(fixture.ref, id);
+    this.#byRef.set(fixture.ref, Math.max(id, this.#byRef.get(fixture.ref) ?? 0));
     this.abandoning.watch(id);
+    this.outdating.watch(id);
+    const isModelled = fixture.model !== undefined && !isOver(fixture);
+    keepIf(isModelled, this.awaitingModel, id);
+    keepIf(isModelled && (fixture.live?.phase ?? "ended") !== "ended", this.modelledInPlay, id);
   }
 
   /** The first fixture that starts later, or at that time with at least that id. */
@@ -76,4 +147,9 @@ export class FixturesTable extends RecordTable<FixtureRecord> {
     const from = length > RECENT && isBefore(length - RECENT) ? length - RECENT : 0;
     return from + countWhile(length - from, (place) => isBefore(from + place));
   }
+}
+
+function keepIf(belongs: boolean, ids: Set<number>, id: number): void {
+  if (belongs) ids.add(id);
+  else ids.delete(id);
 }

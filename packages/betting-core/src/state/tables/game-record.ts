@@ -66,6 +66,14 @@ export interface Desk {
   readonly priceVersion: number;
   /** When its prices run out, or `NONE`. */
   readonly validUntil: number;
+  /** Its prices are from before a goal or a like event. Only markets of version 3 have this field and the next three. */
+  readonly stale?: boolean;
+  /** The outcomes that the score has decided, as a set of bits. */
+  readonly decided?: number;
+  /** The fixture's model prices it. */
+  readonly byModel?: boolean;
+  /** The model has not priced it since its prices went out of date. */
+  readonly awaitsModel?: boolean;
 }
 
 /** The history of a quoted game's odds. Replaced as a whole. */
@@ -124,6 +132,15 @@ export interface GameRecord {
 
 export function placesIn({ desk }: GameRecord): number {
   return desk === null ? 1 : desk.places;
+}
+
+/** Whether the score says that the outcome can no longer lose, or no longer win. */
+export function isDecided({ desk }: GameRecord, position: number): boolean {
+  return desk !== null && ((desk.decided ?? 0) & (1 << position)) !== 0;
+}
+
+export function isAllDecided({ desk, staked }: GameRecord): boolean {
+  return desk?.decided === 2 ** staked.length - 1;
 }
 
 /** Changes some fields of the desk, if the game has one. */
@@ -252,6 +269,10 @@ export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Des
       .word(kind.line ?? 0)
       .text(kind.period ?? "");
   if (quotes !== null) hasher.word(quotes.points.length).integer(quotes.changes).integer(quotes.index);
+  const { stale = false, byModel = false, awaitsModel = false, decided = 0 } = desk;
+  const flags = Number(stale) | (Number(byModel) << 1) | (Number(awaitsModel) << 2);
+  // These count only when set, so that other games keep their old digests.
+  if (flags !== 0 || decided !== 0) hasher.word(flags).word(decided);
   return hasher.finish();
 }
 

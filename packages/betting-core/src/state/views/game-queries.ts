@@ -21,7 +21,7 @@ import { positionsLeft, pricesNow, strategyOf } from "../payouts/market-prices.t
 import { liabilityIf } from "../payouts/payout-rule.ts";
 import { slackOn, worstCaseOf } from "../payouts/risk.ts";
 import { previewHashOf, settlementOf } from "../settlements/game-settlement.ts";
-import { type Desk, type GameRecord, NONE, placesIn } from "../tables/game-record.ts";
+import { type Desk, type GameRecord, isDecided, NONE, placesIn } from "../tables/game-record.ts";
 import { pageOf } from "./paging.ts";
 
 export function gameView(state: BookState, game: GameRecord): GameView {
@@ -41,6 +41,7 @@ export function gameView(state: BookState, game: GameRecord): GameView {
         cap: trusted<MinorUnits>(open ? (caps[position] as number) : 0),
         staked: trusted<MinorUnits>(game.staked[position] as number),
       };
+      if (game.result === null && isDecided(game, position)) return { ...outcome, decided: true };
       const withdrawal = game.withdrawn.find((each) => each.outcome === position);
       return withdrawal === undefined
         ? outcome
@@ -57,6 +58,15 @@ export function gameView(state: BookState, game: GameRecord): GameView {
     ...(game.closedAt === NONE ? {} : { closedAt: trusted<UnixMillis>(game.closedAt) }),
     ...(game.settledAt === NONE ? {} : { settledAt: trusted<UnixMillis>(game.settledAt) }),
     ...(game.desk === null ? {} : deskView(game.desk)),
+    ...(game.desk !== null && marksView(state, game, game.desk)),
+  };
+}
+
+function marksView({ fixtures }: BookState, game: GameRecord, desk: Desk): Partial<GameView> {
+  const isRunning = game.status === "open" || game.status === "suspended";
+  return {
+    ...(fixtures.of(game)?.model !== undefined && { pricedBy: desk.byModel === true ? "model" : "hand" }),
+    ...(desk.stale === true && isRunning && { pricesOutOfDate: true }),
   };
 }
 

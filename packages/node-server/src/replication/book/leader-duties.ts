@@ -1,4 +1,5 @@
-// The leader's own commands: it opens the book once, and logs a tick whenever something is due.
+// The leader's own commands: it opens the book once, logs a tick whenever something is due, and sends the prices of
+// the fixtures' models.
 import { randomBytes } from "node:crypto";
 import {
   type Book,
@@ -17,6 +18,8 @@ const TICK_MS = 200;
 const NEXT_TICK_MS = 20;
 /** A tick that is not committed in this time is tried again. */
 const COMMIT_WAIT_MS = 4_000;
+/** Fixtures that the model prices in one turn. Each keeps requests waiting for about two milliseconds. */
+const PRICED_PER_TURN = 4;
 
 export interface Duties {
   readonly log: ReplicatedLog;
@@ -38,15 +41,24 @@ export interface Duties {
  *
  * @returns whether a command was logged
  */
-export async function performDuties({
-  log,
-  book,
-  logVersion,
-  bankroll,
-  fund = 0,
-  rules,
-  onDelay,
-}: Duties): Promise<boolean> {
+export async function performDuties(duties: Duties): Promise<boolean> {
+  const hasTicked = await tick(duties);
+  return (await sendModelPrices(duties)) || hasTicked;
+}
+
+/** The commands share one write to disk. The book refuses those that a goal or a trader has overtaken. */
+async function sendModelPrices({ log, book, onDelay }: Duties): Promise<boolean> {
+  if (log.status().role !== "leader") return false;
+  const commands = book().modelPrices(unixMillis(Math.floor(log.now())), PRICED_PER_TURN);
+  const ends = await Promise.allSettled(commands.map((command) => log.submit(command, COMMIT_WAIT_MS)));
+  const failed = ends.find((end) => end.status === "rejected");
+  if (failed === undefined) return commands.length > 0;
+  if (!(failed.reason instanceof LogError)) throw failed.reason;
+  onDelay(failed.reason);
+  return false;
+}
+
+async function tick({ log, book, logVersion, bankroll, fund = 0, rules, onDelay }: Duties): Promise<boolean> {
   if (log.status().role !== "leader") return false;
   const isNew = book().index === 0;
   const version = isNew ? BOOK_VERSIONS.max : book().version;

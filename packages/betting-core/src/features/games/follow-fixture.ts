@@ -1,0 +1,115 @@
+// From version 3 on, every market follows its fixture: the score takes outcomes off the offer, and ends or suspends
+// betting. Each command that changes a fixture stores it through here.
+
+import type { Rejection } from "../../base/rejections.ts";
+import { decidedOutcomes } from "../../markets/decided-outcomes.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { hasBegun, isStaleDue, standingOf } from "../../state/tables/fixture-life.ts";
+import { amended, type FixtureRecord, isOver } from "../../state/tables/fixtures-table.ts";
+import { type Desk, type GameRecord, NONE, setDesk, STOP } from "../../state/tables/game-record.ts";
+import { oddsChanged } from "./odds-changed.ts";
+import { hasPassed, holdOn, reopenGame, stopGame } from "./stops.ts";
+
+/** A command that a feed may send. */
+export interface FromFeed {
+  /** The key of a program has sent it. A fixture that a person has taken over refuses it. */
+  readonly byKey?: boolean;
+}
+
+export function takenOver(fixture: FixtureRecord | undefined, { byKey }: FromFeed): Rejection | undefined {
+  return byKey === true && fixture?.control === "hand" ? { code: "taken_over" } : undefined;
+}
+
+/**
+ * Stores the fixture, and lets the markets that it had follow. The caller sends `fixtureChanged`.
+ *
+ * @param outdates whether the prices of a market go out of date
+ */
+export function storeFixture(
+  state: BookState,
+  next: FixtureRecord,
+  outdates: (game: GameRecord) => boolean = () => false,
+): void {
+  const { fixtures, games, at, version } = state;
+  if (version < 3) return fixtures.put(next.id, next);
+  const old = fixtures.get(next.id);
+  const starts = old?.model !== undefined && !hasBegun(old, at, version) && hasBegun(next, at, version);
+  const isAllStale = starts || isStaleDue(old, at);
+  fixtures.put(next.id, amended(next, { staleAt: staleAtOf(state, next) }));
+  for (const id of old?.gameIds ?? []) {
+    const game = games.get(id) as GameRecord;
+    followFixture(state, game, isAllStale || outdates(game));
+  }
+}
+
+/** Does what the tick would do, if the fixture's prices have gone out of date. @returns how many markets that stops */
+export function catchUp(state: BookState, fixture: FixtureRecord | undefined): number {
+  if (fixture === undefined || !isStaleDue(fixture, state.at)) return 0;
+  storeFixture(state, fixture);
+  if (fixture.live !== undefined) state.events.push({ type: "fixtureChanged", fixtureId: fixture.id });
+  return fixture.gameIds.length;
+}
+
+/** Brings one market in line with its fixture. It lifts no stop but that of the clock. */
+export function followFixture(state: BookState, market: GameRecord, isOutdated = false): void {
+  const { games } = state;
+  const { id } = market.text;
+  const fixture = state.fixtures.of(market);
+  if (state.version < 3 || fixture === undefined || market.result !== null) return;
+  const desk = market.desk as Desk;
+  const decided = decidedIn(state, market);
+  const isRepriced = isOutdated || decided !== (desk.decided ?? 0);
+  if (isRepriced) games.amend(id, (game) => setDesk(game, { decided, ...(isOutdated && outdated(desk)) }));
+  followStatus(state, fixture, games.get(id) as GameRecord);
+  if (isRepriced)
+    state.events.push(
+      oddsChanged(
+        state,
+        games.change(id, () => undefined),
+      ),
+    );
+}
+
+/** The outcomes of a market that its fixture's score decides, as a set of bits. */
+export function decidedIn({ fixtures, version }: BookState, game: GameRecord): number {
+  const fixture = version < 3 ? undefined : fixtures.of(game);
+  const standing = fixture && standingOf(fixture);
+  const kind = game.desk?.kind ?? undefined;
+  return standing === undefined || kind === undefined
+    ? 0
+    : decidedOutcomes(kind, standing, game.staked.length);
+}
+
+/** Declares the prices of a market current again. The model still replaces its own. */
+export function keepPrices(state: BookState, { text, desk }: GameRecord): GameRecord {
+  const isExpired = hasPassed((desk as Desk).validUntil, state.at);
+  const game = state.games.change(text.id, (record) =>
+    setDesk(record, { stale: false, ...(isExpired && { validUntil: NONE }) }),
+  );
+  state.events.push(oddsChanged(state, game));
+  return game;
+}
+
+/** The higher `priceVersion` refuses prices that were made before this moment and arrive after it. */
+function outdated({ priceVersion, byModel = false }: Desk): Partial<Desk> {
+  return { stale: true, awaitsModel: byModel, priceVersion: priceVersion === 0 ? 0 : priceVersion + 1 };
+}
+
+function followStatus(state: BookState, { facts }: FixtureRecord, game: GameRecord): void {
+  const hold = holdOn(state, game);
+  if (hold?.status === "closed" || hasPassed(game.text.closesAt, state.at)) {
+    stopGame(state, game, "closed", STOP.clock);
+  } else if (game.status === "open") {
+    if (hold !== undefined) stopGame(state, game, "suspended", STOP.clock, hold.reason);
+  } else if (game.status === "suspended" || facts?.state !== "postponed") {
+    reopenGame(state, game, STOP.clock);
+  }
+}
+
+/** Prices go out of date when the live score runs out. With a model, they also do at the start. */
+function staleAtOf({ at, version }: BookState, fixture: FixtureRecord): number | undefined {
+  const { live, model, startsAt } = fixture;
+  if (isOver(fixture)) return undefined;
+  if (live?.validUntil !== undefined) return at < live.validUntil ? live.validUntil : undefined;
+  return model === undefined || hasBegun(fixture, at, version) ? undefined : startsAt;
+}

@@ -1,0 +1,158 @@
+// Takes an outcome out of one game, such as a runner that does not start. Bets on it are void. Their stakes covered
+// payouts on other outcomes, so the margin is tested again. O(outcomes); a deduction reads each bet of the game.
+
+import { type Layout, number, optional } from "../../base/bytes/layout.ts";
+import { present } from "../../base/present.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { type GameId, outcomeKey, trusted, type UserId } from "../../base/units.ts";
+import { DEDUCTION_MAX, isDeduction } from "../../markets/deduction.ts";
+import type { Grade } from "../../markets/grade.ts";
+import { safeMarginOf } from "../../pricing/sure-win.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { quote } from "../../state/odds-history/quote.ts";
+import { takeOutcomeOut } from "../../state/payouts/change-sums.ts";
+import { reachOf } from "../../state/payouts/margin.ts";
+import { positionsLeft } from "../../state/payouts/market-prices.ts";
+import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
+import { standingOn } from "../../state/payouts/standing.ts";
+import { sumPayouts } from "../../state/payouts/sum-payouts.ts";
+import { settleBets } from "../../state/settlements/settle-bets.ts";
+import {
+  copyGame,
+  type GameRecord,
+  placesIn,
+  STOP,
+  type Withdrawal,
+} from "../../state/tables/game-record.ts";
+import { oddsChanged } from "./odds-changed.ts";
+import { overridden } from "./overridden.ts";
+import { stopGame } from "./stops.ts";
+
+/** What an admin says about a withdrawal. */
+export interface WithdrawalRequest {
+  readonly reason: string;
+  /** Proceeds even if a game may then cost the house more than its margin. */
+  readonly force?: boolean;
+  /** Percent taken off the winnings of earlier bets: a multiple of 5 up to 90, or by the odds of the outcome. */
+  readonly deduction?: number | "rule4";
+}
+
+export interface WithdrawalPlan {
+  readonly withdrawal: Withdrawal;
+  /** A copy of the game as the withdrawal would leave it. */
+  readonly after: GameRecord;
+  /**
+   * By how much the game could then lose more than it may. In a book that refuses unsafe pricing, also by how much the
+   * margin would be too wide for the outcomes that are left.
+   */
+  readonly excess: number;
+  readonly beyondMargin: number;
+}
+
+/** A percent is written as a number, and `rule4` as no number. */
+export const deductionLayout: Layout<number | "rule4"> = {
+  write: (to, value) => optional(number).write(to, value === "rule4" ? undefined : value),
+  read: (from) => optional(number).read(from) ?? "rule4",
+};
+
+/** Whether a withdrawal would leave nothing to bet on. Of markets, only an outright can go on without a participant. */
+export function hasTooFew(game: GameRecord): boolean {
+  return (
+    (game.desk?.kind?.type ?? "outright") !== "outright" || positionsLeft(game).length <= placesIn(game) + 1
+  );
+}
+
+export function takesDeductions({ text }: GameRecord): boolean {
+  return ["quoted", "ratio/pre", "ratio/post"].includes(text.pricing.strategy);
+}
+
+export function deductionFault(percent: number): Rejection | undefined {
+  return isDeduction(percent)
+    ? undefined
+    : invalid("deduction", `must be a multiple of 5 up to ${DEDUCTION_MAX}, or "rule4"`);
+}
+
+/**
+ * @param deduction in percent
+ * @param spent     house money that the margins of other games take first
+ */
+export function planWithdrawal(
+  state: BookState,
+  game: GameRecord,
+  outcome: number,
+  deduction: number,
+  spent = 0,
+): WithdrawalPlan {
+  const { index, at, counters } = state;
+  const reach = reachOf(state, game, spent);
+  const withdrawal = { outcome, index, at, forced: false, ...(deduction === 0 ? {} : { deduction }) };
+  const after = copyGame(game, game.generation);
+  takeOutcomeOut(after, withdrawal);
+  if (deduction > 0) sumLiabilities(state, after);
+  const tooWide = counters.refuseUnsafePricing ? tooWideFor(after) - tooWideFor(game) : 0;
+  const excess = Math.max(tooWide, excessOf(game, after, Math.min(reach, bearableLossOf(state, game))));
+  return { withdrawal, after, excess, beyondMargin: excessOf(game, after, reach) };
+}
+
+/** Carries the plan out, and writes the game's audit row. The caller sends `bookChanged`. */
+export function withdrawFrom(
+  state: BookState,
+  game: GameRecord,
+  plan: WithdrawalPlan,
+  { actor, reason }: WithdrawalRequest & { readonly actor: UserId },
+): void {
+  const { withdrawal, excess, beyondMargin } = plan;
+  const { outcome } = withdrawal;
+  const bets = game.betCounts[outcome] as number;
+  const refunded = standingOn(game, outcome);
+  const changed = dropOutcome(state, game, plan);
+  // The other prices of a quoted game are too long now.
+  if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, reason);
+  if (bets > 0) settleBets(state, changed, null, { type: "withdrawn", outcome }, refunded);
+  state.note("withdrawOutcome", {
+    actor,
+    gameId: trusted(game.text.id),
+    reason,
+    before: { outcome: outcomeKey(outcome), status: "offered", bets },
+    after: {
+      outcome: outcomeKey(outcome),
+      status: "withdrawn",
+      refunded,
+      ...present("deduction", withdrawal.deduction),
+      ...overridden(excess, beyondMargin),
+    },
+  });
+}
+
+/** Takes the outcome and its stakes out of the game's sums. */
+export function dropOutcome(state: BookState, game: GameRecord, plan: WithdrawalPlan): GameRecord {
+  const { withdrawal, after, beyondMargin } = plan;
+  const { outcome } = withdrawal;
+  const gameId = trusted<GameId>(game.text.id);
+  state.counters.escrow -= standingOn(game, outcome);
+  const changed = state.games.change(gameId, (record) => {
+    takeOutcomeOut(record, { ...withdrawal, forced: beyondMargin > 0 });
+    record.liabilities = after.liabilities;
+    if (record.quotes !== null) quote(state, record, record.text.virtual.with(outcome, 0));
+  });
+  state.exposeGame(changed);
+  state.events.push(
+    { type: "outcomeWithdrawn", gameId, version: changed.version, outcome: outcomeKey(outcome) },
+    oddsChanged(state, changed),
+  );
+  return changed;
+}
+
+/** Each payout is rounded by itself, so the sums after a deduction come from the bets. */
+function sumLiabilities(state: BookState, game: GameRecord): void {
+  const allWon = game.staked.map((): Grade => "won");
+  game.liabilities = sumPayouts(state, game, allWon).map((sum) => sum + (game.cashedOut?.promised ?? 0));
+}
+
+/** How much of the game's margin would let bettors win for sure on the outcomes that are left. */
+function tooWideFor(game: GameRecord): number {
+  const { text } = game;
+  const opening = positionsLeft(game).map((position) => text.virtual[position] as number);
+  return Math.max(0, text.pricing.margin - safeMarginOf(text.pricing, opening));
+}

@@ -1,0 +1,23 @@
+// The sports that a fixture can have.
+
+/** All sports. Commands store a sport by its position: append, never reorder. */
+export const SPORTS = [
+  "football",
+  "basketball",
+  "americanFootball",
+  "iceHockey",
+  "tennis",
+  "racing",
+  "other",
+] as const;
+
+/** The sport of a fixture. */
+export type Sport = (typeof SPORTS)[number];
+
+/** Without a named sport, a fixture of two sides is a football match. */
+export function sportOf(fixture: {
+  readonly sport?: Sport;
+  readonly participants: readonly string[];
+}): Sport {
+  return fixture.sport ?? (fixture.participants.length === 2 ? "football" : "other");
+}

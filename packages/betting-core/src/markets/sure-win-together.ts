@@ -1,0 +1,141 @@
+// Whether bets on several markets of a match can win together at every score. For reads only: it uses fractions.
+//
+// Give each possible ending a price, such that no outcome returns more than its stake at these prices. If the prices
+// can sum to 1, they are chances under which no bet gains, so no set of bets wins at every ending. Otherwise such a set
+// exists, by the duality of linear programs.
+
+import { ODDS_SCALE } from "../base/units.ts";
+import type { Standing } from "./decided-outcomes.ts";
+import { type Facts, isAbove, type Score } from "./facts.ts";
+import { gradeMarket } from "./grade-market.ts";
+import { paidFor } from "./grade.ts";
+import { lineOf, type MarketKind, QUARTERS } from "./market-kind.ts";
+
+/** A market with its odds in ten-thousandths; 0 is not offered. */
+export interface Offer {
+  readonly kind: MarketKind;
+  readonly odds: readonly number[];
+}
+
+/** Every score is tried up to so many more goals a side. Beyond that, only those near a line are. */
+const GOALS_TRIED = 7;
+/** Outcomes times endings. A standard set of markets has about a hundredth of this. */
+const CELLS_MAX = 2_000_000;
+const PIVOTS_MAX = 1_000;
+const EPSILON = 1e-9;
+/** Half of this stake, and of its payout, is a whole number. */
+const STAKE = 2 * ODDS_SCALE;
+
+/** It compares the markets that one score grades: regular time with its first half, overtime, and sets. */
+export function allowsSureWin(offers: readonly Offer[], standing: Standing = { score: [0, 0] }): boolean {
+  const graded = offers.filter(({ kind }) => kind.type !== "outright" && kind.type !== "winner");
+  const of = (period: MarketKind["period"]): Offer[] =>
+    graded
+      .filter(({ kind }) => kind.period === period)
+      .map(({ kind: { type, line = 0 }, odds }) => ({ kind: { type, line }, odds }));
+  const regular = graded.filter(({ kind }) => (kind.period ?? "firstHalf") === "firstHalf");
+  return (
+    winsAtEveryEnding(regular, standing) ||
+    winsAtEveryEnding(of("withOvertime"), standing) ||
+    winsAtEveryEnding(of("sets"), { score: [0, 0] })
+  );
+}
+
+function winsAtEveryEnding(offers: readonly Offer[], standing: Standing): boolean {
+  if (offers.length < 2) return false;
+  const endings = endingsOf(offers, standing);
+  const outcomes = offers.reduce((sum, { odds }) => sum + odds.length, 0);
+  if (outcomes * endings.length > CELLS_MAX) return false;
+  const returns = offers.flatMap(({ kind, odds }) => {
+    const grades = endings.map((ending) => gradeMarket(kind, ending, odds.length) ?? []);
+    return odds.flatMap((price, position) =>
+      price === 0 ? [] : [grades.map((each) => paidFor(each[position] ?? "void", STAKE, 2 * price) / STAKE)],
+    );
+  });
+  return returns.length > 0 && !pricesReachOne(returns, endings.length);
+}
+
+/** One ending for each way in which the markets can be graded. */
+function endingsOf(offers: readonly Offer[], { score: floor, halfTime: known }: Standing): Facts[] {
+  const ofHalf = offers.filter(({ kind }) => kind.period !== undefined || kind.type === "halfFull");
+  const ofMatch = offers.filter(({ kind }) => kind.period === undefined);
+  const finals = scoresWithGrades(ofMatch, scoresNear(offers, floor));
+  const halves = scoresWithGrades(
+    ofHalf,
+    known !== undefined || ofHalf.length === 0 ? [known ?? floor] : scoresNear(ofHalf, floor),
+  );
+  const endings = new Map<number, Facts>();
+  for (const [score, ofFinal] of finals) {
+    for (const [halfTime, ofFirst] of halves) {
+      const key = ofFinal * halves.length + ofFirst;
+      if (!endings.has(key) && !isAbove(halfTime, score))
+        endings.set(key, { state: "final", score, halfTime });
+    }
+  }
+  return [...endings.values()];
+}
+
+/** Scores that give these markets the same grades get the same number. */
+function scoresWithGrades(offers: readonly Offer[], scores: readonly Score[]): [Score, number][] {
+  const numbers = new Map<string, number>();
+  return scores.map((score) => {
+    const facts: Facts = { state: "final", score, halfTime: score };
+    const grades = offers.map(({ kind, odds }) => gradeMarket(kind, facts, odds.length)).join();
+    if (!numbers.has(grades)) numbers.set(grades, numbers.size);
+    return [score, numbers.get(grades) as number];
+  });
+}
+
+function scoresNear(offers: readonly Offer[], floor: Score): Score[] {
+  const scores = Array.from({ length: GOALS_TRIED ** 2 }, (_, at): Score => {
+    return [floor[0] + Math.floor(at / GOALS_TRIED), floor[1] + (at % GOALS_TRIED)];
+  });
+  const linesOf = (...types: string[]): number[] =>
+    offers.filter(({ kind }) => types.includes(kind.type)).map(({ kind }) => lineOf(kind) / QUARTERS);
+  const around = (lines: readonly number[]): Set<number> =>
+    new Set(lines.flatMap((line) => [-1, 0, 1, 2].map((step) => Math.floor(line) + step)));
+  const leads = [0, ...linesOf("handicap", "europeanHandicap").map((line) => -line)];
+  const totals = linesOf("total");
+  const many = Math.max(...totals, ...leads.map(Math.abs)) + 2 * (floor[0] + floor[1] + GOALS_TRIED);
+  for (const total of around([...totals, many])) {
+    for (const lead of [...around(leads), total - 2 * floor[1], 2 * floor[0] - total]) {
+      const score: Score = [(total + lead) / 2, (total - lead) / 2];
+      const isNew = Math.max(score[0] - floor[0], score[1] - floor[1]) >= GOALS_TRIED;
+      if (isNew && Number.isInteger(score[0]) && !isAbove(floor, score)) scores.push(score);
+    }
+  }
+  return scores;
+}
+
+/** The simplex method raises the sum of the prices, while each row of `returns` times the prices stays at most 1. */
+function pricesReachOne(returns: readonly (readonly number[])[], endings: number): boolean {
+  // The last column has what is left of each bound. In `gains` it has the negative sum.
+  const rows = returns.map((row) => Float64Array.from([...row, 1]));
+  const gains = new Float64Array(endings + 1).fill(1, 0, endings);
+  for (let pivots = 0; pivots < PIVOTS_MAX && -gains[endings]! < 1 - EPSILON; pivots++) {
+    let column = 0;
+    for (let other = 1; other < endings; other++) if (gains[other]! > gains[column]!) column = other;
+    if (gains[column]! <= EPSILON) return false;
+    const roomIn = (row: Float64Array): number => row[endings]! / row[column]!;
+    let tightest: Float64Array | undefined;
+    for (const row of rows) {
+      if (row[column]! > EPSILON && (tightest === undefined || roomIn(row) < roomIn(tightest)))
+        tightest = row;
+    }
+    if (tightest === undefined) return true;
+    pivot([...rows, gains], tightest, column);
+  }
+  return true;
+}
+
+function pivot(rows: readonly Float64Array[], chosen: Float64Array, column: number): void {
+  const divisor = chosen[column]!;
+  chosen[column] = 1;
+  for (let at = 0; at < chosen.length; at++) chosen[at]! /= divisor;
+  for (const row of rows) {
+    const factor = row[column]!;
+    if (row === chosen || factor === 0) continue;
+    row[column] = 0;
+    for (let at = 0; at < row.length; at++) row[at]! -= factor * chosen[at]!;
+  }
+}

@@ -1,0 +1,98 @@
+// The model of a fixture: what it is fitted to, its margins, and the markets that it opens by itself.
+
+import { present } from "../base/present.ts";
+import { type FieldFault, type MarketKind, QUARTERS } from "../markets/market-kind.ts";
+import { chancesAt } from "./chances.ts";
+import { type ModelSource, type PricedMarket, sourceFault } from "./model-source.ts";
+import { KICK_OFF, type MatchModel } from "./scores.ts";
+
+/** The model that a trader asks for. It has either `from` or `expectedGoals`. */
+export interface ModelRequest {
+  readonly from?: readonly PricedMarket[];
+  readonly expectedGoals?: readonly [number, number];
+  /** The overround before the match, in basis points. Default: 600. */
+  readonly overroundBp?: number;
+  /** Default: 900. */
+  readonly inPlayOverroundBp?: number;
+  /** How long the model gives no prices after a change of the score. Default: 20 000. */
+  readonly pauseMs?: number;
+}
+
+/** A model as its fixture holds it. */
+export type FixtureModel = ModelSource & Required<Omit<ModelRequest, "from" | "expectedGoals">>;
+
+const OVERROUND_BP_MAX = 5_000;
+const PAUSE_MS_MAX = 600_000;
+/** The odds of a result say little about the number of goals. */
+const GOALS_UNKNOWN_BP = 1_500;
+const BY_GOALS: readonly string[] = ["total", "bothScore", "correctScore"];
+
+/** The model with its defaults and in a fixed order of fields, or why it is refused. It may still have no fit. */
+export function fixtureModel(asked: ModelRequest): FixtureModel | FieldFault {
+  const { overroundBp = 600, inPlayOverroundBp = 900, pauseMs = 20_000 } = asked;
+  const source = sourceOf(asked);
+  if (source === undefined) return { path: "from", message: "Give either from or expectedGoals." };
+  for (const [path, value] of Object.entries({ overroundBp, inPlayOverroundBp })) {
+    if (value > OVERROUND_BP_MAX) return { path, message: `Must be 0 to ${OVERROUND_BP_MAX}.` };
+  }
+  if (pauseMs > PAUSE_MS_MAX) return { path: "pauseMs", message: `Must be 0 to ${PAUSE_MS_MAX}.` };
+  return sourceFault(source) ?? { ...source, overroundBp, inPlayOverroundBp, pauseMs };
+}
+
+function sourceOf({ from, expectedGoals }: ModelRequest): ModelSource | undefined {
+  if (from === undefined) return expectedGoals && { expectedGoals: [...expectedGoals] };
+  if (expectedGoals !== undefined) return undefined;
+  return {
+    from: from.map(({ type, line, period, odds }) => ({
+      type,
+      ...present("line", line),
+      ...present("period", period),
+      odds: [...odds],
+    })),
+  };
+}
+
+/** The overround of one market, in basis points. */
+export function overroundOf(model: FixtureModel, { type }: MarketKind, isInPlay: boolean): number {
+  const overroundBp = isInPlay ? model.inPlayOverroundBp : model.overroundBp;
+  const isGuessed = "from" in model && model.from.length === 1 && BY_GOALS.includes(type);
+  return isGuessed ? Math.max(overroundBp, GOALS_UNKNOWN_BP) : overroundBp;
+}
+
+/** The twenty usual markets of a match, with lines around those at which both outcomes are equally likely. */
+export function standardMarkets(model: MatchModel): MarketKind[] {
+  const chancesOf = chancesAt(model, KICK_OFF);
+  /** The chance of the first outcome moves one way with the line, so the search stops where it passes a half. */
+  const fairLine = (kind: MarketKind, start: number, step: number): number => {
+    const miss = (line: number): number => Math.abs((chancesOf({ ...kind, line })[0] as number) - 0.5);
+    let line = start;
+    for (const move of [step, -step]) {
+      while ((kind.type !== "total" || line + move > 0) && miss(line + move) < miss(line)) line += move;
+    }
+    return line;
+  };
+  const period = "firstHalf";
+  const half = QUARTERS / 2;
+  const goals = Math.floor(model.home + model.away) * QUARTERS + half;
+  const lowest = Math.max(half, fairLine({ type: "total" }, goals, QUARTERS) - 2 * QUARTERS);
+  const early = Math.max(half, Math.floor(goals / 2 / QUARTERS) * QUARTERS - half);
+  // Adding 0 turns -0 into 0.
+  const handicap = fairLine({ type: "handicap" }, Math.round((model.away - model.home) * QUARTERS) + 0, 1);
+  const wholeGoals = Math.max(1, Math.round(Math.abs(handicap) / QUARTERS)) * (handicap > 0 ? 1 : -1);
+  return [
+    { type: "1x2" },
+    { type: "doubleChance" },
+    { type: "drawNoBet" },
+    ...[0, 1, 2, 3, 4].map((more): MarketKind => ({ type: "total", line: lowest + more * QUARTERS })),
+    ...[-half, 0, half].map((step): MarketKind => ({ type: "handicap", line: handicap + step })),
+    { type: "europeanHandicap", line: wholeGoals * QUARTERS },
+    { type: "bothScore" },
+    { type: "correctScore" },
+    { type: "halfFull" },
+    { type: "1x2", period },
+    { type: "doubleChance", period },
+    { type: "total", line: early, period },
+    { type: "total", line: early + QUARTERS, period },
+    { type: "bothScore", period },
+  ];
+}

@@ -1,0 +1,67 @@
+// What follows from a fixture's start, live score and facts for its markets.
+
+import type { Standing } from "../../markets/decided-outcomes.ts";
+import type { Score } from "../../markets/facts.ts";
+import type { MarketKind } from "../../markets/market-kind.ts";
+import type { FixtureRecord } from "./fixtures-table.ts";
+import { type GameText, NONE } from "./game-record.ts";
+
+/** No match lasts longer, even with extra time and an interruption. */
+const PLAY_MS = 4 * 3_600_000;
+/** A live score tells everybody of a goal, so bets must wait even if the fixture names no delay. */
+const LIVE_DELAY_MS = 5_000;
+
+/** Whether a live score or facts say that play has begun, whatever its start says. */
+export function isReported({ live, facts }: FixtureRecord): boolean {
+  return live !== undefined || (facts !== null && facts.state !== "postponed");
+}
+
+/** In a book of version 2, only the start counts. */
+export function hasBegun(fixture: FixtureRecord, at: number, version: number): boolean {
+  return at >= fixture.startsAt || (version >= 3 && isReported(fixture));
+}
+
+/** How long a bet on the fixture must wait at that time, in milliseconds. */
+export function delayIn(fixture: FixtureRecord, at: number, version: number): number {
+  if (!hasBegun(fixture, at, version)) return 0;
+  return fixture.delayMs === 0 && fixture.live !== undefined ? LIVE_DELAY_MS : fixture.delayMs;
+}
+
+/** Whether the live score has run out. */
+export function isSilent({ live }: FixtureRecord, at: number): boolean {
+  return live?.validUntil !== undefined && at >= live.validUntil;
+}
+
+/** Whether prices have gone out of date, and the tick that says so is still on its way. */
+export function isStaleDue(fixture: FixtureRecord | undefined, at: number): boolean {
+  return fixture?.staleAt !== undefined && at >= fixture.staleAt;
+}
+
+/** Facts count before the live score. */
+export function halfTimeOf({ facts, live }: FixtureRecord): Score | undefined {
+  return facts?.halfTime ?? live?.halfTime;
+}
+
+/** The goals that the book knows of; undefined without a live score or a half-time score. */
+export function standingOf(fixture: FixtureRecord): Standing | undefined {
+  const halfTime = halfTimeOf(fixture);
+  const live = fixture.live?.score;
+  if (halfTime === undefined) return live && { score: live };
+  const [home, away] = live ?? halfTime;
+  return { score: [Math.max(home, halfTime[0]), Math.max(away, halfTime[1])], halfTime };
+}
+
+/** Whether what was reported of the match ends betting on this market. */
+export function hasEndedFor(fixture: FixtureRecord, { period }: MarketKind): boolean {
+  if (!isReported(fixture)) return false;
+  if (!fixture.inPlay || fixture.live?.phase === "ended") return true;
+  return period === "firstHalf" && halfTimeOf(fixture) !== undefined;
+}
+
+/** The times that a fixture gives to its markets. */
+export function timesOf(fixture: FixtureRecord, version: number): Pick<GameText, "startsAt" | "closesAt"> {
+  const { startsAt, inPlay, participants } = fixture;
+  if (!inPlay) return { startsAt, closesAt: startsAt };
+  const hasEnd = version >= 3 && participants.length === 2;
+  return { startsAt, closesAt: fixture.closesAt ?? (hasEnd ? startsAt + PLAY_MS : NONE) };
+}

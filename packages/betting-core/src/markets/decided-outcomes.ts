@@ -1,4 +1,4 @@
-// The outcomes that a match in play has decided: they can no longer lose, or no longer win.
+// The outcomes that a match in play has decided: they cannot lose any more, or cannot win.
 
 import type { Score } from "./facts.ts";
 import { lineOf, type MarketKind, QUARTERS } from "./market-kind.ts";

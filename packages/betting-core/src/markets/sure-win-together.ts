@@ -87,7 +87,7 @@ function scoresWithGrades(offers: readonly Offer[], scores: readonly Score[]): [
 }
 
 function scoresNear(offers: readonly Offer[], floor: Score): Score[] {
-  const scores = Array.from({ length: GOALS_TRIED ** 2 }, (_, at): Score => {
+  const scores = Array.from({ length: GOALS_TRIED * GOALS_TRIED }, (_, at): Score => {
     return [floor[0] + Math.floor(at / GOALS_TRIED), floor[1] + (at % GOALS_TRIED)];
   });
   const linesOf = (...types: string[]): number[] =>

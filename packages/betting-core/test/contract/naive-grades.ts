@@ -1,7 +1,7 @@
 // The betting rules once more, by other means than the book's grader: a quarter line is two bets, an abandoned match is
 // played on, and money is BigInt.
 
-import type { Facts, MarketKind, Score } from "../../src/index.ts";
+import type { Facts, MarketKind } from "../../src/index.ts";
 
 type Score = readonly [number, number];
 

@@ -24,7 +24,11 @@ const MINUTES: Partial<Record<LiveBody["phase"], number>> = { halfTime: 45, ende
  *
  * @throws ProblemError `invalid_request` with a path inside the fixture, or `no_fit`
  */
-export function fixtureCommand(request: FixtureRequest, actor: UserId): CommandOf<"putFixture"> {
+export function fixtureCommand(
+  request: FixtureRequest,
+  actor: UserId,
+  hasMarkets = false,
+): CommandOf<"putFixture"> {
   const { startsAt, closesAt, model, markets = [], ...fixture } = request;
   return {
     type: "putFixture",
@@ -32,7 +36,7 @@ export function fixtureCommand(request: FixtureRequest, actor: UserId): CommandO
     ...fixture,
     startsAt: wireTime(startsAt, "/startsAt"),
     ...(closesAt !== undefined && { closesAt: wireTime(closesAt, "/closesAt") }),
-    ...(model !== undefined && wireModel(model, "/model", markets.length === 0)),
+    ...(model !== undefined && wireModel(model, "/model", markets.length === 0 && !hasMarkets)),
     markets: markets.map(({ line, pricing = {}, ...market }, at) => ({
       ...market,
       ...(line !== undefined && { line: wireLine(line, `/markets/${at}/line`) }),

@@ -46,7 +46,6 @@ export const PROBLEMS = {
   not_combinable: [422, "The legs cannot be combined"],
   no_fit: [422, "The model has no fit for these prices"],
   no_cash_out: [422, "There is no price for the bet"],
-  no_fit: [422, "No match has these prices"],
   stake_too_small: [422, "The stake is too small"],
   stake_above_cap: [422, "The stake is above the cap"],
   insufficient_balance: [422, "The balance is too low"],

@@ -14,11 +14,14 @@ const DEPTH_MAX = 32;
 /** For a shorter body, parsing is faster than scanning. */
 const SCANNED_BYTES_MIN = 1_024;
 
+/** Stands for the body `null` until the handler gets it, because fastify takes `null` for a missing body. */
+export const NULL_BODY: object = Object.freeze({});
+
 /**
  * @returns the object, or undefined for an empty body
  * @throws ProblemError `invalid_request`
  */
-export function parseJsonBody(bytes: Buffer): object | undefined {
+export function parseJsonBody(bytes: Buffer, takesNull = false): object | undefined {
   if (bytes.length === 0) return undefined;
   if (!isUtf8(bytes)) throw malformed("The body is not UTF-8.");
   if (bytes.length >= SCANNED_BYTES_MIN && isNestedTooDeeply(bytes))
@@ -29,6 +32,7 @@ export function parseJsonBody(bytes: Buffer): object | undefined {
   } catch (error) {
     throw malformed("The body is not JSON.", error);
   }
+  if (value === null && takesNull) return NULL_BODY;
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
     throw malformed("The body is not a JSON object.");
   }

@@ -39,6 +39,8 @@ const BODIES: Readonly<Record<string, object>> = {
     markets: [{ type: "bothScore" }],
     overroundBp: 0,
   },
+  "PUT /api/fixtures/:id/live": { phase: "firstHalf", minute: 1, score: [0, 0] },
+  "PUT /api/fixtures/:id/model": { expectedGoals: [1.5, 1] },
   "POST /api/cluster/learners": { nodeId: "node9", address: "127.0.0.1:8109" },
 };
 

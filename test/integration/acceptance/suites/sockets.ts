@@ -64,7 +64,7 @@ export const messages: Readonly<Record<string, Form>> = {
       outcomes: list(object({ key: form.key, odds: orNull(form.odds), cap: form.count, staked: form.count })),
       totalStaked: form.count,
     },
-    { priceVersion: form.id, ...replay },
+    { priceVersion: form.id, pricedBy: text(), pricesOutOfDate: oneOf(true), ...replay },
   ),
   fixtureChanged: object({ type: text(), index: form.index, fixture: form.fixture }, replay),
   betWaiting: object({ type: text(), index: form.index, requestId: text(), decideAt: form.time }, replay),

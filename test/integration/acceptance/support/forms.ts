@@ -20,7 +20,7 @@ export const page = (item: Form) => object({ items: list(item), nextCursor: orNu
 export const grade = text(/^(won|lost|void|halfWon|halfLost|\d+\/\d+)$/);
 export const outcome = object(
   { key, label: text(), odds: orNull(odds), cap: count, staked: count },
-  { withdrawn: oneOf(true), deduction: count },
+  { withdrawn: oneOf(true), deduction: count, decided: oneOf(true) },
 );
 export const gameStatus = oneOf("open", "suspended", "closed", "settled", "voided");
 export const game = object(
@@ -48,10 +48,12 @@ export const game = object(
     fixtureId: id,
     type: text(),
     line: number(-100),
-    period: oneOf("firstHalf"),
+    period: oneOf("firstHalf", "withOvertime", "sets"),
     places: integer(2),
     priceVersion: id,
     pricesValidUntil: time,
+    pricedBy: oneOf("model", "hand"),
+    pricesOutOfDate: oneOf(true),
   },
 );
 
@@ -177,7 +179,21 @@ export const fixture = object(
     state: oneOf("scheduled", "halfTime", "final", "abandoned", "postponed"),
     gameIds: list(id),
   },
-  { facts: anyObject, main: game, games: list(game), exposure: anyObject },
+  {
+    facts: anyObject,
+    main: game,
+    games: list(game),
+    exposure: anyObject,
+    sport: text(),
+    numbers: list(count),
+    closesAt: time,
+    live: anyObject,
+    goals: list(anyObject),
+    control: oneOf("hand"),
+    suspension: anyObject,
+    withdrawn: list(anyObject),
+    model: anyObject,
+  },
 );
 const base64 = text(/^[A-Za-z0-9+/]+={0,2}$/);
 const hex32 = text(/^[0-9a-f]{64}$/);

@@ -53,6 +53,7 @@ export async function tourMarkets(stop: Stop): Promise<void> {
     202,
   );
   await customer(stop, (await socket.next("betConfirmed"))["bet"] as Bet);
+  await live(stop, fixture, game);
   const facts = { state: "final", score: [1, 0] };
   expect((await admin.post(`${fixture}/facts/preview`, { facts })).body).toMatchObject({ paid: 210 });
   expect((await admin.post(`${fixture}/facts`, { facts })).body).toMatchObject({ paid: 210 });
@@ -61,6 +62,23 @@ export async function tourMarkets(stop: Stop): Promise<void> {
     logBook.heard.add(message.type);
     expectForm(message, messages[message.type]!);
   }
+}
+
+/** The routes and refusals of docs/live-matches.md. */
+async function live({ admin, name }: Stop, fixture: string, game: string): Promise<void> {
+  const from = [
+    { type: "1x2", odds: [1.01, 1.01, 1000] },
+    { type: "total", line: 9.5, odds: [1.01, 900] },
+  ];
+  expectRefusal(await admin.put(`${fixture}/model`, { from }), 422, "no_fit");
+  wrote(await admin.put(`${fixture}/model`, { expectedGoals: [1.7, 1.1] }), 200, form.fixture);
+  wrote(await admin.send("DELETE", `${game}/prices`), 200, form.game);
+  wrote(await admin.put(`${fixture}/live`, { phase: "playing", score: [1, 0] }), 200, form.fixture);
+  expectRefusal(await admin.post(`${game}/resume`), 409, "prices_out_of_date");
+  wrote(await admin.put(`${fixture}/control`, { by: "hand" }), 200, form.fixture);
+  wrote(await admin.send("PATCH", fixture, { name: `${name} derby`, reason }), 200, form.fixture);
+  const dryRun = await admin.post(`${fixture}/withdraw?dryRun=true`, { participant: 2, reason });
+  expect(dryRun.body).toMatchObject({ voided: 1, refunded: 100 });
 }
 
 async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {

@@ -134,13 +134,13 @@ export function placesIn({ desk }: GameRecord): number {
   return desk === null ? 1 : desk.places;
 }
 
-/** Whether the score says that the outcome can no longer lose, or no longer win. */
+/** Whether the score says that the outcome cannot lose any more, or cannot win. */
 export function isDecided({ desk }: GameRecord, position: number): boolean {
   return desk !== null && ((desk.decided ?? 0) & (1 << position)) !== 0;
 }
 
 export function isAllDecided({ desk, staked }: GameRecord): boolean {
-  return desk?.decided === 2 ** staked.length - 1;
+  return desk?.decided === -1 >>> (32 - staked.length);
 }
 
 /** Changes some fields of the desk, if the game has one. */

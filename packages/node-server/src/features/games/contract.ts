@@ -1,5 +1,6 @@
 // The routes of games: anyone reads them, and admins and traders open, price, stop and settle them.
 
+import { Type } from "typebox";
 import {
   ExposureAnswer,
   GameAnswer,
@@ -9,8 +10,14 @@ import {
   SettlePreviewAnswer,
   TermsAnswer,
 } from "../../contract/answers.ts";
-import { ManyPricesAnswer } from "../../contract/market-answers.ts";
-import { ManyPricesBody, PricesBody, RescheduleBody } from "../../contract/market-requests.ts";
+import { ManyPricesAnswer, WithdrawalPreviewAnswer } from "../../contract/market-answers.ts";
+import {
+  DryRunQuery,
+  ManyPricesBody,
+  PricesBody,
+  RescheduleBody,
+  ResumeBody,
+} from "../../contract/market-requests.ts";
 import {
   GameBody,
   GamesQuery,
@@ -73,7 +80,7 @@ export const GAME_ROUTES = {
   "POST /api/games/:id/resume": {
     summary: "Takes bets again",
     params: IdParams,
-    body: ReasonBody,
+    body: ResumeBody,
     answer: GameAnswer,
     access: "admin",
     scopes: ["prices"],
@@ -104,10 +111,11 @@ export const GAME_ROUTES = {
     secondPerson: "void",
   },
   "POST /api/games/:id/withdraw": {
-    summary: "Takes an outcome out of a game: bets on it are void",
+    summary: "Takes an outcome out of a game, or a runner out of its race: bets on it are void",
     params: IdParams,
+    query: DryRunQuery,
     body: WithdrawBody,
-    answer: GameAnswer,
+    answer: Type.Union([GameAnswer, WithdrawalPreviewAnswer]),
     access: "admin",
     scopes: [],
     staff: ["trader"],
@@ -162,6 +170,16 @@ export const GAME_ROUTES = {
     summary: "Sets the odds of a quoted game",
     params: IdParams,
     body: PricesBody,
+    answer: GameAnswer,
+    access: "admin",
+    scopes: ["prices"],
+    staff: ["trader"],
+    key: "optional",
+    secondPerson: null,
+  },
+  "DELETE /api/games/:id/prices": {
+    summary: "Gives a market back to its fixture's model",
+    params: IdParams,
     answer: GameAnswer,
     access: "admin",
     scopes: ["prices"],

@@ -15,6 +15,7 @@ import type { Services } from "../../services.ts";
 import { arbitrageAnswer } from "../../views/arbitrage-answer.ts";
 import { gameAnswer } from "../../views/game-answer.ts";
 import { unchanged } from "../../views/unchanged.ts";
+import { previewWithdrawal } from "../fixtures/preview-withdrawal.ts";
 import { GAME_ROUTES } from "./contract.ts";
 import { gameNotFound, gameNow } from "./game-now.ts";
 import { previewResult } from "./preview-result.ts";
@@ -24,10 +25,10 @@ export function gameRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
   const changeBy =
     (
-      type: "suspendGame" | "resumeGame" | "closeGame" | "voidGame",
+      type: "suspendGame" | "closeGame" | "voidGame",
     ): Handlers<typeof GAME_ROUTES>["POST /api/games/:id/close"] =>
-    async ({ params, body }, { submit }) => {
-      await submit(type, { gameId: gameId(params.id), ...body });
+    async ({ params, body }, { submit, fromFeed }) => {
+      await submit(type, { gameId: gameId(params.id), ...body, ...fromFeed });
       return gameNow(services, params.id);
     };
 
@@ -65,20 +66,31 @@ export function gameRoutes(app: App, services: Services): void {
       return gameNow(services, accepted(reply, applied).gameId);
     },
     "POST /api/games/:id/suspend": changeBy("suspendGame"),
-    "POST /api/games/:id/resume": changeBy("resumeGame"),
+    async "POST /api/games/:id/resume"({ params, body: { keepPrices, ...body } }, { submit, fromFeed }) {
+      await submit("resumeGame", {
+        gameId: gameId(params.id),
+        ...body,
+        ...(keepPrices && { keepPrices }),
+        ...fromFeed,
+      });
+      return gameNow(services, params.id);
+    },
     "POST /api/games/:id/close": changeBy("closeGame"),
     "POST /api/games/:id/void": changeBy("voidGame"),
     async "POST /api/games/:id/withdraw"(
-      { params, body: { outcome, reason, force, deduction = 0 } },
-      { submit },
+      { params, query, body: { outcome, reason, force, deduction = 0 } },
+      { submit, actor },
     ) {
-      await submit("withdrawOutcome", {
+      const fields = {
         gameId: gameId(params.id),
         outcome,
         reason,
         ...(force === true && { force }),
         ...(deduction !== 0 && { deduction }),
-      });
+      };
+      if (query.dryRun === "true")
+        return previewWithdrawal(services, { type: "withdrawOutcome", actor, ...fields });
+      await submit("withdrawOutcome", fields);
       return gameNow(services, params.id);
     },
     "POST /api/games/:id/settle/preview": (request, call) =>
@@ -105,11 +117,15 @@ export function gameRoutes(app: App, services: Services): void {
       });
       return settledAnswer(services, settled);
     },
-    async "PUT /api/games/:id/prices"({ params, body }, { submit }) {
+    async "PUT /api/games/:id/prices"({ params, body }, { submit, fromFeed }) {
       const id = gameId(params.id);
-      await submit("setPrices", { gameId: id, ...body, odds: wirePrices(body.odds, "/odds") });
+      await submit("setPrices", { gameId: id, ...body, ...fromFeed, odds: wirePrices(body.odds, "/odds") });
       const warnings = [...(machine.book.exposure(id)?.warnings ?? [])];
       return { ...gameNow(services, id), ...(warnings.length > 0 && { warnings }) };
+    },
+    async "DELETE /api/games/:id/prices"({ params }, { submit, fromFeed }) {
+      await submit("releasePrices", { gameId: gameId(params.id), ...fromFeed });
+      return gameNow(services, params.id);
     },
     "PUT /api/prices": async ({ body }, call) => ({
       items: await setManyPrices(services, body.prices, call),

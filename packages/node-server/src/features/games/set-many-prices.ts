@@ -1,11 +1,10 @@
 // PUT /api/prices: a feed's prices for many games. Each is its own log entry, and they share one write to disk.
-import { gameId, type UserId } from "@quorumbook/betting-core";
+import { gameId } from "@quorumbook/betting-core";
 import { wirePrices } from "../../commands/pricing-terms.ts";
 import type { PricesItem } from "../../contract/market-answers.ts";
 import type { GamePrices } from "../../contract/market-requests.ts";
 import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";
 import type { Call } from "../../http/serve.ts";
-import type { Deadline } from "../../replication/log/deadline.ts";
 import type { Services } from "../../services.ts";
 import { rejectionProblem } from "../../views/rejection-problem.ts";
 
@@ -18,22 +17,19 @@ interface Step {
 export async function setManyPrices(
   services: Services,
   all: readonly GamePrices[],
-  { actor, deadline, reply }: Call,
+  call: Call,
 ): Promise<PricesItem[]> {
   services.gateway.requireVersion(2);
-  const steps = allOrProblem(
-    await Promise.allSettled(all.map((prices) => submit(services, actor, prices, deadline))),
-  );
+  const steps = allOrProblem(await Promise.allSettled(all.map((prices) => submit(services, call, prices))));
   const newest = Math.max(...steps.map(({ commandIndex = 0 }) => commandIndex));
-  if (newest > 0) reply.header("book-command-index", newest);
+  if (newest > 0) call.reply.header("book-command-index", newest);
   return steps.map(({ item }) => item);
 }
 
 async function submit(
   { gateway, machine }: Services,
-  actor: UserId,
+  { actor, deadline, fromFeed }: Call,
   prices: GamePrices,
-  deadline: Deadline,
 ): Promise<Step> {
   const id = gameId(prices.gameId);
   let odds: number[];
@@ -43,7 +39,7 @@ async function submit(
     if (!(error instanceof ProblemError)) throw error;
     return { item: refusedItem(id, error.refusal) };
   }
-  const command = { type: "setPrices", actor, ...prices, gameId: id, odds } as const;
+  const command = { type: "setPrices", actor, ...prices, ...fromFeed, gameId: id, odds } as const;
   const { outcome, commandIndex } = await gateway.submit<"setPrices">(command, deadline);
   if (outcome.status === "rejected")
     return { item: refusedItem(id, rejectionProblem(outcome.rejection)), commandIndex };

@@ -18,6 +18,7 @@ const FLOORS = [
   "state/history",
   "state/payouts",
   "state/archive",
+  "state/results",
   "state/settlements",
   "state/views",
   "state/odds-history",

@@ -77,6 +77,8 @@ export interface BetWaiting {
   readonly userId: UserId;
   readonly key?: string;
   readonly waiting: WaitingBetView;
+  /** Set if it is the sale of this bet that waits. `betSettled` or `betRefused` then follows. */
+  readonly betId?: BetId;
 }
 
 /** A bet that waited was refused. */
@@ -86,6 +88,8 @@ export interface BetRefused {
   readonly key?: string;
   readonly gameId: GameId;
   readonly rejection: Rejection;
+  /** Set if it was the sale of this bet that waited. */
+  readonly betId?: BetId;
 }
 
 /** A fixture is new, or has other times, names, markets, facts, stops, a model or a live score. */

@@ -103,6 +103,8 @@ export const REQUEST_RESULTS = [
   "not_combinable",
   "prices_out_of_date",
   "taken_over",
+  "too_many_waiting",
+  "not_verified",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

@@ -13,6 +13,6 @@ export function invalid(path: string, message: string): RejectionOf<"invalid_req
 }
 
 /** Whether a decision is a refusal. */
-export function isRefusal(decision: number | object): decision is Rejection {
+export function isRefusal(decision: number | string | object): decision is Rejection {
   return typeof decision === "object" && "code" in decision;
 }

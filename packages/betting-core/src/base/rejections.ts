@@ -26,6 +26,8 @@ type Reason =
   /** Not open, or past `closesAt` (then `gameStatus` is `closed`). */
   | { readonly code: "betting_closed"; readonly gameStatus: GameStatus }
   | { readonly code: "excluded"; readonly excludedUntil: UnixMillis }
+  /** The rule `verifiedOnly` holds, and the terms of the customer lack `verified`. */
+  | { readonly code: "not_verified" }
   /** Its odds would be below 1 + tick. */
   | { readonly code: "outcome_not_offered"; readonly outcome: string }
   /** Not a multiple of the game's tick (in ten-thousandths), or below 1 + tick. */
@@ -55,7 +57,11 @@ type Reason =
       readonly code: "insufficient_balance";
       readonly balance: MinorUnits;
       readonly withdrawable?: MinorUnits;
+      /** The part of the balance that waiting bets hold; absent for 0. */
+      readonly held?: MinorUnits;
     }
+  /** The account has 20 bets and sales that wait. */
+  | { readonly code: "too_many_waiting" }
   /** The game's status does not allow the action. */
   | { readonly code: "wrong_status"; readonly gameStatus: GameStatus }
   /** The fixture's state, or the `phase` of its live score, does not allow the action. */

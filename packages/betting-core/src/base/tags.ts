@@ -35,4 +35,5 @@ export const TAG = {
   segment: 34,
   restingPlace: 35,
   accountFloor: 36,
+  gameRulings: 43,
 } as const;

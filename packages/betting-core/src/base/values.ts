@@ -10,6 +10,12 @@ export interface Envelope {
   readonly key?: string;
 }
 
+/** What every correction may carry. */
+export interface Explained {
+  /** The customers whose bets it changes see this text. They never see `reason`. */
+  readonly publicReason?: string;
+}
+
 /** Whether a game is of the real world, or drawn. */
 export type Category = "real" | "virtual";
 
@@ -56,6 +62,10 @@ export interface Rules {
   readonly stakeMin?: MinorUnits;
   /** From version 3 on. */
   readonly multiples?: MultipleRules;
+  /** Only customers with `verified` in their terms may deposit, bet and withdraw. */
+  readonly verifiedOnly?: boolean;
+  /** Customers may read each other's results. The book then keeps its sums by day for good. */
+  readonly table?: boolean;
 }
 
 /** The limits and the margin of multiples. */

@@ -47,7 +47,7 @@ export function answerFromArchive(state: BookState, command: Command): Applied |
 
 function outcomeWithoutChange(state: BookState, command: Command): Outcome | undefined {
   const { at } = state;
-  if (command.type === "placeBet" || command.type === "cashOut") {
+  if (command.type === "placeBet" || command.type === "cashOut" || command.type === "requestCashOut") {
     const decided =
       command.type === "placeBet"
         ? decideBet(state, numberedOf(state, command), at)

@@ -8,11 +8,12 @@ import { type LogIndex, trusted, type UnixMillis } from "../base/units.ts";
 import type { Command, Entry, PlaceBet } from "../commands.ts";
 import type { BookEvent } from "../events.ts";
 import { openAccountFor } from "../features/accounts/open-account.ts";
+import { tooManyWaiting } from "../features/accounts/spendable.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { NumberedBet, numberedOf, plainBetOf } from "../features/bets/numbered-bet.ts";
 import { AcceptedBet, placeBet } from "../features/bets/place-bet.ts";
 import { delayOf, holdBet } from "../features/bets/waiting-bets.ts";
-import type { AcceptedOutcome, Applied, RejectedOutcome } from "../outcomes.ts";
+import type { Applied, Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import { encodeCommandLeaf } from "../state/history/leaf.ts";
 import { appendCommandLeaf } from "../state/history/tree.ts";
@@ -26,6 +27,7 @@ import { needsArchive } from "./needs-archive.ts";
 import { orderEvents } from "./order-events.ts";
 import { replayOf } from "./replay-outcome.ts";
 import { versionNeeded } from "./version-needed.ts";
+import { waitingOutcome } from "./waiting.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
 const LIFETIMES: Readonly<Record<KeyLifetime, Lifetime>> = { hour: HOUR, day: DAY, permanent: KEPT };
@@ -101,7 +103,7 @@ function prefetch(state: BookState, commands: (Command | NumberedBet)[], from: n
 }
 
 function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
-  const { requests, index, at } = state;
+  const { requests, at } = state;
   // The account may have been opened since the bet was numbered.
   const isReady = command instanceof NumberedBet && command.account > 0;
   const bet = isReady ? command : numberedOf(state, plainBetOf(state, command));
@@ -112,16 +114,21 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
     if (slot !== 0) return replayOf(state, requests.recordOf(slot), plainBetOf(state, bet));
   }
   const taken = decideBet(state, bet, at);
-  if ("code" in taken) {
-    // This may repeat a bet whose key is in the archive only.
-    if (state.archive.recalled.has(bet.gameId)) return refused(state, ARCHIVED);
-    if (bet.hasKey) requests.record(HOUR, PLACE_BET, 0, RESULT[taken.code], index, at);
-    return refused(state, taken);
-  }
-  const account = bet.account === 0 ? openAccountFor(state, plainBetOf(state, bet).actor) : bet.account;
+  if ("code" in taken) return refuseBet(state, bet, taken);
   const delayMs = delayOf(state, taken.game, at);
+  const crowded = delayMs > 0 ? tooManyWaiting(state, bet.account) : undefined;
+  if (crowded !== undefined) return refuseBet(state, bet, crowded);
+  const account = bet.account === 0 ? openAccountFor(state, plainBetOf(state, bet).actor) : bet.account;
   if (delayMs > 0) return holdBet(state, account, bet, delayMs);
   return new AcceptedBet(state, placeBet(state, account, bet, taken));
+}
+
+function refuseBet(state: BookState, bet: NumberedBet, rejection: Rejection): Applied {
+  const { requests, index, at } = state;
+  // This may repeat a bet whose key is in the archive only.
+  if (state.archive.recalled.has(bet.gameId)) return refused(state, ARCHIVED);
+  if (bet.hasKey) requests.record(HOUR, PLACE_BET, 0, RESULT[rejection.code], index, at);
+  return refused(state, rejection);
 }
 
 function refused({ index }: BookState, rejection: Rejection): Applied {
@@ -138,16 +145,13 @@ function applyOther(state: BookState, command: DeclaredCommand): Applied {
   if (slot !== 0) return replayOf(state, requests.recordOf(slot), command);
   state.events = [];
   const { outcome, reference } = decide(state, command);
+  const code = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
   // An invalid request is not recorded, so the client can correct it and use the same key.
-  if (
-    request !== undefined &&
-    (outcome.status === "accepted" || outcome.rejection.code !== "invalid_request")
-  ) {
-    const result = outcome.status === "accepted" ? RESULT.accepted : RESULT[outcome.rejection.code];
-    const lifetime = outcome.status === "accepted" ? LIFETIMES[keyLifetimeOf(command)] : HOUR;
+  if (request !== undefined && code !== "invalid_request") {
+    const lifetime = code === "accepted" ? LIFETIMES[keyLifetimeOf(command)] : HOUR;
     // Deciding waiting bets has changed the current request.
     if (command.type === "expire") requests.find(request.low, request.high, request.fingerprint, at);
-    requests.record(lifetime, COMMAND[command.type], reference, result, index, at);
+    requests.record(lifetime, COMMAND[command.type], reference, RESULT[code], index, at);
   }
   return { outcome, replayed: false, commandIndex: index, events: orderEvents(state.events) };
 }
@@ -158,14 +162,17 @@ function onlyMovesRows({ type }: Command | NumberedBet): boolean {
 }
 
 /** Decides a command, and adds it to the history if it changed the book. The leaves of bets come from their rows. */
-function decide(
-  state: BookState,
-  command: DeclaredCommand,
-): { outcome: AcceptedOutcome | RejectedOutcome; reference: number } {
+function decide(state: BookState, command: DeclaredCommand): { outcome: Outcome; reference: number } {
   const { index, at } = state;
   const declaration = declarationOf(command.type);
   const decision = declaration.decide(state, command);
   if (isRefusal(decision)) return { outcome: rejected(decision), reference: decision.leg ?? 0 };
+  if (decision === "waiting") {
+    if (declaration.isLeaf === true)
+      appendCommandLeaf(state, encodeCommandLeaf(encodeCommand(command), index, at, 0));
+    return { outcome: waitingOutcome(state, index), reference: 0 };
+  }
+
   const { reference, first } =
     typeof decision === "number" ? { reference: decision, first: undefined } : decision;
   const answer = first ?? declaration.answer(state, command, { reference, index });

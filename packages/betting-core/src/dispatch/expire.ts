@@ -4,7 +4,7 @@
 import { fieldsOf } from "../base/bytes/layout.ts";
 import { type GameId, SYSTEM, trusted } from "../base/units.ts";
 import type { Envelope } from "../base/values.ts";
-import { decideWaitingBets } from "../features/bets/waiting-bets.ts";
+
 import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
 import { catchUp } from "../features/games/follow-fixture.ts";
@@ -14,6 +14,7 @@ import { visitMultiples } from "../features/multiples/visit-multiples.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, STOP } from "../state/tables/game-record.ts";
 import type { Declaration } from "./declaration.ts";
+import { decideWaiting } from "./waiting.ts";
 
 /** The rest waits for the next tick. Bets are refused from the deadline on in any case. */
 const STOPS_PER_TICK_MAX = 512;
@@ -59,7 +60,7 @@ export const expire: Declaration<
       stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, OUT_OF_DATE);
       stopsLeft--;
     }
-    decideWaitingBets(state);
+    decideWaiting(state);
     const reference = voidOverdue(state);
     visitMultiples(state);
     // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.

@@ -6,7 +6,7 @@ import type { Rejection, RejectionCode } from "../base/rejections.ts";
 import { type BetId, type GameId, trusted } from "../base/units.ts";
 import type { Command } from "../commands.ts";
 import { exclusionOf } from "../features/accounts/limits.ts";
-import { balanceOrWelcome } from "../features/accounts/open-account.ts";
+import { tooLittleToStake } from "../features/accounts/spendable.ts";
 import { betRefusalAgain } from "../features/bets/bet-refusal-again.ts";
 import { statusAt } from "../features/games/stops.ts";
 import type { Subject } from "../state/archive/archive.ts";
@@ -42,6 +42,8 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "no_cash_out":
     case "prices_out_of_date":
     case "taken_over":
+    case "not_verified":
+    case "too_many_waiting":
     case "unknown_seed":
       return { code };
     case "game_not_found":
@@ -59,7 +61,7 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "excluded":
       return { code, excludedUntil: exclusionOf(state, account, state.at) ?? state.at };
     case "insufficient_balance":
-      return { code, balance: trusted(balanceOrWelcome(state, account)) };
+      return tooLittleToStake(state, account);
     case "invalid_odds":
       return { code, tick: game?.text.pricing.tick ?? 0 };
     case "bet_closed": {

@@ -5,13 +5,14 @@ import { rejected } from "../base/rejected.ts";
 import type { RejectionCode } from "../base/rejections.ts";
 import { type LogIndex, type MinorUnits, type Sequence, trusted } from "../base/units.ts";
 import type { Command } from "../commands.ts";
-import { waitingOutcome } from "../features/bets/waiting-bets.ts";
+
 import type { Applied, Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { RequestRecord } from "../state/requests/requests-table.ts";
 import { betViewAsPlaced } from "../state/views/bet-view.ts";
 import { accepted, COMMAND, declarationOf } from "./declared.ts";
 import { refusalAgain } from "./refusal-again.ts";
+import { waitingOutcome } from "./waiting.ts";
 
 /** @param record that of the current request */
 export function replayOf(state: BookState, record: RequestRecord, command: Command): Applied {

@@ -63,7 +63,8 @@ describe("facts", () => {
   it("are corrected by adjustments, only in markets whose grades change", () => {
     const desk = matchInPlay();
     desk.record(FACTS.final);
-    const { previewHash, ...expected } = preview(desk, FACTS.otherFinal);
+    const { previewHash, takenBack, takenFrom, ...expected } = preview(desk, FACTS.otherFinal);
+    expect([takenBack, takenFrom]).toEqual([3500, 1]);
     expect([changes(expected), expected.paid]).toEqual(["resettled same same", 0]);
     expect(desk.record(FACTS.otherFinal, { reason, previewHash })).toMatchObject(expected);
     expect(desk.statement()).toEqual(["stake -1000", "payout 3500", "adjustment -3500"]);

@@ -40,6 +40,17 @@ function compareMoney(book: Book, naive: NaiveBook): void {
       [user, naive.balance(user), naive.withdrawable(user)],
     );
   }
+  const table = new Map(
+    book.results
+      .table()
+      .map(({ userId: id, result, staked, bets }) => [id as string, [result, staked, bets]]),
+  );
+  for (const user of naive.accounts.keys()) {
+    const decided = naive.decided(user);
+    const staked = total(decided.map(({ bet }) => Number(bet.stake)));
+    const result = total(decided.map(({ paid }) => Number(paid))) - staked;
+    deepStrictEqual([user, table.get(user) ?? [0, 0, 0]], [user, [result, staked, decided.length]]);
+  }
   const { house, debts, deposits, withdrawals } = book.totals();
   deepStrictEqual([BigInt(house), BigInt(debts)], [naive.house(), naive.debts()]);
   expect(BANKROLL + deposits - withdrawals).toBeGreaterThanOrEqual(0);
@@ -88,6 +99,7 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
     "tie with deduction",
     "placeBet waiting",
     "cashOut accepted",
+    "requestCashOut waiting",
     "voidBet margin_exceeded",
     "voidBets accepted",
     "recordFacts changes debts",
@@ -100,6 +112,14 @@ it("the naive book agrees with every answer, cap, grade, payout, balance and deb
 function checkStatements(book: Book): void {
   for (const user of USERS.map(userId)) {
     const { balance = 0, openStake = 0 } = book.account(user) ?? {};
+    // The sums by day tell the same story as the bets, also while rows are unwritten.
+    const bets = book.bets({ userId: user, limit: 200 }).items;
+    const decided = bets.filter(({ status }) => status !== "open" && status !== "void");
+    const row = book.results.table().find((each) => each.userId === user);
+    deepStrictEqual(
+      [row?.result ?? 0, row?.bets ?? 0],
+      [total(decided.map(({ payout, stake }) => payout! - stake)), decided.length],
+    );
     let rest: number = balance;
     for (const row of book.transactions(user, { limit: 200 }).items) {
       deepStrictEqual(row.balance, rest);

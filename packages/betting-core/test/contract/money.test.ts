@@ -38,7 +38,7 @@ it("a new book has the documented rules, and prices a game at about 103 percent"
   expect(desk.game(1).outcomes.map(({ odds }) => odds)).toEqual(prices(1.95, 1.95));
 });
 
-it("the welcome gift is locked until it is staked, and new rules hold only for new accounts", () => {
+it("the welcome gift stays locked after a void bet, and new rules hold only for new accounts", () => {
   const desk = deskWith(match([TOTAL]), { rules: {} });
   desk.accept("deposit", { actor: "alice", amount: 500 });
   desk.accept("setRules", { welcome: { amount: 700, stakeFirst: false }, reason });
@@ -48,7 +48,7 @@ it("the welcome gift is locked until it is staked, and new rules hold only for n
     withdrawable: 500,
   });
   desk.accept("voidBet", { betId: desk.place(1, 1, 4000), reason });
-  expect(desk.book.account(ALICE)).toMatchObject({ balance: 10_500, withdrawable: 4500 });
+  expect(desk.book.account(ALICE)).toMatchObject({ balance: 10_500, withdrawable: 500 });
   desk.accept("openAccount", { actor: "bob" });
   expect(desk.book.account(BOB)).toMatchObject({ balance: 700, withdrawable: 700 });
 });

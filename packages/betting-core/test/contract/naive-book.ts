@@ -1,4 +1,4 @@
-// Version 2 of the book for quoted markets in play, written from the rules alone. It keeps no ledger: a balance is what
+// The book for quoted markets in play, written from the rules alone. It keeps no ledger: a balance is what
 // was paid in, plus the result of each bet as it stands now. It expects well-formed commands on things that exist.
 
 import {
@@ -14,7 +14,7 @@ import { max, min, type NaiveBet, NaiveMarket, stands, sum } from "./naive-marke
 
 interface Account {
   paidIn: bigint;
-  locked: bigint;
+  gift: bigint;
   terms: CustomerTerms;
 }
 
@@ -25,7 +25,12 @@ export class NaiveBook {
   readonly accounts = new Map<string, Account>();
   readonly #fixtures: { readonly delayMs: number; facts?: Facts }[] = [];
   readonly #gift: bigint;
-  #waiting: { slip: CommandOf<"placeBet">; decideAt: number; stops: number }[] = [];
+  #waiting: {
+    slip: CommandOf<"placeBet" | "requestCashOut">;
+    market: NaiveMarket;
+    decideAt: number;
+    stops: number;
+  }[] = [];
   #bankroll: bigint;
   #now = 0;
   #bets = 0;
@@ -41,7 +46,27 @@ export class NaiveBook {
   }
 
   withdrawable(user: string): bigint {
-    return max(0n, this.balance(user) - this.accounts.get(user)!.locked);
+    const risked = this.decided(user).filter(({ bet }) => bet.soldFor === undefined);
+    const locked = max(0n, this.accounts.get(user)!.gift - sum(risked.map(({ bet }) => bet.stake)));
+    return max(0n, this.balance(user) - this.#held(user) - locked);
+  }
+
+  /** The user's bets that were won, lost or sold, with what they paid. */
+  decided(user: string): { bet: NaiveBet; paid: bigint }[] {
+    return this.markets.flatMap((market) =>
+      market.bets
+        .filter((bet) => bet.user === user && !bet.voided && market.paid(bet) !== undefined)
+        .filter((bet) => bet.soldFor !== undefined || market.grades![bet.position] !== "void")
+        .map((bet) => ({ bet, paid: market.paid(bet)! })),
+    );
+  }
+
+  #held(user: string): bigint {
+    return sum(
+      this.#waiting.map(({ slip }) =>
+        slip.actor === user && slip.type === "placeBet" ? BigInt(slip.stake) : 0n,
+      ),
+    );
   }
 
   house(): bigint {
@@ -63,7 +88,8 @@ export class NaiveBook {
       const market = this.markets.find(({ bets }) => bets.some(({ id }) => id === command.betId));
       const bet = market?.bets.find(({ id }) => id === command.betId);
       if (market === undefined || bet === undefined) return "bet_not_found";
-      return command.type === "cashOut" ? this.#cashOut(market, bet) : this.#voidBet(command, market, bet);
+      if (command.type === "voidBet") return this.#voidBet(command, market, bet);
+      return this.#cashOut(command, market, this.#fixtures[market.fixtureId - 1]!.delayMs);
     }
     if (command.type === "recordFacts" || command.type === "changeFixture") {
       const markets = this.markets.filter(({ fixtureId }) => fixtureId === command.fixtureId);
@@ -77,7 +103,7 @@ export class NaiveBook {
 
   #onAccount(command: Command): string {
     const user = "userId" in command ? command.userId : command.actor;
-    const account = this.accounts.get(user) ?? { paidIn: this.#gift, locked: this.#gift, terms: {} };
+    const account = this.accounts.get(user) ?? { paidIn: this.#gift, gift: this.#gift, terms: {} };
     this.accounts.set(user, account);
     if (command.type === "openAccount") this.#bankroll -= this.#gift;
     if (command.type === "deposit") account.paidIn += BigInt(command.amount);
@@ -154,7 +180,7 @@ export class NaiveBook {
     return ACCEPTED;
   }
 
-  #place(slip: CommandOf<"placeBet">, market: NaiveMarket, delayMs: number): string {
+  #place(slip: CommandOf<"placeBet">, market: NaiveMarket, delayMs: number, hasWaited = false): string {
     const account = this.accounts.get(slip.actor)!;
     const position = outcomePosition(slip.outcome);
     const [stake, odds] = [BigInt(slip.stake), BigInt(market.odds[position]!)];
@@ -166,34 +192,42 @@ export class NaiveBook {
     if ((stake * odds) / 10_000n === stake) return "stake_too_small";
     if (stake > stakeMax || stake > (market.cap(position) * BigInt(shareBp)) / 10_000n)
       return "stake_above_cap";
-    if (stake > this.balance(slip.actor)) return "insufficient_balance";
-    if (delayMs > 0) {
-      this.#waiting.push({ slip, decideAt: this.#now + delayMs, stops: market.stops });
-      return "waiting";
-    }
+    if (stake > this.balance(slip.actor) - (hasWaited ? 0n : this.#held(slip.actor)))
+      return "insufficient_balance";
+    if (delayMs > 0) return this.#wait(slip, market, delayMs);
     market.bets = [
       ...market.bets,
       { id: ++this.#bets, user: slip.actor, position, stake, odds, placedAt: this.#now, deduction: 0n },
     ];
     market.growMargin();
-    account.locked = max(0n, account.locked - stake);
+
     return ACCEPTED;
   }
 
+  #wait(slip: CommandOf<"placeBet" | "requestCashOut">, market: NaiveMarket, delayMs: number): string {
+    if (this.#waiting.filter((each) => each.slip.actor === slip.actor).length === 20)
+      return "too_many_waiting";
+    this.#waiting.push({ slip, market, decideAt: this.#now + delayMs, stops: market.stops });
+    return "waiting";
+  }
+
   #tick(): string {
-    for (const { slip, decideAt, stops } of this.#waiting) {
-      const market = this.markets[slip.gameId - 1]!;
-      if (decideAt <= this.#now && stops === market.stops) this.#place(slip, market, 0);
+    for (const { slip, market, decideAt, stops } of this.#waiting) {
+      if (decideAt > this.#now || stops !== market.stops) continue;
+      if (slip.type === "placeBet") this.#place(slip, market, 0, true);
+      else this.#cashOut(slip, market, 0);
     }
     this.#waiting = this.#waiting.filter(({ decideAt }) => decideAt > this.#now);
     return ACCEPTED;
   }
 
-  #cashOut(market: NaiveMarket, bet: NaiveBet): string {
+  #cashOut(sale: CommandOf<"cashOut" | "requestCashOut">, market: NaiveMarket, delayMs: number): string {
+    const bet = market.bets.find(({ id }) => id === sale.betId)!;
     if (market.paid(bet) !== undefined) return "bet_closed";
     if (market.status !== "open") return "betting_closed";
     const soldFor = market.cashOutPrice(bet);
-    if (soldFor === undefined || this.#fixtures[market.fixtureId - 1]!.delayMs > 0) return "no_cash_out";
+    if (soldFor === undefined || (delayMs > 0 && sale.type === "cashOut")) return "no_cash_out";
+    if (delayMs > 0 && sale.type === "requestCashOut") return this.#wait(sale, market, delayMs);
     market.bets = market.bets.with(market.bets.indexOf(bet), { ...bet, soldFor });
     market.growMargin();
     return ACCEPTED;
@@ -205,7 +239,7 @@ export class NaiveBook {
     if (market.status === "voided") return "wrong_status";
     const bets = market.bets.with(market.bets.indexOf(bet), { ...bet, voided: true });
     if (odds === undefined) return replaceBets(market, bets, force);
-    const again = { ...bet, id: this.#bets + 1, odds: BigInt(odds), placedAt: this.#now, deduction: 0n };
+    const again = { ...bet, id: this.#bets + 1, odds: BigInt(odds), deduction: 0n };
     const answer = replaceBets(market, [...bets, again], force);
     if (answer === ACCEPTED) this.#bets++;
     return answer;

@@ -139,7 +139,12 @@ export class RandomLife {
         ...(this.#options.everything && this.#chance(30) && { validMs: 5000 }),
       });
     }
-    if (this.#chance(15)) return command("cashOut", { ...this.#someBet(game), price: 1, accept: "any" });
+    if (this.#chance(15))
+      return command(this.#desk.book.version >= 3 && this.#chance(60) ? "requestCashOut" : "cashOut", {
+        ...this.#someBet(game),
+        price: 1,
+        accept: "any",
+      });
     const position = this.#random.below(outcomes.length);
     const stake = this.#chance(35)
       ? Math.min(outcomes[position]!.cap, 50_000) + this.#random.pick([0, 0, 0, 1])

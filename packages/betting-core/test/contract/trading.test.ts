@@ -3,19 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { gameId } from "../../src/index.ts";
 import { ALICE, START } from "../fixtures.ts";
-import {
-  type Desk,
-  deskWith,
-  GIFT,
-  KICK_OFF,
-  market,
-  match,
-  NO_LIMITS,
-  prices,
-  RESULT,
-  reason,
-  TOTAL,
-} from "./desk.ts";
+import { type Desk, deskWith, GIFT, KICK_OFF, market, match, prices, reason, RESULT, TOTAL } from "./desk.ts";
 
 describe("prices", () => {
   it("raise both versions when they change, and only renew their time when they do not", () => {
@@ -149,19 +137,9 @@ describe("a bet in play", () => {
       (desk) => desk.accept("setPrices", { gameId: 1, odds: prices(1.5, 4, 6) }),
     ],
     [
-      "a withdrawal of money",
-      "insufficient_balance",
-      (desk) => desk.accept("withdraw", { actor: "alice", amount: GIFT }),
-    ],
-    [
       "new terms",
       "stake_above_cap",
       (desk) => desk.accept("setTerms", { userId: "alice", stakeMax: 999, reason }),
-    ],
-    [
-      "a new limit",
-      "limit_reached",
-      (desk) => desk.accept("setLimits", { actor: "alice", limits: { ...NO_LIMITS, stake: { day: 999 } } }),
     ],
     ["the result", "betting_closed", (desk) => desk.record({ state: "final", score: [1, 0] })],
     [

@@ -90,12 +90,17 @@ function problemOf(rejection: Rejection): Refusal {
         facts: { limit: rejection.limit, window: rejection.window, remaining: rejection.remaining },
       };
     case "insufficient_balance": {
-      const { balance, withdrawable } = rejection;
-      const isLocked = withdrawable !== undefined && withdrawable < balance;
+      const { balance, withdrawable, held } = rejection;
+      const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0);
+      const waits = held === undefined ? "" : ` Waiting bets hold ${held} of it.`;
       const why = isLocked
-        ? ` You can withdraw ${withdrawable} now. The rest is a gift that must be staked first, or waits for funds from the house.`
+        ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, or waits for funds from the house.`
         : "";
-      return { code, detail: `The balance is ${balance}.${why}`, facts: { balance, withdrawable } };
+      return {
+        code,
+        detail: `The balance is ${balance}.${waits}${why}`,
+        facts: { balance, withdrawable, held },
+      };
     }
     case "prices_out_of_date":
       return {
@@ -185,6 +190,13 @@ function problemOf(rejection: Rejection): Refusal {
       };
     case "not_combinable":
       return { code, detail: rejection.message };
+    case "not_verified":
+      return {
+        code,
+        detail: "The operator must verify who you are before you can deposit, bet or withdraw.",
+      };
+    case "too_many_waiting":
+      return { code, detail: "20 of your bets and sales wait already. Try again when they are decided." };
     case "no_cash_out":
       return { code, detail: "This bet cannot be cashed out at the moment." };
     case "price_changed":

@@ -135,3 +135,5 @@ export const userId: Layout<UserId> = text(WORD_MAX);
 
 export const label: Layout<string> = text(LABEL_MAX);
 export const word: Layout<string> = text(WORD_MAX);
+/** Every corrected bet shows this text, so it is shorter than a reason for the audit log. */
+export const publicReason: Layout<string | undefined> = added(3, label);

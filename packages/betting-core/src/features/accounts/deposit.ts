@@ -8,6 +8,7 @@ import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { depositLimitReached, exclusionOf } from "./limits.ts";
+import { notVerified } from "./not-verified.ts";
 import { accountOf } from "./open-account.ts";
 
 export interface Deposit extends Envelope {
@@ -31,7 +32,7 @@ export const deposit: Declaration<Deposit, Booked, false> = {
     const { amount } = command;
     const excludedUntil = exclusionOf(state, existing, state.at);
     if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
-    const reached = depositLimitReached(state, existing, amount);
+    const reached = notVerified(state, existing) ?? depositLimitReached(state, existing, amount);
     if (reached !== undefined) return reached;
     const account = accountOf(state, command.actor);
     const seq = state.post(account, CAUSE.deposit, 0, amount, 0);

@@ -2,12 +2,14 @@
 // would slow the whole book. Derived from the ledger: not part of the digest.
 
 import { BET, CAUSE, multipleCauseOf } from "../../base/codes.ts";
+import { ownBetsOn } from "../../state/settlements/own-bets.ts";
+import { isAffected } from "../../state/settlements/unwritten-rows.ts";
+import { betStatusOf } from "../../state/views/bet-view.ts";
 import type { LimitKind, LimitWindow } from "../../base/rejections.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { PendingSettlements } from "../../state/settlements/pending-settlements.ts";
 import type { AccountsTable } from "../../state/tables/accounts-table.ts";
 import type { LedgerTable } from "../../state/tables/ledger-table.ts";
-import { betStatusOf } from "../../state/views/bet-view.ts";
 import { LIMIT_WINDOWS, WINDOW_MS } from "./limit-windows.ts";
 
 /** Rows that have left all windows are dropped in batches of this size. */
@@ -16,9 +18,8 @@ const STALE_MAX = 1_024;
 /** Sums of the rows from `head` on. They are big integers, because a month may pass 2^53 and all replicas must agree. */
 interface Sums extends Record<LimitKind, bigint> {
   head: number;
-  /** The stakes of void bets, as of the time when the audit log had `audited` rows. Every void adds a row there. */
+  /** The stakes among these rows that went back. */
   returned: bigint;
-  audited: number;
 }
 
 /** A payout or refund, with its log time. */
@@ -32,6 +33,10 @@ interface Usage {
   rows: number[];
   /** The amounts of summary rows. The rows that they cover are not counted again. */
   readonly summaries: Map<number, number>;
+  /** The stake rows of void bets, with their stakes. */
+  readonly voids: Map<number, number>;
+  /** The `base` of the newest pending settlement whose voids are in `voids`. */
+  reviewed: number;
   /** The newest ledger row that was counted. */
   last: number;
   readonly windows: Readonly<Record<LimitWindow, Sums>>;
@@ -69,11 +74,12 @@ export class LimitUsage {
     let usage = this.#byAccount.get(account);
     if (usage === undefined) {
       const windows = { day: noSums(), week: noSums(), month: noSums() };
-      usage = { rows: [], summaries: new Map(), last: 0, windows };
+      usage = { rows: [], summaries: new Map(), voids: new Map(), reviewed: 0, last: 0, windows };
       this.#byAccount.set(account, usage);
     }
     this.#addNewRows(usage, account, at);
     this.#dropOld(usage, at);
+    if (!this.#settlements.isEmpty) this.#reviewPending(usage, account);
     let sum = usage.windows[window][limit];
     if (limit === "loss") {
       for (const gain of owed) if (gain.at > at - WINDOW_MS[window]) sum -= BigInt(gain.amount);
@@ -81,20 +87,15 @@ export class LimitUsage {
     return sum > 0n ? Number(sum) : 0;
   }
 
-  /** How much of the stakes that `used` has just counted went back. Looks at the window once after each audited action. */
+  /** How much of the stakes that `used` has just counted went back. O(1). */
   returned(account: number, window: LimitWindow): number {
-    const { rows, windows } = this.#byAccount.get(account) as Usage;
-    const sums = windows[window];
-    if (sums.audited !== this.#state.audit.count) {
-      sums.audited = this.#state.audit.count;
-      sums.returned = rows.slice(sums.head).reduce((sum, row) => sum + this.#voidStakeOf(row), 0n);
-    }
-    return Number(sums.returned);
+    return Number((this.#byAccount.get(account) as Usage).windows[window].returned);
   }
 
-  /** Makes `returned` look again. A tick voids multiples without a row in the audit log. */
-  forgetReturned(account: number): void {
-    for (const sums of Object.values(this.#byAccount.get(account)?.windows ?? {})) sums.audited = -1;
+  /** Call it when a multiple becomes void, or stops being void. @param amount its cost, or 0 */
+  noteReturned(account: number, stakeRow: number, amount: number): void {
+    const usage = this.#byAccount.get(account);
+    if (usage !== undefined && stakeRow <= usage.last) this.#setReturned(usage, stakeRow, amount);
   }
 
   /** Forgets the sums that still count rows which leave memory. They are made again on demand. */
@@ -104,14 +105,47 @@ export class LimitUsage {
     }
   }
 
-  #voidStakeOf(row: number): bigint {
-    if (this.#ledger.cause.get(row) === CAUSE.multipleStake) {
-      const multiple = this.#state.multiples.get(this.#ledger.reference.get(row));
-      return multiple?.status === "void" ? BigInt(multiple.cost) : 0n;
+  /** A correction's stake is that of the bet which it replaces, and counts at that bet's time. */
+  #isCorrection(stakeRow: number): boolean {
+    const bet = this.#ledger.reference.get(stakeRow);
+    return this.#state.departures.originalOf(bet) !== bet;
+  }
+
+  /** Looks once at the account's bets in each pending settlement that has voids. Their rows may not be written yet. */
+  #reviewPending(usage: Usage, account: number): void {
+    const state = this.#state;
+    for (const settlement of this.#settlements.list) {
+      const { base, game, effects } = settlement;
+      if (base <= usage.reviewed) continue;
+      usage.reviewed = base;
+      const hasVoids = effects.some(
+        (effect) => effect?.before.status === BET.void || effect?.after.status === BET.void,
+      );
+      if (!hasVoids || !isAffected(state, account, settlement)) continue;
+      const newest = this.#accounts.lastPosting.get(account);
+      for (const bet of ownBetsOn(state, account, game, state.order.firstOf(game), newest))
+        this.#reviewBet(usage, bet);
     }
-    if (this.#ledger.cause.get(row) !== CAUSE.stake) return 0n;
-    const bet = this.#ledger.reference.get(row);
-    return betStatusOf(this.#state, bet) === BET.void ? BigInt(this.#state.bets.stake.get(bet)) : 0n;
+  }
+
+  /** Notes whether the bet is void now. An archived bet is older than every window. */
+  #reviewBet(usage: Usage, bet: number): void {
+    const { archive, bets, departures } = this.#state;
+    const original = bet > archive.floor.bets ? departures.originalOf(bet) : 0;
+    if (original <= archive.floor.bets) return;
+    const isVoid = betStatusOf(this.#state, departures.successorOf(original)) === BET.void;
+    this.#setReturned(usage, bets.posting.get(original), isVoid ? bets.stake.get(original) : 0);
+  }
+
+  /** Sets how much of a stake row went back. */
+  #setReturned({ rows, voids, windows }: Usage, row: number, amount: number): void {
+    const more = BigInt(amount - (voids.get(row) ?? 0));
+    for (const window of LIMIT_WINDOWS) {
+      const sums = windows[window];
+      if (row < (rows[sums.head] ?? Number.POSITIVE_INFINITY)) continue;
+      sums.returned += more;
+      if (window === "month") voids.set(row, amount);
+    }
   }
 
   #addNewRows(usage: Usage, account: number, at: number): void {
@@ -129,6 +163,14 @@ export class LimitUsage {
     for (const row of fresh.reverse()) {
       usage.rows.push(row);
       for (const window of LIMIT_WINDOWS) this.#count(usage, window, row, 1n);
+      const multiple =
+        cause.get(row) === CAUSE.multipleStake
+          ? this.#state.multiples.get(this.#ledger.reference.get(row))
+          : undefined;
+      if (multiple?.status === "void") this.#setReturned(usage, row, multiple.cost);
+      // A bet that becomes void, or stops being void, gets such a row.
+      if (cause.get(row) === CAUSE.refund || cause.get(row) === CAUSE.adjustment)
+        this.#reviewBet(usage, this.#ledger.reference.get(row));
     }
   }
 
@@ -141,7 +183,9 @@ export class LimitUsage {
         if (this.#ledger.at.get(row) > after) break;
         this.#count(usage, window, row, -1n);
         sums.head++;
-        if (window === "month") usage.summaries.delete(row);
+        if (window !== "month") continue;
+        usage.summaries.delete(row);
+        usage.voids.delete(row);
       }
     }
     const stale = windows.month.head;
@@ -150,7 +194,7 @@ export class LimitUsage {
     for (const window of LIMIT_WINDOWS) windows[window].head -= stale;
   }
 
-  #count({ windows, summaries }: Usage, window: LimitWindow, row: number, sign: 1n | -1n): void {
+  #count({ windows, summaries, voids }: Usage, window: LimitWindow, row: number, sign: 1n | -1n): void {
     const sums = windows[window];
     const cause = this.#ledger.cause.get(row);
     // Signed as the user sees it: a stake is below 0, and so is a win that a resettlement takes back.
@@ -159,14 +203,15 @@ export class LimitUsage {
       sums.deposit += gained;
       return;
     }
-    if (cause === CAUSE.stake || cause === CAUSE.multipleStake) sums.stake -= gained;
+    if (cause === CAUSE.multipleStake || (cause === CAUSE.stake && !this.#isCorrection(row)))
+      sums.stake -= gained;
     sums.loss -= gained;
-    if (sums.audited === this.#state.audit.count) sums.returned += sign * this.#voidStakeOf(row);
+    sums.returned += sign * BigInt(voids.get(row) ?? 0);
   }
 }
 
 function noSums(): Sums {
-  return { head: 0, deposit: 0n, stake: 0n, loss: 0n, returned: 0n, audited: -1 };
+  return { head: 0, deposit: 0n, stake: 0n, loss: 0n, returned: 0n };
 }
 
 function counts(cause: number): boolean {

@@ -106,10 +106,11 @@ function reached(
   // A preview may ask about a later time, which must not move the book's own windows.
   const usage = at === state.at ? state.limitUsage : new LimitUsage(state);
   const owed = state.settlements.isEmpty ? [] : gainsOf(owedTo(state, account));
+  const promised = limit === "deposit" ? 0 : state.waiting.heldBy(account);
   for (const window of LIMIT_WINDOWS) {
     const allowed = windows[window];
     if (allowed === undefined) continue;
-    let left = allowed - usage.used(account, limit, window, at, owed);
+    let left = allowed - promised - usage.used(account, limit, window, at, owed);
     if (amount > left && limit === "stake" && state.version > 1) left += usage.returned(account, window);
     const remaining = Math.max(0, left);
     if (amount > remaining) {

@@ -1,11 +1,34 @@
-// How much of a welcome gift must still be staked. It is summed from the ledger when somebody asks, so a bet pays nothing
-// for it. Not part of snapshots or digest.
+// How much of a welcome gift cannot be withdrawn yet. It is summed when somebody asks, so a bet pays nothing for it. Not
+// part of snapshots or digest.
 
 import type { BookState } from "../../state/book-state.ts";
 import { CAUSE } from "../../base/codes.ts";
+import { resultChangeOf } from "../../state/results/count-result.ts";
+import { ownBetsOn } from "../../state/settlements/own-bets.ts";
+import { owedRows } from "../../state/settlements/settlement.ts";
+import { isAffected } from "../../state/settlements/unwritten-rows.ts";
 
-/** The `reference` of a welcome's ledger row, if that gift must be staked first. */
-export const STAKE_FIRST = 1;
+/** The `reference` of a welcome's ledger row says what frees its gift. With 0 the gift is free. */
+const GIFT = {
+  /** Before version 3: every stake, when it is placed. */
+  stakeFirst: 1,
+  /** The stakes of bets that were won or lost. Sold, void and open bets have risked nothing yet. */
+  riskFirst: 2,
+} as const;
+
+/** The `reference` for the gift of an account that is opened now. */
+export function giftRuleOf({ rules, version }: BookState): number {
+  if (rules?.welcome.stakeFirst !== true) return 0;
+  return version < 3 ? GIFT.stakeFirst : GIFT.riskFirst;
+}
+
+/** What is locked right after a welcome's row. A gift that only results free is given as a negative amount. */
+export function lockedAtWelcome({ ledger }: BookState, row: number): number {
+  const rule = ledger.reference.get(row);
+  if (rule === GIFT.riskFirst) return 0 - ledger.balance.get(row);
+  return rule === GIFT.stakeFirst ? ledger.balance.get(row) : 0;
+}
+
 /** An answer that took more ledger rows than this is kept. */
 const LOOKS_MAX = 32;
 
@@ -23,6 +46,7 @@ export class LockedGifts {
   lockedOf(state: BookState, account: number): number {
     const { accounts, ledger, bets, departures } = state;
     const oldest = oldestKnown(state, account);
+    if (oldest.locked < 0) return unrisked(state, account, 0 - oldest.locked);
     const cached = this.#known.get(account);
     const known = cached !== undefined && cached.row > oldest.row ? cached : oldest;
     const newest = accounts.lastPosting.get(account);
@@ -40,9 +64,36 @@ export class LockedGifts {
 }
 
 /** After the account's last archived row, or else after its welcome. */
-function oldestKnown({ accounts, archive, ledger }: BookState, account: number): Known {
+function oldestKnown(state: BookState, account: number): Known {
+  const { accounts, archive } = state;
   const archived = archive.accounts.row.get(account);
   if (archived !== 0) return { row: archived, locked: archive.accounts.locked.get(account) };
   const row = accounts.opening.get(account);
-  return { row, locked: ledger.reference.get(row) === STAKE_FIRST ? ledger.balance.get(row) : 0 };
+  return { row, locked: lockedAtWelcome(state, row) };
+}
+
+/** The gift less the stakes of the account's bets that were won or lost, also by a settlement that is still pending. */
+function unrisked(state: BookState, account: number, gift: number): number {
+  const { accounts, order, results, settlements } = state;
+  let locked = gift;
+  for (const day of results.days()) {
+    const sums = results.ofAccount(day, account);
+    if (sums !== undefined) locked -= sums.staked - sums.sold;
+  }
+  for (const settlement of settlements.list) {
+    // A first result only frees more.
+    if (locked <= 0 && settlements.list.every(({ before }) => before === null)) break;
+    if (!isAffected(state, account, settlement)) continue;
+    const { game, done, effects } = settlement;
+    for (const bet of ownBetsOn(
+      state,
+      account,
+      game,
+      order.betAt(game, done + 1),
+      accounts.lastPosting.get(account),
+    ))
+      locked -=
+        resultChangeOf(state, settlement, bet, owedRows(state, settlement, effects, bet, 0))?.staked ?? 0;
+  }
+  return Math.max(0, locked);
 }

@@ -9,7 +9,7 @@ import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { credit } from "../../state/settlements/write-rows.ts";
 import { booked, type Booked, type Changed } from "../../state/views/answers.ts";
-import { STAKE_FIRST } from "./locked-gifts.ts";
+import { giftRuleOf } from "./locked-gifts.ts";
 
 /** Opens the actor's account. Any other command of a new user does so implicitly, if it is accepted. */
 export interface OpenAccount extends Envelope {
@@ -63,13 +63,7 @@ function welcomeNow({ counters }: BookState): number {
 export function openAccountFor(state: BookState, user: UserId): number {
   const welcome = welcomeNow(state);
   const account = state.accounts.open(user);
-  const posting = state.post(
-    account,
-    CAUSE.welcome,
-    state.rules?.welcome.stakeFirst === true ? STAKE_FIRST : 0,
-    welcome,
-    0,
-  );
+  const posting = state.post(account, CAUSE.welcome, giftRuleOf(state), welcome, 0);
   state.accounts.opening.set(account, posting);
   state.counters.house -= welcome;
   return account;

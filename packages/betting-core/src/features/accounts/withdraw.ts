@@ -9,7 +9,9 @@ import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
-import { accountOf, balanceOrWelcome } from "./open-account.ts";
+import { notVerified } from "./not-verified.ts";
+import { accountOf } from "./open-account.ts";
+import { spendableOf, tooLittleToStake } from "./spendable.ts";
 
 export interface Withdraw extends Envelope {
   readonly type: "withdraw";
@@ -30,6 +32,8 @@ export const withdraw: Declaration<Withdraw, Booked, false> = {
   decide(state, command) {
     const existing = state.accounts.find(command.actor);
     const amount: number = command.amount;
+    const unverified = notVerified(state, existing);
+    if (unverified !== undefined) return unverified;
     if (payableTo(state, existing) < amount) return tooLittleToWithdraw(state, existing);
     const account = accountOf(state, command.actor);
     const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
@@ -49,13 +53,12 @@ export const withdraw: Declaration<Withdraw, Booked, false> = {
 export function withdrawableOf(state: BookState, account: number): MinorUnits {
   if (account === 0 && state.rules?.welcome.stakeFirst === true) return trusted(0);
   const locked = account === 0 ? 0 : state.gifts.lockedOf(state, account);
-  return trusted(Math.max(0, balanceOrWelcome(state, account) - locked));
+  return trusted(Math.max(0, spendableOf(state, account) - locked));
 }
 
 function tooLittleToWithdraw(state: BookState, account: number): Rejection {
   return {
-    code: "insufficient_balance",
-    balance: trusted(balanceOrWelcome(state, account)),
+    ...tooLittleToStake(state, account),
     ...(state.version === 1 ? {} : { withdrawable: payableTo(state, account) }),
   };
 }

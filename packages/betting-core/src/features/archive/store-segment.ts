@@ -15,7 +15,7 @@ import { hashHistory } from "../../state/history/tree.ts";
 import { gameIn } from "../../state/tables/bets-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
-import { STAKE_FIRST } from "../accounts/locked-gifts.ts";
+import { lockedAtWelcome } from "../accounts/locked-gifts.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "./plan-segment.ts";
 import { keysOf, leavesToHash, restingTextOf } from "./segment-blocks.ts";
 
@@ -114,7 +114,7 @@ function raiseAccountFloors(state: BookState, segment: Segment): void {
     if (cause === CAUSE.welcome) {
       const gift = ledger.balance.get(row);
       accounts.gift.set(account, gift);
-      accounts.locked.set(account, ledger.reference.get(row) === STAKE_FIRST ? gift : 0);
+      accounts.locked.set(account, lockedAtWelcome(state, row));
       accounts.openedAt.set(account, ledger.at.get(row));
       accounts.openedIndex.set(account, ledger.index.get(row));
     } else if (cause === CAUSE.stake && accounts.locked.get(account) > 0) {

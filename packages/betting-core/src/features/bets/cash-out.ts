@@ -4,16 +4,17 @@
 import { someBet } from "../../base/bytes/first-layouts.ts";
 import { fieldsOf, oneOf, whole } from "../../base/bytes/layout.ts";
 import { BET_STATUSES, CAUSE, POLICIES } from "../../base/codes.ts";
-import type { Rejection } from "../../base/rejections.ts";
+import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type BetId, type MinorUnits, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
-import type { Declaration } from "../../dispatch/declaration.ts";
+import type { Decided, Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { addHedge } from "../../state/payouts/change-sums.ts";
 import { growMargin } from "../../state/payouts/margin.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
 import { worstCaseOf } from "../../state/payouts/risk.ts";
 import { keptOf } from "../../state/payouts/standing.ts";
+import { countResult, matchOf } from "../../state/results/count-result.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { betView, fateOf } from "../../state/views/bet-view.ts";
@@ -33,11 +34,14 @@ export interface CashOut extends Envelope {
   readonly accept: AcceptPolicy;
 }
 
-export const cashOut: Declaration<
-  CashOut,
-  Booked & { readonly betId: BetId; readonly price: MinorUnits },
-  false
-> = {
+export interface Sold extends Booked {
+  readonly betId: BetId;
+  readonly price: MinorUnits;
+}
+
+type Sale = Omit<CashOut, "type" | "key">;
+
+export const cashOut: Declaration<CashOut, Sold, false> = {
   type: "cashOut",
   since: 1,
   actor: "customer",
@@ -49,57 +53,84 @@ export const cashOut: Declaration<
   subjects: ({ betId }) => [{ betId }],
 
   decide(state, command) {
-    const { betId, actor } = command;
-    const offer = cashOutOffer(state, betId, actor, state.at);
-    if ("code" in offer) return offer;
-    const { price, stakes } = offer;
-    if (!takes(command, price)) {
-      return { code: "price_changed", currentPrice: trusted<MinorUnits>(price) };
-    }
-
-    const { bets, games, departures, counters } = state;
-    const id = bets.game.get(betId);
-    const own = bets.outcome.get(betId);
-    const stake = bets.stake.get(betId);
-    const { index, at } = state;
-    state.large.remove(games.get(id) as GameRecord, betId);
-    departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
-    const game = games.change(id, (record) => {
-      addHedge(state, record, betId, stakes);
-      record.betCounts[own] = (record.betCounts[own] as number) - 1;
-    });
-    counters.escrow -= price;
-    // If all stakes go back, the house still bears what the sales have gained.
-    growMargin(state, game, Math.max(worstCaseOf(game), 0 - keptOf(game)));
-    state.exposeGame(game);
-    const account = state.ownerOf(betId);
-    const seq = state.post(account, CAUSE.payout, betId, price, -stake);
-    state.events.push(oddsChanged(state, game), {
-      type: "betSettled",
-      userId: actor,
-      betId,
-      bet: betView(state, betId),
-    });
-    state.emitBalance(account, "settlement");
-    state.emitBook();
-    return seq;
+    const hedge = acceptedOffer(state, command, false);
+    return "code" in hedge ? hedge : sell(state, command.betId, hedge);
   },
 
-  answer: (state, command, decided) => ({
-    betId: command.betId,
-    price: trusted(state.ledger.amountOf(decided.reference)),
-    ...booked(state, command, decided),
-  }),
-
-  refusal(state, { betId, actor }, code) {
-    if (code !== "price_changed") return undefined;
-    const offer = cashOutOffer(state, betId, actor, state.at);
-    return { code, currentPrice: "code" in offer ? null : trusted<MinorUnits>(offer.price) };
-  },
+  answer: soldAnswer,
+  refusal: (state, command, code) => priceChangedAgain(state, command, code, false),
 };
 
+/** The offer of this moment, if the seller takes its price. */
+export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): Hedge | Rejection {
+  const offer = cashOutOffer(state, sale.betId, sale.actor, state.at, mayWait);
+  if ("code" in offer || takes(sale, offer.price)) return offer;
+  return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.price) };
+}
+
+/** @returns the ledger row of the price */
+export function sell(state: BookState, betId: BetId, { price, stakes }: Hedge): number {
+  const { bets, games, departures, counters } = state;
+  const id = bets.game.get(betId);
+  const own = bets.outcome.get(betId);
+  const stake = bets.stake.get(betId);
+  const { index, at } = state;
+  state.large.remove(games.get(id) as GameRecord, betId);
+  departures.append({ bet: betId, game: id, index, at, forced: false, cashOut: { price, hedge: stakes } });
+  const game = games.change(id, (record) => {
+    addHedge(state, record, betId, stakes);
+    record.betCounts[own] = (record.betCounts[own] as number) - 1;
+  });
+  counters.escrow -= price;
+  // If all stakes go back, the house still bears what the sales have gained.
+  growMargin(state, game, Math.max(worstCaseOf(game), 0 - keptOf(game)));
+  state.exposeGame(game);
+  const account = state.ownerOf(betId);
+  const seq = state.post(account, CAUSE.payout, betId, price, -stake);
+  countResult(state, at, account, matchOf(game), {
+    result: price - stake,
+    staked: stake,
+    bets: 1,
+    sold: stake,
+  });
+  state.events.push(oddsChanged(state, game), {
+    type: "betSettled",
+    userId: state.accounts.nameOf(account),
+    betId,
+    bet: betView(state, betId),
+  });
+  state.emitBalance(account, "settlement");
+  state.emitBook();
+  return seq;
+}
+
+export function soldAnswer(state: BookState, sale: Sale, decided: Decided): Sold {
+  return {
+    betId: sale.betId,
+    price: trusted(state.ledger.amountOf(decided.reference)),
+    ...booked(state, sale, decided),
+  };
+}
+
+export function priceChangedAgain(
+  state: BookState,
+  { betId, actor }: Sale,
+  code: RejectionCode,
+  mayWait: boolean,
+): Rejection | undefined {
+  if (code !== "price_changed") return undefined;
+  const offer = cashOutOffer(state, betId, actor, state.at, mayWait);
+  return { code, currentPrice: "code" in offer ? null : trusted<MinorUnits>(offer.price) };
+}
+
 /** What the bet can be sold for at that time, or why it cannot. */
-export function cashOutOffer(state: BookState, bet: number, user: UserId, at: number): Hedge | Rejection {
+export function cashOutOffer(
+  state: BookState,
+  bet: number,
+  user: UserId,
+  at: number,
+  mayWait = false,
+): Hedge | Rejection {
   const { bets, accounts, games } = state;
   const account = accounts.find(user);
   if (bet > bets.count || account === 0 || state.ownerOf(bet) !== account) {
@@ -113,12 +144,12 @@ export function cashOutOffer(state: BookState, bet: number, user: UserId, at: nu
   }
   const gameStatus = statusAt(state, game, at);
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
-  // A sale does not wait, so whoever sees a goal first could sell the losing side at its old price.
-  if (delayOf(state, game, at) > 0) return { code: "no_cash_out" };
+  // Without the wait, whoever sees a goal first could sell the losing side at its old price.
+  if (!mayWait && delayOf(state, game, at) > 0) return { code: "no_cash_out" };
   return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
 }
 
-function takes({ accept, price }: CashOut, current: number): boolean {
+function takes({ accept, price }: Sale, current: number): boolean {
   switch (accept) {
     case "exact":
       return current === price;

@@ -2,7 +2,9 @@
 
 import { reachOf } from "../../state/payouts/margin.ts";
 import { betLimitReached, exclusionOf } from "../accounts/limits.ts";
+import { notVerified } from "../accounts/not-verified.ts";
 import { balanceOrWelcome } from "../accounts/open-account.ts";
+import { spendableOf, tooLittleToStake } from "../accounts/spendable.ts";
 import { capFor } from "../customers/terms.ts";
 import { oddsFor, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { statusAt } from "../games/stops.ts";
@@ -22,7 +24,13 @@ export interface BetTaken {
   readonly promise: number;
 }
 
-export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTaken | Rejection {
+/** @param isHeld whether the bet passed the tests of its account when it arrived. Its owner cannot undo that later */
+export function decideBet(
+  state: BookState,
+  bet: NumberedBet,
+  at: number,
+  isHeld = false,
+): BetTaken | Rejection {
   const { gameId, stake, position, account } = bet;
   const game = state.games.get(gameId);
   if (game === undefined) return { code: "game_not_found", gameId };
@@ -32,8 +40,10 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   const gameStatus = statusAt(state, game, at);
   if (gameStatus !== "open") return { code: "betting_closed", gameStatus };
   const { pricing } = game.text;
-  const excludedUntil = exclusionOf(state, account, at);
+  const excludedUntil = isHeld ? undefined : exclusionOf(state, account, at);
   if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
+  const unverified = notVerified(state, account);
+  if (unverified !== undefined) return unverified;
   const strategy = strategyOf(game);
   // The house pays the gift of a new account before it takes the bet.
   const reach = reachOf(state, game, account === 0 ? balanceOrWelcome(state, 0) : 0);
@@ -55,10 +65,11 @@ export function decideBet(state: BookState, bet: NumberedBet, at: number): BetTa
   const slack = slackOn(game, position, reach);
   // The cap already implies this test. It is repeated so that a bug in a strategy cannot break the margin.
   if (promise - stake > slack) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
-  const reached = betLimitReached(state, account, stake, at);
+  const reached = isHeld ? undefined : betLimitReached(state, account, stake, at);
   if (reached !== undefined) return reached;
-  const balance = balanceOrWelcome(state, account);
-  if (balance < stake) return { code: "insufficient_balance", balance: trusted<MinorUnits>(balance) };
+  // Only a correction or a chargeback can have taken a stake that was held.
+  const funds = isHeld ? state.balanceOf(account) : spendableOf(state, account);
+  if (funds < stake) return tooLittleToStake(state, account);
   if (state.isFull) return { code: "stake_above_cap", cap: trusted<MinorUnits>(0) };
   return { game, odds, promise };
 }

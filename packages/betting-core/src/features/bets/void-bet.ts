@@ -1,13 +1,13 @@
 // Voids a single bet: it never stood, and its stake goes back or is taken again at other odds.
 
 import { force, secondField, someBet, twoParts } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, reason, whole } from "../../base/bytes/layout.ts";
+import { fieldsOf, publicReason, reason, whole } from "../../base/bytes/layout.ts";
 import { payoutOf } from "../../base/money.ts";
 import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type BetId, type MinorUnits, type Odds, ODDS_SCALE, trusted } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
+import type { Envelope, Explained } from "../../base/values.ts";
 import type { Body, Declaration } from "../../dispatch/declaration.ts";
 import { POOL_MAX } from "../../pricing/parameters.ts";
 import { isQuotable } from "../../pricing/quoted.ts";
@@ -19,7 +19,7 @@ import { betView, gameOfBet } from "../../state/views/bet-view.ts";
 import { beingDrawn, closedToVoids, excessOfVoiding, voidAll } from "./voiding.ts";
 
 /** Voids one bet; at version 2 also after the result. */
-export interface VoidBet extends Envelope {
+export interface VoidBet extends Envelope, Explained {
   readonly type: "voidBet";
   readonly betId: BetId;
   readonly reason: string;
@@ -34,9 +34,13 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
     type: "voidBet",
     since: 1,
     actor: "any",
-    body: twoParts<Body<VoidBet>, Omit<Body<VoidBet>, "odds">, Pick<VoidBet, "odds">>(
+    body: twoParts<
+      Body<VoidBet>,
+      Omit<Body<VoidBet>, "odds" | "publicReason">,
+      Pick<VoidBet, "odds" | "publicReason">
+    >(
       fieldsOf({ betId: someBet, reason, force }),
-      fieldsOf({ odds: secondField(whole<Odds>()) }),
+      fieldsOf({ odds: secondField(whole<Odds>()), publicReason }),
       ({ odds }) => odds !== undefined,
     ),
     keyLifetime: "day",
@@ -53,7 +57,8 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
       if (status === "cashedOut") return { code: "bet_closed", betStatus: status };
       if (!stands(state, game, betId)) return 0;
       const refusal = closedToVoids(state, game) ?? beingDrawn(state, game) ?? oddsFault(game, stake, odds);
-      const audit = refusal ?? voidAll(state, { game, bets: [betId], odds }, force);
+      const audit =
+        refusal ?? voidAll(state, { game, bets: [betId], odds, publicReason: command.publicReason }, force);
       if ("code" in audit) return audit;
 
       const before = { betId, status, ...audit.before };

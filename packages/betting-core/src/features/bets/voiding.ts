@@ -3,6 +3,7 @@
 
 import { freeMoneyOf, growMargin, limitOf, reachOf } from "../../state/payouts/margin.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
+import { countOf, countResult, decidedAtOf, matchOf } from "../../state/results/count-result.ts";
 import { oddsChanged } from "../games/odds-changed.ts";
 import { overridden } from "../games/overridden.ts";
 import {
@@ -11,6 +12,7 @@ import {
   paidUnderTerms,
   payoutUnder,
   promiseOf,
+  statusUnder,
   termsUnder,
 } from "../../state/payouts/payout-rule.ts";
 import { settlementOf } from "../../state/settlements/game-settlement.ts";
@@ -32,8 +34,9 @@ import { AcceptedBet, placeBet } from "./place-bet.ts";
 export interface Voiding {
   readonly game: GameRecord;
   readonly bets: readonly number[];
-  /** At which their stakes are taken again. */
+  /** If set, each stake is placed again at these odds. */
   readonly odds?: Odds | undefined;
+  readonly publicReason?: string | undefined;
 }
 
 /** Why no bet of the game can be voided now. */
@@ -115,7 +118,13 @@ export function voidAll(
   for (const bet of bets) {
     const account = state.ownerOf(bet);
     const replacedBy = odds === undefined ? undefined : state.bets.count + 1;
-    const rare = { ...present("late", late), ...present("replacedBy", replacedBy) };
+    const original = odds === undefined || state.version < 3 ? undefined : departures.originalOf(bet);
+    const rare = {
+      ...present("late", late),
+      ...present("replacedBy", replacedBy),
+      ...present("original", original),
+      ...present("reason", voiding.publicReason),
+    };
     refund(state, changed, account, bet);
     state.large.remove(changed, bet);
     departures.append({ bet, game: id, index, at, forced: beyondMargin > 0, ...rare });
@@ -147,6 +156,7 @@ function refund(state: BookState, game: GameRecord, account: number, bet: number
   const gain = stake - payoutUnder(state, game, game.result, bet);
   state.post(account, CAUSE.adjustment, bet, gain, 0);
   state.counters.house -= gain;
+  countLate(state, game, bet, -1);
 }
 
 /** Places the stake of a void bet again. After the result the new bet is paid at once. */
@@ -164,7 +174,23 @@ function placeReplacement(state: BookState, game: GameRecord, voided: number, od
   state.post(account, closingCause(terms), id, paid, 0 - stake);
   state.counters.escrow -= stake;
   state.counters.house += stake - paid;
+  countLate(state, game, id, 1);
   emitSettled(state, id);
+}
+
+/** Adds a bet of a game with a result to the sums by day, or takes it out. */
+function countLate(state: BookState, game: GameRecord, bet: number, sign: 1 | -1): void {
+  const decidedAt = decidedAtOf(game);
+  const bets = sign * countOf(statusUnder(game, game.result, state.bets.outcome.get(bet)));
+  if (decidedAt === undefined || bets === 0) return;
+  const stake = state.bets.stake.get(bet);
+  const result = sign * (payoutUnder(state, game, game.result, bet) - stake);
+  countResult(state, decidedAt, state.ownerOf(bet), matchOf(game), {
+    result,
+    staked: sign * stake,
+    bets,
+    sold: 0,
+  });
 }
 
 function emitSettled(state: BookState, id: number): void {

@@ -1,15 +1,16 @@
 // Replaces a customer's terms.
 
-import { fieldsOf, money, number, optional, reason, userId } from "../../base/bytes/layout.ts";
+import { added, fieldsOf, flag, money, number, optional, reason, userId } from "../../base/bytes/layout.ts";
 import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import { AMOUNT_MAX, BASIS_POINTS, type UserId } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { isIntegerIn } from "../../pricing/parameters.ts";
+import type { AuditFacts } from "../../views.ts";
 import type { CustomerTerms } from "./terms.ts";
 
-/** Replaces a customer's terms as a whole. */
+/** Replaces a customer's terms. Without `verified` it keeps that, and with nothing but `verified` it keeps the others. */
 export interface SetTerms extends Envelope, CustomerTerms {
   readonly type: "setTerms";
   readonly userId: UserId;
@@ -20,7 +21,13 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
   type: "setTerms",
   since: 2,
   actor: "any",
-  body: fieldsOf({ userId, stakeMax: optional(money), shareBp: optional(number), reason }),
+  body: fieldsOf({
+    userId,
+    stakeMax: optional(money),
+    shareBp: optional(number),
+    reason,
+    verified: added(3, flag),
+  }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -34,16 +41,29 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
     if (!isIntegerIn(stakeMax, 0, AMOUNT_MAX)) return invalid("stakeMax", `must be 0 to ${AMOUNT_MAX}`);
     if (!isIntegerIn(shareBp, 0, BASIS_POINTS)) return invalid("shareBp", `must be 0 to ${BASIS_POINTS}`);
     const before = state.terms.get(account) ?? {};
-    const terms = termsIn(command);
-    if (before.stakeMax === terms.stakeMax && before.shareBp === terms.shareBp) return 0;
+    const terms = termsAfter(before, command);
+    if (JSON.stringify(terms) === JSON.stringify(before)) return 0;
     state.terms.put(account, terms);
-    state.note(type, { actor, userId, reason, before: { ...before }, after: { ...terms } });
+    state.note(type, { actor, userId, reason, before: auditOf(before), after: auditOf(terms) });
     return 1;
   },
 
-  answer: (_state, command, { reference }) => ({ terms: termsIn(command), changed: reference === 1 }),
+  answer: ({ accounts, terms }, command, { reference }) => ({
+    terms: termsAfter(terms.get(accounts.find(command.userId)) ?? {}, command),
+    changed: reference === 1,
+  }),
 };
 
-function termsIn({ stakeMax, shareBp }: SetTerms): CustomerTerms {
-  return { ...present("stakeMax", stakeMax), ...present("shareBp", shareBp) };
+function termsAfter(before: CustomerTerms, asked: CustomerTerms): CustomerTerms {
+  const keepsOthers = asked.verified !== undefined && (asked.stakeMax ?? asked.shareBp) === undefined;
+  const { stakeMax, shareBp } = keepsOthers ? before : asked;
+  return {
+    ...present("stakeMax", stakeMax),
+    ...present("shareBp", shareBp),
+    ...present("verified", asked.verified ?? before.verified),
+  };
+}
+
+function auditOf({ verified, ...others }: CustomerTerms): AuditFacts {
+  return { ...others, ...present("verified", verified?.toString()) };
 }

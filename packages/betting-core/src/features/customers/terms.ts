@@ -10,6 +10,8 @@ export interface CustomerTerms {
   readonly stakeMax?: MinorUnits;
   /** Replaces `shareBp` of the rules. */
   readonly shareBp?: number;
+  /** Whether the operator has checked who the customer is. The rule `verifiedOnly` asks for it. */
+  readonly verified?: boolean;
 }
 
 /** Rows are accounts; most have none. */

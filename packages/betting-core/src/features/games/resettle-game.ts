@@ -1,9 +1,9 @@
 // Replaces the result of a game. Old payouts are taken back and new ones made, both as adjustments. This may take a
 // balance below zero.
 
-import { fieldsOf, flag, optional, reason, word } from "../../base/bytes/layout.ts";
+import { fieldsOf, flag, optional, publicReason, reason, word } from "../../base/bytes/layout.ts";
 import type { GameId } from "../../base/units.ts";
-import type { Envelope, Verdict } from "../../base/values.ts";
+import type { Envelope, Explained, Verdict } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import { decisionOf, resultFacts, sameResult } from "../../state/payouts/decision.ts";
 import {
@@ -14,12 +14,14 @@ import {
   settlementOf,
   stalePreview,
 } from "../../state/settlements/game-settlement.ts";
+import { explainRulings } from "../../state/settlements/rulings.ts";
 import { gameMovement, numberOf } from "../../state/views/house-movement.ts";
 import { overridden } from "./overridden.ts";
 import { type GameSettled, gameSettled, verdictRefusal, withVerdict } from "./verdicts.ts";
 
 /** Replaces the result of a settled game. */
 export type ResettleGame = Envelope &
+  Explained &
   Verdict & {
     readonly type: "resettleGame";
     readonly gameId: GameId;
@@ -36,9 +38,10 @@ export const resettleGame: Declaration<ResettleGame, GameSettled> = {
   actor: "any",
   body: withVerdict(
     fieldsOf<Pick<ResettleGame, "reason">>({ reason }),
-    fieldsOf<Pick<ResettleGame, "voided" | "previewHash">>({
+    fieldsOf<Pick<ResettleGame, "voided" | "previewHash" | "publicReason">>({
       voided: optional(flag),
       previewHash: optional(word),
+      publicReason,
     }),
     ({ voided, previewHash }) => (voided ?? previewHash) !== undefined,
   ),
@@ -68,6 +71,7 @@ export const resettleGame: Declaration<ResettleGame, GameSettled> = {
 
     const reversed = paidUnder(state, game, replaced);
     giveResult(state, game, result, settlement.paid - reversed);
+    explainRulings(state, [gameId], command.publicReason);
     const excess = state.version === 1 ? 0 : lossBeyondMargin(game, settlement.bookResult);
     state.note(type, {
       actor: command.actor,

@@ -22,4 +22,6 @@ export const LAST_RULES = {
       builderCutBp: optional(number),
     }),
   ),
+  verifiedOnly: added(3, flag),
+  table: added(3, flag),
 };

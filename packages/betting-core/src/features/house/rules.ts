@@ -45,6 +45,8 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     pricing: pricing === undefined ? before.pricing : filledPricing(pricing, DEFAULT_RULES.pricing),
     ...present("stakeMin", change.stakeMin ?? before.stakeMin),
     ...present("multiples", change.multiples ? filledMultipleRules(change.multiples) : before.multiples),
+    ...present("verifiedOnly", change.verifiedOnly ?? before.verifiedOnly),
+    ...present("table", change.table ?? before.table),
   };
 }
 

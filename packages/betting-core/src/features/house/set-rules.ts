@@ -44,7 +44,7 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   answer: (state, _command, { reference }) => ({ rules: rulesView(state), changed: reference === 1 }),
 };
 
-function auditOf({ welcome, shareBp, pricing, stakeMin, multiples }: Rules): AuditFacts {
+function auditOf({ welcome, shareBp, pricing, stakeMin, multiples, verifiedOnly, table }: Rules): AuditFacts {
   return {
     welcome: welcome.amount,
     stakeFirst: String(welcome.stakeFirst),
@@ -52,5 +52,7 @@ function auditOf({ welcome, shareBp, pricing, stakeMin, multiples }: Rules): Aud
     pricing: JSON.stringify(pricing),
     ...present("stakeMin", stakeMin),
     ...present("multiples", multiples && JSON.stringify(multiples)),
+    ...present("verifiedOnly", verifiedOnly?.toString()),
+    ...present("table", table?.toString()),
   };
 }

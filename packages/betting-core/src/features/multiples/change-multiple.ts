@@ -31,7 +31,8 @@ export function changeMultiple(state: BookState, id: number, before: MultipleRec
   }
   state.multiples.put(id, after);
   if (opens !== 0) state.multiplesIndex.countOpen(id, after, opens > 0 ? 1 : -1);
-  if (status === "void" || before.status === "void") state.limitUsage.forgetReturned(account);
+  if (status === "void" || before.status === "void")
+    state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? before.cost : 0);
   state.events.push({
     type: "multipleSettled",
     userId: state.accounts.nameOf(account),

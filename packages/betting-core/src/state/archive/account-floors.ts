@@ -13,7 +13,7 @@ export class AccountFloors {
   readonly row = this.records.field(FLOOR_FIELDS, 0);
   /** The next two are as they were after that row. */
   readonly balance = this.records.field(FLOOR_FIELDS, 1);
-  /** How much of the welcome gift must still be staked. */
+  /** How much of the welcome gift must still be staked. For a gift that only results free, it is minus the gift. */
   readonly locked = this.records.field(FLOOR_FIELDS, 2);
   /** The next three are from the row of the welcome. */
   readonly gift = this.records.field(FLOOR_FIELDS, 3);

@@ -6,7 +6,7 @@ import { emptyGame, type GameRecord } from "../tables/game-record.ts";
 
 type Derived = "generation" | "prices" | "worstCase" | "unhashed";
 /** These fields are left out when empty, as older formats lack them. */
-type OptionalField = "reason" | "cashedOut" | "withdrawn" | "desk" | "quotes";
+type OptionalField = "reason" | "cashedOut" | "withdrawn" | "rulings" | "desk" | "quotes";
 export type StoredGame = Omit<GameRecord, Derived | OptionalField> & Partial<Pick<GameRecord, OptionalField>>;
 
 export function encodeGameRow(game: GameRecord | undefined): string | undefined {
@@ -17,11 +17,12 @@ export function storedGame(game: GameRecord): StoredGame {
   const { text, status, version, result, closedAt, settledAt, staked, liabilities, betCounts } = game;
   const { totalStaked, lastBet } = game;
   const sums = { staked, liabilities, betCounts, totalStaked, lastBet };
-  const { reason, cashedOut, withdrawn, desk, quotes } = game;
+  const { reason, cashedOut, withdrawn, rulings, desk, quotes } = game;
   const rare = {
     ...(reason === null ? {} : { reason }),
     ...(cashedOut === null ? {} : { cashedOut }),
     ...(withdrawn.length === 0 ? {} : { withdrawn }),
+    ...(rulings.length === 0 ? {} : { rulings }),
     ...(desk === null ? {} : { desk }),
     ...(quotes === null ? {} : { quotes }),
   };

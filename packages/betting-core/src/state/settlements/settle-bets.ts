@@ -4,6 +4,7 @@ import type { BookState } from "../book-state.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import type { Ruling } from "../tables/game-result.ts";
 import { type GameId, trusted } from "../../base/units.ts";
+import { noteRuling } from "./rulings.ts";
 import { balanceCauseOf, lastRowOf, type Settlement } from "./settlement.ts";
 
 /**
@@ -23,6 +24,7 @@ export function settleBets(
   const bets = state.order.countOf(game.text.id);
   if (bets === 0) return;
   const { index, at, ledger, counters, settlements } = state;
+  if (state.version >= 3) noteRuling(state, game.text.id, before, after);
   const settlement: Settlement = { game: game.text.id, index, at, before, after, base: ledger.count, bets };
   ledger.reserve(lastRowOf(settlement) - settlement.base);
   settlements.add(state, settlement);

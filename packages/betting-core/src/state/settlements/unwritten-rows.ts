@@ -27,6 +27,13 @@ export function owedTo(state: BookState, account: number): readonly Owed[] {
   return now.written === written ? now.owed : readAccount(state, account, written).owed;
 }
 
+/** Whether the account may have bets among those that the settlement has not processed. */
+export function isAffected(state: BookState, account: number, settlement: PendingSettlement): boolean {
+  return (
+    settlement.credited.has(account) || owedTo(state, account).some((owed) => owed.settlement === settlement)
+  );
+}
+
 function readAccount(state: BookState, account: number, written: number): AccountNow {
   const { accounts, settlements } = state;
   let balance = accounts.balance.get(account);

@@ -1,8 +1,10 @@
 // Writes the ledger rows that settlements reserved, some with each entry. An account that is used meanwhile is credited
 // early: its last row is written at once as a summary row, with the whole amount. Its other rows are filled in later.
 
+import { countResult, decidedAtOf, matchOf, resultChangeOf } from "../results/count-result.ts";
 import { STRIDE } from "../tables/bet-order.ts";
 import type { BookState } from "../book-state.ts";
+import type { GameRecord } from "../tables/game-record.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 import { firstRowOf, type OwedRow, owedRows } from "./settlement.ts";
 import { SweptSums } from "./swept-sums.ts";
@@ -16,6 +18,8 @@ export function writeDueRows(state: BookState, count: number): void {
   for (let first = settlements.list[0]; first !== undefined && left > 0; first = settlements.list[0]) {
     const end = Math.min(first.bets, first.done + left);
     left -= end - first.done;
+    const game = state.games.get(first.game) as GameRecord;
+    const decidedAt = decidedAtOf(game);
     while (first.done < end) {
       if (first.done % STRIDE === 0) prefetch(state, first, end);
       const place = ++first.done;
@@ -24,7 +28,11 @@ export function writeDueRows(state: BookState, count: number): void {
       const credited = first.credited.get(account);
       // The sums of a credited account are not read again.
       if (credited === undefined) first.sums?.turn(state, first, place, bet, account);
-      for (const owed of owedRows(state, first, first.effects, bet, firstRowOf(first, place))) {
+      const rows = owedRows(state, first, first.effects, bet, firstRowOf(first, place));
+      const change = resultChangeOf(state, first, bet, rows);
+      if (change !== undefined && decidedAt !== undefined)
+        countResult(state, decidedAt, account, matchOf(game), change);
+      for (const owed of rows) {
         if (credited === undefined) write(state, first, owed, account);
         else fillIn(state, first, owed, account, credited);
       }

@@ -19,6 +19,10 @@ export interface DepartureRecord {
   readonly late?: true;
   /** The bet that took its stake again at other odds. */
   readonly replacedBy?: number;
+  /** From version 3 on, a replacement counts at the time of this bet: the first one, which the customer made. */
+  readonly original?: number;
+  /** What the customer is told about the void. */
+  readonly reason?: string;
 }
 
 /** What a bet was cashed out for; see bets/hedge.ts. */
@@ -97,6 +101,20 @@ export class DeparturesTable {
     return replaced.size === 0 ? undefined : replaced.get(bet);
   }
 
+  /** The bet at whose time this one counts: itself, unless it is a correction of version 3. */
+  originalOf(bet: number): number {
+    const replaced = this.replaced(bet);
+    return replaced === undefined ? bet : (this.of(replaced).original ?? bet);
+  }
+
+  /** The newest bet that counts at the time of this one. */
+  successorOf(bet: number): number {
+    let newest = bet;
+    while (this.has(newest) && this.of(newest).original !== undefined)
+      newest = this.of(newest).replacedBy as number;
+    return newest;
+  }
+
   /** Oldest first. */
   ofGame(game: number): readonly DepartureRecord[] {
     return this.#byGame.get(game) ?? this.#resting.ofGame(game)?.departures ?? [];
@@ -112,13 +130,33 @@ export class DeparturesTable {
     for (const record of this.#byBet.values()) this.digest.add(this.#hash(record));
   }
 
-  #hash({ bet, game, index, at, forced, cashOut, late, replacedBy }: DepartureRecord): Hasher {
+  #hash({
+    bet,
+    game,
+    index,
+    at,
+    forced,
+    cashOut,
+    late,
+    replacedBy,
+    original,
+    reason,
+  }: DepartureRecord): Hasher {
     const { values } = this.#hasher;
     values[0] = bet;
     values[1] = game;
     values[2] = index;
     values[3] = at;
     values[4] = (forced ? 1 : 0) + (late === true ? 2 : 0) + (replacedBy ?? 0) * 4;
+    if ((original ?? reason) !== undefined) {
+      const { low, high } = this.#hasher.numbers(TAG.departure, 5);
+      return this.#hasher
+        .start(low)
+        .word(high)
+        .integer(original ?? 0)
+        .text(reason ?? "")
+        .finish();
+    }
     if (cashOut === undefined) return this.#hasher.numbers(TAG.departure, 5);
     const hasher = this.#hasher.start(TAG.departure).word(bet).word(game).integer(index).integer(at);
     hasher.integer(cashOut.price);

@@ -5,7 +5,7 @@ import { TAG } from "../../base/tags.ts";
 import type { Category, Pricing } from "../../base/values.ts";
 import type { MarketKind } from "../../markets/market-kind.ts";
 import type { GameStatus } from "../../views.ts";
-import { type GameResult, resultNumber } from "./game-result.ts";
+import { type GameResult, resultNumber, type Ruling } from "./game-result.ts";
 
 /** No time given: times are never negative. */
 export const NONE = -1;
@@ -44,6 +44,18 @@ export interface Withdrawal {
   readonly forced: boolean;
   /** Percent taken off the winnings of earlier bets; absent for 0. */
   readonly deduction?: number;
+}
+
+/** One time that the bets of a game got a result or another one, or lost their outcome. Kept from version 3 on. */
+export interface Ruled {
+  /** The log index and time of the entry. */
+  readonly index: number;
+  readonly at: number;
+  /** It is null if the bets were open until then. */
+  readonly before: Ruling | null;
+  readonly after: Ruling;
+  /** What customers are told about it. */
+  readonly reason?: string;
 }
 
 /** Who stopped a game, weakest first. The same or a stronger side opens it again. */
@@ -119,6 +131,8 @@ export interface GameRecord {
   cashedOut: CashedOut | null;
   /** Outcomes that cannot win any more, oldest withdrawal first. Replaced as a whole. */
   withdrawn: readonly Withdrawal[];
+  /** Oldest first; empty in a game without bets. Replaced as a whole. */
+  rulings: readonly Ruled[];
   /** The cache of `pricesOf`. Replaced as a whole, because events share its arrays. */
   prices: Prices | null;
   /** max(0, greatest liability − total staked): part of the book's exposure until settled or voided. */
@@ -175,6 +189,8 @@ export function statusCode(status: GameStatus): number {
   return GAME_STATUSES.indexOf(status);
 }
 
+const NO_RULINGS: readonly Ruled[] = [];
+
 /** An open game without bets. */
 export function emptyGame(text: GameText, generation: number): GameRecord {
   const zeros = (): number[] => text.labels.map(() => 0);
@@ -193,6 +209,7 @@ export function emptyGame(text: GameText, generation: number): GameRecord {
     totalStaked: 0,
     cashedOut: null,
     withdrawn: [],
+    rulings: NO_RULINGS,
     prices: null,
     worstCase: 0,
     lastBet: 0,
@@ -252,6 +269,13 @@ export function hashWithdrawn(hasher: Hasher, { text, withdrawn }: GameRecord): 
       .word(forced ? 1 : 0);
     if (deduction !== undefined) hasher.word(deduction);
   }
+  return hasher.finish();
+}
+
+export function hashRulings(hasher: Hasher, { text, rulings }: GameRecord): Hasher {
+  hasher.start(TAG.gameRulings).word(text.id);
+  for (const { index, at, before, after, reason = "" } of rulings)
+    hasher.integer(index).integer(at).integer(resultNumber(before)).integer(resultNumber(after)).text(reason);
   return hasher.finish();
 }
 

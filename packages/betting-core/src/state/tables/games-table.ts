@@ -16,6 +16,7 @@ import {
   hashGameText,
   hashOutcome,
   hashReason,
+  hashRulings,
   hashWithdrawn,
   NONE,
 } from "./game-record.ts";
@@ -198,6 +199,7 @@ export class GamesTable {
     if (game.reason !== null) visit(hashReason(hasher, game));
     if (game.cashedOut !== null) visit(hashCashedOut(hasher, game));
     if (game.withdrawn.length > 0) visit(hashWithdrawn(hasher, game));
+    if (game.rulings.length > 0) visit(hashRulings(hasher, game));
     if (game.desk !== null) visit(hashDesk(hasher, game, game.desk));
   }
 

@@ -1,23 +1,47 @@
-// Bets in play that wait for their decision, oldest first.
+// Bets and sales in play that wait for their decision, oldest first.
 
+import type { AcceptPolicy } from "../../base/values.ts";
 import type { NumberedBet } from "../../features/bets/numbered-bet.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
-import type { UnixMillis } from "../../base/units.ts";
+import type { BetId, GameId, MinorUnits, UnixMillis } from "../../base/units.ts";
+import type { RequestHash } from "../requests/hash-request.ts";
 import { Deadlines } from "./deadlines.ts";
 import { NONE } from "./game-record.ts";
 import { TAG } from "../../base/tags.ts";
 
-/** The bet in numbers, and when it came in and is decided. */
-export interface WaitingRecord extends Omit<NumberedBet, "type" | "source" | "hasKey"> {
-  /** Log index of the entry that brought it. It names the record. */
+/** What every waiting request has. */
+export interface Waiting extends RequestHash {
+  /** The log index of the entry that brought it. It names the record. */
   readonly index: number;
   readonly decideAt: UnixMillis;
+  readonly account: number;
+  readonly key: string | undefined;
+  /** The money that nothing else can spend meanwhile. Bets that arrived before version 3 hold none. */
+  readonly held?: number;
 }
+
+export interface WaitingBet extends Waiting, Omit<NumberedBet, "type" | "source" | "hasKey"> {
+  readonly type?: undefined;
+}
+
+export interface WaitingSale extends Waiting {
+  readonly type: "requestCashOut";
+  readonly gameId: GameId;
+  readonly betId: BetId;
+  readonly price: MinorUnits;
+  readonly accept: AcceptPolicy;
+}
+
+/** `type` names the command whose declaration decides the record. A bet has none. */
+export type WaitingRecord = WaitingBet | WaitingSale;
+
+const NO_RECORDS: ReadonlySet<WaitingRecord> = new Set();
 
 export class WaitingTable {
   readonly digest = new DigestSum();
   readonly #records = new Map<number, WaitingRecord>();
+  readonly #byAccount = new Map<number, { readonly records: Set<WaitingRecord>; held: number }>();
   readonly #deadlines = new Deadlines((index) => this.#records.get(index)?.decideAt ?? NONE);
   readonly #hasher: Hasher;
 
@@ -33,6 +57,15 @@ export class WaitingTable {
     return this.#records.values();
   }
 
+  ofAccount(account: number): ReadonlySet<WaitingRecord> {
+    return this.#byAccount.get(account)?.records ?? NO_RECORDS;
+  }
+
+  /** The part of the account's balance that its waiting bets hold. */
+  heldBy(account: number): number {
+    return this.#records.size === 0 ? 0 : (this.#byAccount.get(account)?.held ?? 0);
+  }
+
   hasDue(at: number): boolean {
     return this.#deadlines.due(at) !== 0;
   }
@@ -40,17 +73,20 @@ export class WaitingTable {
   add(record: WaitingRecord): void {
     this.#records.set(record.index, record);
     this.#deadlines.watch(record.index);
+    const own = this.#byAccount.get(record.account) ?? { records: new Set(), held: 0 };
+    own.records.add(record);
+    own.held += record.held ?? 0;
+    this.#byAccount.set(record.account, own);
     this.digest.add(this.#hash(record));
   }
 
-  /** Removes and returns the oldest bets whose time has come. */
+  /** Removes and returns the oldest records whose time has come. */
   takeDue(at: number, countMax: number): WaitingRecord[] {
     const due: WaitingRecord[] = [];
     for (const record of this.all()) {
       if (due.length === countMax || !this.hasDue(at)) break;
       if (record.decideAt > at) continue;
-      this.#records.delete(record.index);
-      this.digest.remove(this.#hash(record));
+      this.#remove(record);
       due.push(record);
     }
     return due;
@@ -59,6 +95,16 @@ export class WaitingTable {
   rehash(): void {
     this.digest.reset();
     for (const record of this.all()) this.digest.add(this.#hash(record));
+  }
+
+  #remove(record: WaitingRecord): void {
+    this.#records.delete(record.index);
+    this.digest.remove(this.#hash(record));
+    const own = this.#byAccount.get(record.account);
+    if (own === undefined) return;
+    own.records.delete(record);
+    own.held -= record.held ?? 0;
+    if (own.records.size === 0) this.#byAccount.delete(record.account);
   }
 
   #hash(record: WaitingRecord): Hasher {

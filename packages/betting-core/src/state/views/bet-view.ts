@@ -18,6 +18,7 @@ import {
   type UnixMillis,
 } from "../../base/units.ts";
 import type { BetDetailView, BetStatus, BetView } from "../../views.ts";
+import { withCorrections } from "./corrections.ts";
 
 /** The bet as it is now. */
 export function betView(state: BookState, bet: number): BetView {
@@ -26,7 +27,10 @@ export function betView(state: BookState, bet: number): BetView {
   const { departures } = state;
   if (fate === null) return withDeduction(state, view);
   const replacedBy = departures.has(bet) ? departures.of(bet).replacedBy : undefined;
-  return replacedBy === undefined ? view : { ...view, replacedBy: trusted(replacedBy) };
+  return withCorrections(
+    state,
+    replacedBy === undefined ? view : { ...view, replacedBy: trusted(replacedBy) },
+  );
 }
 
 /** Code of the status that the bet has now. */

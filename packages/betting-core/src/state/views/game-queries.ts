@@ -22,6 +22,7 @@ import { liabilityIf } from "../payouts/payout-rule.ts";
 import { slackOn, worstCaseOf } from "../payouts/risk.ts";
 import { previewHashOf, settlementOf } from "../settlements/game-settlement.ts";
 import { type Desk, type GameRecord, isDecided, NONE, placesIn } from "../tables/game-record.ts";
+import { takenBackBy } from "./corrections.ts";
 import { pageOf } from "./paging.ts";
 
 export function gameView(state: BookState, game: GameRecord): GameView {
@@ -145,6 +146,7 @@ export function previewResult(
     ...(state.version === 1 ? {} : { grades: gradesUnder(game, decision) }),
     accounts: state.owners.count(state, game, decision, Number.POSITIVE_INFINITY) ?? 0,
     ...settlementOf(state, game, decision),
+    ...takenBackBy(state, [{ game, decision }]),
     previewHash: previewHashOf(state, game, decision),
   };
 }

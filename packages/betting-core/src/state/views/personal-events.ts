@@ -16,6 +16,7 @@ import {
 } from "../settlements/settlement.ts";
 import { owedTo } from "../settlements/unwritten-rows.ts";
 import { betViewUnder } from "./bet-view.ts";
+import { withCorrections } from "./corrections.ts";
 
 /**
  * @param settlements oldest first
@@ -52,7 +53,7 @@ export function settledFor(
       const last = rows.at(-1);
       if (last === undefined) continue;
       seq = last.row;
-      const view = betViewUnder(state, bet, settlement.after);
+      const view = withCorrections(state, betViewUnder(state, bet, settlement.after), settlement.index);
       list.push({ type: "betSettled", userId, betId: trusted<BetId>(bet), bet: view });
     }
     // An entry that settles many games gives the balance once, after the last of them.

@@ -1,0 +1,10 @@
+// A book may serve only customers whose identity the operator has checked.
+
+import type { Rejection } from "../../base/rejections.ts";
+import type { BookState } from "../../state/book-state.ts";
+
+export function notVerified({ rules, terms }: BookState, account: number): Rejection | undefined {
+  return rules?.verifiedOnly === true && terms.get(account)?.verified !== true
+    ? { code: "not_verified" }
+    : undefined;
+}

@@ -1,0 +1,29 @@
+// What an account can still stake. Its waiting bets hold their stakes: the balance stays, but nothing else can spend them.
+
+import type { Rejection, RejectionOf } from "../../base/rejections.ts";
+import { type MinorUnits, trusted } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { balanceOrWelcome } from "./open-account.ts";
+
+/** More would let one account delay the decisions of all others, because they share one queue. */
+export const WAITING_MAX = 20;
+
+/** @param account 0 for the one that the current command would open */
+export function spendableOf(state: BookState, account: number): number {
+  return balanceOrWelcome(state, account) - state.waiting.heldBy(account);
+}
+
+export function tooLittleToStake(state: BookState, account: number): RejectionOf<"insufficient_balance"> {
+  const held = trusted<MinorUnits>(state.waiting.heldBy(account));
+  return {
+    code: "insufficient_balance",
+    balance: trusted(balanceOrWelcome(state, account)),
+    ...(held > 0 && { held }),
+  };
+}
+
+export function tooManyWaiting({ version, waiting }: BookState, account: number): Rejection | undefined {
+  return version >= 3 && waiting.ofAccount(account).size >= WAITING_MAX
+    ? { code: "too_many_waiting" }
+    : undefined;
+}

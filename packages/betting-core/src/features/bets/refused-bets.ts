@@ -1,0 +1,55 @@
+// The bets that were refused after they had waited. Their owner may have left the page by then, so the book keeps a few.
+
+import { present } from "../../base/present.ts";
+import type { RejectionCode } from "../../base/rejections.ts";
+import {
+  type GameId,
+  type MinorUnits,
+  type Odds,
+  outcomeKey,
+  type OutcomeKey,
+  type UnixMillis,
+  type UserId,
+} from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { DAY_MS } from "../accounts/limit-windows.ts";
+
+const KEPT_MAX = 20;
+const KEPT_MS = 7 * DAY_MS;
+
+export interface RefusedBet {
+  readonly at: UnixMillis;
+  /** For a multiple, the next two are those of its first pick. */
+  readonly gameId: GameId;
+  readonly position: number;
+  readonly stake: MinorUnits;
+  readonly odds: Odds;
+  readonly code: RejectionCode;
+  /** Only a multiple has it. */
+  readonly legs?: number;
+}
+
+export interface RefusedBetView extends Omit<RefusedBet, "position"> {
+  readonly outcome: OutcomeKey;
+  readonly question: string;
+  readonly label: string;
+}
+
+export function noteRefused(state: BookState, account: number, bet: Omit<RefusedBet, "at">): void {
+  if (state.version < 3) return;
+  const { gameId, position, stake, odds, code, legs } = bet;
+  const refused = { at: state.at, gameId, position, stake, odds, code, ...present("legs", legs) };
+  state.refusedBets.put(account, [refused, ...recent(state, account, state.at)].slice(0, KEPT_MAX));
+}
+
+export function refusedBetsOf(state: BookState, user: UserId, at: number): RefusedBetView[] {
+  return recent(state, state.accounts.find(user), at).map(({ position, ...bet }) => {
+    const { question, labels } = (state.games.get(bet.gameId) as GameRecord).text;
+    return Object.assign(bet, { outcome: outcomeKey(position), question, label: labels[position] as string });
+  });
+}
+
+function recent({ refusedBets }: BookState, account: number, now: number): RefusedBet[] {
+  return (refusedBets.get(account) ?? []).filter(({ at }) => at > now - KEPT_MS);
+}

@@ -1,0 +1,82 @@
+// A sale that may wait. In play it waits as a bet does, and a tick then sells at the price of that moment.
+
+import { someBet } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf, oneOf, whole } from "../../base/bytes/layout.ts";
+import { POLICIES } from "../../base/codes.ts";
+import { present } from "../../base/present.ts";
+import { type GameId, trusted } from "../../base/units.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { KEPT } from "../../state/requests/requests-table.ts";
+import type { WaitingSale } from "../../state/tables/waiting-table.ts";
+import { betViewAsPlaced, gameOfBet } from "../../state/views/bet-view.ts";
+import type { WaitingSaleView } from "../../views.ts";
+import { tooManyWaiting } from "../accounts/spendable.ts";
+import { acceptedOffer, type CashOut, priceChangedAgain, sell, type Sold, soldAnswer } from "./cash-out.ts";
+import { delayOf } from "./waiting-bets.ts";
+import { recordDecision, stoppedSince, waitingFrom } from "./waiting-requests.ts";
+
+/** Like `cashOut`, but where bets wait it waits too, instead of being refused. */
+export interface RequestCashOut extends Omit<CashOut, "type"> {
+  readonly type: "requestCashOut";
+}
+
+export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
+  type: "requestCashOut",
+  since: 3,
+  actor: "customer",
+  body: fieldsOf({ betId: someBet, price: whole(1), accept: oneOf(POLICIES) }),
+  keyLifetime: "permanent",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: ({ betId }) => [{ betId }],
+
+  decide(state, command) {
+    const { type, betId, price, accept } = command;
+    const hedge = acceptedOffer(state, command, true);
+    if ("code" in hedge) return hedge;
+    const game = gameOfBet(state, betId);
+    const delayMs = delayOf(state, game, state.at);
+    if (delayMs === 0) return sell(state, betId, hedge);
+    const account = state.ownerOf(betId);
+    const crowded = tooManyWaiting(state, account);
+    if (crowded !== undefined) return crowded;
+    const gameId = trusted<GameId>(game.text.id);
+    const record = { type, ...waitingFrom(state, command, account, delayMs), gameId, betId, price, accept };
+    state.waiting.add(record);
+    const waiting = waitingSaleView(state, record);
+    state.events.push({
+      type: "betWaiting",
+      userId: command.actor,
+      ...present("key", command.key),
+      waiting,
+      betId,
+    });
+    return "waiting";
+  },
+
+  answer: soldAnswer,
+  refusal: (state, command, code) => priceChangedAgain(state, command, code, true),
+};
+
+export function decideWaitingSale(state: BookState, record: WaitingSale): void {
+  const { gameId, betId, key } = record;
+  const actor = state.accounts.nameOf(record.account);
+  const hedge = stoppedSince(state, gameId, record.index) ?? acceptedOffer(state, { ...record, actor }, true);
+  recordDecision(state, record, "code" in hedge ? hedge : sell(state, betId, hedge), KEPT);
+  if ("code" in hedge)
+    state.events.push({
+      type: "betRefused",
+      userId: actor,
+      ...present("key", key),
+      gameId,
+      betId,
+      rejection: hedge,
+    });
+}
+
+export function waitingSaleView(state: BookState, { decideAt, betId, price }: WaitingSale): WaitingSaleView {
+  const { gameId, outcome, stake, odds } = betViewAsPlaced(state, betId);
+  return { decideAt, gameId, outcome, stake, odds, betId, price };
+}

@@ -1,0 +1,40 @@
+// What waiting bets and sales share: how their key is remembered, and what a stop of their game does to them.
+
+import { PLACE_BET, RESULT } from "../../base/codes.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { trusted } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { HOUR, type Lifetime } from "../../state/requests/requests-table.ts";
+import type { Desk, GameRecord } from "../../state/tables/game-record.ts";
+import type { Waiting } from "../../state/tables/waiting-table.ts";
+import { statusAt } from "../games/stops.ts";
+
+/** The fields that every record has, for a declared command that begins to wait in the current entry. */
+export function waitingFrom(state: BookState, { key }: Envelope, account: number, delayMs: number): Waiting {
+  const { index, at, requests } = state;
+  const { low, high, fingerprint } = key === undefined ? { low: 0, high: 0, fingerprint: 0 } : requests;
+  return { index, decideAt: trusted(at + delayMs), account, key, low, high, fingerprint };
+}
+
+/** Replaces the record that says "waiting". @param decided a refusal, or the reference of an accepted command */
+export function recordDecision(
+  state: BookState,
+  record: Waiting,
+  decided: Rejection | number,
+  lifetime: Lifetime,
+): void {
+  const { requests, index, at } = state;
+  if (record.key === undefined) return;
+  const slot = requests.find(record.low, record.high, record.fingerprint, at);
+  const kind = slot === 0 ? PLACE_BET : requests.recordOf(slot).kind;
+  if (typeof decided === "number") requests.record(lifetime, kind, decided, RESULT.accepted, index, at);
+  else requests.record(HOUR, kind, 0, RESULT[decided.code], index, at);
+}
+
+/** The refusal of a request whose game was stopped while it waited, even if the game is open again. */
+export function stoppedSince(state: BookState, gameId: number, index: number): Rejection | undefined {
+  const game = state.games.get(gameId) as GameRecord;
+  const wasStopped = (game.desk as Desk).stoppedIndex > index;
+  return wasStopped ? { code: "betting_closed", gameStatus: statusAt(state, game, state.at) } : undefined;
+}

@@ -1,0 +1,159 @@
+// Results by customer, week and day. They are read from the sums by day, so no answer costs more as bets grow.
+
+import type { UserId } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import {
+  dayOf,
+  decidedAtOf,
+  matchOf,
+  ALL_MULTIPLES,
+  NO_MATCH,
+  resultChangeOf,
+} from "../../state/results/count-result.ts";
+import type { ResultSums } from "../../state/results/results-table.ts";
+import { owedRows } from "../../state/settlements/settlement.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+
+/** A large settlement takes seconds to reach the sums. An answer adds this many of its bets itself: about 5 ms. */
+const UNWRITTEN_BETS_MAX = 20_000;
+
+/** Sums of the bets that were won, lost or sold. `result` is what the one who asks has gained. */
+export interface Tally {
+  readonly result: number;
+  readonly staked: number;
+  readonly bets: number;
+}
+
+export interface Standing extends Tally {
+  /** Equal results share a rank. It is null without a bet. */
+  readonly rank: number | null;
+  readonly userId: UserId;
+}
+
+export interface HouseDay extends Tally {
+  readonly day: number;
+  /** The largest stakes come first. */
+  readonly matches: readonly (Tally & { readonly fixtureId: number; readonly name: string })[];
+  /** Games without a fixture. */
+  readonly games: Tally;
+  readonly multiples: Tally;
+}
+
+/** Days are counted from 1970-01-01 in UTC, and a span is `from` ≤ day < `to`. */
+export interface Results {
+  /** The customers with a bet in the span, the best first. */
+  table(from?: number, to?: number): readonly Standing[];
+  /** One customer's sums, for each run of `daysEach` days from `from` on. */
+  ofUser(id: UserId, from: number, to: number, daysEach: number): readonly Tally[];
+  /** The house's side of the days that have a bet, newest first. */
+  ofHouse(from: number, to: number): readonly HouseDay[];
+}
+
+type Sum = { -readonly [Field in keyof Tally]: number };
+type Unwritten = (day: number, account: number, match: number, change: ResultSums) => void;
+
+export function resultsOf(state: BookState): Results {
+  return {
+    table: (from = 0, to = Number.POSITIVE_INFINITY) => tableOf(state, from, to),
+    ofUser: (id, from, to, daysEach) => ofUser(state, state.accounts.find(id), from, to, daysEach),
+    ofHouse: (from, to) => ofHouse(state, from, to),
+  };
+}
+
+function noTally(): Sum {
+  return { result: 0, staked: 0, bets: 0 };
+}
+
+function tableOf(state: BookState, from: number, to: number): Standing[] {
+  const { accounts, results } = state;
+  const sums = new Map<number, Sum>();
+  const add = (account: number, change: Tally): void => addTo(sumOf(sums, account), change);
+  for (const day of results.days()) if (day >= from && day < to) results.each(day, "accounts", add);
+  eachUnwritten(state, from, to, (_day, account, _match, change) => add(account, change));
+  const rows = [...sums].filter(([, { bets }]) => bets > 0);
+  rows.sort(([one, ones], [other, others]) => others.result - ones.result || one - other);
+  let rank = 0;
+  return rows.map(([account, { result, staked, bets }], place) => {
+    if (result !== rows[place - 1]?.[1].result) rank = place + 1;
+    return { rank, userId: accounts.nameOf(account), result, staked, bets };
+  });
+}
+
+function ofUser(state: BookState, account: number, from: number, to: number, daysEach: number): Tally[] {
+  const sums = Array.from({ length: Math.ceil((to - from) / daysEach) }, noTally);
+  const add = (day: number, change: Tally | undefined): void =>
+    change && addTo(sums[Math.floor((day - from) / daysEach)] as Sum, change);
+  for (let day = from; day < to; day++) add(day, state.results.ofAccount(day, account));
+  eachUnwritten(state, from, to, (day, owner, _match, change) =>
+    add(day, owner === account ? change : undefined),
+  );
+  return sums;
+}
+
+function ofHouse(state: BookState, from: number, to: number): HouseDay[] {
+  const days = new Map<number, Map<number, Sum>>();
+  const add = (day: number, match: number, { result, staked, bets }: Tally): void => {
+    const matches = days.get(day) ?? new Map<number, Sum>();
+    days.set(day, matches);
+    addTo(sumOf(matches, match), { result: 0 - result, staked, bets });
+  };
+  for (const day of state.results.days())
+    if (day >= from && day < to) state.results.each(day, "matches", (match, sums) => add(day, match, sums));
+  eachUnwritten(state, from, to, (day, _account, match, change) => add(day, match, change));
+  return Array.from(days, ([day, matches]) => houseDay(state, day, matches))
+    .filter(({ bets }) => bets > 0)
+    .sort((one, other) => other.day - one.day);
+}
+
+function houseDay({ fixtures }: BookState, day: number, sums: ReadonlyMap<number, Tally>): HouseDay {
+  const matches = [...sums]
+    .filter(([match, { bets }]) => match > 0 && bets > 0)
+    .map(([fixtureId, tally]) =>
+      Object.assign({ fixtureId, name: fixtures.get(fixtureId)?.name ?? "" }, tally),
+    )
+    .sort((one, other) => other.staked - one.staked || one.fixtureId - other.fixtureId);
+  const total = noTally();
+  for (const tally of sums.values()) addTo(total, tally);
+  return {
+    day,
+    ...total,
+    matches,
+    games: sums.get(NO_MATCH) ?? noTally(),
+    multiples: sums.get(ALL_MULTIPLES) ?? noTally(),
+  };
+}
+
+/** Visits what pending settlements will still add to the sums of those days. */
+function eachUnwritten(state: BookState, from: number, to: number, visit: Unwritten): void {
+  let left = UNWRITTEN_BETS_MAX;
+  for (const settlement of state.settlements.list) {
+    const game = state.games.get(settlement.game) as GameRecord;
+    const day = dayOf(decidedAtOf(game) ?? Number.NaN);
+    if (!(day >= from && day < to)) continue;
+    for (let place = settlement.done + 1; place <= settlement.bets && left > 0; place++, left--) {
+      const bet = state.order.betAt(settlement.game, place);
+      const change = resultChangeOf(
+        state,
+        settlement,
+        bet,
+        owedRows(state, settlement, settlement.effects, bet, 0),
+      );
+      if (change !== undefined) visit(day, state.ownerOf(bet), matchOf(game), change);
+    }
+  }
+}
+
+function sumOf(sums: Map<number, Sum>, key: number): Sum {
+  let sum = sums.get(key);
+  if (sum === undefined) {
+    sum = noTally();
+    sums.set(key, sum);
+  }
+  return sum;
+}
+
+function addTo(sum: Sum, { result, staked, bets }: Tally): void {
+  sum.result += result;
+  sum.staked += staked;
+  sum.bets += bets;
+}

@@ -1,0 +1,59 @@
+// Counts decided bets into the sums by day. A bet belongs to the day of its first result, and so do its corrections.
+
+import { BET } from "../../base/codes.ts";
+import type { BookState } from "../book-state.ts";
+import type { PendingSettlement } from "../settlements/pending-settlements.ts";
+import type { OwedRow } from "../settlements/settlement.ts";
+import type { GameRecord } from "../tables/game-record.ts";
+import type { ResultSums } from "./results-table.ts";
+
+/** In the place of a fixture's id: games without a fixture, and multiples. */
+export const NO_MATCH = 0;
+export const ALL_MULTIPLES = -1;
+
+export function dayOf(at: number): number {
+  return Math.floor(at / 86_400_000);
+}
+
+export function matchOf({ desk }: GameRecord): number {
+  return desk?.fixture ?? NO_MATCH;
+}
+
+/** When the game's bets got their first result. Undefined if they have none, or got it before version 3. */
+export function decidedAtOf({ rulings }: GameRecord): number | undefined {
+  return rulings.find(({ before, after }) => before === null && after.type !== "withdrawn")?.at;
+}
+
+/** @param change signed differences */
+export function countResult(
+  state: BookState,
+  decidedAt: number,
+  account: number,
+  match: number,
+  change: ResultSums,
+): void {
+  if (state.version >= 3)
+    state.results.add(dayOf(decidedAt), account, match, change, state.rules?.table === true);
+}
+
+/** What the ledger rows that a settlement gives to one bet change in the sums. */
+export function resultChangeOf(
+  { bets }: BookState,
+  { effects }: PendingSettlement,
+  bet: number,
+  rows: readonly OwedRow[],
+): ResultSums | undefined {
+  const effect = effects[bets.outcome.get(bet)];
+  if (effect === undefined || rows.length === 0) return undefined;
+  let result = 0;
+  for (const { gain, released } of rows) result += gain - released;
+  const more = countOf(effect.after.status) - countOf(effect.before.status);
+  return more === 0 && result === 0
+    ? undefined
+    : { result, staked: more * bets.stake.get(bet), bets: more, sold: 0 };
+}
+
+/** 1 for the status of a bet that was won or lost, else 0. */
+export function countOf(status: number): number {
+  return status === BET.won || status === BET.lost ? 1 : 0;
+}

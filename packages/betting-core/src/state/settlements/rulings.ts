@@ -1,0 +1,39 @@
+// A game remembers what was ruled about its bets. So each bet can tell its corrections without a look at the ledger.
+
+import type { BookState } from "../book-state.ts";
+import type { Ruled } from "../tables/game-record.ts";
+import type { Ruling } from "../tables/game-result.ts";
+
+/** Beyond this many, the two oldest corrections of the result become one. */
+const CORRECTIONS_MAX = 16;
+
+export function noteRuling(
+  { games, index, at }: BookState,
+  game: number,
+  before: Ruling | null,
+  after: Ruling,
+): void {
+  games.amend(game, (record) => {
+    const rulings = [...record.rulings, { index, at, before, after }];
+    const oldest = rulings.findIndex((each) => each.before !== null);
+    if (oldest >= 0 && rulings.length - oldest > CORRECTIONS_MAX) {
+      const [first, second] = rulings.slice(oldest) as [Ruled, Ruled];
+      rulings.splice(oldest, 2, { ...second, before: first.before });
+    }
+    record.rulings = rulings;
+  });
+}
+
+/** Gives a correction's `publicReason` to all that the current entry has ruled about these games. */
+export function explainRulings(
+  { games, index }: BookState,
+  ids: readonly number[],
+  reason: string | undefined,
+): void {
+  if (reason === undefined) return;
+  for (const id of ids.filter((each) => games.get(each)?.rulings.at(-1)?.index === index)) {
+    games.amend(id, (record) => {
+      record.rulings = record.rulings.map((each) => (each.index === index ? { ...each, reason } : each));
+    });
+  }
+}

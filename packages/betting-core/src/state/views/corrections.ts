@@ -1,0 +1,67 @@
+// What voids and corrected results have done to a bet, and what one would take back.
+
+import { trusted } from "../../base/units.ts";
+import type { BetView, CorrectionView, TakenBackView } from "../../views.ts";
+import type { BookState } from "../book-state.ts";
+import { paidUnderTerms, payoutUnder, statusUnder, type Terms, termsUnder } from "../payouts/payout-rule.ts";
+import { isWithdrawn, stands } from "../payouts/standing.ts";
+import type { GameRecord, Ruled } from "../tables/game-record.ts";
+import type { Decision } from "../tables/game-result.ts";
+
+/** @param upTo the log index of the last entry that counts */
+export function withCorrections(state: BookState, view: BetView, upTo = Number.POSITIVE_INFINITY): BetView {
+  if (state.version < 3 || view.status === "open" || view.status === "cashedOut") return view;
+  const { id: bet, stake } = view;
+  const game = state.games.get(view.gameId) as GameRecord;
+  const position = state.bets.outcome.get(bet);
+  const left = state.departures.has(bet) ? state.departures.of(bet) : undefined;
+  const corrections: CorrectionView[] = [];
+  const add = ({ at, reason }: Pick<Ruled, "at" | "reason">, amount: number): void =>
+    void corrections.push({ at: trusted(at), amount: trusted(amount), reason: reason ?? null });
+
+  for (const ruled of game.rulings) {
+    const { index, before, after } = ruled;
+    if (index < view.index) continue;
+    if (index > Math.min(upTo, left?.index ?? upTo)) break;
+    if (before === null) {
+      if (after.type === "void" || (after.type === "withdrawn" && after.outcome === position))
+        add(ruled, stake);
+      if (after.type === "withdrawn" && after.outcome === position) break;
+    } else if (!isWithdrawn(game, position)) {
+      const amount = payoutUnder(state, game, after, bet) - payoutUnder(state, game, before, bet);
+      if (amount !== 0 || statusUnder(game, before, position) !== statusUnder(game, after, position))
+        add(ruled, amount);
+    }
+  }
+  if (left !== undefined && left.index <= upTo) {
+    const result = game.rulings.find(({ index }) => index > left.index)?.before ?? game.result;
+    add(left, left.late === true ? stake - payoutUnder(state, game, result, bet) : stake);
+  }
+  return corrections.length === 0 ? view : { ...view, corrections };
+}
+
+/** What new results would take from the bets of games that have another one. O(bets of these games). */
+export function takenBackBy(
+  state: BookState,
+  changes: readonly { game: GameRecord; decision?: Decision }[],
+): TakenBackView {
+  const corrected = changes.filter(({ game, decision }) => game.result !== null && decision !== undefined);
+  if (state.version < 3 || corrected.length === 0) return {};
+  const owners = new Set<number>();
+  let takenBack = 0;
+  for (const { game, decision = null } of corrected) {
+    const terms = game.staked.map(
+      (_, position) =>
+        [termsUnder(game, game.result, position), termsUnder(game, decision, position)] as const,
+    );
+    state.bets.eachOfGame(game.lastBet, (bet, position) => {
+      const [before, after] = terms[position] as readonly [Terms, Terms];
+      if (before.pays === "nothing" || !stands(state, game, bet)) return;
+      const less = paidUnderTerms(state, before, bet) - paidUnderTerms(state, after, bet);
+      if (less <= 0) return;
+      takenBack += less;
+      owners.add(state.ownerOf(bet));
+    });
+  }
+  return { takenBack: trusted(takenBack), takenFrom: owners.size };
+}

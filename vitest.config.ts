@@ -55,7 +55,14 @@ export default defineConfig({
           setupFiles: [...unit.setupFiles, "packages/betting-core/test/support/archive-at-once.ts"],
           include: ["packages/{betting-core,node-server}/test/**/*.test.ts"],
           // These archive by themselves, compare bytes, and expect a bet's key to conflict on other games for ever.
-          exclude: [...unit.exclude, "**/test/archive/**", "**/golden/**", "**/reference-model.test.ts"],
+          exclude: [
+            ...unit.exclude,
+            "**/test/archive/**",
+            "**/golden/**",
+            // These look into the tables in memory, or apply so many commands that a segment for each takes minutes.
+            "packages/betting-core/test/{adversary,pricing,properties}/**",
+            "packages/betting-core/test/unit/!(idempotency|verdicts|withdraw-outcome).test.ts",
+          ],
         },
       },
       {

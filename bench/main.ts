@@ -32,6 +32,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
   snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),
   soak: async ({ minutes }) => (await import("./soak.ts")).benchSoak(minutes),
+  stalls: async () => (await import("./stalls.ts")).benchStalls(),
   tail: async ({ bets }) => (await import("./tail.ts")).benchTail(bets),
   visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),
   ws: async () => (await import("./ws.ts")).benchWs(),

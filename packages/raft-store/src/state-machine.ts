@@ -64,6 +64,11 @@ export interface StateMachine<Command, Result> {
 export interface SnapshotView {
   /** The state as bytes, in pieces of any length. Called once; may be slow. */
   encode(): AsyncIterable<Uint8Array>;
+  /**
+   * Checks the bytes as they are read back from the disk, and rejects if `restore` could not read them. The store then
+   * keeps the snapshot before and its log. Read all chunks, and do not build a second state from them.
+   */
+  verify?(chunks: AsyncIterable<Uint8Array>): Promise<void>;
 }
 
 /** Serialises commands. `decode(encode(c))` is `c`, for bytes written by earlier versions of the program too. */

@@ -1,30 +1,36 @@
-// Answers commands about archived things that change nothing: repeats, and whatever a bettor asks. So no bettor and no
-// feed that sends an old file again can make the book recall a game.
+// Answers commands about archived things. Only the corrections that are listed here recall a game, and only if they
+// may change it. So no customer, and no feed that sends an old file again, can fill the memory with old games.
 
-import { CAUSE } from "../base/codes.ts";
-import { rejected } from "../base/rejected.ts";
-import type { Command, PlaceBet } from "../commands.ts";
+import { invariant } from "../base/errors.ts";
+import { isRefusal, rejected } from "../base/rejected.ts";
+import type { Rejection } from "../base/rejections.ts";
+import type { Command, CommandOf } from "../commands.ts";
 import { cashOutOffer } from "../features/bets/cash-out.ts";
 import { decideBet } from "../features/bets/decide-bet.ts";
 import { numberedOf } from "../features/bets/numbered-bet.ts";
-import { changesNothing } from "../features/fixtures/plan-facts.ts";
+import { beingDrawn, closedToVoids } from "../features/bets/voiding.ts";
+import { planFacts } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
+import { findBetByKey } from "../state/archive/find-bet-by-key.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
-import { rowToSearchFrom } from "../state/archive/search-by-date.ts";
 import type { BookState } from "../state/book-state.ts";
+import { decisionOf, sameResult } from "../state/payouts/decision.ts";
+import { stands } from "../state/payouts/standing.ts";
 import type { RequestHash } from "../state/requests/hash-request.ts";
 import type { RequestRecord } from "../state/requests/requests-table.ts";
-import { accepted } from "./declared.ts";
+import { gameOfBet } from "../state/views/bet-view.ts";
+import { accepted, declarationOf, type DeclaredCommand } from "./declared.ts";
 import { hashCommand } from "./hash-command.ts";
-import { isPayment } from "./needs-archive.ts";
+import { gamesAtRest, isPayment, needsArchive, subjectsOf } from "./needs-archive.ts";
 import { replayOf } from "./replay-outcome.ts";
 
-/** The search for a bet's key gives up after so many rows of its account. The bet is refused then, and never doubled. */
-const ROWS_SEARCHED_MAX = 2_000;
-
-export function answerFromArchive(state: BookState, command: Command): Applied | undefined {
+/** Yields between the steps of a long search. @returns undefined if the command needs its games in memory */
+export function* answerFromArchive(
+  state: BookState,
+  command: Command,
+): Generator<undefined, Applied | undefined> {
   const { requests, index, at } = state;
   const answer = (outcome: Outcome): Applied => ({
     outcome,
@@ -35,7 +41,7 @@ export function answerFromArchive(state: BookState, command: Command): Applied |
   if (command.key !== undefined) {
     const request = hashCommand(state.hasher, command, command.key);
     const slot = requests.find(request.low, request.high, request.fingerprint, at);
-    const record = slot === 0 ? archivedRecord(state, command, request) : requests.recordOf(slot);
+    const record = slot === 0 ? yield* archivedRecord(state, command, request) : requests.recordOf(slot);
     if (record !== undefined) return replayOf(state, record, command);
     // The key has the same short hash as an old one.
     if (isPayment(command) && state.archive.keys.find(shortKeyOf(request)) !== undefined)
@@ -47,25 +53,105 @@ export function answerFromArchive(state: BookState, command: Command): Applied |
 
 function outcomeWithoutChange(state: BookState, command: Command): Outcome | undefined {
   const { at } = state;
-  if (command.type === "placeBet" || command.type === "cashOut" || command.type === "requestCashOut") {
-    const decided =
-      command.type === "placeBet"
-        ? decideBet(state, numberedOf(state, command), at)
-        : cashOutOffer(state, command.betId, command.actor, at);
-    return "code" in decided ? rejected(decided) : undefined;
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- other commands are refused
+  switch (command.type) {
+    case "placeBet":
+      return refusedOrAgain(decideBet(state, numberedOf(state, command), at));
+    case "cashOut":
+    case "requestCashOut":
+      return refusedOrAgain(cashOutOffer(state, command.betId, command.actor, at));
+    // An archived game has a result, and these commands change no game with a result.
+    case "revealSeed":
+    case "setPrices":
+    case "suspendGame":
+    case "resumeGame":
+    case "closeGame":
+    case "settleGame":
+    case "voidGame":
+    case "rescheduleGame":
+    case "withdrawOutcome":
+      return decidedUnchanged(state, command);
+    case "resettleGame":
+      return mayResettle(state, command) ? undefined : decidedUnchanged(state, command);
+    case "voidBet":
+    case "voidBets":
+      return mayVoid(state, command) ? undefined : decidedUnchanged(state, command);
+    case "putFixture": {
+      const outcome = previewFixtures(state, at)(command);
+      return outcome.status === "rejected" || outcome.result === "same" ? outcome : undefined;
+    }
+    case "recordFacts":
+      return factsWithoutChange(state, command);
+    case "renameFixture":
+      return undefined;
+    case "changeFixture": {
+      const { fixtureId } = command;
+      const isLive = (id: number): boolean => !state.games.rests(id) && state.games.get(id)?.result === null;
+      const hasLiveMarket = state.fixtures.get(fixtureId)?.gameIds.some(isLive) === true;
+      return hasLiveMarket ? undefined : accepted(command, { fixtureId, changed: false });
+    }
+    default: {
+      const [id] = subjectsOf(command).flatMap((subject) => gamesAtRest(state, subject));
+      const game = state.games.get(id ?? 0);
+      return game && rejected({ code: "wrong_status", gameStatus: game.status });
+    }
   }
-  if (command.type === "putFixture") {
-    const outcome = previewFixtures(state, at)(command);
-    return outcome.status === "rejected" || outcome.result === "same" ? outcome : undefined;
-  }
-  if (command.type !== "recordFacts") return undefined;
-  const fixture = state.fixtures.get(command.fixtureId);
-  const isRepeat = fixture !== undefined && changesNothing(state, fixture, command.facts);
-  return isRepeat ? accepted(command, factsUnchanged(state, command.fixtureId)) : undefined;
 }
 
-function archivedRecord(state: BookState, command: Command, request: RequestHash): RequestRecord | undefined {
-  if (command.type === "placeBet") return betRecord(state, command, request);
+/** The command would be accepted only if its game were in memory by now. */
+function refusedOrAgain(decided: Rejection | object): Outcome | undefined {
+  return "code" in decided ? rejected(decided) : undefined;
+}
+
+/** Decides a command outside the log. The caller must know that it changes nothing. */
+function decidedUnchanged(state: BookState, command: DeclaredCommand): Outcome | undefined {
+  // Another request may have recalled the game meanwhile, and a correction may have opened it.
+  if (!needsArchive(state, command, undefined)) return undefined;
+  const declaration = declarationOf(command.type);
+  const decision = declaration.decide(state, command);
+  invariant(decision !== "waiting", "a command about an archived game does not wait");
+  if (isRefusal(decision)) return rejected(decision);
+  const answer =
+    typeof decision === "number"
+      ? declaration.answer(state, command, { reference: decision, index: state.index })
+      : decision.first;
+  return accepted(command, answer);
+}
+
+function mayResettle({ draws, games }: BookState, command: CommandOf<"resettleGame">): boolean {
+  const game = games.get(command.gameId);
+  if (game === undefined || draws.get(command.gameId) !== undefined) return false;
+  const result = decisionOf(game, command);
+  const isAllowed = game.status === "settled" || command.voided === true;
+  return isAllowed && !("code" in result) && !sameResult(game.result, result);
+}
+
+function mayVoid(state: BookState, command: CommandOf<"voidBet" | "voidBets">): boolean {
+  const game = command.type === "voidBet" ? gameOfBet(state, command.betId) : state.games.get(command.gameId);
+  if (game === undefined || (closedToVoids(state, game) ?? beingDrawn(state, game)) !== undefined)
+    return false;
+  return command.type === "voidBets" || stands(state, game, command.betId);
+}
+
+function factsWithoutChange(state: BookState, command: CommandOf<"recordFacts">): Outcome | undefined {
+  // Without a reason, a correction is refused before any market is graded.
+  const plan = planFacts(state, { ...command, reason: "" }, state.at);
+  if (!("code" in plan))
+    return plan.isRepeat ? accepted(command, factsUnchanged(state, command.fixtureId)) : undefined;
+  return plan.code === "already_settled" && (command.reason ?? "") !== "" ? undefined : rejected(plan);
+}
+
+function* archivedRecord(
+  state: BookState,
+  command: Command,
+  request: RequestHash,
+): Generator<undefined, RequestRecord | undefined> {
+  if (command.type === "placeBet") {
+    const game = state.games.get(command.gameId);
+    const bet =
+      game === undefined ? 0 : yield* findBetByKey(state, state.accounts.find(command.actor), game, request);
+    return bet === 0 ? undefined : state.requests.recordOfBet(bet);
+  }
   const { archive, files } = state;
   const run = isPayment(command) ? archive.keys.find(shortKeyOf(request)) : undefined;
   if (run === undefined) return undefined;
@@ -73,29 +159,6 @@ function archivedRecord(state: BookState, command: Command, request: RequestHash
   for (let number = run.to; number >= run.from; number--) {
     const record = files.key(archive.segment(number), request.low, request.high);
     if (record !== undefined) return { ...record, expires: false, result: 0, index: 0 };
-  }
-  return undefined;
-}
-
-/** Looks among the bettor's rows from the time in which the game took bets. */
-function betRecord(
-  state: BookState,
-  { actor, gameId }: PlaceBet,
-  { low, high }: RequestHash,
-): RequestRecord | undefined {
-  const { accounts, bets, ledger, requests } = state;
-  const account = accounts.find(actor);
-  const game = state.games.get(gameId);
-  if (account === 0 || game === undefined || game.lastBet === 0) return undefined;
-  let row =
-    rowToSearchFrom(state, account, bets.at.get(game.lastBet) + 1) ?? accounts.lastPosting.get(account);
-  for (let left = ROWS_SEARCHED_MAX; left > 0 && ledger.isNewerThan(row, game.text.createdAt - 1); left--) {
-    const { cause, reference, game: id, previous } = ledger.postingOf(row) ?? {};
-    if (cause === CAUSE.stake && id === gameId && reference !== undefined && bets.isKeyed(reference)) {
-      const own = bets.requestOf(reference);
-      if (own.low === low && own.high === high) return requests.recordOfBet(reference);
-    }
-    row = previous ?? 0;
   }
   return undefined;
 }

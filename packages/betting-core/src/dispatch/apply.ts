@@ -13,6 +13,7 @@ import { decideBet } from "../features/bets/decide-bet.ts";
 import { NumberedBet, numberedOf, plainBetOf } from "../features/bets/numbered-bet.ts";
 import { AcceptedBet, placeBet } from "../features/bets/place-bet.ts";
 import { delayOf, holdBet } from "../features/bets/waiting-bets.ts";
+import { hashBeforeClosing } from "../features/games/note-closing.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import { encodeCommandLeaf } from "../state/history/leaf.ts";
@@ -46,6 +47,7 @@ export function apply(
   state.at = trusted<UnixMillis>(Math.max(at, state.at));
   if (version > state.version) state.raise(version);
   const applied = command.type === "placeBet" ? applyBet(state, command) : applyOther(state, command);
+  if (state.draws.open.size > 0) hashBeforeClosing(state);
   // Every accepted entry writes some pending settlement rows. A refused entry changes nothing.
   const { settlements } = state;
   if (
@@ -145,10 +147,11 @@ function applyOther(state: BookState, command: DeclaredCommand): Applied {
   if (slot !== 0) return replayOf(state, requests.recordOf(slot), command);
   state.events = [];
   const { outcome, reference } = decide(state, command);
+  state.archive.staleKeys.sweep(requests);
   const code = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
   // An invalid request is not recorded, so the client can correct it and use the same key.
   if (request !== undefined && code !== "invalid_request") {
-    const lifetime = code === "accepted" ? LIFETIMES[keyLifetimeOf(command)] : HOUR;
+    const lifetime = code === "accepted" ? LIFETIMES[keyLifetimeOf(command, state.version)] : HOUR;
     // Deciding waiting bets has changed the current request.
     if (command.type === "expire") requests.find(request.low, request.high, request.fingerprint, at);
     requests.record(lifetime, COMMAND[command.type], reference, RESULT[code], index, at);

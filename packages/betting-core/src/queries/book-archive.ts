@@ -45,7 +45,22 @@ export class BookArchive implements Archive {
   }
 
   answer(command: Command): Applied | undefined {
+    const steps = this.answerInSteps(command);
+    for (;;) {
+      const { done, value } = steps.next();
+      if (done === true) return value;
+    }
+  }
+
+  answerInSteps(command: Command): Generator<undefined, Applied | undefined> {
     return answerFromArchive(this.#state, command);
+  }
+
+  betsAtRest(subject: Subject): number {
+    const counts = gamesAtRest(this.#state, subject).flatMap(
+      (id) => this.#state.games.get(id)?.betCounts ?? [],
+    );
+    return counts.reduce((sum, count) => sum + count, 0);
   }
 
   gamesAtRest(subject: Subject): GameId[] {

@@ -5,6 +5,7 @@ import { CodecError } from "../base/errors.ts";
 import { type LogIndex, trusted, type UnixMillis, type UserId } from "../base/units.ts";
 import { versionOfSnapshot } from "../base/versions.ts";
 import type { BookOptions, DigestParts } from "../book.ts";
+import { restoreArrivingGames } from "../features/archive/arriving-game.ts";
 import { decodeDrawRow, decodeGameRow } from "../state/archive/snapshot-rows.ts";
 import { BookState } from "../state/book-state.ts";
 import type { LimitsRecord } from "../state/tables/accounts-table.ts";
@@ -15,7 +16,7 @@ import type { WaitingRecord } from "../state/tables/waiting-table.ts";
 import type { AuditView } from "../views.ts";
 import { ArchiveRestore } from "./archive-rows.ts";
 import { partsHex, rehash } from "./book-digest.ts";
-import { decodeChunks } from "./snapshot-chunk.ts";
+import { decodeChunks, joined } from "./snapshot-chunk.ts";
 import { SECTION, type SnapshotHeader } from "./snapshot-header.ts";
 import { type Table, tablesOf } from "./tables.ts";
 import { version9Tables } from "./version-9-tables.ts";
@@ -68,7 +69,7 @@ export async function readSnapshot(
         batch.push(new Uint8Array(payload.subarray(1)));
         if (payload[0] === 1) break;
         const table = state.storedTables.find(({ declaration }) => declaration.section === section);
-        for (const text of textsOf(batch)) {
+        for (const text of new ByteReader(joined(batch)).texts()) {
           if (table !== undefined) table.restore(...(JSON.parse(text) as [number, object]));
           else if (section === SECTION.archive) archive.row(text);
           else accounts = restoreRow(state, section, text, accounts);
@@ -154,7 +155,7 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
   const place = (bet: number, words: Int32Array, at: number): void => void order.add(gameIn(words, at), bet);
   for (const game of kept.games()) {
     kept.each(game, place);
-    if (games.get(game)?.result === null) kept.prepare(game);
+    if (games.get(game)?.result === null || kept.isLarge(game)) kept.prepare(game);
   }
   bets.eachYoung(bets.count, place);
   if (
@@ -165,6 +166,7 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
   state.large.restore(held);
   state.requests.reindex(archive);
   state.multiplesIndex.fill();
+  restoreArrivingGames(state);
 }
 
 /** The rows themselves must add up to the digest that the snapshot claims. */
@@ -187,14 +189,4 @@ function check(state: BookState, header: SnapshotHeader, claimed: DigestParts, a
       );
     }
   }
-}
-
-function textsOf(batch: readonly Uint8Array[]): string[] {
-  const bytes = new Uint8Array(batch.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of batch) {
-    bytes.set(part, at);
-    at += part.length;
-  }
-  return new ByteReader(bytes).texts();
 }

@@ -8,7 +8,7 @@ import { encodeDrawRow, encodeGameRow, encodeNumberedRow } from "../state/archiv
 import type { BookState } from "../state/book-state.ts";
 import { freezeArchive, type FrozenArchive } from "./archive-rows.ts";
 import { partsHex, wholeHex } from "./book-digest.ts";
-import { encodeChunk, PAYLOAD_BYTES_MAX } from "./snapshot-chunk.ts";
+import { CHUNK_BYTES_MAX, encodeChunk, PAYLOAD_BYTES_MAX } from "./snapshot-chunk.ts";
 import { headerOf, SECTION, type SnapshotHeader } from "./snapshot-header.ts";
 import { type StoredColumn, tablesOf } from "./tables.ts";
 import { version9Tables } from "./version-9-tables.ts";
@@ -93,7 +93,8 @@ async function* encode(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let number = 0;
   const writer = new ByteWriter();
-  yield encodeChunk(version, number++, SECTION.header, writer.text(JSON.stringify(header)).take());
+  const first = encodeChunk(version, number++, SECTION.header, writer.text(JSON.stringify(header)).take());
+  for (let at = 0; at < first.length; at += CHUNK_BYTES_MAX) yield first.subarray(at, at + CHUNK_BYTES_MAX);
   for (const [table, { pages, columns }] of tables.entries()) {
     for (const [column, frozen] of columns.entries()) {
       for (const page of pages) {

@@ -12,11 +12,13 @@ import { BOOK_VERSION, SNAPSHOT_FORMATS } from "../base/versions.ts";
 
 const SNAPSHOT_VERSION = SNAPSHOT_FORMATS[BOOK_VERSION] as number;
 const SNAPSHOT_VERSION_OLDEST = 7;
-/** Chunks stay below 64 KiB, header and checksum included. */
+/** All chunks but the first stay below 64 KiB, header and checksum included. */
 export const CHUNK_BYTES_MAX = 65_536;
 const HEADER_BYTES = 16;
 const CHECKSUM_BYTES = 8;
 export const PAYLOAD_BYTES_MAX: number = CHUNK_BYTES_MAX - HEADER_BYTES - CHECKSUM_BYTES;
+/** The first chunk lists the settlements whose rows are being written. This is room for more than 100 000. */
+const FIRST_PAYLOAD_BYTES_MAX = 64 << 20;
 /** "QBSN" */
 const MAGIC = 0x4e53_4251;
 
@@ -26,7 +28,10 @@ export interface Chunk {
   readonly payload: Uint8Array;
 }
 
-/** @param parts of the payload: copied once, so that a snapshot of a large book makes little garbage */
+/**
+ * @param parts of the payload: copied once, so that a snapshot of a large book makes little garbage
+ * @throws CodecError if the reader would refuse the chunk
+ */
 export function encodeChunk(
   version: number,
   number: number,
@@ -35,6 +40,7 @@ export function encodeChunk(
 ): Uint8Array {
   let length = 0;
   for (const part of parts) length += part.length;
+  checkLength(number, length);
   const end = HEADER_BYTES + length;
   const bytes = new Uint8Array(end + CHECKSUM_BYTES);
   const view = new DataView(bytes.buffer);
@@ -59,23 +65,40 @@ export async function* decodeChunks(
   source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<Chunk> {
   let number = 0;
-  let pending: Uint8Array = new Uint8Array(0);
-  for await (const bytes of source) {
-    pending = pending.length === 0 ? bytes : joined(pending, bytes);
-    for (let length = lengthOf(pending); length !== undefined; length = lengthOf(pending)) {
-      const end = HEADER_BYTES + length + CHECKSUM_BYTES;
-      if (pending.length < end) break;
-      yield decodeChunk(pending.subarray(0, end), number++);
-      pending = pending.subarray(end);
+  let pending: Uint8Array[] = [];
+  /** Until so many more bytes have come, the pending ones need no look. */
+  let lacking = 0;
+  for await (const next of source) {
+    lacking -= next.length;
+    // The source may reuse its buffer, so what stays pending is copied. `Buffer.slice` would not copy.
+    if (lacking > 0) {
+      pending.push(new Uint8Array(next));
+      continue;
     }
-    // The source may reuse its buffer, so copy the rest. `Buffer.slice` would not copy.
-    if (pending.length > 0) pending = new Uint8Array(pending);
+    let bytes = pending.length === 0 ? next : joined([...pending, next]);
+    for (;;) {
+      const length = lengthOf(bytes, number);
+      const end = length === undefined ? HEADER_BYTES : HEADER_BYTES + length + CHECKSUM_BYTES;
+      lacking = end - bytes.length;
+      if (lacking > 0) break;
+      yield decodeChunk(bytes.subarray(0, end), number++);
+      bytes = bytes.subarray(end);
+    }
+    pending = bytes.length === 0 ? [] : [new Uint8Array(bytes)];
   }
-  if (pending.length > 0) throw new CodecError("CODEC_TRUNCATED", `the snapshot ends inside chunk ${number}`);
+  if (pending.some(({ length }) => length > 0))
+    throw new CodecError("CODEC_TRUNCATED", `the snapshot ends inside chunk ${number}`);
+}
+
+/** Writer and reader share this bound. */
+function checkLength(number: number, length: number): void {
+  const most = number === 0 ? FIRST_PAYLOAD_BYTES_MAX : PAYLOAD_BYTES_MAX;
+  if (length > most)
+    throw new CodecError("CODEC_MALFORMED", `chunk ${number} has ${length} bytes, and may have ${most}`);
 }
 
 /** Length of the payload that the pending bytes begin with; undefined if the header is not yet whole. */
-function lengthOf(pending: Uint8Array): number | undefined {
+function lengthOf(pending: Uint8Array, number: number): number | undefined {
   if (pending.length < HEADER_BYTES) return undefined;
   const view = new DataView(pending.buffer, pending.byteOffset, pending.byteLength);
   if (view.getUint32(0, true) !== MAGIC) throw new CodecError("CODEC_MALFORMED", "not a chunk of a snapshot");
@@ -87,7 +110,7 @@ function lengthOf(pending: Uint8Array): number | undefined {
     );
   }
   const length = view.getUint32(12, true);
-  if (length > PAYLOAD_BYTES_MAX) throw new CodecError("CODEC_MALFORMED", `a chunk claims ${length} bytes`);
+  checkLength(number, length);
   return length;
 }
 
@@ -111,9 +134,12 @@ function checksumOf(bytes: Uint8Array): Pick<Hasher, "low" | "high"> {
   return hasher.start(TAG.chunk).bytes(bytes).finish();
 }
 
-function joined(one: Uint8Array, other: Uint8Array): Uint8Array {
-  const both = new Uint8Array(one.length + other.length);
-  both.set(one);
-  both.set(other, one.length);
-  return both;
+export function joined(parts: readonly Uint8Array[]): Uint8Array {
+  const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  return bytes;
 }

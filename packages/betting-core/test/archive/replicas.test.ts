@@ -6,6 +6,7 @@ import { expect, it } from "vitest";
 import {
   ArchiveError,
   type Book,
+  BOOK_VERSION,
   type Command,
   checkArchive,
   checkBook,
@@ -25,7 +26,7 @@ import { Random } from "../support/random.ts";
 import { ArchivingDesk } from "./archiving-desk.ts";
 import { MemoryFiles } from "./memory-files.ts";
 
-const CONFIG = { openingBankroll: minorUnits(2_000_000), rules: {} };
+const CONFIG = { openingBankroll: minorUnits(2_000_000), rules: {}, version: BOOK_VERSION };
 const VOTERS = ["a", "b", "c"];
 const POLICY = { rows: 12 };
 

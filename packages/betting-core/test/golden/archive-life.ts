@@ -2,7 +2,7 @@
 
 import { type Command, gameId } from "../../src/index.ts";
 import { ArchivingDesk } from "../archive/archiving-desk.ts";
-import { match, RESULT, reason, TOTAL } from "../contract/desk.ts";
+import { command, match, RESULT, reason, TOTAL } from "../contract/desk.ts";
 import { DAY, START } from "../fixtures.ts";
 
 const QUESTION = { question: "Who wins?", category: "real", outcomes: ["Red", "Blue"], pricing: {} };
@@ -12,8 +12,8 @@ export function livedWithArchive(): { readonly desk: ArchivingDesk; readonly com
   const desk = new ArchivingDesk({}, 2);
   desk.policy = { rows: 4 };
   const commands: Command[] = [];
-  desk.onEntry = (command) => {
-    if (["storeSegment", "recallGame", "forgetArchive"].includes(command.type)) commands.push(command);
+  desk.onEntry = (sent) => {
+    if (["storeSegment", "recallGame", "forgetArchive"].includes(sent.type)) commands.push(sent);
   };
   const deposits = (count: number): void => {
     desk.now += DAY;
@@ -41,7 +41,10 @@ export function livedWithArchive(): { readonly desk: ArchivingDesk; readonly com
   deposits(16);
   desk.age(400);
   desk.accept("forgetArchive", { before: START + DAY + 1, reason });
-  desk.accept("settleGame", { gameId: 3, winner: "opt2" });
+  const again = command("settleGame", { gameId: 3, winner: "opt2" });
+  desk.log(again);
+  for (const part of desk.book.archive.recall(gameId(3))) if (part !== undefined) desk.log(part);
+  desk.log(again);
   desk.log(desk.book.archive.recall(gameId(1)).next().value!);
   return { desk, commands };
 }

@@ -8,6 +8,12 @@ export const STILL_RECALLING: Refusal = {
   retryAfter: 1,
 };
 
+export const STILL_SEARCHING: Refusal = {
+  code: "archive_unavailable",
+  detail: "The search for this key in the archive took too long; nothing was changed. Try again.",
+  retryAfter: 1,
+};
+
 export function archiveRefusal({ code, segment }: ArchiveError): Refusal {
   if (code === "ARCHIVE_FORGOTTEN")
     return {

@@ -72,6 +72,23 @@ it("old rows go to files, and every route answers as it did", async () => {
   expectProblem(await node.get("/api/bets?to=yesterday", ann), 400, "invalid_request");
 });
 
+it("neither a customer, nor an old price, nor a preview recalls a game", async () => {
+  const { node } = await afterAMonth();
+  await allArchived(node);
+  expectProblem(await node.post("/api/games/1/reveal", { seed: "0".repeat(64) }, ann), 422, "unknown_seed");
+  expect(
+    (await node.call("PUT", "/api/games/1/prices", { ...admin, body: { odds: [2, 3, 4] } })).status,
+  ).toBe(400);
+  expectProblem(
+    await node.post("/api/games/1/settle/preview", { winner: "opt1" }, admin),
+    409,
+    "wrong_status",
+  );
+  const preview = await node.post("/api/games/1/resettle/preview", { winner: "opt2" }, admin);
+  expect(preview.body, preview.text).toMatchObject({ paid: 0, bookResult: 1_200 });
+  expect(node.node.services.machine.book.archive.gamesAtRest({ gameId: 1 })).toEqual([1]);
+});
+
 it("repeats get their first answers, and a new bet is refused", async () => {
   const { node } = await afterAMonth();
   await allArchived(node);

@@ -115,6 +115,7 @@ export class FileSnapshotStore implements SnapshotStore {
   #staged(meta: SnapshotMeta, path: string): StagedSnapshot {
     return {
       meta,
+      read: () => readSnapshotFile(this.#fileSystem, path),
       publish: async () => {
         const before = this.#latest;
         if (before !== undefined && before.index > meta.index) {

@@ -38,6 +38,8 @@ export interface SnapshotStore {
 
 export interface StagedSnapshot {
   readonly meta: SnapshotMeta;
+  /** Its data, as `SnapshotStore.read` would give them. A store without it publishes snapshots unchecked. */
+  read?(): AsyncIterable<Uint8Array>;
   /**
    * Makes it the latest. Resolves to false, and discards it, if a later one is there already. Durable on return.
    */

@@ -84,6 +84,29 @@ test("a snapshot failure is attributed to the machine, and the node continues", 
   });
 });
 
+test("a snapshot that cannot be read back replaces neither the one before nor the log", async () => {
+  const read: string[] = [];
+  class Unreadable extends Counter {
+    override snapshot() {
+      const verify = async (chunks: AsyncIterable<Uint8Array>): Promise<void> => {
+        for await (const chunk of chunks) read.push(Buffer.from(chunk).toString());
+        if (read.length > 1) throw new Error("a chunk is too long");
+      };
+      return { ...super.snapshot(), verify };
+    }
+  }
+  const first = await open({ machine: new Unreadable() });
+  await first.submit("one");
+  const index = await first.takeSnapshot();
+  await first.submit("two");
+  await expect(first.takeSnapshot()).rejects.toThrow("it cannot be read back: a chunk is too long");
+  expect(read).toEqual(["1", "2"]);
+  await first.close();
+  const second = await open();
+  expect(second.status().snapshotIndex).toBe(index);
+  expect((await second.submit("three")).result).toBe(3);
+});
+
 test("a startup warning reaches the first listener", async () => {
   await (await open()).submit("one");
   await store?.close();

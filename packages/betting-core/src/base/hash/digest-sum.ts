@@ -9,13 +9,13 @@ export class DigestSum {
   high = 0;
 
   /** @param row the finished hash of a new row */
-  add(row: Hasher): void {
+  add(row: Pick<Hasher, "low" | "high">): void {
     this.low = (this.low + row.low) | 0;
     this.high = (this.high + row.high) | 0;
   }
 
   /** @param row the finished hash of a row before it is changed or removed */
-  remove(row: Hasher): void {
+  remove(row: Pick<Hasher, "low" | "high">): void {
     this.low = (this.low - row.low) | 0;
     this.high = (this.high - row.high) | 0;
   }

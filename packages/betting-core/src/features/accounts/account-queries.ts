@@ -49,8 +49,13 @@ export function transactionsPage(
   const { to = Number.POSITIVE_INFINITY } = query;
   const account = accounts.find(userId);
   if (account === 0) return NO_ITEMS;
-  const statement = new Statement(state, account);
-  return pageOf(
+  const { settlements } = state;
+  const placeAt = (cursor?: number | null): string => `${state.index} ${account} ${cursor}`;
+  const { lastPage } = settlements;
+  settlements.lastPage = undefined;
+  const statement =
+    lastPage?.place === placeAt(query.cursor) ? lastPage.statement : new Statement(state, account);
+  const page = pageOf(
     state.files,
     query,
     rowToSearchFrom(state, account, to) ?? statement.newest,
@@ -63,6 +68,8 @@ export function transactionsPage(
     // A cursor of somebody else's list must not lead into it.
     (cursor) => (statement.isOwn(cursor) ? statement.before(cursor) : 0),
   );
+  if (!settlements.isEmpty) settlements.lastPage = { place: placeAt(page.nextCursor), statement };
+  return page;
 }
 
 type Shown = Omit<Posting, "account" | "previous">;

@@ -1,10 +1,10 @@
 // An account's ledger, newest first, including rows that are not written yet.
 
+import type { BookState } from "../../state/book-state.ts";
 import { type ComingRow, comingRows } from "../../state/settlements/coming-rows.ts";
 import type { PendingSettlement } from "../../state/settlements/pending-settlements.ts";
-import { lastRowOf, placeOfRow } from "../../state/settlements/settlement.ts";
+import { placeOfRow } from "../../state/settlements/settlement.ts";
 import { accountNow } from "../../state/settlements/unwritten-rows.ts";
-import type { BookState } from "../../state/book-state.ts";
 
 /** Valid until the next entry. */
 export class Statement {
@@ -25,7 +25,7 @@ export class Statement {
   /** The final form of an unwritten row or a summary row. */
   coming(row: number): ComingRow | undefined {
     const { settlements } = this.#state;
-    const settlement = settlements.list.find((each) => row > each.base && row <= lastRowOf(each));
+    const settlement = settlements.ofRow(row);
     if (settlement === undefined || this.#isWhole(settlement, row)) return undefined;
     const rows = this.#running.get(settlement) ?? this.#begin(settlement, row);
     for (let found = this.#found.get(row); ; found = this.#found.get(row)) {

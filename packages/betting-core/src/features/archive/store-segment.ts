@@ -86,6 +86,7 @@ function dropRows(state: BookState, segment: Segment, games: readonly GameRecord
   archive.reports.clear();
   // A node that died during a recall leaves parts behind. One that is alive starts again.
   archive.recalling.clear();
+  archive.arriving.clear();
 }
 
 export function textHashOf({ hasher }: BookState, text: string): DigestSum {
@@ -136,28 +137,21 @@ function moveBets(
   hashes: ReadonlyMap<number, DigestSum>,
 ): void {
   const { kept, recalled } = archive;
-  const leave = (sum: DigestSum, bet: number, words: Int32Array, at: number): void => {
-    const hash = bets.hashOf(bet, words, at);
-    sum.add(hash);
-    bets.digest.remove(hash);
-  };
-  requests.forgetBets((forget) => {
-    for (const [id, sum] of hashes) {
-      const lastRecalled = recalled.get(id)?.lastBet ?? 0;
-      kept.each(id, (bet, words, at) => {
-        leave(sum, bet, words, at);
-        if (bet > lastRecalled) forget(bet, words, at);
-      });
-    }
-    kept.add((keep) =>
-      bets.eachYoung(segment.bets, (bet, words, at) => {
-        const sum = hashes.get(gameIn(words, at));
-        if (sum === undefined) return keep(bet, words, at);
-        leave(sum, bet, words, at);
-        forget(bet, words, at);
-      }),
-    );
-  });
+  for (const [id, sum] of hashes) {
+    sum.add(kept.hashOf(id));
+    bets.digest.remove(kept.hashOf(id));
+    archive.staleKeys.add(kept.rowsOf(id), recalled.get(id)?.lastBet ?? 0);
+  }
+  requests.forgetBets((forget) =>
+    bets.eachYoung(segment.bets, (bet, words, at) => {
+      const sum = hashes.get(gameIn(words, at));
+      if (sum === undefined) return kept.add(bet, words, at);
+      const hash = bets.hashOf(bet, words, at);
+      sum.add(hash);
+      bets.digest.remove(hash);
+      forget(bet, words, at);
+    }),
+  );
   // Bettors ask for their open bets at any time.
   for (const id of kept.games()) if (games.get(id)?.result === null) kept.prepare(id);
 }

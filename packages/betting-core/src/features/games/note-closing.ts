@@ -5,7 +5,28 @@ import { bytesOf } from "../../base/hash/sha256.ts";
 import { hashHistory, historyRoot, historySize } from "../../state/history/tree.ts";
 import type { BookState } from "../../state/book-state.ts";
 
-/** Hashes the leaves that are still open. A node hashes in the background, so this takes milliseconds at most. */
+/** About ten milliseconds of hashing. */
+const BACKLOG_MAX = 4_096;
+/** What one entry hashes of a longer backlog. */
+const LEAVES_PER_ENTRY = 64;
+
+/**
+ * Keeps the backlog of the history short while a drawn game takes bets, because its closing must hash all of it. Call it
+ * after each entry. It changes no outcome.
+ */
+export function hashBeforeClosing(state: BookState): void {
+  if (historySize(state) - state.history.hashed <= BACKLOG_MAX) return;
+  const { draws, games } = state;
+  for (const id of draws.open) {
+    if (!games.rests(id) && games.get(id)?.result === null) {
+      hashHistory(state, LEAVES_PER_ENTRY);
+      return;
+    }
+    draws.open.delete(id);
+  }
+}
+
+/** Hashes the leaves that are still open: see {@link hashBeforeClosing}. */
 export function noteClosing(state: BookState, gameId: number): void {
   const draw = state.draws.get(gameId);
   if (draw === undefined) return;

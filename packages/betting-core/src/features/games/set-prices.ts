@@ -18,6 +18,7 @@ import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import type { AuditFacts } from "../../views.ts";
 import { catchUp, decidedIn, followFixture, type FromFeed, takenOver } from "./follow-fixture.ts";
 import { oddsChanged } from "./odds-changed.ts";
+import { takePriceAuditRow } from "./price-audit.ts";
 import { reopenGame } from "./stops.ts";
 
 const VALID_MS_MIN = 1_000;
@@ -46,7 +47,7 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
     ifPriceVersion: optional(number),
     byKey: added(3, flag),
   }),
-  keyLifetime: ({ validMs }) => (validMs === undefined ? "day" : "hour"),
+  keyLifetime: ({ validMs }, version) => (validMs === undefined && version < 3 ? "day" : "hour"),
   // A feed must not fill the memory, and each bet has its odds in its own leaf.
   isLeaf: false,
   audited: true,
@@ -104,7 +105,8 @@ export function applyPrices(
   // A market of a raised book learns of the half-time score with its first prices.
   if (marks.decided !== undefined) followFixture(state, priced);
   // The audit log has the model, from which its prices follow.
-  if (changed && validMs === undefined && (desk.byModel !== true || actor !== SYSTEM)) {
+  const isByHand = validMs === undefined && (desk.byModel !== true || actor !== SYSTEM);
+  if (changed && isByHand && takePriceAuditRow(state, priced, actor)) {
     state.note("setPrices", {
       actor,
       gameId,

@@ -3,12 +3,15 @@
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
+import type { ArrivingGame } from "../../features/archive/arriving-game.ts";
+import { gameIn } from "../tables/bets-table.ts";
 import { AccountFloors } from "./account-floors.ts";
 import type { Segment } from "./archive.ts";
 import { KeptBets } from "./kept-bets.ts";
 import { OldKeys } from "./old-keys.ts";
 import { RestingPlaces } from "./resting-places.ts";
 import { NO_SEGMENT } from "./segment-layout.ts";
+import { StaleKeys } from "./stale-keys.ts";
 
 /** A game that came back into memory. */
 export interface Recalled {
@@ -34,7 +37,10 @@ export class ArchiveTable {
   /** By game. */
   readonly recalled = new Map<number, Recalled>();
   readonly recalling = new Map<number, readonly RecallPart[]>();
-  readonly kept = new KeptBets();
+  /** The work that those parts have done so far. */
+  readonly arriving = new Map<number, ArrivingGame>();
+  readonly kept: KeptBets;
+  readonly staleKeys = new StaleKeys();
   readonly keys = new OldKeys();
   readonly accounts: AccountFloors;
   readonly resting: RestingPlaces;
@@ -44,6 +50,7 @@ export class ArchiveTable {
 
   constructor(hasher: Hasher) {
     this.#hasher = hasher;
+    this.kept = new KeptBets(hasher);
     this.accounts = new AccountFloors(hasher);
     this.resting = new RestingPlaces(hasher);
   }
@@ -82,6 +89,12 @@ export class ArchiveTable {
   /** Whether the bet's row is in files only. */
   isAway(bet: number): boolean {
     return bet <= this.floor.bets && bet > 0 && this.kept.find(bet) === undefined;
+  }
+
+  /** Whether memory knows the key of an archived bet. The keys of a recalled game stay in the archive. */
+  hasKeyOf(bet: number): boolean {
+    const words = this.kept.find(bet);
+    return words !== undefined && bet > (this.recalled.get(gameIn(words, 0))?.lastBet ?? 0);
   }
 
   rehash(games: number): void {

@@ -83,8 +83,12 @@ export interface Archive {
   readonly forgotten: number;
   /** Undefined if none is due, and at version 1. O(games in memory). */
   next(policy?: ArchivePolicy): SegmentDraft | undefined;
-  /** The answer to a command that `apply` refused with `archived`, if that answer changes nothing. */
+  /** The answer to a command that `apply` refused with `archived`. Undefined only for a correction. */
   answer(command: Command): Applied | undefined;
+  /** The same, in steps of a few milliseconds. The search for a bet's key can take many. */
+  answerInSteps(command: Command): Generator<undefined, Applied | undefined>;
+  /** How many standing bets the games of `gamesAtRest` have. */
+  betsAtRest(subject: Subject): number;
   /** The games of a subject that are not in memory. */
   gamesAtRest(subject: Subject): GameId[];
   /** The commands that bring a game back. Apply them in order. A step that gives undefined has only worked. */

@@ -1,7 +1,10 @@
 // Archived bets whose game is still in memory. `apply` settles them without a file.
 
 import { HashIndex, type Match } from "../../base/columns/hash-index.ts";
+import { DigestSum } from "../../base/hash/digest-sum.ts";
+import type { Hasher } from "../../base/hash/hasher.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
+import { TAG } from "../../base/tags.ts";
 import type { RowVisitor } from "../tables/bets-table.ts";
 
 const ROW_WORDS = 16;
@@ -17,18 +20,30 @@ class GameBets {
   /** By place: the place of the account's bet before, or -1. It covers the first bets only until `chain` is called. */
   readonly earlier: number[] = [];
   readonly newest = new Map<number, number>();
+  /** The sum of the hashes of its bets. */
+  readonly hash = new DigestSum();
 
   betAt(place: number): number {
     return numberIn(this.words, place * KEPT_WORDS);
   }
 
+  /** The words of a bet's row, if the game has it. */
+  find(bet: number): Int32Array | undefined {
+    if (bet < this.betAt(0) || bet > this.betAt(this.count - 1)) return undefined;
+    const place = countWhile(this.count, (each) => this.betAt(each) < bet);
+    const at = place * KEPT_WORDS;
+    return this.betAt(place) === bet ? this.words.subarray(at, at + ROW_WORDS) : undefined;
+  }
+
+  reserve(rows: number): void {
+    const larger = new Int32Array(rows * KEPT_WORDS);
+    larger.set(this.words);
+    this.words = larger;
+  }
+
   /** @returns where the new row begins */
   grow(): number {
-    if (this.count * KEPT_WORDS === this.words.length) {
-      const larger = new Int32Array((this.count + (this.count >>> 1) + 4) * KEPT_WORDS);
-      larger.set(this.words);
-      this.words = larger;
-    }
+    if (this.count * KEPT_WORDS === this.words.length) this.reserve(this.count + (this.count >>> 1) + 4);
     return this.count++ * KEPT_WORDS;
   }
 
@@ -43,47 +58,78 @@ class GameBets {
 
 export class KeptBets implements Match {
   count = 0;
+  /** How many bets of one game an entry handles. A game with more is large. Only tests change it. */
+  betsAtOnce = 8_192;
   readonly #games = new Map<number, GameBets>();
   /** From a bet to its game. */
   readonly #index = new HashIndex();
+  /** These are searched one by one. They are not in the index, so they can come and go in one entry. */
+  readonly #large = new Set<GameBets>();
+  readonly #hasher: Hasher;
   #sought = 0;
   #found: Int32Array | undefined;
 
-  /** Keeps the bets of a list. Each must be newer than the others of its game. */
-  add(list: (keep: RowVisitor) => void): void {
-    this.#index.inBulk("insert", (take) =>
-      list((bet, words, at) => {
-        const game = words[at + GAME_WORD] as number;
-        let bets = this.#games.get(game);
-        if (bets === undefined) this.#games.set(game, (bets = new GameBets()));
-        const to = bets.grow();
-        writeKept(bets.words, to, bet, words, at);
-        take(scattered(bet), game);
-        this.count++;
-      }),
-    );
+  constructor(hasher: Hasher) {
+    this.#hasher = hasher;
+  }
+
+  /** Keeps a bet, which must be newer than the others of its game. */
+  add(bet: number, words: Int32Array, at: number): void {
+    const game = words[at + GAME_WORD] as number;
+    const bets = this.#betsOf(game);
+    if (bets.count >= this.betsAtOnce && !this.#large.has(bets)) {
+      this.#unindex(game);
+      this.#large.add(bets);
+    }
+    const to = bets.grow();
+    writeKept(bets.words, to, bet, words, at);
+    bets.hash.add(this.#hasher.row(TAG.betRow, bet, words, at, ROW_WORDS));
+    if (!this.#large.has(bets)) this.#index.insert(scattered(bet), game);
+    this.count++;
   }
 
   /** Adds rows as `rowsOf` gives them. */
   addAll(rows: Int32Array): void {
-    this.add((keep) => {
-      for (let at = 0; at < rows.length; at += KEPT_WORDS) keep(numberIn(rows, at), rows, at);
-    });
+    for (let at = 0; at < rows.length; at += KEPT_WORDS) this.add(numberIn(rows, at), rows, at);
+  }
+
+  /** Makes room for all bets of a game that has none yet. */
+  reserve(game: number, bets: number): void {
+    if (bets > 0) this.#betsOf(game).reserve(bets);
+  }
+
+  /** Takes over a large game from another table. */
+  adopt(game: number, other: KeptBets): void {
+    const bets = other.#betsOf(game);
+    this.#games.set(game, bets);
+    this.#large.add(bets);
+    this.count += bets.count;
   }
 
   /** The words of a bet's row; undefined if it is not kept. */
   find(bet: number): Int32Array | undefined {
     this.#sought = bet;
-    return this.#index.find(scattered(bet), this) === 0 ? undefined : this.#found;
+    if (this.#index.find(scattered(bet), this) !== 0) return this.#found;
+    for (const bets of this.#large) {
+      const words = bets.find(bet);
+      if (words !== undefined) return words;
+    }
+    return undefined;
   }
 
   /** Part of `find`. */
   matches(game: number): boolean {
-    const bets = this.#games.get(game) as GameBets;
-    const place = countWhile(bets.count, (each) => bets.betAt(each) < this.#sought);
-    if (place === bets.count || bets.betAt(place) !== this.#sought) return false;
-    this.#found = bets.words.subarray(place * KEPT_WORDS, place * KEPT_WORDS + ROW_WORDS);
-    return true;
+    this.#found = this.#games.get(game)?.find(this.#sought);
+    return this.#found !== undefined;
+  }
+
+  isLarge(game: number): boolean {
+    return this.#large.has(this.#games.get(game) as GameBets);
+  }
+
+  /** The sum of the hashes of a game's kept bets. */
+  hashOf(game: number): DigestSum {
+    return this.#games.get(game)?.hash ?? new DigestSum();
   }
 
   games(): Iterable<number> {
@@ -120,9 +166,21 @@ export class KeptBets implements Match {
   }
 
   drop(game: number): void {
-    this.#index.inBulk("remove", (take) => this.each(game, (bet) => take(scattered(bet), game)));
-    this.count -= this.#games.get(game)?.count ?? 0;
+    const bets = this.#games.get(game);
+    if (bets === undefined) return;
+    if (!this.#large.delete(bets)) this.#unindex(game);
+    this.count -= bets.count;
     this.#games.delete(game);
+  }
+
+  #betsOf(game: number): GameBets {
+    let bets = this.#games.get(game);
+    if (bets === undefined) this.#games.set(game, (bets = new GameBets()));
+    return bets;
+  }
+
+  #unindex(game: number): void {
+    this.#index.inBulk("remove", (take) => this.each(game, (bet) => take(scattered(bet), game)));
   }
 }
 

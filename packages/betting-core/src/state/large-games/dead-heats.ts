@@ -33,6 +33,11 @@ export class DeadHeats {
     sums[at + 1] = (sums[at + 1] as number) + sign * ((stake + payout) & 1);
   }
 
+  adopt(game: number, other: DeadHeats): void {
+    const own = other.#games.get(game);
+    if (own !== undefined) this.#games.set(game, own);
+  }
+
   drop(game: number): void {
     this.#games.set(game, undefined);
   }

@@ -51,19 +51,35 @@ export class LargeGames {
     bettorSums.remove(game, bet);
   }
 
-  /** Reads the bets of restored or recalled games in one pass. Their order must be known. */
+  /** Reads the bets of restored games in one pass. Their order must be known. */
   restore(games: readonly GameRecord[]): void {
-    const { archive, bets, order } = this.#state;
+    const { archive, bets } = this.#state;
     const readers = new Map<number, RowVisitor>();
     for (const game of games) {
       const { id } = game.text;
-      const read = this.#readerOf(game, order.countOf(id) >= this.from.samples, this.hasSums(game));
+      const read = this.readerOf(game);
       if (read === undefined) continue;
       archive.kept.each(id, read);
       if (game.lastBet >= bets.first) readers.set(id, read);
     }
     if (readers.size > 0)
       bets.eachYoung(bets.count, (bet, words, at) => readers.get(gameIn(words, at))?.(bet, words, at));
+  }
+
+  /** Takes all bets of a game, oldest first. Their order must be known. Undefined if the game is small. */
+  readerOf(game: GameRecord): RowVisitor | undefined {
+    return this.#readerOf(
+      game,
+      this.#state.order.countOf(game.text.id) >= this.from.samples,
+      this.hasSums(game),
+    );
+  }
+
+  /** Takes over a game with a result from another table. */
+  adopt(game: number, other: LargeGames): void {
+    this.residues.adopt(game, other.residues);
+    this.deadHeats.adopt(game, other.deadHeats);
+    this.samples.adopt(game, other.samples);
   }
 
   drop(game: number): void {

@@ -23,6 +23,11 @@ export class OddsSamples {
     return rowsIn(this.#games.get(text.id)?.rows ?? [], 1 + staked.length);
   }
 
+  adopt(game: number, other: OddsSamples): void {
+    const own = other.#games.get(game);
+    if (own !== undefined) this.#games.set(game, own);
+  }
+
   drop(game: number): void {
     this.#games.delete(game);
   }

@@ -22,6 +22,11 @@ export class StakeResidues {
     counts[rest] = (counts[rest] as number) + sign;
   }
 
+  adopt(game: number, other: StakeResidues): void {
+    const own = other.#games.get(game);
+    if (own !== undefined) this.#games.set(game, own);
+  }
+
   drop(game: number): void {
     this.#games.delete(game);
   }

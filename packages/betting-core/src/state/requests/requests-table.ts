@@ -1,13 +1,13 @@
 // Idempotency records: which keys were used, for what, and how to find the first outcome again. An answer is never
 // stored; it is rebuilt from the bet, ledger row or game that the record refers to. The record of a bet is in its row.
 
-import type { ArchiveTable } from "../archive/archive-table.ts";
+import { PLACE_BET, RESULT } from "../../base/codes.ts";
 import { HashIndex, type Match } from "../../base/columns/hash-index.ts";
 import type { Scatter } from "../../base/columns/scatter.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
+import type { ArchiveTable } from "../archive/archive-table.ts";
 import { type BetsTable, requestIn, type RowVisitor } from "../tables/bets-table.ts";
-import { PLACE_BET, RESULT } from "../../base/codes.ts";
 import { DEAD, RequestRows } from "./request-rows.ts";
 
 /** An accepted bet: kept as long as its row is in memory. */
@@ -48,6 +48,7 @@ export class RequestsTable implements Match {
   readonly hour: RequestRows;
   readonly digest = new DigestSum();
   readonly #bets: BetsTable;
+  readonly #archive: ArchiveTable;
   readonly #byLifetime: readonly RequestRows[];
   #index = new HashIndex();
   readonly #scatter: Scatter;
@@ -59,7 +60,8 @@ export class RequestsTable implements Match {
   /** The record that `find` found, even if it has expired. */
   #found = 0;
 
-  constructor(hasher: Hasher, scatter: Scatter, bets: BetsTable) {
+  constructor(hasher: Hasher, scatter: Scatter, bets: BetsTable, archive: ArchiveTable) {
+    this.#archive = archive;
     this.#scatter = scatter;
     this.#bets = bets;
     this.kept = new RequestRows(hasher, false);
@@ -92,6 +94,8 @@ export class RequestsTable implements Match {
   matches(slot: Slot): boolean {
     const row = rowOf(slot);
     if ((slot & 3) === BET) {
+      // The key of a bet that has left memory stays in the index for a while.
+      if (row < this.#bets.first && !this.#archive.hasKeyOf(row)) return false;
       const { low, high } = this.#bets.requestOf(row);
       return low === this.low && high === this.high;
     }

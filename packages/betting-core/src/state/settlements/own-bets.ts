@@ -1,4 +1,5 @@
-// An account's bets on games in memory, found along its own ledger and among the kept bets. It reads no file.
+// An account's bets on games in memory. It reads no file. The search follows the account's ledger, but no further than
+// the games have bets: then it is cheaper to read those.
 
 import type { BookState } from "../book-state.ts";
 import { CAUSE } from "../../base/codes.ts";
@@ -10,22 +11,29 @@ import { CAUSE } from "../../base/codes.ts";
  * @param from older bets may be left out
  */
 export function eachOwnBet(
-  { accounts, archive, bets, ledger }: BookState,
+  state: BookState,
   account: number,
-  games: ReadonlySet<number>,
+  games: ReadonlySet<number> | ReadonlyMap<number, unknown>,
   from: number,
   visit: (bet: number, game: number) => void,
 ): void {
+  const { accounts, archive, bets, ledger, order } = state;
   const oldest = Math.max(bets.posting.get(from), archive.floor.ledger + 1);
   const { cause, previous, reference } = ledger;
-  for (let row = accounts.lastPosting.get(account); row >= oldest; row = previous.get(row)) {
+  let left = 0;
+  for (const game of games.keys()) left += order.countOf(game);
+  let row = accounts.lastPosting.get(account);
+  for (; row >= oldest && left-- > 0; row = previous.get(row)) {
     if (cause.get(row) !== CAUSE.stake) continue;
     const bet = reference.get(row);
     const game = bets.game.get(bet);
     if (games.has(game)) visit(bet, game);
   }
+  if (row >= oldest)
+    for (const game of games.keys())
+      for (const bet of alongGame(state, account, game, from, row)) visit(bet, game);
   if (from > archive.floor.bets) return;
-  for (const game of games) for (const bet of archive.kept.ofAccount(game, account)) visit(bet, game);
+  for (const game of games.keys()) for (const bet of archive.kept.ofAccount(game, account)) visit(bet, game);
 }
 
 /**
@@ -34,16 +42,34 @@ export function eachOwnBet(
  * @param newest the account's ledger row at which to begin
  */
 export function* ownBetsOn(
-  { archive, bets, ledger }: BookState,
+  state: BookState,
   account: number,
   game: number,
   from: number,
   newest: number,
 ): Generator<number> {
+  const { archive, bets, ledger, order } = state;
   const oldest = Math.max(bets.posting.get(from), archive.floor.ledger + 1);
-  for (let row = newest; row >= oldest; row = ledger.previous.get(row)) {
+  let row = newest;
+  for (let left = order.countOf(game); row >= oldest && left > 0; row = ledger.previous.get(row), left--) {
     const bet = ledger.cause.get(row) === CAUSE.stake ? ledger.reference.get(row) : 0;
     if (bet !== 0 && bets.game.get(bet) === game) yield bet;
   }
+  if (row >= oldest) yield* alongGame(state, account, game, from, row);
   if (from <= archive.floor.bets) yield* archive.kept.ofAccount(game, account).filter((bet) => bet >= from);
+}
+
+/** The account's young bets on a game from the bet `from` up to a ledger row, newest first. */
+function alongGame(
+  { archive, bets, games }: BookState,
+  account: number,
+  game: number,
+  from: number,
+  row: number,
+): number[] {
+  const found: number[] = [];
+  const oldest = Math.max(from, archive.floor.bets + 1);
+  for (let bet = games.get(game)?.lastBet ?? 0; bet >= oldest; bet = bets.previousOfGame.get(bet))
+    if (bets.account.get(bet) === account && bets.posting.get(bet) <= row) found.push(bet);
+  return found;
 }

@@ -1,10 +1,12 @@
 // Settlements whose ledger rows are not all written yet, oldest first.
 
 import type { Hasher } from "../../base/hash/hasher.ts";
-import { resultNumber } from "../tables/game-result.ts";
+import { countWhile } from "../../base/numbers/count-while.ts";
 import { TAG } from "../../base/tags.ts";
 import type { UnixMillis } from "../../base/units.ts";
+import type { Statement } from "../../features/accounts/statement.ts";
 import type { BookState } from "../book-state.ts";
+import { resultNumber } from "../tables/game-result.ts";
 import { ReadySums } from "./ready-sums.ts";
 import type { SettlementSums } from "./settlement-sums.ts";
 import {
@@ -87,6 +89,8 @@ export class PendingSettlements {
   readonly list: PendingSettlement[] = [];
   /** A cache of accounts while settlements are pending. Writing rows does not change their totals. */
   readonly known = new Map<number, AccountNow>();
+  /** Where the last page of a statement ended. The next page continues from there, unless an entry came between. */
+  lastPage: { readonly place: string; readonly statement: Statement } | undefined;
   /** Which games are swept, and how fast. Only tests change it. */
   sweeps: { readonly betsMin: number; readonly betsPerEntry: number } = {
     betsMin: SWEPT_BETS_MIN,
@@ -130,12 +134,28 @@ export class PendingSettlements {
     this.list.shift();
     if (!this.isEmpty) return;
     this.known.clear();
+    this.lastPage = undefined;
     this.#since = 0;
   }
 
   /** Whether this is a summary row. */
   isSummaryRow(account: number, row: number): boolean {
-    return this.list.some(({ credited }) => credited.get(account) === row);
+    return this.ofRow(row)?.credited.get(account) === row;
+  }
+
+  /** The settlement that has reserved a row. */
+  ofRow(row: number): PendingSettlement | undefined {
+    const settlement = this.list[this.#countUpTo(row - 1)];
+    return settlement !== undefined && row > settlement.base ? settlement : undefined;
+  }
+
+  /** The settlements that have reserved rows after this one. */
+  after(row: number): PendingSettlement[] {
+    return this.list.slice(this.#countUpTo(row));
+  }
+
+  #countUpTo(row: number): number {
+    return countWhile(this.list.length, (place) => lastRowOf(this.list[place] as Settlement) <= row);
   }
 
   stored(): StoredSettlement[] {

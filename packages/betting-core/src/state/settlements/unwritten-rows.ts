@@ -4,7 +4,7 @@ import type { BookState } from "../book-state.ts";
 import { eachOwnBet } from "./own-bets.ts";
 import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.ts";
 import type { Brought } from "./settlement-sums.ts";
-import { covers, firstRowOf, gainOf, lastRowOf, type OwedRow, owedRows } from "./settlement.ts";
+import { covers, firstRowOf, gainOf, type OwedRow, owedRows } from "./settlement.ts";
 
 /** Marks an account that no pending settlement affects. */
 const NOTHING: readonly Owed[] = [];
@@ -39,9 +39,7 @@ function readAccount(state: BookState, account: number, written: number): Accoun
   let balance = accounts.balance.get(account);
   let openStake = accounts.openStake.get(account);
   let seq = written;
-  const waiting = settlements.list.filter(
-    (settlement) => lastRowOf(settlement) > written && !settlement.credited.has(account),
-  );
+  const waiting = settlements.after(written).filter(({ credited }) => !credited.has(account));
   if (waiting.length === 0) return { balance, openStake, seq, owed: NOTHING, written };
   const owed: Owed[] = [];
   for (const [at, { gain, released, newest }] of owedBySettlement(state, account, waiting).entries()) {
@@ -66,7 +64,8 @@ function owedBySettlement(
   const brought = waiting.map((settlement): Brought => {
     const ready = settlement.sums?.of(state, settlement, account);
     if (ready !== undefined) return ready;
-    const from = state.order.betAt(settlement.game, settlement.done + 1);
+    const { game, done } = settlement;
+    const from = done === 0 ? state.order.firstOf(game) : state.order.betAt(game, done + 1);
     const walk: Walk = { settlement, from, gain: 0, released: 0, newest: 0 };
     walks.push(walk);
     return walk;
@@ -86,10 +85,15 @@ interface Walk extends Brought {
 
 function walkBack(state: BookState, account: number, walks: readonly Walk[]): void {
   const { bets } = state;
-  const games = new Set(walks.map(({ settlement }) => settlement.game));
-  eachOwnBet(state, account, games, Math.min(...walks.map(({ from }) => from)), (bet, game) => {
-    for (const walk of walks) {
-      if (walk.settlement.game !== game || bet < walk.from) continue;
+  const byGame = new Map<number, Walk[]>();
+  let from = Number.POSITIVE_INFINITY;
+  for (const walk of walks) {
+    byGame.set(walk.settlement.game, [...(byGame.get(walk.settlement.game) ?? []), walk]);
+    from = Math.min(from, walk.from);
+  }
+  eachOwnBet(state, account, byGame, from, (bet, game) => {
+    for (const walk of byGame.get(game) as Walk[]) {
+      if (bet < walk.from) continue;
       const effect = walk.settlement.effects[bets.outcome.get(bet)];
       if (effect === undefined || !covers(state, walk.settlement, bet)) continue;
       const stake = bets.stake.get(bet);

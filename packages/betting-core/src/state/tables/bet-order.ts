@@ -42,6 +42,12 @@ export class BetOrder {
     return ++places.bets;
   }
 
+  /** Takes over a game from another table. */
+  adopt(game: number, other: BetOrder): void {
+    while (this.#games.length < game) this.#games.push(undefined);
+    this.#games[game] = other.#games[game];
+  }
+
   drop(game: number): void {
     if (game < this.#games.length) this.#games[game] = undefined;
     this.#game = 0;

@@ -21,6 +21,8 @@ export class DrawsTable {
   /** Rows are games; most have none. */
   readonly records = new ObjectColumn<DrawRecord>();
   readonly digest = new DigestSum();
+  /** Games whose betting has not ended. One that was voided stays until somebody looks. */
+  readonly open = new Set<number>();
 
   readonly #commitments = new Set<string>();
   readonly #hasher: Hasher;
@@ -48,6 +50,8 @@ export class DrawsTable {
   /** Stores a record without updating the digest. */
   restore(record: DrawRecord): void {
     this.records.set(record.game, record);
+    if (record.closing === null) this.open.add(record.game);
+    else this.open.delete(record.game);
     for (const commitment of record.commitments) this.#commitments.add(commitment);
   }
 

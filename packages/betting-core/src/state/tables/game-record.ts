@@ -86,6 +86,8 @@ export interface Desk {
   readonly byModel?: boolean;
   /** The model has not priced it since its prices went out of date. */
   readonly awaitsModel?: boolean;
+  /** Who set the last price that the audit log has, and when the game's budget of such rows is full again. */
+  readonly priceAudit?: { readonly by: string; readonly spentUntil: number };
 }
 
 /** The history of a quoted game's odds. Replaced as a whole. */
@@ -292,6 +294,7 @@ export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Des
       .text(kind.type)
       .word(kind.line ?? 0)
       .text(kind.period ?? "");
+  if (desk.priceAudit !== undefined) hasher.text(desk.priceAudit.by).integer(desk.priceAudit.spentUntil);
   if (quotes !== null) hasher.word(quotes.points.length).integer(quotes.changes).integer(quotes.index);
   const { stale = false, byModel = false, awaitsModel = false, decided = 0 } = desk;
   const flags = Number(stale) | (Number(byModel) << 1) | (Number(awaitsModel) << 2);

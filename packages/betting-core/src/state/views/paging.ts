@@ -13,7 +13,7 @@ export const PAGE_LIMIT_MAX = 200;
 /** The most rows that one page reads, which takes a few milliseconds. If a filter skips that many, the page ends early. */
 export const ROWS_PER_PAGE_MAX = 10_000;
 /** The same for blocks of the archive that are not cached. */
-const BLOCKS_PER_PAGE_MAX = 256;
+export const BLOCKS_PER_PAGE_MAX = 256;
 
 /**
  * A list ends where the archive is forgotten.
@@ -31,13 +31,7 @@ export function pageOf<Item>(
   view: (row: number) => Item | undefined,
   startAfter: (cursor: number) => number,
 ): Page<Item> {
-  const { limit = PAGE_LIMIT_DEFAULT, cursor } = query;
-  if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_LIMIT_MAX) {
-    throw new RangeError(`limit must be 1 to ${PAGE_LIMIT_MAX}, not ${limit}`);
-  }
-  if (cursor !== undefined && (!Number.isSafeInteger(cursor) || cursor < 1)) {
-    throw new RangeError(`cursor must be a positive integer, not ${cursor}`);
-  }
+  const { limit, cursor } = checkedQuery(query);
   const items: Item[] = [];
   let last = 0;
   let before = 0;
@@ -58,4 +52,19 @@ export function pageOf<Item>(
     if (!(error instanceof ArchiveError) || error.code !== "ARCHIVE_FORGOTTEN") throw error;
   }
   return { items, nextCursor: null };
+}
+
+/** @throws RangeError for a limit outside of 1 … 200 or a cursor that is no row number */
+export function checkedQuery(query: PageQuery): {
+  readonly limit: number;
+  readonly cursor: number | undefined;
+} {
+  const { limit = PAGE_LIMIT_DEFAULT, cursor } = query;
+  if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_LIMIT_MAX) {
+    throw new RangeError(`limit must be 1 to ${PAGE_LIMIT_MAX}, not ${limit}`);
+  }
+  if (cursor !== undefined && (!Number.isSafeInteger(cursor) || cursor < 1)) {
+    throw new RangeError(`cursor must be a positive integer, not ${cursor}`);
+  }
+  return { limit, cursor };
 }

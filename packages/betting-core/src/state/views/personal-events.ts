@@ -22,8 +22,8 @@ import { withCorrections } from "./corrections.ts";
  * @param settlements oldest first
  * @param betsMax    of the user in all of them
  * @returns one list a settlement: each bet of the user that it settled, oldest first, then the balance after the whole
- * entry; empty where the user had none; undefined if the user's bets are more than `betsMax`. O(ledger rows of
- * the user since the games' first bets)
+ * entry; empty where the user had none; undefined if the user's bets are more than `betsMax`. It reads the
+ * user's ledger since the games' first bets, or the games' bets if those are fewer.
  */
 export function settledFor(
   state: BookState,
@@ -34,8 +34,9 @@ export function settledFor(
   const account = state.accounts.find(userId);
   if (account === 0) return settlements.map(() => []);
   const own = ownBets(state, account, settlements);
-  if (settlements.reduce((sum, { game }) => sum + (own.get(game)?.length ?? 0), 0) > betsMax)
-    return undefined;
+  const count = settlements.reduce((sum, { game }) => sum + (own.get(game)?.length ?? 0), 0);
+  if (count === 0) return settlements.map(() => []);
+  if (count > betsMax) return undefined;
   const history = new BalanceHistory(state, account);
   const events: (BetSettled | BalanceChanged)[][] = [];
   let toldIndex = 0;
@@ -111,15 +112,15 @@ class BalanceHistory {
   readonly #state: BookState;
   /** What is still to be written, oldest first. */
   readonly #owed: Owed[];
-  /** By summary row: the open stake that its unwritten rows release. */
-  readonly #released = new Map<number, number>();
+  readonly #account: number;
   #row: number;
   #balance: number;
   #openStake: number;
 
   constructor(state: BookState, account: number) {
     this.#state = state;
-    const { accounts, settlements } = state;
+    this.#account = account;
+    const { accounts } = state;
     this.#row = accounts.lastPosting.get(account);
     this.#balance = accounts.balance.get(account);
     this.#openStake = accounts.openStake.get(account);
@@ -128,15 +129,16 @@ class BalanceHistory {
       this.#balance += gain;
       this.#openStake -= released;
     }
-    for (const settlement of settlements.list) {
-      const end = settlement.credited.get(account);
-      if (end === undefined) continue;
-      let released = 0;
-      for (const { owed } of comingRows(state, account, settlement)) {
-        if (owed.row !== end) released += owed.released;
-      }
-      this.#released.set(end, released);
-    }
+  }
+
+  /** For a summary row: the open stake that its unwritten rows release. */
+  #releasedBy(row: number): number {
+    const settlement = this.#state.settlements.ofRow(row);
+    if (settlement?.credited.get(this.#account) !== row) return 0;
+    let released = 0;
+    for (const { owed } of comingRows(this.#state, this.#account, settlement))
+      if (owed.row !== row) released += owed.released;
+    return released;
   }
 
   /** @param seq the account's last row of a settlement, not newer than the one asked for before */
@@ -153,7 +155,7 @@ class BalanceHistory {
     const { ledger } = this.#state;
     while (this.#row > seq) {
       this.#balance -= ledger.amountOf(this.#row);
-      this.#openStake -= this.#openStakeChangeOf(this.#row) - (this.#released.get(this.#row) ?? 0);
+      this.#openStake -= this.#openStakeChangeOf(this.#row) - this.#releasedBy(this.#row);
       this.#row = ledger.previous.get(this.#row);
     }
     return { balance: this.#balance, openStake: this.#openStake };

@@ -10,21 +10,32 @@ import { unchanged } from "../../views/unchanged.ts";
 
 /** A preview looks at so many bets in one turn of the loop, which takes less than a millisecond. */
 const PREVIEW_BETS = 20_000;
+/** Each may be in another block. */
+const PREVIEW_BETS_IN_FILES = 64;
 
 export async function previewResult(
   services: Services,
-  { deadline }: Call,
+  { actor, deadline }: Call,
   type: "settleGame" | "resettleGame",
   { params, body }: { readonly params: { readonly id: number }; readonly body: VerdictRequest },
 ) {
-  const { machine, gateway } = services;
+  const { archiveAccess, machine, gateway } = services;
   const [id, result] = [gameId(params.id), verdict(body)];
   if (result.grades !== undefined) gateway.requireVersion(2);
-  // A preview reads each bet of the game, which would take long in files.
-  await services.archiveAccess.recall({ gameId: id }, deadline);
-  // Winners are counted in slices. The answer still shows the book at one index.
-  while (!machine.book.prepareSettlePreview(id, result, PREVIEW_BETS)) await setImmediate();
-  const view = machine.book.previewResult(type, id, result);
+  if (type === "resettleGame")
+    await archiveAccess.prepareForPreview(
+      { type, actor, gameId: id, ...result, reason: "A preview" },
+      deadline,
+    );
+  const view = await archiveAccess.read(async () => {
+    const isArchived = machine.book.archive.gamesAtRest({ gameId: id }).length > 0;
+    // An archived game has its result, so the first one is refused without a look at its bets.
+    const isRefused = isArchived && type === "settleGame";
+    const slice = isArchived ? PREVIEW_BETS_IN_FILES : PREVIEW_BETS;
+    // Winners are counted in slices. The answer still shows the book at one index.
+    if (!isRefused) while (!machine.book.prepareSettlePreview(id, result, slice)) await setImmediate();
+    return machine.book.previewResult(type, id, result);
+  });
   if ("code" in view) throw refused(view);
   return unchanged(view);
 }

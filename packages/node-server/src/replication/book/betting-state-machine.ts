@@ -12,6 +12,7 @@ import {
   type NumberedBet,
   restoreBook,
   unixMillis,
+  verifySnapshot,
 } from "@quorumbook/betting-core";
 import { applyNamingFailure } from "./apply-naming-failure.ts";
 
@@ -167,8 +168,8 @@ export class BettingStateMachine {
     this.#digest = { index: passed, value: this.#book.digest() };
   }
 
-  snapshot(): { encode(): AsyncIterable<Uint8Array> } {
-    return this.#book.snapshot();
+  snapshot(): { encode(): AsyncIterable<Uint8Array>; readonly verify?: typeof verifySnapshot } {
+    return { ...this.#book.snapshot(), verify: verifySnapshot };
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {

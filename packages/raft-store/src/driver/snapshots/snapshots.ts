@@ -220,6 +220,7 @@ export class Snapshots {
   async #take(meta: SnapshotMeta, view: SnapshotView, bytesMax: number): Promise<void> {
     try {
       const staged = await this.#store.stage(meta, this.#paced(stateOf(view), bytesMax));
+      await this.#readBack(view, staged);
       // In the queue, so that it cannot overlap with the publishing of a received one.
       this.#storage.task(() => this.#publish(staged));
     } catch (error) {
@@ -229,6 +230,24 @@ export class Snapshots {
       else if (error instanceof RaftError && error.code === "RAFT_MACHINE_FAILED")
         this.#handler.machineFailed(error);
       else this.#handler.failed(error);
+    }
+  }
+
+  /** Publishing deletes the snapshot before and the log behind it, so the new one must be known to be readable. */
+  async #readBack(view: SnapshotView, staged: StagedSnapshot): Promise<void> {
+    if (view.verify === undefined || staged.read === undefined) return;
+    try {
+      await view.verify(this.#untilStopped(staged.read()));
+    } catch (cause) {
+      await staged.discard();
+      throw machineFailed(new Error(`it cannot be read back: ${messageOf(cause)}`, { cause }));
+    }
+  }
+
+  async *#untilStopped(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+    for await (const chunk of chunks) {
+      if (this.#stopped) throw new Error("the node stops");
+      yield chunk;
     }
   }
 
@@ -272,8 +291,11 @@ async function* stateOf(view: SnapshotView): AsyncIterable<Uint8Array> {
 }
 
 function machineFailed(cause: unknown): RaftError {
-  const why = cause instanceof Error ? cause.message : String(cause);
-  return new RaftError("RAFT_MACHINE_FAILED", `the machine failed to make a snapshot: ${why}`, {
+  return new RaftError("RAFT_MACHINE_FAILED", `the machine failed to make a snapshot: ${messageOf(cause)}`, {
     cause,
   });
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }

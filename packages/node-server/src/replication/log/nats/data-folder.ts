@@ -84,9 +84,17 @@ export class DataFolder {
     return state;
   }
 
-  /** Replaces the previous snapshot; durable on return. */
-  async writeSnapshot(state: ReplicaState, chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    await this.#replace(SNAPSHOT, async (file) => {
+  /**
+   * Replaces the previous snapshot; durable on return.
+   *
+   * @param verify receives the chunks as they are read back. If it rejects, the previous snapshot stays
+   */
+  async writeSnapshot(
+    state: ReplicaState,
+    chunks: AsyncIterable<Uint8Array>,
+    verify?: (chunks: AsyncIterable<Uint8Array>) => Promise<void>,
+  ): Promise<void> {
+    await this.#replace(SNAPSHOT, async (file, draft) => {
       const hash = createHash(HASH);
       const write = async (part: Uint8Array): Promise<void> => {
         const length = Buffer.alloc(LENGTH_BYTES);
@@ -99,15 +107,19 @@ export class DataFolder {
       for await (const chunk of chunks) await write(chunk);
       await writeAll(file, Buffer.alloc(LENGTH_BYTES));
       await writeAll(file, hash.digest());
+      if (verify === undefined) return;
+      const parts = readParts(draft);
+      await parts.next();
+      await verify(parts);
     });
   }
 
-  async #replace(name: string, write: (file: FileHandle) => Promise<void>): Promise<void> {
+  async #replace(name: string, write: (file: FileHandle, draft: string) => Promise<void>): Promise<void> {
     const path = join(this.#path, name);
     const draft = `${path}.tmp`;
     const file = await open(draft, "w", 0o600);
     try {
-      await write(file);
+      await write(file, draft);
       await file.sync();
     } catch (error) {
       // The partial file may have filled the disk.

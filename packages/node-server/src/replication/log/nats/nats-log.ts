@@ -341,7 +341,7 @@ export class NatsLog implements ReplicatedLog {
     const snapshot = this.#machine.snapshot();
     const state = this.#replica.state();
     this.#bytesSinceSnapshot = 0;
-    await this.#folder.writeSnapshot(state, snapshot.encode());
+    await this.#folder.writeSnapshot(state, snapshot.encode(), snapshot.verify);
     this.#snapshotIndex = state.index;
     return state.index;
   }

@@ -1,0 +1,22 @@
+// Which prices without `validMs` get a row in the audit log. A trader's changes do. A feed that leaves out `validMs`
+// must not fill the memory with them, so each game has a budget of rows that grows back with time.
+
+import type { UserId } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { type GameRecord, setDesk } from "../../state/tables/game-record.ts";
+
+const ROWS_AT_ONCE = 16;
+/** One row grows back in this time. */
+const ROW_MS = 3_600_000;
+
+/** Takes a row from the game's budget, if one is left. Before version 3 every price has a row. */
+export function takePriceAuditRow(state: BookState, { text, desk }: GameRecord, actor: UserId): boolean {
+  if (state.version < 3) return true;
+  const { by = actor, spentUntil = 0 } = desk?.priceAudit ?? {};
+  const until = Math.max(spentUntil, state.at) + ROW_MS;
+  // A trader who steps in must not find the budget spent by the feed.
+  const rows = by === actor ? ROWS_AT_ONCE : 2 * ROWS_AT_ONCE;
+  if (until > state.at + rows * ROW_MS) return false;
+  state.games.amend(text.id, (game) => setDesk(game, { priceAudit: { by: actor, spentUntil: until } }));
+  return true;
+}

@@ -132,7 +132,7 @@ function checkAccounts(state: BookState): void {
     const owner = state.ownerOf(bet);
     if (fateOf(state, bet) === null) openStakes[owner] = (openStakes[owner] as number) + bets.stake.get(bet);
   });
-  for (const [, { account, status, cost }] of state.multiples.entries()) {
+  for (const [, { account, status, cost }] of state.multiples.allHeld()) {
     if (status === "open") openStakes[account]! += cost;
   }
   for (let row = 1; row <= accounts.count; row++) {

@@ -165,7 +165,7 @@ export class LimitUsage {
       for (const window of LIMIT_WINDOWS) this.#count(usage, window, row, 1n);
       const multiple =
         cause.get(row) === CAUSE.multipleStake
-          ? this.#state.multiples.get(this.#ledger.reference.get(row))
+          ? this.#state.multiples.held(this.#ledger.reference.get(row))
           : undefined;
       if (multiple?.status === "void") this.#setReturned(usage, row, multiple.cost);
       // A bet that becomes void, or stops being void, gets such a row.

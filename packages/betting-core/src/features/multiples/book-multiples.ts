@@ -15,6 +15,7 @@ import {
 } from "../../base/units.ts";
 import type { PageQuery } from "../../book.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { leafAt } from "../../state/history/salt.ts";
 import { hashHistory, inclusionPath } from "../../state/history/tree.ts";
 import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
@@ -22,12 +23,12 @@ import type { BetStatus, Page } from "../../views.ts";
 import type { Receipt } from "../receipts/verify-receipt.ts";
 import { BuilderPricer } from "./builder-price.ts";
 import { Risk } from "./cap.ts";
-import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
+import { type MultipleRow, recordOf } from "./multiple-row.ts";
 import { Offer } from "./offer.ts";
-import { type GradedPick, linesOf } from "./payout.ts";
+import { type GradedPick, linesOf, openPick } from "./payout.ts";
 import { saleOf } from "./sale-price.ts";
-import { type BuilderPrice, foldsOf, type Slip, type SlipLeg, slipFault } from "./slip.ts";
+import { type BuilderPrice, foldsOf, type Slip, slipFault, type SlipLeg } from "./slip.ts";
 import type {
   LegView,
   MultiplePreview,
@@ -59,7 +60,7 @@ export class BookMultiples {
 
   get(id: number): MultipleView | undefined {
     const record = this.#recordOf(id);
-    return record && this.viewOf(id, record);
+    return record && this.#viewOf(id, record);
   }
 
   /** The multiple as it was accepted, whatever became of it since. */
@@ -69,15 +70,24 @@ export class BookMultiples {
     const parts = record.parts.map((part) =>
       part.map(({ odds, picks }) => ({
         odds,
-        picks: picks.map(({ game, position }) => ({ game, position })),
+        picks: picks.map(({ game, position }) => openPick(game, position)),
       })),
     );
-    return this.viewOf(id, { ...record, parts, status: "open", corrections: [] });
+    return this.#viewOf(id, { ...record, parts, status: "open", corrections: [] });
   }
 
   /** The multiple that an event carries. */
-  viewOf(id: number, record: MultipleRecord): MultipleView {
-    const { stake, folds, parts, status, corrections = [] } = record;
+  viewOf(id: number, record: MultipleRow): MultipleView {
+    return this.#viewOf(id, recordOf(record));
+  }
+
+  /** Whether the multiple is final and has left memory. A command about it gets `bet_not_found`, because it reads no file. */
+  isArchived(id: number): boolean {
+    return this.#state.multiples.isAway(id);
+  }
+
+  #viewOf(id: number, record: MultipleRecord): MultipleView {
+    const { stake, folds, parts, status, corrections } = record;
     const legs = parts[0]!.map(({ odds, picks }, leg): LegView => {
       const place = parts[1]?.[leg];
       return {
@@ -110,10 +120,10 @@ export class BookMultiples {
     const { userId, gameId, status } = query;
     const view = (id: number): MultipleView | undefined => {
       // An open multiple is in memory, so that search reads no file.
-      const record = status === "open" ? multiples.get(id) : this.#recordOf(id);
+      const record = status === "open" ? multiples.held(id) : this.#recordOf(id);
       if (record === undefined || (status !== undefined && record.status !== status)) return undefined;
       return gameId === undefined || picksOf(record).some(({ game }) => game === gameId)
-        ? this.viewOf(id, record)
+        ? this.#viewOf(id, record)
         : undefined;
     };
     if (userId === undefined) {
@@ -203,7 +213,7 @@ export class BookMultiples {
     const results = largest(reserves.byGame, ({ greatest }) => greatest).map(
       ([game, { outcomes, greatest }]) => {
         const position = outcomes.indexOf(greatest);
-        const { gameId, question, label } = this.#factsOf({ game, position });
+        const { gameId, question, label } = this.#factsOf(openPick(game, position));
         const result =
           position < 0 ? { outcome: null, label: null } : { outcome: outcomeKey(position), label };
         return { gameId, question, ...result, reserved: trusted<MinorUnits>(greatest) };
@@ -242,7 +252,7 @@ export class BookMultiples {
   }
 
   #recordOf(id: number): MultipleRecord | undefined {
-    return Number.isInteger(id) && id >= 1 ? this.#state.multiples.get(id) : undefined;
+    return Number.isInteger(id) && id >= 1 ? this.#state.multiples.read(id) : undefined;
   }
 
   #factsOf({ game, position, grade, deduction }: GradedPick): PickFacts {
@@ -252,7 +262,7 @@ export class BookMultiples {
       question,
       label: labels[position] ?? outcomeKey(position),
       ...(grade !== undefined && { grade }),
-      ...(deduction !== undefined && { deduction }),
+      ...(deduction > 0 && { deduction }),
     };
   }
 

@@ -47,14 +47,14 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
     if (!isTaken) return { code: "price_changed", currentPrice: trusted(price) };
     const change = { parts, status: "cashedOut", payout: price } as const;
     state.multiplesFund.add({
-      paid: changeMultiple(state, multipleId, state.multiples.get(multipleId)!, change),
+      paid: changeMultiple(state, multipleId, state.multiples.held(multipleId)!, change),
     });
     state.emitBook();
     return multipleId;
   },
 
   answer(state, { multipleId }) {
-    const { account, lastRow } = state.multiples.get(multipleId)!;
+    const { account, lastRow } = state.multiples.held(multipleId)!;
     return bookedAt(state, multipleId, account, lastRow);
   },
 
@@ -78,7 +78,7 @@ export function bookedAt(
 function saleFor(state: BookState, { multipleId: id, actor }: CashOutMultiple): Sale | Rejection {
   return saleOf(
     state,
-    { id, multiple: state.multiples.get(id), account: state.accounts.find(actor) },
+    { id, multiple: state.multiples.held(id), account: state.accounts.find(actor) },
     state.at,
   );
 }

@@ -14,7 +14,7 @@ export function checkMultiples(state: BookState): void {
   checkIndex(state);
   checkMoney(state);
   const queued = new Set(state.multiplesIndex.queue);
-  for (const [id, multiple] of state.multiples.entries()) {
+  for (const [id, multiple] of state.multiples.allHeld()) {
     if (!followsResults(multiple, state.at)) continue;
     const { status, payout } = standingOf(multiple);
     equal([multiple.status, multiple.payout], [status, payout], `status and payout of multiple ${id}`);
@@ -51,7 +51,7 @@ function checkMoney(state: BookState): void {
     }
   };
   const found = { count: 0, staked: 0, paid: 0 };
-  for (const [id, multiple] of multiples.entries()) {
+  for (const [id, multiple] of multiples.allHeld()) {
     const { cost, payout, firstRow } = multiple;
     found.count++;
     found.staked += cost;

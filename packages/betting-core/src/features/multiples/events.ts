@@ -2,7 +2,7 @@
 
 import type { Rejection } from "../../base/rejections.ts";
 import type { UnixMillis, UserId } from "../../base/units.ts";
-import type { MultipleRecord } from "./multiple-record.ts";
+import type { MultipleRow } from "./multiple-row.ts";
 
 /** A multiple was accepted, or its status or payout has changed. `book.multiples.viewOf` shows it as it was then. */
 export interface MultipleChanged {
@@ -10,7 +10,7 @@ export interface MultipleChanged {
   readonly userId: UserId;
   readonly multipleId: number;
   /** The book's record. It is plain data and stays valid. */
-  readonly record: MultipleRecord;
+  readonly record: MultipleRow;
   /** With `multiplePlaced`: the key of its request. */
   readonly key?: string;
 }

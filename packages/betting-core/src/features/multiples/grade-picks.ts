@@ -35,9 +35,8 @@ function gradedPick({ games, multipleGames }: BookState, pick: GradedPick, place
     if (withdrawal.index > placedIndex)
       deduction = Math.min(DEDUCTION_MAX, deduction + (withdrawal.deduction ?? 0));
   }
-  if (grade === pick.grade && deduction === (pick.deduction ?? 0)) return pick;
-  const graded = grade === undefined ? { game, position } : { game, position, grade };
-  return deduction === 0 ? graded : { ...graded, deduction };
+  if (grade === pick.grade && deduction === pick.deduction) return pick;
+  return { game, position, grade, deduction };
 }
 
 /** Like `map`, but it returns the list itself if no item changes. */

@@ -1,4 +1,4 @@
-// A multiple as the book stores it.
+// A multiple as the book works with it. multiple-row.ts has its stored form.
 
 import type { BetStatus } from "../../views.ts";
 import type { GradedPick, MultipleTerms } from "./payout.ts";
@@ -18,7 +18,6 @@ export interface Claim extends MultipleTerms {
   readonly anchor: Anchor | null;
 }
 
-/** It is replaced as a whole, never changed in place. */
 export interface MultipleRecord extends Claim {
   /** The account's multiple before this one; 0 for none. */
   readonly previous: number;
@@ -34,9 +33,9 @@ export interface MultipleRecord extends Claim {
   readonly payout: number;
   /** The time of the last change of status or payout. It is null until the first end, and stays if the multiple opens again. */
   readonly changedAt: number | null;
-  /** Set if an admin voided it. Results do not change it then. */
-  readonly isVoidedByHand?: true;
-  readonly corrections?: readonly MultipleCorrection[];
+  /** Whether an admin voided it. Results do not change it then. */
+  readonly isVoidedByHand: boolean;
+  readonly corrections: readonly MultipleCorrection[];
 }
 
 /** A change after the first end, or a void by an admin. */
@@ -58,6 +57,6 @@ export function isFinal({ status, changedAt }: MultipleRecord, at: number): bool
 /** All picks, those of places last. */
 export function picksOf({ parts }: Pick<MultipleTerms, "parts">): GradedPick[] {
   const all: GradedPick[] = [];
-  for (const part of parts) for (const { picks } of part) all.push(...picks);
+  for (const part of parts) for (const { picks } of part) for (const pick of picks) all.push(pick);
   return all;
 }

@@ -37,7 +37,7 @@ export class MultiplesIndex {
   /** Fills an empty index from the book's tables. */
   fill(): this {
     const { multiples, multipleGames } = this.#state;
-    for (const [id, multiple] of multiples.entries()) this.add(id, multiple);
+    for (const [id, multiple] of multiples.allHeld()) this.add(id, multiple);
     const queued = [...multipleGames.entries()].filter(([, row]) => row.queued !== null);
     queued.sort(([, one], [, other]) => one.queued!.ticket - other.queued!.ticket);
     for (const [game] of queued) this.queue.push(game);

@@ -1,11 +1,57 @@
 // The tables of multiples.
 
+import { BET } from "../../base/codes.ts";
+import { Hasher } from "../../base/hash/hasher.ts";
+import { ArchivedTable } from "../../state/archive/archived-table.ts";
+import type { SegmentReader } from "../../state/archive/segment-reader.ts";
 import type { TableDeclaration } from "../../state/tables/record-table.ts";
+import { FINAL_AFTER_MS, type MultipleRecord } from "./multiple-record.ts";
+import { HEAD, type MultipleRow, recordOf } from "./multiple-row.ts";
 
-/** A row is a multiple. */
-export const MULTIPLES: TableDeclaration = { tag: 50, section: 30, digestPart: "bets" };
 /** A row is a game that multiples have picked. */
 export const MULTIPLE_GAMES: TableDeclaration = { tag: 51, section: 31, digestPart: "games" };
 /** A row is an account, and names its newest multiple. */
 export const NEWEST_MULTIPLES: TableDeclaration = { tag: 52, section: 32, digestPart: "accounts" };
 export const MULTIPLES_FUND: TableDeclaration = { tag: 53, section: 33, digestPart: "counters" };
+
+/** The longest row has fewer numbers than this. */
+const scratch = new Float64Array(256);
+const words = new Int32Array(scratch.buffer);
+const rowHasher = new Hasher();
+
+/** A row is a multiple. Final ones leave memory with the archive. */
+export class MultiplesTable extends ArchivedTable<MultipleRow> {
+  constructor(hasher: Hasher, files: SegmentReader) {
+    super(hasher, files, {
+      tag: 50,
+      section: 30,
+      digestPart: "bets",
+      createdAt: ({ numbers }) => numbers[HEAD.placedAt]!,
+      endedAt: ({ numbers }) => (numbers[HEAD.status] === BET.open ? undefined : numbers[HEAD.changedAt]),
+      finalAfterMs: FINAL_AFTER_MS,
+      // A damaged snapshot may lack a row, which then comes as an empty object.
+      hash(to, { numbers = [], corrections }) {
+        for (let at = 0; at < numbers.length; at++) scratch[at] = numbers[at]!;
+        const { low, high } = rowHasher.row(0, 0, words, 0, 2 * numbers.length);
+        to.word(low).word(high).text(corrections === undefined ? "" : JSON.stringify(corrections));
+      },
+    });
+  }
+
+  /** The multiple, if it is in memory. One that has left is final. */
+  held(id: number): MultipleRecord | undefined {
+    const row = this.inMemory(id);
+    return row && recordOf(row);
+  }
+
+  /** The multiple from memory or from its file. @throws ArchiveError */
+  read(id: number): MultipleRecord | undefined {
+    const row = this.get(id);
+    return row && recordOf(row);
+  }
+
+  /** The multiples in memory, in ascending order. */
+  *allHeld(): Generator<readonly [number, MultipleRecord]> {
+    for (const [id, row] of this.entries()) yield [id, recordOf(row)];
+  }
+}

@@ -10,7 +10,7 @@ import { exclusionOf } from "../accounts/limits.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
 import { statusAt } from "../games/stops.ts";
 import { type LegGames, whyNotCombinable } from "./combinable.ts";
-import type { Leg } from "./payout.ts";
+import { type Leg, openPick } from "./payout.ts";
 import type { BuilderPrice, Slip, SlipLeg } from "./slip.ts";
 
 /** A slip with the prices that a node made for its builders. */
@@ -116,12 +116,12 @@ export class Offer {
     const { legs } = this.#slip;
     const wins = legs.map(({ picks }, leg) => ({
       odds: this.#oddsOf(leg),
-      picks: picks.map(({ gameId, outcome }) => ({ game: gameId, position: outcomePosition(outcome) })),
+      picks: picks.map(({ gameId, outcome }) => openPick(gameId, outcomePosition(outcome))),
     }));
     if (legs[0]!.place === undefined) return [wins];
     const places = legs.map(({ picks, place }, leg) => ({
       odds: this.#placeOdds(leg),
-      picks: [{ game: place!.gameId, position: outcomePosition(picks[0]!.outcome) }],
+      picks: [openPick(place!.gameId, outcomePosition(picks[0]!.outcome))],
     }));
     return [wins, places];
   }

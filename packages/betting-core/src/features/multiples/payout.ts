@@ -10,10 +10,14 @@ export type Fraction = readonly [bigint, bigint];
 export interface GradedPick {
   readonly game: number;
   readonly position: number;
-  /** Absent while the pick is open. */
-  readonly grade?: Grade;
-  /** Percent that late withdrawals took off the winnings; absent for 0. */
-  readonly deduction?: number;
+  /** Undefined while the pick is open. */
+  readonly grade: Grade | undefined;
+  /** Percent that late withdrawals took off the winnings. */
+  readonly deduction: number;
+}
+
+export function openPick(game: number, position: number): GradedPick {
+  return { game, position, grade: undefined, deduction: 0 };
 }
 
 /** One pick, or the picks of a builder. */
@@ -116,7 +120,7 @@ export function factorOf(leg: Leg): Fraction | undefined {
   if (grade === "lost") return ZERO;
   if (grade === "void") return ONE;
   if (grade === "halfLost") return HALF;
-  const { deduction = 0 } = leg.picks[0]!;
+  const { deduction } = leg.picks[0]!;
   const [odds, scale] =
     deduction === 0
       ? oddsFactor(leg.odds)

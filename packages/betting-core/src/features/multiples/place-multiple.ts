@@ -8,15 +8,16 @@ import { type MinorUnits, trusted } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { encodeMultipleLeaf, LEG } from "../../state/history/multiple-leaf.ts";
 import { appendCommandLeaf, historySize } from "../../state/history/tree.ts";
 import { betLimitReached, tightestBetLimit } from "../accounts/limits.ts";
 import { accountOf, balanceOrWelcome } from "../accounts/open-account.ts";
 import { countLoads, Risk } from "./cap.ts";
 import { bookedAt, type MultipleBooked } from "./cash-out-multiple.ts";
-import { encodeMultipleLeaf, LEG } from "../../state/history/multiple-leaf.ts";
 import type { Claim, MultipleRecord } from "./multiple-record.ts";
+import { rowOf } from "./multiple-row.ts";
 import { Offer } from "./offer.ts";
-import { type BuilderPrice, foldsOf, linesOfSlip, type SlipLeg, slipFault } from "./slip.ts";
+import { type BuilderPrice, foldsOf, linesOfSlip, slipFault, type SlipLeg } from "./slip.ts";
 
 /** Places an accumulator, a system, an each-way bet or a builder. */
 export interface PlaceMultiple extends Envelope {
@@ -78,7 +79,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
   },
 
   answer(state, _command, { reference }) {
-    const { account, firstRow } = state.multiples.get(reference)!;
+    const { account, firstRow } = state.multiples.held(reference)!;
     return bookedAt(state, reference, account, firstRow);
   },
 
@@ -116,10 +117,10 @@ function acceptMultiple(state: BookState, claim: Claim, key: string | undefined)
   const { account, stake, folds, parts, cost, potentialPayout, anchor } = claim;
   const id = multiples.count + 1;
   const row = state.post(account, CAUSE.multipleStake, id, -cost, cost);
-  const record: MultipleRecord = {
+  const multiple: MultipleRecord = {
     account,
     stake,
-    folds: [...folds],
+    folds,
     parts,
     cost,
     potentialPayout,
@@ -133,14 +134,17 @@ function acceptMultiple(state: BookState, claim: Claim, key: string | undefined)
     status: "open",
     payout: 0,
     changedAt: null,
+    isVoidedByHand: false,
+    corrections: [],
   };
   const userId = state.accounts.nameOf(account);
+  const record = rowOf(multiple);
   multiples.put(id, record);
   newestMultiples.put(account, { id });
-  countLoads(state, record, 1);
-  state.multiplesIndex.add(id, record);
+  countLoads(state, multiple, 1);
+  state.multiplesIndex.add(id, multiple);
   state.multiplesFund.add({ staked: cost });
-  appendCommandLeaf(state, encodeMultipleLeaf(id, userId, record));
+  appendCommandLeaf(state, encodeMultipleLeaf(id, userId, multiple));
   state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });
   state.emitBalance(account, "stake");
   state.emitBook();

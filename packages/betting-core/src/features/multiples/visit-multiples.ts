@@ -5,6 +5,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { changeMultiple } from "./change-multiple.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { isFinal, type MultipleRecord, picksOf } from "./multiple-record.ts";
+import { rowOf } from "./multiple-row.ts";
 import { standingOf } from "./payout.ts";
 
 /** Either takes about 10 ms. */
@@ -26,7 +27,7 @@ export function visitMultiples(state: BookState): void {
     let place = first;
     for (; place < list.length; place++) {
       const id = list[place]!;
-      const multiple = multiples.get(id);
+      const multiple = multiples.held(id);
       // Skipped multiples do not count, so a tick does the same whether or not final ones have left memory.
       if (multiple === undefined || !followsResults(multiple, state.at)) continue;
       picksLeft -= picksOf(multiple).length;
@@ -45,7 +46,7 @@ export function visitMultiples(state: BookState): void {
 }
 
 export function followsResults(multiple: MultipleRecord, at: number): boolean {
-  return multiple.status !== "cashedOut" && multiple.isVoidedByHand !== true && !isFinal(multiple, at);
+  return multiple.status !== "cashedOut" && !multiple.isVoidedByHand && !isFinal(multiple, at);
 }
 
 /** @returns what the owner gains */
@@ -56,6 +57,6 @@ function visit(state: BookState, id: number, multiple: MultipleRecord): number {
   if (status !== multiple.status || payout !== multiple.payout) {
     return changeMultiple(state, id, multiple, { parts, status, payout });
   }
-  state.multiples.put(id, { ...multiple, parts });
+  state.multiples.put(id, rowOf({ ...multiple, parts }));
   return 0;
 }

@@ -32,7 +32,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   subjects: () => [],
 
   decide(state, { type, actor, multipleId, reason, publicReason, force }) {
-    const multiple = state.multiples.get(multipleId);
+    const multiple = state.multiples.held(multipleId);
     if (multiple === undefined) return { code: "bet_not_found", betId: trusted(multipleId) };
     const { account, parts, status, payout, cost } = multiple;
     if (status === "void" || status === "cashedOut" || isFinal(multiple, state.at)) {
@@ -56,7 +56,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   answer: (_state, { multipleId }) => ({ multipleId }),
 
   refusal(state, { multipleId }, code): Rejection | undefined {
-    const multiple = state.multiples.get(multipleId);
+    const multiple = state.multiples.held(multipleId);
     if (multiple === undefined || code === "bet_not_found")
       return { code: "bet_not_found", betId: trusted(multipleId) };
     if (code === "margin_exceeded") return { code, excess: trusted(excessOf(state, multiple)) };

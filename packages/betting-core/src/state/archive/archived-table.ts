@@ -24,6 +24,8 @@ export interface ArchivedTableDeclaration<Row> extends TableDeclaration {
   endedAt(row: Row): number | undefined;
   /** So long after its end, no command may change a row any more. */
   readonly finalAfterMs: number;
+  /** Feeds a row to the hasher, where that is faster than hashing its JSON. */
+  hash?(hasher: Hasher, row: Row): void;
   /** Removes a row that leaves memory from the indexes of its feature. */
   onLeave?(state: BookState, id: number, row: Row): void;
 }
@@ -171,7 +173,11 @@ export class ArchivedTable<Row extends object> implements StoredTable {
   }
 
   #hash(id: number, row: object): Hasher {
-    return this.#hasher.start(this.declaration.tag).integer(id).text(JSON.stringify(row)).finish();
+    const { declaration } = this;
+    const hasher = this.#hasher.start(declaration.tag).integer(id);
+    if (id === 0 || declaration.hash === undefined) hasher.text(JSON.stringify(row));
+    else declaration.hash(hasher, row as Row);
+    return hasher.finish();
   }
 }
 

@@ -164,7 +164,7 @@ class BalanceHistory {
   #openStakeChangeOf(row: number): number {
     const { ledger, bets, multiples } = this.#state;
     const ofMultiple = multipleCauseOf(ledger.cause.get(row));
-    if (ofMultiple !== undefined) return ofMultiple.opens * multiples.get(ledger.reference.get(row))!.cost;
+    if (ofMultiple !== undefined) return ofMultiple.opens * multiples.read(ledger.reference.get(row))!.cost;
     switch (ledger.cause.get(row)) {
       case CAUSE.stake:
         return bets.stake.get(ledger.reference.get(row));

@@ -37,6 +37,11 @@ export function multipleRoutes(app: App, services: Services): void {
     });
   };
 
+  /** The book reads no file for a command, so this node tells why an archived multiple cannot change. */
+  const refuseArchived = (id: number, owner?: UserId): void => {
+    if (machine.book.multiples.isArchived(id)) throw refused({ code: "bet_closed", betStatus: find(id, owner).status });
+  };
+
   serve(app, services, MULTIPLE_ROUTES, {
     async "POST /api/multiples"({ body }, { actor, submit }) {
       const slip = { ...slipOf(body), stake: amount(body.stake) };
@@ -66,7 +71,8 @@ export function multipleRoutes(app: App, services: Services): void {
     },
     "GET /api/multiples/:id/cash-out": ({ params }, { actor }) =>
       orThrow(machine.book.multiples.cashOutPrice(params.id, actor, logTime(services))),
-    async "POST /api/multiples/:id/cash-out"({ params, body: { price, accept = "exact" } }, { submit }) {
+    async "POST /api/multiples/:id/cash-out"({ params, body: { price, accept = "exact" } }, { actor, submit }) {
+      refuseArchived(params.id, actor);
       const { balance, seq } = await submit("cashOutMultiple", {
         multipleId: params.id,
         price: minorUnits(price),
@@ -89,6 +95,7 @@ export function multipleRoutes(app: App, services: Services): void {
     },
     "GET /api/admin/multiples/:id": ({ params }) => customerMultipleAnswer(find(params.id)),
     async "POST /api/admin/multiples/:id/void"({ params, body }, { submit }) {
+      refuseArchived(params.id);
       await submit("voidMultiple", { multipleId: params.id, ...body });
       return { multiple: customerMultipleAnswer(find(params.id)) };
     },

@@ -1,0 +1,140 @@
+// A multiple as its table, snapshots and the archive hold it: one list of numbers. As objects, five legs would take three
+// times the memory, and the garbage collector would stop the book to trace them.
+//
+//   the numbers of `HEAD`, the count of folds, each fold, the count of parts, the count of legs,
+//   and for each leg of each part: its odds, the count of its picks, and for each pick its game and its state
+
+import { BET, BET_STATUSES } from "../../base/codes.ts";
+import { type Grade, partOf } from "../../markets/grade.ts";
+import type { MultipleCorrection, MultipleRecord } from "./multiple-record.ts";
+import type { GradedPick, Leg } from "./payout.ts";
+
+/** A multiple as the book stores it. It is plain data, and never changed in place. */
+export interface MultipleRow {
+  readonly numbers: readonly number[];
+  readonly corrections?: readonly MultipleCorrection[];
+}
+
+/** The places of the first numbers. */
+export const HEAD = {
+  account: 0,
+  stake: 1,
+  cost: 2,
+  potentialPayout: 3,
+  anchorLeg: 4,
+  ifVoid: 5,
+  previous: 6,
+  placedAt: 7,
+  index: 8,
+  leaf: 9,
+  firstRow: 10,
+  lastRow: 11,
+  status: 12,
+  payout: 13,
+  changedAt: 14,
+  isVoidedByHand: 15,
+} as const;
+const HEAD_LENGTH = 16;
+/** It stands for null. */
+const NONE = -1;
+
+/** A grade's code is its place here. That of a part n/m is n × 64 + m. */
+const GRADES: readonly (Grade | undefined)[] = [undefined, "won", "lost", "void", "halfWon", "halfLost"];
+const PART = 64;
+/** A pick's state has 5 bits for its position, then 7 for its deduction, and then the code of its grade. */
+const DEDUCTION_AT = 5;
+const GRADE_AT = 12;
+
+export function rowOf(multiple: MultipleRecord): MultipleRow {
+  const { anchor, folds, parts, corrections } = multiple;
+  const all = [
+    multiple.account,
+    multiple.stake,
+    multiple.cost,
+    multiple.potentialPayout,
+    anchor?.leg ?? NONE,
+    anchor?.ifVoid ?? 0,
+    multiple.previous,
+    multiple.placedAt,
+    multiple.index,
+    multiple.leaf,
+    multiple.firstRow,
+    multiple.lastRow,
+    BET[multiple.status],
+    multiple.payout,
+    multiple.changedAt ?? NONE,
+    multiple.isVoidedByHand ? 1 : 0,
+    folds.length,
+  ];
+  for (const fold of folds) all.push(fold);
+  all.push(parts.length, parts[0]!.length);
+  for (const part of parts) {
+    for (const { odds, picks } of part) {
+      all.push(odds, picks.length);
+      for (const pick of picks) all.push(pick.game, stateOf(pick));
+    }
+  }
+  // A list that has grown keeps spare room, and its copy does not.
+  const numbers = all.slice();
+  return corrections.length === 0 ? { numbers } : { numbers, corrections };
+}
+
+const NO_CORRECTIONS: readonly MultipleCorrection[] = [];
+
+export function recordOf({ numbers, corrections = NO_CORRECTIONS }: MultipleRow): MultipleRecord {
+  let at = HEAD_LENGTH + 1 + numbers[HEAD_LENGTH]!;
+  const folds = numbers.slice(HEAD_LENGTH + 1, at);
+  const parts = Array<Leg[]>(numbers[at++]!);
+  const legCount = numbers[at++]!;
+  for (let part = 0; part < parts.length; part++) {
+    const legs = (parts[part] = Array<Leg>(legCount));
+    for (let leg = 0; leg < legCount; leg++) {
+      const odds = numbers[at++]!;
+      const picks = Array<GradedPick>(numbers[at++]!);
+      for (let pick = 0; pick < picks.length; pick++) picks[pick] = pickOf(numbers[at++]!, numbers[at++]!);
+      legs[leg] = { odds, picks };
+    }
+  }
+  const anchorLeg = numbers[HEAD.anchorLeg]!;
+  const changedAt = numbers[HEAD.changedAt]!;
+  return {
+    account: numbers[HEAD.account]!,
+    stake: numbers[HEAD.stake]!,
+    folds,
+    parts,
+    cost: numbers[HEAD.cost]!,
+    potentialPayout: numbers[HEAD.potentialPayout]!,
+    anchor: anchorLeg === NONE ? null : { leg: anchorLeg, ifVoid: numbers[HEAD.ifVoid]! },
+    previous: numbers[HEAD.previous]!,
+    placedAt: numbers[HEAD.placedAt]!,
+    index: numbers[HEAD.index]!,
+    leaf: numbers[HEAD.leaf]!,
+    firstRow: numbers[HEAD.firstRow]!,
+    lastRow: numbers[HEAD.lastRow]!,
+    status: BET_STATUSES[numbers[HEAD.status]!]!,
+    payout: numbers[HEAD.payout]!,
+    changedAt: changedAt === NONE ? null : changedAt,
+    isVoidedByHand: numbers[HEAD.isVoidedByHand] === 1,
+    corrections,
+  };
+}
+
+function stateOf({ position, grade, deduction }: GradedPick): number {
+  let code = GRADES.indexOf(grade);
+  if (code < 0) {
+    const [shares, tied] = partOf(grade!)!;
+    code = shares * PART + tied;
+  }
+  return position | (deduction << DEDUCTION_AT) | (code << GRADE_AT);
+}
+
+function pickOf(game: number, state: number): GradedPick {
+  const code = state >> GRADE_AT;
+  return {
+    // This makes it a small integer again, which needs no memory of its own.
+    game: game >>> 0,
+    position: state & 31,
+    grade: code < PART ? GRADES[code] : `${Math.floor(code / PART)}/${code % PART}`,
+    deduction: (state >> DEDUCTION_AT) & 127,
+  };
+}

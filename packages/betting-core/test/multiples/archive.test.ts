@@ -11,8 +11,15 @@ function agedDesk(): ArchivingDesk {
   const desk = fundedDesk(2, new ArchivingDesk());
   desk.policy = { rows: 2 };
   desk.accept("putFixture", numberedMatch(3, MARKETS, { startsAt: KICK_OFF + 365 * DAY }));
-  place(desk, 1_000, [[1, 1], [7, 1]]);
-  for (let count = 0; count < 40; count++) place(desk, 100, [[1, 1], [4, 1]]);
+  place(desk, 1_000, [
+    [1, 1],
+    [7, 1],
+  ]);
+  for (let count = 0; count < 40; count++)
+    place(desk, 100, [
+      [1, 1],
+      [4, 1],
+    ]);
   for (const match of [1, 2]) finish(desk, match, 1, 0);
   desk.age(100);
   return desk;
@@ -22,7 +29,10 @@ test("final multiples leave memory, and are still read, listed and proved", asyn
   const desk = agedDesk();
   const { multiples, history } = desk.book;
   expect([1, 2, 40].map((id) => multiples.isArchived(id))).toEqual([false, true, true]);
-  expect(multiple(desk, 2)).toMatchObject({ payout: 400, legs: [{ picks: [{ label: "Home 1", grade: "won" }] }, {}] });
+  expect(multiple(desk, 2)).toMatchObject({
+    payout: 400,
+    legs: [{ picks: [{ label: "Home 1", grade: "won" }] }, {}],
+  });
   expect(multiples.list({ userId: ALICE }).items).toHaveLength(41);
   expect(multiples.receipt(2, history.size, "")?.path).not.toHaveLength(0);
   expect(desk.statement().filter((row) => row === "payout 400").length).toBeGreaterThan(0);
@@ -36,7 +46,15 @@ test("final multiples leave memory, and are still read, listed and proved", asyn
 test("a season's multiple keeps no old match in memory, and that pick keeps its grade through a correction", () => {
   const desk = agedDesk();
   expect(stateOf.get(desk.book)?.games.rests(1)).toBe(true);
-  expect(desk.answer("placeMultiple", orderOf(desk, 100, [[1, 1], [7, 1]]))).toBe("betting_closed");
+  expect(
+    desk.answer(
+      "placeMultiple",
+      orderOf(desk, 100, [
+        [1, 1],
+        [7, 1],
+      ]),
+    ),
+  ).toBe("betting_closed");
   desk.record({ state: "final", score: [0, 1] }, { reason });
   expect(desk.book.multiples.totals()).toMatchObject({ pending: 0, open: 1, reserved: 4_000 });
   desk.now = KICK_OFF + 365 * DAY;

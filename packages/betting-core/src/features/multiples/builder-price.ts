@@ -11,7 +11,7 @@ import { pricesOf } from "../../state/payouts/market-prices.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { statusAt } from "../games/stops.ts";
-import { fixtureOf, kindOf, whyNotCombinable } from "./combinable.ts";
+import { kindOf, whyNotCombinable } from "./combinable.ts";
 import { multipleRulesOf } from "../house/multiple-rules.ts";
 import { gamesOf, positionIn } from "./offer.ts";
 import type { BuilderPrice, Slip } from "./slip.ts";
@@ -47,7 +47,7 @@ export class BuilderPricer {
     at: number,
   ): Omit<BuilderPrice, "leg"> {
     const state = this.#state;
-    const { source, markets } = sourceOf(state, fixtureOf(state, games[0]!)!, at);
+    const { source, markets } = sourceOf(state, state.fixtures.of(games[0]!)!, at);
     const versions = [...new Set([...games, ...markets])].map(({ text, desk }) => ({
       gameId: trusted<GameId>(text.id),
       priceVersion: desk!.priceVersion,
@@ -75,15 +75,23 @@ export class BuilderPricer {
   }
 }
 
-/** The fixture's `1x2`, and its `total` whose odds differ least. Both are of the whole match, open and fully priced. */
+/**
+ * The fixture's own model. Without one, its `1x2` and its `total` whose odds differ least: both of the whole match, open and
+ * fully priced. The versions of the `markets` change whenever the source does.
+ */
 function sourceOf(
   state: BookState,
   fixture: FixtureRecord,
   at: number,
 ): { readonly source?: ModelSource; readonly markets: readonly GameRecord[] } {
-  const usable = fixture.gameIds
-    .filter((id) => !state.games.rests(id))
-    .map((id) => state.games.get(id)!)
+  const games = fixture.gameIds.filter((id) => !state.games.rests(id)).map((id) => state.games.get(id)!);
+  if (fixture.model !== undefined) {
+    return {
+      source: fixture.model,
+      markets: games.filter(({ desk, result }) => desk!.byModel === true && result === null).slice(0, 1),
+    };
+  }
+  const usable = games
     .filter((game) => game.text.pricing.strategy === "quoted" && kindOf(game).period === undefined)
     .filter((game) => statusAt(state, game, at) === "open" && !pricesOf(game).odds.includes(0));
   const gapOf = (game: GameRecord): number => Math.abs(pricesOf(game).odds[0]! - pricesOf(game).odds[1]!);

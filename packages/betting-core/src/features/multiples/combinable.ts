@@ -34,15 +34,15 @@ export function whyNotCombinable(
 ): string | undefined {
   const games = leg.place === undefined ? leg.picks : [...leg.picks, leg.place];
   const plain = games.find(
-    (game) => game.text.pricing.strategy !== "quoted" || fixtureOf(state, game) === undefined,
+    (game) => game.text.pricing.strategy !== "quoted" || state.fixtures.of(game) === undefined,
   );
   if (plain !== undefined) return `Game ${plain.text.id} is not a market of a fixture with quoted odds.`;
   const first = leg.picks[0]!;
-  const fixture = fixtureOf(state, first)!;
+  const fixture = state.fixtures.of(first)!;
   if (games.some(({ desk }) => desk!.fixture !== fixture.id))
     return "The games of a leg must be of one fixture.";
   for (const { picks } of earlier) {
-    const other = fixtureOf(state, picks[0]!)!;
+    const other = state.fixtures.of(picks[0]!)!;
     if (other.id === fixture.id) return "An earlier leg is of the same fixture. Put its picks into one leg.";
     const shared = sharedNames(fixture, other);
     if (shared === 0) continue;
@@ -61,10 +61,6 @@ export function whyNotCombinable(
     return "A place must be in an outright that pays more places than that of the pick.";
   }
   return leg.picks.length > 1 ? whyNoBuilder(leg.picks, fixture, at) : undefined;
-}
-
-export function fixtureOf({ fixtures }: BookState, { desk }: GameRecord): FixtureRecord | undefined {
-  return desk === null ? undefined : fixtures.get(desk.fixture);
 }
 
 /** Every market of a fixture has a kind. */

@@ -29,11 +29,12 @@ export class MultiplesTable extends ArchivedTable<MultipleRow> {
       createdAt: ({ numbers }) => numbers[HEAD.placedAt]!,
       endedAt: ({ numbers }) => (numbers[HEAD.status] === BET.open ? undefined : numbers[HEAD.changedAt]),
       finalAfterMs: FINAL_AFTER_MS,
-      // A damaged snapshot may lack a row, which then comes as an empty object.
-      hash(to, { numbers = [], corrections }) {
+      hash(to, { numbers, corrections }) {
         for (let at = 0; at < numbers.length; at++) scratch[at] = numbers[at]!;
         const { low, high } = rowHasher.row(0, 0, words, 0, 2 * numbers.length);
-        to.word(low).word(high).text(corrections === undefined ? "" : JSON.stringify(corrections));
+        to.word(low)
+          .word(high)
+          .text(corrections === undefined ? "" : JSON.stringify(corrections));
       },
     });
   }

@@ -39,7 +39,8 @@ export function multipleRoutes(app: App, services: Services): void {
 
   /** The book reads no file for a command, so this node tells why an archived multiple cannot change. */
   const refuseArchived = (id: number, owner?: UserId): void => {
-    if (machine.book.multiples.isArchived(id)) throw refused({ code: "bet_closed", betStatus: find(id, owner).status });
+    if (machine.book.multiples.isArchived(id))
+      throw refused({ code: "bet_closed", betStatus: find(id, owner).status });
   };
 
   serve(app, services, MULTIPLE_ROUTES, {
@@ -71,7 +72,10 @@ export function multipleRoutes(app: App, services: Services): void {
     },
     "GET /api/multiples/:id/cash-out": ({ params }, { actor }) =>
       orThrow(machine.book.multiples.cashOutPrice(params.id, actor, logTime(services))),
-    async "POST /api/multiples/:id/cash-out"({ params, body: { price, accept = "exact" } }, { actor, submit }) {
+    async "POST /api/multiples/:id/cash-out"(
+      { params, body: { price, accept = "exact" } },
+      { actor, submit },
+    ) {
       refuseArchived(params.id, actor);
       const { balance, seq } = await submit("cashOutMultiple", {
         multipleId: params.id,

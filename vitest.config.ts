@@ -58,6 +58,8 @@ export default defineConfig({
           exclude: [
             ...unit.exclude,
             "**/test/archive/**",
+            // A pick keeps its grade once its game is archived, and these correct results.
+            "**/test/multiples/**",
             "**/golden/**",
             // These look into the tables in memory, or apply so many commands that a segment for each takes minutes.
             "packages/betting-core/test/{adversary,pricing,properties}/**",

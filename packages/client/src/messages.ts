@@ -71,6 +71,8 @@ export interface PersonalSnapshot extends Logged, Omit<Balance, "userId"> {
   readonly openBets: readonly BetListing[];
   /** The newest 1000, from version 3 of the book on. */
   readonly openMultiples?: readonly Multiple[];
+  /** Multiples in play that are not decided yet; absent if there are none. */
+  readonly waitingMultiples?: readonly { readonly requestId: string; readonly decideAt: string }[];
   /** Bets in play that are not decided yet. */
   readonly waiting?: readonly (WaitingBet & { readonly requestId: string })[];
 }

@@ -2,6 +2,7 @@
 
 import { decideWaitingSale, waitingSaleView } from "../features/bets/request-cash-out.ts";
 import { decideWaitingBet, waitingBetView } from "../features/bets/waiting-bets.ts";
+import { decideWaitingMultiple } from "../features/multiples/waiting-multiples.ts";
 import type { Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { WaitingRecord } from "../state/tables/waiting-table.ts";
@@ -13,6 +14,8 @@ export function waitingOutcome(state: BookState, index: number): Extract<Outcome
   const record = state.waiting.get(index) as WaitingRecord;
   if (record.type === undefined)
     return { status: "waiting", type: "placeBet", waiting: waitingBetView(record) };
+  if (record.type === "placeMultiple")
+    return { status: "waiting", type: record.type, waiting: { decideAt: record.decideAt } };
   return { status: "waiting", type: record.type, waiting: waitingSaleView(state, record) };
 }
 
@@ -20,6 +23,7 @@ export function waitingOutcome(state: BookState, index: number): Extract<Outcome
 export function decideWaiting(state: BookState): void {
   for (const record of state.waiting.takeDue(state.at, DECIDED_PER_TICK_MAX)) {
     if (record.type === undefined) decideWaitingBet(state, record);
+    else if (record.type === "placeMultiple") decideWaitingMultiple(state, record);
     else decideWaitingSale(state, record);
   }
 }

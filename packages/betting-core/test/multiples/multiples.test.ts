@@ -270,3 +270,30 @@ test("the balance after a game's settlement has the open stake of that time, als
   );
   expect(told?.at(-1)).toMatchObject({ type: "balanceChanged", openStake: 100 });
 });
+
+test("won and lost multiples free the gift and count by day; sold and void ones free nothing", () => {
+  const desk = fundedDesk(
+    3,
+    deskWith(undefined, { rules: { welcome: { amount: 10_000, stakeFirst: true } } }),
+  );
+  for (const stake of [1_000, 200, 30]) place(desk, stake, double());
+  desk.accept("cashOutMultiple", { actor: "alice", multipleId: 2, price: 1, accept: "any" });
+  desk.accept("voidMultiple", { multipleId: 3, reason });
+  const locked = (): number => desk.book.account(ALICE)!.balance - desk.book.account(ALICE)!.withdrawable;
+  desk.accept("deposit", { actor: "alice", amount: 50_000 });
+  finish(desk, 1, 0, 1);
+  expect(locked()).toBe(9_000);
+  finish(desk, 1, 1, 0);
+  expect(locked()).toBe(10_000);
+});
+
+test("a corrected result gives its public reason to the multiple", () => {
+  const desk = fundedDesk();
+  place(desk, 1_000, double());
+  for (const fixture of [1, 2]) finish(desk, fixture, 1, 0);
+  desk.accept("resettleGame", { gameId: 4, winner: "opt2", reason, publicReason: "The goal was offside" });
+  payAll(desk);
+  expect(multiple(desk, 1).corrections).toEqual([
+    { at: desk.now, amount: -4_000, reason: "The goal was offside" },
+  ]);
+});

@@ -1,6 +1,6 @@
 // One user's bets and money on one connection: from its token on, until the token ends.
 import type { UserId } from "@quorumbook/betting-core";
-import { openMultiplesOf } from "../features/multiples/messages.ts";
+import { multiplesSnapshot } from "../features/multiples/messages.ts";
 import type { Identity } from "../security/identity.ts";
 import { betDetailAnswer, waitingAnswer } from "../views/bet-answer.ts";
 import { jsonPieces, type LongAnswer, manyMessages, oneMessage } from "./long-answer.ts";
@@ -81,7 +81,7 @@ export class PersonalStream {
     } while (cursor !== null && ++pages < OPEN_BETS_PAGES_MAX);
     const { balance = 0, openStake = 0, seq = 0 } = book.account(userId) ?? {};
     const waiting = book.waitingBets(userId).map((bet) => ({ requestId: bet.key, ...waitingAnswer(bet) }));
-    const multiples = book.version >= 3 && { openMultiples: openMultiplesOf(book, userId) };
+    const multiples = multiplesSnapshot(book, userId);
     return oneMessage(
       jsonPieces(
         { type: "personalSnapshot", index, balance, openStake, seq, waiting, ...multiples },

@@ -39,6 +39,6 @@ export function waitingAnswer({
 }
 
 /** `Retry-After` of a bet that waits: seconds until a repeat gets the decision. */
-export function secondsToDecision({ decideAt }: WaitingBetView, now: number): string {
+export function secondsToDecision({ decideAt }: Pick<WaitingBetView, "decideAt">, now: number): string {
   return String(Math.max(1, Math.ceil((decideAt - now) / 1000)));
 }

@@ -80,6 +80,18 @@ describe("a multiple", () => {
     expectProblem(await place({ stake: 100, legs, builders }), 400, "invalid_request");
   });
 
+  it("waits in play, and a repeat then gets the decision", async () => {
+    const { legs } = await twoMatches({ startsAt: day.time(-1_000), inPlay: true, delayMs: 5_000 });
+    const key = freshKey();
+    const waits = await place({ stake: 100, legs }, key);
+    expect(waits).toMatchObject({ status: 202, body: { waiting: { decideAt: expect.any(String) } } });
+    await day.pass(5_000);
+    expect(await place({ stake: 100, legs }, key)).toMatchObject({
+      status: 201,
+      body: { multiple: { legs } },
+    });
+  });
+
   it("has a preview without stake and odds, and shows its load", async () => {
     const { matches, legs } = await twoMatches();
     const slip = { legs: legs.map(({ picks }) => ({ picks })), folds: [1, 2] };

@@ -7,6 +7,7 @@ import type { Extent } from "../../state/archive/segment-layout.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isOver } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
+import { gamesOfWaiting } from "../../state/tables/waiting-table.ts";
 
 /** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
 export const SEGMENT_ROWS_MAX = 16_384;
@@ -115,7 +116,7 @@ function gamesToRest(
   const busy = new Set([
     ...settlements.list.map(({ game }) => game),
     ...state.multiplesIndex.queue,
-    ...Array.from(waiting.all(), ({ gameId }) => gameId),
+    ...[...waiting.all()].flatMap(gamesOfWaiting),
   ]);
   const found: GameRecord[] = [];
   let bets = 0;

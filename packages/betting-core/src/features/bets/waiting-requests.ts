@@ -29,7 +29,7 @@ export function recordDecision(
   const slot = requests.find(record.low, record.high, record.fingerprint, at);
   const kind = slot === 0 ? PLACE_BET : requests.recordOf(slot).kind;
   if (typeof decided === "number") requests.record(lifetime, kind, decided, RESULT.accepted, index, at);
-  else requests.record(HOUR, kind, 0, RESULT[decided.code], index, at);
+  else requests.record(HOUR, kind, decided.leg ?? 0, RESULT[decided.code], index, at);
 }
 
 /** The refusal of a request whose game was stopped while it waited, even if the game is open again. */

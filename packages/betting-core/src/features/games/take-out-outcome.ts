@@ -17,6 +17,7 @@ import { positionsLeft } from "../../state/payouts/market-prices.ts";
 import { bearableLossOf, excessOf } from "../../state/payouts/risk.ts";
 import { standingOn } from "../../state/payouts/standing.ts";
 import { sumPayouts } from "../../state/payouts/sum-payouts.ts";
+import { noteRuling } from "../../state/settlements/rulings.ts";
 import { settleBets } from "../../state/settlements/settle-bets.ts";
 import {
   copyGame,
@@ -110,6 +111,8 @@ export function withdrawFrom(
   // The other prices of a quoted game are too long now.
   if (changed.quotes !== null) stopGame(state, changed, "suspended", STOP.hand, reason);
   if (bets > 0) settleBets(state, changed, null, { type: "withdrawn", outcome }, refunded);
+  else if (state.multipleGames.get(changed.text.id) !== undefined)
+    noteRuling(state, changed.text.id, null, { type: "withdrawn", outcome });
   state.note("withdrawOutcome", {
     actor,
     gameId: trusted(game.text.id),

@@ -4,6 +4,7 @@ import { ArchiveError } from "../../base/errors.ts";
 import { toBase64 } from "../../base/hash/base64.ts";
 import { bytesOf } from "../../base/hash/sha256.ts";
 import { countWhile } from "../../base/numbers/count-while.ts";
+import { present } from "../../base/present.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import {
   AMOUNT_MAX,
@@ -11,6 +12,7 @@ import {
   type MinorUnits,
   outcomeKey,
   trusted,
+  type UnixMillis,
   type UserId,
 } from "../../base/units.ts";
 import type { PageQuery } from "../../book.ts";
@@ -144,6 +146,13 @@ export class BookMultiples {
       return record?.account === account ? record.previous : 0;
     };
     return pageOf(files, query, newestMultiples.get(account)?.id ?? 0, before, view, before);
+  }
+
+  /** The user's multiples that wait in play, oldest first. */
+  waiting(userId: UserId): { readonly key?: string; readonly decideAt: UnixMillis }[] {
+    const { accounts, waiting } = this.#state;
+    const own = [...waiting.ofAccount(accounts.find(userId))].filter(({ type }) => type === "placeMultiple");
+    return own.map(({ key, decideAt }) => Object.assign(present("key", key), { decideAt }));
   }
 
   /** The prices that a `placeMultiple` of this slip must carry for its builders. This runs the match model. */

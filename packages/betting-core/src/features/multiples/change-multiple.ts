@@ -3,13 +3,14 @@
 import { CAUSE } from "../../base/codes.ts";
 import type { BalanceCause } from "../../events.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { ALL_MULTIPLES, countResult } from "../../state/results/count-result.ts";
 import type { MultipleRecord } from "./multiple-record.ts";
 import { rowOf } from "./multiple-row.ts";
 
 export interface Change extends Pick<MultipleRecord, "parts" | "status" | "payout"> {
   readonly isVoidedByHand?: true;
-  /** What the customer may read about a correction. */
-  readonly publicReason?: string | undefined;
+  /** Present if the change is a correction, with what the customer may read about it. */
+  readonly correction?: { readonly reason: string | null } | undefined;
 }
 
 /** A multiple shows its newest corrections. The statement has all of them. */
@@ -18,31 +19,33 @@ const CORRECTIONS_MAX = 20;
 /** Writes one ledger row. The caller takes the result out of the fund. @returns what the owner gains */
 export function changeMultiple(state: BookState, id: number, before: MultipleRecord, change: Change): number {
   const { account, cost } = before;
-  const { parts, status, payout, isVoidedByHand = false, publicReason = null } = change;
+  const { parts, status, payout, isVoidedByHand = false, correction } = change;
   const { at } = state;
   const gain = payout - before.payout;
-  const isFirstEnd = before.changedAt === null;
   const opens = Number(status === "open") - Number(before.status === "open");
-  const cause: BalanceCause = isFirstEnd ? (status === "void" ? "refund" : "settlement") : "adjustment";
-  const lastRow = state.post(account, ledgerCauseOf(cause, opens), id, gain, opens * cost);
-  const isCorrection = isVoidedByHand || (!isFirstEnd && status !== "cashedOut");
-  const corrections = isCorrection
-    ? [...before.corrections, { at, amount: gain, reason: publicReason }].slice(-CORRECTIONS_MAX)
-    : before.corrections;
-  const record = rowOf({
+  const cause: BalanceCause =
+    before.endedAt !== null ? "adjustment" : status === "void" ? "refund" : "settlement";
+  const after: MultipleRecord = {
     ...before,
     parts,
-    lastRow,
+    lastRow: state.post(account, ledgerCauseOf(cause, opens), id, gain, opens * cost),
     status,
     payout,
+    endedAt: before.endedAt ?? at,
     changedAt: at,
     isVoidedByHand,
-    corrections,
-  });
+    corrections:
+      correction === undefined
+        ? before.corrections
+        : [...before.corrections, { at, amount: gain, reason: correction.reason }].slice(-CORRECTIONS_MAX),
+  };
+  const record = rowOf(after);
   state.multiples.put(id, record);
-  if (opens !== 0) state.multiplesIndex.countOpen(id, before, opens > 0 ? 1 : -1);
-  if (status === "void" || before.status === "void") 
-    state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? before.cost : 0);
+  if (opens !== 0) state.multiplesIndex.countOpen(id, after, opens > 0 ? 1 : -1);
+  if (status === "void" || before.status === "void") {
+    state.limitUsage.noteReturned(account, before.firstRow, status === "void" ? cost : 0);
+  }
+  countChange(state, before, after);
   state.events.push({
     type: "multipleSettled",
     userId: state.accounts.nameOf(account),
@@ -57,4 +60,21 @@ function ledgerCauseOf(cause: BalanceCause, opens: number): number {
   if (cause !== "adjustment") return cause === "refund" ? CAUSE.multipleRefund : CAUSE.multiplePayout;
   if (opens === 0) return CAUSE.multipleAdjustment;
   return opens > 0 ? CAUSE.multipleOpenAgain : CAUSE.multipleEndedAgain;
+}
+
+/** The sums by day feed the reports, the club's table and the welcome gift. Open and void multiples count nowhere. */
+function countChange(state: BookState, before: MultipleRecord, after: MultipleRecord): void {
+  const { account, cost } = before;
+  const [was, is] = [counts(before), counts(after)];
+  if (was + is === 0) return;
+  countResult(state, after.endedAt!, account, ALL_MULTIPLES, {
+    result: is * (after.payout - cost) - was * (before.payout - cost),
+    staked: (is - was) * cost,
+    bets: is - was,
+    sold: after.status === "cashedOut" ? cost : 0,
+  });
+}
+
+function counts({ status }: MultipleRecord): number {
+  return status === "open" || status === "void" ? 0 : 1;
 }

@@ -59,6 +59,7 @@ function checkMoney(state: BookState): void {
     if (firstRow > archive.floor.ledger) equal(gains.get(id), payout - cost, `ledger rows of multiple ${id}`);
     addLoads(multiple);
   }
+  for (const record of state.waiting.all()) if (record.type === "placeMultiple") addLoads(record.claim);
   if (found.count < multiples.count) return;
   const { staked, paid } = multiplesFund.sums;
   equal([staked, paid], [found.staked, found.paid], "stakes and payouts of the fund");

@@ -31,7 +31,8 @@ export interface MultipleRecord extends Claim {
   readonly status: BetStatus;
   /** What its owner has got so far. */
   readonly payout: number;
-  /** The time of the last change of status or payout. It is null until the first end, and stays if the multiple opens again. */
+  /** The times of its first end, and of the last change of status or payout. Both stay if the multiple opens again. */
+  readonly endedAt: number | null;
   readonly changedAt: number | null;
   /** Whether an admin voided it. Results do not change it then. */
   readonly isVoidedByHand: boolean;

@@ -33,8 +33,9 @@ export const HEAD = {
   payout: 13,
   changedAt: 14,
   isVoidedByHand: 15,
+  endedAt: 16,
 } as const;
-const HEAD_LENGTH = 16;
+const HEAD_LENGTH = 17;
 /** It stands for null. */
 const NONE = -1;
 
@@ -64,6 +65,7 @@ export function rowOf(multiple: MultipleRecord): MultipleRow {
     multiple.payout,
     multiple.changedAt ?? NONE,
     multiple.isVoidedByHand ? 1 : 0,
+    multiple.endedAt ?? NONE,
     folds.length,
   ];
   for (const fold of folds) all.push(fold);
@@ -113,6 +115,7 @@ export function recordOf({ numbers, corrections = NO_CORRECTIONS }: MultipleRow)
     lastRow: numbers[HEAD.lastRow]!,
     status: BET_STATUSES[numbers[HEAD.status]!]!,
     payout: numbers[HEAD.payout]!,
+    endedAt: changedAt === NONE ? null : numbers[HEAD.endedAt]!,
     changedAt: changedAt === NONE ? null : changedAt,
     isVoidedByHand: numbers[HEAD.isVoidedByHand] === 1,
     corrections,

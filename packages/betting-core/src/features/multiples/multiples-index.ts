@@ -36,8 +36,10 @@ export class MultiplesIndex {
 
   /** Fills an empty index from the book's tables. */
   fill(): this {
-    const { multiples, multipleGames } = this.#state;
+    const { multiples, multipleGames, waiting } = this.#state;
     for (const [id, multiple] of multiples.allHeld()) this.add(id, multiple);
+    for (const record of waiting.all())
+      if (record.type === "placeMultiple") this.reserves.count(record.claim, 1);
     const queued = [...multipleGames.entries()].filter(([, row]) => row.queued !== null);
     queued.sort(([, one], [, other]) => one.queued!.ticket - other.queued!.ticket);
     for (const [game] of queued) this.queue.push(game);

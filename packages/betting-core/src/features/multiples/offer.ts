@@ -7,6 +7,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { pricesOf } from "../../state/payouts/market-prices.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { exclusionOf } from "../accounts/limits.ts";
+import { notVerified } from "../accounts/not-verified.ts";
 import { delayOf } from "../bets/waiting-bets.ts";
 import { statusAt } from "../games/stops.ts";
 import { type LegGames, whyNotCombinable } from "./combinable.ts";
@@ -51,6 +52,7 @@ export class Offer {
       this.#first((leg) => this.#notCombinable(leg)) ??
       this.stop() ??
       (excludedUntil === undefined ? undefined : { code: "excluded", excludedUntil }) ??
+      notVerified(this.#state, account) ??
       this.notOffered()
     );
   }

@@ -1,23 +1,22 @@
-// Places a multiple: the tests in the order of the manual, then its row, its money and its leaf.
+// Places a multiple: its tests, in the order of the manual.
 
 import { fieldsOf, gameId, listOf, money, number, oneOf, optional } from "../../base/bytes/layout.ts";
-import { CAUSE, POLICIES } from "../../base/codes.ts";
-import { present } from "../../base/present.ts";
+import { POLICIES } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type MinorUnits, trusted } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { encodeMultipleLeaf, LEG } from "../../state/history/multiple-leaf.ts";
-import { appendCommandLeaf, historySize } from "../../state/history/tree.ts";
+import { LEG } from "../../state/history/multiple-leaf.ts";
 import { betLimitReached, tightestBetLimit } from "../accounts/limits.ts";
-import { accountOf, balanceOrWelcome } from "../accounts/open-account.ts";
-import { countLoads, Risk } from "./cap.ts";
+import { accountOf } from "../accounts/open-account.ts";
+import { spendableOf, tooLittleToStake, tooManyWaiting } from "../accounts/spendable.ts";
+import { acceptMultiple } from "./accept-multiple.ts";
+import { Risk } from "./cap.ts";
 import { bookedAt, type MultipleBooked } from "./cash-out-multiple.ts";
-import type { Claim, MultipleRecord } from "./multiple-record.ts";
-import { rowOf } from "./multiple-row.ts";
 import { Offer } from "./offer.ts";
 import { type BuilderPrice, foldsOf, linesOfSlip, slipFault, type SlipLeg } from "./slip.ts";
+import { holdMultiple } from "./waiting-multiples.ts";
 
 /** Places an accumulator, a system, an each-way bet or a builder. */
 export interface PlaceMultiple extends Envelope {
@@ -64,18 +63,24 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     const offer = new Offer(state, command, state.at);
     const refusal = offer.refusal(existing) ?? offer.invalidOdds(command) ?? offer.changedOdds(command);
     if (refusal !== undefined) return refusal;
-    if (offer.delayMs > 0) return { code: "betting_closed", gameStatus: "open" };
+    const { delayMs } = offer;
     const risk = new Risk(state, { folds: foldsOf(command), parts: offer.parts });
     const cost = stake * risk.lines;
     if (risk.potentialPayout(stake) <= cost || cost < (state.rules?.stakeMin ?? 0))
       return tooSmall(state, command);
-    const cap = risk.cap(existing, offer.delayMs > 0);
+    const cap = risk.cap(existing, delayMs > 0);
     if (stake > cap) return { code: "stake_above_cap", cap: trusted(cap) };
     const reached = betLimitReached(state, existing, cost, state.at);
     if (reached !== undefined) return reached;
-    const balance = balanceOrWelcome(state, existing);
-    if (balance < cost) return { code: "insufficient_balance", balance: trusted(balance) };
-    return acceptMultiple(state, risk.claim(accountOf(state, actor), stake), key);
+    if (spendableOf(state, existing) < cost) return tooLittleToStake(state, existing);
+    const crowded = delayMs > 0 ? tooManyWaiting(state, existing) : undefined;
+    if (crowded !== undefined) return crowded;
+    const claim = risk.claim(accountOf(state, actor), stake);
+    if (delayMs === 0) return acceptMultiple(state, claim, key);
+    holdMultiple(state, command, claim, delayMs);
+    if (existing === 0)
+      state.events.push(state.balanceChanged(claim.account, "welcome"), state.bookChanged());
+    return "waiting";
   },
 
   answer(state, _command, { reference }) {
@@ -109,44 +114,4 @@ function tooSmall({ rules }: BookState, command: PlaceMultiple): Rejection {
     stake: command.stake,
     ...(isBelow && { stakeMin: trusted<MinorUnits>(stakeMin) }),
   };
-}
-
-/** Writes a multiple that has passed all tests. @returns its id */
-function acceptMultiple(state: BookState, claim: Claim, key: string | undefined): number {
-  const { multiples, newestMultiples, index, at } = state;
-  const { account, stake, folds, parts, cost, potentialPayout, anchor } = claim;
-  const id = multiples.count + 1;
-  const row = state.post(account, CAUSE.multipleStake, id, -cost, cost);
-  const multiple: MultipleRecord = {
-    account,
-    stake,
-    folds,
-    parts,
-    cost,
-    potentialPayout,
-    anchor,
-    previous: newestMultiples.get(account)?.id ?? 0,
-    placedAt: at,
-    index,
-    leaf: historySize(state),
-    firstRow: row,
-    lastRow: row,
-    status: "open",
-    payout: 0,
-    changedAt: null,
-    isVoidedByHand: false,
-    corrections: [],
-  };
-  const userId = state.accounts.nameOf(account);
-  const record = rowOf(multiple);
-  multiples.put(id, record);
-  newestMultiples.put(account, { id });
-  countLoads(state, multiple, 1);
-  state.multiplesIndex.add(id, multiple);
-  state.multiplesFund.add({ staked: cost });
-  appendCommandLeaf(state, encodeMultipleLeaf(id, userId, multiple));
-  state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });
-  state.emitBalance(account, "stake");
-  state.emitBook();
-  return id;
 }

@@ -2,7 +2,8 @@
 // no code of its own.
 
 import type { BookState } from "../../state/book-state.ts";
-import { changeMultiple } from "./change-multiple.ts";
+import { isWithdrawn } from "../../state/payouts/standing.ts";
+import { type Change, changeMultiple } from "./change-multiple.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { isFinal, type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { rowOf } from "./multiple-row.ts";
@@ -55,8 +56,34 @@ function visit(state: BookState, id: number, multiple: MultipleRecord): number {
   if (parts === multiple.parts) return 0;
   const { status, payout } = standingOf({ stake: multiple.stake, folds: multiple.folds, parts });
   if (status !== multiple.status || payout !== multiple.payout) {
-    return changeMultiple(state, id, multiple, { parts, status, payout });
+    return changeMultiple(state, id, multiple, {
+      parts,
+      status,
+      payout,
+      correction: correctionOf(state, multiple, parts, status),
+    });
   }
   state.multiples.put(id, rowOf({ ...multiple, parts }));
   return 0;
+}
+
+/** Every change after the first end is a correction. So is a void that comes from a voided game or a non-runner. */
+function correctionOf(
+  { games }: BookState,
+  before: MultipleRecord,
+  parts: MultipleRecord["parts"],
+  status: string,
+): Change["correction"] {
+  if (before.endedAt === null && status !== "void") return undefined;
+  const stored = picksOf(before);
+  const causes = picksOf({ parts })
+    .filter((pick, at) => pick !== stored[at])
+    .map(({ game, position }) => ({ game: games.get(game)!, position }));
+  const wasVoided = causes.some(
+    ({ game, position }) => game.result?.type === "void" || isWithdrawn(game, position),
+  );
+  if (before.endedAt === null && !wasVoided) return undefined;
+  return {
+    reason: causes.map(({ game }) => game.rulings.at(-1)?.reason).find((text) => text !== undefined) ?? null,
+  };
 }

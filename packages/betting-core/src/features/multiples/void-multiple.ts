@@ -40,7 +40,13 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
     }
     const excess = excessOf(state, multiple);
     if (excess > 0 && force !== true) return { code: "margin_exceeded", excess: trusted(excess) };
-    const change = { parts, status: "void", payout: cost, isVoidedByHand: true, publicReason } as const;
+    const change = {
+      parts,
+      status: "void",
+      payout: cost,
+      isVoidedByHand: true,
+      correction: { reason: publicReason ?? null },
+    } as const;
     state.multiplesFund.add({ paid: changeMultiple(state, multipleId, multiple, change) });
     state.note(type, {
       actor,

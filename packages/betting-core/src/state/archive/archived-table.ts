@@ -156,7 +156,8 @@ export class ArchivedTable<Row extends object> implements StoredTable {
   rehash(): void {
     this.digest.reset();
     for (const left of this.#left) this.digest.add(this.#hash(0, left));
-    for (const [id, row] of this.entries()) this.digest.add(this.#hash(row === undefined ? 0 : id, row ?? {}));
+    for (const [id, row] of this.entries())
+      this.digest.add(this.#hash(row === undefined ? 0 : id, row ?? {}));
   }
 
   #noteLeft(left: LeftRows): void {

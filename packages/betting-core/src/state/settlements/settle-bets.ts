@@ -22,9 +22,10 @@ export function settleBets(
   gain: number,
 ): void {
   const bets = state.order.countOf(game.text.id);
+  if (state.version >= 3 && (bets > 0 || state.multipleGames.get(game.text.id) !== undefined))
+    noteRuling(state, game.text.id, before, after);
   if (bets === 0) return;
   const { index, at, ledger, counters, settlements } = state;
-  if (state.version >= 3) noteRuling(state, game.text.id, before, after);
   const settlement: Settlement = { game: game.text.id, index, at, before, after, base: ledger.count, bets };
   ledger.reserve(lastRowOf(settlement) - settlement.base);
   settlements.add(state, settlement);

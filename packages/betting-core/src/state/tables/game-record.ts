@@ -133,7 +133,7 @@ export interface GameRecord {
   cashedOut: CashedOut | null;
   /** Outcomes that cannot win any more, oldest withdrawal first. Replaced as a whole. */
   withdrawn: readonly Withdrawal[];
-  /** Oldest first; empty in a game without bets. Replaced as a whole. */
+  /** Oldest first; empty in a game without bets or multiples. Replaced as a whole. */
   rulings: readonly Ruled[];
   /** The cache of `pricesOf`. Replaced as a whole, because events share its arrays. */
   prices: Prices | null;

@@ -1,14 +1,15 @@
-// Bets and sales in play that wait for their decision, oldest first.
+// Bets, sales and multiples in play that wait for their decision, oldest first.
 
-import type { AcceptPolicy } from "../../base/values.ts";
-import type { NumberedBet } from "../../features/bets/numbered-bet.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
+import { TAG } from "../../base/tags.ts";
 import type { BetId, GameId, MinorUnits, UnixMillis } from "../../base/units.ts";
+import type { AcceptPolicy } from "../../base/values.ts";
+import type { NumberedBet } from "../../features/bets/numbered-bet.ts";
+import type { WaitingMultiple } from "../../features/multiples/waiting-multiples.ts";
 import type { RequestHash } from "../requests/hash-request.ts";
 import { Deadlines } from "./deadlines.ts";
 import { NONE } from "./game-record.ts";
-import { TAG } from "../../base/tags.ts";
 
 /** What every waiting request has. */
 export interface Waiting extends RequestHash {
@@ -34,7 +35,13 @@ export interface WaitingSale extends Waiting {
 }
 
 /** `type` names the command whose declaration decides the record. A bet has none. */
-export type WaitingRecord = WaitingBet | WaitingSale;
+export type WaitingRecord = WaitingBet | WaitingSale | WaitingMultiple;
+
+/** The games that a request waits on. */
+export function gamesOfWaiting(record: WaitingRecord): number[] {
+  if (record.type !== "placeMultiple") return [record.gameId];
+  return record.claim.parts.flat().flatMap(({ picks }) => picks.map(({ game }) => game));
+}
 
 const NO_RECORDS: ReadonlySet<WaitingRecord> = new Set();
 

@@ -21,8 +21,19 @@ export function multipleText(index: number, event: MultipleEvent, book: Book): s
   return JSON.stringify({ type, index, requestId, multiple });
 }
 
-/** The newest 1 000, for a personal snapshot. */
-export function openMultiplesOf(book: Book, userId: UserId): object[] {
+/** What a personal snapshot says about multiples. */
+export function multiplesSnapshot(book: Book, userId: UserId): object {
+  if (book.version < 3) return {};
+  const waiting = book.multiples
+    .waiting(userId)
+    .map(({ key, decideAt }) => ({ requestId: key, decideAt: timeToWire(decideAt) }));
+  return {
+    openMultiples: openMultiplesOf(book, userId),
+    ...(waiting.length > 0 && { waitingMultiples: waiting }),
+  };
+}
+
+function openMultiplesOf(book: Book, userId: UserId): object[] {
   const open: object[] = [];
   let cursor: number | null = null;
   for (let pages = 0; pages < OPEN_PAGES_MAX; pages++) {

@@ -15,11 +15,13 @@ import type { Static } from "typebox";
 import { wireOdds } from "../../commands/pricing-terms.ts";
 import { oddsToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
+import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
+import { secondsToDecision } from "../../views/bet-answer.ts";
 import { bookNow } from "../house/book-now.ts";
 import { customerMultipleAnswer, legsAnswer, multipleAnswer } from "./answers.ts";
 import { MULTIPLE_ROUTES } from "./contract.ts";
@@ -44,16 +46,21 @@ export function multipleRoutes(app: App, services: Services): void {
   };
 
   serve(app, services, MULTIPLE_ROUTES, {
-    async "POST /api/multiples"({ body }, { actor, submit }) {
+    async "POST /api/multiples"({ body }, { actor, submit, reply }) {
       const slip = { ...slipOf(body), stake: amount(body.stake) };
       if (slip.legs.some(({ picks }) => picks.length > 1)) rates.takeExpensive("cashOut", actor);
       const builders = machine.book.multiples.priceBuilders(slip, logTime(services));
-      const { multipleId, balance, seq } = await submit("placeMultiple", {
+      const outcome = await submit("placeMultiple", {
         ...slip,
         legs: slip.legs as SlipLeg[],
         accept: body.accept ?? "exact",
         ...(builders.length > 0 && { builders }),
       });
+      if (outcome.status === "waiting") {
+        reply.code(202).header("retry-after", secondsToDecision(outcome.waiting, services.log.now()));
+        return { waiting: { decideAt: timeToWire(outcome.waiting.decideAt) } };
+      }
+      const { multipleId, balance, seq } = outcome;
       return { multiple: multipleAnswer(machine.book.multiples.asPlaced(multipleId)!), balance, seq };
     },
     "POST /api/multiples/preview"({ body }, { actor }) {

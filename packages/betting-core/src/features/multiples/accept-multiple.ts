@@ -1,0 +1,51 @@
+// Writes a multiple that has passed all tests: its row, its money and its leaf.
+
+import { CAUSE } from "../../base/codes.ts";
+import { present } from "../../base/present.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { encodeMultipleLeaf } from "../../state/history/multiple-leaf.ts";
+import { appendCommandLeaf, historySize } from "../../state/history/tree.ts";
+import { countLoads } from "./cap.ts";
+import type { Claim, MultipleRecord } from "./multiple-record.ts";
+import { rowOf } from "./multiple-row.ts";
+
+/** @returns its id */
+export function acceptMultiple(state: BookState, claim: Claim, key: string | undefined): number {
+  const { multiples, newestMultiples, index, at } = state;
+  const { account, stake, folds, parts, cost, potentialPayout, anchor } = claim;
+  const id = multiples.count + 1;
+  const row = state.post(account, CAUSE.multipleStake, id, -cost, cost);
+  const multiple: MultipleRecord = {
+    account,
+    stake,
+    folds,
+    parts,
+    cost,
+    potentialPayout,
+    anchor,
+    previous: newestMultiples.get(account)?.id ?? 0,
+    placedAt: at,
+    index,
+    leaf: historySize(state),
+    firstRow: row,
+    lastRow: row,
+    status: "open",
+    payout: 0,
+    endedAt: null,
+    changedAt: null,
+    isVoidedByHand: false,
+    corrections: [],
+  };
+  const userId = state.accounts.nameOf(account);
+  const record = rowOf(multiple);
+  multiples.put(id, record);
+  newestMultiples.put(account, { id });
+  countLoads(state, multiple, 1);
+  state.multiplesIndex.add(id, multiple);
+  state.multiplesFund.add({ staked: cost });
+  appendCommandLeaf(state, encodeMultipleLeaf(id, userId, multiple));
+  state.events.push({ type: "multiplePlaced", userId, multipleId: id, record, ...present("key", key) });
+  state.emitBalance(account, "stake");
+  state.emitBook();
+  return id;
+}

@@ -1,0 +1,92 @@
+// A multiple with a leg in play waits, as a bet does. From its arrival it holds its cost, its reserve and its loads.
+// Otherwise its owner could cause its refusal by a second multiple, after seeing how the match goes on.
+
+import { present } from "../../base/present.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { trusted, type UnixMillis } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { DAY } from "../../state/requests/requests-table.ts";
+import type { Waiting } from "../../state/tables/waiting-table.ts";
+import { noteRefused } from "../bets/refused-bets.ts";
+import { recordDecision, waitingFrom } from "../bets/waiting-requests.ts";
+import { acceptMultiple } from "./accept-multiple.ts";
+import { countLoads, Risk } from "./cap.ts";
+import type { Claim } from "./multiple-record.ts";
+import { type AskedSlip, Offer } from "./offer.ts";
+import type { PlaceMultiple } from "./place-multiple.ts";
+
+export interface WaitingMultiple extends Waiting {
+  readonly type: "placeMultiple";
+  readonly slip: AskedSlip;
+  /** At the odds on arrival. */
+  readonly claim: Claim;
+}
+
+/** A multiple in play that a later tick decides. From then on a repeat gets that decision. */
+export interface WaitingMultipleOutcome {
+  readonly status: "waiting";
+  readonly type: "placeMultiple";
+  readonly waiting: { readonly decideAt: UnixMillis };
+}
+
+export function holdMultiple(state: BookState, command: PlaceMultiple, claim: Claim, delayMs: number): void {
+  const { type, actor: userId, key } = command;
+  const waiting = waitingFrom(state, command, claim.account, delayMs);
+  state.waiting.add({ type, ...waiting, held: claim.cost, slip: slipOf(command), claim });
+  countClaim(state, claim, 1);
+  state.events.push({ type: "multipleWaiting", userId, ...present("key", key), decideAt: waiting.decideAt });
+}
+
+/** Only a stop or the odds can refuse it. Each leg gets the lower of its odds now and on arrival. */
+export function decideWaitingMultiple(state: BookState, record: WaitingMultiple): void {
+  const { slip, claim, key } = record;
+  const { account, stake, folds, anchor } = claim;
+  countClaim(state, claim, -1);
+  const offer = new Offer(state, slip, state.at);
+  const refusal = offer.stop(record.index) ?? offer.notOffered() ?? offer.changedOdds(slip);
+  if (refusal !== undefined) return refuse(state, record, refusal);
+  const parts = offer.parts.map((legs, part) =>
+    legs.map(({ odds, picks }, leg) => ({ odds: Math.min(odds, claim.parts[part]![leg]!.odds), picks })),
+  );
+  const agreed = new Risk(state, { folds, parts }).claim(account, stake, anchor?.leg);
+  recordDecision(state, record, acceptMultiple(state, agreed, key), DAY);
+}
+
+function refuse(state: BookState, record: WaitingMultiple, rejection: Rejection): void {
+  const { account, stake, parts } = record.claim;
+  const legs = parts[0]!;
+  const { game, position } = legs[0]!.picks[0]!;
+  recordDecision(state, record, rejection, DAY);
+  noteRefused(state, account, {
+    gameId: trusted(game),
+    position,
+    stake: trusted(stake),
+    odds: trusted(legs[0]!.odds),
+    code: rejection.code,
+    legs: legs.length,
+  });
+  const userId = state.accounts.nameOf(account);
+  state.events.push({ type: "multipleRefused", userId, ...present("key", record.key), rejection });
+}
+
+function countClaim(state: BookState, claim: Claim, sign: 1 | -1): void {
+  state.multiplesIndex.reserves.count(claim, sign);
+  countLoads(state, claim, sign);
+}
+
+/** A copy with its fields in a fixed order, because the record is hashed as JSON. */
+function slipOf({ accept, legs, builders = [] }: PlaceMultiple): AskedSlip {
+  return {
+    accept,
+    legs: legs.map(({ picks, odds, place }) => ({
+      picks: picks.map(({ gameId, outcome }) => ({ gameId, outcome })),
+      odds,
+      ...(place && { place: { gameId: place.gameId, odds: place.odds } }),
+    })),
+    builders: builders.map(({ leg, odds, versions }) => ({
+      leg,
+      odds,
+      versions: versions.map(({ gameId, priceVersion }) => ({ gameId, priceVersion })),
+    })),
+  };
+}

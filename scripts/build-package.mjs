@@ -50,6 +50,7 @@ const built = await build({
 });
 cpSync(inRoot("node_modules/argon2/prebuilds"), join(dist, "prebuilds"), { recursive: true });
 cpSync(inRoot("deploy/nginx/quorumbook.conf.template"), join(dist, "nginx.conf.template"));
+cpSync(inRoot("examples/season/premier-league-2023-24-prior.csv"), join(dist, "demo-season.csv"));
 const web = await buildWeb({
   configFile: inRoot("packages/web/vite.config.ts"),
   logLevel: "warn",

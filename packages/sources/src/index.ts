@@ -4,7 +4,7 @@ export { FILE_BYTES_MAX } from "./files/limits.ts";
 export { type FileOptions, readSourceFile } from "./files/read-source-file.ts";
 export type { Listing, Live, Match, Result, Score, Sport } from "./match.ts";
 export { OpenQuestion } from "./open-question.ts";
-export { BookError } from "./sync/book.ts";
+export { ask, BookError, listFixtures } from "./sync/book.ts";
 export {
   type ApplyOptions,
   isRefused,

@@ -16,6 +16,15 @@ export interface SystemCommand {
 // Each loads its code when it runs: `start` stays in memory for as long as the system does.
 export const systemCommands: readonly SystemCommand[] = [
   {
+    name: "demo",
+    usage: "[--rounds N] [--speed N]",
+    description: "show a live Saturday with simulated matches, in a temporary book",
+    run: async (words) => {
+      const { demoCommand } = await import("./demo/demo-command.ts");
+      return demoCommand(words, process.env, programs);
+    },
+  },
+  {
     name: "start",
     usage: "[--fresh] [--demo] [--nginx] [--nats]",
     description: "run game nodes, accounts, web page and entry point; Ctrl-C stops them",

@@ -2,7 +2,7 @@
 import {
   type Answer,
   type Commands,
-  type Fixture as Listed,
+  type Fixture,
   type FixtureFilter,
   newKey,
   type Page,
@@ -10,11 +10,7 @@ import {
   untilDecided,
 } from "@quorumbook/client";
 
-export type Fixture = Listed & {
-  readonly numbers?: readonly number[];
-  readonly live?: object;
-  readonly model?: object;
-};
+export type { Fixture };
 
 /** How long a request is repeated. An election takes about a second. */
 const REPEAT_MS = 30_000;
@@ -34,13 +30,16 @@ export class BookError extends Error {
 }
 
 /** Repeats the request under one key until it is decided. @throws BookError */
-export async function ask<Value>(send: (key: string) => Promise<Answer<Value>>): Promise<Value> {
+export async function ask<Value>(
+  send: (key: string) => Promise<Answer<Value>>,
+  signal?: AbortSignal,
+): Promise<Value> {
   const key = newKey();
   const deadline = performance.now() + REPEAT_MS;
   const decision = await untilDecided(
     () => send(key),
     { wait: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random },
-    { safeRetries: Infinity, shouldRetry: () => performance.now() < deadline },
+    { safeRetries: Infinity, shouldRetry: () => performance.now() < deadline && signal?.aborted !== true },
   );
   if (decision.type === "accepted") return decision.value;
   throw new BookError(decision.problem, decision.type === "undecided");

@@ -32,9 +32,7 @@ export async function factsOf(
   const isOvertimeOnly = result.state === "final" && match.counts === "overtime";
   if (isOvertimeOnly) {
     const { games } = await ask(() => commands.fixture(fixture.id));
-    const regular = games.find(
-      ({ type, period }) => String(type) !== "winner" && String(period) !== "withOvertime",
-    );
+    const regular = games.find(({ type, period }) => type !== "winner" && period !== "withOvertime");
     if (regular !== undefined) {
       return refusal(
         "extra_time",

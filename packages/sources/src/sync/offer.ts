@@ -129,7 +129,7 @@ function modelFromResults(match: Match, start: Start, known: Fixture | undefined
   const isFootball = (match.sport ?? "football") === "football" && match.participants.length === 2;
   // Prices from odds, or from a trader, are better.
   const isPriced =
-    known !== undefined && known.gameIds.length > 0 && !("expectedGoals" in (known.model ?? {}));
+    known !== undefined && known.gameIds.length > 0 && known.model?.expectedGoals === undefined;
   if (!isFootball || isPriced || rules.version < LIVE_VERSION) return undefined;
   return history?.modelOf(
     match.competition ?? listing.competition ?? NO_COMPETITION,
@@ -139,7 +139,7 @@ function modelFromResults(match: Match, start: Start, known: Fixture | undefined
 }
 
 function limitOf({ pricing }: Rules): number {
-  return (pricing as { readonly marginMax?: number }).marginMax ?? pricing.margin;
+  return pricing.marginMax ?? pricing.margin;
 }
 
 /** JSON leaves out what is undefined, and the server checks the rest. */

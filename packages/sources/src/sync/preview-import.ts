@@ -216,7 +216,7 @@ function rowOf(step: Step, item: ImportItem | undefined): PreviewRow {
     const { path = "", message = item.detail } = item.errors?.[0] ?? {};
     return { ...row, remarks: [refusal(item.code, message, placeOf(step, path)), ...row.remarks] };
   }
-  const { warnings = [], duplicateOf } = item as { warnings?: readonly string[]; duplicateOf?: string };
+  const { warnings = [], duplicateOf } = item;
   const remarks = warnings.map((code): Remark => {
     if (code === "duplicate")
       return { code, text: `the book has these sides on that day already, as ${duplicateOf}` };

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Answer,
-  type BetListing,
+  BET_WAITING,
   type Decision,
   type DemoFigures,
   leavesOutcomeOpen,
@@ -12,29 +12,30 @@ import {
   QuorumbookClient,
   untilDecided,
 } from "@quorumbook/client";
-import type { AdminCredentials } from "../launcher/create-admin.ts";
+import { CrowdChoices } from "./crowd-choices.ts";
 
 /** Enough for visible load, without saturating one machine. */
-const BETTORS = 6;
-/** A bettor's pause between two bets, in ms. */
-const PAUSE_MS = 120;
-/** After so many bets, a bettor compares the book with the answers. */
-const CHECK_EVERY = 20;
+const BETTORS = 5;
+/** A bettor's mean pause between two bets, in ms. He does not wait for the answer. */
+const PAUSE_MS = 200;
+/** After so many bets, a bettor waits for all answers and compares the book with them. */
+const CHECK_EVERY = 16;
 const DEPOSIT = 10_000_000;
-const STAKE = 100;
-/**
- * The retry delay, in ms. It is short, so that the demo shows the election's duration and not the client's back-off.
- */
-const RETRY_MS = 250;
+const MULTIPLE_SHARE = 0.05;
+/** The retry delay, in ms. It is short, so that the demo shows the election's duration and not the client's back-off. */
+const RETRY_MS = 100;
+/** A bet in play is asked for again when its delay has passed. */
+const WAITING_MS = 1_100;
 const WINDOW_MS = 1_000;
+const KINDS = ["bets", "multiples"] as const;
+type Kind = (typeof KINDS)[number];
 
 interface Bettor {
   readonly client: QuorumbookClient;
-  /** Bets since the last check that were answered 201. */
-  readonly answered: Set<number>;
-  /** The newest bet that was compared with the book. */
-  checkedUpTo: number;
-  bets: number;
+  /** The ids that were confirmed since the last check. */
+  readonly answered: Record<Kind, Set<number>>;
+  /** The newest ids that were compared with the book. */
+  readonly checkedUpTo: Record<Kind, number>;
 }
 
 /**
@@ -43,9 +44,10 @@ interface Bettor {
  */
 export class DemoLoad {
   readonly #entry: string;
-  readonly #makeAdmin: (username: string) => Promise<AdminCredentials>;
   readonly #onError: (error: unknown) => void;
-  readonly #answers: { readonly at: number; readonly ms: number }[] = [];
+  readonly #choices: CrowdChoices;
+  /** `ms` is missing for a bet that waited in play, because that would only show the delay. */
+  readonly #answers: { readonly at: number; readonly ms: number | undefined }[] = [];
   readonly #counts = {
     accepted: 0,
     inFlight: 0,
@@ -59,46 +61,37 @@ export class DemoLoad {
   /** Set when the system stops. Pending requests are then abandoned. */
   readonly #closed = new AbortController();
   #run: AbortController | undefined;
+  /** This bettor bets only right after a kill. */
+  #witness: Bettor | undefined;
 
-  /**
-   * @param makeAdmin creates the account that opens the demo game
-   * @param onError called if a bettor fails unexpectedly
-   */
-  constructor(
-    entry: string,
-    makeAdmin: (username: string) => Promise<AdminCredentials>,
-    onError: (error: unknown) => void,
-  ) {
+  /** @param onError called if a bettor fails unexpectedly */
+  constructor(entry: string, onError: (error: unknown) => void) {
     this.#entry = entry;
     this.#onError = onError;
-    this.#makeAdmin = makeAdmin;
+    this.#choices = new CrowdChoices(new QuorumbookClient({ url: entry }).commands);
   }
 
   get figures(): DemoFigures {
-    const since = performance.now() - WINDOW_MS;
-    while (this.#answers[0] !== undefined && this.#answers[0].at < since) this.#answers.shift();
-    const times = this.#answers.map(({ ms }) => ms).sort((a, b) => a - b);
+    this.#forgetOldAnswers();
+    const times = this.#answers.flatMap(({ ms }) => ms ?? []).sort((a, b) => a - b);
     const at = (share: number) => times[Math.min(times.length - 1, Math.floor(times.length * share))] ?? 0;
     return {
       running: this.#run !== undefined,
-      acceptedPerSecond: times.length,
+      acceptedPerSecond: this.#answers.length,
       latencyMs: times.length === 0 ? null : { p50: at(0.5), p99: at(0.99) },
       ...this.#counts,
     };
   }
 
-  /** Starts the load unless it is running. Rejects if the accounts or the game cannot be created. */
+  /** Starts the load unless it is running. Rejects if the accounts cannot be created. */
   async start(): Promise<void> {
     if (this.#run !== undefined) return;
     const run = new AbortController();
     this.#run = run;
     try {
-      const gameId = await this.#openGame();
-      const bettors = await Promise.all(Array.from({ length: BETTORS }, () => this.#enter()));
-      for (const bettor of bettors) {
-        this.#betAndCheck(bettor, gameId, run.signal).catch((error: unknown) => {
-          if (!this.#closed.signal.aborted) this.#onError(error);
-        });
+      this.#witness ??= await this.#enter();
+      for (let count = 0; count < BETTORS; count++) {
+        this.#betAndCheck(await this.#enter(), run.signal).catch((error: unknown) => this.#report(error));
       }
     } catch (error) {
       this.stop();
@@ -118,51 +111,69 @@ export class DemoLoad {
     this.#closed.abort();
   }
 
-  async #openGame(): Promise<number> {
-    const { username, password } = await this.#makeAdmin(`demo.${randomBytes(4).toString("hex")}`);
-    const admin = new QuorumbookClient({ url: this.#entry });
-    failOn(await admin.login(username, password));
-    const game = {
-      question: "Which node leads at midnight?",
-      category: "virtual",
-      outcomes: ["node1", "node2", "node3"],
-      // Wide enough for hours of small bets.
-      pricing: { virtualStake: 50_000_000, commissionBp: 1_000, margin: 10_000_000 },
-    } as const;
-    const key = newKey();
-    return valueOf(await this.#decide(() => admin.commands.createGame(game, key))).id;
+  /** Places a bet now, and gives the milliseconds until the book has decided it. Null before the first start. */
+  async timeOneBet(): Promise<number | null> {
+    const [witness, began] = [this.#witness, performance.now()];
+    const bet = this.#choices.single(true) ?? this.#choices.single();
+    if (witness === undefined || bet === undefined) return null;
+    await this.#place(witness, "bets", bet);
+    const ms = Math.round(performance.now() - began);
+    this.#check(witness).catch((error: unknown) => this.#report(error));
+    return ms;
+  }
+
+  #report(error: unknown): void {
+    if (!this.#closed.signal.aborted) this.#onError(error);
   }
 
   async #enter(): Promise<Bettor> {
     const client = new QuorumbookClient({ url: this.#entry });
-    const username = `demo.${randomBytes(6).toString("hex")}`;
-    failOn(await client.register(username, randomBytes(16).toString("base64url")));
+    const username = `demo.${randomBytes(3).toString("hex")}`;
+    const problem = await client.register(username, randomBytes(16).toString("base64url"));
+    if (problem !== null) throw new Error(problem.detail);
     const key = newKey();
-    valueOf(await this.#decide(() => client.commands.deposit(DEPOSIT, key)));
-    return { client, answered: new Set(), checkedUpTo: 0, bets: 0 };
+    const paid = await this.#decide(() => client.commands.deposit(DEPOSIT, key));
+    if (paid.type !== "accepted") throw new Error(paid.problem.detail);
+    return {
+      client,
+      answered: { bets: new Set(), multiples: new Set() },
+      checkedUpTo: { bets: 0, multiples: 0 },
+    };
   }
 
-  async #betAndCheck(bettor: Bettor, gameId: number, signal: AbortSignal): Promise<void> {
+  async #betAndCheck(bettor: Bettor, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.#bet(bettor, gameId);
-      bettor.bets += 1;
-      if (bettor.bets % CHECK_EVERY === 0) await this.#check(bettor);
-      await sleep(PAUSE_MS);
+      const pending: Promise<void>[] = [];
+      for (let count = 0; count < CHECK_EVERY && !signal.aborted; count++) {
+        void this.#choices.refresh();
+        const multiple = Math.random() < MULTIPLE_SHARE ? this.#choices.multiple() : undefined;
+        const bet = multiple ?? this.#choices.single();
+        if (bet !== undefined)
+          pending.push(this.#place(bettor, multiple === undefined ? "bets" : "multiples", bet));
+        await sleep(PAUSE_MS * (0.5 + Math.random()));
+      }
+      await Promise.all(pending);
+      if (!this.#closed.signal.aborted) await this.#check(bettor);
     }
-    if (!this.#closed.signal.aborted) await this.#check(bettor);
   }
 
-  async #bet({ client, bets, answered }: Bettor, gameId: number): Promise<void> {
-    const bet = { gameId, outcome: `opt${(bets % 3) + 1}`, stake: STAKE, odds: 1.01, accept: "any" } as const;
+  async #place({ client, answered }: Bettor, kind: Kind, body: object): Promise<void> {
     const key = newKey();
     const began = performance.now();
-    let wasUnknown = false;
+    let [wasUnknown, hasWaited] = [false, false];
     this.#counts.inFlight += 1;
     const decision = await this.#decide(
-      () => client.commands.placeBet(bet, key),
-      (isOpen) => {
-        if (isOpen && !wasUnknown) this.#counts.unknown += 1;
-        wasUnknown ||= isOpen;
+      () =>
+        client.http.post<{ bet?: { id: number }; multiple?: { id: number } }>(`/api/${kind}`, {
+          body,
+          key,
+          retries: 0,
+        }),
+      (problem) => {
+        hasWaited ||= problem.code === BET_WAITING;
+        if (wasUnknown || problem.code === BET_WAITING || !leavesOutcomeOpen(problem)) return;
+        wasUnknown = true;
+        this.#counts.unknown += 1;
       },
     );
     this.#counts.inFlight -= 1;
@@ -173,54 +184,53 @@ export class DemoLoad {
       return;
     }
     const now = performance.now();
-    this.#answers.push({ at: now, ms: now - began });
+    this.#forgetOldAnswers();
+    this.#answers.push({ at: now, ms: hasWaited ? undefined : now - began });
     this.#counts.accepted += 1;
-    answered.add(decision.value.bet.id);
+    answered[kind].add((decision.value.bet ?? decision.value.multiple)?.id ?? 0);
   }
 
-  /** Checks that the book's new bets are exactly the acknowledged ones. No bet is pending at this point. */
-  async #check(bettor: Bettor): Promise<void> {
-    const inBook: number[] = [];
-    let cursor = "";
-    for (;;) {
-      const path = `/api/bets?limit=200&consistency=linearizable${cursor}`;
-      const page = await this.#decide(() => bettor.client.http.get<Page<BetListing>>(path, { retries: 0 }));
-      if (page.type !== "accepted") return;
-      const { items, nextCursor } = page.value;
-      const fresh = items.map(({ id }) => id).filter((id) => id > bettor.checkedUpTo);
-      inBook.push(...fresh);
-      if (fresh.length < items.length || nextCursor === null) break;
-      cursor = `&cursor=${nextCursor}`;
+  #forgetOldAnswers(): void {
+    const since = performance.now() - WINDOW_MS;
+    while (this.#answers[0] !== undefined && this.#answers[0].at < since) this.#answers.shift();
+  }
+
+  /** Checks that the book's new bets are exactly the acknowledged ones. No bet of this bettor is pending. */
+  async #check({ client, answered, checkedUpTo }: Bettor): Promise<void> {
+    for (const kind of KINDS) {
+      const inBook = new Set<number>();
+      for (let cursor: string | null = ""; cursor !== null; ) {
+        const path: string = `/api/${kind}?limit=${2 * CHECK_EVERY}&consistency=linearizable${cursor && `&cursor=${cursor}`}`;
+        const page = await this.#decide(() => client.http.get<Page<{ id: number }>>(path, { retries: 0 }));
+        if (page.type !== "accepted") return;
+        const fresh = page.value.items.filter(({ id }) => id > checkedUpTo[kind]);
+        for (const { id } of fresh) inBook.add(id);
+        cursor = fresh.length < page.value.items.length ? null : page.value.nextCursor;
+      }
+      for (const id of answered[kind]) if (!inBook.has(id)) this.#counts.lost += 1;
+      for (const id of inBook) if (!answered[kind].has(id)) this.#counts.doubled += 1;
+      this.#counts.checked += answered[kind].size;
+      checkedUpTo[kind] = Math.max(checkedUpTo[kind], ...inBook);
+      answered[kind].clear();
     }
-    const book = new Set(inBook);
-    for (const id of bettor.answered) if (!book.has(id)) this.#counts.lost += 1;
-    for (const id of book) if (!bettor.answered.has(id)) this.#counts.doubled += 1;
-    this.#counts.checked += bettor.answered.size;
-    bettor.checkedUpTo = Math.max(bettor.checkedUpTo, ...inBook);
-    bettor.answered.clear();
   }
 
   /** Repeats a request until its outcome is known, or the demonstration is closed. */
   #decide<Value>(
     send: () => Promise<Answer<Value>>,
-    onRepeat: (outcomeIsOpen: boolean) => void = () => undefined,
+    onRepeat?: (problem: Problem) => void,
   ): Promise<Decision<Value>> {
-    const wait = async (): Promise<void> => {
-      await sleep(RETRY_MS);
+    let isWaiting = false;
+    const attempt = async (): Promise<Answer<Value>> => {
+      const answer = await send();
+      isWaiting = !answer.ok && answer.problem.code === BET_WAITING;
+      return answer;
     };
+    const wait = (): Promise<void> => sleep(isWaiting ? WAITING_MS : RETRY_MS);
     const shouldRetry = (problem: Problem): boolean => {
-      onRepeat(leavesOutcomeOpen(problem));
+      onRepeat?.(problem);
       return !this.#closed.signal.aborted;
     };
-    return untilDecided(send, { wait, random: Math.random }, { safeRetries: Infinity, shouldRetry });
+    return untilDecided(attempt, { wait, random: Math.random }, { safeRetries: Infinity, shouldRetry });
   }
-}
-
-function failOn(problem: Problem | null): void {
-  if (problem !== null) throw new Error(problem.detail);
-}
-
-function valueOf<Value>(decision: Decision<Value>): Value {
-  if (decision.type === "accepted") return decision.value;
-  throw new Error(decision.problem.detail);
 }

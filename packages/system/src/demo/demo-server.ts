@@ -1,73 +1,91 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { DemoState } from "@quorumbook/client";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { DemoInfo, DemoState } from "@quorumbook/client";
 import { HOST } from "../launcher/ports.ts";
 import { nodeActions, type Supervisor } from "../launcher/supervisor.ts";
 import { CommandError } from "../lib/command-error.ts";
 import { httpJson } from "../lib/http-json.ts";
+import { CLUB_LOOKS } from "./clubs.ts";
 import type { DemoLoad } from "./demo-load.ts";
 
 export const DEMO_PREFIX = "/api/demo";
 const EVERY_MS = 500;
 const ROLES_ALLOWED = new Set(["operator", "admin"]);
+const FOR_GUESTS = new Set(["GET /", "GET /stream", "POST /kill-leader"]);
+
+/** What the routes show and steer. */
+interface Shown {
+  readonly isOpen: boolean;
+  readonly load: DemoLoad;
+  state(): Promise<DemoState>;
+  killLeader(): Promise<string>;
+}
 
 /**
- * The demonstration's controls, for operators who are logged in: only `quorumbook start --demo` has them, and only the
- * built-in entry point of that system routes to them.
+ * The demonstration's routes. Only the built-in entry point of its system passes requests to them.
  *
+ * For anybody:
+ * - `GET /api/demo/info` → `DemoInfo`
+ *
+ * For anybody under `quorumbook demo`, and for operators under `start --demo`:
  * - `GET /api/demo` → `DemoState`
  * - `GET /api/demo/stream` → a stream of `DemoState`, one JSON document per line
+ * - `POST /api/demo/kill-leader` → `{message}`
+ *
+ * For operators:
  * - `POST /api/demo/nodes/{nodeId}/{kill|pause|resume|restart}` → `{message}`
  * - `POST /api/demo/load/{start|stop}` → 204
  */
 export class DemoServer {
   readonly #supervisor: Supervisor;
-  readonly #load: DemoLoad;
+  readonly #demo: Shown;
   readonly #authPort: number;
 
-  constructor(supervisor: Supervisor, load: DemoLoad, authPort: number) {
+  constructor(supervisor: Supervisor, demo: Shown, authPort: number) {
     this.#supervisor = supervisor;
-    this.#load = load;
+    this.#demo = demo;
     this.#authPort = authPort;
   }
 
   async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     request.resume();
-    const role = await this.#roleOf(request.headers.authorization);
-    if (role === undefined) return refuse(response, 401, "unauthenticated");
-    if (!ROLES_ALLOWED.has(role)) return refuse(response, 403, "forbidden");
-    const [kind = "", name = "", verb = ""] = (request.url ?? "").slice(DEMO_PREFIX.length + 1).split("/");
-    if (request.method === "GET" && kind === "") return send(response, 200, this.#state());
-    if (request.method === "GET" && kind === "stream") return this.#stream(response);
-    if (request.method !== "POST") return refuse(response, 404, "not_found");
-    const action = nodeActions.find((one) => one === verb);
-    if (kind === "nodes" && action !== undefined) return await this.#act(response, action, name);
-    if (kind === "load" && (name === "start" || name === "stop")) {
-      if (name === "start") await this.#load.start();
-      else this.#load.stop();
+    const path = (request.url ?? "").slice(DEMO_PREFIX.length + 1);
+    const route = `${request.method} /${path}`;
+    const { isOpen, load } = this.#demo;
+    if (route === "GET /info")
+      return send(response, 200, { open: isOpen, clubs: CLUB_LOOKS } satisfies DemoInfo);
+    if (!isOpen || !FOR_GUESTS.has(route)) {
+      const role = await this.#roleOf(request.headers.authorization);
+      if (role === undefined) return refuse(response, 401, "unauthenticated");
+      if (!ROLES_ALLOWED.has(role)) return refuse(response, 403, "forbidden");
+    }
+    if (route === "GET /") return send(response, 200, await this.#demo.state());
+    if (route === "GET /stream") return await this.#stream(response);
+    if (route === "POST /kill-leader") return await this.#act(response, () => this.#demo.killLeader());
+    if (route === "POST /load/start" || route === "POST /load/stop") {
+      if (path === "load/start") await load.start();
+      else load.stop();
       response.writeHead(204).end();
       return;
     }
-    refuse(response, 404, "not_found");
+    const [kind, name = "", verb] = path.split("/");
+    const action = nodeActions.find((one) => one === verb);
+    if (request.method !== "POST" || kind !== "nodes" || action === undefined)
+      return refuse(response, 404, "not_found");
+    await this.#act(response, () => this.#supervisor.act(action, name));
   }
 
-  #state(): DemoState {
-    const nodes = this.#supervisor
-      .report()
-      .nodes.map(({ name, state, restarts }) => ({ name, state, restarts }));
-    return { nodes, load: this.#load.figures };
-  }
-
-  #stream(response: ServerResponse): void {
+  async #stream(response: ServerResponse): Promise<void> {
     response.writeHead(200, { "content-type": "application/x-ndjson", "cache-control": "no-store" });
-    const sendState = () => response.write(`${JSON.stringify(this.#state())}\n`);
-    sendState();
-    const timer = setInterval(sendState, EVERY_MS);
-    response.once("close", () => clearInterval(timer));
+    for (; !response.destroyed; await sleep(EVERY_MS)) {
+      // A page that does not read misses states, so that none pile up here.
+      if (!response.writableNeedDrain) response.write(`${JSON.stringify(await this.#demo.state())}\n`);
+    }
   }
 
-  async #act(response: ServerResponse, action: (typeof nodeActions)[number], name: string): Promise<void> {
+  async #act(response: ServerResponse, act: () => Promise<string>): Promise<void> {
     try {
-      send(response, 200, { message: await this.#supervisor.act(action, name) });
+      send(response, 200, { message: await act() });
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       refuse(response, 409, "wrong_status", error.message);

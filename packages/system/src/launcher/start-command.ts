@@ -8,8 +8,6 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { findNats, requireNats } from "../nats/find-nats.ts";
 import { requireNginx } from "../nginx/nginx.ts";
-import { DemoLoad } from "../demo/demo-load.ts";
-import { DemoServer } from "../demo/demo-server.ts";
 import type { AdminCredentials } from "./create-admin.ts";
 import { serveControl } from "./control-server.ts";
 import { DataFolder } from "./data-folder.ts";
@@ -24,7 +22,7 @@ export const START_HELP = `Runs the whole system on ${HOST}: game nodes, auth-se
 Usage: ${typedCommand("start [OPTIONS]")}
 
   --fresh  begin with empty data; without it, the data of the last run are used
-  --demo   let operators break and repair nodes from the page, while simulated bettors play
+  --demo   play a simulated league in this book, and let operators break and repair nodes from the page
   --nginx  use nginx, which must be installed, instead of the built-in entry point
   --nats   keep the book on three NATS servers, which must be installed, instead of the nodes' own log
 
@@ -111,13 +109,13 @@ async function runSystem(
   if (stop.aborted) return exitCodes.ok;
   const plan = planProcesses(settings, folder.marker, ports, run, env, nats);
   const supervisor = new Supervisor(plan, folder.path, ports, print, () => folder.rememberJoined());
-  const load = new DemoLoad(
-    `http://${HOST}:${ports.entry}`,
-    (name) => supervisor.createAdmin(name),
-    (error) => print(`a demo bettor stopped: ${String(error)}`),
-  );
-  const demo = settings.demo ? new DemoServer(supervisor, load, ports.auth) : undefined;
-  const control = await serveControl(supervisor, ports.control, demo);
+  const demo = settings.demo
+    ? new (await import("../demo/demonstration.ts")).Demonstration(supervisor, ports, {
+        isOpen: false,
+        say: print,
+      })
+    : undefined;
+  const control = await serveControl(supervisor, ports.control, demo?.server);
   try {
     supervisor.announce();
     print(
@@ -127,12 +125,13 @@ async function runSystem(
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) {
       printBanner(settings, folder);
+      demo?.playOneSeason();
       await once(stop, "abort");
     }
     print("stopping …");
     return exitCodes.ok;
   } finally {
-    load.close();
+    demo?.close();
     control.close();
     control.closeAllConnections();
     await supervisor.stop();
@@ -192,6 +191,7 @@ function printBanner(settings: Settings, folder: DataFolder): void {
       "",
       `  Quorumbook is ready:  http://${HOST}:${settings.port}/`,
       "",
+      `  matches ${typedCommand("import FILE")} or ${typedCommand("feed NAME")}; ${typedCommand("demo")} shows a live Saturday`,
       `  data    ${folder.path}`,
       `  logs    ${join(folder.path, "logs")}/*.log`,
       `  nodes   ${typedCommand("cluster status")}`,

@@ -2,6 +2,7 @@ import { isInstalled } from "./program-files.ts";
 
 const scripts = [
   ["start", "npm start"],
+  ["demo", "npm run demo"],
   ["cluster", "npm run cluster"],
 ] as const;
 

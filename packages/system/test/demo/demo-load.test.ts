@@ -9,6 +9,8 @@ import { DemoLoad } from "../../src/demo/demo-load.ts";
 /** Longer than a bettor waits before asking again. */
 const QUIET_MS = 700;
 
+const GAME = { id: 1, fixtureId: 1, status: "open", outcomes: [{ key: "opt1", odds: 2 }] };
+
 describe("the demonstration's bettors", () => {
   it("stop sending once closed, even with a bet pending", async () => {
     let [bets, asked] = [0, 0];
@@ -20,7 +22,7 @@ describe("the demonstration's bettors", () => {
         ? { accessToken: "t", expiresIn: 900 }
         : path === "/api/bets"
           ? { code: "no_leader" }
-          : { id: 1 };
+          : { id: 1, games: [], items: [{ ref: "demo:1", main: GAME }] };
       const status = path === "/api/bets" ? 503 : 201;
       request.resume();
       response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(answer));
@@ -28,10 +30,8 @@ describe("the demonstration's bettors", () => {
     server.listen(0, "127.0.0.1");
     await once(server, "listening");
     const errors: unknown[] = [];
-    const load = new DemoLoad(
-      `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-      async (username) => ({ username, password: "p" }),
-      (error) => errors.push(error),
+    const load = new DemoLoad(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, (error) =>
+      errors.push(error),
     );
     try {
       await load.start();

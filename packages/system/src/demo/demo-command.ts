@@ -1,0 +1,177 @@
+// `quorumbook demo`: a whole system in a temporary folder, with a live Saturday in it.
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { serveControl } from "../launcher/control-server.ts";
+import type { AdminCredentials } from "../launcher/create-admin.ts";
+import { DataFolder } from "../launcher/data-folder.ts";
+import { HOST, portsFrom, requireFreePorts } from "../launcher/ports.ts";
+import { planProcesses } from "../launcher/process-plan.ts";
+import type { Programs } from "../launcher/programs.ts";
+import { DEFAULT_NODES, readSettings } from "../launcher/settings.ts";
+import { Supervisor } from "../launcher/supervisor.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { Demonstration, type SeasonOptions } from "./demonstration.ts";
+
+const HELP = `Shows a live Saturday on three nodes: real fixtures, simulated matches, and a crowd that bets on them.
+It needs no network. Its data are in a temporary folder, and are deleted when it stops.
+
+Usage: ${typedCommand("demo [OPTIONS]")}
+
+  --rounds N  begin a new book after so many rounds (38)
+  --speed N   play N times as fast, 1 to 30 (1: a match takes six minutes)
+
+Settings (environment):
+  PORT              the page's port (8080); the nodes take the ports up to PORT+23
+  QUORUMBOOK_ADMIN  name:password of the admin; if unset, a password is generated and printed
+
+Ctrl-C stops it. ${typedCommand("start")} runs a book of your own.
+`;
+
+const BANKROLL = 100_000_000;
+/** No other setting reaches the demonstration, so it cannot touch a real book, database or mail server. */
+const KEPT_SETTINGS = new Set(["QUORUMBOOK_SOCKETS", "QUORUMBOOK_LOG_LEVEL"]);
+
+/** Runs until it is told to stop. Returns the exit code. */
+export async function demoCommand(
+  argv: readonly string[],
+  env: NodeJS.ProcessEnv,
+  run: Programs,
+): Promise<number> {
+  const { help, ...season } = parse(argv);
+  for (const stream of [process.stdout, process.stderr]) stream.on("error", () => stream.destroy());
+  if (help) {
+    process.stdout.write(HELP);
+    return exitCodes.ok;
+  }
+  const stop = new AbortController();
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => stop.abort());
+  const isKept = (name: string) => KEPT_SETTINGS.has(name) || !/^QUORUMBOOK_|^DATABASE_URL$/.test(name);
+  const demoEnv = {
+    ...Object.fromEntries(Object.entries(env).filter(([name]) => isKept(name))),
+    QUORUMBOOK_ADMIN: env["QUORUMBOOK_ADMIN"] || `admin:${randomBytes(9).toString("base64url")}`,
+    QUORUMBOOK_BANKROLL: String(BANKROLL),
+    QUORUMBOOK_FUND: String(BANKROLL / 5),
+    // The crowd and all guests come from one address.
+    QUORUMBOOK_RATE_LIMIT: "0",
+  };
+  while (!stop.signal.aborted) {
+    const dataDir = mkdtempSync(join(tmpdir(), "quorumbook-demo-"));
+    const isPasswordShown = !env["QUORUMBOOK_ADMIN"];
+    try {
+      await playSeason(
+        { ...demoEnv, QUORUMBOOK_DATA: dataDir },
+        run,
+        { ...season, isPasswordShown },
+        stop.signal,
+      );
+    } finally {
+      rmSync(dataDir, { recursive: true, force: true });
+    }
+    print(stop.signal.aborted ? "stopped; its data are deleted" : "the season is over; a new book begins");
+  }
+  return exitCodes.ok;
+}
+
+async function playSeason(
+  env: NodeJS.ProcessEnv,
+  run: Programs,
+  { isPasswordShown, ...season }: SeasonOptions & { readonly isPasswordShown: boolean },
+  stop: AbortSignal,
+): Promise<void> {
+  const settings = readSettings(env, { demo: true });
+  const ports = portsFrom(settings.port);
+  await requireFreePorts(ports, DEFAULT_NODES, 0);
+  const folder = DataFolder.open(settings.dataDir, {
+    nodes: undefined,
+    nodesDefault: DEFAULT_NODES,
+    log: settings.log,
+    fresh: false,
+  });
+  folder.begin();
+  const plan = planProcesses(settings, folder.marker, ports, run, env);
+  // The supervisor's lines on each process that is ready would hide the address.
+  const supervisor = new Supervisor(
+    plan,
+    folder.path,
+    ports,
+    (line) => line.includes(" is ready") || print(line),
+  );
+  const demo = new Demonstration(supervisor, ports, { isOpen: true, say: print });
+  const control = await serveControl(supervisor, ports.control, demo.server);
+  const over = new AbortController();
+  const stopped = stop.aborted ? Promise.resolve() : once(stop, "abort", { signal: over.signal });
+  const play = async (): Promise<void> => {
+    await supervisor.start(stop);
+    stop.throwIfAborted();
+    const [, username = "", password = ""] = /^([^:]*):(.*)$/s.exec(settings.admin ?? "") ?? [];
+    const [{ ended }] = await Promise.all([
+      demo.openSeason({ username, password }, season),
+      demo.load.start(),
+    ]);
+    if (!stop.aborted)
+      printBanner(
+        settings.port,
+        { username, password: isPasswordShown ? password : "(QUORUMBOOK_ADMIN)" },
+        folder.path,
+      );
+    await ended;
+  };
+  try {
+    supervisor.announce();
+    print("starting three game nodes, a league and a crowd …");
+    await Promise.race([stopped, play()]);
+  } finally {
+    over.abort();
+    demo.close();
+    control.close();
+    control.closeAllConnections();
+    await supervisor.stop();
+    folder.release();
+  }
+}
+
+function printBanner(port: number, { username, password }: AdminCredentials, dataDir: string): void {
+  const lines = [
+    "",
+    `  Quorumbook is ready:  http://${HOST}:${port}/`,
+    "",
+    "  Bet as a guest, then kill the leader: no bet goes missing. The matches are simulated, and the money is play money.",
+    "",
+    `  desk    sign in as admin: ${username}, password: ${password}`,
+    `  data    ${dataDir}`,
+    `  stop    Ctrl-C; the data are deleted (a book of your own: ${typedCommand("start")})`,
+    "",
+  ];
+  process.stdout.write(`${lines.join("\n")}\n`);
+}
+
+function print(line: string): void {
+  process.stdout.write(`quorumbook: ${line}\n`);
+}
+
+function parse(argv: readonly string[]) {
+  const upTo = (most: number, name: string, text: string | undefined): number | undefined => {
+    if (text === undefined || (/^[1-9]\d?$/.test(text) && Number(text) <= most))
+      return text === undefined ? text : Number(text);
+    throw new Error(`--${name} is ${text}, but must be a whole number from 1 to ${most}`);
+  };
+  try {
+    const options = {
+      rounds: { type: "string" },
+      speed: { type: "string" },
+      help: { type: "boolean", short: "h" },
+    } as const;
+    const { help, rounds, speed } = parseArgs({ args: [...argv], options }).values;
+    return { help, rounds: upTo(38, "rounds", rounds), speed: upTo(30, "speed", speed) };
+  } catch (error) {
+    throw new CommandError(
+      `${error instanceof Error ? error.message : String(error)}; see ${typedCommand("demo --help")}`,
+    );
+  }
+}

@@ -292,7 +292,7 @@ it("the audit log shows who approved, exported, copied the book or was refused a
   const body = { amount: 100, reason: "Für das Derby" };
   const asked = await first.http.post("/api/admin/bankroll", { body, key: "more-money" });
   const approval = asked.ok ? "" : String(asked.problem.facts["approval"]);
-  expect(readApproval(approval)).toMatchObject({ by: "1", body });
+  expect(readApproval(approval)).toMatchObject({ by: expect.stringMatching(/^\d+$/), body });
   expect(await commandsWith(token).approve(approval)).toMatchObject({ ok: true });
 
   const routes = ["cluster/backup", "admin/audit", "admin/audit"].map((path) => ({

@@ -15,12 +15,16 @@ import { addSecurityHeaders } from "./http/security-headers.ts";
 import type { Services } from "./http/services.ts";
 import { compileValidator } from "./http/validation.ts";
 import { isNavigation, sendFirstPage, serveWebApp } from "./http/web-app.ts";
+import { invitationRoutes } from "./invitations/routes.ts";
+import { oidcRoutes } from "./oidc/routes.ts";
+import { emailRoutes } from "./recovery/email-routes.ts";
+import { resetRoutes } from "./recovery/reset-routes.ts";
 import { auditRoute } from "./routes/audit.ts";
 import { jwksRoute } from "./routes/jwks.ts";
 import { keysRoutes } from "./routes/keys.ts";
 import { loginRoute } from "./routes/login.ts";
 import { logoutRoutes } from "./routes/logout.ts";
-import { meRoute } from "./routes/me.ts";
+import { meRoutes } from "./routes/me.ts";
 import { nodeReportRoutes } from "./routes/node-reports.ts";
 import { operationsRoutes } from "./routes/operations.ts";
 import { passwordRoute } from "./routes/password.ts";
@@ -29,8 +33,9 @@ import { registerRoute } from "./routes/register.ts";
 import { secondFactorsRoutes } from "./routes/second-factors.ts";
 import { sessionsRoutes } from "./routes/sessions.ts";
 import { usersRoutes } from "./routes/users.ts";
+import { siteRoutes } from "./site/routes.ts";
 
-/** The largest body anybody has a reason to send is a name and two passwords. */
+/** Except for a logo, the largest body that anybody has a reason to send is a name and two passwords. */
 const BODY_BYTES_MAX = 16_384;
 /** Clients that take longer to send a request are disconnected. */
 const REQUEST_TIMEOUT_MS = 15_000;
@@ -73,12 +78,15 @@ export async function buildApp({ config, services, logger, onFatal }: AppOptions
   await addSecurityHeaders(app, config.hsts);
   await app.register(cookie);
   app.setNotFoundHandler((request, reply) =>
-    webRoot !== undefined && isNavigation(request) ? sendFirstPage(reply) : notFound(reply),
+    webRoot !== undefined && isNavigation(request)
+      ? sendFirstPage(reply, webRoot, services.site)
+      : notFound(reply),
   );
   operationsRoutes(app, services);
   nodeReportRoutes(app, services);
   await app.register(async (api) => addApi(api as App, config, services), { prefix: "/api/auth" });
-  if (webRoot !== undefined) await serveWebApp(app, webRoot);
+  if (webRoot !== undefined) await serveWebApp(app, webRoot, services.site);
+  app.addHook("onClose", async () => services.outbox?.close());
   await app.ready();
   return app;
 }
@@ -112,7 +120,7 @@ async function addApi(
   loginRoute(api, services);
   refreshRoute(api, services);
   logoutRoutes(api, services);
-  meRoute(api);
+  meRoutes(api, services);
   passwordRoute(api, services);
   sessionsRoutes(api, services);
   secondFactorsRoutes(api, services);
@@ -120,6 +128,11 @@ async function addApi(
   usersRoutes(api, services);
   keysRoutes(api, services);
   auditRoute(api, services);
+  invitationRoutes(api, services);
+  resetRoutes(api, services);
+  emailRoutes(api, services);
+  siteRoutes(api, services);
+  if (services.provider !== undefined) oidcRoutes(api, services, services.provider);
   api.get("/openapi.json", { schema: { hide: true, querystring: NoQuery } }, async () => api.swagger());
 }
 

@@ -16,8 +16,9 @@ import {
 } from "@quorumbook/server-kit";
 import { PASSWORD_LENGTH_MIN, passwordWeakness } from "./passwords/password-policy.ts";
 import { USERNAME_PATTERN } from "./users/user.ts";
+import { readWaysInConfig, WAYS_IN_VARIABLES, type WaysInConfig } from "./ways-in-config.ts";
 
-export interface AuthConfig {
+export interface AuthConfig extends WaysInConfig {
   readonly host: string;
   /** 0 lets the system choose. */
   readonly port: number;
@@ -40,6 +41,8 @@ export interface AuthConfig {
   readonly adminsNeedSecondFactor: boolean;
   /** False if some actions need two admins: a promoted account could belong to the same person. */
   readonly adminsMayPromote: boolean;
+  /** True if payments need two admins. A cashier's key needs none, so only the server makes one. */
+  readonly paymentsNeedTwo: boolean;
   /** The page's origin, such as `https://bets.example`. If undefined, it is taken from the request. */
   readonly pageOrigin: string | undefined;
   /** The fewest characters of a new password. */
@@ -88,7 +91,11 @@ export const VARIABLES: Variables = [
     "0",
     "1: admins have only a bettor's rights until they log in with a passkey or recovery code",
   ],
-  ["QUORUMBOOK_SECOND_PERSON", "", "as on the game nodes; if set, only create-admin makes admins"],
+  [
+    "QUORUMBOOK_SECOND_PERSON",
+    "",
+    "as on the game nodes; if set, only commands on the server make admins, traders and reset links",
+  ],
   ["QUORUMBOOK_ORIGIN", "", "where the page is, https://bets.example; unset: what the entry point says"],
   [
     "QUORUMBOOK_PASSWORD_LENGTH",
@@ -97,6 +104,7 @@ export const VARIABLES: Variables = [
   ],
   ["QUORUMBOOK_HSTS", "subdomains", `where browsers must use HTTPS: ${[...HSTS.keys()].join(", ")}`],
   ["QUORUMBOOK_REGISTRATIONS", "20", "new accounts of one address a minute, 1 or more"],
+  ...WAYS_IN_VARIABLES,
   ["QUORUMBOOK_WEB_ROOT", "", "folder of the built web app; unset: none is served"],
   [
     "QUORUMBOOK_TRUSTED_PROXIES",
@@ -117,6 +125,7 @@ export function readConfig(env: Environment): AuthConfig {
   const store = readStoreConfig(env);
   return {
     ...store,
+    ...readWaysInConfig(env),
     host: readHost("QUORUMBOOK_HOST", optional(env, "QUORUMBOOK_HOST")),
     port: readInteger("QUORUMBOOK_AUTH_PORT", required(env, "QUORUMBOOK_AUTH_PORT"), 0, 65_535),
     admin: readAdmin(optional(env, "QUORUMBOOK_ADMIN"), store.passwordLengthMin),
@@ -136,7 +145,7 @@ export function readConfig(env: Environment): AuthConfig {
       optional(env, "QUORUMBOOK_ADMIN_SECOND_FACTOR"),
     ),
     adminsMayPromote: optional(env, "QUORUMBOOK_SECOND_PERSON") === "",
-    pageOrigin: readOrigin(optional(env, "QUORUMBOOK_ORIGIN")),
+    paymentsNeedTwo: /payments|bankroll/i.test(optional(env, "QUORUMBOOK_SECOND_PERSON")),
     hsts: readHsts(optional(env, "QUORUMBOOK_HSTS")),
     registrations: readInteger(
       "QUORUMBOOK_REGISTRATIONS",
@@ -157,8 +166,9 @@ export function readConfig(env: Environment): AuthConfig {
  */
 export function readStoreConfig(
   env: Environment,
-): Pick<AuthConfig, "dataDir" | "databaseUrl" | "passwordLengthMin"> {
+): Pick<AuthConfig, "dataDir" | "databaseUrl" | "passwordLengthMin" | "pageOrigin"> {
   return {
+    pageOrigin: readOrigin(optional(env, "QUORUMBOOK_ORIGIN")),
     dataDir: required(env, "QUORUMBOOK_AUTH_DATA"),
     databaseUrl: readDatabaseUrl(optional(env, "DATABASE_URL")),
     passwordLengthMin: readInteger(

@@ -8,7 +8,7 @@ import { passwordWeakness } from "./passwords/password-policy.ts";
 import { openDatabase, sqliteFileOf } from "./storage/open-database.ts";
 import { sqlUserRepository } from "./storage/sql-user-repository.ts";
 import { wallClock } from "./units.ts";
-import { USERNAME_PATTERN } from "./users/user.ts";
+import { type Role, USERNAME_PATTERN } from "./users/user.ts";
 
 /** A failed command. The message is for the operator. */
 export class CommandError extends Error {
@@ -16,13 +16,16 @@ export class CommandError extends Error {
 }
 
 /**
- * Makes an account with the role admin, with a random password where none is given. A name that exists is
+ * Makes an admin, or staff with another role. The password is random unless one is given. A name that exists is
  * refused, whatever its role: no command takes an account away from its owner.
  *
  * @throws CommandError where the name or the password is not allowed, or the name is taken
  */
 export async function createAdmin(
-  config: Pick<AuthConfig, "dataDir" | "databaseUrl"> & { readonly passwordLengthMin?: number },
+  config: Pick<AuthConfig, "dataDir" | "databaseUrl"> & {
+    readonly passwordLengthMin?: number;
+    readonly role?: Role;
+  },
   username: string,
   given: string | undefined,
   warn: (message: string) => void = (message) => void process.stderr.write(`${message}\n`),
@@ -43,7 +46,12 @@ export async function createAdmin(
   const database = await openDatabase(config);
   try {
     const users = sqlUserRepository(database);
-    const user = await users.create({ username, role: "admin", passwordHash, createdAt: wallClock() });
+    const user = await users.create({
+      username,
+      role: config.role ?? "admin",
+      passwordHash,
+      createdAt: wallClock(),
+    });
     if (user === "username_taken") throw new CommandError(`the name ${username} is taken`);
     return { username: user.username, password };
   } finally {

@@ -5,4 +5,6 @@ export { CommandError, createAdmin } from "./create-admin.ts";
 export { KeyStoreError, StoreError } from "./errors.ts";
 export { createPasswordHasher } from "./passwords/password-hasher.ts";
 export { replaceKeysNow, ROTATION_LEAD, rotateKeys, describeRotation } from "./rotate-keys.ts";
+export { SCOPES } from "./keys/program-key.ts";
+export { makeKey, makeResetLink } from "./server-commands.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";

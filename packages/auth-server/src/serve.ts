@@ -48,6 +48,9 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
     const firstAdmin = await makeFirstAdmin(services.accounts, config.admin);
     const app = await buildApp({ config, services, logger, onFatal });
     if (firstAdmin !== undefined) app.log.info({ username: firstAdmin }, "made the first admin");
+    if (config.mail !== undefined && services.outbox === undefined) {
+      app.log.warn("no mail goes out, because its links need QUORUMBOOK_ORIGIN");
+    }
 
     const rereadKeys = async () => {
       const found = await readKeys(keyFolder);

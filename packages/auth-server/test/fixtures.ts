@@ -19,6 +19,8 @@ import type { Role } from "../src/users/user.ts";
 export const CHEAP: HashCost = { memoryKiB: 64, passes: 1, lanes: 1 };
 
 export const START = unixMillis(Date.UTC(2026, 0, 1));
+/** An id is the time of its account's creation. */
+export const FIRST_ID = String(START);
 export const PASSWORD = "a-long-enough-secret";
 
 export interface ManualClock extends Clock {
@@ -63,6 +65,10 @@ type TestConfig = Partial<
     | "registrations"
     | "adminsNeedSecondFactor"
     | "adminsMayPromote"
+    | "paymentsNeedTwo"
+    | "registration"
+    | "mail"
+    | "provider"
     | "pageOrigin"
     | "passwordLengthMin"
     | "webRoot"
@@ -87,6 +93,11 @@ export async function testServer(overrides: TestConfig = {}): Promise<TestServer
     rateLimit: 1,
     adminsNeedSecondFactor: false,
     adminsMayPromote: true,
+    paymentsNeedTwo: false,
+    registration: "open" as const,
+    mail: undefined,
+    provider: undefined,
+    site: { name: "Quorumbook", showNames: false },
     pageOrigin: undefined,
     passwordLengthMin: 10,
     hsts: "max-age=60",

@@ -1,6 +1,7 @@
 // Every request by name. Writes carry an idempotency key, so that a repeat after a lost answer finds the first
 // outcome instead of acting twice.
 import { readApproval } from "./approval.ts";
+import { DoorCommands } from "./door-commands.ts";
 import type { Answer, HttpClient } from "./http-client.ts";
 import { MarketCommands } from "./market-commands.ts";
 import { query } from "./query.ts";
@@ -52,6 +53,8 @@ import type {
 const PAGE_SIZE = 50;
 
 export class Commands extends MarketCommands {
+  /** The site, invitations and forgotten passwords. */
+  readonly doors: DoorCommands;
   readonly #http: HttpClient;
   readonly #newKey: () => string;
 
@@ -59,6 +62,7 @@ export class Commands extends MarketCommands {
     super(http, newKey);
     this.#http = http;
     this.#newKey = newKey;
+    this.doors = new DoorCommands(http);
   }
 
   games(

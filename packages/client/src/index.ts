@@ -3,6 +3,7 @@ export { type Approval, readApproval } from "./approval.ts";
 export type { BookHistory } from "./book-history.ts";
 export { Commands } from "./commands.ts";
 export type * from "./demo-state.ts";
+export type * from "./door-commands.ts";
 export {
   EventStream,
   type EventStreamHandlers,

@@ -1,16 +1,21 @@
 // Verifies the Bearer token and loads its account. This runs before the body is parsed, so strangers learn nothing
 // about a route.
 import type { FastifyRequest } from "fastify";
+import { hashKey, type Scope } from "../keys/program-key.ts";
+import type { Clock } from "../units.ts";
 import type { User } from "../users/user.ts";
 import { recordRefusal } from "./audit-events.ts";
 import type { App } from "./fastify-types.ts";
 import { ProblemError, UNAUTHENTICATED } from "./problem.ts";
+import { originOf } from "./request-origin.ts";
 import type { Services } from "./services.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
     /** What the caller must have. Without it, the route is public. */
-    readonly needs?: "token" | "admin";
+    readonly needs?: "token" | "support" | "admin";
+    /** A program's key with this scope may use the route too. */
+    readonly scope?: Scope;
   }
   interface FastifyRequest {
     /** Set on every route that needs a token. */
@@ -33,14 +38,17 @@ const BEARER = /^Bearer +(?<token>[A-Za-z0-9._~+/=-]+) *$/i;
 export function authenticateCallers(app: App, services: Services): void {
   app.decorateRequest("caller", null);
   app.addHook("onRequest", async (request) => {
-    const { needs } = request.routeOptions.config;
+    const { needs, scope } = request.routeOptions.config;
     if (needs === undefined) return;
-    const caller = await authenticate(services, request);
-    if (needs === "admin" && caller.user.role !== "admin") {
+    const token = BEARER.exec(request.headers.authorization ?? "")?.groups?.token ?? "";
+    const caller =
+      (scope && (await holderOfKey(services, token, scope))) ?? (await authenticate(services, token));
+    const { role } = caller.user;
+    if (needs !== "token" && role !== "admin" && role !== needs) {
       recordRefusal(services, request, caller.user.id);
       throw new ProblemError({
         code: "forbidden",
-        detail: "Only an admin may do this, with a second factor where one is required.",
+        detail: `Only ${needs === "admin" ? "an admin" : "support or an admin"} may do this, with a second factor where one is required.`,
       });
     }
     request.caller = caller;
@@ -53,6 +61,21 @@ export function callerOf({ caller }: FastifyRequest): Caller {
   return caller;
 }
 
+/** What the audit log keeps of the caller and his request. */
+export function byCaller(request: FastifyRequest, clock: Clock) {
+  return { actor: callerOf(request).user.id, at: clock(), origin: originOf(request) };
+}
+
+async function holderOfKey(
+  { programKeys, accounts }: Services,
+  token: string,
+  scope: Scope,
+): Promise<Caller | undefined> {
+  if (!token.startsWith("qbk_")) return undefined;
+  const [key] = await programKeys.findValid([hashKey(token)], accounts.clock());
+  return key?.scope === scope ? { user: key.user, sessionId: "", isProved: false } : undefined;
+}
+
 /**
  * Reads session and account from the store, so an ended session or a new role takes effect at once.
  *
@@ -60,10 +83,9 @@ export function callerOf({ caller }: FastifyRequest): Caller {
  */
 async function authenticate(
   { accessTokens, accounts, sessions, secondFactors }: Services,
-  request: FastifyRequest,
+  token: string,
 ): Promise<Caller> {
-  const token = BEARER.exec(request.headers.authorization ?? "")?.groups?.token;
-  const claim = token === undefined ? undefined : await accessTokens.verify(token);
+  const claim = await accessTokens.verify(token);
   if (claim === undefined) throw new ProblemError(UNAUTHENTICATED);
   const { userId, sessionId } = claim;
   const owner = await sessions.findOwner(sessionId, accounts.clock());

@@ -7,7 +7,10 @@ const NOT_FOUND: Refusal = { code: "not_found", detail: "No route has this metho
 
 /** What fastify's own errors mean to a client. https://fastify.dev/docs/latest/Reference/Errors/ */
 const FRAMEWORK_REFUSALS: Readonly<Record<string, Refusal>> = {
-  FST_ERR_CTP_BODY_TOO_LARGE: { code: "payload_too_large", detail: "The body must be at most 16 KiB." },
+  FST_ERR_CTP_BODY_TOO_LARGE: {
+    code: "payload_too_large",
+    detail: "The body must be at most 16 KiB, or hold a logo of at most 100 KB.",
+  },
   FST_ERR_CTP_INVALID_MEDIA_TYPE: {
     code: "unsupported_media_type",
     detail: "Send JSON as application/json.",

@@ -4,11 +4,13 @@ import type { FastifyReply } from "fastify";
 
 export const PROBLEMS = {
   invalid_request: [400, "The request is malformed"],
+  link_invalid: [400, "The link is used up, expired or unknown"],
   unauthenticated: [401, "A valid access token is required"],
   second_factor_required: [401, "A second factor is required"],
   invalid_credentials: [401, "Name or password is wrong"],
   forbidden: [403, "The role does not allow this"],
   wrong_password: [403, "The current password is wrong"],
+  invitation_required: [403, "An invitation is required"],
   not_found: [404, "There is nothing here"],
   username_taken: [409, "The name is taken"],
   payload_too_large: [413, "The body is too large"],

@@ -4,11 +4,14 @@ import { PASSWORD_LENGTH_MAX, PASSWORD_LENGTH_MIN } from "../passwords/password-
 import { ROLES, USERNAME_PATTERN, type User } from "../users/user.ts";
 import { PROBLEMS, type ProblemCode } from "./problem.ts";
 
-const closed = { additionalProperties: false } as const;
+export const closed = { additionalProperties: false } as const;
+
+/** The `security` of a route that needs an access token. */
+export const security = [{ accessToken: [] }];
 
 const RoleSchema = Type.Enum(ROLES);
 
-const newPassword = {
+export const newPassword = {
   minLength: PASSWORD_LENGTH_MIN,
   maxLength: PASSWORD_LENGTH_MAX,
   description: "Not one of the common ones.",
@@ -23,6 +26,10 @@ export const RegisterBody = Type.Object(
   {
     username: Type.String({ pattern: USERNAME_PATTERN, description: "3 to 32 of A-Z a-z 0-9 . _ -" }),
     password: Type.String(newPassword),
+    invitation: Type.Optional(
+      Type.String({ maxLength: 256, description: "its code, if the book asks for one" }),
+    ),
+    accepted: Type.Optional(Type.Boolean({ description: "the site's terms and minimum age, if it has any" })),
   },
   closed,
 );
@@ -54,7 +61,7 @@ const CreatedPasskey = Type.Object({
   clientExtensionResults: Type.Object({}),
 });
 
-const SecondFactor = Type.Union([
+export const SecondFactor = Type.Union([
   Type.Object({ passkey: SignedPasskey }, closed),
   Type.Object({ recoveryCode: Type.String({ maxLength: 64 }) }, closed),
 ]);

@@ -11,11 +11,18 @@ import { knownDevices } from "../accounts/known-devices.ts";
 import { WRONG_LOGINS_MAX } from "../accounts/log-in.ts";
 import type { AuditLog } from "../audit/audit-log.ts";
 import type { AuthConfig } from "../config.ts";
+import { type Invitations, sqlInvitations } from "../invitations/invitations.ts";
 import type { KeyRepository } from "../keys/program-key.ts";
+import { type Outbox, smtpOutbox } from "../mail/outbox.ts";
+import { type FlowCookies, flowCookies } from "../oidc/flow-cookies.ts";
+import { type Identities, sqlIdentities } from "../oidc/identities.ts";
+import { openIdProvider, type Provider } from "../oidc/provider.ts";
 import type { PasswordHasher } from "../passwords/password-hasher.ts";
 import { workQueue } from "../passwords/work-queue.ts";
+import { type Recovery, sqlRecovery } from "../recovery/recovery.ts";
 import { createSecondFactors, type SecondFactors } from "../second-factor/second-factors.ts";
 import type { SessionRepository } from "../sessions/session-repository.ts";
+import { type SiteStore, sqlSiteStore } from "../site/site.ts";
 import type { SqlDatabase } from "../storage/schema.ts";
 import { sqlAuditLog } from "../storage/sql-audit.ts";
 import { sqlKeyRepository } from "../storage/sql-key-repository.ts";
@@ -23,6 +30,7 @@ import { sqlRefreshTokenRepository } from "../storage/sql-refresh-token-reposito
 import { sqlSecondFactorRepository } from "../storage/sql-second-factor-repository.ts";
 import { sqlSessionRepository } from "../storage/sql-session-repository.ts";
 import { sqlUserRepository } from "../storage/sql-user-repository.ts";
+import { sqlTickets, type Tickets } from "../tickets/tickets.ts";
 import { type AccessTokens, createAccessTokens } from "../tokens/access-tokens.ts";
 import { createRefreshTokens, type RefreshTokens } from "../tokens/refresh-tokens.ts";
 import type { SigningKey } from "../tokens/signing-keys.ts";
@@ -43,6 +51,17 @@ export interface Services {
   readonly secondFactors: SecondFactors;
   /** Whether an admin may make another user an admin. */
   readonly adminsMayPromote: boolean;
+  readonly paymentsNeedTwo: boolean;
+  readonly registration: AuthConfig["registration"];
+  readonly invitations: Invitations;
+  readonly tickets: Tickets;
+  readonly recovery: Recovery;
+  readonly site: SiteStore;
+  /** Undefined without a mail server, or without the origin that links start with. */
+  readonly outbox: Outbox | undefined;
+  readonly provider: Provider | undefined;
+  readonly identities: Identities;
+  readonly flows: FlowCookies;
   /** The configured origin of the page, such as `https://bets.example`. */
   readonly pageOrigin: string | undefined;
   readonly passwordLengthMin: number;
@@ -64,13 +83,18 @@ export interface ServiceParts {
     | "sessionLifetime"
     | "adminsNeedSecondFactor"
     | "adminsMayPromote"
+    | "paymentsNeedTwo"
+    | "registration"
+    | "mail"
+    | "provider"
+    | "site"
     | "pageOrigin"
     | "passwordLengthMin"
     | "rateLimit"
   >;
   readonly database: SqlDatabase;
   readonly keys: readonly SigningKey[];
-  /** What device cookies are signed with, 256 bits. */
+  /** 256 bits that sign device cookies, derive refresh tokens and seal the flows of OpenID Connect. */
   readonly deviceSecret: Buffer;
   readonly hasher: PasswordHasher;
   readonly clock: Clock;
@@ -94,6 +118,7 @@ export function createServices(parts: ServiceParts): Services {
     accessTokens: createAccessTokens(keys, { issuer, audience, lifetime, clock }),
     refreshTokens: createRefreshTokens(
       sqlRefreshTokenRepository(database),
+      deviceSecret,
       {
         idle: config.sessionIdle,
         longest: config.sessionLifetime,
@@ -112,6 +137,16 @@ export function createServices(parts: ServiceParts): Services {
       clock,
     ),
     adminsMayPromote: config.adminsMayPromote,
+    paymentsNeedTwo: config.paymentsNeedTwo,
+    registration: config.registration,
+    invitations: sqlInvitations(database),
+    tickets: sqlTickets(database, clock),
+    recovery: sqlRecovery(database, config.pageOrigin),
+    site: sqlSiteStore(database, config.site),
+    outbox: config.pageOrigin === undefined ? undefined : config.mail && smtpOutbox(config.mail),
+    provider: config.provider && openIdProvider(config.provider),
+    identities: sqlIdentities(database),
+    flows: flowCookies(deviceSecret, clock),
     pageOrigin: config.pageOrigin,
     passwordLengthMin: config.passwordLengthMin,
     wrongAttempts: attemptLimiter(Math.ceil(WRONG_LOGINS_MAX * config.rateLimit), clock),

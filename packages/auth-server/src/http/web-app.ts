@@ -1,16 +1,30 @@
 // Serves the built web app: its files, and index.html for its own routes.
 import fastifyStatic from "@fastify/static";
 import type { FastifyReply, FastifyRequest } from "fastify";
+import { brandedManifest, brandedPage } from "../site/branded-files.ts";
+import type { SiteStore } from "../site/site.ts";
 import type { App } from "./fastify-types.ts";
 
 /** API paths. An unknown one is an error, never the app's page. */
 const RESERVED = /^\/(?:api|ws|metrics|healthz|readyz|statusz|figuresz)(?:[/?]|$)/;
 /** The path prefixes of the app's pages. */
-const PAGES = /^\/(?:matches|games|draw|bets|account|settings|login|admin|cluster)(?:\/|$)/;
+const PAGES = /^\/(?:matches|games|draw|bets|account|settings|login|join|reset|table|admin|cluster)(?:\/|$)/;
 /** The bundler puts a hash of the content into these names, so a name never changes its content. */
 const HASHED = /[/\\]assets[/\\][^/\\]+-[A-Za-z0-9_-]{8,}\.[a-z0-9.]+$/;
 
-export async function serveWebApp(app: App, root: string): Promise<void> {
+export async function serveWebApp(app: App, root: string, site: SiteStore): Promise<void> {
+  app.get("/", (_request, reply) => sendFirstPage(reply, root, site));
+  app.get("/manifest.json", async (_request, reply) => {
+    const manifest = await site
+      .read()
+      .then((owner) => brandedManifest(root, owner))
+      .catch(() => undefined);
+    if (manifest === undefined) return await reply.sendFile("manifest.json");
+    return await reply
+      .header("cache-control", "no-cache")
+      .type("application/json; charset=utf-8")
+      .send(manifest);
+  });
   await app.register(fastifyStatic, {
     root,
     // The build writes .br and .gz files next to the assets. Without them, the plain file is sent.
@@ -38,6 +52,16 @@ export function isNavigation(request: FastifyRequest): boolean {
   return accept.includes("text/html") || (PAGES.test(path) && /(?:\*|text)\/\*/.test(accept));
 }
 
-export function sendFirstPage(reply: FastifyReply): FastifyReply {
-  return reply.sendFile("index.html");
+/** While the database is down, the page comes under the product's name: the odds need no account. */
+export async function sendFirstPage(
+  reply: FastifyReply,
+  root: string,
+  site: SiteStore,
+): Promise<FastifyReply> {
+  const page = await site
+    .read()
+    .then((owner) => brandedPage(root, owner))
+    .catch(() => undefined);
+  if (page === undefined) return await reply.sendFile("index.html");
+  return await reply.header("cache-control", "no-cache").type("text/html; charset=utf-8").send(page);
 }

@@ -1,11 +1,15 @@
 // Long-lived keys for feeds and bots. Only the hash of a key is stored.
 import { hash, randomBytes } from "node:crypto";
 import type { Attribution } from "../audit/audit-log.ts";
-import type { UnixMillis, UserId } from "../units.ts";
+import { type UnixMillis, unixMillis } from "../units.ts";
 import type { User } from "../users/user.ts";
 
 export const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier"] as const;
 export type Scope = (typeof SCOPES)[number];
+
+const DAY_MS = 86_400_000;
+const DAYS_DEFAULT = 90;
+const DAYS_MAX = 731;
 
 export interface ProgramKey {
   readonly id: number;
@@ -29,7 +33,7 @@ export interface ProgramKey {
 export interface KeyRepository {
   create(
     key: Pick<ProgramKey, "keyHash" | "name" | "scope" | "user" | "expiresAt">,
-    by: Attribution & { readonly actor: UserId },
+    by: Attribution,
   ): Promise<ProgramKey>;
   /** Keys that nobody has ended, expired ones included, newest first. */
   list(page: {
@@ -41,6 +45,12 @@ export interface KeyRepository {
   addUses(keyHash: string, uses: number, at: UnixMillis): Promise<void>;
   /** Returns the key, or undefined if there is none to end. */
   end(id: number, by: Attribution): Promise<ProgramKey | undefined>;
+}
+
+/** When a new key ends. Returns undefined unless that is in the future, and at most two years away. */
+export function keyExpiry(text: string | undefined, now: UnixMillis): UnixMillis | undefined {
+  const at = text === undefined ? now + DAYS_DEFAULT * DAY_MS : Date.parse(text);
+  return at > now && at <= now + DAYS_MAX * DAY_MS ? unixMillis(at) : undefined;
 }
 
 /** The prefix lets nodes and secret scanners recognise a key. */

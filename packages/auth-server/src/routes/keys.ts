@@ -17,13 +17,9 @@ import {
   problemAnswers,
 } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
-import { generateKey, hashKey, type ProgramKey, SCOPES } from "../keys/program-key.ts";
-import { parseUserId, type UnixMillis, unixMillis } from "../units.ts";
+import { generateKey, hashKey, keyExpiry, type ProgramKey, SCOPES } from "../keys/program-key.ts";
+import { parseUserId, type UnixMillis } from "../units.ts";
 import type { User } from "../users/user.ts";
-
-const DAY_MS = 86_400_000;
-const DAYS_DEFAULT = 90;
-const DAYS_MAX = 731;
 
 const KeyBody = Type.Object(
   { name: Label, scope: Type.Enum(SCOPES), expiresAt: Type.Optional(DateTime), userId: Type.Optional(Id) },
@@ -83,6 +79,11 @@ export function keysRoutes(app: App, services: Services): void {
     async (request, reply) => {
       const { name, scope } = request.body;
       const admin = callerOf(request).user;
+      if (scope === "cashier" && services.paymentsNeedTwo) {
+        const detail =
+          "Payments need two admins, and a cashier's key needs none. Run quorumbook create-key on the server.";
+        throw new ProblemError({ code: "forbidden", detail });
+      }
       const by = { actor: admin.id, at: accounts.clock(), origin: originOf(request) };
       const expiresAt = readExpiry(request.body.expiresAt, by.at);
       const user = await accountFor(services, admin, request.body);
@@ -123,8 +124,8 @@ export function keysRoutes(app: App, services: Services): void {
 }
 
 function readExpiry(text: string | undefined, now: UnixMillis): UnixMillis {
-  const at = text === undefined ? now + DAYS_DEFAULT * DAY_MS : Date.parse(text);
-  if (at > now && at <= now + DAYS_MAX * DAY_MS) return unixMillis(at);
+  const at = keyExpiry(text, now);
+  if (at !== undefined) return at;
   throw invalidField("/expiresAt", "must be in the future, and at most two years away");
 }
 

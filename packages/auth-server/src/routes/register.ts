@@ -8,6 +8,7 @@ import { originOf } from "../http/request-origin.ts";
 import { NoQuery, problemAnswers, RegisterBody, SessionAnswer } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import { usernameKey } from "../users/user.ts";
+import { notAdmitted, requireAdmission } from "./admission.ts";
 import { openSession } from "./open-session.ts";
 import { refuseWeakPassword } from "./refuse-weak-password.ts";
 
@@ -23,22 +24,26 @@ export function registerRoute(app: App, services: Services, perMinute: number): 
         body: RegisterBody,
         response: {
           201: SessionAnswer,
-          ...problemAnswers("invalid_request", "username_taken", "rate_limited", "overloaded"),
+          ...problemAnswers(
+            "invalid_request",
+            "forbidden",
+            "invitation_required",
+            "username_taken",
+            "rate_limited",
+            "overloaded",
+          ),
         },
       },
     },
     async (request, reply) => {
       const refusal = await services.challenge.refuse(request, "register");
       if (refusal !== undefined) throw new ProblemError(refusal);
+      const admission = await requireAdmission(services, request.body);
       refuseWeakPassword("/password", request.body.password, services.passwordLengthMin);
-      const verified = await registerAccount(services.accounts, {
-        ...request.body,
-        origin: originOf(request),
-      });
+      const registration = { ...request.body, origin: originOf(request) };
+      const verified = await registerAccount(services.accounts, registration, admission);
       if (verified === "full") throw new ProblemError(OVERLOADED);
-      if (verified === "username_taken") {
-        throw new ProblemError({ code: "username_taken", detail: "This name is taken. Choose another." });
-      }
+      if (typeof verified === "string") throw notAdmitted(verified);
       services.metrics.registrations.inc();
       logAudit(request, { action: "user_created", userId: verified.user.id });
       services.familiar.remember(usernameKey(verified.user.username), limitKeyOf(request.ip));

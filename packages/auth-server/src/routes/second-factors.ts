@@ -1,7 +1,5 @@
 // Passkeys and recovery codes: /api/auth/second-factors, /passkeys, /recovery-codes.
-import type { FastifyRequest } from "fastify";
-import { confirmPassword } from "../accounts/confirm-password.ts";
-import { type Caller, callerOf } from "../http/authenticate.ts";
+import { callerOf } from "../http/authenticate.ts";
 import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { ProblemError } from "../http/problem.ts";
@@ -15,40 +13,17 @@ import {
   problemAnswers,
   RecoveryCodesAnswer,
   SecondFactorsAnswer,
+  security,
   UserParams,
 } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import type { StoredPasskey } from "../second-factor/second-factor-repository.ts";
 import { parseUserId } from "../units.ts";
-import { unconfirmed } from "./unconfirmed.ts";
-
-const security = [{ accessToken: [] }];
-const CONFIRMATION_REFUSALS = ["wrong_password", "rate_limited", "overloaded"] as const;
+import { CONFIRMATION_REFUSALS, confirmedCaller, provedCaller } from "./confirmed-caller.ts";
 
 export function secondFactorsRoutes(app: App, services: Services): void {
-  const { accounts, secondFactors, wrongAttempts } = services;
+  const { accounts, secondFactors } = services;
   const { repository } = secondFactors;
-
-  /** @throws ProblemError if the user has a second factor and this session did not use it */
-  async function provedCaller(request: FastifyRequest): Promise<Caller> {
-    const caller = callerOf(request);
-    if (!caller.isProved && (await repository.passkeys(caller.user.id)).length > 0) {
-      throw new ProblemError({
-        code: "forbidden",
-        detail: "Log in with your second factor before you change it.",
-      });
-    }
-    return caller;
-  }
-
-  /** @throws ProblemError if the password is wrong */
-  async function confirm(request: FastifyRequest, password: string): Promise<Caller> {
-    const caller = await provedCaller(request);
-    const claim = { userId: caller.user.id, password };
-    const outcome = await confirmPassword(accounts, wrongAttempts, claim, async () => "right" as const);
-    if (outcome !== "right") throw unconfirmed(outcome);
-    return caller;
-  }
 
   app.get(
     "/second-factors",
@@ -84,13 +59,17 @@ export function secondFactorsRoutes(app: App, services: Services): void {
         body: ConfirmBody,
         response: {
           200: PasskeyOptionsAnswer,
-          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", ...CONFIRMATION_REFUSALS),
+          ...CONFIRMATION_REFUSALS,
         },
       },
     },
     async (request) => {
-      const { user } = await confirm(request, request.body.currentPassword);
-      const options = await secondFactors.offer(user, pageOf(services, request));
+      const { user } = await confirmedCaller(services, request, request.body.currentPassword);
+      const options = await secondFactors.offer(
+        user,
+        pageOf(services, request),
+        (await services.site.read()).name,
+      );
       if (options !== undefined) return { ...options };
       throw new ProblemError({
         code: "forbidden",
@@ -116,7 +95,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       },
     },
     async (request, reply) => {
-      const { user, sessionId } = await provedCaller(request);
+      const { user, sessionId } = await provedCaller(services, request);
       const { name, passkey } = request.body;
       const page = pageOf(services, request);
       const added = await secondFactors.add(user.id, page, { name, passkey, sessionId }, originOf(request));
@@ -152,7 +131,7 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       },
     },
     async (request, reply) => {
-      const { user } = await provedCaller(request);
+      const { user } = await provedCaller(services, request);
       const by = { at: accounts.clock(), origin: originOf(request) };
       const id = /^[1-9][0-9]{0,14}$/.test(request.params.id) ? Number(request.params.id) : 0;
       if (!(await repository.removePasskey(user.id, id, by))) {
@@ -174,12 +153,12 @@ export function secondFactorsRoutes(app: App, services: Services): void {
         body: ConfirmBody,
         response: {
           201: RecoveryCodesAnswer,
-          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", ...CONFIRMATION_REFUSALS),
+          ...CONFIRMATION_REFUSALS,
         },
       },
     },
     async (request, reply) => {
-      const { user } = await confirm(request, request.body.currentPassword);
+      const { user } = await confirmedCaller(services, request, request.body.currentPassword);
       if ((await repository.passkeys(user.id)).length === 0) {
         throw new ProblemError({
           code: "forbidden",

@@ -1,4 +1,4 @@
-// Admins list, change and erase users.
+// Staff find users, and admins change and erase them.
 import { callerOf } from "../http/authenticate.ts";
 import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
@@ -18,6 +18,7 @@ import {
 } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import { parseUserId, type UserId } from "../units.ts";
+import type { Role } from "../users/user.ts";
 
 export function usersRoutes(app: App, services: Services): void {
   const { users, clock } = services.accounts;
@@ -25,7 +26,7 @@ export function usersRoutes(app: App, services: Services): void {
   app.get(
     "/users",
     {
-      config: { needs: "admin" },
+      config: { needs: "support", scope: "cashier" },
       schema: {
         summary: "Users, newest first: all, or by name, part of a name or ids",
         security: [{ accessToken: [] }],
@@ -66,7 +67,7 @@ export function usersRoutes(app: App, services: Services): void {
     async (request) => {
       const id = parseUserId(request.params.id);
       const actor = callerOf(request).user.id;
-      if (id !== undefined && request.body.role === "admin") await checkPromotion(services, id);
+      if (id !== undefined) await checkPromotion(services, id, request.body.role);
       const changed =
         id && (await users.update(id, request.body, { actor, at: clock(), origin: originOf(request) }));
       if (changed === undefined || changed === "not_found") {
@@ -116,13 +117,16 @@ export function usersRoutes(app: App, services: Services): void {
 }
 
 /** If actions need two admins, one of them must not be able to appoint the other. */
-async function checkPromotion({ accounts, adminsMayPromote }: Services, id: UserId): Promise<void> {
-  if (adminsMayPromote) return;
+async function checkPromotion(
+  { accounts, adminsMayPromote }: Services,
+  id: UserId,
+  role: Role | undefined,
+): Promise<void> {
+  if (adminsMayPromote || (role !== "admin" && role !== "trader")) return;
   const user = await accounts.users.findCredentialsById(id);
-  if (user === undefined || user.role === "admin") return;
+  if (user === undefined || user.role === role || user.role === "admin") return;
   throw new ProblemError({
     code: "forbidden",
-    detail:
-      "Some actions need two admins, so an admin cannot appoint another. Run quorumbook create-admin on the server.",
+    detail: `Some actions need two admins, so an admin cannot appoint ${role === "admin" ? "another" : "a trader"}. Run quorumbook create-admin${role === "admin" ? "" : " --role trader"} on the server.`,
   });
 }

@@ -27,11 +27,12 @@ type TakeChallenge = (challenge: string) => Promise<boolean>;
 /** @param origin the only origin that the passkey is valid for, such as `https://bets.example` */
 export async function creationOptions(
   origin: string,
+  siteName: string,
   { id, username }: User,
   known: readonly Passkey[],
 ): Promise<PublicKeyCredentialCreationOptionsJSON> {
   return await generateRegistrationOptions({
-    rpName: "Quorumbook",
+    rpName: siteName,
     rpID: new URL(origin).hostname,
     userID: new TextEncoder().encode(id),
     userName: username,

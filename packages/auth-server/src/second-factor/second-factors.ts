@@ -40,7 +40,11 @@ export interface SecondFactors {
   /** The user's effective role in a session. */
   roleIn(user: User, isProved: boolean): Role;
   /** Options for creating a passkey, or undefined if the user has the maximum number. */
-  offer(user: User, page: string): Promise<PublicKeyCredentialCreationOptionsJSON | undefined>;
+  offer(
+    user: User,
+    page: string,
+    siteName: string,
+  ): Promise<PublicKeyCredentialCreationOptionsJSON | undefined>;
   /** Stores a passkey. The first one comes with recovery codes, which are shown only once. */
   add(
     userId: UserId,
@@ -77,10 +81,10 @@ export function createSecondFactors(
     repository,
     adminsNeedOne,
     roleIn: ({ role }, isProved) => (role === "admin" && adminsNeedOne && !isProved ? "bettor" : role),
-    async offer(user, page) {
+    async offer(user, page, siteName) {
       const known = await repository.passkeys(user.id);
       if (known.length >= PASSKEYS_MAX) return undefined;
-      return await keep(user.id, await creationOptions(page, user, known));
+      return await keep(user.id, await creationOptions(page, siteName, user, known));
     },
     async add(userId, page, { name, passkey, sessionId }, origin) {
       const verified = await verifyCreation(page, passkey, takeFor(userId));

@@ -18,7 +18,7 @@ export async function eraseUser(
   const name = `erased:${id}`;
   const { numUpdatedRows } = await trx
     .updateTable("users")
-    .set({ username: name, username_key: name, password_hash: ERASED })
+    .set({ username: name, username_key: name, password_hash: ERASED, email: null })
     .where((eb) => eb("id", "=", id).and("disabled", "=", 1).and("password_hash", "<>", ERASED))
     .executeTakeFirstOrThrow();
   if (numUpdatedRows === 0n) {
@@ -26,7 +26,13 @@ export async function eraseUser(
     if (row === undefined) return "not_found";
     return row.password_hash === ERASED ? "erased" : "not_disabled";
   }
-  for (const table of ["passkeys", "passkey_challenges", "recovery_codes"] as const) {
+  for (const table of [
+    "passkeys",
+    "passkey_challenges",
+    "recovery_codes",
+    "tickets",
+    "identities",
+  ] as const) {
     await trx.deleteFrom(table).where("user_id", "=", id).execute();
   }
   // Ended sessions stay until they expire: the revocation list is made from them.
@@ -45,7 +51,7 @@ async function eraseFromAudit(trx: Transaction<Schema>, id: number): Promise<voi
   await trx
     .deleteFrom("user_audit")
     .where("user_id", "=", id)
-    .where("action", "in", ["logged_in", "login_failed", "refused"])
+    .where("action", "in", ["logged_in", "login_failed", "second_factor_asked", "refused"])
     .execute();
   await trx
     .updateTable("user_audit")

@@ -1,15 +1,22 @@
-// Migrates the tables, forward only, and records each step in kysely_migration.
-import { type Migration, Migrator } from "kysely/migration";
+// Migrates the tables, forward only. A release refuses to start if kysely_migration has a step that it does not know.
+// So steps that earlier releases can live with are recorded in a second table, and an upgrade can go back.
+import { sql } from "kysely";
+import { type Migration, Migrator, type MigratorProps } from "kysely/migration";
 import { messageOf, StoreError } from "../errors.ts";
+import { guarded } from "./guard.ts";
 import { accounts } from "./migrations/001-accounts.ts";
 import { auditByTime } from "./migrations/002-audit-by-time.ts";
 import { sessions } from "./migrations/003-sessions.ts";
 import { auditOrigin } from "./migrations/004-audit-origin.ts";
 import { secondFactor } from "./migrations/005-second-factor.ts";
 import { programKeys } from "./migrations/006-program-keys.ts";
+import { wideUserIds } from "./migrations/007-wide-user-ids.ts";
+import { waysIn } from "./migrations/008-ways-in.ts";
 import type { SqlDatabase } from "./schema.ts";
 
-/** All migrations by their recorded names. Released ones never change. */
+const ADDITIONS = "added_migration";
+
+/** The steps in kysely_migration. Released ones never change, and a new one ends the way back. */
 export function migrationsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
   return {
     "001-accounts": accounts(kind),
@@ -21,20 +28,42 @@ export function migrationsOf(kind: SqlDatabase["kind"]): Record<string, Migratio
   };
 }
 
+/** Steps that leave the tables usable for earlier releases: they add or widen, and every new column may be null. */
+function additionsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
+  return {
+    "007-wide-user-ids": wideUserIds(kind),
+    "008-ways-in": waysIn(kind),
+  };
+}
+
 /**
  * Several processes may do this at once: MySQL takes a lock, and if there is none (SQLite) each step may be
  * repeated, so the loser of the race finds its work done.
  *
- * @throws StoreError STORE_FAILED if a step fails, or if the tables are newer than this program
+ * @throws StoreError STORE_FAILED if a step fails, or if a later release has changed the tables for good
  */
 export async function migrate(database: SqlDatabase): Promise<void> {
-  const migrator = new Migrator({
-    db: database.queries,
-    provider: { getMigrations: async () => migrationsOf(database.kind) },
+  const { queries: db, kind } = database;
+  await run(database, { db, provider: { getMigrations: async () => migrationsOf(kind) } });
+  const additions = { ...(await guarded(database, () => recordedAdditions(database))), ...additionsOf(kind) };
+  await run(database, {
+    db,
+    migrationTableName: ADDITIONS,
+    provider: { getMigrations: async () => additions },
   });
-  const { error } = await migrator.migrateToLatest();
+}
+
+/** The additions of a later release count as known steps, so that this release still starts after them. */
+async function recordedAdditions({ queries }: SqlDatabase): Promise<Record<string, Migration>> {
+  if (!(await queries.introspection.getTables()).some(({ name }) => name === ADDITIONS)) return {};
+  const { rows } = await sql<{ name: string }>`select name from ${sql.table(ADDITIONS)}`.execute(queries);
+  return Object.fromEntries(rows.map(({ name }) => [name, { up: () => Promise.resolve() }]));
+}
+
+async function run(database: SqlDatabase, steps: MigratorProps): Promise<void> {
+  const { error } = await new Migrator(steps).migrateToLatest();
   if (error === undefined) return;
-  if (database.isUniqueViolation(error)) return await migrate(database);
+  if (database.isUniqueViolation(error)) return await run(database, steps);
   throw (
     database.toStoreError(error) ??
     new StoreError("STORE_FAILED", `the tables cannot be brought up to date: ${messageOf(error)}`, {

@@ -7,6 +7,10 @@ export interface UsersTable {
   readonly username: string;
   readonly username_key: string;
   readonly role: string;
+  /** Release 0.1.0 fails on roles that it does not know. So traders and support are bettors in `role`. */
+  readonly staff_role: string | null;
+  /** Only a confirmed address is stored here. */
+  readonly email: string | null;
   readonly disabled: number;
   readonly password_hash: string;
   /** Milliseconds since 1970, as all times here. */
@@ -86,6 +90,35 @@ interface ProgramKeysTable {
   readonly used_at: number | null;
 }
 
+interface TicketsTable {
+  readonly token_hash: string;
+  readonly purpose: string;
+  readonly user_id: number | null;
+  readonly content: string;
+  readonly expires_at: number;
+}
+
+export interface InvitationsTable {
+  readonly id: Generated<number>;
+  readonly code_hash: string;
+  readonly uses: number;
+  readonly uses_left: number;
+  readonly created_at: number;
+  readonly expires_at: number;
+}
+
+interface IdentitiesTable {
+  /** The hash of issuer and subject. */
+  readonly identity_hash: string;
+  readonly user_id: number;
+}
+
+interface SiteTable {
+  readonly field: string;
+  /** The field's value as JSON. */
+  readonly content: string;
+}
+
 export interface Schema {
   readonly users: UsersTable;
   readonly refresh_families: RefreshFamiliesTable;
@@ -95,6 +128,10 @@ export interface Schema {
   readonly recovery_codes: RecoveryCodesTable;
   readonly passkey_challenges: PasskeyChallengesTable;
   readonly program_keys: ProgramKeysTable;
+  readonly tickets: TicketsTable;
+  readonly invitations: InvitationsTable;
+  readonly identities: IdentitiesTable;
+  readonly site: SiteTable;
 }
 
 /** Hides the differences between the two databases from the repositories. */

@@ -14,7 +14,12 @@ import { checkedId } from "./user-row.ts";
 /** Each new entry deletes up to this many expired ones of its kind, so no cleanup job is needed. */
 const DELETE_BATCH = 10;
 const VALUE_LENGTH_MAX = 64;
-const ACCESS_EVENTS: ReadonlySet<AuditAction> = new Set(["logged_in", "login_failed", "refused"]);
+const ACCESS_EVENTS: ReadonlySet<AuditAction> = new Set([
+  "logged_in",
+  "login_failed",
+  "second_factor_asked",
+  "refused",
+]);
 
 export function sqlAuditLog(database: SqlDatabase): AuditLog {
   return {

@@ -20,7 +20,7 @@ export function sqlKeyRepository(database: SqlDatabase): KeyRepository {
             name: key.name,
             scope: key.scope,
             user_id: Number(key.user.id),
-            created_by: Number(by.actor),
+            created_by: Number(by.actor ?? key.user.id),
             created_at: by.at,
             expires_at: key.expiresAt,
           })

@@ -1,6 +1,6 @@
 // Refresh tokens in SQL; the same queries for SQLite and MySQL.
 import { sql, type Transaction } from "kysely";
-import type { RefreshTokenRepository } from "../tokens/refresh-token-repository.ts";
+import { type RefreshTokenRepository, REPEAT_MS_MAX } from "../tokens/refresh-token-repository.ts";
 import { type UnixMillis, unixMillis, type UserId } from "../units.ts";
 import type { Credentials } from "../users/user.ts";
 import { inTransaction } from "./guard.ts";
@@ -20,7 +20,7 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
   async function isUnchanged(trx: Transaction<Schema>, owner: Credentials): Promise<boolean> {
     const found = trx.selectFrom("users").selectAll().where("id", "=", Number(owner.id));
     const row = await (database.kind === "mysql" ? found.forUpdate() : found).executeTakeFirst();
-    return row?.password_hash === owner.passwordHash && row.role === owner.role && row.disabled === 0;
+    return row?.password_hash === owner.passwordHash && toUser(row).role === owner.role && row.disabled === 0;
   }
 
   return {
@@ -83,7 +83,10 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
           .where("used_at", "is", null)
           .executeTakeFirstOrThrow();
         // The update's condition decides, because another transaction may have changed the row since it was read.
+        const renewal = { user: toUser(found), family, isProved: found.second_factor !== 0 };
         if (numUpdatedRows !== 1n) {
+          const expiresAt = await expiryOfRepeat(trx, next.tokenHash, found.used_at ?? at, at);
+          if (expiresAt !== undefined) return { ...renewal, expiresAt };
           await revokeFamily(trx, family, at);
           return "reused";
         }
@@ -103,8 +106,7 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
           .set({ expires_at, used_at: at })
           .where("family", "=", family)
           .execute();
-        const isProved = found.second_factor !== 0;
-        return { user: toUser(found), family, isProved, expiresAt: unixMillis(expires_at) };
+        return { ...renewal, expiresAt: unixMillis(expires_at) };
       }),
 
     revokeFamilyOf: (tokenHash, at) =>
@@ -125,7 +127,7 @@ export function sqlRefreshTokenRepository(database: SqlDatabase): RefreshTokenRe
   };
 }
 
-/** Ends all sessions and program keys of a user, as part of a larger transaction. */
+/** Ends all sessions, links and program keys of a user, as part of a larger transaction. */
 export async function revokeFamilies(
   trx: Transaction<Schema>,
   userId: UserId,
@@ -137,7 +139,25 @@ export async function revokeFamilies(
     .where("user_id", "=", Number(userId))
     .where("revoked_at", "is", null)
     .execute();
+  await trx.deleteFrom("tickets").where("user_id", "=", Number(userId)).execute();
   await endKeysOf(trx, userId, at);
+}
+
+/** When the successor expires, if this use repeats a renewal whose answer was lost. */
+async function expiryOfRepeat(
+  trx: Transaction<Schema>,
+  successorHash: string,
+  usedAt: number,
+  at: UnixMillis,
+): Promise<UnixMillis | undefined> {
+  if (at - usedAt > REPEAT_MS_MAX) return undefined;
+  const successor = await trx
+    .selectFrom("refresh_tokens")
+    .select("expires_at")
+    .where("token_hash", "=", successorHash)
+    .where("used_at", "is", null)
+    .executeTakeFirst();
+  return successor && unixMillis(successor.expires_at);
 }
 
 async function revokeFamily(trx: Transaction<Schema>, family: string, at: UnixMillis): Promise<void> {

@@ -1,27 +1,44 @@
 // Accounts in SQL; the same queries for SQLite and MySQL.
 import { type Selectable, sql, type Transaction } from "kysely";
+import { StoreError } from "../errors.ts";
+import { useInvitation } from "../invitations/invitations.ts";
+import { insertIdentity, ownerOfIdentity } from "../oidc/identities.ts";
 import { type UserId, unixMillis } from "../units.ts";
 import { type Credentials, type User, usernameKey } from "../users/user.ts";
 import type { NewUser, UserRepository } from "../users/user-repository.ts";
 import { ERASED, eraseUser } from "./erase-user.ts";
 import { guarded, inTransaction } from "./guard.ts";
+import { nextUserId } from "./next-user-id.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { revokeFamilies } from "./sql-refresh-token-repository.ts";
 import type { Schema, SqlDatabase, UsersTable } from "./schema.ts";
-import { checkedId, toUser } from "./user-row.ts";
+import { checkedId, roleColumns, toUser } from "./user-row.ts";
+
+/** In each round one of the racing registrations wins, and MySQL's pool lets ten race on each server. */
+const ID_RETRIES = 30;
 
 export function sqlUserRepository(database: SqlDatabase): UserRepository {
   const { queries } = database;
   const transaction = <Result>(work: (trx: Transaction<Schema>) => Promise<Result>) =>
     inTransaction(database, work);
 
-  /** The unique index decides, so two concurrent registrations cannot both win. */
-  async function unlessTaken<Result>(insert: Promise<Result>): Promise<Result | "username_taken"> {
-    try {
-      return await insert;
-    } catch (error) {
-      if (database.isUniqueViolation(error)) return "username_taken" as const;
-      throw error;
+  /** The unique indexes decide, so two concurrent registrations get neither one name nor one id. */
+  async function unlessTaken<Result>(
+    username: string,
+    insert: (trx: Transaction<Schema>) => Promise<Result>,
+  ): Promise<Result | "username_taken"> {
+    for (let retries = ID_RETRIES; ; retries -= 1) {
+      try {
+        return await transaction(insert);
+      } catch (error) {
+        if (!database.isUniqueViolation(error)) throw error;
+        const named = queries
+          .selectFrom("users")
+          .select("id")
+          .where("username_key", "=", usernameKey(username));
+        if ((await guarded(database, () => named.executeTakeFirst())) !== undefined) return "username_taken";
+        if (retries === 0) throw new StoreError("STORE_UNAVAILABLE", "no user id was free", { cause: error });
+      }
     }
   }
 
@@ -47,16 +64,28 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
   }
 
   return {
-    create: (user) => unlessTaken(transaction((trx) => insertUser(trx, user))),
+    create: (user) => unlessTaken(user.username, (trx) => insertUser(trx, user)),
+
+    admit: (user, { invitation, accepted, identity }) =>
+      unlessTaken(user.username, async (trx) => {
+        const { createdAt: at, origin } = user;
+        if (identity !== undefined && (await ownerOfIdentity(trx, identity)) !== undefined)
+          return "identity_taken";
+        if (invitation !== undefined && !(await useInvitation(trx, invitation, at)))
+          return "invitation_required";
+        const created = await insertUser(trx, { ...user, role: "bettor" });
+        const by = { at, origin, actor: created.id, userId: created.id };
+        if (identity !== undefined) await insertIdentity(trx, identity, by);
+        if (accepted !== undefined) await insertAudit(trx, { ...by, action: "terms_accepted", ...accepted });
+        return created;
+      }),
 
     createFirstAdmin: (user) =>
-      unlessTaken(
-        transaction(async (trx) => {
-          const admins = await lockedAdmins(trx);
-          if (admins.length > 0) return "admin_exists" as const;
-          return await insertUser(trx, { ...user, role: "admin" });
-        }),
-      ),
+      unlessTaken(user.username, async (trx) => {
+        const admins = await lockedAdmins(trx);
+        if (admins.length > 0) return "admin_exists" as const;
+        return await insertUser(trx, { ...user, role: "admin" });
+      }),
 
     findCredentials: (username) =>
       guarded(database, async () => {
@@ -119,7 +148,7 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
         }
         await trx
           .updateTable("users")
-          .set({ role: next.role, disabled: next.disabled ? 1 : 0 })
+          .set({ ...roleColumns(next.role), disabled: next.disabled ? 1 : 0 })
           .where("id", "=", Number(id))
           .execute();
         const lessTrusted = next.disabled || next.role !== user.role;
@@ -138,7 +167,12 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
           .where((eb) =>
             eb.or([
               eb.and([eb("action", "=", "disabled_changed"), eb("after_value", "=", "true")]),
-              eb("action", "in", ["role_changed", "password_changed", "logged_out_everywhere"]),
+              eb("action", "in", [
+                "role_changed",
+                "password_changed",
+                "password_reset",
+                "logged_out_everywhere",
+              ]),
             ]),
           );
         return (await rows.execute()).map((row) => ({
@@ -156,18 +190,20 @@ export function sqlUserRepository(database: SqlDatabase): UserRepository {
 }
 
 async function insertUser(trx: Transaction<Schema>, user: NewUser): Promise<User> {
-  const { insertId } = await trx
+  const number = await nextUserId(trx, user.createdAt);
+  await trx
     .insertInto("users")
     .values({
+      id: number,
       username: user.username,
       username_key: usernameKey(user.username),
-      role: user.role,
+      ...roleColumns(user.role),
       disabled: 0,
       password_hash: user.passwordHash,
       created_at: user.createdAt,
     })
     .executeTakeFirstOrThrow();
-  const id = checkedId(insertId);
+  const id = checkedId(number);
   const made = {
     at: user.createdAt,
     actor: undefined,

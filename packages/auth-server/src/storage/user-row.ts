@@ -1,12 +1,13 @@
 // Converts rows of the users table.
 import type { Selectable } from "kysely";
 import { parseUserId, type UserId, unixMillis } from "../units.ts";
-import { ROLES, type User } from "../users/user.ts";
+import { ROLES, type Role, type User } from "../users/user.ts";
 import type { UsersTable } from "./schema.ts";
 
 export function toUser(row: Selectable<UsersTable>): User {
-  const role = ROLES.find((known) => known === row.role);
-  if (role === undefined) throw new Error(`user ${row.id} has the role "${row.role}", which does not exist`);
+  const stored = row.role === "bettor" ? (row.staff_role ?? row.role) : row.role;
+  const role = ROLES.find((known) => known === stored);
+  if (role === undefined) throw new Error(`user ${row.id} has the role "${stored}", which does not exist`);
   return {
     id: checkedId(row.id),
     username: row.username,
@@ -14,6 +15,12 @@ export function toUser(row: Selectable<UsersTable>): User {
     disabled: row.disabled !== 0,
     createdAt: unixMillis(row.created_at),
   };
+}
+
+export function roleColumns(role: Role): Pick<UsersTable, "role" | "staff_role"> {
+  return role === "trader" || role === "support"
+    ? { role: "bettor", staff_role: role }
+    : { role, staff_role: null };
 }
 
 export function checkedId(value: number | bigint | undefined): UserId {

@@ -4,6 +4,9 @@ import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
 import type { Credentials, User } from "../users/user.ts";
 
+/** How long a renewal may be repeated. A phone in a tunnel needs seconds, and a thief gains no token of his own. */
+export const REPEAT_MS_MAX = 30_000;
+
 /** The tokens of one session. They end together. */
 export interface NewRefreshFamily extends Origin {
   readonly family: string;
@@ -43,7 +46,8 @@ export interface RefreshTokenRepository {
   begin(family: NewRefreshFamily, token: NewRefreshToken, at: UnixMillis): Promise<"begun" | "outdated">;
   /**
    * Replaces `usedHash` with `next` in one transaction, so only one of two concurrent uses wins. A reused token has
-   * been copied, so its whole family is revoked (RFC 9700 §4.14.2).
+   * been copied, so its whole family is revoked (RFC 9700 §4.14.2). A repeat is no reuse: it comes within
+   * {@link REPEAT_MS_MAX} and names the same `next`, which nobody has used yet.
    *
    * @returns the owner, or "too_often" after `renewalsMax` renewals in a minute. Then, as after a failure, the token
    * stays valid

@@ -1,5 +1,5 @@
 // Refresh tokens: opaque, used once, kept as hashes only.
-import { createHash, randomBytes, randomUUID } from "node:crypto";
+import { createHash, createHmac, randomBytes, randomUUID } from "node:crypto";
 import type { Origin } from "../sessions/session.ts";
 import { type Clock, type UnixMillis, type UserId, unixMillis } from "../units.ts";
 import type { Credentials, User } from "../users/user.ts";
@@ -41,20 +41,22 @@ export interface RefreshTokens {
   endAll(userId: UserId, origin: Origin): Promise<void>;
 }
 
+/** @param secret derives each token from the one before, so that a repeated renewal gets the same answer */
 export function createRefreshTokens(
   repository: RefreshTokenRepository,
+  secret: Buffer,
   limits: SessionLimits,
   clock: Clock,
   onReuse: () => void,
 ): RefreshTokens {
   const after = (seconds: number) => unixMillis(clock() + seconds * 1000);
-  function newToken(): NewRefreshToken & { readonly token: string } {
-    const token = randomBytes(TOKEN_BYTES).toString("base64url");
+  function newToken(bytes: Buffer): NewRefreshToken & { readonly token: string } {
+    const token = bytes.toString("base64url");
     return { token, tokenHash: hashOf(token), expiresAt: after(Math.min(limits.idle, limits.longest)) };
   }
   return {
     async begin(owner, origin, isProved) {
-      const { token, ...stored } = newToken();
+      const { token, ...stored } = newToken(randomBytes(TOKEN_BYTES));
       const family = randomUUID();
       const session = { family, owner, ...origin, endsAt: after(limits.longest), isProved };
       const outcome = await repository.begin(session, stored, clock());
@@ -64,7 +66,9 @@ export function createRefreshTokens(
     },
     async rotate(used) {
       if (!TOKEN_FORM.test(used)) return undefined;
-      const { token, ...stored } = newToken();
+      const { token, ...stored } = newToken(
+        createHmac("sha256", secret).update(`renewal of ${used}`).digest(),
+      );
       const renewal = await repository.rotate(hashOf(used), stored, clock(), limits.renewals);
       if (renewal === "reused") onReuse();
       if (renewal === "too_often") return renewal;

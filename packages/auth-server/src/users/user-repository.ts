@@ -1,4 +1,5 @@
-// Port: accounts. Ids are never reused. Every implementation passes test/contract/user-repository-contract.ts.
+// Port: accounts. Ids are never reused, even after a restore. Every implementation passes
+// test/contract/user-repository-contract.ts.
 import type { Attribution } from "../audit/audit-log.ts";
 import type { Origin } from "../sessions/session.ts";
 import type { UnixMillis, UserId } from "../units.ts";
@@ -11,6 +12,16 @@ export interface NewUser {
   readonly createdAt: UnixMillis;
   /** Undefined for the command line. */
   readonly origin?: Origin;
+}
+
+/** What a new bettor brings. It is used up or stored together with the account, or not at all. */
+export interface Admission {
+  /** The code of an invitation, where one is needed. */
+  readonly invitation?: string | undefined;
+  /** What the audit log keeps of the accepted age and terms. */
+  readonly accepted?: { readonly before: string | undefined; readonly after: string | undefined } | undefined;
+  /** The hash of an identity at the OpenID provider. */
+  readonly identity?: string | undefined;
 }
 
 /** What an admin may change in somebody's account. */
@@ -33,6 +44,10 @@ export interface UserRevocation {
  */
 export interface UserRepository {
   create(user: NewUser): Promise<User | "username_taken">;
+  admit(
+    user: Omit<NewUser, "role">,
+    admission: Admission,
+  ): Promise<User | "username_taken" | "invitation_required" | "identity_taken">;
   /** Creates the first admin, unless there is one. An existing account is never promoted: it may be a stranger's. */
   createFirstAdmin(user: Omit<NewUser, "role">): Promise<User | "admin_exists" | "username_taken">;
   findCredentials(username: string): Promise<Credentials | undefined>;

@@ -1,4 +1,5 @@
 // Migrates a store that an older release wrote.
+import { sql } from "kysely";
 import { Migrator } from "kysely/migration";
 import { expect, it } from "vitest";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
@@ -16,6 +17,36 @@ type OldTables = Record<"users" | "refresh_families" | "refresh_tokens", Record<
 
 /** @param open a database without tables */
 export function migrationContract(open: () => Promise<SqlDatabase>): void {
+  it("leaves tables that release 0.1.0 starts on, reads and writes", async () => {
+    const database = await open();
+    await migrate(database);
+    const users = sqlUserRepository(database);
+    await users.create({ username: "tom", role: "trader", passwordHash: "h", createdAt: START });
+
+    // That release knows six steps and three roles, and lets the database count the ids.
+    const known = Object.entries(migrationsOf(database.kind)).filter(([name]) => name < "007");
+    const provider = { getMigrations: async () => Object.fromEntries(known) };
+    expect(await new Migrator({ db: database.queries, provider }).migrateToLatest()).toEqual({ results: [] });
+    await sql`insert into users (username, username_key, role, disabled, password_hash, created_at)
+      values ('old', 'old', 'bettor', 0, 'h', 1)`.execute(database.queries);
+    const { rows } = await sql`select id, role from users order by id`.execute(database.queries);
+    expect(rows).toEqual([START, START + 1].map((id) => ({ id, role: "bettor" })));
+
+    await migrate(database);
+    expect((await users.list({ limit: 9 })).map(({ role }) => role)).toEqual(["bettor", "trader"]);
+  });
+
+  it("starts on tables that a later release has only added to, and after a crash in an addition", async () => {
+    const database = await open();
+    await migrate(database);
+    await sql`delete from added_migration`.execute(database.queries);
+    await migrate(database);
+    await sql`insert into added_migration values ('999-later', '2999-01-01T00:00:00.000Z')`.execute(
+      database.queries,
+    );
+    await expect(migrate(database)).resolves.toBeUndefined();
+  });
+
   it("keeps accounts and logins of the first release", async () => {
     const database = await open();
     const migrator = new Migrator({

@@ -99,8 +99,27 @@ export function userRepositoryContract(open: () => Promise<Repositories>): void 
       expect(outcomes.filter((outcome) => outcome !== "username_taken")).toHaveLength(1);
     });
 
+    it("get ids that a lost or restored database never gives again", async () => {
+      const idAt = async (store: typeof users, username: string, ms: number) => {
+        const user = await store.create({
+          username,
+          role: "bettor",
+          passwordHash: "h",
+          createdAt: unixMillis(START + ms),
+        });
+        return user === "username_taken" ? user : user.id;
+      };
+      // The clock was a year ahead once. The restored database has that account, and lacks the later ones.
+      const year = 365 * 86_400_000;
+      const { users: restored } = await open();
+      for (const store of [users, restored]) await idAt(store, "early", year);
+      const lost = await Promise.all(Array.from({ length: 12 }, (_, at) => idAt(users, `lost${at}`, 1_000)));
+      const later = [await idAt(restored, "eve", 2_000), await idAt((await open()).users, "mal", 3_000)];
+      expect(new Set([...lost, ...later]).size).toBe(14);
+    });
+
     it("keep times to the millisecond, far into the future", async () => {
-      const createdAt = unixMillis(8_640_000_000_000_000);
+      const createdAt = unixMillis(864_000_000_000_001);
       const user = await users.create({ username: "late", role: "bettor", passwordHash: "h", createdAt });
       expect(user).toMatchObject({ createdAt });
       expect(await users.findCredentials("late")).toMatchObject({ createdAt });

@@ -118,7 +118,7 @@ describe("an internal failure", () => {
   it("of a broken store ends the process", async () => {
     const server = await testServer();
     const failure = new StoreError("STORE_FAILED", "disk full");
-    Object.assign(server.services.accounts.users, { create: () => Promise.reject(failure) });
+    Object.assign(server.services.accounts.users, { admit: () => Promise.reject(failure) });
     const response = await server.post("/api/auth/register", { username: "alice", password: PASSWORD });
     expect(response.statusCode).toBe(503);
     expect(server.fatal).toEqual([failure]);
@@ -150,6 +150,7 @@ describe("the OpenAPI document", () => {
         ),
     );
     expect(routes.sort()).toEqual([
+      "delete /api/auth/invitations/{id} 204 400 401 403 404",
       "delete /api/auth/keys/{id} 204 400 401 403 404",
       "delete /api/auth/passkeys/{id} 204 400 401 403 404",
       "delete /api/auth/sessions/{id} 204 400 401 404",
@@ -157,12 +158,20 @@ describe("the OpenAPI document", () => {
       "delete /api/auth/users/{id}/second-factors 204 400 401 403 404",
       "get /api/auth/.well-known/jwks.json 200 400",
       "get /api/auth/audit 200 400 401 403",
+      "get /api/auth/email/confirm 303",
+      "get /api/auth/invitations 200 400 401 403",
       "get /api/auth/keys 200 400 401 403",
       "get /api/auth/me 200 400 401",
+      "get /api/auth/me/ways-in 200 400 401",
+      "get /api/auth/names 200 400 401 404",
       "get /api/auth/second-factors 200 400 401",
       "get /api/auth/sessions 200 400 401",
+      "get /api/auth/site 200 400",
+      "get /api/auth/site/logo 200 400 404",
       "get /api/auth/users 200 400 401 403",
       "patch /api/auth/users/{id} 200 400 401 403 404",
+      "post /api/auth/forgot 202 400 429",
+      "post /api/auth/invitations 201 400 401 403",
       "post /api/auth/keys 201 400 401 403",
       "post /api/auth/login 200 400 401 429 503",
       "post /api/auth/logout 204 400",
@@ -171,8 +180,12 @@ describe("the OpenAPI document", () => {
       "post /api/auth/passkeys/options 200 400 401 403 429 503",
       "post /api/auth/recovery-codes 201 400 401 403 429 503",
       "post /api/auth/refresh 200 400 401 429",
-      "post /api/auth/register 201 400 409 429 503",
+      "post /api/auth/register 201 400 403 409 429 503",
+      "post /api/auth/reset 204 400 429 503",
+      "post /api/auth/users/{id}/reset-link 200 400 401 403 404",
+      "put /api/auth/email 202 204 400 401 403 429 503",
       "put /api/auth/password 204 400 401 403 429 503",
+      "put /api/auth/site 200 400 401 403",
     ]);
   });
 });

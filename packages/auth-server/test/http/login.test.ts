@@ -1,6 +1,15 @@
 import type { LightMyRequestResponse } from "fastify";
 import { describe, expect, it } from "vitest";
-import { CHEAP, PASSWORD, refusalOf, refused, sessionOf, type TestServer, testServer } from "../fixtures.ts";
+import {
+  FIRST_ID,
+  CHEAP,
+  PASSWORD,
+  refusalOf,
+  refused,
+  sessionOf,
+  type TestServer,
+  testServer,
+} from "../fixtures.ts";
 
 /** The device cookie of an answer, as a request sends it back. */
 function deviceOf({ cookies }: LightMyRequestResponse): string {
@@ -21,7 +30,7 @@ describe("logging in", () => {
     await server.join("Alice");
     const response = await server.post(LOGIN, { username: "aLICE", password: PASSWORD });
     expect(response.statusCode).toBe(200);
-    expect(response.json().user).toEqual({ id: "1", username: "Alice", role: "bettor" });
+    expect(response.json().user).toEqual({ id: FIRST_ID, username: "Alice", role: "bettor" });
     const me = await server.get("/api/auth/me", { headers: sessionOf(response).bearer });
     expect(me.statusCode).toBe(200);
   });

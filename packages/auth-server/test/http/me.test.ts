@@ -1,12 +1,27 @@
 import { decodeJwt, importJWK, SignJWT } from "jose";
 import { describe, expect, it } from "vitest";
 import { generateSigningKey } from "../../src/tokens/generate-signing-key.ts";
-import { refusalOf, refused, type Session, START, type TestServer, testServer } from "../fixtures.ts";
+import {
+  FIRST_ID,
+  refusalOf,
+  refused,
+  type Session,
+  START,
+  type TestServer,
+  testServer,
+} from "../fixtures.ts";
 
 const ME = "/api/auth/me";
 const NOW = START / 1000;
 
-const CLAIMS = { iss: "quorumbook", aud: "quorumbook", sub: "1", role: "admin", exp: NOW + 900, iat: NOW };
+const CLAIMS = {
+  iss: "quorumbook",
+  aud: "quorumbook",
+  sub: FIRST_ID,
+  role: "admin",
+  exp: NOW + 900,
+  iat: NOW,
+};
 
 /** The claims of a token of that session. */
 const of = ({ accessToken }: Session) => ({ ...CLAIMS, sid: decodeJwt(accessToken)["sid"] });
@@ -24,7 +39,7 @@ describe("me", () => {
     const { bearer } = await server.join("alice");
     const response = await server.get(ME, { headers: bearer });
     expect(response.json()).toEqual({
-      id: "1",
+      id: FIRST_ID,
       username: "alice",
       role: "bettor",
       createdAt: "2026-01-01T00:00:00.000Z",

@@ -32,10 +32,22 @@ describe("refreshing", () => {
     expect(JSON.stringify(rows)).not.toContain(cookie.split("=")[1]);
   });
 
+  it("answers a repeat within 30 seconds with the same cookie, until that one is used", async () => {
+    const server = await testServer();
+    const { cookie: first } = await server.join("alice");
+    const lost = cookieOf(await refresh(server, first));
+    server.clock.advance(30_000);
+    expect(cookieOf(await refresh(server, first))).toBe(lost);
+    const third = cookieOf(await refresh(server, lost));
+    expect((await refresh(server, first)).statusCode).toBe(401);
+    expect((await refresh(server, third)).statusCode).toBe(401);
+  });
+
   it("ends every descendant of a cookie that is used twice", async () => {
     const server = await testServer();
     const { cookie: first } = await server.join("alice");
     const second = cookieOf(await refresh(server, first));
+    server.clock.advance(30_001);
     expect(refusalOf(await refresh(server, first))).toEqual(refused(401, "unauthenticated"));
     expect(refusalOf(await refresh(server, second))).toEqual(refused(401, "unauthenticated"));
     const metrics = await server.get("/metrics");

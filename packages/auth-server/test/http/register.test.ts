@@ -1,6 +1,6 @@
 import { decodeJwt, decodeProtectedHeader } from "jose";
 import { describe, expect, it, vi } from "vitest";
-import { PASSWORD, refusalOf, refused, START, testServer } from "../fixtures.ts";
+import { FIRST_ID, PASSWORD, refusalOf, refused, START, testServer } from "../fixtures.ts";
 
 const REGISTER = "/api/auth/register";
 
@@ -10,7 +10,7 @@ describe("registering", () => {
     const response = await server.post(REGISTER, { username: "Alice", password: PASSWORD });
     expect(response.statusCode).toBe(201);
     expect(response.json()).toEqual({
-      user: { id: "1", username: "Alice", role: "bettor" },
+      user: { id: FIRST_ID, username: "Alice", role: "bettor" },
       accessToken: expect.any(String),
       expiresIn: 900,
     });
@@ -24,7 +24,7 @@ describe("registering", () => {
     expect(decodeJwt(accessToken)).toEqual({
       iss: "quorumbook",
       aud: "quorumbook",
-      sub: "1",
+      sub: FIRST_ID,
       username: "alice",
       role: "bettor",
       sid: expect.stringMatching(/^[0-9a-f-]{36}$/),

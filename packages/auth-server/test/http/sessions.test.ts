@@ -116,6 +116,7 @@ describe("a user's sessions", () => {
         users.update(id, { disabled: true }, { actor: undefined, at: server.clock() }),
       "by a cookie that was used twice": async ({ cookie }) => {
         await server.post("/api/auth/refresh", undefined, { headers: { cookie } });
+        server.clock.advance(30_001);
         await server.post("/api/auth/refresh", undefined, { headers: { cookie } });
       },
     };

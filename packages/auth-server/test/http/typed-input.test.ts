@@ -1,6 +1,6 @@
 // Input as people and their tools really send it.
 import { expect, it } from "vitest";
-import { PASSWORD, type TestServer, testServer } from "../fixtures.ts";
+import { PASSWORD, type TestServer, START, testServer } from "../fixtures.ts";
 
 it("refuses a password that is not UTF-8, or whose letters were already lost", async () => {
   const server = await testServer();
@@ -40,7 +40,7 @@ it("finds users by a part of their name, taken literally", async () => {
       .json<{ items: { username: string }[] }>()
       .items.map(({ username }) => username);
   expect(await find("q=ANN+")).toEqual(["jo_ann", "Anna"]);
-  expect(await find("q=ann&cursor=3")).toEqual(["Anna"]);
+  expect(await find(`q=ann&cursor=${START + 2}`)).toEqual(["Anna"]);
   expect(await find("q=_")).toEqual(["jo_ann"]);
   expect([await find("q=%25"), await find("q=%C3%A4"), await find("username=ann")]).toEqual([[], [], []]);
 });

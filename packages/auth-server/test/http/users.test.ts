@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
+  FIRST_ID,
+  START,
   PASSWORD,
   refusalOf,
   refused,
@@ -69,7 +71,7 @@ describe("the list of users", () => {
     expect(await names("q=MARI")).toEqual(["ann_marie", "Maria.K"]);
     expect(await names("q=_")).toEqual(["ann_marie"]);
     expect(await names("q=%25")).toEqual([]);
-    expect(await names("ids=1,3,99")).toEqual(["ann_marie", "boss"]);
+    expect(await names(`ids=${START},${START + 2},99`)).toEqual(["ann_marie", "boss"]);
     expect(await names("ids=0")).toEqual([]);
   });
 
@@ -78,7 +80,13 @@ describe("the list of users", () => {
     const { bearer } = await server.join("boss", "admin");
     expect((await server.get(USERS, { headers: bearer })).json()).toEqual({
       items: [
-        { id: "1", username: "boss", role: "admin", disabled: false, createdAt: "2026-01-01T00:00:00.000Z" },
+        {
+          id: FIRST_ID,
+          username: "boss",
+          role: "admin",
+          disabled: false,
+          createdAt: "2026-01-01T00:00:00.000Z",
+        },
       ],
       nextCursor: null,
     });

@@ -39,8 +39,19 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     return database;
   }
 
+  /** Migrations take most of a test's time, so the next test gets these databases with their rows deleted. */
+  const migrated: string[] = [];
+
   async function openEmpty() {
-    const database = await openWithoutTables();
+    const url = migrated.pop() ?? (await mariadb.newDatabase());
+    const database = openMysqlDatabase(new URL(url));
+    onTestFinished(async () => {
+      const tables = (await database.queries.introspection.getTables()).map(({ name }) => name);
+      for (const table of [...tables.filter((name) => !/migration|^users$/.test(name)), "users"])
+        await sql`delete from ${sql.table(table)}`.execute(database.queries);
+      await database.close();
+      migrated.push(url);
+    });
     await migrate(database);
     return database;
   }

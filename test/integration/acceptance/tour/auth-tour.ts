@@ -50,6 +50,9 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   expectRefusal(await http.send("DELETE", "/api/auth/passkeys/1", undefined, { token }), 404, "not_found");
   expectRefusal(await http.post("/api/auth/recovery-codes", confirmed, { token }), 403, "forbidden");
 
+  expectStatus(await http.get("/api/auth/me/ways-in", { token }), 200);
+  expectStatus(await http.put("/api/auth/email", { email: null, ...confirmed }, { token }), 204);
+
   const newPassword = `${PASSWORD}-2`;
   const no = await http.put("/api/auth/password", { currentPassword: "wrong-wrong", newPassword }, { token });
   expectRefusal(no, 403, "wrong_password");
@@ -68,6 +71,7 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   expectStatus(await http.get("/api/auth/keys", admin), 200);
   expectStatus(await http.send("DELETE", `/api/auth/keys/${created.body.id}`, undefined, admin), 204);
   const path = `/api/auth/users/${me.body.id}`;
+  await tourDoors(http, admin, me.body.id, newPassword);
   expectStatus(await http.send("PATCH", path, { role: "bettor" }, admin), 200);
   expectStatus(await http.send("DELETE", `${path}/second-factors`, undefined, admin), 204);
 
@@ -77,4 +81,17 @@ export async function tourAuth(world: World, http: Http): Promise<void> {
   expectStatus(await http.post("/api/auth/logout-all", undefined, { token: again.body.accessToken }), 204);
   expectStatus(await http.send("PATCH", path, { disabled: true }, admin), 200);
   expectStatus(await http.send("DELETE", path, undefined, admin), 204);
+}
+
+async function tourDoors(http: Http, admin: { token: string }, id: string, password: string): Promise<void> {
+  const invited = await http.post<{ id: string }>("/api/auth/invitations", { uses: 1 }, admin);
+  expectStatus(await http.get("/api/auth/invitations", admin), 200);
+  expectStatus(await http.send("DELETE", `/api/auth/invitations/${invited.body.id}`, undefined, admin), 204);
+  expectStatus(await http.post("/api/auth/forgot", { email: "tour@example.org" }), 202);
+  const { token } = (await http.post<{ token: string }>(`/api/auth/users/${id}/reset-link`, {}, admin)).body;
+  expectStatus(await http.post("/api/auth/reset", { token, password }), 204);
+  expectRefusal(await http.post("/api/auth/reset", { token, password }), 400, "link_invalid");
+  expectStatus(await http.put("/api/auth/site", { showNames: true }, admin), 200);
+  expectStatus(await http.get("/api/auth/site"), 200);
+  expectStatus(await http.get(`/api/auth/names?ids=${id}`, admin), 200);
 }

@@ -117,6 +117,19 @@ export const AUTH_ROUTES = [
   "DELETE /api/auth/passkeys/{id}",
   "POST /api/auth/recovery-codes",
   "DELETE /api/auth/users/{id}/second-factors",
+  "GET /api/auth/me/ways-in",
+  "GET /api/auth/invitations",
+  "POST /api/auth/invitations",
+  "DELETE /api/auth/invitations/{id}",
+  "POST /api/auth/users/{id}/reset-link",
+  "POST /api/auth/forgot",
+  "POST /api/auth/reset",
+  "PUT /api/auth/email",
+  "GET /api/auth/email/confirm",
+  "GET /api/auth/site",
+  "PUT /api/auth/site",
+  "GET /api/auth/site/logo",
+  "GET /api/auth/names",
 ] as const;
 
 /** Routes of which the tour meets a refusal alone. */
@@ -124,6 +137,8 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
   "POST /api/cluster/members/{id}/promote":
     "node-server's integration/membership.test.ts, with a node that joins",
   "GET /api/cluster/archive/{id}": "test/integration/archive.test.ts, with nodes that archive at once",
+  "GET /api/auth/email/confirm": "auth-server's http/reset.test.ts, with a mail server",
+  "GET /api/auth/site/logo": "auth-server's http/site.test.ts",
   "POST /api/auth/passkeys": "auth-server's http/second-factor.test.ts, with a device",
   "DELETE /api/auth/passkeys/{id}": "auth-server's http/second-factor.test.ts, with a device",
   "POST /api/auth/recovery-codes": "auth-server's http/second-factor.test.ts, with a device",
@@ -132,6 +147,7 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
 /** Codes of game nodes that the tour does not meet, and where they are. */
 export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   second_factor_required: "auth-server's http/second-factor.test.ts",
+  invitation_required: "auth-server's http/invitations.test.ts",
   second_person_required: "node-server's security/second-person.test.ts",
   archive_unavailable: "node-server's archive/routes.test.ts",
   archive_forgotten: "node-server's archive/routes.test.ts",

@@ -1,17 +1,28 @@
 import { type Command, Option } from "commander";
 import {
   createAdmin,
+  makeKey,
+  makeResetLink,
   readStoreConfig,
   replaceKeysNow,
   ROTATION_LEAD,
   rotateKeys,
   describeRotation,
+  SCOPES,
 } from "@quorumbook/auth-server";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 
 const WHERE =
   "\nRuns where auth-server runs, with its QUORUMBOOK_AUTH_DATA and DATABASE_URL; the server may run meanwhile.";
+
+const STAFF = ["admin", "operator", "trader", "support"] as const;
+
+interface KeyOptions {
+  readonly scope: (typeof SCOPES)[number];
+  readonly admin: string;
+  readonly days: number;
+}
 
 export function accountCommands(program: Command, shell: Shell): void {
   shell
@@ -20,15 +31,46 @@ export function accountCommands(program: Command, shell: Shell): void {
         .command("create-admin")
         .description("create an admin with a random password, printed once")
         .argument("<name>", "3 to 32 of A-Z a-z 0-9 . _ -")
+        .addOption(new Option("--role <role>", "create other staff").choices(STAFF).default("admin"))
         .addHelpText("after", `${WHERE} QUORUMBOOK_PASSWORD, where set, is the password.`),
     )
-    .action(async (name: string, _, command) => {
+    .action(async (name: string, { role }: { readonly role: (typeof STAFF)[number] }, command) => {
       const { output } = shell.of(command);
       const given = shell.env["QUORUMBOOK_PASSWORD"] || undefined;
-      const made = await createAdmin(readStoreConfig(shell.env), name, given);
+      const made = await createAdmin({ ...readStoreConfig(shell.env), role }, name, given);
       const words =
         given === undefined ? `made ${made.username}, password ${made.password}` : `made ${made.username}`;
       output.answer(made, words);
+    });
+
+  shell
+    .local(
+      program
+        .command("reset-link")
+        .description("make a link with which a user sets a new password; it works once, within an hour")
+        .argument("<name>", "the user's name")
+        .addHelpText("after", `${WHERE} Without QUORUMBOOK_ORIGIN, the link is a path.`),
+    )
+    .action(async (name: string, _, command) => {
+      const link = await makeResetLink(readStoreConfig(shell.env), name);
+      shell.of(command).output.answer(link, link.url);
+    });
+
+  shell
+    .local(
+      program
+        .command("create-key")
+        .description("create a key for a program, printed once; a cashier's key needs no second admin")
+        .argument("<name>", "what the key is for")
+        .addOption(new Option("--scope <scope>", "what it may do").choices(SCOPES).makeOptionMandatory())
+        .requiredOption("--admin <name>", "the admin whom it acts for")
+        .option("--days <days>", "how long it lasts, two years at most", readCount, 90)
+        .addHelpText("after", WHERE),
+    )
+    .action(async (name: string, { scope, admin, days }: KeyOptions, command) => {
+      const expiresAt = new Date(Date.now() + Math.min(days, 9_999) * 86_400_000).toISOString();
+      const made = await makeKey(readStoreConfig(shell.env), { name, scope, admin, expiresAt });
+      shell.of(command).output.answer(made, `key ${made.id}, until ${made.expiresAt}: ${made.key}`);
     });
 
   shell

@@ -1,0 +1,98 @@
+// Sends mail in the background, so that a slow or dead mail server delays no request. Mail waits in memory only: a
+// link that was lost in a restart is asked for again.
+import { setTimeout as pause } from "node:timers/promises";
+import { messageOf } from "../errors.ts";
+import { workQueue } from "../passwords/work-queue.ts";
+
+export interface MailSettings {
+  /** `smtp://user:password@host:port`, or `smtps://…`. */
+  readonly url: URL;
+  readonly from: string;
+}
+
+interface Mail {
+  readonly to: string;
+  /** The sender's name, unless the configured sender has one. */
+  readonly siteName: string;
+  readonly subject: string;
+  readonly text: string;
+}
+
+export interface Outbox {
+  /** Returns at once. `onFailure` gets the reason if the mail is given up. */
+  post(mail: Mail, onFailure: (reason: string) => void): void;
+  /** Gives up the mail that waits. */
+  close(): void;
+}
+
+/** Mail servers refuse many connections from one client. */
+const SENDING_MAX = 3;
+/** About 1 KB each. */
+const WAITING_MAX = 1_000;
+/** The pauses before each attempt. The last attempt still leaves most of a link's hour. */
+const PAUSES_MS = [0, 10_000, 300_000];
+const TIMEOUT_MS = 15_000;
+
+export function smtpOutbox({ url, from }: MailSettings): Outbox {
+  const queue = workQueue({ concurrent: SENDING_MAX, waiting: WAITING_MAX });
+  const closing = new AbortController();
+  let pending = 0;
+
+  async function send({ to, siteName, subject, text }: Mail): Promise<void> {
+    closing.signal.throwIfAborted();
+    const { createTransport } = await import("nodemailer");
+    const sender = from.includes("<") ? from : { name: siteName, address: from };
+    await createTransport(withDefaults(url)).sendMail({
+      from: sender,
+      to: { name: "", address: to },
+      subject,
+      text,
+    });
+  }
+
+  /** Returns the reason of the last failure, if the mail did not go out. */
+  async function deliver(mail: Mail): Promise<string | undefined> {
+    let reason: string | undefined;
+    for (const ms of PAUSES_MS) {
+      try {
+        await pause(ms, undefined, { ref: false });
+        await queue.run(() => send(mail));
+        return undefined;
+      } catch (error) {
+        reason = messageOf(error).replaceAll(mail.to, "the recipient");
+        if (closing.signal.aborted || isFinal(error)) break;
+      }
+    }
+    return reason;
+  }
+
+  return {
+    post(mail, onFailure) {
+      if (pending >= WAITING_MAX) return onFailure(`${WAITING_MAX} mails are already waiting`);
+      pending += 1;
+      void deliver(mail).then((reason) => {
+        pending -= 1;
+        return reason === undefined ? undefined : onFailure(reason);
+      });
+    },
+    close: () => closing.abort(),
+  };
+}
+
+/** A link opens an account, so mail leaves this machine only over TLS. The URL's own parameters win. */
+function withDefaults(given: URL): string {
+  const url = new URL(given);
+  const isLocal = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/.test(url.hostname);
+  const has = (name: string) => url.searchParams.has(name);
+  if (!has("ignoreTLS") && !has("requireTLS"))
+    url.searchParams.set(isLocal ? "ignoreTLS" : "requireTLS", "true");
+  for (const name of ["connectionTimeout", "greetingTimeout", "socketTimeout"]) {
+    if (!has(name)) url.searchParams.set(name, String(TIMEOUT_MS));
+  }
+  return url.href;
+}
+
+/** RFC 5321 §4.2.1: a reply from 500 on will not change. */
+function isFinal(error: unknown): boolean {
+  return error instanceof Error && "responseCode" in error && Number(error.responseCode) >= 500;
+}

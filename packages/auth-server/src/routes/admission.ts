@@ -1,0 +1,45 @@
+// Who may open an account, by a password or from elsewhere.
+import { invalidField, ProblemError } from "../http/problem.ts";
+import type { Services } from "../http/services.ts";
+import type { Admission } from "../users/user-repository.ts";
+
+interface Brought {
+  readonly invitation?: string | undefined;
+  readonly accepted?: boolean | undefined;
+}
+
+const REFUSALS = {
+  invitation_required: "You need an invitation that is not used up or expired. Ask for a new one.",
+  username_taken: "This name is taken. Choose another.",
+} as const;
+
+/**
+ * Runs before the name is looked up, so that a stranger without an invitation learns no names.
+ *
+ * @throws ProblemError if registration is closed, or the invitation or the acceptance is missing
+ */
+export async function requireAdmission(
+  { registration, invitations, site, accounts }: Services,
+  { invitation = "", accepted }: Brought,
+): Promise<Admission> {
+  if (registration === "closed") {
+    throw new ProblemError({ code: "forbidden", detail: "This book opens no new accounts." });
+  }
+  const isInvited = registration === "invited";
+  if (isInvited && !(await invitations.isGood(invitation, accounts.clock())))
+    throw notAdmitted("invitation_required");
+  const { termsUrl, ageMin } = await site.read();
+  const hasTerms = termsUrl !== null || ageMin !== null;
+  if (hasTerms && accepted !== true)
+    throw invalidField("/accepted", "must be true: accept the terms and the minimum age");
+  return {
+    invitation: isInvited ? invitation : undefined,
+    accepted: hasTerms
+      ? { before: ageMin === null ? undefined : `age ${ageMin}`, after: termsUrl ?? undefined }
+      : undefined,
+  };
+}
+
+export function notAdmitted(code: keyof typeof REFUSALS): ProblemError {
+  return new ProblemError({ code, detail: REFUSALS[code] });
+}

@@ -1,0 +1,76 @@
+// What only a command on the server may do while actions need two people. The server may run meanwhile.
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import type { AuthConfig } from "./config.ts";
+import { CommandError } from "./create-admin.ts";
+import { generateKey, hashKey, keyExpiry, type Scope } from "./keys/program-key.ts";
+import { type ResetLink, sqlRecovery } from "./recovery/recovery.ts";
+import { openDatabase, sqliteFileOf } from "./storage/open-database.ts";
+import type { SqlDatabase } from "./storage/schema.ts";
+import { sqlKeyRepository } from "./storage/sql-key-repository.ts";
+import { sqlUserRepository } from "./storage/sql-user-repository.ts";
+import { wallClock } from "./units.ts";
+import type { User } from "./users/user.ts";
+
+type StoreConfig = Pick<AuthConfig, "dataDir" | "databaseUrl" | "pageOrigin">;
+
+interface NewKey {
+  readonly name: string;
+  readonly scope: Scope;
+  /** The admin whom the key acts for. */
+  readonly admin: string;
+  readonly expiresAt?: string | undefined;
+}
+
+/** @throws CommandError if there is no such user, or he is disabled */
+export async function makeResetLink(config: StoreConfig, username: string): Promise<ResetLink> {
+  return await withUser(config, username, async (database, user) => {
+    const link = await sqlRecovery(database, config.pageOrigin).makeLink(user, {
+      actor: undefined,
+      at: wallClock(),
+    });
+    if (link === undefined) throw new CommandError(`the account ${username} has just changed. Try again`);
+    return link;
+  });
+}
+
+/** @throws CommandError if the account is no admin's, or name or expiry are not allowed */
+export async function makeKey(
+  config: StoreConfig,
+  { name, scope, admin, expiresAt: until }: NewKey,
+): Promise<{ readonly id: string; readonly key: string; readonly expiresAt: string }> {
+  const at = wallClock();
+  const expiresAt = keyExpiry(until, at);
+  if (expiresAt === undefined)
+    throw new CommandError("the key must end in the future, and at most two years away");
+  if (!/^\P{Cc}{1,64}$/u.test(name))
+    throw new CommandError("the key's name must have 1 to 64 printable characters");
+  return await withUser(config, admin, async (database, user) => {
+    if (user.role !== "admin") throw new CommandError(`${user.username} is not an admin`);
+    const key = generateKey();
+    const stored = { keyHash: hashKey(key), name, scope, user, expiresAt };
+    const { id } = await sqlKeyRepository(database).create(stored, { actor: undefined, at });
+    return { id: String(id), key, expiresAt: new Date(expiresAt).toISOString() };
+  });
+}
+
+async function withUser<Result>(
+  config: StoreConfig,
+  username: string,
+  work: (database: SqlDatabase, user: User) => Promise<Result>,
+): Promise<Result> {
+  if (config.databaseUrl === undefined && !existsSync(sqliteFileOf(config.dataDir))) {
+    throw new CommandError(
+      `${resolve(config.dataDir)} has no accounts. Check QUORUMBOOK_AUTH_DATA and DATABASE_URL`,
+    );
+  }
+  const database = await openDatabase(config);
+  try {
+    const user = await sqlUserRepository(database).findCredentials(username.trim());
+    if (user === undefined) throw new CommandError(`no user is named "${username}"`);
+    if (user.disabled) throw new CommandError(`the account ${user.username} is disabled. Enable it first`);
+    return await work(database, user);
+  } finally {
+    await database.close();
+  }
+}

@@ -1,0 +1,103 @@
+// The settings for registration, mail, the OpenID provider and the site.
+import {
+  ConfigError,
+  cleanText,
+  type Environment,
+  optionalFrom,
+  readSwitch,
+  type Variables,
+} from "@quorumbook/server-kit";
+import type { MailSettings } from "./mail/outbox.ts";
+import type { ProviderSettings } from "./oidc/provider.ts";
+import { PRODUCT_NAME, type SiteDefaults } from "./site/site.ts";
+
+export const REGISTRATION_MODES = ["open", "invited", "closed"] as const;
+
+export interface WaysInConfig {
+  readonly registration: (typeof REGISTRATION_MODES)[number];
+  readonly mail: MailSettings | undefined;
+  readonly provider: ProviderSettings | undefined;
+  readonly site: SiteDefaults;
+}
+
+export const WAYS_IN_VARIABLES: Variables = [
+  ["QUORUMBOOK_REGISTRATION", "open", `who may open an account: ${REGISTRATION_MODES.join(", ")}`],
+  ["QUORUMBOOK_SMTP_URL", "", "smtp://user:password@host:port or smtps://…; unset: no mail is sent"],
+  ["QUORUMBOOK_MAIL_FROM", "", "the sender of mails, book@bets.example"],
+  ["QUORUMBOOK_OIDC_ISSUER", "", "the OpenID provider, https://login.example; unset: none"],
+  ["QUORUMBOOK_OIDC_CLIENT_ID", "", "this book's id at the provider"],
+  ["QUORUMBOOK_OIDC_CLIENT_SECRET", "", "its secret; unset: a public client"],
+  ["QUORUMBOOK_OIDC_LABEL", "", "the provider's name on the page; unset: its host"],
+  ["QUORUMBOOK_SITE_NAME", PRODUCT_NAME, "the site's name, until an admin sets one"],
+  ["QUORUMBOOK_SHOW_NAMES", "0", "1: users see each other's names in the table, until an admin changes that"],
+];
+
+const optional = optionalFrom(WAYS_IN_VARIABLES);
+
+/** @throws ConfigError naming the first variable that is missing or wrong */
+export function readWaysInConfig(env: Environment): WaysInConfig {
+  const mode = optional(env, "QUORUMBOOK_REGISTRATION");
+  const registration = REGISTRATION_MODES.find((known) => known === mode);
+  if (registration === undefined) {
+    throw new ConfigError(
+      "QUORUMBOOK_REGISTRATION",
+      `"${mode}" must be one of ${REGISTRATION_MODES.join(", ")}`,
+    );
+  }
+  return {
+    registration,
+    mail: readMail(env),
+    provider: readProvider(env),
+    site: {
+      name: readLabel("QUORUMBOOK_SITE_NAME", optional(env, "QUORUMBOOK_SITE_NAME")),
+      showNames: readSwitch("QUORUMBOOK_SHOW_NAMES", optional(env, "QUORUMBOOK_SHOW_NAMES")),
+    },
+  };
+}
+
+/** The URL holds a password, so no message repeats it. */
+function readMail(env: Environment): MailSettings | undefined {
+  const text = optional(env, "QUORUMBOOK_SMTP_URL");
+  if (text === "") return undefined;
+  const url = URL.parse(text);
+  if (url === null || !/^smtps?:$/.test(url.protocol) || url.hostname === "") {
+    throw new ConfigError("QUORUMBOOK_SMTP_URL", "is not of the form smtp://user:password@host:port");
+  }
+  const from = optional(env, "QUORUMBOOK_MAIL_FROM").trim();
+  if (!/^(?:[^\s<>@]+@[^\s<>@]+|[^<>\p{Cc}]*<[^\s<>@]+@[^\s<>@]+>)$/u.test(from)) {
+    throw new ConfigError(
+      "QUORUMBOOK_MAIL_FROM",
+      `"${from}" must be the sender's address, such as book@bets.example`,
+    );
+  }
+  return { url, from };
+}
+
+function readProvider(env: Environment): ProviderSettings | undefined {
+  const text = optional(env, "QUORUMBOOK_OIDC_ISSUER");
+  const clientId = optional(env, "QUORUMBOOK_OIDC_CLIENT_ID");
+  if (text === "" && clientId === "") return undefined;
+  const issuer = URL.parse(text);
+  const isLocal =
+    issuer?.protocol === "http:" && /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/.test(issuer.hostname);
+  if (issuer === null || (issuer.protocol !== "https:" && !isLocal)) {
+    throw new ConfigError("QUORUMBOOK_OIDC_ISSUER", `"${text}" is not of the form https://login.example`);
+  }
+  if (clientId === "")
+    throw new ConfigError("QUORUMBOOK_OIDC_CLIENT_ID", "is required with QUORUMBOOK_OIDC_ISSUER");
+  return {
+    issuer,
+    clientId,
+    clientSecret: optional(env, "QUORUMBOOK_OIDC_CLIENT_SECRET") || undefined,
+    label: readLabel(
+      "QUORUMBOOK_OIDC_LABEL",
+      optional(env, "QUORUMBOOK_OIDC_LABEL") || issuer.hostname.slice(0, 64),
+    ),
+  };
+}
+
+function readLabel(variable: string, value: string): string {
+  const label = cleanText(value);
+  if (/^[^\p{Cc}]{1,64}$/u.test(label)) return label;
+  throw new ConfigError(variable, "must have 1 to 64 printable characters");
+}

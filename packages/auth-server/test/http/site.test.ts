@@ -1,0 +1,135 @@
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { readableColour } from "../../src/site/readable-colour.ts";
+import { PASSWORD, testServer } from "../fixtures.ts";
+
+const SITE = "/api/auth/site";
+const png = await readFile(new URL("../../../web/public/icon-192.png", import.meta.url));
+
+async function owned(webRoot?: string) {
+  const server = await testServer({ webRoot });
+  const { bearer: headers, id } = await server.join("boss", "admin");
+  const put = (payload: object, by = headers) =>
+    server.app.inject({ method: "PUT", url: SITE, headers: by, payload });
+  return { server, headers, id, put };
+}
+
+describe("the site", () => {
+  it("changes only by an admin, field by field, and takes its own answer back", async () => {
+    const { server, put } = await owned();
+    expect((await put({ name: "Mine" }, (await server.join("ann")).bearer)).statusCode).toBe(403);
+    await put({
+      name: " Kickers ⚽ ",
+      notice: "Two\nlines",
+      logo: `data:image/png;base64,${png.toString("base64")}`,
+    });
+    await put({ notice: null, helpUrl: "https://help.example" });
+    const site = (await server.get(SITE)).json();
+    expect(site).toMatchObject({
+      name: "Kickers ⚽",
+      notice: null,
+      helpUrl: "https://help.example",
+      registration: "open",
+    });
+    expect((await put(site)).json()).toEqual(site);
+    const logo = await server.get(site.logo);
+    expect([logo.headers["content-type"], logo.rawPayload.equals(png)]).toEqual(["image/png", true]);
+  });
+
+  it("names the field that it refuses", async () => {
+    const { put } = await owned();
+    for (const change of [
+      { termsUrl: "http://terms.example" },
+      { helpUrl: "javascript:void(0)" },
+      { colour: "green" },
+      { name: "x".repeat(65) },
+      { logo: Buffer.from("<svg/>").toString("base64") },
+      { logo: Buffer.concat([png], 102_401).toString("base64") },
+    ]) {
+      expect((await put(change)).json()).toMatchObject({
+        status: 400,
+        errors: [{ path: `/${Object.keys(change)[0]}` }],
+      });
+    }
+  });
+
+  it("darkens a colour only as far as white text needs", () => {
+    // #767676 is the lightest grey with a contrast of 4.5 to white.
+    expect(["#0B6B50", "#767676", "#777"].map(readableColour)).toEqual(["#0b6b50", "#767676", "#767676"]);
+    expect(readableColour("#ffff00")).toBe("#7a7a00");
+  });
+
+  it("reaches title, manifest and a passkey's prompt as text", async () => {
+    const folder = await mkdtemp(join(tmpdir(), "quorumbook-site-"));
+    onTestFinished(() => rm(folder, { recursive: true }));
+    await writeFile(join(folder, "index.html"), "<title>Quorumbook</title>");
+    await writeFile(join(folder, "manifest.json"), '{"name":"Quorumbook","id":"/"}');
+    const { server, headers, put } = await owned(folder);
+    const name = '</title> "A" $& B';
+    await put({ name, colour: "#123456" });
+    for (const path of ["/", "/join"])
+      expect((await server.get(path)).body).toBe('<title>&lt;/title&gt; "A" $&amp; B</title>');
+    expect((await server.get("/manifest.json")).json()).toMatchObject({
+      name,
+      id: "/",
+      theme_color: "#123456",
+    });
+    const options = await server.post(
+      "/api/auth/passkeys/options",
+      { currentPassword: PASSWORD },
+      { headers },
+    );
+    expect(options.json().rp.name).toBe(name);
+  });
+
+  it("makes new users accept its terms, and keeps that in the audit log", async () => {
+    const { server, put } = await owned();
+    await put({ termsUrl: "https://bets.example/terms", ageMin: 18 });
+    const register = (accepted?: boolean) =>
+      server.post("/api/auth/register", { username: "ann", password: PASSWORD, accepted });
+    for (const accepted of [undefined, false])
+      expect((await register(accepted)).json().errors).toMatchObject([{ path: "/accepted" }]);
+    const userId = (await register(true)).json().user.id;
+    expect(await server.services.audit.list({ limit: 9, userId })).toContainEqual(
+      expect.objectContaining({
+        action: "terms_accepted",
+        before: "age 18",
+        after: "https://bets.example/terms",
+      }),
+    );
+  });
+
+  it("shows names to signed-in users only while it says so", async () => {
+    const { server, id, put } = await owned();
+    const headers = (await server.join("ann")).bearer;
+    const names = `/api/auth/names?ids=${id},7`;
+    expect((await server.get(names, { headers })).statusCode).toBe(404);
+    await put({ showNames: true });
+    expect((await server.get(names, { headers })).json()).toEqual({ items: [{ id, username: "boss" }] });
+    expect((await server.get(names)).statusCode).toBe(401);
+  });
+});
+
+it("support and a cashier's key find users, and do nothing else of an admin's", async () => {
+  const { server, headers, id } = await owned();
+  const keyOf = async (scope: string) => ({
+    authorization: `Bearer ${(await server.post("/api/auth/keys", { name: scope, scope }, { headers })).json().key}`,
+  });
+  const statuses = async (by: { authorization: string }) => [
+    (await server.get("/api/auth/users?q=bo", { headers: by })).statusCode,
+    (
+      await server.app.inject({
+        method: "PATCH",
+        url: `/api/auth/users/${id}`,
+        headers: by,
+        payload: { disabled: true },
+      })
+    ).statusCode,
+  ];
+  expect(await statuses((await server.join("sue", "support")).bearer)).toEqual([200, 403]);
+  expect(await statuses((await server.join("tom", "trader")).bearer)).toEqual([403, 403]);
+  expect(await statuses(await keyOf("cashier"))).toEqual([200, 401]);
+  expect(await statuses(await keyOf("feed"))).toEqual([401, 401]);
+});

@@ -1,0 +1,103 @@
+// The requests about the site and the ways into it: invitations, reset links, mail and the OpenID provider.
+import type { Answer, HttpClient } from "./http-client.ts";
+import { query } from "./query.ts";
+import type { Page } from "./types.ts";
+
+/** What the owner shows of himself, and how people get in. */
+export interface Site {
+  readonly name: string;
+  /** Whether signed-in users see each other's names in the table. */
+  readonly showNames: boolean;
+  /** The path of the picture. To change it, send a data URL of a PNG or WebP. */
+  readonly logo: string | null;
+  /** `#rrggbb`, dark enough for white text. */
+  readonly colour: string | null;
+  readonly notice: string | null;
+  readonly payText: string | null;
+  readonly termsUrl: string | null;
+  readonly helpUrl: string | null;
+  readonly ageMin: number | null;
+  readonly registration: "open" | "invited" | "closed";
+  /** Whether a forgotten password can be reset by mail. */
+  readonly mail: boolean;
+  readonly oidc: { readonly label: string } | null;
+}
+
+export interface Invitation {
+  readonly id: string;
+  readonly uses: number;
+  readonly usesLeft: number;
+  readonly createdAt: string;
+  readonly expiresAt: string;
+}
+
+export interface WaysIn {
+  readonly hasPassword: boolean;
+  /** The confirmed mail address. */
+  readonly email: string | null;
+  /** Whether the OpenID provider signs this user in. */
+  readonly isLinked: boolean;
+}
+
+/** A `url` in an answer is a path, unless auth-server has `QUORUMBOOK_ORIGIN`. */
+export class DoorCommands {
+  readonly #http: HttpClient;
+
+  constructor(http: HttpClient) {
+    this.#http = http;
+  }
+
+  site(): Promise<Answer<Site>> {
+    return this.#http.get("/api/auth/site");
+  }
+  /** Fields that are left out stay as they are. */
+  changeSite(change: Partial<Site>): Promise<Answer<Site>> {
+    return this.#http.request("PUT", "/api/auth/site", { body: change });
+  }
+  /** The names of up to 200 users, while the site has `showNames`. */
+  names(ids: readonly string[]): Promise<Answer<{ items: readonly { id: string; username: string }[] }>> {
+    return this.#http.get(`/api/auth/names?ids=${ids.join(",")}`);
+  }
+
+  invitations(cursor: string | null = null): Promise<Answer<Page<Invitation>>> {
+    return this.#http.get(`/api/auth/invitations${query({ cursor })}`);
+  }
+  /** Code and link are shown only in this answer. */
+  invite(limits: {
+    uses: number;
+    expiresAt?: string;
+  }): Promise<Answer<Invitation & { code: string; url: string }>> {
+    return this.#http.post("/api/auth/invitations", { body: limits });
+  }
+  endInvitation(id: string): Promise<Answer<undefined>> {
+    return this.#http.request("DELETE", `/api/auth/invitations/${encodeURIComponent(id)}`);
+  }
+
+  resetLink(userId: string): Promise<Answer<{ url: string; token: string; expiresAt: string }>> {
+    return this.#http.post(`/api/auth/users/${encodeURIComponent(userId)}/reset-link`);
+  }
+  forgot(email: string): Promise<Answer<object>> {
+    return this.#http.post("/api/auth/forgot", { body: { email } });
+  }
+  reset(token: string, password: string): Promise<Answer<undefined>> {
+    return this.#http.post("/api/auth/reset", { body: { token, password } });
+  }
+
+  waysIn(): Promise<Answer<WaysIn>> {
+    return this.#http.get("/api/auth/me/ways-in");
+  }
+  /** Mails a link that confirms the address. Null removes the address at once. */
+  setEmail(email: string | null, currentPassword: string): Promise<Answer<unknown>> {
+    return this.#http.request("PUT", "/api/auth/email", { body: { email, currentPassword } });
+  }
+  /** Answers where a browser signs in at the OpenID provider. */
+  startElsewhere(invitation?: string): Promise<Answer<{ url: string }>> {
+    return this.#http.post("/api/auth/oidc/start", { body: { invitation } });
+  }
+  link(currentPassword: string): Promise<Answer<{ url: string }>> {
+    return this.#http.post("/api/auth/oidc/link", { body: { currentPassword } });
+  }
+  unlink(currentPassword: string): Promise<Answer<undefined>> {
+    return this.#http.post("/api/auth/oidc/unlink", { body: { currentPassword } });
+  }
+}

@@ -26,6 +26,9 @@ await runCommand("test", async () => {
   for (const name of skipped.slice(0, SKIPPED_SHOWN)) tell(`skipped: ${name}`);
   if (skipped.length > SKIPPED_SHOWN) tell(`skipped: ${skipped.length} tests in all`);
   if (!all) tell(`left out: ${leftOut()}, and most random cases; npm run test:all runs everything`);
+  // CI may repeat these files. It repeats nothing after a wrong answer.
+  if (results.every((counts) => counts.failed === 0 || counts.timedOut.length > 0))
+    for (const file of results.flatMap((counts) => counts.timedOut)) tell(`only timed out: ${file}`);
   // A complete run fails if it skipped tests. Any run fails if it found none.
   const incomplete = (all && filtersOf(passedOn).length === 0 && skipped.length > 0) || passed + failed === 0;
   if (incomplete)

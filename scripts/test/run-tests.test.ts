@@ -21,7 +21,7 @@ describe("the count of a test run", () => {
       { status: "failed", tests: ["passed", "failed", "pending"] },
       { status: "passed", tests: ["passed"] },
     );
-    expect(countResults(json, 1)).toEqual({ passed: 2, failed: 1, skipped: ["file-0: test 2"] });
+    expect(countResults(json, 1)).toEqual({ passed: 2, failed: 1, skipped: ["file-0: test 2"], timedOut: [] });
   });
 
   it("counts a file that cannot be loaded as a failure", () => {
@@ -31,6 +31,31 @@ describe("the count of a test run", () => {
   it("never reports 0 failures for a failed run", () => {
     expect(countResults(report({ status: "passed", tests: ["passed"] }), 1)).toMatchObject({ failed: 1 });
     expect(countResults(undefined, 137)).toMatchObject({ passed: 0, failed: 1 });
+  });
+});
+
+describe("a second run", () => {
+  const timedOut = (...files: string[][]) => {
+    const testResults = files.map((failureMessages, at) => ({
+      name: `file-${at}`,
+      status: "failed",
+      assertionResults: [{ status: "failed", fullName: "a test", failureMessages }],
+    }));
+    return countResults(JSON.stringify({ testResults }), 1).timedOut;
+  };
+  const slow = "Error: Test timed out in 120000ms.";
+
+  it("is allowed for files that only ran out of time", () => {
+    expect(timedOut([slow], ["TimeoutError: locator.click: Timeout 20000ms exceeded."])).toEqual(["file-0", "file-1"]);
+  });
+
+  it.each([
+    "AssertionError: expected 9900 to be 10000",
+    "AssertionError: expected 'timed out' to be 'accepted'",
+    "Error: the digests differ\n    at timed out",
+  ])("is allowed for no file after a wrong answer: %j", (wrong) => {
+    expect(timedOut([slow], [wrong])).toEqual([]);
+    expect(timedOut([slow, wrong])).toEqual([]);
   });
 });
 

@@ -24,7 +24,8 @@ interface VitestReport {
 }
 
 /** How vitest, Playwright and the tests' own waits begin to say that time ran out. A failed assertion never counts. */
-const TIME_OUT = /^(?!AssertionError)[^\n]*(?:timed out|TimeoutError|Timeout \d+ms exceeded|waited \d+ ms without success|within \d+ m?s|^Error: STACK_TRACE_ERROR)/i;
+const TIME_OUT =
+  /^(?!AssertionError)[^\n]*(?:timed out|TimeoutError|Timeout \d+ms exceeded|waited \d+ ms without success|within \d+ m?s|^Error: STACK_TRACE_ERROR)/i;
 
 /**
  * Counts the tests of a run. A file that could not even be loaded counts as one failed test, and so does a run that

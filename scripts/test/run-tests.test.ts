@@ -21,7 +21,12 @@ describe("the count of a test run", () => {
       { status: "failed", tests: ["passed", "failed", "pending"] },
       { status: "passed", tests: ["passed"] },
     );
-    expect(countResults(json, 1)).toEqual({ passed: 2, failed: 1, skipped: ["file-0: test 2"], timedOut: [] });
+    expect(countResults(json, 1)).toEqual({
+      passed: 2,
+      failed: 1,
+      skipped: ["file-0: test 2"],
+      timedOut: [],
+    });
   });
 
   it("counts a file that cannot be loaded as a failure", () => {
@@ -46,7 +51,10 @@ describe("a second run", () => {
   const slow = "Error: Test timed out in 120000ms.";
 
   it("is allowed for files that only ran out of time", () => {
-    expect(timedOut([slow], ["TimeoutError: locator.click: Timeout 20000ms exceeded."])).toEqual(["file-0", "file-1"]);
+    expect(timedOut([slow], ["TimeoutError: locator.click: Timeout 20000ms exceeded."])).toEqual([
+      "file-0",
+      "file-1",
+    ]);
   });
 
   it.each([

@@ -15,6 +15,7 @@ import { Tally } from "../crowd/tally.ts";
 import type { TrialSystem } from "../system/trial-system.ts";
 import { type Kill, Killer } from "./killer.ts";
 import { type OpenFixture, playBets } from "./matchday.ts";
+import { MultipleBettors } from "./multiple-bettors.ts";
 import { reportSeason, type SeasonReport } from "./report.ts";
 import type { SeasonOptions } from "./season-command.ts";
 import { fixtureOf, MARGIN, marketsOf } from "./season-markets.ts";
@@ -61,6 +62,7 @@ class Season {
   /** Part of each `ref`, so that one book can play the season more than once. */
   readonly #runId = randomBytes(4).toString("hex");
   #house: House | undefined;
+  #multiples: MultipleBettors | undefined;
   #worstGameLoss = 0;
 
   constructor(system: TrialSystem, options: SeasonOptions, say: (line: string) => void) {
@@ -77,6 +79,8 @@ class Season {
     const { entry } = this.#system;
     const admin = await Session.logIn(entry, await this.#adminCredentials(env));
     this.#house = new House(admin, this.#tally);
+    this.#multiples = new MultipleBettors(admin, this.#tally, seededRandom(this.#options.seed - 1));
+    await this.#multiples.gather(entry);
     this.#say(`${BETTORS} bettors register …`);
     for (const [at, session] of (await registerPeople(entry, "season", BETTORS)).entries()) {
       const random = seededRandom(this.#options.seed + 1 + at);
@@ -140,6 +144,12 @@ class Season {
     this.#board.follow(fixtures.flatMap(({ gameIds }) => gameIds));
     const killAt = before + KILL_AFTER * fixtures.length * this.#options.bets;
     let killing: Promise<Kill> | undefined;
+    const quoted = imported.map(({ games }) =>
+      games.filter(({ strategy }) => strategy === "quoted").map(({ id }) => id),
+    );
+    const multiples = this.#multiples?.play(quoted);
+    // Awaited below. This only prevents an unhandled rejection until then.
+    multiples?.catch(() => undefined);
     await playBets(fixtures, this.#options.bets, this.#bettors, this.#board, this.#random, () => {
       if (role !== undefined && killing === undefined && this.#tally.acknowledged >= killAt) {
         killing = this.#killer.kill(role);
@@ -147,6 +157,7 @@ class Season {
         killing.catch(() => undefined);
       }
     });
+    await multiples;
     const kill = await killing;
     await Promise.all(fixtures.map((fixture) => this.#settle(fixture, house)));
     if (day % PROGRESS_EVERY === 0 || day === 37) await this.#logProgress(day, before, began);
@@ -193,6 +204,7 @@ class Season {
   async #audit(games: number, seconds: number): Promise<SeasonReport> {
     const findings = noFindings();
     const { session } = this.#houseOrThrow();
+    await this.#multiples?.audit(this.#system, this.#results, findings);
     const digestsEqual = await auditNodes(
       this.#system,
       this.#bettors,
@@ -206,6 +218,7 @@ class Season {
         seed: this.#options.seed,
         games,
         markets: this.#results.size,
+        multiples: this.#multiples?.acknowledged ?? 0,
         seconds,
         worstGameLoss: this.#worstGameLoss,
         margin: MARGIN,

@@ -10,6 +10,8 @@ export interface SeasonReport {
   readonly games: number;
   readonly markets: number;
   readonly acknowledged: number;
+  /** Multiples that were acknowledged. `lost` and `doubled` count them too. */
+  readonly multiples: number;
   readonly lost: number;
   readonly doubled: number;
   readonly refusedButPresent: number;
@@ -44,6 +46,7 @@ export interface SeasonFacts {
   /** Matches. */
   readonly games: number;
   readonly markets: number;
+  readonly multiples?: number;
   readonly seconds: number;
   readonly worstGameLoss: number;
   readonly margin: number;
@@ -89,6 +92,7 @@ export function reportSeason(facts: SeasonFacts, tally: Tally, findings: Finding
     games: facts.games,
     markets: facts.markets,
     acknowledged: tally.acknowledged,
+    multiples: facts.multiples ?? 0,
     lost,
     doubled,
     refusedButPresent,
@@ -124,6 +128,7 @@ export function reportTable(report: SeasonReport): string {
   const rows: [string, string][] = [
     ["games settled", `${report.games} matches, ${report.markets} markets`],
     ["bets acknowledged", `${report.acknowledged} (${report.betsPerSecond}/s over ${report.seconds} s)`],
+    ["multiples acknowledged", String(report.multiples)],
     ["answers to accepted", `${report.answeredBy.rest} REST, ${report.answeredBy.socket} WebSocket`],
     ["refusals", counts(report.refusals)],
     ["sent again", counts(report.repeats)],

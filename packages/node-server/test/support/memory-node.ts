@@ -63,6 +63,8 @@ interface MemoryNodeOptions {
   readonly rateLimit?: number;
   readonly secondPerson?: readonly GuardedAction[];
   readonly bankroll?: number;
+  /** The keys of programs, as auth-server reports them. */
+  readonly keys?: readonly object[];
   /** Default: {@link ROUND_RULES}. `{}` gives those of a new book. */
   readonly rules?: RulesChange;
   /** The book was opened by the first release. */
@@ -116,7 +118,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     fetchKeys: issuer.fetchKeys,
     revocationsUrl: new URL("http://auth.invalid/internal/revocations"),
     fetchRevocations: async () => ({ items: self.revoked }),
-    postToAuth: async () => ({ valid: [] }),
+    postToAuth: async () => ({ valid: options.keys ?? [] }),
     secondPerson: options.secondPerson ?? [],
     issuer: "quorumbook",
     audience: "quorumbook",

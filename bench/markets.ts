@@ -16,7 +16,7 @@ const FED_MATCHES = 20;
 /** As `quorumbook import` sends them. */
 const IMPORTED_AT_ONCE = 25;
 const FEED_ALONE_MS = 5_000;
-const SETTINGS = { QUORUMBOOK_BANKROLL: "100000000000" };
+export const SETTINGS = { QUORUMBOOK_BANKROLL: "100000000000" };
 /** Long enough for the compilers to finish. */
 const WARM_MS = 10_000;
 
@@ -37,8 +37,8 @@ export async function benchMarkets(pairs = 10): Promise<Row[]> {
     await all(WARM_MS);
     return [
       rowOf("markets.import_s", "s", [importSeconds]),
-      ...(await compare("season", pairs, some, few)),
-      ...(await compare("spread", pairs, all, few)),
+      ...(await compare("markets", "season", pairs, some, few)),
+      ...(await compare("markets", "spread", pairs, all, few)),
       ...(await withFeed(season, pairs, some)),
     ];
   } finally {
@@ -47,7 +47,7 @@ export async function benchMarkets(pairs = 10): Promise<Row[]> {
 }
 
 /** @returns the ids of all markets */
-async function importMatches({ nodes }: TestCluster, count: number): Promise<number[]> {
+export async function importMatches({ nodes }: TestCluster, count: number): Promise<number[]> {
   const pricing = { odds: [2.8, 2.8, 2.8], margin: PRICING.margin / 100 };
   const fixtures = Array.from({ length: count }, (_, match) => ({
     ref: `match-${match}`,
@@ -72,7 +72,7 @@ async function importMatches({ nodes }: TestCluster, count: number): Promise<num
   return games;
 }
 
-async function rateOf(cluster: TestCluster, games: readonly number[]): Promise<Rate> {
+export async function rateOf(cluster: TestCluster, games: readonly number[]): Promise<Rate> {
   const tokens = await makeBettors(cluster, 64);
   const load = {
     ports: cluster.nodes.map(({ httpPort }) => httpPort),
@@ -92,7 +92,7 @@ async function rateOf(cluster: TestCluster, games: readonly number[]): Promise<R
 }
 
 /** Measures the two in turn, so that a slow minute affects both. */
-async function compare(name: string, pairs: number, subject: Rate, baseline: Rate): Promise<Row[]> {
+export async function compare(bench: string, name: string, pairs: number, subject: Rate, baseline: Rate): Promise<Row[]> {
   const runs = [];
   for (let pair = 0; pair < pairs; pair++) runs.push([await baseline(), await subject()] as const);
   const rates = runs.map(([, run]) => run.perSecond);
@@ -100,9 +100,9 @@ async function compare(name: string, pairs: number, subject: Rate, baseline: Rat
   const ratios = runs.map(([base, run]) => run.perSecond / base.perSecond);
   const cpuRatios = runs.map(([base, run]) => run.cpuUs / base.cpuUs);
   return [
-    rowOf(`markets.per_s.${name}`, "bets/s", rates, baselines),
-    rowOf(`markets.pair_ratio.${name}`, "1", ratios),
-    rowOf(`markets.cpu_ratio.${name}`, "1", cpuRatios),
+    rowOf(`${bench}.per_s.${name}`, "bets/s", rates, baselines),
+    rowOf(`${bench}.pair_ratio.${name}`, "1", ratios),
+    rowOf(`${bench}.cpu_ratio.${name}`, "1", cpuRatios),
   ];
 }
 
@@ -121,7 +121,7 @@ async function withFeed(cluster: TestCluster, pairs: number, rate: Rate): Promis
   try {
     await once(feed.stdout, "readable");
     await rate(WARM_MS);
-    const rows = await compare("feed", pairs, after("SIGCONT"), after("SIGSTOP"));
+    const rows = await compare("markets", "feed", pairs, after("SIGCONT"), after("SIGSTOP"));
     const [ofNodes, ofFeed] = await Promise.all([coresOf(cluster.nodes), coresOf([feed])]);
     feed.kill("SIGSTOP");
     const ofIdleNodes = await coresOf(cluster.nodes);

@@ -45,9 +45,15 @@ async function* quotedMarkets(cursor?: string): AsyncGenerator<Game> {
   const page = valueOf(await commands.fixtures({ competition: options.competition, cursor }));
   for (const { id } of page.items.filter(({ state }) => state === "scheduled" || state === "halfTime")) {
     const { games } = valueOf(await commands.fixture(id));
-    yield* games.filter((game) => game.priceVersion && ["open", "suspended"].includes(game.status));
+    yield* games.filter(isFed);
   }
   if (page.nextCursor !== null) yield* quotedMarkets(page.nextCursor);
+}
+
+/** This feed does not know the score. So it leaves alone what a model prices, and what a goal has put out of date. */
+function isFed({ priceVersion, status, pricedBy, pricesOutOfDate }: Game): boolean {
+  const isRunning = status === "open" || status === "suspended";
+  return isRunning && priceVersion !== undefined && pricedBy !== "model" && pricesOutOfDate !== true;
 }
 
 function marketOf(game: Game): Market {
@@ -92,6 +98,10 @@ async function follow(market: Market, item: PricesItem): Promise<boolean> {
   // Either a trader set prices, or these are our own and a fail-over lost the answer.
   const now = await commands.game(game.id);
   if (!now.ok || now.value.priceVersion === priceVersion) return true; // This node is behind.
+  if (now.value.pricesOutOfDate === true) {
+    console.log(`${game.question}: a goal or a like event has put the prices out of date.`);
+    return false;
+  }
   if (now.value.outcomes.every((outcome, at) => outcome.odds === odds[at]))
     return advance(market, now.value.priceVersion ?? 1);
   console.log(`${game.question}: a trader has taken over.`);

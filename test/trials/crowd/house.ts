@@ -1,17 +1,22 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Answer,
   type Facts,
   type FactsPreview,
   type FactsRecorded,
   type FixtureDetail,
+  type FixtureToImport,
   type Game,
-  type NewFixture,
   type NewGame,
+  type NewLiveScore,
   newKey,
 } from "@quorumbook/client";
 import { decide } from "./decide.ts";
 import type { Session } from "./session.ts";
 import type { Tally } from "./tally.ts";
+
+/** How long the leader may take to price a fixture, with an election or two. */
+const PRICES_WAIT_MS = 60_000;
 
 /** The admin's part: opens games, imports fixtures and settles them. */
 export class House {
@@ -28,8 +33,8 @@ export class House {
     return this.#write<Game>("/api/games", game);
   }
 
-  /** The fixtures with their markets, in the order given. */
-  async importFixtures(fixtures: readonly NewFixture[]): Promise<FixtureDetail[]> {
+  /** The fixtures with their markets and prices, in the order given. */
+  async importFixtures(fixtures: readonly FixtureToImport[]): Promise<FixtureDetail[]> {
     const { commands } = this.session.client;
     const { items } = await this.#ask("an import", () => commands.importFixtures(fixtures));
     this.#tally.accepted();
@@ -37,14 +42,37 @@ export class House {
       items.map((item) => {
         const id = item.result === "refused" ? undefined : item.fixtureId;
         if (id === undefined) throw new Error(`a fixture was refused: ${JSON.stringify(item)}`);
-        return this.#ask(`fixture ${item.ref}`, () => commands.fixture(id));
+        return this.priced(id);
       }),
     );
   }
 
-  /** Suspends the fixture, so that the preview holds, and confirms the preview. */
-  async settleFixture(id: number, facts: Facts): Promise<{ preview: FactsPreview; recorded: FactsRecorded }> {
-    await this.#write(`/api/fixtures/${id}/suspend`, { reason: "Full time" });
+  /** The fixture, once the model has priced all its markets that the score has not decided. */
+  async priced(id: number): Promise<FixtureDetail> {
+    const deadline = performance.now() + PRICES_WAIT_MS;
+    for (;;) {
+      const fixture = await this.#ask(`fixture ${id}`, () => this.session.client.commands.fixture(id));
+      const waiting = fixture.games.filter(
+        ({ pricesOutOfDate, outcomes }) => pricesOutOfDate === true && outcomes.some(({ decided }) => decided !== true),
+      );
+      if (waiting.length === 0) return fixture;
+      if (performance.now() > deadline) throw new Error(`game ${waiting[0]?.id} has got no prices from the model`);
+      await sleep(100);
+    }
+  }
+
+  async setLive(id: number, body: NewLiveScore): Promise<void> {
+    const { commands } = this.session.client;
+    await this.#ask(`the live score of fixture ${id}`, () => commands.call("PUT /api/fixtures/:id/live", { params: { id }, body }));
+    this.#tally.accepted();
+  }
+
+  /** Ends the match, so that the preview holds, and confirms the preview. */
+  async settleFixture(
+    id: number,
+    facts: Facts & Pick<NewLiveScore, "score">,
+  ): Promise<{ preview: FactsPreview; recorded: FactsRecorded }> {
+    await this.setLive(id, { phase: "ended", score: facts.score });
     const preview = await this.#ask(`the preview of fixture ${id}`, () =>
       this.session.client.commands.previewFacts(id, facts),
     );

@@ -1,3 +1,4 @@
+import type { Game } from "@quorumbook/client";
 import type { Bettor } from "../crowd/bettor.ts";
 import type { OddsBoard } from "../crowd/odds-board.ts";
 import type { Random } from "../crowd/random.ts";
@@ -8,6 +9,8 @@ import type { Match } from "../../../examples/season/read-season.ts";
 export interface OpenFixture {
   readonly id: number;
   readonly match: Match;
+  readonly games: readonly Game[];
+  /** The markets to bet on. */
   readonly gameIds: readonly number[];
   accepted: number;
   inFlight: number;

@@ -14,14 +14,17 @@ import { Session } from "../crowd/session.ts";
 import { Tally } from "../crowd/tally.ts";
 import type { TrialSystem } from "../system/trial-system.ts";
 import { type Kill, Killer } from "./killer.ts";
+import { playLive } from "./live-match.ts";
 import { type OpenFixture, playBets } from "./matchday.ts";
 import { MultipleBettors } from "./multiple-bettors.ts";
 import { reportSeason, type SeasonReport } from "./report.ts";
 import type { SeasonOptions } from "./season-command.ts";
-import { fixtureOf, MARGIN, marketsOf } from "./season-markets.ts";
+import { fixtureOf, gradesOf, halfTimeOf, MARGIN } from "./season-markets.ts";
 
 const BETTORS = 200;
 const MATCHES_A_DAY = 10;
+/** The first match of so many matchdays is played live, and that of each day on which the leader is killed. */
+const LIVE_EVERY = 8;
 /** Half of the bets use the socket. A few keys are repeated, or reused for another bet. */
 const HABITS = { overSocket: 50, replayed: 3, misused: 1 };
 /** The share of a matchday's bets placed before a kill. The kill affects the rest. */
@@ -126,12 +129,14 @@ class Season {
     const house = this.#houseOrThrow();
     const began = performance.now();
     const before = this.#tally.acknowledged;
+    const liveMatches = role === "leader" || day % LIVE_EVERY === 0 ? 1 : 0;
     const imported = await house.importFixtures(
-      matches.map((match, at) => fixtureOf(match, `season-${this.#runId}/${day + 1}/${at + 1}`)),
+      matches.map((match, at) => fixtureOf(match, `season-${this.#runId}/${day + 1}/${at + 1}`, at < liveMatches)),
     );
     const fixtures = imported.map(
-      ({ id, gameIds }, at): OpenFixture => ({
+      ({ id, games, gameIds }, at): OpenFixture => ({
         id,
+        games,
         gameIds,
         match: matches[at] as Match,
         accepted: 0,
@@ -144,20 +149,20 @@ class Season {
     this.#board.follow(fixtures.flatMap(({ gameIds }) => gameIds));
     const killAt = before + KILL_AFTER * fixtures.length * this.#options.bets;
     let killing: Promise<Kill> | undefined;
-    const quoted = imported.map(({ games }) =>
-      games.filter(({ strategy }) => strategy === "quoted").map(({ id }) => id),
-    );
-    const multiples = this.#multiples?.play(quoted);
-    // Awaited below. This only prevents an unhandled rejection until then.
-    multiples?.catch(() => undefined);
-    await playBets(fixtures, this.#options.bets, this.#bettors, this.#board, this.#random, () => {
+    const onAccepted = () => {
       if (role !== undefined && killing === undefined && this.#tally.acknowledged >= killAt) {
         killing = this.#killer.kill(role);
         // Awaited below. This only prevents an unhandled rejection until then.
         killing.catch(() => undefined);
       }
-    });
-    await multiples;
+    };
+    const bet = (open: readonly OpenFixture[], bets: number) => playBets(open, bets, this.#bettors, this.#board, this.#random, onAccepted);
+    const { bets } = this.#options;
+    await Promise.all([
+      this.#multiples?.play(fixtures.slice(liveMatches).map(({ gameIds }) => gameIds)),
+      bet(fixtures.slice(liveMatches), bets),
+      ...fixtures.slice(0, liveMatches).map((fixture) => playLive(fixture, bets, house, this.#board, (open, more) => bet([open], more))),
+    ]);
     const kill = await killing;
     await Promise.all(fixtures.map((fixture) => this.#settle(fixture, house)));
     if (day % PROGRESS_EVERY === 0 || day === 37) await this.#logProgress(day, before, began);
@@ -165,10 +170,10 @@ class Season {
   }
 
   /** Enters the real score, and checks each market in the preview and in the answer. */
-  async #settle({ id, gameIds, match }: OpenFixture, house: House): Promise<void> {
-    const { preview, recorded } = await house.settleFixture(id, { state: "final", score: [...match.score] });
-    for (const [at, { grades }] of marketsOf(match).entries()) {
-      const gameId = gameIds[at] as number;
+  async #settle({ id, games, match }: OpenFixture, house: House): Promise<void> {
+    const { preview, recorded } = await house.settleFixture(id, { state: "final", score: match.score, halfTime: halfTimeOf(match) });
+    for (const [at, game] of games.entries()) {
+      const [gameId, grades] = [game.id, gradesOf(game, match)];
       this.#results.set(gameId, grades);
       const amounts = this.#payBettors(gameId);
       // On a system that was already running, other people may have bet too.
@@ -182,7 +187,7 @@ class Season {
       const loss = -(recorded.markets[at]?.bookResult ?? 0);
       this.#worstGameLoss = Math.max(this.#worstGameLoss, loss);
       if (loss > MARGIN)
-        this.#tally.faults.push(`game ${gameId} lost ${loss}, more than its margin of ${MARGIN}`);
+        this.#tally.faults.push(`game ${gameId} lost ${loss}, more than its limit of ${MARGIN}`);
     }
   }
 

@@ -138,7 +138,7 @@ export function reportTable(report: SeasonReport): string {
     ["refused but present", String(report.refusedButPresent)],
     ["money conserved", report.conserved ? "to the minor unit, on every node" : "NO"],
     ["digests", report.digestsEqual ? "equal on every node" : "DIFFERENT"],
-    ["worst game loss", `${money(report.worstGameLoss)} of a margin of ${money(report.margin)}`],
+    ["worst game loss", `${money(report.worstGameLoss)} of a limit of ${money(report.margin)}`],
     ["kills", killsOf(report)],
     ["write outage", `median ${report.outageMs.median} ms, longest ${report.outageMs.max} ms`],
     ["  of each kill", report.outages.map(({ role, ms }) => `${role} ${ms}`).join(", ") || "none"],

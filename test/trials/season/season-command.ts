@@ -5,8 +5,9 @@ import { onSystem } from "../system/on-system.ts";
 import { playSeason } from "./play-season.ts";
 import { reportTable } from "./report.ts";
 
-const HELP = `Replays the Premier League season 2023/24: 380 matches with five markets each, and 200 bettors.
-Each match is imported as a fixture and settled by its real score.
+const HELP = `Replays the Premier League season 2023/24: 380 matches with twenty markets each, and 200 bettors.
+The model prices each match from its chances, and its real score settles it. Some matches are played live.
+Half-time scores and the minutes of goals are made up.
 
   npm run season                   against the running system, or a temporary one if none runs
   npm run season -- --kill         kill -9 of the leader six times on the way, and of a follower twice
@@ -18,7 +19,7 @@ Each match is imported as a fixture and settled by its real score.
   npm run -s season -- --json      the report as one JSON document on standard output
 
 At the end every node is asked for everything: each acknowledged bet there exactly once, no refused
-one, every ledger right to the minor unit, equal digests, no game's loss above its margin. Exits 1 if
+one, every ledger right to the minor unit, equal digests, no game's loss above its limit. Exits 1 if
 a check fails.
 
 QUORUMBOOK_ADMIN (name:password) says who opens the games; unset, an admin is made for it.

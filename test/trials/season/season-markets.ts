@@ -1,63 +1,53 @@
-// The markets of a match, and the grades that its score must give them. The book's grader is not used here.
-import type { NewFixture } from "@quorumbook/client";
+// A match as a fixture, and the grades that its score must give to its markets. The book's grader is not used here.
+import type { FixtureToImport, Game } from "@quorumbook/client";
 import type { Match } from "../../../examples/season/read-season.ts";
 import type { Grade } from "../crowd/ledger.ts";
 
-/** The most that the house may lose on one market, in minor units. */
-export const MARGIN = 5_000;
+/** The most that the house may lose on one market, in minor units: the limit that a new book gives. */
+export const MARGIN = 200_000;
 
-export interface SeasonMarket {
-  readonly request: NonNullable<NewFixture["markets"]>[number];
-  readonly grades: readonly Grade[];
-}
+export type Score = readonly [number, number];
 
-/** The odds of the first market follow the bets; the others are quoted. Lines are whole, half and quarter ones. */
-export function marketsOf({ prior, score: [home, away] }: Match): SeasonMarket[] {
-  const [win, draw, loss] = [prior[0] / 10_000, prior[1] / 10_000, prior[2] / 10_000];
-  // Rough lines are enough: a clear favourite gives a larger head start, and its matches have more goals.
-  const handicap = Math.round((loss - win) * 10) / 4;
-  const total = 2.75 + Math.round(Math.abs(win - loss) * 4) / 4;
-  return [
-    {
-      request: { type: "1x2", pricing: { prior: [...prior], virtualStake: 100_000, margin: MARGIN } },
-      grades: wonIf(home > away, home === away, home < away),
-    },
-    {
-      request: { type: "doubleChance", pricing: quoted(win + draw, win + loss, draw + loss) },
-      grades: wonIf(home >= away, home !== away, home <= away),
-    },
-    {
-      request: { type: "handicap", line: handicap, pricing: quoted(0.5, 0.5) },
-      grades: byLead(home + handicap - away),
-    },
-    {
-      request: { type: "total", line: total, pricing: quoted(0.5, 0.5) },
-      grades: byLead(home + away - total),
-    },
-    {
-      request: { type: "bothScore", pricing: quoted(0.6, 0.4) },
-      grades: wonIf(home * away > 0, home * away === 0),
-    },
-  ];
-}
+/** Nobody sees a goal early here, so bets wait only briefly, and the model needs no pause. */
+const DELAY_MS = 200;
 
-/** The match is long past, so only a fixture in play can take bets on it. */
-export function fixtureOf(match: Match, ref: string): NewFixture {
+/** One row: the book opens the standard markets, and its model prices them from the match's chances. */
+export function fixtureOf(match: Match, ref: string, inPlay: boolean): FixtureToImport {
+  const odds = match.prior.map((chance) => Math.round(1_000_000 / chance) / 100);
   return {
     ref,
     competition: "Premier League 2023/24",
     participants: [match.home, match.away],
-    startsAt: `${match.date}T15:00:00Z`,
-    inPlay: true,
-    markets: marketsOf(match).map(({ request }) => request),
+    startsAt: new Date(Date.now() + 3_600_000).toISOString(),
+    inPlay,
+    delayMs: DELAY_MS,
+    model: { from: [{ type: "1x2", odds }], pauseMs: 0 },
   };
 }
 
-function quoted(...chances: number[]): { odds: number[]; margin: number } {
-  return { odds: chances.map((chance) => Math.max(101, Math.floor(96 / chance)) / 100), margin: MARGIN };
+/** The data have no half-time scores, so each side gets half of its goals before the break, rounded down. */
+export function halfTimeOf({ score: [home, away] }: Match): Score {
+  return [home >> 1, away >> 1];
 }
 
-function wonIf(...conditions: boolean[]): Grade[] {
+export function gradesOf({ type, line = 0, period }: Pick<Game, "type" | "line" | "period">, match: Match): Grade[] {
+  const halfTime = halfTimeOf(match);
+  const [home, away] = period === "firstHalf" ? halfTime : match.score;
+  const results = (lead: number): boolean[] => [lead > 0, lead === 0, lead < 0];
+  if (type === "1x2" || type === "europeanHandicap") return wonIf(results(home + line - away));
+  if (type === "doubleChance") return wonIf([home >= away, home !== away, home <= away]);
+  if (type === "drawNoBet" || type === "handicap") return byLead(home + line - away);
+  if (type === "total") return byLead(home + away - line);
+  if (type === "bothScore") return wonIf([home * away > 0, home * away === 0]);
+  if (type === "halfFull")
+    return wonIf(results(halfTime[0] - halfTime[1]).flatMap((first) => results(home - away).map((last) => first && last)));
+  if (type !== "correctScore") throw new Error(`the season has no grades for the type ${type}`);
+  const goals = Array.from({ length: line + 1 }, (_, count) => count);
+  const named = goals.flatMap((ofHome) => goals.map((ofAway) => ofHome === home && ofAway === away));
+  return wonIf([...named, !named.includes(true)]);
+}
+
+function wonIf(conditions: readonly boolean[]): Grade[] {
   return conditions.map((holds) => (holds ? "won" : "lost"));
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { readSeason } from "../../../examples/season/read-season.ts";
-import { marketsOf } from "../season/season-markets.ts";
+import { gradesOf } from "../season/season-markets.ts";
 
 const HEADER = "date,home,away,home_goals,away_goals\n";
 const MATCH = "2023-08-11,Köln,Mainz";
@@ -45,6 +45,6 @@ it("chances must sum to 10000", async () => {
 });
 
 it("the season's markets have wins, losses, pushes and halves", async () => {
-  const grades = (await readSeason()).flatMap(marketsOf).flatMap((market) => market.grades);
+  const grades = (await readSeason()).flatMap((match) => [2, 2.25].flatMap((line) => gradesOf({ type: "total", line }, match)));
   expect(new Set(grades)).toEqual(new Set(["won", "lost", "void", "halfWon", "halfLost"]));
 });

@@ -237,7 +237,7 @@ describe("a non-runner", () => {
 });
 
 it("a book of version 2 refuses what is new, and raising it changes no market", () => {
-  const desk = deskWith(match([RESULT, TOTAL], { inPlay: true }), { version: 2 });
+  const desk = deskWith(match([RESULT, TOTAL], { inPlay: true }), { version: undefined } as never);
   desk.record({ state: "halfTime", halfTime: [2, 1] });
   expect([
     desk.answer("setLive", firstHalf([0, 0])),

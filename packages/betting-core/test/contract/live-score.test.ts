@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { fitMatch, type MarketKind, priceMarkets, type Score, unixMillis } from "../../src/index.ts";
 import { decidedOutcomes } from "../../src/markets/decided-outcomes.ts";
+import { normalKind } from "../../src/markets/market-kind.ts";
 import { outcomeNames } from "../../src/markets/market-names.ts";
 import { HOUR, START } from "../fixtures.ts";
 import { answerOf, deskWith, FIRST_HALF, KICK_OFF, market, match, prices, RESULT, TOTAL } from "./desk.ts";
@@ -62,7 +63,7 @@ describe("a live score", () => {
 
   it("decides the outcomes that no later score lets win, or lets lose", () => {
     const lines = [1, 2, 3, 4, 7, 8, 9, 10];
-    const kinds: MarketKind[] = [...STANDARD, ...lines.map((line) => ({ type: "total", line }) as const)];
+    const kinds: MarketKind[] = [...STANDARD.map(normalKind), ...lines.map((line) => ({ type: "total", line }) as const)];
     const standings: [Score, Score?][] = [[[0, 0]], [[1, 1]], [[2, 0], [0, 0]], [[1, 2], [1, 0]], [[0, 4], [0, 1]]];
     for (const [score, halfTime] of standings) {
       for (const kind of kinds.filter(({ type, line }) => halfTime !== undefined || (type !== "total" && line === undefined))) {

@@ -57,7 +57,7 @@ describe("an import", () => {
     const fixtures = [
       { markets: [{ ...TOTAL, line: 2.3 }] },
       { participants: ["K\u00f6ln", " Ko\u0308ln"] },
-      large,
+      { ...large, participants: ["Leeds", "Hull"] },
       large,
     ].map((fields) => day.match(fields));
     const before = node.digest();

@@ -8,6 +8,7 @@ import { enterScore, enterScores } from "./enter-scores.ts";
 import { findFixture } from "./find-fixture.ts";
 import { importFixtures } from "./import-fixtures.ts";
 import { withFileFlags } from "./input-file.ts";
+import { liveCommands } from "./live-commands.ts";
 import { readOrder, readScore, readState, readTime, readWinner } from "./typed-values.ts";
 import { formatFixtures, formatGames } from "./words.ts";
 
@@ -53,6 +54,7 @@ export function fixtureCommands(program: Command, shell: Shell): void {
       .argument("[words...]", "search for these words")
       .option("--competition <name>", "only this competition")
       .option("--state <state>", "scheduled, halfTime, final, abandoned or postponed")
+      .addOption(new Option("--sport <sport>", "only this sport").choices(SPORTS))
       .option("--from <time>", "earliest start", readTime)
       .option("--to <time>", "only starts before this", readTime),
     listFixtures,
@@ -65,16 +67,17 @@ export function fixtureCommands(program: Command, shell: Shell): void {
     showMarkets,
   );
   for (const action of ["suspend", "resume"] as const) {
-    onDesk(
+    const change =
       program
         .command(action)
         .description(`${action} betting on some fixtures, or on all`)
         .argument("[refs...]", "the fixtures")
         .option("--all", "every fixture without a result")
-        .option("--reason <text>", "shown to bettors and kept in the audit log"),
-      changeFixtures.bind(undefined, action),
-    );
+        .option("--reason <text>", "shown to bettors and kept in the audit log");
+    if (action === "resume") change.option("--keep-prices", "also open markets with prices from before a goal");
+    onDesk(change, changeFixtures.bind(undefined, action));
   }
+  liveCommands(program, onDesk);
   onDesk(
     withApproval(withPreview(program.command("score")))
       .description("settle all markets of a fixture by its result")
@@ -110,9 +113,9 @@ export function fixtureCommands(program: Command, shell: Shell): void {
 async function listFixtures(
   { desk, output }: Context,
   words: readonly string[],
-  { competition, state, from, to }: FixtureFilter,
+  { competition, state, sport, from, to }: FixtureFilter,
 ): Promise<void> {
-  const filter = { competition, state, from, to, q: words.join(" ") || undefined };
+  const filter = { competition, state, sport, from, to, q: words.join(" ") || undefined };
   const items = await desk.list((commands, cursor) => commands.fixtures({ ...filter, cursor }));
   output.answer({ items }, formatFixtures(items));
 }
@@ -127,7 +130,7 @@ async function changeFixtures(
   action: "suspend" | "resume",
   { desk, output }: Context,
   refs: readonly string[],
-  { all = false, reason }: { readonly all?: boolean; readonly reason?: string },
+  { all = false, reason, keepPrices }: { readonly all?: boolean; readonly reason?: string; readonly keepPrices?: true },
 ): Promise<void> {
   if (all === refs.length > 0) throw new CommandError("give either the refs of fixtures, or --all");
   const inState = (state: Fixture["state"]) =>
@@ -136,8 +139,10 @@ async function changeFixtures(
     ? [...(await inState("halfTime")), ...(await inState("scheduled"))]
     : await Array.fromAsync(refs, (ref) => findFixture(desk, ref));
   for (const { id, ref } of fixtures) {
-    const fixture = await desk.ask((commands, key) => commands.changeFixture(id, action, reason, key));
+    const request = { params: { id }, body: { ...(reason && { reason }), ...(keepPrices && { keepPrices }) } };
+    const fixture = await desk.ask((commands, key) => commands.call(`POST /api/fixtures/:id/${action}`, request, key));
+    const waiting = fixture.games.filter(({ pricesOutOfDate }) => pricesOutOfDate).length;
     const open = fixture.games.filter(({ status }) => status === "open").length;
-    output.answer(fixture, `${ref}: ${open} of ${fixture.games.length} markets open`);
+    output.answer(fixture, `${ref}: ${open} of ${fixture.games.length} markets open${waiting > 0 ? `, ${waiting} wait for new prices` : ""}`);
   }
 }

@@ -1,16 +1,15 @@
 // `quorumbook game …`: what a trader does to one game or market.
 import type { Command } from "commander";
-import type { BetsToVoid, Game, NewTimes } from "@quorumbook/client";
+import type { BetsToVoid, Game, NewTimes, WithdrawalPreview } from "@quorumbook/client";
 import { readCount } from "../lib/readers.ts";
 import { type Context, type OnDesk, withApproval, withPreview } from "./desk-command.ts";
 import type { Request } from "./desk.ts";
 import { settleGame } from "./settle-game.ts";
-import { readOdds, readTime } from "./typed-values.ts";
-import { betsWords, formatGames } from "./words.ts";
+import { readDeduction, readOdds, readTime } from "./typed-values.ts";
+import { betsWords, formatGames, formatWithdrawal } from "./words.ts";
 
 const STATUS_CHANGES = [
   ["suspend", "pause betting"],
-  ["resume", "take bets again"],
   ["close", "end betting"],
   ["void", "cancel the game and return all stakes"],
 ] as const;
@@ -45,6 +44,16 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     );
   }
   onDesk(
+    command("resume", "take bets again").option(...REASON).option("--keep-prices", "also with prices from before a goal"),
+    (context, id: number, { reason, keepPrices }: { reason?: string; keepPrices?: true }) => {
+      const body = { ...(reason && { reason }), ...(keepPrices && { keepPrices }) };
+      return showGame(context, (commands, key) => commands.call("POST /api/games/:id/resume", { params: { id }, body }, key));
+    },
+  );
+  onDesk(command("release", "give a market's prices back to its fixture's model"), (context, id: number) =>
+    showGame(context, (commands, key) => commands.call("DELETE /api/games/:id/prices", { params: { id } }, key)),
+  );
+  onDesk(
     command("reschedule", "move the game, or open a closed one")
       .option("--starts-at <time>", "the new start", readTime)
       .option("--closes-at <time>", "when betting ends (default: the start)", readTime)
@@ -60,7 +69,8 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     settleGame,
   );
   onDesk(
-    withApproval(command("withdraw", "take an outcome out and return its stakes"))
+    withApproval(command("withdraw", "take an outcome out and return its stakes; a runner leaves its whole race"))
+      .option("--dry-run", "show the bets and the deduction, and change nothing")
       .argument("<outcome>", "such as opt3")
       .option(
         "--deduction <percent>",
@@ -83,10 +93,6 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
 
 function addPrice(text: string, earlier: readonly (number | null)[] = []): (number | null)[] {
   return [...earlier, text === "-" ? null : readOdds(text)];
-}
-
-function readDeduction(text: string): number | "rule4" {
-  return text === "rule4" ? text : readCount(text.replace(/ ?%$/, ""));
 }
 
 async function showGame({ desk, output }: Context, request: Request<Game>): Promise<void> {
@@ -120,15 +126,19 @@ function reschedule(context: Context, id: number, { startsAt, closesAt, reason }
   return showGame(context, (commands, key) => commands.reschedule(id, times, key));
 }
 
-function withdraw(
+async function withdraw(
   context: Context,
   id: number,
   outcome: string,
-  { reason, force = false, deduction }: { reason: string; force?: boolean; deduction?: number | "rule4" },
+  { reason, force = false, deduction, dryRun }: { reason: string; force?: boolean; deduction?: number | "rule4"; dryRun?: true },
 ): Promise<void> {
-  return showGame(context, (commands, key) =>
-    commands.withdrawOutcome(id, outcome, reason, force, key, deduction),
-  );
+  const { desk, output } = context;
+  if (!dryRun) return showGame(context, (commands, key) => commands.withdrawOutcome(id, outcome, reason, force, key, deduction));
+  const body = { outcome, reason, ...(deduction !== undefined && { deduction }) };
+  const preview = (await desk.ask((commands) =>
+    commands.call("POST /api/games/:id/withdraw", { params: { id }, query: { dryRun: "true" }, body }),
+  )) as WithdrawalPreview;
+  output.answer(preview, `${formatWithdrawal(desk, preview)}\nDry run: nothing was changed.`);
 }
 
 async function voidBets(

@@ -3,6 +3,7 @@ import { InvalidArgumentError } from "commander";
 import { cleanText, readDecimal } from "@quorumbook/server-kit";
 import * as results from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
+import { readCount } from "../lib/readers.ts";
 
 export function readScore(text: string): results.Score {
   return results.readScore(text) ?? refuse("Must be a score such as 2-1.");
@@ -52,4 +53,8 @@ export function readAmount(text: string, decimals: number): number {
   throw new CommandError(
     `"${text}" must be an amount with at most ${decimals} decimals and no thousands separator`,
   );
+}
+
+export function readDeduction(text: string): number | "rule4" {
+  return text === "rule4" ? text : readCount(text.replace(/ ?%$/, ""));
 }

@@ -1,31 +1,56 @@
 // Fixtures, games and bets as a terminal shows them.
-import type { BetListing, Facts, Fixture, Game } from "@quorumbook/client";
+import type { BetListing, Facts, Fixture, Game, WithdrawalPreview } from "@quorumbook/client";
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 
-export function formatFacts({ state, score, halfTime, order }: Facts): string {
+export function formatFacts({ state, score, halfTime, order, scoreAfterOvertime, sets, winner }: Facts): string {
   const finish = order?.map((tied) => tied.join("=")).join(",");
-  return [state, score?.join("-"), halfTime && `(${halfTime.join("-")})`, finish].filter(Boolean).join(" ");
+  return [state, score?.join("-"), halfTime && `(${halfTime.join("-")})`, scoreAfterOvertime && `overtime ${scoreAfterOvertime.join("-")}`, sets && `sets ${sets.join("-")}`, winner && `winner ${winner === 1 ? "home" : "away"}`, finish].filter(Boolean).join(" ");
 }
 
 export function formatFixtures(fixtures: readonly Fixture[]): string {
   if (fixtures.length === 0) return "No fixtures found.";
   return table([
     ["ref", "start", "competition", "fixture", "markets", "state"],
-    ...fixtures.map(({ ref, startsAt, competition, name, gameIds, state, facts }) => [
+    ...fixtures.map(({ ref, startsAt, competition, name, gameIds, ...fixture }) => [
       ref,
       startsAt.replace(":00.000", ""),
       competition,
       name,
       String(gameIds.length),
-      facts === undefined ? state : formatFacts(facts),
+      formatState(fixture),
     ]),
   ]);
 }
 
+/** Such as `secondHalf 70' 0-1, model, by hand`. */
+function formatState({ state, facts, live, ...marks }: Omit<Fixture, "ref" | "startsAt" | "competition" | "name" | "gameIds">): string {
+  if (facts !== undefined && (live === undefined || state !== "halfTime")) return formatFacts(facts);
+  return [
+    live === undefined ? state : `${live.phase} ${live.minute}' ${live.score.join("-")}`,
+    marks.liveOutOfDate && "feed silent",
+    marks.suspension && "suspended",
+    marks.model && "model",
+    marks.control && "by hand",
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+export function formatWithdrawal(desk: Desk, { voided, refunded, deduction, excess, markets }: WithdrawalPreview): string {
+  const emptied = markets.filter(({ change }) => change === "voided").length;
+  return [
+    `Bets voided: ${voided}. Refunded: ${desk.money(refunded)}. Deduction: ${deduction} %.`,
+    emptied > 0 && `Markets that are left with too few runners, and voided: ${emptied}.`,
+    excess > 0 && `The house could then lose ${desk.money(excess)} more than its limit, so this needs --force.`,
+  ]
+    .filter(Boolean)
+    .join("\n");
+}
+
 export function formatGames(desk: Desk, games: readonly Game[]): string {
-  const rows = games.flatMap(({ id, question, status, outcomes, grades, priceVersion }) => [
-    [`game ${id}`, question, status, priceVersion === undefined ? "" : `price version ${priceVersion}`],
+  const rows = games.flatMap(({ id, question, status, outcomes, grades, priceVersion, pricedBy, pricesOutOfDate }) => [
+    [`game ${id}`, question, status, [priceVersion && `price version ${priceVersion}`, pricedBy && `by ${pricedBy}`, pricesOutOfDate && "out of date"].filter(Boolean).join(", ")],
     ...outcomes.map(({ key, label, odds, staked }, at) => [
       `  ${key}`,
       label,

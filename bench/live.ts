@@ -15,15 +15,18 @@ export async function benchLive(pairs = 5): Promise<Row[]> {
   try {
     const rate = await rateOf(cluster, await importMatches(cluster, 5));
     const ids = await importModelled(cluster);
-    const leader = await cluster.leader();
+    const { leader } = await cluster.roles();
     // In a break the model gives no prices, so the same book is its own baseline.
     const inPhase = async (phase: string): Promise<void> => {
-      for (const id of ids) await ask(leader, "PUT", `/api/fixtures/${id}/live`, { phase, minute: 10, score: [0, 0] });
+      for (const id of ids)
+        await ask(leader, "PUT", `/api/fixtures/${id}/live`, { phase, minute: 10, score: [0, 0] });
     };
     const cores = async (): Promise<number[]> => {
       const before = cluster.nodes.map((node) => cpuUsOf([node]));
       await sleep(2 * ROUND_MS);
-      return cluster.nodes.map((node, at) => (cpuUsOf([node]) - (before[at] as number)) / (2 * ROUND_MS * 1_000));
+      return cluster.nodes.map(
+        (node, at) => (cpuUsOf([node]) - (before[at] as number)) / (2 * ROUND_MS * 1_000),
+      );
     };
     const idle = await cores();
     await inPhase("firstHalf");
@@ -60,7 +63,12 @@ async function importModelled({ nodes }: TestCluster): Promise<number[]> {
   return ids;
 }
 
-async function ask(node: NodeProcess, method: string, path: string, sent: object): Promise<Record<string, unknown>> {
+async function ask(
+  node: NodeProcess,
+  method: string,
+  path: string,
+  sent: object,
+): Promise<Record<string, unknown>> {
   const { status, body } = await node.ask(method, path, { as: "admin", body: sent });
   if (status !== 200) throw new Error(`${method} ${path} was refused: ${JSON.stringify(body)}`);
   return body;

@@ -92,7 +92,13 @@ export async function rateOf(cluster: TestCluster, games: readonly number[]): Pr
 }
 
 /** Measures the two in turn, so that a slow minute affects both. */
-export async function compare(bench: string, name: string, pairs: number, subject: Rate, baseline: Rate): Promise<Row[]> {
+export async function compare(
+  bench: string,
+  name: string,
+  pairs: number,
+  subject: Rate,
+  baseline: Rate,
+): Promise<Row[]> {
   const runs = [];
   for (let pair = 0; pair < pairs; pair++) runs.push([await baseline(), await subject()] as const);
   const rates = runs.map(([, run]) => run.perSecond);

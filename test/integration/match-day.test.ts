@@ -157,9 +157,22 @@ it("runs a race with a withdrawal, late bets, a mistaken void and a wrong price"
 });
 
 it("runs a match live by its model, and a race with gaps in its card numbers", async () => {
-  const match = { ref: "l", competition: "Cup", participants: ["North", "South"], startsAt: kickOff, inPlay: true };
+  const match = {
+    ref: "l",
+    competition: "Cup",
+    participants: ["North", "South"],
+    startsAt: kickOff,
+    inPlay: true,
+  };
   const markets = [{ type: "outright", pricing: { odds: [3, 2.5, 4, 9] } }];
-  const card = { ...match, ref: "c", name: "Chase", participants: ["Ash", "Birch", "Cedar", "Dune"], numbers: [1, 2, 4, 5], markets };
+  const card = {
+    ...match,
+    ref: "c",
+    name: "Chase",
+    participants: ["Ash", "Birch", "Cedar", "Dune"],
+    numbers: [1, 2, 4, 5],
+    markets,
+  };
   await run(`import ${saved("live.json", [JSON.stringify({ fixtures: [match, card] })])} --no-model`);
   await run("model l --handicap -0.5/1.95/1.95 --total 2.5/1.9/1.95 --pause 0");
   expect((await run("model l --overround 5 --json")).model).toMatchObject({ overroundBp: 500, pauseMs: 0 });
@@ -168,12 +181,16 @@ it("runs a match live by its model, and a race with gaps in its card numbers", a
   await run("live l --phase halfTime");
   await run("live l --phase secondHalf");
   expect(await run("control l hand")).toContain("secondHalf 45' 1-0, model, by hand");
-  await expect.poll(() => run("markets l"), { timeout: 20_000 }).toMatch(/Result +open +price version \d+, by model/);
+  await expect
+    .poll(() => run("markets l"), { timeout: 20_000 })
+    .toMatch(/Result +open +price version \d+, by model/);
   expect(await run("rename l Northend South --reason Spelling")).toContain("Northend – South");
   await run("score l 2-0");
   expect((await run("markets l --json")).facts).toEqual({ state: "final", score: [2, 0], halfTime: [1, 0] });
 
-  expect(await run("withdraw c 4 --deduction rule4 --reason Lame --dry-run")).toMatch(/Cedar.*Deduction: 25 %/);
+  expect(await run("withdraw c 4 --deduction rule4 --reason Lame --dry-run")).toMatch(
+    /Cedar.*Deduction: 25 %/,
+  );
   const { gameIds } = await run("withdraw c birch --reason Lame --json");
   expect(String((await attempt(`game resume ${gameIds[0]}`)).error)).toContain("prices_out_of_date");
   expect(await run(`game resume ${gameIds[0]} --keep-prices`)).toContain("open");

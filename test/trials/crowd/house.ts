@@ -53,17 +53,21 @@ export class House {
     for (;;) {
       const fixture = await this.#ask(`fixture ${id}`, () => this.session.client.commands.fixture(id));
       const waiting = fixture.games.filter(
-        ({ pricesOutOfDate, outcomes }) => pricesOutOfDate === true && outcomes.some(({ decided }) => decided !== true),
+        ({ pricesOutOfDate, outcomes }) =>
+          pricesOutOfDate === true && outcomes.some(({ decided }) => decided !== true),
       );
       if (waiting.length === 0) return fixture;
-      if (performance.now() > deadline) throw new Error(`game ${waiting[0]?.id} has got no prices from the model`);
+      if (performance.now() > deadline)
+        throw new Error(`game ${waiting[0]?.id} has got no prices from the model`);
       await sleep(100);
     }
   }
 
   async setLive(id: number, body: NewLiveScore): Promise<void> {
     const { commands } = this.session.client;
-    await this.#ask(`the live score of fixture ${id}`, () => commands.call("PUT /api/fixtures/:id/live", { params: { id }, body }));
+    await this.#ask(`the live score of fixture ${id}`, () =>
+      commands.call("PUT /api/fixtures/:id/live", { params: { id }, body }),
+    );
     this.#tally.accepted();
   }
 

@@ -18,10 +18,14 @@ export async function playLive(
   for (const live of scores) {
     await house.setLive(fixture.id, live);
     const { games } = await house.priced(fixture.id);
-    const offered = games.filter(({ status, outcomes }) => status === "open" && outcomes.some(({ odds }) => odds !== null));
+    const offered = games.filter(
+      ({ status, outcomes }) => status === "open" && outcomes.some(({ odds }) => odds !== null),
+    );
     for (const game of offered) board.learn(game);
     // A market that is nearly decided may lose its last price when the model runs again.
-    const gameIds = offered.filter(({ outcomes }) => outcomes.some(({ odds }) => (odds ?? 0) > 1.2)).map(({ id }) => id);
+    const gameIds = offered
+      .filter(({ outcomes }) => outcomes.some(({ odds }) => (odds ?? 0) > 1.2))
+      .map(({ id }) => id);
     await bet({ ...fixture, gameIds }, Math.ceil(bets / scores.length));
   }
 }
@@ -29,7 +33,11 @@ export async function playLive(
 /** The kick-off, each goal, and the start of the second half. The minutes are made up. */
 function liveScoresOf(match: Match): NewLiveScore[] {
   const halfTime = halfTimeOf(match);
-  const first = scoresBetween([0, 0], halfTime).map((score, at) => ({ phase: "firstHalf" as const, minute: 8 * at, score }));
+  const first = scoresBetween([0, 0], halfTime).map((score, at) => ({
+    phase: "firstHalf" as const,
+    minute: 8 * at,
+    score,
+  }));
   const second = scoresBetween(halfTime, match.score).map((score, at) => ({
     phase: "secondHalf" as const,
     minute: 45 + 6 * at,

@@ -131,7 +131,9 @@ class Season {
     const before = this.#tally.acknowledged;
     const liveMatches = role === "leader" || day % LIVE_EVERY === 0 ? 1 : 0;
     const imported = await house.importFixtures(
-      matches.map((match, at) => fixtureOf(match, `season-${this.#runId}/${day + 1}/${at + 1}`, at < liveMatches)),
+      matches.map((match, at) =>
+        fixtureOf(match, `season-${this.#runId}/${day + 1}/${at + 1}`, at < liveMatches),
+      ),
     );
     const fixtures = imported.map(
       ({ id, games, gameIds }, at): OpenFixture => ({
@@ -156,12 +158,15 @@ class Season {
         killing.catch(() => undefined);
       }
     };
-    const bet = (open: readonly OpenFixture[], bets: number) => playBets(open, bets, this.#bettors, this.#board, this.#random, onAccepted);
+    const bet = (open: readonly OpenFixture[], bets: number) =>
+      playBets(open, bets, this.#bettors, this.#board, this.#random, onAccepted);
     const { bets } = this.#options;
     await Promise.all([
       this.#multiples?.play(fixtures.slice(liveMatches).map(({ gameIds }) => gameIds)),
       bet(fixtures.slice(liveMatches), bets),
-      ...fixtures.slice(0, liveMatches).map((fixture) => playLive(fixture, bets, house, this.#board, (open, more) => bet([open], more))),
+      ...fixtures
+        .slice(0, liveMatches)
+        .map((fixture) => playLive(fixture, bets, house, this.#board, (open, more) => bet([open], more))),
     ]);
     const kill = await killing;
     await Promise.all(fixtures.map((fixture) => this.#settle(fixture, house)));
@@ -171,7 +176,11 @@ class Season {
 
   /** Enters the real score, and checks each market in the preview and in the answer. */
   async #settle({ id, games, match }: OpenFixture, house: House): Promise<void> {
-    const { preview, recorded } = await house.settleFixture(id, { state: "final", score: match.score, halfTime: halfTimeOf(match) });
+    const { preview, recorded } = await house.settleFixture(id, {
+      state: "final",
+      score: match.score,
+      halfTime: halfTimeOf(match),
+    });
     for (const [at, game] of games.entries()) {
       const [gameId, grades] = [game.id, gradesOf(game, match)];
       this.#results.set(gameId, grades);

@@ -30,7 +30,10 @@ export function halfTimeOf({ score: [home, away] }: Match): Score {
   return [home >> 1, away >> 1];
 }
 
-export function gradesOf({ type, line = 0, period }: Pick<Game, "type" | "line" | "period">, match: Match): Grade[] {
+export function gradesOf(
+  { type, line = 0, period }: Pick<Game, "type" | "line" | "period">,
+  match: Match,
+): Grade[] {
   const halfTime = halfTimeOf(match);
   const [home, away] = period === "firstHalf" ? halfTime : match.score;
   const results = (lead: number): boolean[] => [lead > 0, lead === 0, lead < 0];
@@ -40,7 +43,11 @@ export function gradesOf({ type, line = 0, period }: Pick<Game, "type" | "line" 
   if (type === "total") return byLead(home + away - line);
   if (type === "bothScore") return wonIf([home * away > 0, home * away === 0]);
   if (type === "halfFull")
-    return wonIf(results(halfTime[0] - halfTime[1]).flatMap((first) => results(home - away).map((last) => first && last)));
+    return wonIf(
+      results(halfTime[0] - halfTime[1]).flatMap((first) =>
+        results(home - away).map((last) => first && last),
+      ),
+    );
   if (type !== "correctScore") throw new Error(`the season has no grades for the type ${type}`);
   const goals = Array.from({ length: line + 1 }, (_, count) => count);
   const named = goals.flatMap((ofHome) => goals.map((ofAway) => ofHome === home && ofAway === away));

@@ -45,6 +45,8 @@ it("chances must sum to 10000", async () => {
 });
 
 it("the season's markets have wins, losses, pushes and halves", async () => {
-  const grades = (await readSeason()).flatMap((match) => [2, 2.25].flatMap((line) => gradesOf({ type: "total", line }, match)));
+  const grades = (await readSeason()).flatMap((match) =>
+    [2, 2.25].flatMap((line) => gradesOf({ type: "total", line }, match)),
+  );
   expect(new Set(grades)).toEqual(new Set(["won", "lost", "void", "halfWon", "halfLost"]));
 });

@@ -22,7 +22,9 @@ import {
 import { firstHalf, inPlay, MODEL, oddsOf } from "./live-desk.ts";
 
 function warningsOf(desk: Desk, fixture: Fields<"putFixture">) {
-  return desk.book.importWarnings(unixMillis(desk.now))(command("putFixture", fixture) as CommandOf<"putFixture">);
+  return desk.book.importWarnings(unixMillis(desk.now))(
+    command("putFixture", fixture) as CommandOf<"putFixture">,
+  );
 }
 
 describe("the start", () => {
@@ -94,7 +96,9 @@ it("a suspension holds for later markets, and a later one replaces its reason", 
   const desk = deskWith(match([RESULT]));
   desk.accept("changeFixture", { fixtureId: 1, to: "suspended", reason: "Feed is silent" });
   desk.accept("putFixture", match([TOTAL]));
-  expect(desk.accept("changeFixture", { fixtureId: 1, to: "suspended", reason: "Rumours" }).changed).toBe(true);
+  expect(desk.accept("changeFixture", { fixtureId: 1, to: "suspended", reason: "Rumours" }).changed).toBe(
+    true,
+  );
   expect([desk.book.fixture(1)?.suspension, desk.game(1).reason, desk.game(2).reason]).toEqual([
     { reason: "Rumours" },
     "Rumours",
@@ -135,18 +139,28 @@ describe("names", () => {
     expect(warningsOf(desk, renamed)).toEqual({ warnings: ["names_differ"] });
     desk.accept("putFixture", renamed);
     expect(desk.book.fixture(1)).toMatchObject({ name: "Arsenal – Chelsea", startsAt: renamed.startsAt });
-    desk.accept("renameFixture", { fixtureId: 1, participants: renamed.participants, competition: "Cup", reason });
-    expect([desk.bet(1).label, desk.game(2).question]).toEqual(["Arsenal FC", "Arsenal FC – Chelsea: Total 2.5"]);
+    desk.accept("renameFixture", {
+      fixtureId: 1,
+      participants: renamed.participants,
+      competition: "Cup",
+      reason,
+    });
+    expect([desk.bet(1).label, desk.game(2).question]).toEqual([
+      "Arsenal FC",
+      "Arsenal FC – Chelsea: Total 2.5",
+    ]);
   });
 
-  it.each([[["Chelsea", "Arsenal"]], [["Fulham", "Arsenal"]], [["Arsenal", "Chelsea", "Fulham"]], [["Draw", "Chelsea"]]])(
-    "cannot become %j",
-    (participants) => {
-      const desk = deskWith(match([RESULT]));
-      expect(desk.answer("putFixture", match([], { participants }))).toBe("invalid_request");
-      expect(desk.answer("renameFixture", { fixtureId: 1, participants, reason })).toBe("invalid_request");
-    },
-  );
+  it.each([
+    [["Chelsea", "Arsenal"]],
+    [["Fulham", "Arsenal"]],
+    [["Arsenal", "Chelsea", "Fulham"]],
+    [["Draw", "Chelsea"]],
+  ])("cannot become %j", (participants) => {
+    const desk = deskWith(match([RESULT]));
+    expect(desk.answer("putFixture", match([], { participants }))).toBe("invalid_request");
+    expect(desk.answer("renameFixture", { fixtureId: 1, participants, reason })).toBe("invalid_request");
+  });
 });
 
 describe("an import", () => {
@@ -161,7 +175,10 @@ describe("an import", () => {
   it("moves prices and models only with updatePrices", () => {
     const desk = deskWith(match([RESULT], { model: MODEL }));
     const moved = match([market("1x2", [1.5, 4, 6])], { model: { expectedGoals: [2, 1] } });
-    expect([warningsOf(desk, moved).warnings, desk.accept("putFixture", moved).result]).toEqual([["prices_stay"], "same"]);
+    expect([warningsOf(desk, moved).warnings, desk.accept("putFixture", moved).result]).toEqual([
+      ["prices_stay"],
+      "same",
+    ]);
     expect(desk.accept("putFixture", { ...moved, updatePrices: true }).result).toBe("changed");
     expect([oddsOf(desk, 1), desk.book.fixture(1)?.model]).toMatchObject([[1.5, 4, 6], moved.model]);
     expect(desk.accept("putFixture", { ...moved, updatePrices: true }).result).toBe("same");
@@ -175,13 +192,37 @@ describe("an import", () => {
   });
 
   it.each([
-    ["fair markets", [market("1x2", [2.16, 3.3, 3.51]), market("doubleChance", [1.31, 1.33, 1.7]), TOTAL], false],
+    [
+      "fair markets",
+      [market("1x2", [2.16, 3.3, 3.51]), market("doubleChance", [1.31, 1.33, 1.7]), TOTAL],
+      false,
+    ],
     ["one market", [market("total", [2.1, 2.1], 2.5)], true],
-    ["a result and a double chance", [market("1x2", [1.45, 4.5, 7]), market("doubleChance", [1.31, 1.33, 1.7])], true],
-    ["totals in the wrong order", [market("total", [2.1, 1.7], 210.5), market("total", [1.7, 2.1], 215.5)], true],
-    ["totals in the right order", [market("total", [1.7, 2.1], 210.5), market("total", [2.1, 1.7], 215.5)], false],
-    ["a half and the whole", [market("total", [2.1, 1.7], 0.5), { ...market("total", [1.7, 2.1], 0.5), period: "firstHalf" }], true],
-    ["a draw and a returned stake", [market("drawNoBet", [2.2, 1.6]), market("handicap", [1.6, 2.2], 0)], false],
+    [
+      "a result and a double chance",
+      [market("1x2", [1.45, 4.5, 7]), market("doubleChance", [1.31, 1.33, 1.7])],
+      true,
+    ],
+    [
+      "totals in the wrong order",
+      [market("total", [2.1, 1.7], 210.5), market("total", [1.7, 2.1], 215.5)],
+      true,
+    ],
+    [
+      "totals in the right order",
+      [market("total", [1.7, 2.1], 210.5), market("total", [2.1, 1.7], 215.5)],
+      false,
+    ],
+    [
+      "a half and the whole",
+      [market("total", [2.1, 1.7], 0.5), { ...market("total", [1.7, 2.1], 0.5), period: "firstHalf" }],
+      true,
+    ],
+    [
+      "a draw and a returned stake",
+      [market("drawNoBet", [2.2, 1.6]), market("handicap", [1.6, 2.2], 0)],
+      false,
+    ],
   ])("warns of a sure win by %s, as the exposure does: %#", (_, markets, isSure) => {
     const desk = deskWith();
     const expected = isSure ? ["arbitrage"] : [];
@@ -199,8 +240,15 @@ describe("a non-runner", () => {
 
   it("leaves all markets, with Rule 4 from its price to win, and voids a market with too few", () => {
     const desk = deskWith(race(4, [TO_WIN, TOP_2, TOP_3]));
-    const bets = [desk.place(1, 1, 100), desk.place(2, 1, 200), desk.place(2, 2, 10_000), desk.place(3, 4, 400)];
-    expect(desk.book.previewWithdrawal(command("withdrawRunner", out) as CommandOf<"withdrawRunner">)).toMatchObject({
+    const bets = [
+      desk.place(1, 1, 100),
+      desk.place(2, 1, 200),
+      desk.place(2, 2, 10_000),
+      desk.place(3, 4, 400),
+    ];
+    expect(
+      desk.book.previewWithdrawal(command("withdrawRunner", out) as CommandOf<"withdrawRunner">),
+    ).toMatchObject({
       voided: 3,
       refunded: 700,
       deduction: 20,
@@ -209,7 +257,11 @@ describe("a non-runner", () => {
     });
     desk.accept("withdrawOutcome", { gameId: 2, outcome: "opt1", deduction: "rule4", reason });
     expect(desk.statuses()).toEqual(["suspended", "suspended", "voided"]);
-    expect(desk.book.houseStatement().items[0]).toMatchObject({ cause: "margin", amount: MARGIN, fixtureId: 1 });
+    expect(desk.book.houseStatement().items[0]).toMatchObject({
+      cause: "margin",
+      amount: MARGIN,
+      fixtureId: 1,
+    });
     expect(desk.accept("withdrawRunner", out).changed).toBe(false);
     desk.record({ state: "final", order: [[3], [2]] });
     expect(bets.map((id) => desk.bet(id).payout)).toEqual([100, 200, 26_000, 400]);
@@ -221,7 +273,10 @@ describe("a non-runner", () => {
     desk.accept("withdrawRunner", { ...out, deduction: 10 });
     expect(desk.answer("resumeGame", { gameId: 2 })).toBe("prices_out_of_date");
     desk.accept("setPrices", { gameId: 2, odds: prices(1.7, 2, 1.1, 1.4) });
-    expect([desk.statuses(), oddsOf(desk, 2)]).toEqual([["open", "suspended"], [null, 2, 1.1, 1.4]]);
+    expect([desk.statuses(), oddsOf(desk, 2)]).toEqual([
+      ["open", "suspended"],
+      [null, 2, 1.1, 1.4],
+    ]);
     desk.accept("resumeGame", { gameId: 2 });
   });
 
@@ -230,9 +285,14 @@ describe("a non-runner", () => {
     expect(desk.answer("withdrawRunner", out)).toBe("invalid_request");
     desk.accept("withdrawRunner", { ...out, deduction: 0 });
     desk.accept("putFixture", race(4, [TO_WIN, TOP_3]));
-    expect([desk.statuses(), oddsOf(desk, 1)]).toEqual([["open", "voided"], [null, 11, 2, 6]]);
+    expect([desk.statuses(), oddsOf(desk, 1)]).toEqual([
+      ["open", "voided"],
+      [null, 11, 2, 6],
+    ]);
     desk.now = KICK_OFF;
-    expect(desk.answer("recordFacts", { fixtureId: 1, facts: { state: "final", order: [[1]] } })).toBe("outcome_withdrawn");
+    expect(desk.answer("recordFacts", { fixtureId: 1, facts: { state: "final", order: [[1]] } })).toBe(
+      "outcome_withdrawn",
+    );
   });
 });
 
@@ -251,5 +311,8 @@ it("a book of version 2 refuses what is new, and raising it changes no market", 
   desk.book.apply(command("expire", { actor: "system" }), entry as never);
   expect([desk.game(1), desk.game(2)]).toEqual(before);
   desk.accept("setPrices", { gameId: 2, odds: prices(1.5, 2.5) });
-  expect([desk.statuses(), oddsOf(desk, 2)]).toEqual([["open", "suspended"], [null, null]]);
+  expect([desk.statuses(), oddsOf(desk, 2)]).toEqual([
+    ["open", "suspended"],
+    [null, null],
+  ]);
 });

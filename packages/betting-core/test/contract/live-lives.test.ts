@@ -22,7 +22,10 @@ import { naiveDecided } from "./naive-grades.ts";
 
 const PHASES = ["firstHalf", "halfTime", "secondHalf", "ended"] as const;
 /** The last market is priced by hand. */
-const MARKETS = [...[0, 3, 5, 9, 12, 13, 14, 17].map((at) => Object.assign({ pricing: {} }, STANDARD[at]!)), { ...TOTAL, line: 16 }];
+const MARKETS = [
+  ...[0, 3, 5, 9, 12, 13, 14, 17].map((at) => Object.assign({ pricing: {} }, STANDARD[at]!)),
+  { ...TOTAL, line: 16 },
+];
 
 /** It keeps its own account of the score and of when each market was priced, and checks every bet against that. */
 class LiveLife {
@@ -46,8 +49,13 @@ class LiveLife {
 
   constructor(seed: number) {
     this.#random = new Random(seed);
-    const model = { expectedGoals: [0.5 + this.#random.below(25) / 10, 1.1], pauseMs: this.#random.pick([0, 3000]) };
-    this.#send(command("putFixture", match(MARKETS, { inPlay: true, model, delayMs: this.#random.pick([0, 2000]) })));
+    const model = {
+      expectedGoals: [0.5 + this.#random.below(25) / 10, 1.1] as const,
+      pauseMs: this.#random.pick([0, 3000]),
+    };
+    this.#send(
+      command("putFixture", match(MARKETS, { inPlay: true, model, delayMs: this.#random.pick([0, 2000]) })),
+    );
     this.#pricedAt.set(MARKETS.length, 0);
     this.desk.now = KICK_OFF - 10_000;
   }
@@ -61,7 +69,8 @@ class LiveLife {
     else if (roll < 58) this.#lead();
     else if (roll < 84) this.#report();
     else if (roll < 92) this.#trade();
-    else if (roll < 97) this.#send(command("putFixture", match([], { startsAt: desk.now + random.pick([-HOUR, 4000, HOUR]) })));
+    else if (roll < 97)
+      this.#send(command("putFixture", match([], { startsAt: desk.now + random.pick([-HOUR, 4000, HOUR]) })));
     else await this.#killLeader();
   }
 
@@ -76,7 +85,10 @@ class LiveLife {
     const game = this.desk.game(1 + this.#random.below(MARKETS.length));
     const key = `bet-${this.desk.book.index}`;
     this.#arrivedAt.set(key, this.#moment);
-    const slip = this.desk.slip(game.id, 1 + this.#random.below(game.outcomes.length), 100, { accept: "any", key });
+    const slip = this.desk.slip(game.id, 1 + this.#random.below(game.outcomes.length), 100, {
+      accept: "any",
+      key,
+    });
     const answer = answerOf(this.#send(command("placeBet", slip)));
     ok(answer !== "accepted" || this.#phase < 0, "a bet in play did not wait");
     this.seen.add(`placeBet ${answer}`);
@@ -93,12 +105,13 @@ class LiveLife {
     const standing = { score: this.#score, ...(this.#halfTime && { halfTime: this.#halfTime }) };
     ok(!allowsSureWin(offers, standing), "the model's prices allow a sure win");
     this.#inFlight = commands.map((each) => [each, this.#moment]);
-    if (this.#random.below(100) < 60) for (const [prices, moment] of this.#inFlight.splice(0)) this.#price(prices, moment);
+    if (this.#random.below(100) < 60)
+      for (const [prices, moment] of this.#inFlight.splice(0)) this.#price(prices, moment);
   }
 
   #price(prices: Command, moment: number): void {
     const answer = answerOf(this.#send(prices));
-    if (answer === "accepted" && "gameId" in prices) this.#pricedAt.set(prices.gameId!, moment);
+    if (answer === "accepted" && "gameId" in prices) this.#pricedAt.set(prices.gameId, moment);
     this.seen.add(`setPrices ${answer}`);
   }
 
@@ -108,8 +121,10 @@ class LiveLife {
     if (this.#phase < 0 || (this.#phase < 3 && random.below(100) < 7)) this.#phase++;
     if (this.#phase === 1) this.#halfTime = this.#score;
     const side = random.below(2);
-    const goals = this.#score[side]! + (this.#phase % 2 === 0 ? random.pick([0, 0, 0, 0, 0, 0, 0, 1, 1, -1]) : 0);
-    if (goals >= (this.#halfTime?.[side] ?? 0)) this.#score = this.#score.with(side, goals) as unknown as Score;
+    const goals =
+      this.#score[side]! + (this.#phase % 2 === 0 ? random.pick([0, 0, 0, 0, 0, 0, 0, 1, 1, -1]) : 0);
+    if (goals >= (this.#halfTime?.[side] ?? 0))
+      this.#score = this.#score.with(side, goals) as unknown as Score;
     if (JSON.stringify([false, this.#score, this.#halfTime]) !== before) this.#moment++;
     const live = {
       phase: PHASES[this.#phase]!,
@@ -119,7 +134,10 @@ class LiveLife {
       validMs: 30_000,
     };
     this.#validUntil = this.desk.now + live.validMs;
-    deepStrictEqual(answerOf(this.#send(command("setLive", { fixtureId: 1, live, byKey: true }))), "accepted");
+    deepStrictEqual(
+      answerOf(this.#send(command("setLive", { fixtureId: 1, live, byKey: true }))),
+      "accepted",
+    );
   }
 
   #trade(): void {
@@ -135,7 +153,8 @@ class LiveLife {
       command("changeFixture", { fixtureId: 1, to: random.pick(["suspended", "open", "open"]) }),
     ]);
     const answer = answerOf(this.#send(sent));
-    if (answer === "accepted" && (sent.type === "setPrices" || "keepPrices" in sent)) this.#pricedAt.set(gameId, this.#moment);
+    if (answer === "accepted" && (sent.type === "setPrices" || "keepPrices" in sent))
+      this.#pricedAt.set(gameId, this.#moment);
     this.seen.add(`${sent.type} ${answer}`);
   }
 
@@ -167,7 +186,10 @@ class LiveLife {
     // Before half-time, only halfFull needs to know when the goals fall, and nothing decides it yet.
     if (game.type === "halfFull" && this.#halfTime === undefined) return;
     const kind = { type: game.type!, ...(game.line !== undefined && { line: game.line }) };
-    ok(game.period === undefined || this.#halfTime === undefined, "a bet on the first half was taken after it");
+    ok(
+      game.period === undefined || this.#halfTime === undefined,
+      "a bet on the first half was taken after it",
+    );
     const decided = naiveDecided(kind, this.#score, this.#halfTime ?? this.#score, game.outcomes.length);
     ok(!decided[position], "a bet was taken on a decided outcome");
   }

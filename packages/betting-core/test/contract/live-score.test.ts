@@ -45,7 +45,9 @@ describe("a live score", () => {
   });
 
   it("takes decided outcomes off the offer, and pays nothing, because a goal can be taken back", () => {
-    const desk = deskWith(match([market("total", [1.9, 1.9], 2), market("correctScore", [9, 9, 9, 9, 1.5], 1)], { inPlay: true }));
+    const desk = deskWith(
+      match([market("total", [1.9, 1.9], 2), market("correctScore", [9, 9, 9, 9, 1.5], 1)], { inPlay: true }),
+    );
     desk.place(1, 1, 1000);
     desk.accept("setLive", firstHalf([1, 0]));
     desk.accept("setPrices", { gameId: 2, odds: prices(9, 9, 9, 9, 1.5) });
@@ -54,7 +56,11 @@ describe("a live score", () => {
     desk.accept("setLive", firstHalf([2, 0], { minute: 20 }));
     desk.accept("setPrices", { gameId: 1, odds: prices(1.1, 7) });
     expect(desk.answer("resumeGame", { gameId: 1, keepPrices: true })).toBe("wrong_status");
-    expect([desk.statuses(), oddsOf(desk, 1), desk.bet(1).status]).toEqual([["suspended", "suspended"], [null, null], "open"]);
+    expect([desk.statuses(), oddsOf(desk, 1), desk.bet(1).status]).toEqual([
+      ["suspended", "suspended"],
+      [null, null],
+      "open",
+    ]);
     desk.accept("setLive", firstHalf([1, 1], { minute: 22 }));
     desk.accept("setLive", firstHalf([1, 0], { minute: 23 }));
     desk.accept("setPrices", { gameId: 1, odds: prices(1.5, 2.5) });
@@ -63,10 +69,30 @@ describe("a live score", () => {
 
   it("decides the outcomes that no later score lets win, or lets lose", () => {
     const lines = [1, 2, 3, 4, 7, 8, 9, 10];
-    const kinds: MarketKind[] = [...STANDARD.map(normalKind), ...lines.map((line) => ({ type: "total", line }) as const)];
-    const standings: [Score, Score?][] = [[[0, 0]], [[1, 1]], [[2, 0], [0, 0]], [[1, 2], [1, 0]], [[0, 4], [0, 1]]];
+    const kinds: MarketKind[] = [
+      ...STANDARD.map(normalKind),
+      ...lines.map((line) => ({ type: "total", line }) as const),
+    ];
+    const standings: [Score, Score?][] = [
+      [[0, 0]],
+      [[1, 1]],
+      [
+        [2, 0],
+        [0, 0],
+      ],
+      [
+        [1, 2],
+        [1, 0],
+      ],
+      [
+        [0, 4],
+        [0, 1],
+      ],
+    ];
     for (const [score, halfTime] of standings) {
-      for (const kind of kinds.filter(({ type, line }) => halfTime !== undefined || (type !== "total" && line === undefined))) {
+      for (const kind of kinds.filter(
+        ({ type, line }) => halfTime !== undefined || (type !== "total" && line === undefined),
+      )) {
         const { length } = outcomeNames(kind, ["H", "A"]);
         const bits = decidedOutcomes(kind, { score, ...(halfTime && { halfTime }) }, length);
         const decided = Array.from({ length }, (_, position) => (bits & (1 << position)) !== 0);
@@ -83,7 +109,10 @@ describe("a live score", () => {
     desk.accept("setLive", firstHalf([1, 0], { phase: "ended" }));
     expect(desk.statuses()).toEqual(["closed", "closed"]);
     const again = secondHalf([1, 0], [1, 0], { validMs: 60_000 });
-    expect(desk.refusal("setLive", { ...again, byKey: true })).toMatchObject({ code: "wrong_status", phase: "ended" });
+    expect(desk.refusal("setLive", { ...again, byKey: true })).toMatchObject({
+      code: "wrong_status",
+      phase: "ended",
+    });
     desk.accept("setLive", again);
     expect(desk.statuses()).toEqual(["open", "closed"]);
     desk.record({ state: "final", score: [1, 1] });
@@ -102,7 +131,10 @@ describe("a live score", () => {
     desk.accept("setPrices", { gameId: 1, odds: prices(2, 3, 4) });
     desk.accept("changeFixture", KEEP);
     expect(desk.answer("resumeGame", { gameId: 2, keepPrices: true })).toBe("prices_out_of_date");
-    expect([desk.statuses(), desk.book.fixture(1)?.liveOutOfDate]).toEqual([["suspended", "suspended"], true]);
+    expect([desk.statuses(), desk.book.fixture(1)?.liveOutOfDate]).toEqual([
+      ["suspended", "suspended"],
+      true,
+    ]);
     desk.accept("setLive", live);
     expect([desk.statuses(), desk.book.fixture(1)?.live?.at]).toEqual([["open", "suspended"], KICK_OFF]);
   });
@@ -150,15 +182,22 @@ it("a match that was taken over refuses all that keys send, until it is given ba
 });
 
 describe("the model", () => {
-  const modelled = (more = {}) => deskWith(match([], { inPlay: true, model: MODEL, standardMarkets: STANDARD, ...more }));
+  const modelled = (more = {}) =>
+    deskWith(match([], { inPlay: true, model: MODEL, standardMarkets: STANDARD, ...more }));
   const byModel = (overroundBp: number, now?: { minute: number; score: Score }) =>
-    priceMarkets(fitMatch(MODEL)!, [{ type: "1x2" }], { overroundBp, ...(now && { now }) })[0]!.map((odds) => odds! / 10_000);
+    priceMarkets(fitMatch(MODEL)!, [{ type: "1x2" }], { overroundBp, ...(now && { now }) })[0]!.map(
+      (odds) => odds! / 10_000,
+    );
 
   it("opens twenty markets once, and the leader prices them once", () => {
     const desk = modelled();
     expect(new Set(desk.statuses())).toEqual(new Set(["suspended"]));
     expect([lead(desk), lead(desk, 60_000)]).toEqual([20, 0]);
-    expect([new Set(desk.statuses()), oddsOf(desk, 1), desk.game(1).pricedBy]).toEqual([new Set(["open"]), byModel(600), "model"]);
+    expect([new Set(desk.statuses()), oddsOf(desk, 1), desk.game(1).pricedBy]).toEqual([
+      new Set(["open"]),
+      byModel(600),
+      "model",
+    ]);
     const other = { expectedGoals: [4, 0.3] } as const;
     desk.accept("setModel", { fixtureId: 1, model: other, standardMarkets: [{ type: "total", line: 30 }] });
     expect([desk.statuses().length, new Set(desk.statuses())]).toEqual([20, new Set(["suspended"])]);
@@ -201,7 +240,11 @@ describe("the model", () => {
     lead(desk);
     const [late] = desk.book.modelPrices(unixMillis(START + 5000));
     desk.accept("setPrices", { gameId: 1, odds: desk.game(1).pricing.odds! });
-    expect([answerOf(desk.apply(late!)), lead(desk, 5000), desk.game(1).pricedBy]).toEqual(["prices_changed", 0, "hand"]);
+    expect([answerOf(desk.apply(late!)), lead(desk, 5000), desk.game(1).pricedBy]).toEqual([
+      "prices_changed",
+      0,
+      "hand",
+    ]);
     desk.accept("releasePrices", { gameId: 1 });
     expect([desk.statuses(), lead(desk), desk.statuses()]).toEqual([["suspended"], 1, ["open"]]);
   });

@@ -4,14 +4,28 @@ import { expect, it } from "vitest";
 import { deskWith, type Fields, KICK_OFF, type Market, market, match, RESULT, race } from "./desk.ts";
 
 const WINNER = market("winner", [1.9, 1.9]);
-const of = (period: string, type: string, line?: number): Market => ({ ...market(type, [1.9, 1.9], line), period });
-const TENNIS = [WINNER, market("total", [1.9, 1.9], 12.5), market("handicap", [1.9, 1.9], -0.5), of("sets", "handicap", -1.5)];
+const of = (period: string, type: string, line?: number): Market => ({
+  ...market(type, [1.9, 1.9], line),
+  period,
+});
+const TENNIS = [
+  WINNER,
+  market("total", [1.9, 1.9], 12.5),
+  market("handicap", [1.9, 1.9], -0.5),
+  of("sets", "handicap", -1.5),
+];
 
 it.each<[string, string, Market[], Fields<"recordFacts">["facts"], string[]]>([
   [
     "a cup match with a shoot-out",
     "football",
-    [RESULT, WINNER, market("outright", [1.9, 1.9]), market("total", [1.9, 1.9], 2.5), of("withOvertime", "total", 2.5)],
+    [
+      RESULT,
+      WINNER,
+      market("outright", [1.9, 1.9]),
+      market("total", [1.9, 1.9], 2.5),
+      of("withOvertime", "total", 2.5),
+    ],
     { state: "final", score: [1, 1], scoreAfterOvertime: [2, 2], winner: 2 },
     ["lost won lost", "lost won", "lost won", "lost won", "won lost"],
   ],

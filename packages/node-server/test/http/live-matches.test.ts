@@ -1,7 +1,11 @@
 // The routes of docs/live-matches.md, with the leader's own prices.
 import { hash } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { FixtureDetailAnswer, ImportAnswer, WithdrawalPreviewAnswer } from "../../src/contract/market-answers.ts";
+import {
+  FixtureDetailAnswer,
+  ImportAnswer,
+  WithdrawalPreviewAnswer,
+} from "../../src/contract/market-answers.ts";
 import { performDuties } from "../../src/replication/book/leader-duties.ts";
 import { MatchDay, RESULT } from "../support/match-day.ts";
 import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
@@ -35,7 +39,14 @@ function feed(method: string, url: string, body?: unknown) {
 async function after(ms: number, path: string) {
   node.advance(ms);
   const { machine } = node.node.services;
-  const duties = { log: node.log, book: () => machine.book, logVersion: () => machine.logVersion, rules: {}, bankroll: 0, onDelay() {} };
+  const duties = {
+    log: node.log,
+    book: () => machine.book,
+    logVersion: () => machine.logVersion,
+    rules: {},
+    bankroll: 0,
+    onDelay() {},
+  };
   while (await performDuties(duties));
   const { body } = await node.get(path);
   conforms(FixtureDetailAnswer, body);
@@ -46,7 +57,9 @@ it("one row opens twenty markets, and one press a goal prices them again", async
   const { path, result } = await day.open({ inPlay: true, model: { from: FROM }, markets: [] });
   const before = await after(0, path);
   expect(before.model).toEqual({ from: FROM, overroundBp: 600, inPlayOverroundBp: 900, pauseMs: 20_000 });
-  expect(before.games.map(({ status, pricedBy }) => `${status} ${pricedBy}`)).toEqual(Array.from({ length: 20 }, () => "open model"));
+  expect(before.games.map(({ status, pricedBy }) => `${status} ${pricedBy}`)).toEqual(
+    Array.from({ length: 20 }, () => "open model"),
+  );
   const live = { phase: "secondHalf", minute: 70, score: [0, 0], halfTime: [0, 0], validMs: 60_000 };
   await feed("PUT", `${path}/live`, live);
   const goal = await feed("PUT", `${path}/live`, { ...live, score: [0, 1] });
@@ -65,7 +78,11 @@ it("one row opens twenty markets, and one press a goal prices them again", async
 it("null takes a live score back and ends a model, but a missing body does neither", async () => {
   const { path } = await day.open({ model: { expectedGoals: [1.7, 1.1] } });
   await day.admin("PUT", `${path}/live`, { phase: "playing", score: [1, 0] });
-  expectProblem(await feed("PUT", `${path}/live`, { phase: "playing", score: [1, 0] }), 400, "invalid_request");
+  expectProblem(
+    await feed("PUT", `${path}/live`, { phase: "playing", score: [1, 0] }),
+    400,
+    "invalid_request",
+  );
   expectProblem(await feed("PUT", `${path}/live`, null), 403, "forbidden");
   for (const part of ["live", "model"]) {
     expectProblem(await day.admin("PUT", `${path}/${part}`), 400, "invalid_request");
@@ -121,7 +138,13 @@ it("an import warns, refuses a model without a fit, and moves prices when asked"
 
 it("the dry run of a withdrawal names the bets, their sum and the deduction", async () => {
   const markets = [{ type: "outright", pricing: { odds: [4, 3, 3, 9] } }];
-  const race = { name: "Derby", participants: ["A", "B", "C", "D"], sport: "racing", numbers: [1, 2, 4, 7], markets };
+  const race = {
+    name: "Derby",
+    participants: ["A", "B", "C", "D"],
+    sport: "racing",
+    numbers: [1, 2, 4, 7],
+    markets,
+  };
   const { path, result } = await day.open(race);
   const { bet } = (await day.bet("bob", result)).body as { bet: { id: number } };
   const digest = node.digest();
@@ -129,7 +152,10 @@ it("the dry run of a withdrawal names the bets, their sum and the deduction", as
   const { body } = await day.admin("POST", `${path}/withdraw?dryRun=true`, { participant: 1, ...asked });
   conforms(WithdrawalPreviewAnswer, body);
   expect(body).toMatchObject({ voided: 1, refunded: 1000, deduction: 25, betIds: [bet.id] });
-  const ofGame = await day.admin("POST", `/api/games/${result}/withdraw?dryRun=true`, { outcome: "opt1", ...asked });
+  const ofGame = await day.admin("POST", `/api/games/${result}/withdraw?dryRun=true`, {
+    outcome: "opt1",
+    ...asked,
+  });
   expect([ofGame.body, node.digest()]).toEqual([body, digest]);
   await day.admin("POST", `${path}/withdraw`, { participant: 1, ...asked });
   expect((await node.get("/api/fixtures?sport=racing")).body).toMatchObject({

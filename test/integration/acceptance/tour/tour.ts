@@ -102,7 +102,12 @@ export function tourSuite(world: () => World): void {
     });
 
     it("has no row that the documentation leaves out", () => {
-      const page = docs("api.md") + docs("markets.md") + docs("multiples.md") + docs("match-model.md");
+      const page =
+        docs("api.md") +
+        docs("markets.md") +
+        docs("multiples.md") +
+        docs("match-model.md") +
+        docs("live-matches.md");
       for (const row of [...NODE_ROUTES, ...AUTH_ROUTES]) {
         const path = row.split(" ")[1] ?? "";
         const last = `/${path.split("/").at(-1) ?? ""}`;

@@ -67,14 +67,14 @@ export function fixtureCommands(program: Command, shell: Shell): void {
     showMarkets,
   );
   for (const action of ["suspend", "resume"] as const) {
-    const change =
-      program
-        .command(action)
-        .description(`${action} betting on some fixtures, or on all`)
-        .argument("[refs...]", "the fixtures")
-        .option("--all", "every fixture without a result")
-        .option("--reason <text>", "shown to bettors and kept in the audit log");
-    if (action === "resume") change.option("--keep-prices", "also open markets with prices from before a goal");
+    const change = program
+      .command(action)
+      .description(`${action} betting on some fixtures, or on all`)
+      .argument("[refs...]", "the fixtures")
+      .option("--all", "every fixture without a result")
+      .option("--reason <text>", "shown to bettors and kept in the audit log");
+    if (action === "resume")
+      change.option("--keep-prices", "also open markets with prices from before a goal");
     onDesk(change, changeFixtures.bind(undefined, action));
   }
   liveCommands(program, onDesk);
@@ -130,7 +130,11 @@ async function changeFixtures(
   action: "suspend" | "resume",
   { desk, output }: Context,
   refs: readonly string[],
-  { all = false, reason, keepPrices }: { readonly all?: boolean; readonly reason?: string; readonly keepPrices?: true },
+  {
+    all = false,
+    reason,
+    keepPrices,
+  }: { readonly all?: boolean; readonly reason?: string; readonly keepPrices?: true },
 ): Promise<void> {
   if (all === refs.length > 0) throw new CommandError("give either the refs of fixtures, or --all");
   const inState = (state: Fixture["state"]) =>
@@ -139,10 +143,18 @@ async function changeFixtures(
     ? [...(await inState("halfTime")), ...(await inState("scheduled"))]
     : await Array.fromAsync(refs, (ref) => findFixture(desk, ref));
   for (const { id, ref } of fixtures) {
-    const request = { params: { id }, body: { ...(reason && { reason }), ...(keepPrices && { keepPrices }) } };
-    const fixture = await desk.ask((commands, key) => commands.call(`POST /api/fixtures/:id/${action}`, request, key));
+    const request = {
+      params: { id },
+      body: { ...(reason && { reason }), ...(keepPrices && { keepPrices }) },
+    };
+    const fixture = await desk.ask((commands, key) =>
+      commands.call(`POST /api/fixtures/:id/${action}`, request, key),
+    );
     const waiting = fixture.games.filter(({ pricesOutOfDate }) => pricesOutOfDate).length;
     const open = fixture.games.filter(({ status }) => status === "open").length;
-    output.answer(fixture, `${ref}: ${open} of ${fixture.games.length} markets open${waiting > 0 ? `, ${waiting} wait for new prices` : ""}`);
+    output.answer(
+      fixture,
+      `${ref}: ${open} of ${fixture.games.length} markets open${waiting > 0 ? `, ${waiting} wait for new prices` : ""}`,
+    );
   }
 }

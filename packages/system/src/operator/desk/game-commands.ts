@@ -44,14 +44,20 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     );
   }
   onDesk(
-    command("resume", "take bets again").option(...REASON).option("--keep-prices", "also with prices from before a goal"),
+    command("resume", "take bets again")
+      .option(...REASON)
+      .option("--keep-prices", "also with prices from before a goal"),
     (context, id: number, { reason, keepPrices }: { reason?: string; keepPrices?: true }) => {
       const body = { ...(reason && { reason }), ...(keepPrices && { keepPrices }) };
-      return showGame(context, (commands, key) => commands.call("POST /api/games/:id/resume", { params: { id }, body }, key));
+      return showGame(context, (commands, key) =>
+        commands.call("POST /api/games/:id/resume", { params: { id }, body }, key),
+      );
     },
   );
   onDesk(command("release", "give a market's prices back to its fixture's model"), (context, id: number) =>
-    showGame(context, (commands, key) => commands.call("DELETE /api/games/:id/prices", { params: { id } }, key)),
+    showGame(context, (commands, key) =>
+      commands.call("DELETE /api/games/:id/prices", { params: { id } }, key),
+    ),
   );
   onDesk(
     command("reschedule", "move the game, or open a closed one")
@@ -69,7 +75,9 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     settleGame,
   );
   onDesk(
-    withApproval(command("withdraw", "take an outcome out and return its stakes; a runner leaves its whole race"))
+    withApproval(
+      command("withdraw", "take an outcome out and return its stakes; a runner leaves its whole race"),
+    )
       .option("--dry-run", "show the bets and the deduction, and change nothing")
       .argument("<outcome>", "such as opt3")
       .option(
@@ -130,10 +138,18 @@ async function withdraw(
   context: Context,
   id: number,
   outcome: string,
-  { reason, force = false, deduction, dryRun }: { reason: string; force?: boolean; deduction?: number | "rule4"; dryRun?: true },
+  {
+    reason,
+    force = false,
+    deduction,
+    dryRun,
+  }: { reason: string; force?: boolean; deduction?: number | "rule4"; dryRun?: true },
 ): Promise<void> {
   const { desk, output } = context;
-  if (!dryRun) return showGame(context, (commands, key) => commands.withdrawOutcome(id, outcome, reason, force, key, deduction));
+  if (!dryRun)
+    return showGame(context, (commands, key) =>
+      commands.withdrawOutcome(id, outcome, reason, force, key, deduction),
+    );
   const body = { outcome, reason, ...(deduction !== undefined && { deduction }) };
   const preview = (await desk.ask((commands) =>
     commands.call("POST /api/games/:id/withdraw", { params: { id }, query: { dryRun: "true" }, body }),

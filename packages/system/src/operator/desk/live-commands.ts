@@ -1,10 +1,24 @@
 // The commands of a match between its import and its result: live score, model, control, names and non-runners.
 import { Argument, type Command, InvalidArgumentError, Option } from "commander";
-import type { Fixture, FixtureDetail, FixtureModel, NewLiveScore, Phase, WithdrawalPreview } from "@quorumbook/client";
+import type {
+  Fixture,
+  FixtureDetail,
+  FixtureModel,
+  NewLiveScore,
+  Phase,
+  WithdrawalPreview,
+} from "@quorumbook/client";
 import { readDecimal } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { readCount } from "../lib/readers.ts";
-import { confirm, type Context, type OnDesk, type PreviewOptions, withApproval, withPreview } from "./desk-command.ts";
+import {
+  confirm,
+  type Context,
+  type OnDesk,
+  type PreviewOptions,
+  withApproval,
+  withPreview,
+} from "./desk-command.ts";
 import type { Request } from "./desk.ts";
 import { findFixture } from "./find-fixture.ts";
 import { readDeduction, readScore } from "./typed-values.ts";
@@ -29,7 +43,9 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     command("live", "set the live score of a match")
       .argument("[score]", "home first, such as 1-0", readScore)
-      .addOption(new Option("--phase <phase>", "a sport without halves has playing and break").choices(PHASES))
+      .addOption(
+        new Option("--phase <phase>", "a sport without halves has playing and break").choices(PHASES),
+      )
       .option("--minute <minute>", "the minute of play", (text) => (text === "0" ? 0 : readCount(text)))
       .option("--half-time <score>", "the score of the first half", readScore)
       .option("--valid <seconds>", "suspend the match unless a live score follows in this time", readCount)
@@ -56,7 +72,9 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
     ),
     async (context, ref: string, by: "hand" | "feed") => {
       const params = { id: (await findFixture(context.desk, ref)).id };
-      await change(context, (commands, key) => commands.call("PUT /api/fixtures/:id/control", { params, body: { by } }, key));
+      await change(context, (commands, key) =>
+        commands.call("PUT /api/fixtures/:id/control", { params, body: { by } }, key),
+      );
     },
   );
   onDesk(
@@ -70,7 +88,11 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     withApproval(withPreview(command("withdraw", "take a non-runner out of all markets of its race")))
       .argument("<runner>", "its card number or name")
-      .option("--deduction <percent>", "off earlier bets' winnings: 5 to 90, or rule4 (default: none)", readDeduction)
+      .option(
+        "--deduction <percent>",
+        "off earlier bets' winnings: 5 to 90, or rule4 (default: none)",
+        readDeduction,
+      )
       .requiredOption("--reason <text>", "kept in the audit log")
       .option("--force", "even if the house can then lose more than its limit"),
     withdraw,
@@ -90,7 +112,10 @@ function readPercent(text: string): number {
 
 function numbers(count: number): (text: string) => number[] {
   return (text) => {
-    const values = text.trim().split(/[/\s]+/).map(readNumber);
+    const values = text
+      .trim()
+      .split(/[/\s]+/)
+      .map(readNumber);
     if (values.length === count) return values;
     throw new InvalidArgumentError(`Must be ${count} numbers with / between them.`);
   };
@@ -109,24 +134,41 @@ interface LiveOptions {
   readonly takeBack?: true;
 }
 
-async function setLive(context: Context, ref: string, score: Score | undefined, options: LiveOptions): Promise<void> {
+async function setLive(
+  context: Context,
+  ref: string,
+  score: Score | undefined,
+  options: LiveOptions,
+): Promise<void> {
   const fixture = await findFixture(context.desk, ref);
   if (options.takeBack && score !== undefined) throw new CommandError("give either a score, or --take-back");
   const body = options.takeBack ? null : nextLive(fixture, score, options);
   const params = { id: fixture.id };
-  await change(context, (commands, key) => commands.call("PUT /api/fixtures/:id/live", { params, body }, key));
+  await change(context, (commands, key) =>
+    commands.call("PUT /api/fixtures/:id/live", { params, body }, key),
+  );
 }
 
 /** Fills in what the trader has left out from the present live score. */
-function nextLive({ live, facts, sport }: Fixture, typed: Score | undefined, options: LiveOptions): NewLiveScore {
+function nextLive(
+  { live, facts, sport }: Fixture,
+  typed: Score | undefined,
+  options: LiveOptions,
+): NewLiveScore {
   const score = typed ?? live?.score;
   if (score === undefined) throw new CommandError("give the score, such as 0-0");
   const phase = options.phase ?? live?.phase ?? (sport === "football" ? "firstHalf" : "playing");
   const isRunning = phase === live?.phase && ["firstHalf", "secondHalf", "playing"].includes(phase);
-  const ranOn = isRunning ? live.minute + Math.max(0, Math.floor((Date.now() - Date.parse(live.at)) / 60_000)) : undefined;
+  const ranOn = isRunning
+    ? live.minute + Math.max(0, Math.floor((Date.now() - Date.parse(live.at)) / 60_000))
+    : undefined;
   const minute = options.minute ?? ranOn ?? { firstHalf: 0, secondHalf: 45 }[phase as string];
-  const known = facts?.halfTime ?? live?.halfTime ?? (live?.phase === "firstHalf" && phase === "secondHalf" ? live.score : undefined);
-  const halfTime = options.halfTime ?? (phase === "halfTime" ? score : phase === "firstHalf" ? undefined : known);
+  const known =
+    facts?.halfTime ??
+    live?.halfTime ??
+    (live?.phase === "firstHalf" && phase === "secondHalf" ? live.score : undefined);
+  const halfTime =
+    options.halfTime ?? (phase === "halfTime" ? score : phase === "firstHalf" ? undefined : known);
   return {
     phase,
     score,
@@ -150,7 +192,9 @@ interface ModelOptions {
 async function setModel(context: Context, ref: string, options: ModelOptions): Promise<void> {
   const { id, model } = await findFixture(context.desk, ref);
   const body = options.end ? null : nextModel(model, options);
-  await change(context, (commands, key) => commands.call("PUT /api/fixtures/:id/model", { params: { id }, body }, key));
+  await change(context, (commands, key) =>
+    commands.call("PUT /api/fixtures/:id/model", { params: { id }, body }, key),
+  );
 }
 
 /** What the trader has left out stays as in the present model. */
@@ -160,7 +204,11 @@ function nextModel(model: FixtureModel | undefined, options: ModelOptions): Fixt
     const [line, ...odds] = options[type] ?? [];
     return line === undefined ? [] : [{ type, line, odds }];
   };
-  const from = [...(result ? [{ type: "1x2" as const, odds: result }] : []), ...withLine("handicap"), ...withLine("total")];
+  const from = [
+    ...(result ? [{ type: "1x2" as const, odds: result }] : []),
+    ...withLine("handicap"),
+    ...withLine("total"),
+  ];
   const { from: oldFrom, expectedGoals, ...terms } = model ?? {};
   const given = { ...(from.length > 0 && { from }), ...(goals && { expectedGoals: goals }) };
   const kept = { ...(oldFrom && { from: oldFrom }), ...(expectedGoals && { expectedGoals }) };
@@ -179,26 +227,48 @@ async function rename(
   context: Context,
   ref: string,
   participants: readonly string[],
-  { name, competition, reason }: { readonly name?: string; readonly competition?: string; readonly reason: string },
+  {
+    name,
+    competition,
+    reason,
+  }: { readonly name?: string; readonly competition?: string; readonly reason: string },
 ): Promise<void> {
-  const names = { ...(participants.length > 0 && { participants }), ...(name && { name }), ...(competition && { competition }) };
-  if (Object.keys(names).length === 0) throw new CommandError("give the participants, --name or --competition");
+  const names = {
+    ...(participants.length > 0 && { participants }),
+    ...(name && { name }),
+    ...(competition && { competition }),
+  };
+  if (Object.keys(names).length === 0)
+    throw new CommandError("give the participants, --name or --competition");
   const params = { id: (await findFixture(context.desk, ref)).id };
-  await change(context, (commands, key) => commands.call("PATCH /api/fixtures/:id", { params, body: { ...names, reason } }, key));
+  await change(context, (commands, key) =>
+    commands.call("PATCH /api/fixtures/:id", { params, body: { ...names, reason } }, key),
+  );
 }
 
 async function withdraw(
   { desk, output }: Context,
   ref: string,
   runner: string,
-  options: PreviewOptions & { readonly reason: string; readonly deduction?: number | "rule4"; readonly force?: true },
+  options: PreviewOptions & {
+    readonly reason: string;
+    readonly deduction?: number | "rule4";
+    readonly force?: true;
+  },
 ): Promise<void> {
   const fixture = await findFixture(desk, ref);
   const { reason, deduction, force } = options;
   const position = positionOf(fixture, runner);
-  const body = { participant: position + 1, reason, ...(deduction !== undefined && { deduction }), ...(force && { force }) };
+  const body = {
+    participant: position + 1,
+    reason,
+    ...(deduction !== undefined && { deduction }),
+    ...(force && { force }),
+  };
   const send = (query: { dryRun?: "true" }) =>
-    desk.ask((commands, key) => commands.call("POST /api/fixtures/:id/withdraw", { params: { id: fixture.id }, query, body }, key));
+    desk.ask((commands, key) =>
+      commands.call("POST /api/fixtures/:id/withdraw", { params: { id: fixture.id }, query, body }, key),
+    );
   const preview = (await send({ dryRun: "true" })) as WithdrawalPreview;
   const words = `Non-runner: ${fixture.participants[position]}. ${formatWithdrawal(desk, preview)}`;
   if (!(await confirm(output, options, { json: preview, words }))) return;
@@ -208,7 +278,8 @@ async function withdraw(
 
 /** From 0. A number is that of the card, which may have gaps. */
 function positionOf({ participants, numbers = [1, 2] }: Fixture, runner: string): number {
-  const isNamed = (name: string): boolean => name.localeCompare(runner.trim(), "en", { sensitivity: "base" }) === 0;
+  const isNamed = (name: string): boolean =>
+    name.localeCompare(runner.trim(), "en", { sensitivity: "base" }) === 0;
   const position = /^\d+$/.test(runner) ? numbers.indexOf(Number(runner)) : participants.findIndex(isNamed);
   if (position >= 0) return position;
   const card = participants.map((name, at) => `${numbers[at]} ${name}`).join(", ");

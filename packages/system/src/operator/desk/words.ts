@@ -3,9 +3,27 @@ import type { BetListing, Facts, Fixture, Game, WithdrawalPreview } from "@quoru
 import { table } from "../../lib/table.ts";
 import type { Desk } from "./desk.ts";
 
-export function formatFacts({ state, score, halfTime, order, scoreAfterOvertime, sets, winner }: Facts): string {
+export function formatFacts({
+  state,
+  score,
+  halfTime,
+  order,
+  scoreAfterOvertime,
+  sets,
+  winner,
+}: Facts): string {
   const finish = order?.map((tied) => tied.join("=")).join(",");
-  return [state, score?.join("-"), halfTime && `(${halfTime.join("-")})`, scoreAfterOvertime && `overtime ${scoreAfterOvertime.join("-")}`, sets && `sets ${sets.join("-")}`, winner && `winner ${winner === 1 ? "home" : "away"}`, finish].filter(Boolean).join(" ");
+  return [
+    state,
+    score?.join("-"),
+    halfTime && `(${halfTime.join("-")})`,
+    scoreAfterOvertime && `overtime ${scoreAfterOvertime.join("-")}`,
+    sets && `sets ${sets.join("-")}`,
+    winner && `winner ${winner === 1 ? "home" : "away"}`,
+    finish,
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 export function formatFixtures(fixtures: readonly Fixture[]): string {
@@ -24,7 +42,12 @@ export function formatFixtures(fixtures: readonly Fixture[]): string {
 }
 
 /** Such as `secondHalf 70' 0-1, model, by hand`. */
-function formatState({ state, facts, live, ...marks }: Omit<Fixture, "ref" | "startsAt" | "competition" | "name" | "gameIds">): string {
+function formatState({
+  state,
+  facts,
+  live,
+  ...marks
+}: Omit<Fixture, "ref" | "startsAt" | "competition" | "name" | "gameIds">): string {
   if (facts !== undefined && (live === undefined || state !== "halfTime")) return formatFacts(facts);
   return [
     live === undefined ? state : `${live.phase} ${live.minute}' ${live.score.join("-")}`,
@@ -37,27 +60,44 @@ function formatState({ state, facts, live, ...marks }: Omit<Fixture, "ref" | "st
     .join(", ");
 }
 
-export function formatWithdrawal(desk: Desk, { voided, refunded, deduction, excess, markets }: WithdrawalPreview): string {
+export function formatWithdrawal(
+  desk: Desk,
+  { voided, refunded, deduction, excess, markets }: WithdrawalPreview,
+): string {
   const emptied = markets.filter(({ change }) => change === "voided").length;
   return [
     `Bets voided: ${voided}. Refunded: ${desk.money(refunded)}. Deduction: ${deduction} %.`,
     emptied > 0 && `Markets that are left with too few runners, and voided: ${emptied}.`,
-    excess > 0 && `The house could then lose ${desk.money(excess)} more than its limit, so this needs --force.`,
+    excess > 0 &&
+      `The house could then lose ${desk.money(excess)} more than its limit, so this needs --force.`,
   ]
     .filter(Boolean)
     .join("\n");
 }
 
 export function formatGames(desk: Desk, games: readonly Game[]): string {
-  const rows = games.flatMap(({ id, question, status, outcomes, grades, priceVersion, pricedBy, pricesOutOfDate }) => [
-    [`game ${id}`, question, status, [priceVersion && `price version ${priceVersion}`, pricedBy && `by ${pricedBy}`, pricesOutOfDate && "out of date"].filter(Boolean).join(", ")],
-    ...outcomes.map(({ key, label, odds, staked }, at) => [
-      `  ${key}`,
-      label,
-      grades?.[at] ?? String(odds ?? "-"),
-      `staked ${desk.money(staked)}`,
-    ]),
-  ]);
+  const rows = games.flatMap(
+    ({ id, question, status, outcomes, grades, priceVersion, pricedBy, pricesOutOfDate }) => [
+      [
+        `game ${id}`,
+        question,
+        status,
+        [
+          priceVersion && `price version ${priceVersion}`,
+          pricedBy && `by ${pricedBy}`,
+          pricesOutOfDate && "out of date",
+        ]
+          .filter(Boolean)
+          .join(", "),
+      ],
+      ...outcomes.map(({ key, label, odds, staked }, at) => [
+        `  ${key}`,
+        label,
+        grades?.[at] ?? String(odds ?? "-"),
+        `staked ${desk.money(staked)}`,
+      ]),
+    ],
+  );
   return table(rows);
 }
 

@@ -121,7 +121,8 @@ describe("deploy/docker", () => {
       files: string[];
     };
     const copied = [...text.matchAll(/^COPY --from=build \/build\/(\w+) /gm)].map(([, folder]) => folder);
-    expect(copied).toEqual(files);
+    // An image needs neither the deployments nor the manual.
+    expect(copied).toEqual(files.filter((name) => !/deploy|docs/.test(name)));
   });
 });
 
@@ -201,12 +202,14 @@ describe("deploy/kubernetes", () => {
 
 describe("deploy/systemd", () => {
   it.each([
-    ["quorumbook-node@.service", "packages/node-server/src/main.ts"],
-    ["quorumbook-auth.service", "packages/auth-server/src/main.ts"],
+    ["quorumbook-node@.service", "game-node"],
+    ["quorumbook-auth.service", "auth-server"],
   ])("%s starts an existing program, and does not restart after an invalid setting", (unit, program) => {
     const text = deploy(`systemd/${unit}`);
-    expect(text).toContain(`${program}\n`);
-    expect(existsSync(join(projectRoot, program))).toBe(true);
+    expect(text).toContain(` bin/quorumbook.mjs ${program}\n`);
+    expect(existsSync(join(projectRoot, "bin/quorumbook.mjs"))).toBe(true);
+    // To listen on 0.0.0.0, fastify lists the machine's interfaces.
+    expect(text).toMatch(/^RestrictAddressFamilies=.*AF_NETLINK/m);
     expect(text).toMatch(/^RestartPreventExitStatus=.*\b78\b/m);
   });
 });

@@ -34,6 +34,7 @@ import { secondFactorsRoutes } from "./routes/second-factors.ts";
 import { sessionsRoutes } from "./routes/sessions.ts";
 import { usersRoutes } from "./routes/users.ts";
 import { siteRoutes } from "./site/routes.ts";
+import { terminalRoutes } from "./terminal/routes.ts";
 
 /** Except for a logo, the largest body that anybody has a reason to send is a name and two passwords. */
 const BODY_BYTES_MAX = 16_384;
@@ -132,6 +133,7 @@ async function addApi(
   resetRoutes(api, services);
   emailRoutes(api, services);
   siteRoutes(api, services);
+  terminalRoutes(api, services);
   if (services.provider !== undefined) oidcRoutes(api, services, services.provider);
   api.get("/openapi.json", { schema: { hide: true, querystring: NoQuery } }, async () => api.swagger());
 }

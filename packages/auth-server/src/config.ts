@@ -37,7 +37,7 @@ export interface AuthConfig extends WaysInConfig {
   readonly sessionLifetime: number;
   /** Factor on all rate limits; 0 switches them off. */
   readonly rateLimit: number;
-  /** Whether an admin without a second factor may do no more than a bettor. */
+  /** Whether staff without a second factor may do no more than a bettor. */
   readonly adminsNeedSecondFactor: boolean;
   /** False if some actions need two admins: a promoted account could belong to the same person. */
   readonly adminsMayPromote: boolean;
@@ -89,7 +89,7 @@ export const VARIABLES: Variables = [
   [
     "QUORUMBOOK_ADMIN_SECOND_FACTOR",
     "0",
-    "1: admins have only a bettor's rights until they log in with a passkey or recovery code",
+    "1: all staff have only a bettor's rights until they log in with a passkey or recovery code",
   ],
   [
     "QUORUMBOOK_SECOND_PERSON",

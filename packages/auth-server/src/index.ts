@@ -8,3 +8,4 @@ export { replaceKeysNow, ROTATION_LEAD, rotateKeys, describeRotation } from "./r
 export { SCOPES } from "./keys/program-key.ts";
 export { makeKey, makeResetLink } from "./server-commands.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";
+export { terminalCode } from "./terminal/terminal-code.ts";

@@ -14,12 +14,13 @@ const base64url = (data: Uint8Array | string) => Buffer.from(data).toString("bas
 
 export class VirtualDevice {
   readonly #page: string;
-  readonly #id = randomBytes(16);
+  readonly #id: Buffer;
   readonly #key: { readonly privateKey: KeyObject; readonly publicKey: KeyObject };
   #counter = 0;
 
   /** @param page origin of the page that asks */
-  constructor(page = "http://localhost") {
+  constructor(page = "http://localhost", idBytes = 16) {
+    this.#id = randomBytes(idBytes);
     this.#page = page;
     this.#key = generateKeyPairSync("ec", { namedCurve: "P-256" });
   }

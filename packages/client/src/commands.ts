@@ -207,8 +207,10 @@ export class Commands extends MarketCommands {
   addPasskey(name: string, passkey: object): Promise<Answer<{ recoveryCodes: readonly string[] }>> {
     return this.#http.post("/api/auth/passkeys", { body: { name, passkey }, retries: 0 });
   }
-  removePasskey(id: string): Promise<Answer<void>> {
-    return this.#http.request("DELETE", `/api/auth/passkeys/${encodeURIComponent(id)}`);
+  /** @param currentPassword needed for the last passkey */
+  removePasskey(id: string, currentPassword?: string): Promise<Answer<void>> {
+    const options = currentPassword === undefined ? {} : { body: { currentPassword } };
+    return this.#http.request("DELETE", `/api/auth/passkeys/${encodeURIComponent(id)}`, options);
   }
   renewRecoveryCodes(currentPassword: string): Promise<Answer<{ recoveryCodes: readonly string[] }>> {
     return this.#http.post("/api/auth/recovery-codes", { body: { currentPassword } });

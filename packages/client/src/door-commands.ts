@@ -83,6 +83,11 @@ export class DoorCommands {
     return this.#http.post("/api/auth/reset", { body: { token, password } });
   }
 
+  /** Lets the terminal that shows this code act as the user for a day. */
+  confirmTerminal(code: string, currentPassword: string): Promise<Answer<undefined>> {
+    return this.#http.post("/api/auth/terminal/confirm", { body: { code, currentPassword } });
+  }
+
   waysIn(): Promise<Answer<WaysIn>> {
     return this.#http.get("/api/auth/me/ways-in");
   }

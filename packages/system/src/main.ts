@@ -1,8 +1,15 @@
 // The command `quorumbook`.
+import { loadEnvFile } from "./launcher/env-file.ts";
 import { runCommand } from "./lib/run-command.ts";
 import { partCommands, systemCommands } from "./system-commands.ts";
 
 const [name, ...words] = process.argv.slice(2);
 const command = [...systemCommands, ...partCommands].find((one) => one.name === name);
-if (command === undefined) await import("./operator/main.ts");
-else await runCommand("quorumbook", () => command.run(words));
+await runCommand("quorumbook", async () => {
+  // A part has the settings of its unit or image, a demonstration has its own, and `init` may replace the file.
+  if (name !== "init" && name !== "demo" && !partCommands.some((part) => part === command))
+    loadEnvFile(process.env);
+  if (command !== undefined) return await command.run(words);
+  await import("./operator/main.ts");
+  return Number(process.exitCode ?? 0);
+});

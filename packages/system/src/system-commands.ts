@@ -25,12 +25,30 @@ export const systemCommands: readonly SystemCommand[] = [
     },
   },
   {
+    name: "init",
+    usage: "[--help]",
+    description: "set up a book for a club or an operator, by five questions",
+    run: async (words) => {
+      const { initCommand } = await import("./launcher/init-command.ts");
+      return initCommand(words, process.env, { input: process.stdin, output: process.stdout });
+    },
+  },
+  {
     name: "start",
-    usage: "[--fresh] [--demo] [--nginx] [--nats]",
+    usage: "[--domain NAME] [--host ADDRESS] [--fresh] [--demo] [--nginx] [--nats]",
     description: "run game nodes, accounts, web page and entry point; Ctrl-C stops them",
     run: async (words) => {
       const { startCommand } = await import("./launcher/start-command.ts");
       return startCommand(words, process.env, programs);
+    },
+  },
+  {
+    name: "service",
+    usage: "[--help]",
+    description: "print a systemd unit that starts it with the machine",
+    run: async (words) => {
+      const { serviceCommand } = await import("./launcher/service-command.ts");
+      return serviceCommand(words, process.env, (text) => process.stdout.write(text));
     },
   },
   {

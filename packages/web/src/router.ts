@@ -14,6 +14,8 @@ export type Route =
   | { readonly page: "admin" }
   | { readonly page: "cluster" }
   | { readonly page: "login" }
+  /** Where links from mails, the OpenID provider and a terminal lead: views/doors.tsx picks the screen. */
+  | { readonly page: "doors" }
   | { readonly page: "not-found" };
 
 const PLAIN_PAGES = ["bets", "settings", "account", "cluster", "login"] as const;
@@ -21,6 +23,8 @@ const PLAIN_PAGES = ["bets", "settings", "account", "cluster", "login"] as const
 export function parsePath(address: string): Route {
   const path = address.replace(/\/+$/, "");
   if (path === "") return { page: "games" };
+  if (path === "/join") return { page: "login" };
+  if (/^\/(reset|login\/(forgot|elsewhere|terminal|notice))$/.test(path)) return { page: "doors" };
   if (path === "/draw") return { page: "draw", gameId: null };
   if (/^\/admin(\/|$)/.test(path)) return { page: "admin" };
   const [, kind, id, draw] = /^\/(games|matches)\/([1-9]\d{0,9})(\/draw)?$/.exec(path) ?? [];
@@ -83,7 +87,8 @@ export class Router {
   #show(): void {
     this.#isSheetOpen.value = history.state === SHEET;
     if (this.#path.peek() === location.pathname) return;
-    this.previousPath = this.#path.peek();
+    // A sign-in returns to the page before the ways in.
+    if (!["login", "doors"].includes(this.route.peek().page)) this.previousPath = this.#path.peek();
     this.#path.value = location.pathname;
     document.getElementById(CONTENT_ID)?.focus({ preventScroll: true });
   }

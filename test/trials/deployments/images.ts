@@ -21,13 +21,18 @@ export function ownImage(target: string, env: Environment, mounts: readonly Moun
   const stage = stages.find((text) => text.includes(`AS ${target}\n`)) ?? "";
   const words = JSON.parse(/^CMD (.+)$/m.exec(stage)?.[1] ?? "[]") as string[];
   return {
-    command: words.flatMap((word) =>
-      word === "bin/quorumbook.mjs" ? [...sourceFlags, "packages/system/src/main.ts"] : word,
-    ),
+    command: fromSources(words),
     uid: stage.startsWith("runtime ") ? NODE_UID : 0,
     env: { ...assignments(/^ENV (.+)$/m.exec(stage)?.[1]?.split(/ +/) ?? []), ...env },
     mounts,
   };
+}
+
+/** A command of the built package, as the checkout runs it. */
+export function fromSources(words: readonly string[]): string[] {
+  return words.flatMap((word) =>
+    word === "bin/quorumbook.mjs" ? [...sourceFlags, "packages/system/src/main.ts"] : word,
+  );
 }
 
 /** Nginx's images and packages fill in the templates, and bring a `default.conf` with a welcome page. */

@@ -12,7 +12,9 @@ export class SystemdUnit {
    */
   constructor(name: string, translate = (text: string) => text) {
     const file = join(projectRoot, "deploy/systemd", `${name.replace(/@.*/, "@")}.service`);
-    this.#text = translate(readFileSync(file, "utf8").replaceAll("%i", name.split("@")[1] ?? ""));
+    // The trials run a checkout, which has the page in another folder than the package.
+    const text = readFileSync(file, "utf8").replace("dist/web", "packages/web/dist");
+    this.#text = translate(text.replaceAll("%i", name.split("@")[1] ?? ""));
   }
 
   /** The words of all lines with this directive. */

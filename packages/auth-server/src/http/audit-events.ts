@@ -33,6 +33,17 @@ export function recordFailedLogin(
     storeEvent(services, request, { action: "login_failed", userId, actor: undefined });
 }
 
+/** A right password that no login follows is the best sign of a stolen one. */
+export function recordSecondFactorAsked(services: Services, request: FastifyRequest, userId: UserId): void {
+  logAudit(request, { action: "second_factor_asked", userId });
+  storeEvent(
+    services,
+    request,
+    { action: "second_factor_asked", userId, actor: undefined },
+    REFUSALS_EVERY_MS,
+  );
+}
+
 /** Logs and stores a request that the user's role does not allow. */
 export function recordRefusal(services: Services, request: FastifyRequest, userId: UserId): void {
   const route = `${request.method} ${request.routeOptions.url ?? ""}`;

@@ -1,7 +1,7 @@
 // Long-lived keys for feeds and bots. Only the hash of a key is stored.
 import { hash, randomBytes } from "node:crypto";
 import type { Attribution } from "../audit/audit-log.ts";
-import { type UnixMillis, unixMillis } from "../units.ts";
+import { type UnixMillis, type UserId, unixMillis } from "../units.ts";
 import type { User } from "../users/user.ts";
 
 export const SCOPES = ["prices", "results", "bets", "read", "feed", "cashier"] as const;
@@ -39,12 +39,19 @@ export interface KeyRepository {
   list(page: {
     readonly limit: number;
     readonly before?: number | undefined;
+    /** Only the keys of this account. */
+    readonly owner?: UserId | undefined;
   }): Promise<readonly ProgramKey[]>;
   /** The keys with these hashes that are valid at that time. */
   findValid(keyHashes: readonly string[], at: UnixMillis): Promise<readonly ProgramKey[]>;
+  /** The keys with these hashes that had expired or were ended at that time, and since when. */
+  findEnded(
+    keyHashes: readonly string[],
+    at: UnixMillis,
+  ): Promise<readonly { keyHash: string; endedAt: number }[]>;
   addUses(keyHash: string, uses: number, at: UnixMillis): Promise<void>;
-  /** Returns the key, or undefined if there is none to end. */
-  end(id: number, by: Attribution): Promise<ProgramKey | undefined>;
+  /** Returns the key, or undefined if there is none to end, or it is not that of `owner`. */
+  end(id: number, by: Attribution, owner?: UserId): Promise<ProgramKey | undefined>;
 }
 
 /** When a new key ends. Returns undefined unless that is in the future, and at most two years away. */

@@ -29,10 +29,15 @@ import type { Provider } from "./provider.ts";
 /** Each callback asks the provider, so one address gets this many a minute. */
 const CALLBACKS_MAX = 120;
 
-const { username, invitation, accepted } = RegisterBody.properties;
+const { invitation, accepted } = RegisterBody.properties;
 const StartBody = Type.Object({ invitation }, closed);
 const FinishBody = Type.Object(
-  { username: Type.Optional(username), invitation, accepted, secondFactor: Type.Optional(SecondFactor) },
+  {
+    username: Type.Optional(Type.String({ maxLength: 256, description: "ignored for a known user" })),
+    invitation,
+    accepted,
+    secondFactor: Type.Optional(SecondFactor),
+  },
   closed,
 );
 const UrlAnswer = Type.Object({ url: Type.String({ description: "where the browser signs in" }) });

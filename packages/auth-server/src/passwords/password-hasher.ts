@@ -1,14 +1,14 @@
 // Argon2id, in PHC form (`$argon2id$v=19$m=…,p=…,t=…$salt$hash`), so that each hash records its cost.
-import { argon2id, hash, verify } from "argon2";
+import { randomBytes, timingSafeEqual } from "node:crypto";
+import { type Argon2, type HashCost, loadArgon2 } from "./argon2.ts";
 
-export interface HashCost {
-  readonly memoryKiB: number;
-  readonly passes: number;
-  readonly lanes: number;
-}
+export type { HashCost };
 
 /** OWASP Password Storage Cheat Sheet, argon2id: 19 MiB, two passes, one lane. About 35 ms of a core. */
 export const HASH_COST: HashCost = { memoryKiB: 19_456, passes: 2, lanes: 1 };
+
+const SALT_BYTES = 16;
+const TAG_BYTES = 32;
 
 export interface PasswordHasher {
   hash(password: string): Promise<string>;
@@ -22,14 +22,27 @@ export interface PasswordHasher {
 }
 
 /** Also hashes a random password, which unknown users are checked against. */
-export async function createPasswordHasher(cost: HashCost = HASH_COST): Promise<PasswordHasher> {
-  const options = {
-    type: argon2id,
-    memoryCost: cost.memoryKiB,
-    timeCost: cost.passes,
-    parallelism: cost.lanes,
-  } as const;
-  const hashOf = (password: string) => hash(canonical(password), options);
+export async function createPasswordHasher(
+  cost: HashCost = HASH_COST,
+  given?: Argon2,
+): Promise<PasswordHasher> {
+  const argon2 = given ?? (await loadArgon2());
+  const hashOf = async (password: string) => {
+    const salt = randomBytes(SALT_BYTES);
+    const tag = await argon2(canonical(password), salt, cost, TAG_BYTES);
+    const [saltText, tagText] = [salt, tag].map((bytes) => bytes.toString("base64").replaceAll("=", ""));
+    return `$argon2id$v=19$m=${cost.memoryKiB},p=${cost.lanes},t=${cost.passes}$${saltText}$${tagText}`;
+  };
+  const verify = async (passwordHash: string, password: string) => {
+    const storedCost = costOf(passwordHash);
+    const [salt, tag] = passwordHash
+      .split("$")
+      .slice(4)
+      .map((text) => Buffer.from(text, "base64"));
+    if (storedCost === undefined || salt === undefined || tag === undefined)
+      throw new Error("a stored password hash is not argon2id");
+    return timingSafeEqual(tag, await argon2(password, salt, storedCost, tag.length));
+  };
   const dummyHash = await hashOf(crypto.randomUUID());
   return {
     hash: hashOf,

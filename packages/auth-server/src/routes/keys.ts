@@ -1,11 +1,11 @@
-// GET, POST and DELETE /api/auth/keys: admins manage the keys of programs.
+// GET, POST and DELETE /api/auth/keys: admins manage the keys of programs, and customers those of their own account.
+import type { FastifyRequest } from "fastify";
 import { type Static, Type } from "typebox";
-import { callerOf } from "../http/authenticate.ts";
-import { logAudit } from "../http/audit-events.ts";
+import { byCaller, callerOf } from "../http/authenticate.ts";
+import { logAudit, recordRefusal } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
 import { readPage } from "../http/paging.ts";
 import { invalidField, ProblemError } from "../http/problem.ts";
-import { originOf } from "../http/request-origin.ts";
 import {
   DateTime,
   Id,
@@ -18,11 +18,19 @@ import {
 } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
 import { generateKey, hashKey, keyExpiry, type ProgramKey, SCOPES } from "../keys/program-key.ts";
-import { parseUserId, type UnixMillis } from "../units.ts";
-import type { User } from "../users/user.ts";
+import type { UnixMillis, UserId } from "../units.ts";
+import { CONFIRMATION_REFUSALS, confirmedCaller } from "./confirmed-caller.ts";
+
+const OWN_KEYS_MAX = 10;
 
 const KeyBody = Type.Object(
-  { name: Label, scope: Type.Enum(SCOPES), expiresAt: Type.Optional(DateTime), userId: Type.Optional(Id) },
+  {
+    name: Label,
+    scope: Type.Enum(SCOPES),
+    expiresAt: Type.Optional(DateTime),
+    userId: Type.Optional(Id),
+    currentPassword: Type.Optional(Type.String({ maxLength: 1024, description: "a customer must send it" })),
+  },
   { additionalProperties: false },
 );
 
@@ -43,7 +51,7 @@ const NewKeyAnswer = Type.Object({
 });
 const KeyListAnswer = Type.Object({ items: Type.Array(KeyAnswer), nextCursor: OrNull(Type.String()) });
 
-const config = { needs: "admin" } as const;
+const config = { needs: "token" } as const;
 const security = [{ accessToken: [] }];
 const refusals = problemAnswers("invalid_request", "unauthenticated", "forbidden");
 
@@ -55,13 +63,16 @@ export function keysRoutes(app: App, services: Services): void {
     {
       config,
       schema: {
-        summary: "Keys of programs, newest first",
+        summary: "Keys of programs, newest first: all for an admin, and his own for a customer",
         security,
         querystring: PageQuery,
         response: { 200: KeyListAnswer, ...refusals },
       },
     },
-    async (request) => await readPage(request.query, (page) => programKeys.list(page), toAnswer),
+    async (request) => {
+      const owner = await ownerOf(services, request);
+      return await readPage(request.query, (page) => programKeys.list({ ...page, owner }), toAnswer);
+    },
   );
 
   app.post(
@@ -73,26 +84,20 @@ export function keysRoutes(app: App, services: Services): void {
         security,
         querystring: NoQuery,
         body: KeyBody,
-        response: { 201: NewKeyAnswer, ...refusals },
+        response: { 201: NewKeyAnswer, ...CONFIRMATION_REFUSALS },
       },
     },
     async (request, reply) => {
       const { name, scope } = request.body;
-      const admin = callerOf(request).user;
-      if (scope === "cashier" && services.paymentsNeedTwo) {
-        const detail =
-          "Payments need two admins, and a cashier's key needs none. Run quorumbook create-key on the server.";
-        throw new ProblemError({ code: "forbidden", detail });
-      }
-      const by = { actor: admin.id, at: accounts.clock(), origin: originOf(request) };
+      const { user } = callerOf(request);
+      await checkCreation(services, request, request.body);
+      const by = byCaller(request, accounts.clock);
       const expiresAt = readExpiry(request.body.expiresAt, by.at);
-      const user = await accountFor(services, admin, request.body);
       const key = generateKey();
       const created = await programKeys.create({ keyHash: hashKey(key), name, scope, user, expiresAt }, by);
       logAudit(request, {
         action: "key_created",
         userId: user.id,
-        actor: admin.id,
         keyId: created.id,
         scope,
       });
@@ -114,8 +119,9 @@ export function keysRoutes(app: App, services: Services): void {
     },
     async (request, reply) => {
       const { id } = request.params;
-      const by = { actor: callerOf(request).user.id, at: accounts.clock(), origin: originOf(request) };
-      const ended = /^[1-9]\d{0,14}$/.test(id) ? await programKeys.end(Number(id), by) : undefined;
+      const by = byCaller(request, accounts.clock);
+      const owner = await ownerOf(services, request);
+      const ended = /^[1-9]\d{0,14}$/.test(id) ? await programKeys.end(Number(id), by, owner) : undefined;
       if (ended === undefined) throw new ProblemError({ code: "not_found", detail: "No key has this id." });
       logAudit(request, { action: "key_ended", userId: ended.user.id, actor: by.actor, keyId: ended.id });
       return await reply.code(204).send(null);
@@ -129,19 +135,53 @@ function readExpiry(text: string | undefined, now: UnixMillis): UnixMillis {
   throw invalidField("/expiresAt", "must be in the future, and at most two years away");
 }
 
-/** A key never acts for another admin or an operator: the audit log would name the wrong person. */
-async function accountFor(
-  { accounts }: Services,
-  admin: User,
-  { userId, scope }: Static<typeof KeyBody>,
-): Promise<User> {
-  const id = parseUserId(userId ?? "");
-  if (id === undefined || id === admin.id) return admin;
-  if (scope !== "bets" && scope !== "read")
-    throw invalidField("/userId", `must be your own id for the scope ${scope}`);
-  const user = await accounts.users.findCredentialsById(id);
-  if (user?.role === "bettor" && !user.disabled) return user;
-  throw invalidField("/userId", "must be your own id, or that of a bettor who is not disabled");
+/**
+ * Returns the bettor whose keys the caller manages, or undefined for an admin, who manages all.
+ *
+ * @throws ProblemError `forbidden` for other staff, and for staff whose session lacks the required second factor
+ */
+async function ownerOf(services: Services, request: FastifyRequest): Promise<UserId | undefined> {
+  const { id, role } = callerOf(request).user;
+  if (role === "admin") return undefined;
+  // The stored role counts, because a key gets the rights of its account, and not those of this session.
+  if ((await services.accounts.users.findCredentialsById(id))?.role === "bettor") return id;
+  throw refusal(services, request, "Only an admin manages keys, with a second factor where one is required.");
+}
+
+/** @throws ProblemError unless the caller may create this key */
+async function checkCreation(
+  services: Services,
+  request: FastifyRequest,
+  body: Static<typeof KeyBody>,
+): Promise<void> {
+  const { userId, scope, currentPassword } = body;
+  const refuse = (detail: string) => refusal(services, request, detail);
+  const owner = await ownerOf(services, request);
+  const isCustomers = scope === "bets" || scope === "read";
+  if (userId !== undefined && userId !== callerOf(request).user.id) {
+    if (!isCustomers && owner === undefined)
+      throw invalidField("/userId", `must be your own id for the scope ${scope}`);
+    throw refuse(
+      "A key for an account needs its owner. He creates it on his account page, or by this request with his password.",
+    );
+  }
+  if (owner === undefined) {
+    if (scope !== "cashier" || !services.paymentsNeedTwo) return;
+    throw refuse(
+      "Payments need two admins, and a cashier's key needs none. Run quorumbook create-key on the server.",
+    );
+  }
+  if (!isCustomers) throw refuse("A customer's key has the scope bets or read.");
+  if (currentPassword === undefined) throw refuse("A customer's key needs his password in currentPassword.");
+  await confirmedCaller(services, request, currentPassword);
+  if ((await services.programKeys.list({ limit: OWN_KEYS_MAX, owner })).length === OWN_KEYS_MAX) {
+    throw refuse(`You have ${OWN_KEYS_MAX} keys. End one first.`);
+  }
+}
+
+function refusal(services: Services, request: FastifyRequest, detail: string): ProblemError {
+  recordRefusal(services, request, callerOf(request).user.id);
+  return new ProblemError({ code: "forbidden", detail });
 }
 
 function toAnswer({

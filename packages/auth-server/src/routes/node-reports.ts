@@ -29,11 +29,10 @@ export function nodeReportRoutes(app: App, { accounts, accessTokens, audit, prog
   app.post("/internal/keys/check", { schema: { hide: true, body: KeyUses } }, async ({ body: { keys } }) => {
     const now = accounts.clock();
     for (const { keyHash, uses } of keys) if (uses > 0) await programKeys.addUses(keyHash, uses, now);
-    const valid = await programKeys.findValid(
-      keys.map(({ keyHash }) => keyHash),
-      now,
-    );
+    const hashes = keys.map(({ keyHash }) => keyHash);
+    const valid = await programKeys.findValid(hashes, now);
     return {
+      ended: valid.length === hashes.length ? [] : await programKeys.findEnded(hashes, now),
       valid: valid.map(({ keyHash, user, scope, expiresAt }) => ({
         keyHash,
         userId: user.id,

@@ -1,4 +1,5 @@
 // Passkeys and recovery codes: /api/auth/second-factors, /passkeys, /recovery-codes.
+import { Type } from "typebox";
 import { callerOf } from "../http/authenticate.ts";
 import { logAudit } from "../http/audit-events.ts";
 import type { App } from "../http/fastify-types.ts";
@@ -6,6 +7,7 @@ import { ProblemError } from "../http/problem.ts";
 import { originOf, pageOf } from "../http/request-origin.ts";
 import {
   ConfirmBody,
+  NoBody,
   NoContent,
   NoQuery,
   PasskeyBody,
@@ -84,7 +86,8 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       config: { needs: "token" },
       schema: {
         summary: "Add the passkey that a device has made",
-        description: "Logins then need a second factor. The first passkey comes with recovery codes.",
+        description:
+          "Logins then need a second factor. The first passkey comes with recovery codes, and ends the other logins.",
         security,
         querystring: NoQuery,
         body: PasskeyBody,
@@ -120,21 +123,36 @@ export function secondFactorsRoutes(app: App, services: Services): void {
       schema: {
         summary: "Remove one of my passkeys",
         description:
-          "Removing the last one also removes the recovery codes. Logins then need only the password.",
+          "The last one needs `currentPassword`. The recovery codes end with it, and logins need only the password.",
         security,
         querystring: NoQuery,
         params: UserParams,
+        body: Type.Union([ConfirmBody, ...NoBody.anyOf]),
         response: {
           204: NoContent,
-          ...problemAnswers("invalid_request", "unauthenticated", "forbidden", "not_found"),
+          ...CONFIRMATION_REFUSALS,
+          ...problemAnswers("not_found"),
         },
       },
     },
     async (request, reply) => {
-      const { user } = await provedCaller(services, request);
+      const { currentPassword } = (request.body ?? {}) as { currentPassword?: string };
+      const { user } = await (currentPassword === undefined
+        ? provedCaller(services, request)
+        : confirmedCaller(services, request, currentPassword));
       const by = { at: accounts.clock(), origin: originOf(request) };
       const id = /^[1-9][0-9]{0,14}$/.test(request.params.id) ? Number(request.params.id) : 0;
-      if (!(await repository.removePasskey(user.id, id, by))) {
+      const removed = await repository.removePasskey(user.id, id, {
+        ...by,
+        keepsLast: currentPassword === undefined,
+      });
+      if (removed === "last") {
+        throw new ProblemError({
+          code: "forbidden",
+          detail: "Removing your last passkey needs your password in currentPassword.",
+        });
+      }
+      if (!removed) {
         throw new ProblemError({ code: "not_found", detail: "You have no passkey with this id." });
       }
       logAudit(request, { action: "passkey_removed", userId: user.id });
@@ -195,6 +213,12 @@ export function secondFactorsRoutes(app: App, services: Services): void {
         throw new ProblemError({ code: "not_found", detail: "There is no such user." });
       }
       const actor = callerOf(request).user.id;
+      if (found.id === actor) {
+        throw new ProblemError({
+          code: "forbidden",
+          detail: "Remove your own passkeys one by one, with your password.",
+        });
+      }
       await repository.reset(found.id, { actor, at: accounts.clock(), origin: originOf(request) });
       logAudit(request, { action: "second_factor_reset", userId: found.id, actor });
       return await reply.code(204).send(null);

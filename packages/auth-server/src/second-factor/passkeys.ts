@@ -1,4 +1,5 @@
 // Creates and verifies passkey challenges (WebAuthn) with SimpleWebAuthn.
+import { hash } from "node:crypto";
 import {
   type AuthenticationResponseJSON,
   generateAuthenticationOptions,
@@ -9,7 +10,7 @@ import {
   verifyAuthenticationResponse,
   verifyRegistrationResponse,
 } from "@simplewebauthn/server";
-import { decodeAttestationObject } from "@simplewebauthn/server/helpers";
+import { decodeAttestationObject, isoCBOR } from "@simplewebauthn/server/helpers";
 import { StoreError } from "../errors.ts";
 import type { User } from "../users/user.ts";
 import type { Passkey, StoredPasskey } from "./second-factor-repository.ts";
@@ -18,8 +19,8 @@ import type { Passkey, StoredPasskey } from "./second-factor-repository.ts";
 export const CHALLENGE_LIFE_MS = 5 * 60_000;
 /** EdDSA, ES256 and RS256 (RFC 9053, RFC 8812): the algorithms that devices support. */
 const ALGORITHMS = [-8, -7, -257];
-/** The column's size, about ten times what current devices need. */
-const CREDENTIAL_ID_LENGTH_MAX = 700;
+/** 1023 bytes (WebAuthn §7.1) in base64url. */
+const CREDENTIAL_ID_LENGTH_MAX = 1_364;
 
 /** Returns true once for each challenge that was issued. */
 type TakeChallenge = (challenge: string) => Promise<boolean>;
@@ -28,13 +29,14 @@ type TakeChallenge = (challenge: string) => Promise<boolean>;
 export async function creationOptions(
   origin: string,
   siteName: string,
-  { id, username }: User,
+  { id, username, createdAt }: User,
   known: readonly Passkey[],
 ): Promise<PublicKeyCredentialCreationOptionsJSON> {
   return await generateRegistrationOptions({
     rpName: siteName,
     rpID: new URL(origin).hostname,
-    userID: new TextEncoder().encode(id),
+    // A device keeps one passkey for each host and handle, and two books on one host may both have a user 1.
+    userID: new Uint8Array(hash("sha256", `${id} ${createdAt}`, "buffer")),
     userName: username,
     timeout: CHALLENGE_LIFE_MS,
     attestationType: "none",
@@ -51,9 +53,8 @@ export async function verifyCreation(
   takeChallenge: TakeChallenge,
 ): Promise<Passkey | undefined> {
   return await unlessMalformed(async () => {
-    if (hasCertificates(response)) return undefined;
     const { registrationInfo } = await verifyRegistrationResponse({
-      response,
+      response: withoutAttestation(response),
       expectedChallenge: takeChallenge,
       expectedOrigin: origin,
       expectedRPID: new URL(origin).hostname,
@@ -116,12 +117,18 @@ function describe({ credentialId, transports }: Passkey) {
 }
 
 /**
- * Attestation is not requested, so browsers send none. Refuse it, because the library would fetch URLs from its
- * certificates.
+ * Attestation is not requested, but some browsers send it. It is dropped unread, because the library would fetch URLs
+ * from its certificates.
  */
-function hasCertificates({ response }: RegistrationResponseJSON): boolean {
-  const bytes = new Uint8Array(Buffer.from(response.attestationObject, "base64url"));
-  return decodeAttestationObject(bytes).get("attStmt").get("x5c") !== undefined;
+function withoutAttestation(answer: RegistrationResponseJSON): RegistrationResponseJSON {
+  const bytes = new Uint8Array(Buffer.from(answer.response.attestationObject, "base64url"));
+  const plain = new Map<string, string | Uint8Array | Map<string, string>>([
+    ["fmt", "none"],
+    ["attStmt", new Map()],
+    ["authData", decodeAttestationObject(bytes).get("authData")],
+  ]);
+  const attestationObject = Buffer.from(isoCBOR.encode(plain)).toString("base64url");
+  return { ...answer, response: { ...answer.response, attestationObject } };
 }
 
 /** The library throws for every invalid answer. Store failures are rethrown. */

@@ -9,7 +9,12 @@ const LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 /** "7ZK4-0M3Q-…", six groups of four. */
 export function newRecoveryCode(): string {
-  const bits = [...randomBytes(CODE_BYTES)].map((byte) => byte.toString(2).padStart(8, "0")).join("");
+  return spell(randomBytes(CODE_BYTES));
+}
+
+/** Writes bytes in groups of four letters. */
+export function spell(bytes: Uint8Array): string {
+  const bits = [...bytes].map((byte) => byte.toString(2).padStart(8, "0")).join("");
   const letters =
     bits
       .match(/.{5}/g)

@@ -31,10 +31,17 @@ export interface NewPasskey extends Passkey {
 export interface SecondFactorRepository {
   /** Oldest first. */
   passkeys(userId: UserId): Promise<readonly StoredPasskey[]>;
-  /** "taken" if the key is known already. */
+  /** Ends the user's other sessions that had no second factor. Returns "taken" if the key is known already. */
   addPasskey(userId: UserId, passkey: NewPasskey, by: Omit<Attribution, "actor">): Promise<"added" | "taken">;
-  /** Removing the last one also removes the recovery codes. Returns false if the user has no such passkey. */
-  removePasskey(userId: UserId, id: number, by: Omit<Attribution, "actor">): Promise<boolean>;
+  /**
+   * Removing the last one also removes the recovery codes. Returns false if the user has no such passkey, and "last" if
+   * `keepsLast` kept it.
+   */
+  removePasskey(
+    userId: UserId,
+    id: number,
+    by: Omit<Attribution, "actor"> & { readonly keepsLast?: boolean },
+  ): Promise<boolean | "last">;
   /** Removes all second factors of a user and ends the user's sessions. */
   reset(userId: UserId, by: Attribution): Promise<void>;
   countUse(passkeyId: number, counter: number): Promise<void>;

@@ -35,7 +35,7 @@ interface Created {
 
 export interface SecondFactors {
   readonly repository: SecondFactorRepository;
-  /** Whether an admin without a second factor has only a bettor's rights. */
+  /** Whether staff without a second factor have only a bettor's rights. */
   readonly adminsNeedOne: boolean;
   /** The user's effective role in a session. */
   roleIn(user: User, isProved: boolean): Role;
@@ -80,7 +80,7 @@ export function createSecondFactors(
   return {
     repository,
     adminsNeedOne,
-    roleIn: ({ role }, isProved) => (role === "admin" && adminsNeedOne && !isProved ? "bettor" : role),
+    roleIn: ({ role }, isProved) => (adminsNeedOne && !isProved ? "bettor" : role),
     async offer(user, page, siteName) {
       const known = await repository.passkeys(user.id);
       if (known.length >= PASSKEYS_MAX) return undefined;

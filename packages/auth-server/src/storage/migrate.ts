@@ -12,6 +12,7 @@ import { secondFactor } from "./migrations/005-second-factor.ts";
 import { programKeys } from "./migrations/006-program-keys.ts";
 import { wideUserIds } from "./migrations/007-wide-user-ids.ts";
 import { waysIn } from "./migrations/008-ways-in.ts";
+import { longPasskeys } from "./migrations/009-long-passkeys.ts";
 import type { SqlDatabase } from "./schema.ts";
 
 const ADDITIONS = "added_migration";
@@ -33,6 +34,7 @@ function additionsOf(kind: SqlDatabase["kind"]): Record<string, Migration> {
   return {
     "007-wide-user-ids": wideUserIds(kind),
     "008-ways-in": waysIn(kind),
+    "009-long-passkeys": longPasskeys(),
   };
 }
 

@@ -57,6 +57,7 @@ interface PasskeysTable {
   readonly id: Generated<number>;
   readonly user_id: number;
   readonly credential_id: string;
+  readonly long_credential_id: string | null;
   readonly public_key: string;
   readonly counter: number;
   /** Separated by commas. */

@@ -35,9 +35,9 @@ export function sqlKeyRepository(database: SqlDatabase): KeyRepository {
         return created;
       }),
 
-    list: ({ limit, before }) =>
+    list: ({ limit, before, owner }) =>
       guarded(database, async () => {
-        const all = selectKeys(queries).orderBy("k.id", "desc").limit(sql.lit(limit));
+        const all = selectKeys(queries, owner).orderBy("k.id", "desc").limit(sql.lit(limit));
         return (await (before === undefined ? all : all.where("k.id", "<", before)).execute()).map(toKey);
       }),
 
@@ -45,6 +45,20 @@ export function sqlKeyRepository(database: SqlDatabase): KeyRepository {
       guarded(database, async () => {
         const valid = selectKeys(queries).where("k.expires_at", ">", at).where("users.disabled", "=", 0);
         return (await valid.where("k.key_hash", "in", keyHashes).execute()).map(toKey);
+      }),
+
+    findEnded: (keyHashes, at) =>
+      guarded(database, async () => {
+        const rows = await queries
+          .selectFrom("program_keys")
+          .select(["key_hash", "expires_at", "ended_at"])
+          .where("key_hash", "in", keyHashes)
+          .where((eb) => eb("expires_at", "<=", at).or("ended_at", "is not", null))
+          .execute();
+        return rows.map((row) => ({
+          keyHash: row.key_hash,
+          endedAt: Math.min(row.expires_at, row.ended_at ?? Infinity),
+        }));
       }),
 
     addUses: (keyHash, uses, at) =>
@@ -56,9 +70,9 @@ export function sqlKeyRepository(database: SqlDatabase): KeyRepository {
           .execute();
       }),
 
-    end: (id, by) =>
+    end: (id, by, owner) =>
       inTransaction(database, async (trx) => {
-        const row = await selectKeys(trx).where("k.id", "=", id).executeTakeFirst();
+        const row = await selectKeys(trx, owner).where("k.id", "=", id).executeTakeFirst();
         return row && (await endKey(trx, toKey(row), by));
       }),
   };
@@ -79,14 +93,15 @@ async function endKey(trx: Transaction<Schema>, key: ProgramKey, by: Attribution
   return key;
 }
 
-function selectKeys(queries: Kysely<Schema>) {
+function selectKeys(queries: Kysely<Schema>, owner?: UserId) {
   return queries
     .selectFrom("program_keys as k")
     .innerJoin("users", "users.id", "k.user_id")
     .selectAll("users")
     .select(["k.id as key_id", "k.created_at as key_created_at"])
     .select(["k.key_hash", "k.name", "k.scope", "k.expires_at", "k.uses", "k.used_at"])
-    .where("k.ended_at", "is", null);
+    .where("k.ended_at", "is", null)
+    .$if(owner !== undefined, (keys) => keys.where("k.user_id", "=", Number(owner)));
 }
 
 function toKey(row: InferResult<ReturnType<typeof selectKeys>>[number]): ProgramKey {

@@ -1,12 +1,16 @@
 // Passkeys, recovery codes and challenges in SQL; the same queries for SQLite and MySQL.
+import { hash as digest } from "node:crypto";
 import type { Transaction } from "kysely";
 import type { AuditAction, Attribution } from "../audit/audit-log.ts";
 import type { SecondFactorRepository } from "../second-factor/second-factor-repository.ts";
+import { endTicket } from "../tickets/tickets.ts";
 import { type UserId, unixMillis } from "../units.ts";
 import { guarded, inTransaction } from "./guard.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
 import { insertAudit } from "./sql-audit.ts";
 import { revokeFamilies } from "./sql-refresh-token-repository.ts";
+
+const INDEXED_LENGTH_MAX = 700;
 
 export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRepository {
   const { queries } = database;
@@ -23,7 +27,7 @@ export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRe
           .orderBy("id");
         return (await rows.execute()).map((row) => ({
           id: row.id,
-          credentialId: row.credential_id,
+          credentialId: row.long_credential_id ?? row.credential_id,
           publicKey: row.public_key,
           counter: row.counter,
           transports: row.transports === "" ? [] : row.transports.split(","),
@@ -39,7 +43,7 @@ export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRe
             .insertInto("passkeys")
             .values({
               user_id: Number(userId),
-              credential_id: passkey.credentialId,
+              ...credentialColumns(passkey.credentialId),
               public_key: passkey.publicKey,
               counter: passkey.counter,
               transports: passkey.transports.join(","),
@@ -52,6 +56,14 @@ export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRe
             .set({ second_factor: 1 })
             .where("family", "=", sessionId)
             .execute();
+          await trx
+            .updateTable("refresh_families")
+            .set({ revoked_at: by.at })
+            .where("user_id", "=", Number(userId))
+            .where("second_factor", "=", 0)
+            .where("revoked_at", "is", null)
+            .execute();
+          await endTicket(trx, "terminal", userId);
           await record(trx, "passkey_added", userId, { ...by, after: passkey.name });
         });
         return "added";
@@ -61,15 +73,16 @@ export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRe
       }
     },
 
-    removePasskey: (userId, id, by) =>
+    removePasskey: (userId, id, { keepsLast = false, ...by }) =>
       transaction(async (trx) => {
         const ownPasskeys = trx
           .selectFrom("passkeys")
           .select(["id", "name"])
           .where("user_id", "=", Number(userId));
-        const all = await ownPasskeys.execute();
+        const all = await (database.kind === "mysql" ? ownPasskeys.forUpdate() : ownPasskeys).execute();
         const removed = all.find((row) => row.id === id);
         if (removed === undefined) return false;
+        if (keepsLast && all.length === 1) return "last";
         await trx.deleteFrom("passkeys").where("id", "=", id).execute();
         if (all.length === 1) await deleteCodes(trx, userId);
         await record(trx, "passkey_removed", userId, { ...by, before: removed.name });
@@ -137,6 +150,12 @@ export function sqlSecondFactorRepository(database: SqlDatabase): SecondFactorRe
         return numDeletedRows === 1n;
       }),
   };
+}
+
+/** MySQL cannot index the longest ids, so those are unique by their hash. */
+function credentialColumns(id: string) {
+  if (id.length <= INDEXED_LENGTH_MAX) return { credential_id: id, long_credential_id: null };
+  return { credential_id: digest("sha256", id, "base64url"), long_credential_id: id };
 }
 
 async function deleteCodes(trx: Transaction<Schema>, userId: UserId): Promise<void> {

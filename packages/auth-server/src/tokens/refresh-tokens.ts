@@ -29,8 +29,17 @@ export interface SessionToken {
 }
 
 export interface RefreshTokens {
-  /** Starts a session for a verified user. Returns undefined if the account has changed since. */
-  begin(owner: Credentials, origin: Origin, isProved: boolean): Promise<SessionToken | undefined>;
+  /**
+   * Starts a session for a verified user. Returns undefined if the account has changed since.
+   *
+   * @param seconds ends it sooner than the limits do
+   */
+  begin(
+    owner: Credentials,
+    origin: Origin,
+    isProved: boolean,
+    seconds?: number,
+  ): Promise<SessionToken | undefined>;
   /**
    * Exchanges a token for the next. Returns undefined if it is unknown, expired, revoked or used. After "too_often"
    * the token stays valid.
@@ -55,13 +64,14 @@ export function createRefreshTokens(
     return { token, tokenHash: hashOf(token), expiresAt: after(Math.min(limits.idle, limits.longest)) };
   }
   return {
-    async begin(owner, origin, isProved) {
+    async begin(owner, origin, isProved, seconds = limits.longest) {
       const { token, ...stored } = newToken(randomBytes(TOKEN_BYTES));
       const family = randomUUID();
-      const session = { family, owner, ...origin, endsAt: after(limits.longest), isProved };
+      const endsAt = after(Math.min(seconds, limits.longest));
+      const session = { family, owner, ...origin, endsAt, isProved };
       const outcome = await repository.begin(session, stored, clock());
       return outcome === "begun"
-        ? { token, sessionId: family, expiresAt: stored.expiresAt, isProved }
+        ? { token, sessionId: family, expiresAt: unixMillis(Math.min(stored.expiresAt, endsAt)), isProved }
         : undefined;
     },
     async rotate(used) {

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { refusalOf, refused, testServer } from "../fixtures.ts";
+import { hashKey } from "../../src/keys/program-key.ts";
+import { PASSWORD, refusalOf, refused, testServer } from "../fixtures.ts";
 
 const KEYS = "/api/auth/keys";
 const FEED = { name: "Price feed", scope: "prices" };
@@ -16,20 +17,13 @@ it("shows a key once, stores only its hash, and accepts it on no route of its ow
   expect(refusalOf(await server.post(KEYS, FEED, program))).toEqual(refused(401, "unauthenticated"));
 });
 
-it("refuses bettors, and names the field of a key that cannot be created", async () => {
+it("names the field of a key that cannot be created", async () => {
   const server = await testServer();
   const [boss, other, ann] = [
     await server.join("boss", "admin"),
     await server.join("other", "admin"),
     await server.join("ann"),
   ];
-  for (const [method, url] of [
-    ["GET", KEYS],
-    ["POST", KEYS],
-    ["DELETE", `${KEYS}/1`],
-  ] as const) {
-    expect((await server.app.inject({ method, url, headers: ann.bearer })).statusCode).toBe(403);
-  }
   for (const change of [
     { name: " " },
     { scope: "all" },
@@ -37,8 +31,7 @@ it("refuses bettors, and names the field of a key that cannot be created", async
     { expiresAt: "2030-01-01T00:00:00Z" },
     { expiresAt: "tomorrow" },
     { userId: ann.id },
-    { userId: other.id, scope: "read" },
-    { userId: "99", scope: "bets" },
+    { userId: other.id },
   ]) {
     const answer = await server.post(KEYS, { ...FEED, ...change }, { headers: boss.bearer });
     expect(answer.json()).toMatchObject({ status: 400, errors: [{ path: `/${Object.keys(change)[0]}` }] });
@@ -48,7 +41,7 @@ it("refuses bettors, and names the field of a key that cannot be created", async
 it("ends the keys that an admin created when that admin logs out everywhere", async () => {
   const server = await testServer();
   const admin = { headers: (await server.join("boss", "admin")).bearer };
-  await server.post(KEYS, { name: "Bot", scope: "bets", userId: (await server.join("robot")).id }, admin);
+  await server.post(KEYS, FEED, admin);
   expect(await server.services.programKeys.list({ limit: 9 })).toHaveLength(1);
   await server.post("/api/auth/logout-all", {}, admin);
   expect(await server.services.programKeys.list({ limit: 9 })).toEqual([]);
@@ -58,4 +51,45 @@ it("records no event of a node without the user's token", async () => {
   const server = await testServer();
   const event = { token: "a.b.c", action: "refused", route: "GET /", address: "192.0.2.1", userAgent: "" };
   expect(refusalOf(await server.post("/internal/audit", event))).toEqual(refused(401, "unauthenticated"));
+});
+
+it("a key for a customer's account needs his password, and he sees and ends only his own", async () => {
+  const server = await testServer();
+  const [boss, ann, bob] = [
+    await server.join("boss", "admin"),
+    await server.join("ann"),
+    await server.join("bob"),
+  ];
+  const bot = { name: "Bot", scope: "bets", currentPassword: PASSWORD };
+  for (const [who, change] of [
+    [boss, { userId: ann.id }],
+    [bob, { userId: ann.id }],
+    [ann, { currentPassword: undefined }],
+    [ann, { currentPassword: "not her password" }],
+    [ann, { scope: "prices" }],
+  ] as const) {
+    expect((await server.post(KEYS, { ...bot, ...change }, { headers: who.bearer })).statusCode).toBe(403);
+  }
+  const { id, key } = (await server.post(KEYS, bot, { headers: ann.bearer })).json();
+  const counts = [];
+  for (const { bearer: headers } of [boss, ann, bob])
+    counts.push((await server.get(KEYS, { headers })).json().items.length);
+  expect(counts).toEqual([1, 1, 0]);
+  const end = async ({ bearer: headers }: typeof ann) =>
+    (await server.app.inject({ method: "DELETE", url: `${KEYS}/${id}`, headers })).statusCode;
+  expect([await end(bob), await end(ann)]).toEqual([404, 204]);
+  const keyHash = hashKey(key);
+  const checked = await server.post("/internal/keys/check", { keys: [{ keyHash, uses: 0 }] });
+  expect(checked.json()).toEqual({ valid: [], ended: [{ keyHash, endedAt: server.clock() }] });
+});
+
+it("gives no key to an admin whose session lacks the required second factor", async () => {
+  const server = await testServer({ adminsNeedSecondFactor: true });
+  const headers = (await server.join("boss", "admin")).bearer;
+  const answer = await server.post(
+    KEYS,
+    { name: "Reader", scope: "read", currentPassword: PASSWORD },
+    { headers },
+  );
+  expect(refusalOf(answer)).toEqual(refused(403, "forbidden"));
 });

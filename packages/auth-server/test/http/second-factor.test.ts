@@ -2,6 +2,7 @@ import type { LightMyRequestResponse } from "fastify";
 import { decodeJwt } from "jose";
 import { describe, expect, it } from "vitest";
 import { hashOfCode, newRecoveryCode } from "../../src/second-factor/recovery-codes.ts";
+import { terminalCode } from "../../src/terminal/terminal-code.ts";
 import {
   cookieOf,
   PASSWORD,
@@ -90,13 +91,25 @@ describe("a passkey", () => {
     expect((await add(server, alice, new VirtualDevice("https://bets.example"))).statusCode).toBe(201);
   });
 
-  it("is refused with certificates, whose URLs the server would have to fetch", async () => {
+  it("is kept without its certificates, whose URLs the server would have to fetch", async () => {
     const server = await testServer();
     const alice = await server.join("alice");
     const options = (await call(server, "POST", "passkeys/options", alice, confirmed)).json();
-    const passkey = new VirtualDevice().create(options, [new Uint8Array([48, 0])]);
-    const answer = await call(server, "POST", "passkeys", alice, { name: "x", passkey });
-    expect(refusalOf(answer)).toEqual(refused(400, "invalid_request"));
+    const device = new VirtualDevice(undefined, 1023);
+    const passkey = device.create(options, [new Uint8Array([48, 0])]);
+    expect((await call(server, "POST", "passkeys", alice, { name: "x", passkey })).statusCode).toBe(201);
+    const signed = device.sign((await logIn(server, "alice")).json().passkey);
+    expect((await logIn(server, "alice", { passkey: signed })).statusCode).toBe(200);
+  });
+
+  it("lets its owner in while a thief of the password guesses, and the log shows the thief", async () => {
+    const server = await testServer();
+    const { device, session } = await withPasskey(server, "alice");
+    for (let i = 0; i < 12; i += 1) await logIn(server, "alice", { recoveryCode: newRecoveryCode() });
+    const { passkey } = (await logIn(server, "alice")).json();
+    expect((await logIn(server, "alice", { passkey: device.sign(passkey) })).statusCode).toBe(200);
+    const entries = await server.services.audit.list({ userId: session.id, limit: 2 });
+    expect(entries.map(({ action }) => action)).toEqual(["logged_in", "second_factor_asked"]);
   });
 
   it("can be added only with the password", async () => {
@@ -110,21 +123,48 @@ describe("a passkey", () => {
     expect(refusalOf(uninvited)).toEqual(refused(400, "invalid_request"));
   });
 
-  it("cannot be changed from a session that did not use it", async () => {
+  it("ends the older logins, and the last one is removed only with the password", async () => {
     const server = await testServer();
-    const old = await server.join("alice");
+    const old = await server.join("alice", "admin");
     const phone = sessionOf(await logIn(server, "alice"));
     expect((await add(server, phone, new VirtualDevice())).statusCode).toBe(201);
-    for (const [method, path, body] of [
-      ["POST", "passkeys/options", confirmed],
-      ["POST", "recovery-codes", confirmed],
-      ["DELETE", "passkeys/1", undefined],
-    ] as const) {
-      expect(refusalOf(await call(server, method, path, old, body)), path).toEqual(refused(403, "forbidden"));
-    }
-    expect((await call(server, "DELETE", "passkeys/1", phone)).statusCode).toBe(204);
+    expect((await server.get(FACTORS, { headers: old.bearer })).statusCode).toBe(401);
+    for (const path of ["passkeys/1", `users/${phone.id}/second-factors`])
+      expect(refusalOf(await call(server, "DELETE", path, phone)), path).toEqual(refused(403, "forbidden"));
+    expect((await call(server, "DELETE", "passkeys/1", phone, { currentPassword: "wrong" })).statusCode).toBe(
+      403,
+    );
+    expect((await call(server, "DELETE", "passkeys/1", phone, confirmed)).statusCode).toBe(204);
     expect((await call(server, "DELETE", "passkeys/1", phone)).statusCode).toBe(404);
     expect((await logIn(server, "alice")).statusCode).toBe(200);
+  });
+});
+
+describe("a terminal", () => {
+  const secret = "s".repeat(43);
+  const claim = (server: TestServer, own = secret) =>
+    server.post("/api/auth/terminal/claim", { secret: own });
+  const confirm = (server: TestServer, who: Session, currentPassword = PASSWORD) =>
+    call(server, "POST", "terminal/confirm", who, {
+      code: terminalCode(secret).toLowerCase(),
+      currentPassword,
+    });
+
+  it("gets one login of a day, with the second factor of the page that confirmed its code", async () => {
+    const server = await testServer({ adminsNeedSecondFactor: true });
+    const { session } = await withPasskey(server, "boss", "admin");
+    expect((await confirm(server, session, "wrong")).statusCode).toBe(403);
+    expect((await claim(server)).statusCode).toBe(404);
+    expect((await confirm(server, session)).statusCode).toBe(204);
+    expect((await claim(server, "t".repeat(43))).statusCode).toBe(404);
+    const claimed = await claim(server);
+    expect(claimed.json().user).toMatchObject({ id: session.id, role: "admin" });
+    expect((await claim(server)).statusCode).toBe(404);
+    server.clock.advance(86_400_000);
+    const renewed = await server.post("/api/auth/refresh", undefined, {
+      headers: { cookie: cookieOf(claimed) },
+    });
+    expect(renewed.statusCode).toBe(401);
   });
 });
 
@@ -177,10 +217,10 @@ describe("if admins need a second factor", () => {
     expect(cookieOf(renewed)).not.toBe(boss.cookie);
   });
 
-  it("bettors and operators need none", async () => {
+  it("so has all other staff", async () => {
     const server = await testServer({ adminsNeedSecondFactor: true });
-    const { accessToken } = await server.join("operator1", "operator");
-    expect(decodeJwt(accessToken)).toMatchObject({ role: "operator" });
+    for (const role of ["support", "trader", "operator"] as const)
+      expect(decodeJwt((await server.join(role, role)).accessToken), role).toMatchObject({ role: "bettor" });
   });
 });
 

@@ -1,3 +1,5 @@
+import * as library from "argon2";
+import { loadArgon2 } from "../../src/passwords/argon2.ts";
 import { hash } from "argon2";
 import { describe, expect, it } from "vitest";
 import { createPasswordHasher, HASH_COST } from "../../src/passwords/password-hasher.ts";
@@ -44,4 +46,15 @@ describe("the password hasher", () => {
     expect(today.isOutdated(await made(128, 2, 1))).toBe(true);
     expect(today.isOutdated("$argon2i$v=19$m=128,t=2,p=2$c2FsdA$aGFzaA")).toBe(true);
   });
+});
+
+it("Node's own argon2 stands in for the library, and each reads the other's hashes", async () => {
+  const own = await loadArgon2(() => Promise.reject(new Error("No native build was found")));
+  const hasher = await createPasswordHasher({ memoryKiB: 64, passes: 2, lanes: 2 }, own);
+  const stored = await library.hash("grüne Wiese 7", { memoryCost: 128, timeCost: 2, parallelism: 1 });
+  expect([
+    await hasher.verify(stored, "grüne Wiese 7"),
+    await hasher.verify(stored, "grüne Wiese 8"),
+  ]).toEqual([true, false]);
+  expect(await library.verify(await hasher.hash("grüne Wiese 7"), "grüne Wiese 7")).toBe(true);
 });

@@ -14,6 +14,10 @@ export const PROGRAM_KEY = /^qbk_[\w-]{43}$/;
 
 const CHECK_EVERY_MS = 2_000;
 const KEYS_PER_REQUEST = 100;
+/** Each known key is checked every two seconds. Past this number, the customer's key that came first is dropped. */
+const KNOWN_MAX = 5_000;
+/** Answers carry a warning during the last two weeks of a key. */
+const ENDS_SOON_MS = 14 * 86_400_000;
 
 const guard = compileGuard(
   Type.Object({
@@ -26,6 +30,8 @@ const guard = compileGuard(
         expiresAt: Type.Integer(),
       }),
     ),
+    // auth-server 0.1.0 does not list them.
+    ended: Type.Optional(Type.Array(Type.Object({ keyHash: Type.String(), endedAt: Type.Integer() }))),
   }),
 );
 
@@ -39,9 +45,9 @@ interface ProgramKeysOptions {
 
 export class ProgramKeys {
   readonly #options: ProgramKeysOptions;
-  /** Valid keys by hash, with the uses that are not reported yet. Only admins can make this grow. */
+  /** Valid keys by hash, with the uses that are not reported yet. */
   readonly #known = new Map<string, { readonly identity: Identity; uses: number }>();
-  readonly #lookups = new Map<string, Promise<void>>();
+  readonly #lookups = new Map<string, Promise<number | undefined>>();
   #timer: NodeJS.Timeout | undefined;
   #checking: Promise<void> | undefined;
 
@@ -61,15 +67,25 @@ export class ProgramKeys {
     beforeWork?.();
     const lookup = this.#lookups.get(keyHash) ?? this.#lookUp(keyHash);
     this.#lookups.set(keyHash, lookup);
-    return lookup.then(() => this.use(keyHash));
+    return lookup.then((endedAt) => {
+      if (endedAt !== undefined) throw keyHasEnded(endedAt);
+      return this.use(keyHash);
+    });
   }
 
   /** Counts one use. @throws ProblemError `unauthenticated` */
   use(keyHash: string): Identity {
     const known = this.#known.get(keyHash);
-    if (known === undefined || known.identity.expiresAt <= this.#options.now()) throw unauthenticated();
+    if (known === undefined) throw unauthenticated();
+    if (known.identity.expiresAt <= this.#options.now()) throw keyHasEnded(known.identity.expiresAt);
     known.uses += 1;
     return known.identity;
+  }
+
+  /** When the caller's key ends, if that is soon. */
+  endsSoon({ scope, expiresAt }: Identity): string | undefined {
+    if (scope === undefined || expiresAt - this.#options.now() > ENDS_SOON_MS) return undefined;
+    return new Date(expiresAt).toISOString();
   }
 
   isRevoked({ keyId }: Identity): boolean {
@@ -102,7 +118,7 @@ export class ProgramKeys {
       const batch = all
         .splice(0, KEYS_PER_REQUEST)
         .map(([keyHash, known]) => ({ keyHash, known, uses: known.uses }));
-      const valid = await this.#ask(batch.map(({ keyHash, uses }) => ({ keyHash, uses })));
+      const { valid } = await this.#ask(batch.map(({ keyHash, uses }) => ({ keyHash, uses })));
       for (const { keyHash, known, uses } of batch) {
         known.uses -= uses;
         if (valid.some(({ keyId }) => keyId === keyHash)) continue;
@@ -112,10 +128,15 @@ export class ProgramKeys {
     }
   }
 
-  async #lookUp(keyHash: string): Promise<void> {
+  /** Returns when the key ended, if it has. */
+  async #lookUp(keyHash: string): Promise<number | undefined> {
     try {
-      const [identity] = await this.#ask([{ keyHash, uses: 0 }]);
-      if (identity !== undefined) this.#known.set(keyHash, { identity, uses: 0 });
+      const {
+        valid: [identity],
+        ended,
+      } = await this.#ask([{ keyHash, uses: 0 }]);
+      if (identity !== undefined) this.#remember(identity);
+      return ended[0]?.endedAt;
     } catch (cause) {
       const detail = "The key cannot be checked because auth-server does not answer. Try again.";
       throw new ProblemError({ code: "overloaded", detail, retryAfter: 1 }, { cause });
@@ -124,18 +145,39 @@ export class ProgramKeys {
     }
   }
 
-  async #ask(keys: readonly { keyHash: string; uses: number }[]): Promise<Identity[]> {
-    if (this.#options.post === undefined) return [];
+  #remember(identity: Identity): void {
+    const dropped =
+      this.#known.size < KNOWN_MAX
+        ? undefined
+        : [...this.#known.values()].find((known) => known.identity.role === "bettor");
+    if (dropped !== undefined) {
+      this.#known.delete(dropped.identity.keyId);
+      this.#options.onRevoked([dropped.identity.userId]);
+    }
+    this.#known.set(identity.keyId, { identity, uses: 0 });
+  }
+
+  async #ask(keys: readonly { keyHash: string; uses: number }[]) {
+    if (this.#options.post === undefined) return { valid: [], ended: [] };
     const answer = await this.#options.post("keys/check", { keys });
     if (!guard.accepts(answer)) throw new Error("auth-server's answer is not a list of keys");
-    return answer.valid.map(({ keyHash, userId: user, role, scope, expiresAt }) => ({
-      userId: userId(user),
-      // A bot on an admin's account must not receive the admins' messages.
-      role: scope === "bets" ? "bettor" : role,
-      scope,
-      keyId: keyHash,
-      issuedAt: 0,
-      expiresAt,
-    }));
+    const valid = answer.valid.map(
+      ({ keyHash, userId: user, role, scope, expiresAt }): Identity => ({
+        userId: userId(user),
+        // A bot on an admin's account must not receive the admins' messages.
+        role: scope === "bets" ? "bettor" : role,
+        scope,
+        keyId: keyHash,
+        issuedAt: 0,
+        expiresAt,
+      }),
+    );
+    return { valid, ended: answer.ended ?? [] };
   }
+}
+
+/** Only the holder of a real key gets this, so it tells a stranger nothing. */
+function keyHasEnded(at: number): ProblemError {
+  const detail = `This key ended at ${new Date(at).toISOString()}. Create a new one.`;
+  return new ProblemError({ code: "unauthenticated", detail });
 }

@@ -24,9 +24,32 @@ it("while auth-server is down, known keys work until they expire and no use is l
   expect(keys.verify("key")).toMatchObject({ userId: "1", role: "bettor" });
   await expect(keys.verify("new")).rejects.toMatchObject({ refusal: { code: "overloaded" } });
   now = 9;
-  expect(() => keys.verify("key")).toThrow(/valid access token/);
+  expect(() => keys.verify("key")).toThrow(/This key ended at 1970-01-01T00:00:00.009Z/);
   auth.isDown = false;
   await keys.check();
   await keys.stop();
   expect(auth.uses).toBe(3);
+});
+
+it("a key warns during its last two weeks, and says when it has ended", async () => {
+  const DAY = 86_400_000;
+  let now = 0;
+  const answers = [
+    {
+      valid: [
+        { keyHash: hash("sha256", "key"), userId: "1", role: "admin", scope: "feed", expiresAt: 15 * DAY },
+      ],
+    },
+    { valid: [], ended: [{ keyHash: hash("sha256", "old"), endedAt: DAY }] },
+  ];
+  const keys = new ProgramKeys({
+    now: () => now,
+    onRevoked: () => undefined,
+    post: async () => answers.shift(),
+  });
+  const identity = await keys.verify("key");
+  expect(keys.endsSoon(identity)).toBeUndefined();
+  now = DAY;
+  expect(keys.endsSoon(identity)).toBe("1970-01-16T00:00:00.000Z");
+  await expect(keys.verify("old")).rejects.toThrow(/ended at 1970-01-02/);
 });

@@ -18,6 +18,8 @@ export interface ProcessSpec {
   readonly logFile: string;
   /** Answers 200 once the process can serve. */
   readonly readyUrl: string;
+  /** What to check if it does not start. */
+  readonly advice?: string;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { createServer } from "node:net";
 import { CommandError } from "../lib/command-error.ts";
 
-/** Every process listens here and nowhere else. */
+/** Every process listens here. Only the entry point or Caddy may listen elsewhere. */
 export const HOST = "127.0.0.1";
 
 /** The ports of one system. All follow from the entry point's, so that two systems can run side by side. */
@@ -9,6 +9,8 @@ export interface Ports {
   readonly entry: number;
   readonly auth: number;
   readonly control: number;
+  /** Caddy answers the probe for readiness here. */
+  readonly caddy: number;
   /** HTTP and WebSocket of node i (from 1). */
   nodeHttp(i: number): number;
   /** Raft of node i (from 1). */
@@ -22,6 +24,7 @@ export function portsFrom(entry: number): Ports {
     entry,
     auth: entry + 1,
     control: entry + 2,
+    caddy: entry + 3,
     nodeHttp: (i) => entry + 10 + i,
     nodeRaft: (i) => entry + 20 + i,
     nats: (i) => ({ client: entry + 20 + i, cluster: entry + 23 + i, monitor: entry + 26 + i }),

@@ -1,6 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { sourceFlags } from "../lib/program-files.ts";
+import { planCaddy } from "./caddy.ts";
 import type { AuthCommand } from "./create-admin.ts";
 import type { Marker } from "./data-folder.ts";
 import type { ProcessSpec } from "./managed-process.ts";
@@ -9,7 +10,7 @@ import type { NatsProgram } from "../nats/find-nats.ts";
 import { type NatsClusterSpec, serverCommand } from "../nats/server-command.ts";
 import { childFlags, type Programs, webRoot } from "./programs.ts";
 import { runningFile } from "./running-system.ts";
-import type { Settings } from "./settings.ts";
+import { entryHostOf, type Settings } from "./settings.ts";
 
 export interface NodeSpec extends ProcessSpec {
   readonly httpPort: number;
@@ -29,6 +30,8 @@ export interface ProcessPlan {
   readonly nats: readonly NatsSpec[];
   readonly auth: ProcessSpec;
   readonly gateway: ProcessSpec;
+  /** Empty without a domain. */
+  readonly caddy: readonly ProcessSpec[];
   readonly nodes: readonly NodeSpec[];
   /** Where the entry point reads which nodes there are: one `host:port` a line. */
   readonly nodesFile: string;
@@ -50,7 +53,7 @@ export function planProcesses(
   inherited: NodeJS.ProcessEnv,
   natsProgram?: NatsProgram,
 ): ProcessPlan {
-  const { dataDir } = settings;
+  const { dataDir, domain } = settings;
   const logs = join(dataDir, "logs");
   mkdirSync(logs, { recursive: true, mode: 0o700 });
   const shared = {
@@ -62,14 +65,23 @@ export function planProcesses(
     QUORUMBOOK_RUNNING_FILE: runningFile(dataDir),
   };
   const authEnv = {
+    // The owner of this name may have other servers below it that need plain HTTP.
+    ...(domain !== undefined && { QUORUMBOOK_HSTS: "host" }),
     ...shared,
+    ...(domain !== undefined && { QUORUMBOOK_ORIGIN: domain.origin }),
     QUORUMBOOK_AUTH_PORT: String(ports.auth),
     QUORUMBOOK_AUTH_DATA: folder(dataDir, "auth"),
     QUORUMBOOK_WEB_ROOT: webRoot,
     ...(settings.admin !== undefined && { QUORUMBOOK_ADMIN: settings.admin }),
   };
   // Game nodes must not get the credentials of the accounts.
-  const nodeShared = without(shared, "DATABASE_URL", "QUORUMBOOK_ADMIN");
+  const nodeShared = without(
+    shared,
+    "DATABASE_URL",
+    "QUORUMBOOK_ADMIN",
+    "QUORUMBOOK_SMTP_URL",
+    "QUORUMBOOK_OIDC_CLIENT_SECRET",
+  );
   const first = numbersUpTo(marker.nodes);
   const numbers = numbersUpTo(marker.nodes + (marker.joined ?? 0));
   const peer = (i: number): string => `node${i}=${HOST}:${ports.nodeRaft(i)}`;
@@ -116,6 +128,9 @@ export function planProcesses(
       args: [...childFlags, settings.entryPoint === "nginx" ? run.nginx : run.gateway],
       env: {
         ...nodeShared,
+        QUORUMBOOK_HOST: entryHostOf(settings),
+        // Limits then count by the address that Caddy reports, and not by its own.
+        ...(domain !== undefined && { QUORUMBOOK_GATEWAY_BALANCERS: HOST }),
         QUORUMBOOK_GATEWAY_DATA: folder(dataDir, "gateway"),
         QUORUMBOOK_GATEWAY_PORT: String(ports.entry),
         QUORUMBOOK_GATEWAY_AUTH: `${HOST}:${ports.auth}`,
@@ -126,6 +141,7 @@ export function planProcesses(
       // Through the gateway to a node: proves that it listens and has found one that is ready.
       readyUrl: `http://${HOST}:${ports.entry}/api/cluster`,
     },
+    caddy: domain === undefined ? [] : [planCaddy(settings, domain, ports, inherited)],
     nodes: numbers.map(planNode),
     nodesFile,
     joining: settings.log === "raft-store" ? planNode : undefined,

@@ -1,7 +1,10 @@
+import { isIP } from "node:net";
 import { resolve } from "node:path";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import type { LogEngine } from "./data-folder.ts";
+import { DOMAIN_FORM, type Domain, parseDomain } from "./domain.ts";
+import { HOST } from "./ports.ts";
 
 /** What `quorumbook start` takes from the environment, checked. */
 export interface Settings {
@@ -15,6 +18,10 @@ export interface Settings {
   readonly admin: string | undefined;
   /** The program that serves as the entry point. */
   readonly entryPoint: "gateway" | "nginx";
+  /** Caddy serves HTTPS under this name. */
+  readonly domain: Domain | undefined;
+  /** The address that other machines reach: Caddy's if there is a domain, or else the entry point's. */
+  readonly host: string | undefined;
   /** What replicates the book. */
   readonly log: LogEngine;
   /** Enables the demo: simulated bettors, and controls on the page that kill, pause and restart nodes. */
@@ -43,7 +50,9 @@ export function readSettings(
     entryPoint = "gateway",
     demo = false,
     nats = false,
-  }: Partial<Pick<Settings, "entryPoint" | "demo">> & { readonly nats?: boolean } = {},
+    domain,
+    host,
+  }: Partial<Pick<Settings, "entryPoint" | "demo">> & { readonly nats?: boolean } & Outside = {},
 ): Settings {
   const passedOn: Record<string, string> = {};
   for (const [name, check] of Object.entries(passedOnChecks)) {
@@ -68,10 +77,46 @@ export function readSettings(
     nodes: integer(env, "QUORUMBOOK_NODES", 1, NODES_MAX),
     admin,
     entryPoint,
+    ...readOutside(env, { domain, host }, { demo, entryPoint }),
     log: readLog(env, nats),
     demo,
     passedOn,
   };
+}
+
+/** The options of `start` that let other machines in, as they were typed. */
+interface Outside {
+  readonly domain?: string | undefined;
+  readonly host?: string | undefined;
+}
+
+function readOutside(
+  env: Environment,
+  given: Outside,
+  { demo, entryPoint }: Pick<Settings, "demo" | "entryPoint">,
+): Pick<Settings, "domain" | "host"> {
+  const source = given.domain === undefined ? "QUORUMBOOK_DOMAIN" : "--domain";
+  const name = given.domain ?? present(env, "QUORUMBOOK_DOMAIN") ?? "none";
+  const domain = name === "none" ? undefined : (parseDomain(name) ?? refuse(source, name, DOMAIN_FORM));
+  const typed = given.host === "localhost" ? HOST : given.host;
+  if (typed !== undefined && isIP(typed) === 0) refuse("--host", typed, "an IP address, such as 0.0.0.0");
+  const host = typed === HOST && domain === undefined ? undefined : typed;
+  if (demo && (domain !== undefined || host !== undefined)) {
+    const option = domain === undefined ? "--host" : source;
+    throw new CommandError(
+      `--demo cannot be combined with ${option}: it lets the page kill nodes`,
+      exitCodes.config,
+    );
+  }
+  if (domain !== undefined && entryPoint === "nginx") {
+    throw new CommandError(`--nginx cannot be combined with ${source}, which uses Caddy`, exitCodes.config);
+  }
+  return { domain, host };
+}
+
+/** Behind Caddy, the entry point stays on loopback. */
+export function entryHostOf({ domain, host = HOST }: Settings): string {
+  return domain === undefined ? host : HOST;
 }
 
 /** The data folder alone, for commands that look for a running system. */

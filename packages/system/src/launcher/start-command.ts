@@ -8,9 +8,12 @@ import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { findNats, requireNats } from "../nats/find-nats.ts";
 import { requireNginx } from "../nginx/nginx.ts";
+import { requireCaddy } from "./caddy.ts";
 import type { AdminCredentials } from "./create-admin.ts";
 import { serveControl } from "./control-server.ts";
 import { DataFolder } from "./data-folder.ts";
+import { ENV_FILE } from "./env-file.ts";
+import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
 import { HOST, portsFrom, requireFreePorts } from "./ports.ts";
 import { NATS_SERVERS, planProcesses } from "./process-plan.ts";
 import type { Programs } from "./programs.ts";
@@ -25,11 +28,14 @@ Usage: ${typedCommand("start [OPTIONS]")}
   --demo   play a simulated league in this book, and let operators break and repair nodes from the page
   --nginx  use nginx, which must be installed, instead of the built-in entry point
   --nats   keep the book on three NATS servers, which must be installed, instead of the nodes' own log
+  --domain NAME   serve HTTPS at this name through Caddy, which must be installed; the certificate renews itself
+  --host ADDRESS  let other machines in: 0.0.0.0 serves the local network over plain HTTP
 
-Settings (environment):
+Settings (environment, or ${ENV_FILE} in this folder):
   PORT                   the entry point's port (8080); the others follow from it: auth PORT+1, control
                          PORT+2, node i's HTTP PORT+10+i, its Raft PORT+20+i
   QUORUMBOOK_DATA        folder of all data (./data)
+  QUORUMBOOK_DOMAIN      the same as --domain; --domain none overrides it
   QUORUMBOOK_ADMIN       name:password of the first admin, created if there is none; if unset, a
                          random password is generated and printed once
   QUORUMBOOK_NODES       how many game nodes a new book begins with (${DEFAULT_NODES})
@@ -76,7 +82,10 @@ export async function startCommand(
     entryPoint: options.nginx === true ? "nginx" : "gateway",
     demo: options.demo === true,
     nats: options.nats === true,
+    domain: options.domain,
+    host: options.host,
   });
+  if (settings.domain !== undefined) requireCaddy(env["PATH"] ?? "");
   const folder = DataFolder.open(settings.dataDir, {
     nodes: settings.nodes,
     nodesDefault: DEFAULT_NODES,
@@ -115,6 +124,7 @@ async function runSystem(
         say: print,
       })
     : undefined;
+  const relay = (await relayLoopback(settings))?.unref();
   const control = await serveControl(supervisor, ports.control, demo?.server);
   try {
     supervisor.announce();
@@ -124,14 +134,15 @@ async function runSystem(
     await supervisor.start(stop);
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
     if (!stop.aborted) {
-      printBanner(settings, folder);
+      printBanner(settings, folder, await outsideNotes(settings, env));
       demo?.playOneSeason();
-      await once(stop, "abort");
     }
+    if (!stop.aborted) await once(stop, "abort");
     print("stopping …");
     return exitCodes.ok;
   } finally {
     demo?.close();
+    relay?.close();
     control.close();
     control.closeAllConnections();
     await supervisor.stop();
@@ -185,12 +196,13 @@ async function createFirstAdmin(supervisor: Supervisor): Promise<AdminCredential
   }
 }
 
-function printBanner(settings: Settings, folder: DataFolder): void {
+function printBanner(settings: Settings, folder: DataFolder, notes: readonly string[]): void {
   print(
     [
       "",
-      `  Quorumbook is ready:  http://${HOST}:${settings.port}/`,
+      `  Quorumbook is ready:  ${addressOf(settings)}`,
       "",
+      ...notes.map((note) => `  ${note}`.trimEnd()),
       `  matches ${typedCommand("import FILE")} or ${typedCommand("feed NAME")}; ${typedCommand("demo")} shows a live Saturday`,
       `  data    ${folder.path}`,
       `  logs    ${join(folder.path, "logs")}/*.log`,
@@ -215,6 +227,8 @@ function parse(argv: readonly string[]) {
         nginx: { type: "boolean" },
         nats: { type: "boolean" },
         demo: { type: "boolean" },
+        domain: { type: "string" },
+        host: { type: "string" },
         help: { type: "boolean", short: "h" },
       },
     }).values;

@@ -61,6 +61,7 @@ export class Supervisor {
   readonly #nodes: ManagedProcess[];
   readonly #specs: NodeSpec[];
   readonly #nats: readonly ManagedProcess[];
+  readonly #caddy: readonly ManagedProcess[];
   readonly #events = { changed: () => this.#publish(), said: (line: string) => this.#log(line) };
   /** Actions on a node, one at a time and in order. */
   readonly #pending = new Map<ManagedProcess, Promise<unknown>>();
@@ -84,6 +85,7 @@ export class Supervisor {
     this.#nodes = plan.nodes.map((spec) => new ManagedProcess(spec, events));
     this.#specs = [...plan.nodes];
     this.#nats = plan.nats.map((spec) => new ManagedProcess(spec, events));
+    this.#caddy = plan.caddy.map((spec) => new ManagedProcess(spec, events));
     this.#gateway = new ManagedProcess(plan.gateway, events);
   }
 
@@ -125,7 +127,7 @@ export class Supervisor {
     if (!refused && one.crashesInARow < CRASHES_AT_START_MAX) return;
     const { how = "", code = null, lastWords = "" } = one.lastExit ?? {};
     throw new CommandError(
-      `${one.spec.name} does not start (${how}): ${lastWords}\n  its log: ${one.spec.logFile}`,
+      `${one.spec.name} does not start (${how}): ${lastWords}\n  its log: ${one.spec.logFile}${one.spec.advice === undefined ? "" : `\n  ${one.spec.advice}`}`,
       code === exitCodes.config ? exitCodes.config : exitCodes.failed,
     );
   }
@@ -271,14 +273,14 @@ export class Supervisor {
   /** Stops the entry point, then the servers. Leaves no process behind. */
   async stop(): Promise<void> {
     this.#stopping = true;
-    await this.#gateway.stop();
+    await Promise.all([...this.#caddy, this.#gateway].map((one) => one.stop()));
     await Promise.all([...this.#nodes, this.#auth].map((one) => one.stop()));
     await Promise.all(this.#nats.map((one) => one.stop()));
     removeRunningSystem(this.#dataDir);
   }
 
   #all(): readonly ManagedProcess[] {
-    return [...this.#nats, this.#auth, ...this.#nodes, this.#gateway];
+    return [...this.#nats, this.#auth, ...this.#nodes, this.#gateway, ...this.#caddy];
   }
 
   #publish(): void {

@@ -1,10 +1,12 @@
 import { Command } from "commander";
 import { accountCommands } from "./accounts/account-commands.ts";
+import { loginCommands } from "./accounts/login-commands.ts";
 import { archiveCommands } from "./archive/archive-commands.ts";
 import { customerCommands } from "./desk/customer-commands.ts";
 import { onDeskOf } from "./desk/desk-command.ts";
 import { fixtureCommands } from "./desk/fixture-commands.ts";
 import { gameCommands } from "./desk/game-commands.ts";
+import { inviteCommand } from "./desk/invite-command.ts";
 import { keyCommands } from "./desk/key-commands.ts";
 import { multipleCommands } from "./desk/multiple-commands.ts";
 import { rulesCommands } from "./desk/rules-commands.ts";
@@ -37,12 +39,15 @@ export function createProgram(
   listed(program, systemCommands);
   const shell = createShell(env, out, err);
   const onDesk = onDeskOf(shell);
+  program.commandsGroup("Sign in to a running book:");
+  loginCommands(program, shell);
   program.commandsGroup("Run a match day:");
   fixtureCommands(program, shell);
   gameCommands(program, onDesk);
   program.commandsGroup("Answer customers and keep the books:");
   customerCommands(program, onDesk);
   multipleCommands(program, onDesk);
+  inviteCommand(program, onDesk);
   reportCommand(program, shell);
   rulesCommands(program, onDesk);
   keyCommands(program, onDesk);

@@ -37,7 +37,7 @@ export function createShell(
         )
         .addHelpText(
           "after",
-          `\nTo sign in as ${role}, set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.`,
+          `\nTo sign in as ${role}, run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.`,
         ),
     readPath: (text) => resolve(callersFolder(env), text),
     of: (command) => {

@@ -41,6 +41,8 @@ const RENEW_AFTER_SHARE = 0.8;
 /** Pauses between attempts to resume a session while the server is unreachable, for example during a restart. */
 const RESTORE_PAUSES_MS = [300, 1_000, 3_000, 5_000] as const;
 
+const REPEAT_PAUSES_MS = [1_000, 3_000, 6_000, 12_000] as const;
+
 /** `unreachable` says nothing about the session. */
 type Renewal = "renewed" | "ended" | "unreachable";
 
@@ -61,6 +63,8 @@ export class Session {
   #refreshing: Promise<Renewal> | null = null;
   /** Grows at each sign-in and sign-out, so that late answers for an earlier user are ignored. */
   #generation = 0;
+  /** Renewals in a row that got no answer. */
+  #failures = 0;
 
   constructor(ports: SessionPorts) {
     this.#ports = ports;
@@ -92,8 +96,14 @@ export class Session {
     return (await this.#refresh()) === "renewed";
   }
 
-  register(username: string, password: string): Promise<Problem | null> {
-    return this.#signIn("/api/auth/register", { username, password });
+  /** @param conditions `invitation` and `accepted`, where the site asks for them */
+  register(username: string, password: string, conditions: object = {}): Promise<Problem | null> {
+    return this.#signIn("/api/auth/register", { username, password, ...conditions });
+  }
+
+  /** Finishes a sign-in at the OpenID provider, with what an earlier refusal asked for. */
+  finishElsewhere(answers: object): Promise<Problem | null> {
+    return this.#signIn("/api/auth/oidc/finish", answers);
   }
 
   login(username: string, password: string, secondFactor?: SecondFactor): Promise<Problem | null> {
@@ -167,12 +177,22 @@ export class Session {
       return "ended";
     } catch (cause) {
       console.warn("the session could not be renewed", cause);
+      this.#repeatSoon(generation);
       return "unreachable";
     }
   }
 
+  /** Only the answer may be lost. The server takes the old cookie again for 30 seconds, so an idle page must not wait. */
+  #repeatSoon(generation: number): void {
+    const pause = REPEAT_PAUSES_MS[this.#failures++];
+    if (pause === undefined || this.#token === null) return;
+    const repeat = () =>
+      generation === this.#generation && this.#failures > 0 ? this.#refresh() : undefined;
+    void this.#ports.wait(pause).then(repeat);
+  }
+
   #post(path: string, headers: Record<string, string>, body?: string): Promise<Response> {
-    // The request must outlive the page. If the browser missed the new cookie, the next load would end the session.
+    // The request must outlive the page. If the browser missed the new cookie, a later load would end the session.
     const init: RequestInit = { method: "POST", headers, credentials: "same-origin", keepalive: true };
     if (body !== undefined) init.body = body;
     return this.#ports.fetch(path, init);
@@ -185,6 +205,7 @@ export class Session {
   }
 
   #storeToken(answer: TokenAnswer): void {
+    this.#failures = 0;
     const life = answer.expiresIn * 1000 * RENEW_AFTER_SHARE;
     this.#token = { text: answer.accessToken, renewAt: this.#ports.now() + life };
     const user = answer.user ?? userOf(answer.accessToken);

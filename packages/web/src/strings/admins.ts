@@ -8,6 +8,8 @@ export const admins = {
     matches: "Matches",
     games: "Other games",
     house: "House",
+    invitations: "Invitations",
+    site: "Site",
     keys: "Keys",
     audit: "Audit log",
     access: "Access log",

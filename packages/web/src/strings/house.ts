@@ -47,7 +47,7 @@ export const house = {
   keys: {
     title: "Keys for programs",
     intro:
-      "A feed or a bot uses a key instead of a password. A key also ends when its account or its creator signs out everywhere, or gets a new password or role.",
+      "A feed or a bot uses a key instead of a password. A key also ends when its account or its creator signs out everywhere, or gets a new password or role. Customers create the keys for their own accounts.",
     create: "Create a key",
     name: "Name",
     scope: "May",
@@ -59,8 +59,8 @@ export const house = {
       feed: "Import matches, set prices and record results",
       cashier: "Confirm payments",
     } satisfies Record<KeyScope, string>,
-    user: "User name of a bettor",
-    userHint: "For a program that bets or reads. Empty: the key acts for your own account.",
+    endsSoon: "Ends soon",
+    hasEnded: "Has ended",
     endsAt: "Ends at (empty: in 90 days)",
     ends: "Ends",
     uses: "Uses",

@@ -25,6 +25,7 @@ const MyBetsPage = lazyPage(async () => (await import("./my-bets.tsx")).MyBetsPa
 const AccountPage = lazyPage(async () => (await import("./account.tsx")).AccountPage);
 const SettingsPage = lazyPage(async () => (await import("./settings.tsx")).SettingsPage);
 const LoginPage = lazyPage(async () => (await import("./login.tsx")).LoginPage);
+const DoorsPage = lazyPage(async () => (await import("./doors.tsx")).DoorsPage);
 const DrawPage = lazyPage(async () => (await import("./draw.tsx")).DrawPage);
 const Console = lazyPage(async () => (await import("./console.tsx")).Console);
 const ClusterPage = lazyPage(async () => (await import("./cluster.tsx")).ClusterPage);
@@ -100,12 +101,14 @@ function Page({ route }: { route: Route }) {
       );
     case "admin":
       return (
-        <SignedIn roles={["admin"]}>
+        <SignedIn roles={["admin", router.path.value.startsWith("/admin/customers") ? "support" : "trader"]}>
           <Console />
         </SignedIn>
       );
     case "cluster":
       return <ClusterPage />;
+    case "doors":
+      return <DoorsPage />;
     case "login":
       return (
         <SignedIn>

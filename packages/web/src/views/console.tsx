@@ -1,6 +1,7 @@
 import "../styles/console.css";
 import "../styles/desk.css";
 import "../styles/customers.css";
+import { session } from "../client.ts";
 import { router } from "../routing.ts";
 import { strings } from "../strings/staff.ts";
 import { AccessLogPage } from "./access-log.tsx";
@@ -12,25 +13,32 @@ import { CustomersPage } from "./customers.tsx";
 import { DeskPage } from "./desk.tsx";
 import { DeskMatchPage } from "./desk-match.tsx";
 import { HousePage } from "./house.tsx";
+import { InvitationsPage } from "./invitations.tsx";
 import { KeysPage } from "./keys.tsx";
 import { NotFoundPage } from "./not-found.tsx";
+import { SitePage } from "./site.tsx";
 
-/** The admins' screens: everything below /admin. */
+const TRADERS_SCREENS = ["matches", "games"];
+
+/** The staff's screens: everything below /admin. */
 export function Console() {
   const [screen = "matches", id, betId] = router.path.value.split("/").filter(Boolean).slice(1);
+  const isAdmin = session.user.value?.role === "admin";
   if (screen === "customers") return <CustomersPage userId={id} betId={numberOf(betId)} />;
   return (
     <>
       <nav class="console-nav" aria-label={strings.nav.desk}>
-        {Object.entries(strings.screens).map(([name, text]) => (
-          <a
-            key={name}
-            href={name === "matches" ? "/admin" : `/admin/${name}`}
-            aria-current={name === screen ? "page" : undefined}
-          >
-            {text}
-          </a>
-        ))}
+        {Object.entries(strings.screens)
+          .filter(([name]) => isAdmin || TRADERS_SCREENS.includes(name))
+          .map(([name, text]) => (
+            <a
+              key={name}
+              href={name === "matches" ? "/admin" : `/admin/${name}`}
+              aria-current={name === screen ? "page" : undefined}
+            >
+              {text}
+            </a>
+          ))}
       </nav>
       <Content key={id} screen={screen} id={id} />
     </>
@@ -47,6 +55,10 @@ function Content({ screen, id }: { screen: string; id: string | undefined }) {
       return number ? <AdminGamePage gameId={number} /> : <AdminGamesPage />;
     case "house":
       return <HousePage />;
+    case "invitations":
+      return <InvitationsPage />;
+    case "site":
+      return <SitePage />;
     case "keys":
       return <KeysPage />;
     case "audit":

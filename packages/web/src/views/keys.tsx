@@ -19,10 +19,22 @@ const COLUMNS: readonly Column<ProgramKey>[] = [
   { name: words.name, kind: "title", cell: ({ name }) => name },
   { name: words.scope, cell: ({ scope }) => words.scopes[scope] },
   { name: strings.columns.account, cell: ({ username }) => username },
-  { name: words.ends, cell: ({ expiresAt }) => formatTime(expiresAt) },
+  { name: words.ends, cell: ({ expiresAt }) => <Ending at={expiresAt} /> },
   { name: words.lastUsed, cell: ({ lastUsedAt }) => (lastUsedAt ? formatTime(lastUsedAt) : words.never) },
   { name: words.uses, kind: "number", cell: ({ uses }) => formatCount(uses) },
 ];
+
+const ENDS_SOON_MS = 14 * 86_400_000;
+
+function Ending({ at }: { at: string }) {
+  const left = Date.parse(at) - Date.now();
+  return (
+    <>
+      {formatTime(at)}{" "}
+      {left < ENDS_SOON_MS && <span class="badge">{left > 0 ? words.endsSoon : words.hasEnded}</span>}
+    </>
+  );
+}
 
 /** Long-lived keys of feeds and bots. */
 export function KeysPage() {
@@ -53,7 +65,6 @@ export function KeysPage() {
         >
           <Field name="name" label={words.name} required />
           <Choice name="scope" label={words.scope} choices={words.scopes} />
-          <Field name="user" label={words.user} hint={words.userHint} />
           <TimeInput name="expiresAt" label={words.endsAt} />
         </ActionButton>
       }
@@ -79,14 +90,10 @@ export function KeysPage() {
 }
 
 async function create({ form }: ActionInput) {
-  const username = formText(form, "user").trim();
-  const user = username === "" ? null : await commands.userNamed(username);
-  if (user?.ok === false) return user;
-  if (user?.value === null) return strings.ticker.noAccount(username);
-  return await commands.createKey({
+  const answer = await commands.createKey({
     name: formText(form, "name").trim(),
     scope: formText(form, "scope") as KeyScope,
     ...formTime(form, "expiresAt"),
-    ...(user && { userId: user.value.id }),
   });
+  return !answer.ok && answer.problem.code === "forbidden" ? answer.problem.detail : answer;
 }

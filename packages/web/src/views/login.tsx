@@ -1,80 +1,99 @@
+import "../styles/joining.css";
 import { useSignal } from "@preact/signals";
-import { session } from "../client.ts";
+import type { SecondFactor, Site } from "@quorumbook/client";
+import type { ComponentChildren } from "preact";
+import { commands, session } from "../client.ts";
 import { formText } from "../format/form-text.ts";
 import { PasswordField } from "../parts/account/password-field.tsx";
 import { type PendingLogin, SecondStep } from "../parts/account/second-step.tsx";
-import { useTitle } from "../parts/controls/use-title.ts";
-import { problemText, strings } from "../strings.ts";
 import { BusyButton } from "../parts/controls/busy-button.tsx";
+import { useAnswer } from "../parts/controls/use-answer.ts";
+import { useTitle } from "../parts/controls/use-title.ts";
+import { Conditions, conditionsOf, fromFragment, NameField } from "../parts/doors/newcomer.tsx";
+import { doorProblemText } from "../parts/doors/problem-text.ts";
+import { Icon } from "../parts/look/icon.tsx";
+import { router } from "../routing.ts";
+import { doors } from "../strings/doors.ts";
+import { strings } from "../strings.ts";
 
-/** Sign-in and registration. Shown at its own address, and in place of any page that takes an account. */
+/** Sign-in and registration. Shown at /login and /join, and in place of any page that takes an account. */
 export function LoginPage() {
-  const registering = useSignal(false);
+  const path = router.path.value;
+  return <Entrance key={path} isJoining={path.startsWith("/join")} />;
+}
+
+function Entrance({ isJoining }: { isJoining: boolean }) {
+  const { value: site } = useAnswer(() => commands.doors.site(), []);
+  const wantsAccount = useSignal(isJoining);
   const busy = useSignal(false);
   const pending = useSignal<PendingLogin | null>(null);
   const trouble = useSignal("");
   const words = strings.login;
-  useTitle(registering.value ? words.registerTitle : words.title);
+  const isClosed = site?.registration === "closed";
+  const isNew = wantsAccount.value && !isClosed;
+  const invitation = fromFragment("invitation");
+  const title = isNew ? words.registerTitle : words.title;
+  useTitle(title);
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
     const username = formText(form, "username").trim();
     const password = formText(form, "password");
+    const logIn = (proof?: SecondFactor) => session.login(username, password, proof);
     busy.value = true;
     trouble.value = "";
-    const problem = await (registering.value
-      ? session.register(username, password)
-      : session.login(username, password));
+    const problem = await (isNew
+      ? session.register(username, password, conditionsOf(form, invitation))
+      : logIn());
     busy.value = false;
     if (problem?.code === "second_factor_required")
-      pending.value = { username, password, challenge: problem.facts["passkey"] };
-    else if (problem) trouble.value = problemText(problem);
+      pending.value = { challenge: problem.facts["passkey"], send: logIn };
+    else trouble.value = doorProblemText(problem);
+  };
+  const goElsewhere = async (): Promise<void> => {
+    const answer = await commands.doors.startElsewhere(invitation);
+    if (answer.ok) location.assign(answer.value.url);
+    else trouble.value = answer.problem.detail;
   };
 
+  const isInvited = isNew && invitation !== undefined;
+  const form = (
+    <form class={isInvited ? "panel form" : "card form"} onSubmit={(event) => void submit(event)}>
+      {isNew && !isInvited && site?.showNames && <p>{doors.namesShown}</p>}
+      <NameField isNew={isNew} />
+      <PasswordField
+        key={String(isNew)}
+        name="password"
+        label={words.password}
+        isNew={isNew}
+        hintId={isNew ? "password-hint" : undefined}
+      />
+      {isNew && (
+        <p class="hint" id="password-hint">
+          {words.passwordHint}
+        </p>
+      )}
+      {isNew && site && <Conditions site={site} asksCode={!isInvited} />}
+      {trouble.value !== "" && (
+        <p class="trouble" role="alert">
+          {trouble.value}
+        </p>
+      )}
+      <BusyButton type="submit" class="button primary wide" isBusy={busy.value}>
+        {isNew ? words.register : words.submit}
+      </BusyButton>
+      {site?.oidc && (
+        <button type="button" class="button wide" onClick={() => void goElsewhere()}>
+          {doors.elsewhere(site.oidc.label)}
+        </button>
+      )}
+    </form>
+  );
   return (
-    <section class="page narrow">
-      <h1>{registering.value ? words.registerTitle : words.title}</h1>
-      <form class="card form" onSubmit={(event) => void submit(event)}>
-        <label>
-          <span>{words.username}</span>
-          <input
-            name="username"
-            autocomplete="username"
-            autocapitalize="none"
-            spellcheck={false}
-            required
-            minLength={3}
-            maxLength={32}
-            aria-describedby={registering.value ? "username-hint" : undefined}
-          />
-        </label>
-        {registering.value && (
-          <p class="hint" id="username-hint">
-            {words.usernameHint}
-          </p>
-        )}
-        <PasswordField
-          key={String(registering.value)}
-          name="password"
-          label={words.password}
-          isNew={registering.value}
-          hintId={registering.value ? "password-hint" : undefined}
-        />
-        {registering.value && (
-          <p class="hint" id="password-hint">
-            {words.passwordHint}
-          </p>
-        )}
-        {trouble.value !== "" && (
-          <p class="trouble" role="alert">
-            {trouble.value}
-          </p>
-        )}
-        <BusyButton type="submit" class="button primary wide" isBusy={busy.value}>
-          {registering.value ? words.register : words.submit}
-        </BusyButton>
-      </form>
+    <section class={isInvited ? "page" : "page narrow"}>
+      {!isInvited && <h1>{title}</h1>}
+      {isInvited ? <Welcome site={site}>{form}</Welcome> : form}
       {pending.value && (
         <SecondStep
           login={pending.value}
@@ -84,18 +103,40 @@ export function LoginPage() {
         />
       )}
       <p class="form-links">
-        <button
-          type="button"
-          class="link"
-          onClick={() => {
-            registering.value = !registering.value;
-            trouble.value = "";
-          }}
-        >
-          {registering.value ? words.toLogin : words.toRegister}
-        </button>
+        {isClosed ? (
+          <span class="quiet">{doors.closed}</span>
+        ) : (
+          <button
+            type="button"
+            class="link"
+            onClick={() => {
+              wantsAccount.value = !isNew;
+              trouble.value = "";
+            }}
+          >
+            {isNew ? words.toLogin : words.toRegister}
+          </button>
+        )}
+        {!isNew && <a href="/login/forgot">{doors.forgot}</a>}
         <a href="/">{words.guest}</a>
       </p>
     </section>
+  );
+}
+
+/** An invitation says before the form what others will see. */
+function Welcome({ site, children }: { site: Site | undefined; children: ComponentChildren }) {
+  return (
+    <div class="card joining">
+      <section class="panel welcome">
+        <header>
+          <Icon name="cup" />
+          <p>{doors.invited}</p>
+          <h1>{site ? doors.join(site.name) : strings.login.registerTitle}</h1>
+        </header>
+        {site?.showNames && <p>{doors.namesShown}</p>}
+      </section>
+      {children}
+    </div>
   );
 }

@@ -130,6 +130,8 @@ export const AUTH_ROUTES = [
   "PUT /api/auth/site",
   "GET /api/auth/site/logo",
   "GET /api/auth/names",
+  "POST /api/auth/terminal/confirm",
+  "POST /api/auth/terminal/claim",
 ] as const;
 
 /** Routes of which the tour meets a refusal alone. */
@@ -138,6 +140,8 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
     "node-server's integration/membership.test.ts, with a node that joins",
   "GET /api/cluster/archive/{id}": "test/integration/archive.test.ts, with nodes that archive at once",
   "GET /api/auth/email/confirm": "auth-server's http/reset.test.ts, with a mail server",
+  "POST /api/auth/terminal/confirm": "auth-server's http/second-factor.test.ts",
+  "POST /api/auth/terminal/claim": "auth-server's http/second-factor.test.ts",
   "GET /api/auth/site/logo": "auth-server's http/site.test.ts",
   "POST /api/auth/passkeys": "auth-server's http/second-factor.test.ts, with a device",
   "DELETE /api/auth/passkeys/{id}": "auth-server's http/second-factor.test.ts, with a device",

@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { type Command, Option } from "commander";
 import {
   createAdmin,
@@ -10,11 +12,13 @@ import {
   describeRotation,
   SCOPES,
 } from "@quorumbook/auth-server";
+import { parseDomain } from "../../launcher/domain.ts";
+import { readDataDir } from "../../launcher/settings.ts";
 import { readCount } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 
 const WHERE =
-  "\nRuns where auth-server runs, with its QUORUMBOOK_AUTH_DATA and DATABASE_URL; the server may run meanwhile.";
+  "\nRuns where auth-server runs, with its QUORUMBOOK_AUTH_DATA and DATABASE_URL, or in the folder of quorumbook start. The server may run meanwhile.";
 
 const STAFF = ["admin", "operator", "trader", "support"] as const;
 
@@ -37,7 +41,7 @@ export function accountCommands(program: Command, shell: Shell): void {
     .action(async (name: string, { role }: { readonly role: (typeof STAFF)[number] }, command) => {
       const { output } = shell.of(command);
       const given = shell.env["QUORUMBOOK_PASSWORD"] || undefined;
-      const made = await createAdmin({ ...readStoreConfig(shell.env), role }, name, given);
+      const made = await createAdmin({ ...storeOf(shell), role }, name, given);
       const words =
         given === undefined ? `made ${made.username}, password ${made.password}` : `made ${made.username}`;
       output.answer(made, words);
@@ -52,7 +56,7 @@ export function accountCommands(program: Command, shell: Shell): void {
         .addHelpText("after", `${WHERE} Without QUORUMBOOK_ORIGIN, the link is a path.`),
     )
     .action(async (name: string, _, command) => {
-      const link = await makeResetLink(readStoreConfig(shell.env), name);
+      const link = await makeResetLink(storeOf(shell), name);
       shell.of(command).output.answer(link, link.url);
     });
 
@@ -69,7 +73,7 @@ export function accountCommands(program: Command, shell: Shell): void {
     )
     .action(async (name: string, { scope, admin, days }: KeyOptions, command) => {
       const expiresAt = new Date(Date.now() + Math.min(days, 9_999) * 86_400_000).toISOString();
-      const made = await makeKey(readStoreConfig(shell.env), { name, scope, admin, expiresAt });
+      const made = await makeKey(storeOf(shell), { name, scope, admin, expiresAt });
       shell.of(command).output.answer(made, `key ${made.id}, until ${made.expiresAt}: ${made.key}`);
     });
 
@@ -89,8 +93,19 @@ export function accountCommands(program: Command, shell: Shell): void {
     )
     .action(async ({ lead, now }: { readonly lead: number; readonly now?: true }, command) => {
       const { output } = shell.of(command);
-      const config = readStoreConfig(shell.env);
+      const config = storeOf(shell);
       const made = now ? await replaceKeysNow(config) : await rotateKeys(config, lead);
       output.answer(made, describeRotation(made));
     });
+}
+
+/** In the folder of `quorumbook start`, the accounts and the origin are those that it gives auth-server. */
+function storeOf({ env }: Shell): ReturnType<typeof readStoreConfig> {
+  const dataDir = readDataDir(env);
+  const isStarted = existsSync(join(dataDir, "quorumbook.json"));
+  return readStoreConfig({
+    ...env,
+    QUORUMBOOK_AUTH_DATA: env["QUORUMBOOK_AUTH_DATA"] || (isStarted ? join(dataDir, "auth") : undefined),
+    QUORUMBOOK_ORIGIN: env["QUORUMBOOK_ORIGIN"] || parseDomain(env["QUORUMBOOK_DOMAIN"] ?? "")?.origin,
+  });
 }

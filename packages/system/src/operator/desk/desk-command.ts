@@ -3,7 +3,6 @@ import { createInterface } from "node:readline/promises";
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Output } from "../lib/output.ts";
-import { credentialsFrom } from "../online/credentials.ts";
 import { entryPointFrom } from "../online/entry-point.ts";
 import type { Shell } from "../shell.ts";
 import { Desk } from "./desk.ts";
@@ -32,11 +31,11 @@ export function onDeskOf(shell: Shell): OnDesk {
         url?: URL;
         approval?: string[];
       }>();
-      const isGuest = Object.keys(credentialsFrom(shell.env)).length === 0;
       const desk = await Desk.open({
         url,
         approvals: approval,
-        token: async () => (isGuest ? null : api.signIn()),
+        token: async () => (api.isGuest ? null : api.signIn()),
+        warn: output.progress,
       });
       await action({ desk, output }, ...(words as never[]));
     });

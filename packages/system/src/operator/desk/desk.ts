@@ -26,6 +26,8 @@ export interface DeskOptions {
   readonly token: () => Promise<string | null>;
   /** From the first admin's requests, where an action needs two people. Each approves one request. */
   readonly approvals: readonly string[];
+  /** Called once if the key ends soon. */
+  readonly warn?: (line: string) => void;
 }
 
 export class Desk {
@@ -38,12 +40,22 @@ export class Desk {
     this.decimals = decimals;
   }
 
-  static async open({ url, token, approvals }: DeskOptions): Promise<Desk> {
-    const send = (path: string, init: RequestInit): Promise<Response> => {
+  static async open({ url, token, approvals, warn }: DeskOptions): Promise<Desk> {
+    let hasWarned = false;
+    const send = async (path: string, init: RequestInit): Promise<Response> => {
       const headers = new Headers(init.headers);
       const approval = approvals.find((one) => approvals.length === 1 || readApproval(one)?.path === path);
       if (approval !== undefined) headers.set("book-approval", approval);
-      return fetch(new URL(path, url), { ...init, headers, signal: AbortSignal.timeout(ANSWER_MS) });
+      const response = await fetch(new URL(path, url), {
+        ...init,
+        headers,
+        signal: AbortSignal.timeout(ANSWER_MS),
+      });
+      const keyEndsAt = response.headers.get("book-key-ends");
+      if (keyEndsAt !== null && !hasWarned)
+        warn?.(`Warning: this key ends at ${keyEndsAt}. Create a new one.`);
+      hasWarned ||= keyEndsAt !== null;
+      return response;
     };
     const renew = () => Promise.resolve(false);
     const http = new HttpClient({ fetch: send, token, renew, wait, random: Math.random });
@@ -102,7 +114,8 @@ export function refusalOf({ status, code, detail, facts }: Problem): Refused {
 
 function adviceFor(code: string, { approval }: Problem["facts"]): string {
   if (typeof approval === "string") return `Another admin must repeat this with --approval ${approval}`;
-  if (code === "unauthenticated") return "Set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
+  if (code === "unauthenticated")
+    return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
   if (code === "already_settled") return "To correct the result, add --reason.";
   return "";
 }

@@ -23,7 +23,7 @@ export function keyCommands(program: Command, onDesk: OnDesk): void {
       .argument("<name>", "the program that uses it")
       .addOption(new Option("--scope <scope>", "what it may do").choices(SCOPES).makeOptionMandatory())
       .option("--expires-at <time>", "default: in 90 days", readTime)
-      .option("--user <name>", "the account that it acts for (default: yours)"),
+      .option("--user <name>", "your own name; a customer creates his keys on his account page"),
     createKey,
   );
   onDesk(
@@ -39,10 +39,15 @@ async function listKeys({ desk, output }: Context): Promise<void> {
     key.name,
     key.scope,
     key.username,
-    key.expiresAt,
+    `${key.expiresAt}${noteOn(Date.parse(key.expiresAt) - Date.now())}`,
     String(key.uses),
   ]);
   output.answer({ items }, table([["id", "name", "scope", "user", "expires", "uses"], ...rows]));
+}
+
+function noteOn(msLeft: number): string {
+  if (msLeft <= 0) return " (has ended)";
+  return msLeft <= 14 * 86_400_000 ? " (ends soon)" : "";
 }
 
 async function createKey(

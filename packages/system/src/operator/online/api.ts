@@ -1,17 +1,20 @@
 // A client for the operators' routes of a running cluster.
 import type { Archive } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
+import { typedCommand } from "../../lib/typed-command.ts";
+import { KeptLogin } from "./kept-login.ts";
 
 /** Longer than the servers' own limits: 5 s in a node, 7 s in the entry point. */
 const ANSWER_MS = 15_000;
 /** A node may have to fetch a file of the archive before it sends it. */
 const FILE_MS = 300_000;
 
-/** A token, or a name and password to get one. */
+/** A token, a name and password to get one, or the login that `quorumbook login` has kept. */
 export interface Credentials {
   readonly token?: string;
   readonly username?: string;
   readonly password?: string;
+  readonly loginFolder?: string;
 }
 
 export interface NodeRow {
@@ -68,6 +71,7 @@ export class OutcomeUnknown extends CommandError {}
 export class ClusterApi {
   readonly #url: URL;
   readonly #credentials: Credentials;
+  readonly #kept: KeptLogin | undefined;
   #token: string | undefined;
   /** In `performance.now()` time. A token from the environment is never renewed. */
   #renewAt = Infinity;
@@ -76,15 +80,26 @@ export class ClusterApi {
     this.#url = url;
     this.#credentials = credentials;
     this.#token = credentials.token;
+    this.#kept =
+      credentials.loginFolder === undefined ? undefined : new KeptLogin(url, credentials.loginFolder);
+  }
+
+  /** Whether there is nothing to sign in with. */
+  get isGuest(): boolean {
+    const { token, username, password } = this.#credentials;
+    return (token ?? username ?? password ?? this.#kept?.username) === undefined;
   }
 
   /** Returns the token, and signs in first if necessary. */
   async signIn(): Promise<string> {
     if (this.#token !== undefined && performance.now() < this.#renewAt) return this.#token;
     const { username, password } = this.#credentials;
+    const keptName = this.#kept?.username?.toLowerCase();
+    if (this.#kept && keptName !== undefined && keptName === (username?.toLowerCase() ?? keptName))
+      return await this.#kept.token();
     if (username === undefined || password === undefined) {
       throw new CommandError(
-        "you are not signed in: set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD",
+        `you are not signed in: run ${typedCommand("login")}, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD`,
       );
     }
     const answer = (await this.#json("POST", "/api/auth/login", false, { username, password })) as {
@@ -214,5 +229,12 @@ async function refusalOf(response: Response): Promise<CommandError> {
     );
   }
   const { code, detail, title } = JSON.parse(text) as { code: string; detail?: string; title: string };
+  if (code === "second_factor_required") {
+    return new Refused(
+      response.status,
+      code,
+      `This account has a passkey. Confirm on the page instead: ${typedCommand("login")}`,
+    );
+  }
   return new Refused(response.status, code, detail ?? title);
 }

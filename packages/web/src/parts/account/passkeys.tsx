@@ -1,21 +1,17 @@
 import type { Answer } from "@quorumbook/client";
-import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { commands, session } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { formatTime } from "../../format/time.ts";
 import { security } from "../../strings/security.ts";
 import { problemText, strings } from "../../strings.ts";
-import { Dialog } from "../controls/dialog.tsx";
-import { DialogButton } from "../controls/dialog-button.tsx";
-import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { download } from "../controls/download.ts";
 import { Field } from "../controls/field.tsx";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
-import { type Sent, useSubmit } from "../controls/use-submit.ts";
 import { createPasskey } from "./ask-device.ts";
 import { PasswordField } from "./password-field.tsx";
+import { Step } from "./step.tsx";
 
 type Codes = { readonly recoveryCodes: readonly string[] };
 
@@ -50,10 +46,11 @@ export function Passkeys() {
                 <Step
                   action={words.remove}
                   title={words.removeTitle(name)}
-                  send={() => commands.removePasskey(id)}
+                  send={(form) => commands.removePasskey(id, formText(form, "password"))}
                   onDone={reload}
                 >
                   <p>{words.removeHint}</p>
+                  {password}
                 </Step>
               ),
             },
@@ -108,43 +105,4 @@ async function addPasskey(form: FormData): Promise<Answer<Codes> | string> {
   const token = await session.token();
   if (answer.ok && token !== null) await session.renew(token);
   return answer;
-}
-
-interface StepProps<Value> {
-  readonly action: string;
-  readonly title?: string;
-  readonly send: (form: FormData) => Sent<Value>;
-  readonly onDone: (value: Value) => void;
-  readonly children: ComponentChildren;
-}
-
-function Step<Value>(props: StepProps<Value>) {
-  return <DialogButton text={props.action} dialog={(close) => <StepDialog {...props} onClose={close} />} />;
-}
-
-function StepDialog<Value>({
-  action,
-  title = action,
-  send,
-  onDone,
-  onClose,
-  children,
-}: StepProps<Value> & { onClose: () => void }) {
-  const { isBusy, trouble, onSubmit } = useSubmit(send, (value) => {
-    onClose();
-    onDone(value);
-  });
-  return (
-    <Dialog title={title} onClose={onClose}>
-      <form class="form" onSubmit={onSubmit}>
-        {children}
-        <p class="trouble" role="alert">
-          {typeof trouble === "string"
-            ? trouble
-            : trouble && (trouble.code === "forbidden" ? trouble.detail : problemText(trouble))}
-        </p>
-        <DialogButtons kind="primary" action={action} isBusy={isBusy} onClose={onClose} />
-      </form>
-    </Dialog>
-  );
 }

@@ -1,6 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { SecondFactor } from "@quorumbook/client";
-import { session } from "../../client.ts";
+import type { Problem, SecondFactor } from "@quorumbook/client";
 import { formText } from "../../format/form-text.ts";
 import { security } from "../../strings/security.ts";
 import { problemText } from "../../strings.ts";
@@ -10,11 +9,10 @@ import { DialogButtons } from "../controls/dialog-buttons.tsx";
 import { Field } from "../controls/field.tsx";
 import { signWithPasskey } from "./ask-device.ts";
 
-/** A login whose password was right. `challenge` is what the passkey must sign. */
+/** A login that lacks only its second factor. `challenge` is what the passkey must sign. */
 export interface PendingLogin {
-  readonly username: string;
-  readonly password: string;
   readonly challenge: unknown;
+  readonly send: (proof: SecondFactor) => Promise<Problem | null>;
 }
 
 const words = security.secondStep;
@@ -26,7 +24,7 @@ export function SecondStep({ login, onClose }: { login: PendingLogin; onClose: (
   const busy = useSignal(false);
   const prove = async (proof: SecondFactor, ifWrong: string): Promise<void> => {
     busy.value = true;
-    const problem = await session.login(login.username, login.password, proof);
+    const problem = await login.send(proof);
     busy.value = false;
     if (!problem) return;
     challenge.value = problem.facts["passkey"] ?? challenge.value;

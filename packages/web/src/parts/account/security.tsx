@@ -1,28 +1,42 @@
 import type { UserSession } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { commands, notices } from "../../client.ts";
+import { commands, notices, session } from "../../client.ts";
 import { formatTime } from "../../format/time.ts";
+import { doors } from "../../strings/doors.ts";
 import { security } from "../../strings/security.ts";
 import { problemText, strings } from "../../strings.ts";
 import { Table } from "../controls/table.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
+import { OwnKeys } from "./own-keys.tsx";
 import { Passkeys } from "./passkeys.tsx";
 import { PasswordForm } from "./password-form.tsx";
+import { WaysIn } from "./ways-in.tsx";
 
 const words = security.sessions;
 
-/** The user's password, passkeys and sessions. */
+/** The user's password, mail address, passkeys, sessions and keys. */
 export function Security() {
+  const { value: site } = useAnswer(() => commands.doors.site(), []);
   return (
     <div>
       <PasswordForm />
+      {site && (site.mail || site.oidc) && (
+        <Folded title={doors.waysIn}>
+          <WaysIn site={site} />
+        </Folded>
+      )}
       <Folded title={security.passkeys.title}>
         <Passkeys />
       </Folded>
       <Folded title={words.title}>
         <Sessions />
       </Folded>
+      {session.user.value?.role === "bettor" && (
+        <Folded title={doors.keys}>
+          <OwnKeys />
+        </Folded>
+      )}
     </div>
   );
 }

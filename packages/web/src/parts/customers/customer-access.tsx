@@ -1,11 +1,14 @@
 import type { Role } from "@quorumbook/client";
-import { commands, notices } from "../../client.ts";
+import { useState } from "preact/hooks";
+import { commands, notices, session } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
+import { owner } from "../../strings/owner.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Checkbox, Choice } from "../controls/field.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
+import { CopyField } from "../staff/copy-field.tsx";
 import { Panel } from "../staff/panel.tsx";
 
 const words = strings.customers;
@@ -14,9 +17,14 @@ const words = strings.customers;
 export function CustomerAccess({ userId }: { userId: string }) {
   const { value, reload } = useAnswer(() => commands.usersById([userId]), []);
   const user = value?.items[0];
+  const [link, setLink] = useState("");
+  const isAdmin = session.user.value?.role === "admin";
   if (!user) return null;
   return (
-    <Panel title={words.access} tools={<a href={`/admin/access/${userId}`}>{strings.accessLog.title}</a>}>
+    <Panel
+      title={words.access}
+      tools={isAdmin && <a href={`/admin/access/${userId}`}>{strings.accessLog.title}</a>}
+    >
       <Facts
         testId="customer-access"
         facts={[
@@ -24,32 +32,48 @@ export function CustomerAccess({ userId }: { userId: string }) {
           [words.signIn, user.disabled ? words.blocked : words.allowed],
         ]}
       />
+      {link !== "" && <CopyField label={owner.resetLink.link} text={link} />}
       <div class="button-row">
         <ActionButton
-          title={words.changeAccess}
-          action={strings.save}
-          hint={words.accessHint}
+          title={owner.resetLink.create}
+          action={owner.resetLink.create}
+          hint={owner.resetLink.hint}
           reason="none"
-          onDone={reload}
-          send={({ form }) =>
-            commands.changeUser(userId, {
-              role: formText(form, "role") as Role,
-              disabled: form.has("disabled"),
-            })
-          }
-        >
-          <Choice name="role" label={words.role} choices={words.roles} initial={user.role} />
-          <Checkbox name="disabled" label={words.block} initial={user.disabled} />
-        </ActionButton>
-        <ActionButton
-          title={words.resetPasskeys}
-          action={words.resetPasskeys}
-          hint={words.resetHint}
-          reason="none"
-          isDangerous
-          send={() => commands.resetSecondFactors(userId)}
-          onDone={() => notices.show("good", words.passkeysReset)}
+          send={async () => {
+            const answer = await commands.doors.resetLink(userId);
+            return !answer.ok && answer.problem.code === "forbidden" ? answer.problem.detail : answer;
+          }}
+          onDone={({ url }) => setLink(new URL(url, location.origin).href)}
         />
+        {isAdmin && (
+          <>
+            <ActionButton
+              title={words.changeAccess}
+              action={strings.save}
+              hint={words.accessHint}
+              reason="none"
+              onDone={reload}
+              send={({ form }) =>
+                commands.changeUser(userId, {
+                  role: formText(form, "role") as Role,
+                  disabled: form.has("disabled"),
+                })
+              }
+            >
+              <Choice name="role" label={words.role} choices={words.roles} initial={user.role} />
+              <Checkbox name="disabled" label={words.block} initial={user.disabled} />
+            </ActionButton>
+            <ActionButton
+              title={words.resetPasskeys}
+              action={words.resetPasskeys}
+              hint={words.resetHint}
+              reason="none"
+              isDangerous
+              send={() => commands.resetSecondFactors(userId)}
+              onDone={() => notices.show("good", words.passkeysReset)}
+            />
+          </>
+        )}
       </div>
     </Panel>
   );

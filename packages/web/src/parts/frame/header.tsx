@@ -30,12 +30,12 @@ export function Header() {
         </div>
         <div class="top-user">
           {who === "user" && <BalanceLink />}
-          {who === "guest" && path !== "/login" && (
+          {who === "guest" && path !== "/login" && path !== "/join" && (
             <>
               <a class="button sign-in" href="/login">
                 {strings.nav.signIn}
               </a>
-              <a class="button join" href="/login">
+              <a class="button join" href="/join">
                 {strings.nav.join}
               </a>
             </>

@@ -30,9 +30,11 @@ export function Navigation() {
     <nav class="top-nav" aria-label={words.label}>
       {link("/", "pitch", words.matches, hasSlip(router.route.value))}
       {link("/bets", "bets", strings.bets.title)}
-      {role === "admin" && link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
-      {role === "admin" && link("/admin/customers", "people", words.customers, isCustomers)}
-      {role !== "bettor" && link("/cluster", "server", words.cluster)}
+      {(role === "admin" || role === "trader") &&
+        link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
+      {(role === "admin" || role === "support") &&
+        link("/admin/customers", "people", words.customers, isCustomers)}
+      {(role === "admin" || role === "operator") && link("/cluster", "server", words.cluster)}
       <button
         type="button"
         class="tab sheet-only"

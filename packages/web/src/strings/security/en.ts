@@ -21,7 +21,7 @@ export const en = {
   passkeys: {
     title: "Passkeys",
     intro: "With a passkey, signing in needs your phone, laptop or security key as well as your password.",
-    required: "Admins need a passkey here. Without one they have only the rights of a bettor.",
+    required: "Staff need a passkey here. Without one they have only the rights of a bettor.",
     name: "Name of the passkey",
     nameExample: "My phone",
     added: "Added",

@@ -1,0 +1,174 @@
+// A club's book from nothing, as its owner and his members meet it: `init`, `start` behind Caddy, and every way in.
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { get } from "node:https";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { promisify } from "node:util";
+import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { chromium, type Page } from "playwright-core";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { mailServer } from "../mail-server.ts";
+import { openIdProvider } from "../open-id-provider.ts";
+
+const ROOT = resolve(import.meta.dirname, "../../../..");
+const COMMAND = ["--conditions=@quorumbook/source", join(ROOT, "packages/system/src/main.ts")];
+const PROGRAMS = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/google-chrome"];
+const PASSWORD = "a fine long password";
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const DESKTOP = { viewport: { width: 1440, height: 900 } };
+const PATIENCE = { timeout: 120_000, interval: 100 };
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last().click();
+
+async function signIn(page: Page, username: string, password: string, button = "Sign in"): Promise<void> {
+  await page.getByLabel("User name").fill(username);
+  await page.getByLabel("Password", { exact: true }).fill(password);
+  await press(page, button);
+}
+
+test("a club opens with init and start, and its members get in by invitation, mail and OpenID Connect", {
+  timeout: 420_000,
+}, async () => {
+  await promisify(execFile)(process.execPath, ["scripts/bootstrap.mjs"], {
+    cwd: ROOT,
+    env: { ...process.env, NODE_ENV: "production" },
+  });
+  const cwd = mkdtempSync(join(tmpdir(), "quorumbook-club-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const port = await findFreeEntryPort(5);
+  // The book has one node, so the port of a fifth is free for HTTPS.
+  const origin = `https://localhost:${port + 15}`;
+  const [smtp, provider] = [await mailServer(), await openIdProvider(origin)];
+  onTestFinished(() => provider.close());
+  const env = {
+    PATH: process.env["PATH"],
+    NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
+    HOME: cwd,
+    PORT: String(port),
+    QUORUMBOOK_URL: `http://127.0.0.1:${port}`,
+    QUORUMBOOK_NODES: "1",
+    QUORUMBOOK_SMTP_URL: smtp.settings.url.href,
+    QUORUMBOOK_MAIL_FROM: smtp.settings.from,
+    QUORUMBOOK_OIDC_ISSUER: provider.settings.issuer.href,
+    QUORUMBOOK_OIDC_CLIENT_ID: provider.settings.clientId,
+    QUORUMBOOK_OIDC_CLIENT_SECRET: provider.settings.clientSecret,
+    QUORUMBOOK_OIDC_LABEL: "Office",
+  };
+  const quorumbook = (...words: string[]) => {
+    const child = spawn(process.execPath, [...COMMAND, ...words], { cwd, env });
+    let output = "";
+    for (const stream of [child.stdout, child.stderr])
+      stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
+    const closed = once(child, "close");
+    onTestFinished(async () => {
+      child.kill();
+      await closed;
+    });
+    return async (pattern: RegExp): Promise<string> => {
+      const hasClosed = closed.then(() => true);
+      await vi.waitUntil(
+        async () => pattern.test(output) || (await Promise.race([hasClosed, Promise.resolve(false)])),
+        PATIENCE,
+      );
+      expect(output).toMatch(pattern);
+      return pattern.exec(output)?.[1] ?? "";
+    };
+  };
+
+  await quorumbook(
+    "init",
+    "--name",
+    "Friday <Kickers>",
+    "--feeds",
+    "none",
+    "--domain",
+    origin,
+    "--yes",
+  )(/Wrote/);
+  const printed = quorumbook("start", "--host", "127.0.0.1");
+  const authority = await printed(/Browsers must trust (\S+)/);
+  const adminPassword = await printed(/password: (\S+)/);
+  const status = () =>
+    new Promise((done, fail) =>
+      get(origin, { ca: readFileSync(authority), family: 4 }, (answer) =>
+        done(answer.resume().statusCode),
+      ).on("error", fail),
+    );
+  expect(await vi.waitFor(status, PATIENCE)).toBe(200);
+
+  const browser = await chromium.launch({
+    executablePath:
+      process.env["QUORUMBOOK_CHROMIUM"] ?? PROGRAMS.find((program) => existsSync(program)) ?? "chromium",
+    args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],
+  });
+  onTestFinished(() => browser.close());
+  const open = async (address: string, look: object = PHONE): Promise<Page> => {
+    const context = await browser.newContext({
+      baseURL: origin,
+      locale: "en-GB",
+      ignoreHTTPSErrors: true,
+      ...look,
+    });
+    // The provider's own pages would load a font from elsewhere.
+    await context.route(
+      (url) => !["localhost", "127.0.0.1"].includes(url.hostname),
+      (route) => route.abort(),
+    );
+    context.setDefaultTimeout(60_000);
+    const page = await context.newPage();
+    await page.goto(address);
+    return page;
+  };
+
+  const admin = await open("/admin/invitations", DESKTOP);
+  await signIn(admin, "admin", adminPassword);
+  await press(admin, "Invite people");
+  await press(admin, "Invite people");
+  await admin.getByRole("img", { name: "The link as a QR code" }).waitFor();
+  const invitation = await admin.getByLabel("Send this link").inputValue();
+
+  const login = quorumbook("login");
+  await admin.goto(await login(/Open (\S+) and/));
+  await admin.getByLabel("Code in your terminal").fill(await login(/the code (\S+)/));
+  await admin.getByLabel("Your password").fill(adminPassword);
+  await press(admin, "Confirm a command line");
+  await login(/Signed in as admin \(admin\)/);
+  await quorumbook("invite")(/\/join#invitation=/);
+
+  const ann = await open(invitation);
+  await ann.getByRole("heading", { name: "Join Friday <Kickers>" }).waitFor();
+  await ann.getByText("Other members see your name").waitFor();
+  await signIn(ann, "ann", PASSWORD, "Create account");
+  await ann.getByTestId("balance").getByText("100.00").waitFor();
+
+  await ann.goto("/account");
+  await ann.getByText("Mail and other ways in").click();
+  await press(ann, "Set a mail address");
+  await ann.getByRole("textbox", { name: "Mail address" }).fill("ann@example.org");
+  await ann.getByLabel("Your password").fill(PASSWORD);
+  await press(ann, "Set a mail address");
+  const lost = await open((await smtp.nextLink()).href);
+  await lost.getByText("Your mail address is confirmed.").waitFor();
+  await lost.goto("/login");
+  await lost.getByRole("link", { name: "Forgot your password?" }).click();
+  await lost.getByLabel("Mail address").fill("ann@example.org");
+  await press(lost, "Send me a link");
+  await lost.goto((await smtp.nextLink()).href);
+  await lost.getByLabel("New password").fill(`${PASSWORD}!`);
+  await press(lost, "Continue");
+  await signIn(lost, "ann", `${PASSWORD}!`);
+  await lost.getByTestId("balance").waitFor();
+
+  const bob = await open(invitation);
+  await press(bob, "Continue with Office");
+  await bob.locator("[name=login]").fill("b.jones");
+  await bob.locator("[name=password]").fill("any");
+  await press(bob, "Sign-in");
+  await press(bob, "Continue");
+  await bob.getByText("Other members see your name").waitFor();
+  await bob.getByLabel("User name").fill("bob");
+  await press(bob, "Create account");
+  await bob.getByTestId("balance").getByText("100.00").waitFor();
+});

@@ -1,0 +1,86 @@
+// Caddy in front of the entry point: it serves HTTPS, and gets and renews the certificate.
+import { existsSync, mkdirSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+import { writeFileAtomically } from "./data-folder.ts";
+import { type Domain, isPrivateName } from "./domain.ts";
+import type { ProcessSpec } from "./managed-process.ts";
+import { HOST, type Ports } from "./ports.ts";
+import type { Settings } from "./settings.ts";
+
+/** Caddy reaches the authority through these, where a network needs them. It gets none of the book's secrets. */
+const NETWORK_SETTINGS = /^(?:SSL_CERT_(?:FILE|DIR)|(?:HTTPS?|NO)_PROXY)$/i;
+
+/** @throws CommandError (exit 78) that says how to get it */
+export function requireCaddy(path: string): string {
+  const folders = path.split(delimiter).filter((folder) => folder !== "");
+  const program = folders.map((folder) => join(folder, "caddy")).find((file) => existsSync(file));
+  if (program !== undefined) return program;
+  throw new CommandError(
+    "a domain needs Caddy, which is not on the PATH: install it (apt-get install caddy, brew install caddy), " +
+      "and stop its own service, which takes the ports 80 and 443",
+    exitCodes.config,
+  );
+}
+
+/** The certificate that browsers must trust, where Caddy is its own authority. */
+export function authorityFile(dataDir: string): string {
+  return join(dataDir, "caddy", "pki", "authorities", "local", "root.crt");
+}
+
+/** Writes Caddy's configuration. Its folder outlives `--fresh`, because authorities limit new certificates. */
+export function planCaddy(
+  { dataDir, host }: Settings,
+  domain: Domain,
+  ports: Ports,
+  env: NodeJS.ProcessEnv,
+): ProcessSpec {
+  const folder = join(dataDir, "caddy");
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const file = join(folder, "Caddyfile");
+  writeFileAtomically(file, caddyfile(domain, host, ports));
+  const network = Object.entries(env).flatMap(([name, value = ""]) =>
+    NETWORK_SETTINGS.test(name) ? [[name, value] as const] : [],
+  );
+  return {
+    name: "caddy",
+    program: requireCaddy(env["PATH"] ?? ""),
+    args: ["run", "--config", file, "--adapter", "caddyfile"],
+    env: { ...Object.fromEntries(network), HOME: folder, XDG_DATA_HOME: dataDir, XDG_CONFIG_HOME: dataDir },
+    logFile: join(dataDir, "logs", "caddy.log"),
+    readyUrl: `http://${HOST}:${ports.caddy}/`,
+    advice:
+      `Caddy must be able to listen on port ${domain.port}${domain.port === 443 ? " and 80" : ""}. If it is in use, stop the other ` +
+      'server (systemctl disable --now caddy). If permission is denied, run the book by "quorumbook service".',
+  };
+}
+
+/** Caddy drops a client's own X-Forwarded-For and writes the real address. Its admin API stays off. */
+function caddyfile(domain: Domain, host: string | undefined, ports: Ports): string {
+  return `{
+\tadmin off
+\tskip_install_trust
+\tgrace_period 2s
+\thttps_port ${domain.port}
+${domain.port === 443 ? "" : "\tauto_https disable_redirects\n"}\tservers {
+\t\ttimeouts {
+\t\t\tread_header 10s
+\t\t}
+\t}
+}
+
+${domain.origin} {
+${host === undefined ? "" : `\tbind ${host.includes(":") ? `[${host}]` : host}\n`}${isPrivateName(domain) ? "\ttls internal\n" : ""}\treverse_proxy ${HOST}:${ports.entry} {
+\t\ttransport http {
+\t\t\tkeepalive 4s
+\t\t}
+\t}
+}
+
+http://${HOST}:${ports.caddy} {
+\tbind ${HOST}
+\trespond "{}"
+}
+`;
+}

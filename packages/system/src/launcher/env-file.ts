@@ -1,0 +1,56 @@
+// quorumbook.env: the settings of the book in the current folder. `init` writes it, and the other commands read it.
+import { existsSync, readFileSync } from "node:fs";
+import { parseEnv } from "node:util";
+import { decodeText } from "@quorumbook/server-kit";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+
+export const ENV_FILE = "quorumbook.env";
+
+/** A file in a stranger's folder must not be able to choose programs, as NODE_OPTIONS would. */
+const SETTING = /^(?:QUORUMBOOK_\w+|PORT|DATABASE_URL)$/;
+
+/**
+ * Adds the file's settings to `env`, if the file exists. Variables that are already set win.
+ *
+ * @throws CommandError (exit 78) if the file cannot be read, or has something else than settings
+ */
+export function loadEnvFile(env: NodeJS.ProcessEnv, file = ENV_FILE): void {
+  if (!existsSync(file)) return;
+  const text = readText(file);
+  // Node would skip such a line, and the book would start without the setting.
+  const unquoted = text.replaceAll(
+    /=[ \t]*(?:'[^']*'|"[^"]*"|`[^`]*`)/g,
+    (value) => `=${value.replaceAll(/[^\n]/g, "")}`,
+  );
+  const stray = unquoted.split("\n").findIndex((line) => !/^\s*(?:$|#|(?:export\s+)?\w+\s*=)/.test(line));
+  if (stray >= 0) throw new CommandError(`line ${stray + 1} of ${file} must be NAME=value`, exitCodes.config);
+  const settings = parseEnv(text);
+  for (const [name, value] of Object.entries(settings)) {
+    if (!SETTING.test(name)) {
+      const message = `${file} sets ${name}, but may set only PORT, DATABASE_URL and QUORUMBOOK_…`;
+      throw new CommandError(message, exitCodes.config);
+    }
+    env[name] ||= value;
+  }
+  if (settings["PORT"]) env["QUORUMBOOK_URL"] ||= `http://127.0.0.1:${env["PORT"]}`;
+}
+
+/** One line of the file. The format has no escapes, so the value gets a kind of quotes that it does not contain. */
+export function envLine(name: string, value: string): string {
+  if (/^[\w.:,/@-]*$/.test(value)) return `${name}=${value}`;
+  const quote = ["'", "`", '"'].find((sign) => !value.includes(sign));
+  if (quote === undefined)
+    throw new CommandError(`${name} cannot hold all three kinds of quotes. Leave one out`);
+  return `${name}=${quote}${value}${quote}`;
+}
+
+function readText(file: string): string {
+  try {
+    return decodeText(readFileSync(file));
+  } catch (error) {
+    throw new CommandError(`${file} cannot be read: ${(error as Error).message}`, exitCodes.config, {
+      cause: error,
+    });
+  }
+}

@@ -1,0 +1,187 @@
+// `quorumbook init`: five questions, and a file of settings for `start`.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { cleanText } from "@quorumbook/server-kit";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+import { readOptions } from "../lib/options.ts";
+import { typedCommand } from "../lib/typed-command.ts";
+import { writeFileAtomically } from "./data-folder.ts";
+import { DOMAIN_FORM, parseDomain } from "./domain.ts";
+import { ENV_FILE, envLine } from "./env-file.ts";
+import { readDataDir } from "./settings.ts";
+
+const HELP = `Asks five questions, and writes ${ENV_FILE} in this folder. ${typedCommand("start")} reads it.
+
+Usage: ${typedCommand("init [OPTIONS]")}
+
+  --name NAME      the book's name (Quorumbook)
+  --kind KIND      club: play money, a table, an allowance and invitations (the default)
+                   operator: money through a cashier, no gift, a second factor for staff
+  --currency CODE  such as EUR, GBP or JPY (EUR)
+  --domain NAME    serve HTTPS at this name, such as bets.example; none: this machine only (none)
+  --feeds LIST     where matches come from, such as openfootball:en.1 (a club's default); none: your own files
+  --yes            take the default for each question that has no option
+  --force          replace an existing ${ENV_FILE}
+`;
+
+type Answers = Record<"name" | "kind" | "currency" | "domain" | "feeds", string>;
+
+interface Question {
+  readonly flag: keyof Answers;
+  readonly text: string;
+  readonly form: string;
+  fallback(earlier: Partial<Answers>): string;
+  /** Returns the answer as it is stored, or undefined if it does not have the form. */
+  read(typed: string): string | undefined;
+}
+
+const QUESTIONS: readonly Question[] = [
+  {
+    flag: "name",
+    text: "What is the book's name?",
+    form: "1 to 64 printable characters",
+    fallback: () => "Quorumbook",
+    read: (typed) => /^\P{Cc}{1,64}$/u.exec(typed)?.[0],
+  },
+  {
+    flag: "kind",
+    text: "Is it for a club (play money) or an operator (real money)?",
+    form: "club or operator",
+    fallback: () => "club",
+    read: (typed) =>
+      ["club", "operator"].find((kind) => typed !== "" && kind.startsWith(typed.toLowerCase())),
+  },
+  {
+    flag: "currency",
+    text: "Which currency?",
+    form: "three letters, such as EUR",
+    fallback: () => "EUR",
+    read: (typed) => /^[A-Z]{3}$/.exec(typed.toUpperCase())?.[0],
+  },
+  {
+    flag: "domain",
+    text: "At which domain, such as bets.example?",
+    form: `none, or ${DOMAIN_FORM}`,
+    fallback: () => "none",
+    read: (typed) => (isNone(typed) ? "" : parseDomain(typed)?.origin.slice("https://".length)),
+  },
+  {
+    flag: "feeds",
+    text: "Where do matches come from: openfootball:en.1, openligadb:bl1, or none for your own files?",
+    form: "none, or feeds with commas between them, such as openfootball:en.1",
+    fallback: ({ kind }) => (kind === "club" ? "openfootball:en.1" : "none"),
+    read: (typed) =>
+      isNone(typed) ? "" : /^[\w.:/-]+(?:,[\w.:/-]+)*$/.exec(typed.replaceAll(/\s*,\s*/g, ","))?.[0],
+  },
+];
+
+/** A club's member starts with this much, and may be lifted to it once a week. */
+const ALLOWANCE_MAJOR_UNITS = 100;
+
+/** A fifth of the default bankroll pays multiples. A book without a fund takes none. */
+const FUND = 20_000_000;
+
+interface Terminal {
+  readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
+  readonly output: NodeJS.WritableStream;
+}
+
+/** @returns the exit code */
+export async function initCommand(
+  argv: readonly string[],
+  env: NodeJS.ProcessEnv,
+  terminal: Terminal,
+  file = ENV_FILE,
+): Promise<number> {
+  const options = readOptions(
+    argv,
+    QUESTIONS.map(({ flag }) => flag),
+    ["yes", "force"],
+  );
+  if (options.has("help")) {
+    terminal.output.write(HELP);
+    return exitCodes.ok;
+  }
+  if (existsSync(file) && !options.has("force")) {
+    throw new CommandError(`${file} exists already. Edit it, or replace it with --force`);
+  }
+  const answers = await ask(options, terminal);
+  // It may get passwords later, so only its owner reads it.
+  writeFileAtomically(file, fileOf(answers));
+  terminal.output.write(`Wrote ${file}. Start the book with: ${typedCommand("start")}\n`);
+  const dataDir = readDataDir(env);
+  if (existsSync(join(dataDir, "quorumbook.json"))) {
+    terminal.output.write(
+      `The book in ${dataDir} keeps its currency and rules. For a new book, start with --fresh, which deletes it.\n`,
+    );
+  }
+  if (answers.kind === "operator")
+    terminal.output.write("Real money needs a licence. Read docs/for-an-operator.md first.\n");
+  return exitCodes.ok;
+}
+
+async function ask(options: ReadonlyMap<string, string>, { input, output }: Terminal): Promise<Answers> {
+  const answers: Partial<Answers> = {};
+  const wrong = ({ flag, form }: Question, typed: string) => `--${flag} must be ${form}, not "${typed}"`;
+  for (const question of QUESTIONS) {
+    const typed = options.get(question.flag);
+    if (typed === undefined) continue;
+    const answer = question.read(cleanText(typed));
+    if (answer === undefined) throw new CommandError(wrong(question, typed));
+    answers[question.flag] = answer;
+  }
+  const open = QUESTIONS.filter(({ flag }) => answers[flag] === undefined);
+  const reader =
+    options.has("yes") || open.length === 0 ? undefined : createInterface({ input, terminal: false });
+  const lines = reader?.[Symbol.asyncIterator]();
+  try {
+    for (const question of open) {
+      const fallback = question.fallback(answers);
+      while (answers[question.flag] === undefined) {
+        if (lines !== undefined) output.write(`${question.text} [${fallback}]${input.isTTY ? " " : "\n"}`);
+        const typed = cleanText((await lines?.next())?.value ?? "") || fallback;
+        const answer = question.read(typed);
+        if (answer !== undefined) answers[question.flag] = answer;
+        else if (input.isTTY) output.write(`The answer must be ${question.form}.\n`);
+        // A script's next line is meant for the next question.
+        else throw new CommandError(wrong(question, typed));
+      }
+    }
+  } finally {
+    reader?.close();
+  }
+  return answers as Answers;
+}
+
+function fileOf({ name, kind, currency: code, domain, feeds }: Answers): string {
+  const exponent =
+    new Intl.NumberFormat("en", { style: "currency", currency: code }).resolvedOptions()
+      .maximumFractionDigits ?? 2;
+  const amount = ALLOWANCE_MAJOR_UNITS * 10 ** exponent;
+  const rules =
+    kind === "club"
+      ? { payments: "none", table: true, welcome: { amount }, allowance: { amount, everyDays: 7 } }
+      : { payments: "cashier", welcome: { amount: 0 } };
+  const doors =
+    kind === "club"
+      ? ["QUORUMBOOK_REGISTRATION=invited", "QUORUMBOOK_SHOW_NAMES=1"]
+      : ["QUORUMBOOK_ADMIN_SECOND_FACTOR=1"];
+  return [
+    "# The settings of this book. docs/settings.md lists all. A variable of the environment wins over a line here.",
+    envLine("QUORUMBOOK_SITE_NAME", name),
+    ...(domain === "" ? [] : [envLine("QUORUMBOOK_DOMAIN", domain)]),
+    ...(feeds === "" ? [] : [envLine("QUORUMBOOK_FEEDS", feeds)]),
+    ...doors,
+    "",
+    "# Only a new book takes these. Afterwards an admin changes them on the page.",
+    `QUORUMBOOK_FUND=${FUND}`,
+    envLine("QUORUMBOOK_RULES", JSON.stringify({ currency: { code, exponent }, ...rules })),
+    "",
+  ].join("\n");
+}
+
+function isNone(typed: string): boolean {
+  return /^(?:none|no|files?|-|)$/i.test(typed);
+}

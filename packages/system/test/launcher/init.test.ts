@@ -1,0 +1,108 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough, Readable } from "node:stream";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { parseDomain } from "../../src/launcher/domain.ts";
+import { loadEnvFile } from "../../src/launcher/env-file.ts";
+import { initCommand } from "../../src/launcher/init-command.ts";
+import { serviceCommand } from "../../src/launcher/service-command.ts";
+import { readSettings } from "../../src/launcher/settings.ts";
+
+function newFile(): string {
+  const folder = mkdtempSync(join(tmpdir(), "quorumbook-init-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return join(folder, "quorumbook.env");
+}
+
+function loaded(file: string, env: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
+  loadEnvFile(env, file);
+  return env;
+}
+
+async function init(words: string[], typed = "", file = newFile()) {
+  await initCommand(words, {}, { input: Readable.from([typed]), output: new PassThrough() }, file);
+  const { QUORUMBOOK_RULES: rules = "", ...settings } = loaded(file);
+  return { ...settings, rules: JSON.parse(rules) };
+}
+
+describe("quorumbook init", () => {
+  it("gives a club play money, a table, an allowance and invitations, from answers as people type them", async () => {
+    expect(await init([], ` Ann's "#1" $club \r\nClub\njpy\nHTTPS://Bets.Example/\n\n`)).toMatchObject({
+      QUORUMBOOK_SITE_NAME: `Ann's "#1" $club`,
+      QUORUMBOOK_DOMAIN: "bets.example",
+      QUORUMBOOK_FEEDS: "openfootball:en.1",
+      QUORUMBOOK_REGISTRATION: "invited",
+      QUORUMBOOK_SHOW_NAMES: "1",
+      rules: {
+        currency: { code: "JPY", exponent: 0 },
+        payments: "none",
+        table: true,
+        allowance: { amount: 100 },
+      },
+    });
+  });
+
+  it("gives an operator a cashier, no gift and a second factor", async () => {
+    expect(await init(["--kind", "operator", "--yes"])).toMatchObject({
+      QUORUMBOOK_ADMIN_SECOND_FACTOR: "1",
+      rules: { payments: "cashier", welcome: { amount: 0 } },
+    });
+  });
+
+  it("names a wrong answer, and replaces a file only if it is told to", async () => {
+    await expect(init(["--currency", "euros"])).rejects.toThrow(/--currency must be three letters/);
+    await expect(init([], "Name\nbank\n")).rejects.toThrow(/club or operator, not "bank"/);
+    const file = newFile();
+    await init(["--yes"], "", file);
+    await expect(init(["--yes"], "", file)).rejects.toThrow(/exists already/);
+    expect(await init(["--yes", "--force", "--name", "B"], "", file)).toMatchObject({
+      QUORUMBOOK_SITE_NAME: "B",
+    });
+  });
+});
+
+it("quorumbook.env gives way to the environment, and no line of it is skipped", () => {
+  const file = newFile();
+  writeFileSync(file, "\uFEFFPORT=9000\r\nQUORUMBOOK_NODES=1\r\nQUORUMBOOK_RULES='{\r\n}'\r\n");
+  expect(loaded(file, { QUORUMBOOK_NODES: "5" })).toEqual({
+    PORT: "9000",
+    QUORUMBOOK_URL: "http://127.0.0.1:9000",
+    QUORUMBOOK_NODES: "5",
+    QUORUMBOOK_RULES: "{\n}",
+  });
+  writeFileSync(file, "# Ours\nQUORUMBOOK_REGISTRATION invited\n");
+  expect(() => loaded(file)).toThrow(/line 2 .* NAME=value/);
+  writeFileSync(file, "EDITOR=vi\n");
+  expect(() => loaded(file)).toThrow(/sets EDITOR/);
+});
+
+it("a domain is one name, and neither it nor a host goes with the demonstration", () => {
+  expect(parseDomain("wetten.münchen.example:8443")?.origin).toBe(
+    "https://wetten.xn--mnchen-3ya.example:8443",
+  );
+  for (const text of [
+    "",
+    "a.example/bets",
+    "a.example b.example",
+    "*.a.example",
+    "ann@a.example",
+    "a.example {",
+  ])
+    expect(parseDomain(text), text).toBeUndefined();
+  for (const outside of [{ domain: "bets.example" }, { host: "0.0.0.0" }])
+    expect(() => readSettings({}, { demo: true, ...outside })).toThrow(/--demo cannot be combined/);
+});
+
+it("quorumbook service prints a unit for this folder, which may use port 443 if there is a domain", () => {
+  const unitOf = (env: NodeJS.ProcessEnv): string => {
+    let text = "";
+    serviceCommand(["--user", "book"], env, (more) => (text += more));
+    return text;
+  };
+  const unit = unitOf({ QUORUMBOOK_DOMAIN: "bets.example", QUORUMBOOK_DATA: "/srv/100% sure" });
+  expect(unit).toMatch(
+    /^User=book\nWorkingDirectory=\/.*\n.*"QUORUMBOOK_DATA=\/srv\/100%% sure"\nExecStart=.* start$/m,
+  );
+  expect([unit, unitOf({})].map((text) => text.includes("CAP_NET_BIND_SERVICE"))).toEqual([true, false]);
+});

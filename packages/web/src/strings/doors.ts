@@ -1,0 +1,7 @@
+// The texts about getting in. They load with their pages, after the reader's language is known.
+import { de } from "./doors/de.ts";
+import { en } from "./doors/en.ts";
+import { es } from "./doors/es.ts";
+import { it } from "./doors/it.ts";
+
+export const doors = { de, es, it }[document.documentElement.lang] ?? en;

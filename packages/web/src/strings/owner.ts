@@ -1,0 +1,46 @@
+// The admins' texts about the site and invitations.
+export const owner = {
+  site: {
+    title: "Site",
+    name: "Name",
+    logo: "Logo: PNG or WebP, at most 100 KB",
+    removeLogo: "Remove the logo",
+    logoTooLarge: "The logo has more than 100 KB. Choose a smaller picture.",
+    colour: "Colour, such as #0b6b50",
+    colourHint: "A light colour is darkened, so that text stays readable.",
+    notice: "Notice on every page",
+    payText: "Text after a request for a deposit",
+    termsUrl: "Link to the terms (https)",
+    helpUrl: "Link to help (https)",
+    ageMin: "Minimum age",
+    acceptHint: "New users must confirm the terms and the age.",
+    showNames: "Members see each other's names in the table",
+  },
+  invitations: {
+    title: "Invitations",
+    create: "Invite people",
+    uses: "How many people",
+    endsAt: "Ends at (empty: in 30 days)",
+    created: "Created",
+    ends: "Ends",
+    left: "Places left",
+    leftOf: (left: number, uses: number) => `${left} of ${uses}`,
+    end: "End",
+    endTitle: "End this invitation?",
+    none: "There are no invitations.",
+    link: "Send this link, or let people scan it. It is not shown again.",
+    qrCode: "The link as a QR code",
+    onlyHere:
+      "This address works only on this machine. Start the book with --domain or --host, and open it there.",
+    modes: {
+      open: "Anybody may open an account. To ask for invitations, set QUORUMBOOK_REGISTRATION=invited.",
+      invited: "People need an invitation to open an account.",
+      closed: "Registration is closed, so invitations do not work.",
+    },
+  },
+  resetLink: {
+    create: "Make a reset link",
+    hint: "Whoever has the link can set this account's password, once, within an hour. Check who is asking.",
+    link: "Send this link to the customer. It is not shown again.",
+  },
+};

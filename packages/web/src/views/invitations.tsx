@@ -1,0 +1,81 @@
+import "../styles/club.css";
+import type { Invitation } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands } from "../client.ts";
+import { formText } from "../format/form-text.ts";
+import { formatTime } from "../format/time.ts";
+import { Field } from "../parts/controls/field.tsx";
+import { formTime, TimeInput } from "../parts/controls/time-input.tsx";
+import { useAnswer } from "../parts/controls/use-answer.ts";
+import { ActionButton } from "../parts/staff/action-dialog.tsx";
+import { CopyField } from "../parts/staff/copy-field.tsx";
+import { PagedTable } from "../parts/staff/paged.tsx";
+import { Screen } from "../parts/staff/panel.tsx";
+import { QrCode } from "../parts/staff/qr-code.tsx";
+import { owner } from "../strings/owner.ts";
+
+const words = owner.invitations;
+
+export function InvitationsPage() {
+  const { value: site } = useAnswer(() => commands.doors.site(), []);
+  const [created, setCreated] = useState<{ id: string; url: string } | null>(null);
+  const [ended, setEnded] = useState<readonly string[]>([]);
+  const endButton = ({ id }: Invitation) => (
+    <ActionButton
+      text={words.end}
+      title={words.endTitle}
+      action={words.end}
+      reason="none"
+      isDangerous
+      send={() => commands.doors.endInvitation(id)}
+      onDone={() => setEnded([...ended, id])}
+    />
+  );
+  const createButton = (
+    <ActionButton
+      title={words.create}
+      action={words.create}
+      reason="none"
+      send={({ form }) =>
+        commands.doors.invite({ uses: Number(formText(form, "uses")), ...formTime(form, "expiresAt") })
+      }
+      onDone={(invitation) => setCreated(invitation)}
+    >
+      <Field name="uses" label={words.uses} initial="10" inputMode="numeric" required />
+      <TimeInput name="expiresAt" label={words.endsAt} />
+    </ActionButton>
+  );
+  return (
+    <Screen title={words.title} tools={createButton}>
+      <p class="quiet">{site && words.modes[site.registration]}</p>
+      {created && !ended.includes(created.id) && <Link url={new URL(created.url, location.origin)} />}
+      <div class="panel">
+        <PagedTable
+          testId="invitations"
+          read={(cursor) => commands.doors.invitations(cursor)}
+          inputs={[created, ended]}
+          empty={words.none}
+          keyOf={({ id }) => id}
+          columns={[
+            { name: words.created, kind: "title", cell: ({ createdAt }) => formatTime(createdAt) },
+            { name: words.ends, cell: ({ expiresAt }) => formatTime(expiresAt) },
+            { name: words.left, kind: "number", cell: ({ usesLeft, uses }) => words.leftOf(usesLeft, uses) },
+            { name: words.end, kind: "actions", cell: endButton },
+          ]}
+        />
+      </div>
+    </Screen>
+  );
+}
+
+function Link({ url }: { url: URL }) {
+  return (
+    <div class="panel invite" role="alert">
+      <QrCode text={url.href} label={words.qrCode} />
+      <div>
+        <CopyField label={words.link} text={url.href} />
+        {["localhost", "127.0.0.1"].includes(url.hostname) && <p class="quiet">{words.onlyHere}</p>}
+      </div>
+    </div>
+  );
+}

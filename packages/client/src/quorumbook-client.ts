@@ -5,7 +5,15 @@ import { HttpClient } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
 import { PasswordSession } from "./password-session.ts";
 import type { Problem } from "./problem.ts";
-import type { BetOrder, BetPlaced, MoneyMoved, SecondFactor, User } from "./types.ts";
+import type {
+  BetOrder,
+  BetPlaced,
+  MoneyMoved,
+  MultipleBooked,
+  MultipleRequest,
+  SecondFactor,
+  User,
+} from "./types.ts";
 import { type Decision, type DecisionOptions, untilDecided } from "./until-decided.ts";
 
 export interface QuorumbookClientOptions {
@@ -72,6 +80,16 @@ export class QuorumbookClient {
   placeBet(bet: BetOrder, options?: DecisionOptions): Promise<Decision<BetPlaced>> {
     const key = newKey();
     return untilDecided(() => this.commands.placeBet(bet, key), { wait, random: Math.random }, options);
+  }
+
+  /** Places a multiple once, however often it has to be sent. */
+  placeMultiple(multiple: MultipleRequest, options?: DecisionOptions): Promise<Decision<MultipleBooked>> {
+    const key = newKey();
+    return untilDecided(
+      () => this.commands.placeMultiple(multiple, key),
+      { wait, random: Math.random },
+      options,
+    );
   }
 
   /** Pays in once, however often it has to be sent. */

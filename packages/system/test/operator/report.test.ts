@@ -3,13 +3,13 @@ import { type Command, createBook, type Entry, minorUnits } from "@quorumbook/be
 import { sumLedger } from "../../src/operator/report/sum-ledger.ts";
 
 /** Two customers bet on the 1st. One wins and withdraws all on the 2nd. The result is corrected on the 3rd. */
-function bookWithDebt() {
+function bookWithDebt(version = 2) {
   const book = createBook({
     openingBankroll: minorUnits(1e6),
     rules: { welcome: { amount: minorUnits(1000), stakeFirst: false } },
   });
   const on = (time: string, type: string, fields: object) => {
-    const entry = { index: book.index + 1, at: Date.parse(`2030-03-${time}Z`), version: 2 };
+    const entry = { index: book.index + 1, at: Date.parse(`2030-03-${time}Z`), version };
     expect(book.apply({ type, actor: "admin", ...fields } as Command, entry as Entry).outcome.status).toBe(
       "accepted",
     );
@@ -49,6 +49,27 @@ describe("a report", () => {
       { key: "2", result: 1000, customerFunds: 0, debts: 1900 },
       { key: "10", result: -450, customerFunds: 1450, debts: 0 },
     ]);
+  });
+
+  it("counts multiples as betting, and gives them one row among the matches", () => {
+    const { on, report } = bookWithDebt(3);
+    const legs = [2, 3].map((gameId) => {
+      const markets = [{ type: "bothScore", pricing: { odds: [20_000, 17_000] } }];
+      const fixture = {
+        ref: `m-${gameId}`,
+        competition: "Cup",
+        participants: [`A${gameId}`, `B${gameId}`],
+        markets,
+      };
+      on("04T10:00", "putFixture", { ...fixture, startsAt: Date.parse("2030-04-01") });
+      return { picks: [{ gameId, outcome: "opt1" }], odds: 20_000 };
+    });
+    on("04T10:00", "fundMultiples", { amount: 10_000, reason: "A fund" });
+    on("04T10:00", "placeMultiple", { actor: "10", stake: 100, accept: "exact", legs });
+    expect(report({ from: "2030-03-04" })).toMatchObject([
+      { bets: 1, turnover: 100, result: 100, writeOffs: 0 },
+    ]);
+    expect(report({ by: "match" })).toMatchObject([{ name: "Multiples", turnover: 100 }, { key: "game 1" }]);
   });
 
   it("counts days in the given time zone, and carries earlier funds into the period", () => {

@@ -9,6 +9,7 @@ import {
   QuorumbookClient,
 } from "@quorumbook/client";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { runProgram } from "../../../../packages/system/test/operator/support/run-program.ts";
 import { PASSWORD, type World } from "../support/people.ts";
 import { ADMIN } from "../support/system.ts";
 
@@ -104,6 +105,20 @@ export function multiplesSuite(world: () => World): void {
           ? { problem: { code: "no_cash_out" } }
           : { value: { multiple: { status: "cashedOut", payout: cashOut }, balance: balance + cashOut } },
       );
+    });
+
+    it("is shown and voided on the command line, which also moves the fund", async () => {
+      const env = { QUORUMBOOK_URL: world().system.origin, QUORUMBOOK_TOKEN: world().admin.token };
+      const run = async (line: string): Promise<string> => {
+        const { out, error } = await runProgram(`multiple ${line}`.split(" "), env);
+        return error instanceof Error ? error.message : out;
+      };
+      const [, id] = /^(\d+) .* open /m.exec(await run(`list --customer id:${bettorId} --status open`)) ?? [];
+      expect(await run(`show ${id}`)).toMatch(/leg +game +outcome +odds +grade\n1 +Example/);
+      expect(await run("fund")).toMatch(/reserved.*dearest result.*could win/s);
+      expect(await run(`void ${id} --reason Wrong --public-reason Sorry`)).toMatch(/ void .*Sorry/s);
+      expect(await run("fund --take 1.00 --reason Less")).toContain("free");
+      expect(await run("fund --take 999999999 --reason All")).toContain("less than it reserves");
     });
   });
 }

@@ -3,7 +3,7 @@
 import { fieldsOf, money, number, oneOf } from "../../base/bytes/layout.ts";
 import { POLICIES } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
-import { type MinorUnits, type Sequence, trusted } from "../../base/units.ts";
+import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
@@ -53,10 +53,7 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
     return multipleId;
   },
 
-  answer(state, { multipleId }) {
-    const { account, lastRow } = state.multiples.held(multipleId)!;
-    return bookedAt(state, multipleId, account, lastRow);
-  },
+  answer: (state, { actor }, { reference }) => bookedAt(state, actor, reference, "lastRow"),
 
   refusal(state, command, code) {
     const sale = saleFor(state, command);
@@ -67,12 +64,16 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
 };
 
 export function bookedAt(
-  { ledger }: BookState,
+  state: BookState,
+  actor: UserId,
   multipleId: number,
-  account: number,
-  row: number,
+  which: "firstRow" | "lastRow",
 ): MultipleBooked {
-  return { multipleId, balance: trusted(ledger.balanceAfter(account, row)), seq: trusted(row) };
+  const account = state.accounts.find(actor);
+  const multiple = state.multiples.held(multipleId);
+  // Two users' keys can collide, and after a long outage a key can outlive its multiple in memory.
+  const row = multiple?.account === account ? multiple[which] : state.accounts.lastPosting.get(account);
+  return { multipleId, balance: trusted(state.ledger.balanceAfter(account, row)), seq: trusted(row) };
 }
 
 function saleFor(state: BookState, { multipleId: id, actor }: CashOutMultiple): Sale | Rejection {

@@ -1,7 +1,7 @@
 // Whether the book offers a slip, and at which odds. Each test runs over all legs before the next. Nothing changes.
 
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
-import { type GameId, type Odds, ODDS_SCALE, outcomePosition, trusted } from "../../base/units.ts";
+import { type GameId, type Odds, ODDS_MAX, ODDS_SCALE, outcomePosition, trusted } from "../../base/units.ts";
 import type { AcceptPolicy } from "../../base/values.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { pricesOf } from "../../state/payouts/market-prices.ts";
@@ -141,7 +141,9 @@ export class Offer {
     if (code === "game_not_found") return this.#notFound(leg) ?? { code, gameId, leg };
     if (code === "unknown_outcome") return this.#unknownOutcome(leg) ?? { code, outcome, leg };
     if (code === "not_combinable")
-      return this.#notCombinable(leg) ?? { code, message: "It was refused before.", leg };
+      return (
+        this.#first((each) => this.#notCombinable(each)) ?? { code, message: "It was refused before.", leg }
+      );
     if (code === "outcome_not_offered") return { code, outcome, leg };
     if (code === "odds_changed") return this.#oddsChanged(leg);
     if (code === "invalid_odds")
@@ -198,7 +200,8 @@ export class Offer {
   #oddsOf(leg: number): number {
     const { picks } = this.#slip.legs[leg]!;
     if (picks.length === 1) return oddsIn(this.#games[leg]?.picks[0], picks[0]!.outcome);
-    return this.#isStale(leg) ? 0 : this.#builderPrice(leg)!.odds;
+    const odds = this.#isStale(leg) ? 0 : this.#builderPrice(leg)!.odds;
+    return odds > ODDS_SCALE && odds <= ODDS_MAX ? odds : 0;
   }
 
   #placeOdds(leg: number): number {

@@ -83,12 +83,12 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
     return "waiting";
   },
 
-  answer(state, _command, { reference }) {
-    const { account, firstRow } = state.multiples.held(reference)!;
-    return bookedAt(state, reference, account, firstRow);
-  },
+  answer: (state, { actor }, { reference }) => bookedAt(state, actor, reference, "firstRow"),
 
   refusal(state, command, code, leg) {
+    // A fingerprint has only 32 bits, so another slip can pass as a repeat.
+    if (slipFault(command) !== undefined || leg >= command.legs.length)
+      return { code: "idempotency_conflict" };
     const { at } = state;
     const account = state.accounts.find(command.actor);
     const offer = new Offer(state, command, at);

@@ -59,7 +59,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
     return multipleId;
   },
 
-  answer: (_state, { multipleId }) => ({ multipleId }),
+  answer: (_state, _command, { reference }) => ({ multipleId: reference }),
 
   refusal(state, { multipleId }, code): Rejection | undefined {
     const multiple = state.multiples.held(multipleId);

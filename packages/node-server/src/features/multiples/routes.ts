@@ -14,7 +14,7 @@ import {
 import type { Static } from "typebox";
 import { wireOdds } from "../../commands/pricing-terms.ts";
 import { oddsToWire } from "../../contract/odds.ts";
-import { ProblemError } from "../../contract/problem-codes.ts";
+import { type ProblemCode, ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
@@ -61,7 +61,11 @@ export function multipleRoutes(app: App, services: Services): void {
         return { waiting: { decideAt: timeToWire(outcome.waiting.decideAt) } };
       }
       const { multipleId, balance, seq } = outcome;
-      return { multiple: multipleAnswer(machine.book.multiples.asPlaced(multipleId)!), balance, seq };
+      return {
+        multiple: multipleAnswer(machine.book.multiples.asPlaced(find(multipleId, actor).id)!),
+        balance,
+        seq,
+      };
     },
     "POST /api/multiples/preview"({ body }, { actor }) {
       const preview = orThrow(machine.book.multiples.preview(actor, slipOf(body), logTime(services)));
@@ -89,7 +93,7 @@ export function multipleRoutes(app: App, services: Services): void {
         price: minorUnits(price),
         accept,
       });
-      return { multiple: multipleAnswer(find(params.id)), balance, seq };
+      return { multiple: multipleAnswer(find(params.id, actor)), balance, seq };
     },
     "GET /api/admin/multiples"({ query: { userId, gameId: game, status, ...page } }) {
       const query = {
@@ -107,11 +111,11 @@ export function multipleRoutes(app: App, services: Services): void {
     "GET /api/admin/multiples/:id": ({ params }) => customerMultipleAnswer(find(params.id)),
     async "POST /api/admin/multiples/:id/void"({ params, body }, { submit }) {
       refuseArchived(params.id);
-      await submit("voidMultiple", { multipleId: params.id, ...body });
+      await submit("voidMultiple", { multipleId: params.id, ...body }).catch(aboutTheFund);
       return { multiple: customerMultipleAnswer(find(params.id)) };
     },
     async "POST /api/admin/multiples/fund"({ body }, { submit }) {
-      await submit("fundMultiples", body);
+      await submit("fundMultiples", body).catch(aboutTheFund);
       return bookNow(services);
     },
   });
@@ -130,6 +134,17 @@ function slipOf({ stake, folds, legs }: Static<typeof SlipBody>): Slip {
       ...(place && { place: { gameId: gameId(place.gameId), ...oddsAt(place.odds, `/legs/${leg}/place`) } }),
     })),
   };
+}
+
+/** The usual sentences of these refusals speak of a game and its margin. */
+function aboutTheFund(error: unknown): never {
+  if (!(error instanceof ProblemError)) throw error;
+  const { code, facts = {} } = error.refusal;
+  const details: Partial<Record<ProblemCode, string>> = {
+    margin_exceeded: `The fund would then have ${String(facts["excess"])} less than it reserves for open multiples.`,
+    house_underfunded: `The house has only ${String(facts["house"])} free. Add to the bankroll first.`,
+  };
+  throw new ProblemError({ ...error.refusal, detail: details[code] ?? error.refusal.detail });
 }
 
 function orThrow<Answer extends object>(answer: Answer | Rejection): Answer {

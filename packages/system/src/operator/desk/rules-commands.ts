@@ -16,7 +16,7 @@ export function rulesCommands(program: Command, onDesk: OnDesk): void {
   onDesk(
     rules
       .command("set")
-      .description("replace welcome, shareBp or pricing, each as a whole")
+      .description("replace welcome, shareBp, pricing or multiples, each as a whole")
       .argument("<json>", `amounts in minor units, such as '{"welcome": {"amount": 500}}'`, readObject)
       .requiredOption("--reason <text>", "kept in the audit log"),
     setRules,

@@ -4,6 +4,7 @@
 import type { Rejection } from "./base/rejections.ts";
 import type { BetId, GameId, MinorUnits, Odds, OutcomeKey, Sequence, UserId } from "./base/units.ts";
 import type { MultipleEvent } from "./features/multiples/events.ts";
+import type { PaymentView } from "./features/payments/payment-view.ts";
 import type { Settlement } from "./state/settlements/settlement.ts";
 import type { BetView, GameStatus, ResultKeys, WaitingBetView } from "./views.ts";
 
@@ -115,6 +116,13 @@ export interface BetSettled {
   readonly bet: BetView;
 }
 
+/** A payment is new, or has another state. */
+export interface PaymentChanged {
+  readonly type: "paymentChanged";
+  readonly userId: UserId;
+  readonly payment: PaymentView;
+}
+
 /** Why a balance has changed. */
 export type BalanceCause =
   | "welcome"
@@ -159,6 +167,7 @@ export type BookEvent =
   | BetsSettled
   | BetSettled
   | MultipleEvent
+  | PaymentChanged
   | BalanceChanged
   | BookChanged;
 

@@ -28,16 +28,25 @@ import { RUN_LEAVES } from "./state/tables/history-table.ts";
 import { fateOf } from "./state/views/bet-view.ts";
 
 /**
- * All money is somewhere: balances + escrow + house = openingBankroll + deposits − withdrawals. O(1).
+ * All money is somewhere: balances + held + escrow + house = openingBankroll + deposits − chargebacks − withdrawals. O(1).
  *
  * @throws InvariantError with the numbers
  */
 export function checkConservation(book: Book): void {
-  const { house, escrow, balances, openingBankroll, deposits, withdrawals } = book.totals();
+  const {
+    house,
+    escrow,
+    balances,
+    openingBankroll,
+    deposits,
+    withdrawals,
+    held = 0,
+    chargebacks = 0,
+  } = book.totals();
   invariant(
-    balances + escrow + house === openingBankroll + deposits - withdrawals,
+    balances + held + escrow + house === openingBankroll + deposits - chargebacks - withdrawals,
     () =>
-      `balances ${balances} + escrow ${escrow} + house ${house} are not what came in: ${openingBankroll} + ${deposits} − ${withdrawals}`,
+      `balances ${balances + held} + escrow ${escrow} + house ${house} are not what came in: ${openingBankroll} + ${deposits} − ${chargebacks + withdrawals}`,
   );
   const { fund } = book.multiples.totals();
   invariant(escrow >= fund, () => `escrow is ${escrow}, of which the fund of multiples has ${fund}`);
@@ -166,6 +175,7 @@ function checkLedger(state: BookState): void {
       `row before ledger row ${row}`,
     );
     const corrects =
+      ledger.cause.get(row) === CAUSE.chargeback ||
       ledger.cause.get(row) === CAUSE.adjustment ||
       multipleCauseOf(ledger.cause.get(row))?.shown === "adjustment" ||
       (ledger.cause.get(row) === CAUSE.stake &&

@@ -3,7 +3,8 @@
 export interface Approval {
   /** The id of the admin who asked. */
   readonly by: string;
-  readonly method: "POST";
+  /** Only a change of the rules is a PUT. */
+  readonly method: "POST" | "PUT";
   readonly path: string;
   readonly body: Readonly<Record<string, unknown>>;
   readonly expiresAt: string;
@@ -11,6 +12,9 @@ export interface Approval {
 
 const GUARDED_PATH =
   /^\/api\/(games|fixtures|admin)\/((bets\/|multiples\/|users\/)?[\w-]+\/)?(settle|resettle|facts|void|void-bets|withdraw|bankroll|fund|write-off|forget)$/;
+
+const PAYMENT_PATH = /^\/api\/admin\/payments(\/\d+\/(confirm|fail))?$/;
+const RULES_PATH = "/api/admin/rules";
 
 /** The request in an approval, or null if the text is not one. Only a node can check the signature. */
 export function readApproval(text: string): Approval | null {
@@ -24,7 +28,9 @@ export function readApproval(text: string): Approval | null {
       string,
       unknown
     >;
-    if (method !== "POST" || typeof path !== "string" || !GUARDED_PATH.test(path)) return null;
+    if (typeof path !== "string" || (method !== "POST" && method !== "PUT")) return null;
+    if (!(method === "PUT" ? path === RULES_PATH : GUARDED_PATH.test(path) || PAYMENT_PATH.test(path)))
+      return null;
     if (typeof by !== "string" || typeof body !== "object" || body === null) return null;
     if (typeof expiresAt !== "string" || Number.isNaN(Date.parse(expiresAt))) return null;
     return { by, method, path, body: body as Approval["body"], expiresAt };

@@ -90,13 +90,18 @@ export class Commands extends MarketCommands {
   balance(): Promise<Answer<Balance>> {
     return this.#http.get("/api/balance");
   }
-  /** One attempt; `untilDecided` repeats it. */
+  /** One attempt; `untilDecided` repeats it. In a book with a cashier the answer has a `payment` that waits. */
   deposit(amount: number, key: string): Promise<Answer<MoneyMoved>> {
-    return this.#http.post("/api/deposits", { body: { amount }, key, retries: 0 });
+    return this.#moveMoney("/api/deposits", amount, key);
   }
   /** One attempt; `untilDecided` repeats it. */
   withdraw(amount: number, key: string): Promise<Answer<MoneyMoved>> {
-    return this.#http.post("/api/withdrawals", { body: { amount }, key, retries: 0 });
+    return this.#moveMoney("/api/withdrawals", amount, key);
+  }
+  async #moveMoney(path: string, amount: number, key: string): Promise<Answer<MoneyMoved>> {
+    const answer = await this.#http.post<MoneyMoved>(path, { body: { amount }, key, retries: 0 });
+    if (!answer.ok || answer.value.payment === undefined) return answer;
+    return { ...answer, value: { ...answer.value, index: answer.commandIndex ?? answer.index } };
   }
   /** One attempt; `untilDecided` repeats it. A bet that waits in play is the problem `bet_waiting`. */
   placeBet(bet: BetOrder, key: string): Promise<Answer<BetPlaced>> {
@@ -121,6 +126,14 @@ export class Commands extends MarketCommands {
    */
   cashOut(id: number, price: number, accept: AcceptPolicy, key: string): Promise<Answer<CashedOut>> {
     return this.#http.post(`/api/bets/${id}/cash-out`, { body: { price, accept }, key, retries: 0 });
+  }
+  /** Like `cashOut`, but in play the sale waits as a bet does: it is the problem `bet_waiting` until it is decided. */
+  requestCashOut(id: number, price: number, accept: AcceptPolicy, key: string): Promise<Answer<CashedOut>> {
+    return this.#http.post(`/api/bets/${id}/cash-out`, {
+      body: { price, accept, wait: true },
+      key,
+      retries: 0,
+    });
   }
   /** To be checked with `verifyReceipt` of betting-core. */
   receipt(id: number): Promise<Answer<Receipt>> {
@@ -323,7 +336,11 @@ export class Commands extends MarketCommands {
   async approve(approval: string): Promise<Answer<unknown>> {
     const asked = readApproval(approval);
     if (asked !== null)
-      return await this.#http.post(asked.path, { body: asked.body, approval, key: this.#newKey() });
+      return await this.#http.request(asked.method, asked.path, {
+        body: asked.body,
+        approval,
+        key: this.#newKey(),
+      });
     return {
       ok: false,
       problem: { code: "invalid_request", status: 400, detail: "The text is not an approval.", facts: {} },

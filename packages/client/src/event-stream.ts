@@ -318,6 +318,7 @@ export class EventStream {
       case "betSettled":
       case "multipleConfirmed":
       case "multipleSettled":
+      case "paymentChanged":
       case "balanceChanged":
         this.#personalIndex = Math.max(this.#personalIndex, message.index - 1);
         this.#handlers.onPersonal(message);

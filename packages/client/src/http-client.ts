@@ -173,7 +173,7 @@ export class HttpClient {
       if (options.asBytes)
         return { ok: true, value: new Uint8Array(await response.arrayBuffer()) as Value, index };
       const value: unknown = response.status === 204 ? undefined : await response.json();
-      if (response.status === 202 && (path === "/api/bets" || path === "/api/multiples")) {
+      if (response.status === 202 && typeof value === "object" && value !== null && "waiting" in value) {
         const problem = waitingProblem((value as { waiting: WaitingBet }).waiting);
         const pause = numberOf(response.headers, "retry-after", "retryAfter");
         return { ok: false, problem: { ...problem, ...pause, index } };

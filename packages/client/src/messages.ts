@@ -11,6 +11,7 @@ import type {
   Game,
   Multiple,
   OutcomePrice,
+  Payment,
   TakenBet,
   WaitingBet,
 } from "./types.ts";
@@ -80,6 +81,8 @@ export interface PersonalSnapshot extends Logged, Omit<Balance, "userId"> {
 /** A bet in play waits. `betConfirmed` or `betRejected` follows with the same `requestId`. */
 export interface BetWaiting extends Logged {
   readonly type: "betWaiting";
+  /** Set if it is the sale of this bet that waits. `betSettled` or `betRejected` then follows. */
+  readonly betId?: number;
   readonly requestId: string;
   readonly decideAt: string;
 }
@@ -99,6 +102,8 @@ export type PersonalMessage =
   | MultipleChanged
   | (BetRejected & Logged)
   | (Logged & { readonly type: "betSettled"; readonly bet: Bet })
+  /** Cashiers get it for all customers. */
+  | (Logged & { readonly type: "paymentChanged"; readonly payment: Payment })
   | (Logged & Omit<Balance, "userId"> & { readonly type: "balanceChanged"; readonly cause: string })
   | PersonalSnapshot;
 

@@ -65,6 +65,7 @@ export interface NodeConfig {
   readonly bankroll: number;
   /** The part of it that starts in the fund of multiples. */
   readonly fund: number;
+  readonly payUrl: string | undefined;
   /** What a new book has instead of the default rules. */
   readonly rules: RulesChange;
   /** Factor on all rate limits; 0 switches them off. */
@@ -153,11 +154,16 @@ export const VARIABLES: Variables = [
   CLOCK_WAIT,
   ["QUORUMBOOK_JWKS_URL", undefined, "where auth-server publishes its public keys"],
   ["QUORUMBOOK_REVOCATIONS_URL", "", "auth-server's list of revoked tokens (its /internal/revocations)"],
-  ["QUORUMBOOK_SECOND_PERSON", "", "actions that need two admins: any of settle,void,bankroll"],
+  ["QUORUMBOOK_SECOND_PERSON", "", "actions that need two admins: any of settle,void,bankroll,payments"],
   ["QUORUMBOOK_ISSUER", "quorumbook", "required `iss` of a token"],
   ["QUORUMBOOK_AUDIENCE", "quorumbook", "required `aud` of a token"],
   ["QUORUMBOOK_BANKROLL", "100000000", "house money of a new book, in minor units"],
   ["QUORUMBOOK_FUND", "0", "the part of that money that starts in the fund of multiples"],
+  [
+    "QUORUMBOOK_PAY_URL",
+    "",
+    "where the page sends a customer after a deposit request; {id} stands for the payment",
+  ],
   ["QUORUMBOOK_RULES", "", "JSON of the rules that a new book has instead of the defaults"],
   ["QUORUMBOOK_RATE_LIMIT", "1", "factor on all rate limits; 0 switches them off"],
   [
@@ -209,6 +215,7 @@ export function readConfig(env: Environment): NodeConfig {
     issuer: optional(env, "QUORUMBOOK_ISSUER"),
     audience: optional(env, "QUORUMBOOK_AUDIENCE"),
     bankroll: readBankroll(optional(env, "QUORUMBOOK_BANKROLL")),
+    payUrl: readPayUrl(optional(env, "QUORUMBOOK_PAY_URL")),
     fund: readFund(optional(env, "QUORUMBOOK_FUND"), readBankroll(optional(env, "QUORUMBOOK_BANKROLL"))),
     rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),
     rateLimit: readFactor("QUORUMBOOK_RATE_LIMIT", optional(env, "QUORUMBOOK_RATE_LIMIT")),
@@ -271,7 +278,10 @@ function readArchivePolicy(env: Environment): ArchivePolicy | undefined {
 function readSecondPerson(value: string): GuardedAction[] {
   return (value.match(/[^\s,]+/g) ?? []).map((action) => {
     if (GUARDED_ACTIONS.includes(action as GuardedAction)) return action as GuardedAction;
-    throw new ConfigError("QUORUMBOOK_SECOND_PERSON", `"${action}" must be settle, void or bankroll`);
+    throw new ConfigError(
+      "QUORUMBOOK_SECOND_PERSON",
+      `"${action}" must be settle, void, bankroll or payments`,
+    );
   });
 }
 
@@ -450,6 +460,15 @@ function readBankroll(value: string): number {
     );
   }
   return amount;
+}
+
+function readPayUrl(value: string): string | undefined {
+  if (value === "") return undefined;
+  if (/^https?:\/\//.test(value) && URL.canParse(value)) return value;
+  throw new ConfigError(
+    "QUORUMBOOK_PAY_URL",
+    `"${value}" must be an address such as https://pay.example/start?payment={id}`,
+  );
 }
 
 function readFund(value: string, bankroll: number): number {

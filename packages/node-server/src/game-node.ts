@@ -68,6 +68,8 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly bankroll: number;
   /** The part of it that starts in the fund of multiples. */
   readonly fund?: number;
+  /** Where the page sends a customer after a deposit request. */
+  readonly payUrl?: string | undefined;
   /** What a new book has instead of the default rules. */
   readonly rules?: RulesChange | undefined;
   readonly clusterId: string;
@@ -188,6 +190,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     tokens,
     isRevoked: (identity) => tokens.isRevoked(identity),
     programKeys,
+    payUrl: options.payUrl,
     secondPerson: new SecondPerson(options.secondPerson ?? [], options.receiptKey, options.clusterId, now),
     accessLog: new AccessLog(logger, post),
     notary: new Notary({

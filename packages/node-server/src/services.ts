@@ -31,6 +31,7 @@ export interface Services {
   readonly isRevoked: (identity: Identity) => boolean;
   readonly programKeys: ProgramKeys;
   readonly secondPerson: SecondPerson;
+  readonly payUrl?: string | undefined;
   readonly accessLog: AccessLog;
   readonly notary: Notary;
   readonly rates: RateLimiter;

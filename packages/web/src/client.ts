@@ -81,6 +81,8 @@ export const breakUntil = computed(() => {
 export const streamState = signal<StreamState>({ type: "connecting" });
 /** 0 until the servers have answered. It grows whenever the page may have missed changes. */
 export const refreshes = signal(0);
+/** Counts the changes of payments that the page has seen. Lists of payments are read again with it. */
+export const paymentChanges = signal(0);
 
 export const session = new Session({
   fetch: fetchSameOrigin,

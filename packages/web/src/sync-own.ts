@@ -17,6 +17,7 @@ import {
   limits,
   notices,
   orders,
+  paymentChanges,
   preferences,
   readGame,
   refreshes,
@@ -151,6 +152,9 @@ export function takePersonal(message: PersonalMessage): void {
       break;
     case "multipleConfirmed":
     case "multipleSettled":
+      break;
+    case "paymentChanged":
+      paymentChanges.value++;
       break;
     case "balanceChanged":
       account.apply(message, message.index);

@@ -5,7 +5,12 @@ import type { RejectionCode } from "./rejections.ts";
 import type { AcceptPolicy } from "./values.ts";
 
 /** Causes of ledger rows. `settled` marks a user who only lost: no money moved, but the open stake did. */
-export type LedgerCause = TransactionCause | "settled" | keyof typeof MULTIPLE_CAUSES;
+export type LedgerCause =
+  | TransactionCause
+  | "settled"
+  | "chargeback"
+  | "allowance"
+  | keyof typeof MULTIPLE_CAUSES;
 
 /** A row of a multiple has its id as the reference. `opens` says whether it adds the cost to the open stake, or takes it out. */
 const MULTIPLE_CAUSES = {
@@ -32,6 +37,8 @@ export const LEDGER_CAUSES = [
   "multipleAdjustment",
   "multipleOpenAgain",
   "multipleEndedAgain",
+  "chargeback",
+  "allowance",
 ] as const satisfies readonly LedgerCause[];
 
 export const CAUSE: Readonly<Record<LedgerCause, number>> = numbered(LEDGER_CAUSES);
@@ -44,6 +51,18 @@ const MULTIPLE_CAUSE_BY_CODE = LEDGER_CAUSES.map(
 /** Undefined for the cause of a row that is not about a multiple. */
 export function multipleCauseOf(cause: number): MultipleCause | undefined {
   return MULTIPLE_CAUSE_BY_CODE[cause];
+}
+
+/** Whether the reference of a row with this cause is a payment. It is 0 where a customer moved the money himself. */
+export function refersToPayment(cause: number): boolean {
+  return cause === CAUSE.deposit || cause === CAUSE.withdrawal || cause === CAUSE.chargeback;
+}
+
+/** The cause that statements name. Programs know these seven, so each later cause is shown as one of them. */
+export function shownCauseOf(cause: number): TransactionCause {
+  if (cause === CAUSE.chargeback) return "deposit";
+  if (cause === CAUSE.allowance) return "welcome";
+  return multipleCauseOf(cause)?.shown ?? (LEDGER_CAUSES[cause] as TransactionCause);
 }
 
 /** Whether statements show a ledger row. A loss has a row too, but it moves no money. */
@@ -105,6 +124,13 @@ export const REQUEST_RESULTS = [
   "taken_over",
   "too_many_waiting",
   "not_verified",
+  "payments_off",
+  "payment_not_found",
+  "payment_closed",
+  "reference_used",
+  "too_many_payments",
+  "no_allowance",
+  "allowance_not_due",
 ] as const satisfies readonly ("accepted" | "waiting" | RejectionCode)[];
 
 export const RESULT: Readonly<Record<"accepted" | "waiting" | RejectionCode, number>> =

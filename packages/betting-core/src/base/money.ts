@@ -11,6 +11,8 @@ import { AMOUNT_MAX, type MinorUnits, ODDS_SCALE, type Odds, trusted } from "./u
 export const DEPOSITS_MAX = 4_000_000_000_000_000;
 export const BANKROLL_MAX = 2_000_000_000_000_000;
 export const WELCOME_DEBT_MAX = 1_000_000_000_000_000;
+/** The limit for all chargebacks, which take half of that room at most. */
+export const CHARGEBACKS_MAX = 1_000_000_000_000_000;
 
 /**
  * What a winning bet pays back, stake included.

@@ -2,6 +2,7 @@
 // A bet that fails several tests is refused by the first one in the order of `BET_REJECTION_ORDER`.
 
 import type { SlipLeg } from "../features/multiples/slip.ts";
+import type { PaymentState } from "../features/payments/payments-table.ts";
 import type { Facts } from "../markets/facts.ts";
 import type { Phase } from "../markets/live-score.ts";
 import type { BetStatus, FixtureState, GameStatus, ResultKeys } from "../views.ts";
@@ -93,6 +94,19 @@ type Reason =
   | { readonly code: "unknown_seed" }
   /** The time to reveal seeds has passed; the next tick voids the game. */
   | { readonly code: "reveal_too_late"; readonly revealBy: UnixMillis }
+  /** The rule `payments` does not let customers move money in this way. The key is not remembered. */
+  | { readonly code: "payments_off" }
+  /** There is no such payment, or it belongs to somebody else. */
+  | { readonly code: "payment_not_found"; readonly paymentId: number }
+  /** The payment's state does not allow the action, or it is closed for good. */
+  | { readonly code: "payment_closed"; readonly paymentState: PaymentState }
+  /** The reference has moved other money, in the payment `paymentId`. */
+  | { readonly code: "reference_used"; readonly paymentId: number }
+  /** The customer has 10 payments that wait, or has made 50 requests in 24 hours. */
+  | { readonly code: "too_many_payments" }
+  /** The book has no rule `allowance`, or `payments` is not `none`. */
+  | { readonly code: "no_allowance" }
+  | { readonly code: "allowance_not_due"; readonly dueAt: UnixMillis }
   /** The book must be raised to version `needs` first. */
   | { readonly code: "book_version"; readonly version: number; readonly needs: number }
   | { readonly code: "fixture_not_found"; readonly fixtureId: number }

@@ -36,4 +36,5 @@ export const TAG = {
   restingPlace: 35,
   accountFloor: 36,
   gameRulings: 43,
+  chargebacks: 48,
 } as const;

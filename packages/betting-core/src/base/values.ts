@@ -62,6 +62,10 @@ export interface Rules {
   readonly stakeMin?: MinorUnits;
   /** From version 3 on. */
   readonly multiples?: MultipleRules;
+  /** Who moves money: customers by themselves (the default), a cashier, or nobody. */
+  readonly payments?: "self" | "cashier" | "none";
+  /** With `payments: "none"`, a customer may fill his money up to `amount` once in `everyDays`. */
+  readonly allowance?: Allowance;
   /** Only customers with `verified` in their terms may deposit, bet and withdraw. */
   readonly verifiedOnly?: boolean;
   /** Customers may read each other's results. The book then keeps its sums by day for good. */
@@ -78,8 +82,15 @@ export interface MultipleRules {
   readonly builderCutBp: number;
 }
 
+export interface Allowance {
+  readonly amount: MinorUnits;
+  readonly everyDays: number;
+}
+
 /** Rules to replace, each as a whole. What `pricing` and `multiples` leave out is as in a new book. */
-export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples">> & {
+export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples" | "allowance">> & {
+  /** Null ends it. */
+  readonly allowance?: Allowance | null;
   readonly pricing?: Partial<Pricing>;
   readonly multiples?: Partial<MultipleRules>;
 };

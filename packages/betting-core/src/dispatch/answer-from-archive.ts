@@ -12,6 +12,7 @@ import { beingDrawn, closedToVoids } from "../features/bets/voiding.ts";
 import { planFacts } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
+import { answerAboutOldPayment } from "../features/payments/archived-payments.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import { findBetByKey } from "../state/archive/find-bet-by-key.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
@@ -82,6 +83,13 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
     }
     case "recordFacts":
       return factsWithoutChange(state, command);
+    case "cancelPayment":
+    case "failPayment":
+    case "confirmPayment":
+    case "enterPayment": {
+      const answer = answerAboutOldPayment(state, command);
+      return answer && ("code" in answer ? rejected(answer) : accepted(command, answer));
+    }
     case "renameFixture":
       return undefined;
     case "changeFixture": {

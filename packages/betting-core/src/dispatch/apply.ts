@@ -150,7 +150,8 @@ function applyOther(state: BookState, command: DeclaredCommand): Applied {
   state.archive.staleKeys.sweep(requests);
   const code = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
   // An invalid request is not recorded, so the client can correct it and use the same key.
-  if (request !== undefined && code !== "invalid_request") {
+  // Neither is a payment that asked in the way of another rule: the node asks again in the right way.
+  if (request !== undefined && code !== "invalid_request" && code !== "payments_off") {
     const lifetime = code === "accepted" ? LIFETIMES[keyLifetimeOf(command, state.version)] : HOUR;
     // Deciding waiting bets has changed the current request.
     if (command.type === "expire") requests.find(request.low, request.high, request.fingerprint, at);

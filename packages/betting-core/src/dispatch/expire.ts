@@ -11,6 +11,7 @@ import { catchUp } from "../features/games/follow-fixture.ts";
 import { OUT_OF_DATE, stopGame } from "../features/games/stops.ts";
 import { voidGame } from "../features/games/void-game.ts";
 import { visitMultiples } from "../features/multiples/visit-multiples.ts";
+import { expireDeposits } from "../features/payments/close-payment.ts";
 import type { BookState } from "../state/book-state.ts";
 import { type GameRecord, STOP } from "../state/tables/game-record.ts";
 import type { Declaration } from "./declaration.ts";
@@ -61,6 +62,7 @@ export const expire: Declaration<
       stopsLeft--;
     }
     decideWaiting(state);
+    expireDeposits(state);
     const reference = voidOverdue(state);
     visitMultiples(state);
     // After a long outage the oldest records may be those of bets that still wait. Without them a repeat would be a new bet.
@@ -99,7 +101,14 @@ function voidOverdue(state: BookState): number {
 /** Whether an `expire` at that time would do enough to be worth a log entry. */
 export function tickDue(state: BookState, at: number): boolean {
   const { games, revealing, fixtures, waiting, settlements, requests } = state;
-  const deadlines = [games.closing, games.expiring, revealing, fixtures.abandoning, fixtures.outdating];
+  const deadlines = [
+    state.payments.expiring,
+    games.closing,
+    games.expiring,
+    revealing,
+    fixtures.abandoning,
+    fixtures.outdating,
+  ];
   return (
     deadlines.some((each) => each.due(at) !== 0) ||
     waiting.hasDue(at) ||

@@ -1,6 +1,7 @@
 // Which commands `apply` cannot decide from memory.
 
 import type { Command } from "../commands.ts";
+import { isPaymentCommand, needsOldPayment } from "../features/payments/archived-payments.ts";
 import type { Subject } from "../state/archive/archive.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
 import type { BookState } from "../state/book-state.ts";
@@ -10,6 +11,7 @@ import { declarationOf, keyLifetimeOf } from "./declared.ts";
 export function needsArchive(state: BookState, command: Command, request: RequestHash | undefined): boolean {
   const { archive } = state;
   if (archive.segments.length === 0) return false;
+  if (isPaymentCommand(command)) return needsOldPayment(state, command);
   if (request !== undefined && isPayment(command) && archive.keys.find(shortKeyOf(request)) !== undefined)
     return true;
   // `gamesAtRest` would read a file for a bet.

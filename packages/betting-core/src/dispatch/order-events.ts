@@ -7,6 +7,7 @@ const RANK: Readonly<Partial<Record<BookEventType, number>>> = {
   betPlaced: 1,
   betRefused: 1,
   betSettled: 1,
+  paymentChanged: 1,
   multiplePlaced: 1,
   multipleRefused: 1,
   multipleSettled: 1,

@@ -43,6 +43,8 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     case "prices_out_of_date":
     case "taken_over":
     case "not_verified":
+    case "no_allowance":
+    case "too_many_payments":
     case "too_many_waiting":
     case "unknown_seed":
       return { code };
@@ -70,6 +72,10 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
       return { code, betStatus: BET_STATUSES[status] as BetStatus };
     }
     // Only the command's own `refusal` knows the details of these.
+    case "allowance_not_due":
+    case "payment_closed":
+    case "payment_not_found":
+    case "reference_used":
     case "already_settled":
     case "house_underfunded":
     case "limit_reached":
@@ -88,6 +94,7 @@ function refusalBySubject(state: BookState, command: Command, code: RejectionCod
     // The book records no key with these.
     case "archived":
     case "book_version":
+    case "payments_off":
     case "invalid_request":
       return undefined;
     default:

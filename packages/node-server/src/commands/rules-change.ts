@@ -12,6 +12,10 @@ export function rulesChange({
   stakeMin,
   pricing,
   multiples,
+  payments,
+  verifiedOnly,
+  table,
+  allowance,
 }: NewRules): RulesChange {
   return {
     ...(currency !== undefined && { currency }),
@@ -22,6 +26,12 @@ export function rulesChange({
     ...(stakeMin !== undefined && { stakeMin: minorUnits(stakeMin) }),
     ...(pricing !== undefined && { pricing: wirePricing(pricing, "/pricing") }),
     ...(multiples !== undefined && { multiples }),
+    ...(payments !== undefined && { payments }),
+    ...(verifiedOnly !== undefined && { verifiedOnly }),
+    ...(table !== undefined && { table }),
+    ...(allowance !== undefined && {
+      allowance: allowance && { ...allowance, amount: minorUnits(allowance.amount) },
+    }),
   };
 }
 

@@ -105,6 +105,11 @@ const betFields = {
   deduction: Deduction,
   replaces: Type.Optional(Id),
   replacedBy: Type.Optional(Id),
+  corrections: Type.Optional(
+    Type.Array(closed({ at: Time, amount: Balance, reason: Type.Union([Type.String(), Type.Null()]) }), {
+      description: "Each time that it was voided or settled again, with the change of the balance",
+    }),
+  ),
 };
 export const BetAnswer = closed(betFields);
 export type BetAnswer = Type.Static<typeof BetAnswer>;
@@ -132,8 +137,31 @@ export const WaitingAnswer = closed({
 });
 export type WaitingAnswer = Type.Static<typeof WaitingAnswer>;
 
+/** A sale in play that the book decides at `decideAt`. */
+export const WaitingSaleAnswer = closed({
+  waiting: closed({ ...WaitingAnswer.properties.waiting.properties, betId: Id, price: Count }),
+});
+
+/** A multiple has `legs`, and the game and outcome of its first pick. */
+export const RefusedBetsAnswer = pageOf(
+  closed({
+    at: Time,
+    gameId: Id,
+    outcome: Key,
+    stake: Count,
+    odds: Type.Number(),
+    code: Type.String(),
+    question: Type.String(),
+    label: Type.String(),
+    legs: Type.Optional(Count),
+  }),
+);
+
+/** What a correction would take from the bets that it pays less, and from how many customers. */
+export const takenBackFields = { takenBack: Type.Optional(Count), takenFrom: Type.Optional(Count) };
+
 /** `version` of the game: the price holds until it changes. */
-export const CashOutQuoteAnswer = closed({ price: Count, version: Count });
+export const CashOutQuoteAnswer = closed({ price: Count, version: Count, delayMs: Type.Optional(Count) });
 
 export const BalanceAnswer = closed({
   userId: UserId,
@@ -154,6 +182,8 @@ export const TransactionsPage = pageOf(
     balance: Balance,
     gameId: Type.Optional(Id),
     betId: Type.Optional(Id),
+    paymentId: Type.Optional(Id),
+    allowance: Type.Optional(Type.Literal(true)),
     multipleId: Type.Optional(Id),
   }),
 );
@@ -177,6 +207,7 @@ const settlement = { winners: Count, paid: Count, bookResult: Balance };
 export const SettlePreviewAnswer = closed({
   ...settlement,
   accounts: Count,
+  ...takenBackFields,
   grades: Type.Optional(Type.Array(Grade)),
   previewHash: Type.String(),
 });
@@ -207,6 +238,9 @@ export const BookAnswer = closed({
   openGames: Count,
   debts: Type.Optional(Count),
   customerFunds: Type.Optional(Count),
+  held: Type.Optional(Count),
+  requested: Type.Optional(Count),
+  chargebacks: Type.Optional(Count),
   multiples: Type.Optional(MultiplesTotals),
 });
 

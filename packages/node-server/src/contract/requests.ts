@@ -19,6 +19,7 @@ import {
   Odds,
   OddsOrNull,
   PreviewHash,
+  PublicReason,
   Strategy,
   Text,
   Time,
@@ -137,6 +138,8 @@ export type GameRequest = Type.Static<typeof GameBody>;
 
 /** The body itself may be left out. */
 export const ReasonBody = closed({ reason: Type.Optional(Text) });
+export const VoidGameBody = closed({ ...ReasonBody.properties, publicReason: PublicReason });
+
 /** Exactly one of the four; see commands/verdict.ts. */
 const verdictFields = {
   winner: Type.Optional(Name),
@@ -158,16 +161,19 @@ export const ResettlePreviewBody = closed({ ...verdictFields, voided: Voided });
 export const ResettleBody = closed({
   ...verdictFields,
   reason: Text,
+  publicReason: PublicReason,
   voided: Voided,
   previewHash: Type.Optional(PreviewHash),
 });
 export const VoidBetBody = closed({
+  publicReason: PublicReason,
   reason: Text,
   force: Type.Optional(Type.Boolean()),
   gameId: Type.Optional({ ...Id, description: "Where given, a bet of another game is not found" }),
   odds: Type.Optional(Odds),
 });
 export const WithdrawBody = closed({
+  publicReason: PublicReason,
   outcome: Name,
   reason: Text,
   force: Type.Optional(Type.Boolean()),
@@ -181,6 +187,9 @@ export const WithdrawBody = closed({
 export const CashOutBody = closed({
   price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
   accept: Type.Optional(AcceptPolicy),
+  wait: Type.Optional(
+    Type.Boolean({ description: "Where bets wait, the sale waits too, instead of being refused" }),
+  ),
 });
 export const RevealBody = closed({
   seed: Type.String({ pattern: "^[0-9a-f]{64}$", description: "64 of 0-9 a-f" }),

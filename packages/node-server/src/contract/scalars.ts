@@ -31,6 +31,9 @@ export const Text = Type.String({
   pattern: TEXT_PATTERN,
   description: "text on one line, not blank, without tabs or other control characters",
 });
+export const PublicReason = Type.Optional(
+  Type.With(Text, { description: "What the customers see of a correction: text on one line" }),
+);
 /** Text that the book looks up, such as an outcome's key. */
 export const Name = Type.String({ minLength: 1, maxLength: 64 });
 export const NodeId = Type.String({

@@ -9,9 +9,12 @@ import { DRAW_ROUTES } from "./draws/contract.ts";
 import { FIXTURE_ROUTES, IMPORT_ROUTES } from "./fixtures/contract.ts";
 import { GAME_ROUTES } from "./games/contract.ts";
 import { HOUSE_ROUTES } from "./house/contract.ts";
+import { MARKET_LIMIT_ROUTES } from "./market-limits/contract.ts";
 import { MATCH_MODEL_ROUTES } from "./match-model/contract.ts";
 import { MULTIPLE_ROUTES } from "./multiples/contract.ts";
+import { PAYMENT_ROUTES } from "./payments/contract.ts";
 import { RECEIPT_ROUTES } from "./receipts/contract.ts";
+import { RESULT_ROUTES } from "./results/contract.ts";
 
 export const ROUTE_LIST = [
   ACCOUNT_ROUTES,
@@ -26,5 +29,8 @@ export const ROUTE_LIST = [
   IMPORT_ROUTES,
   MATCH_MODEL_ROUTES,
   MULTIPLE_ROUTES,
+  MARKET_LIMIT_ROUTES,
+  PAYMENT_ROUTES,
   RECEIPT_ROUTES,
+  RESULT_ROUTES,
 ] as const;

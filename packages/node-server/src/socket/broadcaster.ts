@@ -4,8 +4,10 @@ import {
   type BetSettled,
   type BookEvent,
   type OddsChanged,
+  type PaymentChanged,
   userId,
 } from "@quorumbook/betting-core";
+import { cashierPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
 import type { AppliedEntry, MachineListener } from "../replication/book/betting-state-machine.ts";
 import {
   EventFeed,
@@ -150,12 +152,17 @@ export class Broadcaster implements MachineListener {
         case "betWaiting":
         case "betRefused":
         case "betSettled":
+
         case "multiplePlaced":
         case "multipleSettled":
         case "multipleWaiting":
         case "multipleRefused":
         case "balanceChanged":
           this.#addPersonal({ index, event });
+          break;
+        case "paymentChanged":
+          this.#addPersonal({ index, event });
+          this.#tellCashiers(index, event);
           break;
         case "bookChanged":
           if (this.subscriptions.admins.size > 0) this.#scheduleBookChanged();
@@ -237,6 +244,14 @@ export class Broadcaster implements MachineListener {
     if (sessions.size === 0) return;
     const text = personalText(item, this.#services.machine.book);
     for (const session of sessions) session.tell(text);
+  }
+
+  /** A cashier who was away reads the list of payments, so these messages are not replayed. */
+  #tellCashiers(index: number, { userId: owner, payment }: PaymentChanged): void {
+    const { cashiers } = this.subscriptions;
+    if (cashiers.size === 0) return;
+    const text = paymentChangedText(index, cashierPaymentAnswer(payment));
+    for (const session of cashiers) if (!this.subscriptions.ofUser(owner).has(session)) session.tell(text);
   }
 
   #scheduleBookChanged(): void {

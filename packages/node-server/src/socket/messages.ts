@@ -11,6 +11,7 @@ import { priceToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
 import { multipleText } from "../features/multiples/messages.ts";
+import { ownPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
 import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts";
 import { betAnswer } from "../views/bet-answer.ts";
 import { fixtureAnswer } from "../views/fixture-answer.ts";
@@ -70,11 +71,19 @@ export function personalText({ index, event, requestId, odds }: PersonalItem, bo
       return betConfirmedText({ index, requestId, bet, balance, seq, game });
     }
     case "betWaiting":
-      return betWaitingText(index, event.key, event.waiting);
-    case "betRefused":
-      return betRejectedText(event.key, rejectionProblem(event.rejection), index);
+      return betWaitingText(index, event.key, event.waiting, event.betId);
+    case "betRefused": {
+      const refusal = rejectionProblem(event.rejection);
+      return betRejectedText(
+        event.key,
+        { ...refusal, facts: { ...refusal.facts, betId: event.betId } },
+        index,
+      );
+    }
     case "betSettled":
       return JSON.stringify({ type: "betSettled", index, bet: betAnswer(event.bet) });
+    case "paymentChanged":
+      return paymentChangedText(index, ownPaymentAnswer(event.payment));
     case "multiplePlaced":
     case "multipleSettled":
     case "multipleWaiting":
@@ -93,8 +102,9 @@ export function betWaitingText(
   index: number,
   requestId: string | undefined,
   { decideAt }: WaitingBetView,
+  betId?: number,
 ): string {
-  return JSON.stringify({ type: "betWaiting", index, requestId, decideAt: timeToWire(decideAt) });
+  return JSON.stringify({ type: "betWaiting", index, requestId, betId, decideAt: timeToWire(decideAt) });
 }
 
 interface Confirmed {

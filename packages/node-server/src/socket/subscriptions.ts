@@ -8,6 +8,8 @@ export class Subscriptions<Session> {
   readonly #gamesOf = new Map<Session, readonly number[]>();
   readonly #byUser = new Map<string, Set<Session>>();
   readonly #admins = new Set<Session>();
+  /** The sessions that get the payments of all customers. */
+  readonly cashiers = new Set<Session>();
   readonly #betWatchers = new Set<Session>();
   readonly #clusterWatchers = new Set<Session>();
 
@@ -37,6 +39,7 @@ export class Subscriptions<Session> {
   forget(session: Session, userId: string): void {
     remove(this.#byUser, userId, session);
     this.#admins.delete(session);
+    this.cashiers.delete(session);
   }
 
   watch(session: Session, wants: { readonly wantsBets: boolean; readonly wantsCluster: boolean }): void {

@@ -21,6 +21,12 @@ export function betAnswer(bet: BetView): BetAnswer {
   if (bet.deduction !== undefined) answer.deduction = bet.deduction;
   if (bet.replaces !== undefined) answer.replaces = bet.replaces;
   if (bet.replacedBy !== undefined) answer.replacedBy = bet.replacedBy;
+  if (bet.corrections !== undefined)
+    answer.corrections = bet.corrections.map(({ at, amount, reason }) => ({
+      at: timeToWire(at),
+      amount,
+      reason,
+    }));
   return answer;
 }
 

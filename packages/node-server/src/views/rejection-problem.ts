@@ -190,6 +190,30 @@ function problemOf(rejection: Rejection): Refusal {
       };
     case "not_combinable":
       return { code, detail: rejection.message };
+    case "payments_off":
+      return { code, detail: "This book has play money. Nothing can be paid in or out." };
+    case "payment_not_found":
+      return { code, detail: `There is no payment ${rejection.paymentId}.` };
+    case "payment_closed": {
+      const state = rejection.paymentState;
+      const detail =
+        state === "requested"
+          ? "A withdrawal cannot be taken back."
+          : `The payment is ${state}, and that cannot change in this way.`;
+      return { code, detail, facts: { state } };
+    }
+    case "reference_used": {
+      const { paymentId } = rejection;
+      return { code, detail: `Payment ${paymentId} has used this reference already.`, facts: { paymentId } };
+    }
+    case "too_many_payments":
+      return { code, detail: "At most 10 payments may wait, and at most 50 may be requested in 24 hours." };
+    case "no_allowance":
+      return { code: "not_found", detail: "This book has no allowance." };
+    case "allowance_not_due": {
+      const dueAt = timeToWire(rejection.dueAt);
+      return { code, detail: `The next allowance is due at ${dueAt}.`, facts: { dueAt } };
+    }
     case "not_verified":
       return {
         code,

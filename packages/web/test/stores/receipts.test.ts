@@ -48,7 +48,11 @@ const placed = book.apply<"placeBet">(
 );
 if (placed.outcome.status !== "accepted") throw new Error(`the bet is ${placed.outcome.status}`);
 const { bet } = placed.outcome;
-const shown = { ...bet, odds: bet.odds / 10_000, placedAt: new Date(bet.placedAt).toISOString() } as Bet;
+const shown = {
+  ...bet,
+  odds: bet.odds / 10_000,
+  placedAt: new Date(bet.placedAt).toISOString(),
+} as unknown as Bet;
 
 function house() {
   const { publicKey, privateKey } = generateKeyPairSync("ed25519");

@@ -1,6 +1,6 @@
 // Accounts and their ledger.
 
-import { isPosted, LEDGER_CAUSES, multipleCauseOf } from "../../base/codes.ts";
+import { CAUSE, isPosted, multipleCauseOf, refersToPayment, shownCauseOf } from "../../base/codes.ts";
 import {
   type BetId,
   type GameId,
@@ -18,7 +18,7 @@ import type { BookState } from "../../state/book-state.ts";
 import type { ComingRow } from "../../state/settlements/coming-rows.ts";
 import { accountNow } from "../../state/settlements/unwritten-rows.ts";
 import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
-import type { AccountView, Page, TransactionCause, TransactionView } from "../../views.ts";
+import type { AccountView, Page, TransactionView } from "../../views.ts";
 import { welcomeOf } from "./open-account.ts";
 import { Statement } from "./statement.ts";
 import { withdrawableOf } from "./withdraw.ts";
@@ -85,10 +85,12 @@ export function transactionView(row: number, posting: Shown): TransactionView {
     seq: trusted<Sequence>(row),
     index: trusted<LogIndex>(index),
     at: trusted<UnixMillis>(at),
-    cause: ofMultiple?.shown ?? (LEDGER_CAUSES[cause] as TransactionCause),
+    cause: shownCauseOf(cause),
     amount: trusted<MinorUnits>(amount),
     balance: trusted<MinorUnits>(balance),
     ...(game === 0 ? {} : { gameId: trusted<GameId>(game), betId: trusted<BetId>(reference) }),
     ...(ofMultiple && { multipleId: reference }),
+    ...(reference > 0 && refersToPayment(cause) && { paymentId: reference }),
+    ...(cause === CAUSE.allowance && { allowance: true }),
   };
 }

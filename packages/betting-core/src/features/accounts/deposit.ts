@@ -3,13 +3,16 @@
 import { someAmount } from "../../base/bytes/first-layouts.ts";
 import { fieldsOf } from "../../base/bytes/layout.ts";
 import { CAUSE } from "../../base/codes.ts";
-import type { MinorUnits } from "../../base/units.ts";
+import type { Rejection, RejectionCode, RejectionOf } from "../../base/rejections.ts";
+import type { MinorUnits, UserId } from "../../base/units.ts";
 import type { Envelope } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
 import { depositLimitReached, exclusionOf } from "./limits.ts";
 import { notVerified } from "./not-verified.ts";
 import { accountOf } from "./open-account.ts";
+import { tooLittleToWithdraw } from "./withdraw.ts";
 
 export interface Deposit extends Envelope {
   readonly type: "deposit";
@@ -30,10 +33,9 @@ export const deposit: Declaration<Deposit, Booked, false> = {
   decide(state, command) {
     const existing = state.accounts.find(command.actor);
     const { amount } = command;
-    const excludedUntil = exclusionOf(state, existing, state.at);
-    if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
-    const reached = notVerified(state, existing) ?? depositLimitReached(state, existing, amount);
-    if (reached !== undefined) return reached;
+    if ((state.rules?.payments ?? "self") !== "self") return { code: "payments_off" };
+    const refusal = depositRefusal(state, existing, amount);
+    if (refusal !== undefined) return refusal;
     const account = accountOf(state, command.actor);
     const seq = state.post(account, CAUSE.deposit, 0, amount, 0);
     state.counters.deposits += amount;
@@ -44,9 +46,38 @@ export const deposit: Declaration<Deposit, Booked, false> = {
 
   answer: booked,
 
-  refusal(state, { actor, amount }, code) {
-    if (code !== "limit_reached") return undefined;
-    const reached = depositLimitReached(state, state.accounts.find(actor), amount);
-    return reached ?? { code, limit: "deposit", window: "day", remaining: amount };
-  },
+  refusal: (state, { actor, amount }, code) => moneyRefusalAgain(state, actor, amount, code),
 };
+
+/** @param own how much of the account's requested deposits is this one */
+export function depositRefusal(
+  state: BookState,
+  account: number,
+  amount: number,
+  own = 0,
+): RejectionOf<"excluded" | "not_verified" | "limit_reached"> | undefined {
+  const excludedUntil = exclusionOf(state, account, state.at);
+  if (excludedUntil !== undefined) return { code: "excluded", excludedUntil };
+  const requested = state.payments.waitingSumOf(account, "deposit") - own;
+  return notVerified(state, account) ?? depositLimitReached(state, account, amount, requested);
+}
+
+/** Rebuilds the details of a refused deposit or withdrawal for a repeat. */
+export function moneyRefusalAgain(
+  state: BookState,
+  user: UserId,
+  amount: MinorUnits,
+  code: RejectionCode,
+): Rejection | undefined {
+  const account = state.accounts.find(user);
+  if (code === "insufficient_balance") return tooLittleToWithdraw(state, account);
+  if (code === "excluded") return { code, excludedUntil: exclusionOf(state, account, state.at) ?? state.at };
+  if (code !== "limit_reached") return undefined;
+  const reached = depositLimitReached(
+    state,
+    account,
+    amount,
+    state.payments.waitingSumOf(account, "deposit"),
+  );
+  return reached ?? { code, limit: "deposit", window: "day", remaining: amount };
+}

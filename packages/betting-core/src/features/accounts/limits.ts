@@ -37,13 +37,18 @@ export function exclusionOf(state: BookState, account: number, at: number): Unix
   return until !== undefined && until > at ? until : undefined;
 }
 
+/** @param requested deposits that wait, and count already */
 export function depositLimitReached(
   state: BookState,
   account: number,
   amount: number,
+  requested: number,
 ): RejectionOf<"limit_reached"> | undefined {
   const record = state.accounts.limits.get(account);
-  const own = record === undefined ? undefined : reached(state, account, record, "deposit", amount, state.at);
+  const own =
+    record === undefined
+      ? undefined
+      : reached(state, account, record, "deposit", amount, state.at, requested);
   const { deposits } = state.counters;
   const { isFull } = state;
   if (own !== undefined || (deposits + amount <= DEPOSITS_MAX / 2 && !isFull)) return own;
@@ -74,8 +79,10 @@ export function betLimitReached(
 ): RejectionOf<"limit_reached"> | undefined {
   const record = state.accounts.limits.get(account);
   if (record === undefined) return undefined;
+  const held = state.waiting.heldBy(account);
   return (
-    reached(state, account, record, "stake", stake, at) ?? reached(state, account, record, "loss", stake, at)
+    reached(state, account, record, "stake", stake, at, held) ??
+    reached(state, account, record, "loss", stake, at, held)
   );
 }
 
@@ -101,12 +108,13 @@ function reached(
   limit: LimitKind,
   amount: number,
   at: number,
+  promised: number,
 ): RejectionOf<"limit_reached"> | undefined {
   const windows = limitsAt(record, at).current[limit];
   // A preview may ask about a later time, which must not move the book's own windows.
   const usage = at === state.at ? state.limitUsage : new LimitUsage(state);
   const owed = state.settlements.isEmpty ? [] : gainsOf(owedTo(state, account));
-  const promised = limit === "deposit" ? 0 : state.waiting.heldBy(account);
+
   for (const window of LIMIT_WINDOWS) {
     const allowed = windows[window];
     if (allowed === undefined) continue;

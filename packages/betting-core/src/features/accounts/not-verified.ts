@@ -1,9 +1,12 @@
 // A book may serve only customers whose identity the operator has checked.
 
-import type { Rejection } from "../../base/rejections.ts";
+import type { RejectionOf } from "../../base/rejections.ts";
 import type { BookState } from "../../state/book-state.ts";
 
-export function notVerified({ rules, terms }: BookState, account: number): Rejection | undefined {
+export function notVerified(
+  { rules, terms }: BookState,
+  account: number,
+): RejectionOf<"not_verified"> | undefined {
   return rules?.verifiedOnly === true && terms.get(account)?.verified !== true
     ? { code: "not_verified" }
     : undefined;

@@ -32,9 +32,9 @@ export const withdraw: Declaration<Withdraw, Booked, false> = {
   decide(state, command) {
     const existing = state.accounts.find(command.actor);
     const amount: number = command.amount;
-    const unverified = notVerified(state, existing);
-    if (unverified !== undefined) return unverified;
-    if (payableTo(state, existing) < amount) return tooLittleToWithdraw(state, existing);
+    if ((state.rules?.payments ?? "self") !== "self") return { code: "payments_off" };
+    const refusal = withdrawalRefusal(state, existing, amount);
+    if (refusal !== undefined) return refusal;
     const account = accountOf(state, command.actor);
     const seq = state.post(account, CAUSE.withdrawal, 0, -amount, 0);
     state.counters.withdrawals += amount;
@@ -49,6 +49,13 @@ export const withdraw: Declaration<Withdraw, Booked, false> = {
     code === "insufficient_balance" ? tooLittleToWithdraw(state, state.accounts.find(actor)) : undefined,
 };
 
+export function withdrawalRefusal(state: BookState, account: number, amount: number): Rejection | undefined {
+  return (
+    notVerified(state, account) ??
+    (payableTo(state, account) < amount ? tooLittleToWithdraw(state, account) : undefined)
+  );
+}
+
 /** @param account 0 for the one that the current command would open */
 export function withdrawableOf(state: BookState, account: number): MinorUnits {
   if (account === 0 && state.rules?.welcome.stakeFirst === true) return trusted(0);
@@ -56,7 +63,7 @@ export function withdrawableOf(state: BookState, account: number): MinorUnits {
   return trusted(Math.max(0, spendableOf(state, account) - locked));
 }
 
-function tooLittleToWithdraw(state: BookState, account: number): Rejection {
+export function tooLittleToWithdraw(state: BookState, account: number): Rejection {
   return {
     ...tooLittleToStake(state, account),
     ...(state.version === 1 ? {} : { withdrawable: payableTo(state, account) }),
@@ -65,9 +72,8 @@ function tooLittleToWithdraw(state: BookState, account: number): Rejection {
 
 /** After a corrected result two customers may have been paid for one game. Version 2 never pays out more than came in. */
 function payableTo(state: BookState, account: number): MinorUnits {
-  const { openingBankroll, deposits, withdrawals } = state.counters;
+  const { openingBankroll, deposits, withdrawals, chargebacks = 0 } = state.counters;
+  const gone = withdrawals + chargebacks + state.payments.waitingSums.withdrawal;
   const own = withdrawableOf(state, account);
-  return state.version === 1
-    ? own
-    : trusted(Math.min(own, Math.max(0, openingBankroll + deposits - withdrawals)));
+  return state.version === 1 ? own : trusted(Math.min(own, Math.max(0, openingBankroll + deposits - gone)));
 }

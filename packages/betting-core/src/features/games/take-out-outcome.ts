@@ -6,6 +6,7 @@ import { present } from "../../base/present.ts";
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type GameId, outcomeKey, trusted, type UserId } from "../../base/units.ts";
+import type { Explained } from "../../base/values.ts";
 import { DEDUCTION_MAX, isDeduction } from "../../markets/deduction.ts";
 import type { Grade } from "../../markets/grade.ts";
 import { safeMarginOf } from "../../pricing/sure-win.ts";
@@ -31,7 +32,7 @@ import { overridden } from "./overridden.ts";
 import { stopGame } from "./stops.ts";
 
 /** What an admin says about a withdrawal. */
-export interface WithdrawalRequest {
+export interface WithdrawalRequest extends Explained {
   readonly reason: string;
   /** Proceeds even if a game may then cost the house more than its margin. */
   readonly force?: boolean;

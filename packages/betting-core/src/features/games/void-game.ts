@@ -1,20 +1,21 @@
 // Voids a game. All stakes go back, and the rest of the escrow goes to the house. O(outcomes).
 
 import { someGame } from "../../base/bytes/first-layouts.ts";
-import { fieldsOf, optional, reason } from "../../base/bytes/layout.ts";
+import { fieldsOf, optional, publicReason, reason } from "../../base/bytes/layout.ts";
 import type { GameId } from "../../base/units.ts";
-import type { Envelope } from "../../base/values.ts";
+import type { Envelope, Explained } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { keptOf, standingStakes } from "../../state/payouts/standing.ts";
 import { retireGame } from "../../state/settlements/game-settlement.ts";
+import { explainRulings } from "../../state/settlements/rulings.ts";
 import { settleBets } from "../../state/settlements/settle-bets.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { VOID } from "../../state/tables/game-result.ts";
 import { type GameChanged, gameChanged } from "../../state/views/answers.ts";
 import { gameMovement } from "../../state/views/house-movement.ts";
 
-export interface VoidGame extends Envelope {
+export interface VoidGame extends Envelope, Explained {
   readonly type: "voidGame";
   readonly gameId: GameId;
   readonly reason?: string;
@@ -24,7 +25,7 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
   type: "voidGame",
   since: 1,
   actor: "any",
-  body: fieldsOf({ gameId: someGame, reason: optional(reason) }),
+  body: fieldsOf({ gameId: someGame, reason: optional(reason), publicReason }),
   keyLifetime: "day",
   isLeaf: true,
   audited: true,
@@ -44,6 +45,7 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
 
     const before = game.status;
     giveVoid(state, gameId);
+    explainRulings(state, [gameId], command.publicReason);
     state.note(type, {
       actor: command.actor,
       gameId,

@@ -1,7 +1,16 @@
 // The bytes of the rules. `openBook` and `setRules` carry the same fields, but for the currency and the reason.
 
-import { added, fieldsOf, flag, money, number, optional } from "../../base/bytes/layout.ts";
-import type { MultipleRules, Rules } from "../../base/values.ts";
+import {
+  added,
+  fieldsOf,
+  flag,
+  type Layout,
+  money,
+  number,
+  oneOf,
+  optional,
+} from "../../base/bytes/layout.ts";
+import type { Allowance, MultipleRules, Rules } from "../../base/values.ts";
 import { pricingLayout } from "../../pricing/pricing-layout.ts";
 
 /** The rules that version 2 wrote first. */
@@ -9,6 +18,12 @@ export const FIRST_RULES = {
   welcome: optional(fieldsOf<Rules["welcome"]>({ amount: money, stakeFirst: flag })),
   shareBp: optional(number),
   pricing: optional(pricingLayout),
+};
+
+const allowance = optional(fieldsOf<Allowance>({ amount: money, everyDays: number }));
+const allowanceOrNull: Layout<Allowance | null> = {
+  write: (to, value) => allowance.write(to, value ?? undefined),
+  read: (from) => allowance.read(from) ?? null,
 };
 
 /** The rules that come last in both commands. A new rule is `added` here. */
@@ -24,4 +39,6 @@ export const LAST_RULES = {
   ),
   verifiedOnly: added(3, flag),
   table: added(3, flag),
+  payments: added(3, oneOf(["self", "cashier", "none"])),
+  allowance: added(3, allowanceOrNull),
 };

@@ -13,6 +13,7 @@ import type { RulesView } from "../../views.ts";
 import { filledMultipleRules, multipleRulesFault, multipleRulesOf } from "./multiple-rules.ts";
 
 const EXPONENT_MAX = 4;
+const ALLOWANCE_DAYS_MAX = 365;
 
 /** A book that was opened without rules keeps those of version 1. */
 export function rulesOf({ rules, counters }: BookState): Rules {
@@ -36,6 +37,7 @@ export function adoptRules(state: BookState, rules: Rules): void {
 /** Fields come in a fixed order, because rules are hashed as JSON. */
 export function changedRules(before: Rules, change: RulesChange, version: number): Rules {
   const pricing = change.pricing && withLimit(change.pricing, version < 3 ? undefined : DEFAULT_MARGIN_MAX);
+  const { allowance = before.allowance } = change;
   const { code, exponent } = change.currency ?? before.currency;
   const { amount, stakeFirst } = change.welcome ?? before.welcome;
   return {
@@ -47,6 +49,8 @@ export function changedRules(before: Rules, change: RulesChange, version: number
     ...present("multiples", change.multiples ? filledMultipleRules(change.multiples) : before.multiples),
     ...present("verifiedOnly", change.verifiedOnly ?? before.verifiedOnly),
     ...present("table", change.table ?? before.table),
+    ...present("payments", change.payments ?? before.payments),
+    ...(allowance && { allowance: { amount: allowance.amount, everyDays: allowance.everyDays } }),
   };
 }
 
@@ -75,6 +79,10 @@ export function rulesFault(
   }
   const ofMultiples = multipleRulesFault(change.multiples);
   if (ofMultiples !== undefined) return ofMultiples;
+  if (change.allowance && !isIntegerIn(change.allowance.amount, 1, AMOUNT_MAX))
+    return { path: "allowance.amount", message: `must be 1 to ${AMOUNT_MAX}` };
+  if (change.allowance && !isIntegerIn(change.allowance.everyDays, 1, ALLOWANCE_DAYS_MAX))
+    return { path: "allowance.everyDays", message: `must be 1 to ${ALLOWANCE_DAYS_MAX}` };
   const own = (["odds", "prior", "pushBp"] as const).find((field) => pricing[field] !== undefined);
   if (own !== undefined) return fault(own, "belongs to one game, not to the rules");
   if (pricing.strategy === "quoted")

@@ -44,7 +44,8 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   answer: (state, _command, { reference }) => ({ rules: rulesView(state), changed: reference === 1 }),
 };
 
-function auditOf({ welcome, shareBp, pricing, stakeMin, multiples, verifiedOnly, table }: Rules): AuditFacts {
+function auditOf(rules: Rules): AuditFacts {
+  const { welcome, shareBp, pricing, stakeMin, multiples, verifiedOnly, table, payments, allowance } = rules;
   return {
     welcome: welcome.amount,
     stakeFirst: String(welcome.stakeFirst),
@@ -53,6 +54,8 @@ function auditOf({ welcome, shareBp, pricing, stakeMin, multiples, verifiedOnly,
     ...present("stakeMin", stakeMin),
     ...present("multiples", multiples && JSON.stringify(multiples)),
     ...present("verifiedOnly", verifiedOnly?.toString()),
+    ...present("payments", payments),
+    ...present("allowance", allowance && JSON.stringify(allowance)),
     ...present("table", table?.toString()),
   };
 }

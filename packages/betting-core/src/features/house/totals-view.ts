@@ -15,6 +15,11 @@ export function totalsView(state: BookState): TotalsView {
     openingBankroll: trusted<MinorUnits>(counters.openingBankroll),
     deposits: trusted<MinorUnits>(counters.deposits),
     withdrawals: trusted<MinorUnits>(counters.withdrawals),
+    ...(state.version >= 3 && {
+      held: trusted<MinorUnits>(state.payments.waitingSums.withdrawal),
+      requested: trusted<MinorUnits>(state.payments.waitingSums.deposit),
+      chargebacks: trusted<MinorUnits>(counters.chargebacks ?? 0),
+    }),
     exposure: trusted<MinorUnits>(counters.exposure),
     openGames: counters.openGames,
     accounts: state.accounts.count,

@@ -2,7 +2,7 @@
 // Stakes are read from the rows of their bets; all other rows are stored here. A settlement reserves rows and writes
 // them later; those that it does not need stay empty.
 
-import { CAUSE, multipleCauseOf } from "../../base/codes.ts";
+import { CAUSE, multipleCauseOf, refersToPayment } from "../../base/codes.ts";
 import { FixedColumn } from "../../base/columns/fixed-column.ts";
 import { IntegerColumn } from "../../base/columns/integer-column.ts";
 import { Marks } from "../../base/columns/marks.ts";
@@ -166,7 +166,11 @@ export class LedgerTable implements LedgerFields {
     if (!this.has(row)) return undefined;
     if (row <= this.#archive.floor.ledger) return this.#files.posting(row);
     const { account, cause, reference, balance, previous, at, index } = this.#rowAt(row);
-    const hasBet = reference !== 0 && cause !== CAUSE.welcome && multipleCauseOf(cause) === undefined;
+    const hasBet =
+      reference !== 0 &&
+      cause !== CAUSE.welcome &&
+      !refersToPayment(cause) &&
+      multipleCauseOf(cause) === undefined;
     const game = !hasBet ? 0 : this.#bets.game.get(reference);
     const amount = balance - this.balanceAfter(account, previous);
     return { account, game, cause, reference, previous, index, at, balance, amount };

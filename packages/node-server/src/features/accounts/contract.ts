@@ -9,6 +9,7 @@ import {
   TransactionsQuery,
 } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
+import { PaymentBookedAnswer } from "../payments/schemas.ts";
 
 export const ACCOUNT_ROUTES = {
   "GET /api/balance": {
@@ -19,9 +20,10 @@ export const ACCOUNT_ROUTES = {
     scopes: ["bets", "read"],
   },
   "POST /api/deposits": {
-    summary: "Pays in",
+    summary: "Pays in; with a cashier it waits (202)",
     body: AmountBody,
     answer: BookedAnswer,
+    waiting: PaymentBookedAnswer,
     status: 201,
     access: "user",
     scopes: [],
@@ -29,9 +31,10 @@ export const ACCOUNT_ROUTES = {
     secondPerson: null,
   },
   "POST /api/withdrawals": {
-    summary: "Pays out",
+    summary: "Pays out; with a cashier it waits (202)",
     body: AmountBody,
     answer: BookedAnswer,
+    waiting: PaymentBookedAnswer,
     status: 201,
     access: "user",
     scopes: [],

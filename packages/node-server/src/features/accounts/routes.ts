@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
-import { amount, type UserId, type Book } from "@quorumbook/betting-core";
+import type { Book, UserId } from "@quorumbook/betting-core";
 import type { LimitsAnswer } from "../../contract/answers.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
@@ -8,20 +8,15 @@ import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { balanceAnswer, transactionAnswer } from "../../views/account-answer.ts";
 import { limitsAnswer, limitsFromWire } from "../../views/limits-answer.ts";
+import { moveMoney } from "../payments/move-money.ts";
 import { ACCOUNT_ROUTES } from "./contract.ts";
 
 export function accountRoutes(app: App, services: Services): void {
   const { machine } = services;
   serve(app, services, ACCOUNT_ROUTES, {
     "GET /api/balance": (_request, { actor }) => balanceAnswer(machine.book, actor),
-    async "POST /api/deposits"({ body }, { submit }) {
-      const { balance, seq, commandIndex } = await submit("deposit", { amount: amount(body.amount) });
-      return { balance, seq, index: commandIndex };
-    },
-    async "POST /api/withdrawals"({ body }, { submit }) {
-      const { balance, seq, commandIndex } = await submit("withdraw", { amount: amount(body.amount) });
-      return { balance, seq, index: commandIndex };
-    },
+    "POST /api/deposits": ({ body }, call) => moveMoney(services, call, "deposit", body.amount),
+    "POST /api/withdrawals": ({ body }, call) => moveMoney(services, call, "withdrawal", body.amount),
     "GET /api/transactions": ({ query }, { actor }) =>
       pageAnswer(machine.book.transactions(actor, pageQuery(query)), transactionAnswer),
     "GET /api/limits": ({ query }, { actor }) => ({

@@ -5,7 +5,9 @@ import {
   BetsPage,
   CashOutQuoteAnswer,
   PlacedAnswer,
+  RefusedBetsAnswer,
   WaitingAnswer,
+  WaitingSaleAnswer,
 } from "../../contract/answers.ts";
 import { VoidedBetsAnswer } from "../../contract/market-answers.ts";
 import { VoidBetsBody } from "../../contract/market-requests.ts";
@@ -18,6 +20,7 @@ import {
   VoidBetBody,
 } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
+import { closed, flag } from "../../contract/scalars.ts";
 
 export const BET_ROUTES = {
   "POST /api/bets": {
@@ -35,6 +38,13 @@ export const BET_ROUTES = {
     summary: "Own bets, newest first",
     query: BetsQuery,
     answer: BetsPage,
+    access: "user",
+    scopes: ["bets", "read"],
+  },
+  "GET /api/bets/refused": {
+    summary: "Your last 20 bets that were refused after waiting, for seven days",
+    query: ReadQuery,
+    answer: RefusedBetsAnswer,
     access: "user",
     scopes: ["bets", "read"],
   },
@@ -56,9 +66,10 @@ export const BET_ROUTES = {
     expensive: "cashOut",
   },
   "POST /api/bets/:id/cash-out": {
-    summary: "Sells your bet",
+    summary: "Sells your bet; with wait it may wait in play (202)",
     params: IdParams,
     body: CashOutBody,
+    waiting: WaitingSaleAnswer,
     answer: PlacedAnswer,
     access: "user",
     scopes: ["bets"],
@@ -80,6 +91,7 @@ export const BET_ROUTES = {
   "POST /api/games/:id/void-bets": {
     summary: "Voids the bets that were placed in a span of time",
     params: IdParams,
+    query: closed({ dryRun: flag("name the bets, and change nothing") }),
     body: VoidBetsBody,
     answer: VoidedBetsAnswer,
     access: "admin",

@@ -7,7 +7,7 @@ import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer } from "../../http/paging.ts";
 import { accepted } from "../../http/request-hooks.ts";
-import { refused } from "../../http/route-steps.ts";
+import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { betAnswer, betDetailAnswer, secondsToDecision, waitingAnswer } from "../../views/bet-answer.ts";
@@ -15,6 +15,7 @@ import { betGameAnswer } from "../../views/game-answer.ts";
 import { placedAnswer } from "../../views/placed-answer.ts";
 import { BET_ROUTES } from "./contract.ts";
 import { betNotFound, betsQuery } from "./find-bets.ts";
+import { refusedBetsAnswer } from "./refused-bets.ts";
 
 export function betRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;
@@ -27,6 +28,7 @@ export function betRoutes(app: App, services: Services): void {
     },
     "GET /api/bets": ({ query }, { actor }) =>
       pageAnswer(machine.book.bets({ userId: actor, ...betsQuery(query) }), betDetailAnswer),
+    "GET /api/bets/refused": (_request, { actor }) => refusedBetsAnswer(services, actor),
     "GET /api/bets/:id"({ params }, { actor }) {
       const bet = machine.book.bet(betId(params.id));
       // Another user's bet gets the same answer as a missing one, so ids cannot be probed.
@@ -34,20 +36,32 @@ export function betRoutes(app: App, services: Services): void {
       return betDetailAnswer(bet);
     },
     "GET /api/bets/:id/cash-out"({ params }, { actor }) {
-      const quote = machine.book.cashOutPrice(betId(params.id), actor);
+      const quote = machine.book.cashOutPrice(betId(params.id), actor, logTime(services));
       if ("code" in quote) throw refused(quote);
-      return { price: quote.price, version: quote.version };
+      return quote;
     },
-    async "POST /api/bets/:id/cash-out"({ params, body: { price, accept = "exact" } }, { submit }) {
+    async "POST /api/bets/:id/cash-out"(
+      { params, body: { price, accept = "exact", wait } },
+      { submit, reply },
+    ) {
       const id = betId(params.id);
-      const { balance, seq } = await submit("cashOut", { betId: id, price: minorUnits(price), accept });
+      const sold = await submit(wait === true ? "requestCashOut" : "cashOut", {
+        betId: id,
+        price: minorUnits(price),
+        accept,
+      });
+      if (sold.status === "waiting") {
+        reply.code(202).header("retry-after", secondsToDecision(sold.waiting, services.log.now()));
+        return { waiting: { ...waitingAnswer(sold.waiting), betId: id, price } };
+      }
+      const { balance, seq } = sold;
       const bet = machine.book.bet(id);
       const game = bet === undefined ? undefined : machine.book.game(bet.gameId);
       if (bet === undefined || game === undefined) throw betNotFound(id);
       return { bet: betAnswer(bet), balance, seq, game: betGameAnswer(game) };
     },
     async "POST /api/admin/bets/:id/void"(
-      { params, body: { reason, force, gameId: meant, odds } },
+      { params, body: { force, gameId: meant, odds, ...reasons } },
       { submit },
     ) {
       const id = betId(params.id);
@@ -56,7 +70,7 @@ export function betRoutes(app: App, services: Services): void {
       if (meant !== undefined && machine.book.bet(id)?.gameId !== meant) throw refused(notFound);
       await submit("voidBet", {
         betId: id,
-        reason,
+        ...reasons,
         ...(force === true && { force }),
         ...(odds !== undefined && { odds: wireOdds(odds, "/odds") }),
       });
@@ -64,12 +78,23 @@ export function betRoutes(app: App, services: Services): void {
       if (bet === undefined) throw refused(notFound);
       return betDetailAnswer(bet);
     },
-    async "POST /api/games/:id/void-bets"({ params, body: { from, until, reason, force } }, { submit }) {
-      const { voided, refunded } = await submit("voidBets", {
+    async "POST /api/games/:id/void-bets"(
+      { params, query, body: { from, until, force, ...reasons } },
+      { submit },
+    ) {
+      const span = {
         gameId: gameId(params.id),
         from: wireTime(from, "/from"),
         ...(until !== undefined && { until: wireTime(until, "/until") }),
-        reason,
+      };
+      if (query.dryRun === "true") {
+        const preview = await services.archiveAccess.read(() => machine.book.previewVoidBets(span));
+        if ("code" in preview) throw refused(preview);
+        return { ...preview, voided: preview.betIds.length, betIds: [...preview.betIds] };
+      }
+      const { voided, refunded } = await submit("voidBets", {
+        ...span,
+        ...reasons,
         ...(force === true && { force }),
       });
       return { voided, refunded };

@@ -29,6 +29,7 @@ import {
   ResettlePreviewBody,
   SettleBody,
   VerdictBody,
+  VoidGameBody,
   WithdrawBody,
 } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
@@ -102,7 +103,7 @@ export const GAME_ROUTES = {
   "POST /api/games/:id/void": {
     summary: "Returns all stakes",
     params: IdParams,
-    body: ReasonBody,
+    body: VoidGameBody,
     answer: GameAnswer,
     access: "admin",
     scopes: [],

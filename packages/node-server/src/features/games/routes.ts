@@ -78,13 +78,13 @@ export function gameRoutes(app: App, services: Services): void {
     "POST /api/games/:id/close": changeBy("closeGame"),
     "POST /api/games/:id/void": changeBy("voidGame"),
     async "POST /api/games/:id/withdraw"(
-      { params, query, body: { outcome, reason, force, deduction = 0 } },
+      { params, query, body: { outcome, force, deduction = 0, ...reasons } },
       { submit, actor },
     ) {
       const fields = {
         gameId: gameId(params.id),
         outcome,
-        reason,
+        ...reasons,
         ...(force === true && { force }),
         ...(deduction !== 0 && { deduction }),
       };
@@ -107,11 +107,12 @@ export function gameRoutes(app: App, services: Services): void {
       return settledAnswer(services, settled);
     },
     async "POST /api/games/:id/resettle"({ params, body }, { submit }) {
-      const { reason, voided, previewHash } = body;
+      const { reason, publicReason, voided, previewHash } = body;
       const settled = await submit("resettleGame", {
         gameId: gameId(params.id),
         ...verdict(body),
         reason,
+        ...(publicReason !== undefined && { publicReason }),
         ...(voided === true && { voided }),
         ...(previewHash !== undefined && { previewHash }),
       });

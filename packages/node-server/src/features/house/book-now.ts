@@ -8,5 +8,16 @@ export function bookNow({ machine, gateway }: Services) {
   const { exposure, openGames, debts, customerFunds } = totals;
   const money = { house, escrow, balances, openingBankroll, deposits, withdrawals };
   const multiples = machine.book.version >= 3 && { multiples: machine.book.multiples.totals() };
-  return { index: gateway.index, ...money, exposure, openGames, debts, customerFunds, ...multiples };
+  const { held, requested = 0, chargebacks = 0 } = totals;
+  const payments = held !== undefined && { held, requested, chargebacks };
+  return {
+    index: gateway.index,
+    ...money,
+    ...payments,
+    exposure,
+    openGames,
+    debts,
+    customerFunds,
+    ...multiples,
+  };
 }

@@ -21,7 +21,7 @@ export const HOUSE_ROUTES = {
     scopes: [],
     staff: [],
     key: "optional",
-    secondPerson: null,
+    secondPerson: (body) => ("payments" in body || "allowance" in body ? "payments" : null),
   },
   "GET /api/admin/book": {
     summary: "The house's money",

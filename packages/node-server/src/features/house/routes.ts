@@ -1,6 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
-import { amount } from "@quorumbook/betting-core";
+import { amount, type RulesView } from "@quorumbook/betting-core";
 import { rulesChange } from "../../commands/rules-change.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
@@ -12,11 +12,12 @@ import { bookNow } from "./book-now.ts";
 import { HOUSE_ROUTES } from "./contract.ts";
 
 export function houseRoutes(app: App, services: Services): void {
-  const { machine } = services;
+  const { machine, payUrl } = services;
+  const rulesAnswer = (rules: RulesView) => ({ ...rules, ...(payUrl !== undefined && { payUrl }) });
   serve(app, services, HOUSE_ROUTES, {
-    "GET /api/rules": () => machine.book.rules(),
+    "GET /api/rules": () => rulesAnswer(machine.book.rules()),
     async "PUT /api/admin/rules"({ body: { reason, ...change } }, { submit }) {
-      return (await submit("setRules", { ...rulesChange(change), reason })).rules;
+      return rulesAnswer((await submit("setRules", { ...rulesChange(change), reason })).rules);
     },
     "GET /api/admin/book": () => bookNow(services),
     async "POST /api/admin/bankroll"({ body }, { submit }) {

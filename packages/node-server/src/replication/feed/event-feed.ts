@@ -17,6 +17,7 @@ import type {
   MultipleEvent,
   OddsChanged,
   OutcomeWithdrawn,
+  PaymentChanged,
   UserId,
 } from "@quorumbook/betting-core";
 import { KeptPersonal } from "./kept-personal.ts";
@@ -29,7 +30,14 @@ export type PublicEvent =
   | GameCreated
   | OutcomeWithdrawn
   | FixtureChanged;
-export type PersonalEvent = BetPlaced | BetWaiting | BetRefused | BetSettled | MultipleEvent | BalanceChanged;
+export type PersonalEvent =
+  | BetPlaced
+  | BetWaiting
+  | BetRefused
+  | BetSettled
+  | MultipleEvent
+  | PaymentChanged
+  | BalanceChanged;
 
 export interface PublicItem {
   readonly index: number;

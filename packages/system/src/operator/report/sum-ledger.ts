@@ -136,6 +136,7 @@ function addMovement(figures: Figures, { cause, amount, betId, multipleId }: Tra
     case "withdrawal":
       figures.withdrawals -= amount;
       break;
+
     case "welcome":
       figures.gifts += amount;
       break;

@@ -1,0 +1,38 @@
+// Commands about payments that have left memory. `apply` reads no file, so the node answers them. They change nothing,
+// because such a payment is closed for good.
+
+import type { Rejection } from "../../base/rejections.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { type CancelPayment, type FailPayment, paymentToClose } from "./close-payment.ts";
+import { confirmedOrRefused, type ConfirmPayment, type EnterPayment } from "./confirm-payment.ts";
+import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
+
+type PaymentCommand = CancelPayment | FailPayment | ConfirmPayment | EnterPayment;
+
+export function isPaymentCommand(command: { readonly type: string }): command is PaymentCommand {
+  const { type } = command;
+  return (
+    type === "cancelPayment" || type === "failPayment" || type === "confirmPayment" || type === "enterPayment"
+  );
+}
+
+export function needsOldPayment({ payments, references }: BookState, command: PaymentCommand): boolean {
+  if (command.type !== "enterPayment" && payments.isAway(command.paymentId)) return true;
+  return (
+    (command.type === "confirmPayment" || command.type === "enterPayment") &&
+    payments.isAway(references.find(command.reference))
+  );
+}
+
+/** @returns the first answer of a confirmation that is repeated, or a refusal */
+export function answerAboutOldPayment(
+  state: BookState,
+  command: PaymentCommand,
+): PaymentBooked | Rejection | undefined {
+  if (command.type === "cancelPayment" || command.type === "failPayment") {
+    const payment = paymentToClose(state, command);
+    return "code" in payment ? payment : undefined;
+  }
+  const known = confirmedOrRefused(state, command);
+  return typeof known === "number" ? paymentBooked(state, known, "confirmed", 0) : known;
+}

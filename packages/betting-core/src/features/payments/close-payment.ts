@@ -1,0 +1,121 @@
+// Ends a payment without money arriving or leaving: its owner takes it back, it fails, or its time runs out.
+
+import { fieldsOf, label, number } from "../../base/bytes/layout.ts";
+import type { Rejection, RejectionCode } from "../../base/rejections.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { notePayment, takeStep } from "./payment-steps.ts";
+import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
+import { FINAL_AFTER_MS, lastStepOf, type PaymentRecord } from "./payments-table.ts";
+
+const EXPIRED_PER_TICK_MAX = 256;
+
+/** Takes back one of the actor's deposits that still waits. A withdrawal may be on its way, so it cannot be taken back. */
+export interface CancelPayment extends Envelope {
+  readonly type: "cancelPayment";
+  readonly paymentId: number;
+}
+
+/** The money has not arrived or left, or the bank has returned a withdrawal. A withdrawal goes back to the balance. */
+export interface FailPayment extends Envelope {
+  readonly type: "failPayment";
+  readonly paymentId: number;
+  /** The customer sees it. */
+  readonly reason: string;
+}
+
+export const cancelPayment: Declaration<CancelPayment, PaymentBooked, false> = {
+  type: "cancelPayment",
+  since: 3,
+  actor: "customer",
+  body: fieldsOf({ paymentId: number }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: false,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const payment = paymentToClose(state, command);
+    if ("code" in payment) return payment;
+    takeStep(state, command.paymentId, payment, { state: "cancelled", amount: lastStepOf(payment).amount });
+    return 1;
+  },
+
+  answer: (state, { paymentId }, { index }) => paymentBooked(state, paymentId, "cancelled", index),
+  refusal: (state, { paymentId }, code) => closedAgain(state, paymentId, code),
+};
+
+export const failPayment: Declaration<FailPayment, PaymentBooked> = {
+  type: "failPayment",
+  since: 3,
+  actor: "any",
+  body: fieldsOf({ paymentId: number, reason: label }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { type, actor, paymentId, reason } = command;
+    const payment = paymentToClose(state, command);
+    if ("code" in payment) return payment;
+    takeStep(state, paymentId, payment, { state: "failed", amount: lastStepOf(payment).amount, reason });
+    notePayment(state, type, actor, paymentId);
+    return 1;
+  },
+
+  answer: (state, { paymentId }, { index }) => paymentBooked(state, paymentId, "failed", index),
+  refusal: (state, { paymentId }, code) => closedAgain(state, paymentId, code),
+};
+
+/** It reads a file only if the payment has left memory, and then always refuses. */
+export function paymentToClose(
+  state: BookState,
+  command: CancelPayment | FailPayment,
+): PaymentRecord | Rejection {
+  const { type, actor, paymentId } = command;
+  const payment = state.payments.get(paymentId);
+  if (payment === undefined || (type === "cancelPayment" && payment.account !== state.accounts.find(actor)))
+    return { code: "payment_not_found", paymentId };
+  const now = lastStepOf(payment).state;
+  const isReturned = payment.kind === "withdrawal" && now === "confirmed" && !isClosedForGood(state, payment);
+  const may =
+    type === "cancelPayment"
+      ? now === "requested" && payment.kind === "deposit"
+      : now === "requested" || isReturned;
+  return may ? payment : { code: "payment_closed", paymentState: now };
+}
+
+export function isClosedForGood({ at }: BookState, payment: PaymentRecord): boolean {
+  const last = lastStepOf(payment);
+  return last.state !== "requested" && last.at + FINAL_AFTER_MS <= at;
+}
+
+export function closedAgain(
+  { payments }: BookState,
+  paymentId: number,
+  code: RejectionCode,
+): Rejection | undefined {
+  if (code === "payment_not_found") return { code, paymentId };
+  const payment = payments.get(paymentId);
+  return code === "payment_closed" && payment !== undefined
+    ? { code, paymentState: lastStepOf(payment).state }
+    : undefined;
+}
+
+/** Part of a tick: a deposit that has waited for 24 hours fails. */
+export function expireDeposits(state: BookState): void {
+  const { payments, at } = state;
+  for (let left = EXPIRED_PER_TICK_MAX; left > 0 && payments.expiring.due(at) !== 0; left--) {
+    const id = payments.expiring.due(at);
+    const payment = payments.inMemory(id) as PaymentRecord;
+    takeStep(state, id, payment, {
+      state: "failed",
+      amount: lastStepOf(payment).amount,
+      reason: "Not paid within 24 hours",
+    });
+  }
+}

@@ -1,0 +1,180 @@
+// A cashier says that money has arrived or left. Its reference moves money once: the same call again changes nothing, and
+// gets the first answer.
+
+import { someAmount } from "../../base/bytes/first-layouts.ts";
+import { fieldsOf, label, number, oneOf, optional, userId, word } from "../../base/bytes/layout.ts";
+import { CHARGEBACKS_MAX, DEPOSITS_MAX } from "../../base/money.ts";
+import { present } from "../../base/present.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Rejection, RejectionCode } from "../../base/rejections.ts";
+import type { MinorUnits, UserId } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Decided, Declaration } from "../../dispatch/declaration.ts";
+import { isIntegerIn } from "../../pricing/parameters.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { depositRefusal, moneyRefusalAgain } from "../accounts/deposit.ts";
+import { withdrawalRefusal } from "../accounts/withdraw.ts";
+import { closedAgain, isClosedForGood } from "./close-payment.ts";
+import { notePayment, openPayment, takeStep } from "./payment-steps.ts";
+import { type PaymentBooked, paymentBooked } from "./payment-view.ts";
+import { lastStepOf, PAYMENT_KINDS, type PaymentKind, type PaymentRecord } from "./payments-table.ts";
+
+const REFERENCE_MAX = 64;
+
+/** Confirms a withdrawal that waits, or a deposit that is not closed for good. Money that has arrived is never refused. */
+export interface ConfirmPayment extends Envelope {
+  readonly type: "confirmPayment";
+  readonly paymentId: number;
+  /** The provider's id of the movement, 1 to 64 characters. */
+  readonly reference: string;
+  /** What really arrived, if that is not what the customer asked for. */
+  readonly amount?: MinorUnits;
+}
+
+/** Requests and confirms a payment in one entry, under every rule. It is tested like a customer's own request. */
+export interface EnterPayment extends Envelope {
+  readonly type: "enterPayment";
+  readonly userId: UserId;
+  /** A chargeback takes the money whatever the balance is. */
+  readonly kind: PaymentKind;
+  readonly amount: MinorUnits;
+  readonly reference: string;
+  readonly reason?: string;
+}
+
+export const confirmPayment: Declaration<ConfirmPayment, PaymentBooked> = {
+  type: "confirmPayment",
+  since: 3,
+  actor: "any",
+  body: fieldsOf({ paymentId: number, reference: word, amount: optional(someAmount) }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { type, actor, paymentId, reference } = command;
+    const known = confirmedOrRefused(state, command);
+    if (known !== undefined) return known;
+    const payment = state.payments.inMemory(paymentId) as PaymentRecord;
+    const last = lastStepOf(payment);
+    const { amount = last.amount } = command;
+    if (payment.kind === "withdrawal" && amount !== last.amount)
+      return invalid("amount", `of a withdrawal cannot change; it is ${last.amount}`);
+    const isDeposit = payment.kind === "deposit";
+    if (isDeposit && state.counters.deposits + amount > DEPOSITS_MAX)
+      return invalid("amount", "is more than the book can hold");
+    const own = last.state === "requested" ? last.amount : 0;
+    const breach = isDeposit ? depositRefusal(state, payment.account, amount, own)?.code : undefined;
+    takeStep(state, paymentId, payment, {
+      state: "confirmed",
+      amount,
+      reference,
+      ...present("breach", breach),
+    });
+    notePayment(state, type, actor, paymentId);
+    return paymentId;
+  },
+
+  answer: confirmedAnswer,
+  refusal: (state, { paymentId, reference }, code) =>
+    usedAgain(state, reference, code) ?? closedAgain(state, paymentId, code),
+};
+
+export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
+  type: "enterPayment",
+  since: 3,
+  actor: "any",
+  body: fieldsOf({
+    userId,
+    kind: oneOf(PAYMENT_KINDS),
+    amount: someAmount,
+    reference: word,
+    reason: optional(label),
+  }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  subjects: () => [],
+
+  decide(state, command) {
+    const { type, actor, userId, kind, amount, reference, reason } = command;
+    const known = confirmedOrRefused(state, command);
+    if (known !== undefined) return known;
+    const account = state.accounts.find(userId);
+    if (account === 0) return invalid("userId", "has no account");
+    const refusal = REFUSALS[kind](state, account, amount);
+    if (refusal !== undefined) return refusal;
+    const id = openPayment(state, account, kind, {
+      state: "confirmed",
+      amount,
+      reference,
+      ...present("reason", reason),
+    });
+    notePayment(state, type, actor, id);
+    return id;
+  },
+
+  answer: confirmedAnswer,
+  refusal: (state, { userId, amount, reference }, code) =>
+    usedAgain(state, reference, code) ?? moneyRefusalAgain(state, userId, amount, code),
+};
+
+const REFUSALS: Readonly<
+  Record<PaymentKind, (state: BookState, account: number, amount: number) => Rejection | undefined>
+> = {
+  deposit: depositRefusal,
+  withdrawal: withdrawalRefusal,
+  chargeback: ({ counters: { chargebacks = 0 } }, _account, amount) =>
+    chargebacks + amount > CHARGEBACKS_MAX ? invalid("amount", "is more than the book can hold") : undefined,
+};
+
+/**
+ * What follows from the reference and the payment alone. It reads a file only if one of the two has left memory.
+ *
+ * @returns the id of the payment if the command repeats its confirmation, a refusal, or undefined if the command is new
+ */
+export function confirmedOrRefused(
+  state: BookState,
+  command: ConfirmPayment | EnterPayment,
+): number | Rejection | undefined {
+  const { archive, payments, references } = state;
+  if (!isIntegerIn(Array.from(command.reference).length, 1, REFERENCE_MAX))
+    return invalid("reference", `must have 1 to ${REFERENCE_MAX} characters`);
+  if (command.type === "confirmPayment" && !isIntegerIn(command.paymentId, 1, payments.count))
+    return { code: "payment_not_found", paymentId: command.paymentId };
+  const paymentId = references.find(command.reference);
+  if (paymentId !== 0) {
+    const isForgotten = payments.isAway(paymentId) && payments.segmentOf(paymentId) <= archive.forgotten;
+    return !isForgotten && isRepeat(state, command, paymentId)
+      ? paymentId
+      : { code: "reference_used", paymentId };
+  }
+  if (command.type === "enterPayment") return undefined;
+  const payment = payments.get(command.paymentId) as PaymentRecord;
+  const now = lastStepOf(payment).state;
+  const isLate = payment.kind === "deposit" && now !== "confirmed" && !isClosedForGood(state, payment);
+  return now === "requested" || isLate ? undefined : { code: "payment_closed", paymentState: now };
+}
+
+function isRepeat(
+  { accounts, payments }: BookState,
+  command: ConfirmPayment | EnterPayment,
+  id: number,
+): boolean {
+  const payment = payments.get(id) as PaymentRecord;
+  const { amount } = lastStepOf(payment);
+  if ((command.amount ?? amount) !== amount) return false;
+  if (command.type === "confirmPayment") return command.paymentId === id;
+  return command.kind === payment.kind && accounts.find(command.userId) === payment.account;
+}
+
+function confirmedAnswer(state: BookState, _command: unknown, { reference, index }: Decided): PaymentBooked {
+  return paymentBooked(state, reference, "confirmed", index);
+}
+
+function usedAgain({ references }: BookState, reference: string, code: RejectionCode): Rejection | undefined {
+  return code === "reference_used" ? { code, paymentId: references.find(reference) } : undefined;
+}

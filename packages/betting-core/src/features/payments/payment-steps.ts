@@ -1,0 +1,94 @@
+// The steps of a payment, and the money that each moves.
+//
+//   deposit     requested → confirmed (+)      or → failed, cancelled → confirmed (+), if the money arrives late
+//   withdrawal  requested (−) → confirmed      or → failed (+); a confirmed one fails (+) if the bank returns it
+//   chargeback  confirmed (−)
+//
+// A payment that a cashier enters begins as confirmed.
+
+import { CAUSE } from "../../base/codes.ts";
+import { present } from "../../base/present.ts";
+import { trusted, type UserId } from "../../base/units.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { accountNow } from "../../state/settlements/unwritten-rows.ts";
+import type { AuditAction } from "../../views.ts";
+import { DAY_MS } from "../accounts/limit-windows.ts";
+import { paymentView } from "./payment-view.ts";
+import { lastStepOf, type PaymentKind, type PaymentRecord, type PaymentStep } from "./payments-table.ts";
+
+type Step = Omit<PaymentStep, "at" | "index" | "balance" | "seq">;
+
+/** @returns the id of the new payment */
+export function openPayment(state: BookState, account: number, kind: PaymentKind, step: Step): number {
+  const { payers, payments, at } = state;
+  const id = payments.count + 1;
+  const recent = recentRequestsOf(state, account);
+  const previous = payers.get(account)?.newest ?? 0;
+  payers.put(account, { newest: id, requestedAt: step.state === "requested" ? [...recent, at] : recent });
+  takeStep(state, id, { account, kind, previous, steps: [] }, step);
+  return id;
+}
+
+export function recentRequestsOf({ payers, at }: BookState, account: number): number[] {
+  return (payers.get(account)?.requestedAt ?? []).filter((time) => time > at - DAY_MS);
+}
+
+/** Moves the money, stores the step and emits the events. */
+export function takeStep(state: BookState, id: number, before: PaymentRecord, step: Step): void {
+  const { account, kind } = before;
+  const gain = moveMoney(state, before, step);
+  if (gain !== 0) {
+    state.post(account, CAUSE[kind], id, gain, 0);
+    state.emitBalance(account, kind === "withdrawal" ? kind : "deposit");
+  }
+  // A chargeback can make a debt, and a deposit can end one.
+  state.emitBook();
+  if (step.reference !== undefined) state.references.add(step.reference, id);
+  const { balance, seq } = accountNow(state, account);
+  const taken: PaymentStep = {
+    ...step,
+    at: state.at,
+    index: state.index,
+    balance: trusted(balance),
+    seq: trusted(seq),
+  };
+  const after = { ...before, steps: [...before.steps, taken] };
+  state.payments.put(id, after);
+  const payment = paymentView(state, id, after);
+  state.events.push({ type: "paymentChanged", userId: payment.userId, payment });
+}
+
+/** Books the house's side. What is held follows from the payments that wait. @returns what the account gains */
+function moveMoney({ counters }: BookState, { kind, steps }: PaymentRecord, { state, amount }: Step): number {
+  if (kind === "withdrawal") {
+    if (state === "confirmed") counters.withdrawals += amount;
+    if (steps.at(-1)?.state === "confirmed") counters.withdrawals -= amount;
+    if (steps.length === 0) return 0 - amount;
+    return state === "failed" ? amount : 0;
+  }
+  if (state !== "confirmed") return 0;
+  if (kind === "deposit") counters.deposits += amount;
+  else counters.chargebacks = (counters.chargebacks ?? 0) + amount;
+  return kind === "deposit" ? amount : 0 - amount;
+}
+
+/** The audit row of a cashier's step, which is the payment's last one. */
+export function notePayment(state: BookState, action: AuditAction, actor: UserId, id: number): void {
+  const payment = state.payments.inMemory(id) as PaymentRecord;
+  const { state: reached, amount, reference, breach, reason } = lastStepOf(payment);
+  const earlier = payment.steps.at(-2);
+  state.note(action, {
+    actor,
+    userId: state.accounts.nameOf(payment.account),
+    ...present("reason", reason),
+    ...(earlier && { before: { state: earlier.state, amount: earlier.amount } }),
+    after: {
+      paymentId: id,
+      kind: payment.kind,
+      state: reached,
+      amount,
+      ...present("reference", reference),
+      ...present("wouldRefuse", breach),
+    },
+  });
+}

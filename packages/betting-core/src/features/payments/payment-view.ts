@@ -1,0 +1,110 @@
+// Payments as queries, answers and events show them.
+
+import { pageOf } from "../../state/views/paging.ts";
+import { present } from "../../base/present.ts";
+import type { MinorUnits, UnixMillis, UserId } from "../../base/units.ts";
+import type { PageQuery } from "../../book.ts";
+import type { BookState } from "../../state/book-state.ts";
+import type { Booked, Changed } from "../../state/views/answers.ts";
+import type { Page } from "../../views.ts";
+import {
+  type Breach,
+  lastStepOf,
+  type PaymentKind,
+  type PaymentRecord,
+  type PaymentState,
+  type PaymentStep,
+} from "./payments-table.ts";
+
+export interface PaymentView {
+  readonly id: number;
+  readonly userId: UserId;
+  readonly kind: PaymentKind;
+  readonly amount: MinorUnits;
+  readonly state: PaymentState;
+  readonly reference: string | null;
+  readonly requestedAt: UnixMillis;
+  readonly decidedAt: UnixMillis | null;
+  readonly reason: string | null;
+  /** Set if a deposit arrived against an exclusion, a limit or `verifiedOnly`. The operator should pay it back. */
+  readonly breach?: Breach;
+  /** Every state that it has had, oldest first. */
+  readonly steps: readonly Pick<PaymentStep, "state" | "at" | "index" | "amount">[];
+}
+
+/** The answer of every command about a payment. */
+export interface PaymentBooked extends Booked, Changed {
+  readonly payment: PaymentView;
+}
+
+export interface PaymentsQuery extends PageQuery {
+  readonly userId?: UserId;
+  readonly state?: PaymentState;
+  readonly kind?: PaymentKind;
+}
+
+export function paymentView({ accounts }: BookState, id: number, payment: PaymentRecord): PaymentView {
+  const { account, kind, steps } = payment;
+  const { state, at, amount, reason = null } = lastStepOf(payment);
+  const confirmed = steps.find((step) => step.state === "confirmed");
+  return {
+    id,
+    userId: accounts.nameOf(account),
+    kind,
+    amount,
+    state,
+    reference: confirmed?.reference ?? null,
+    requestedAt: (steps[0] as PaymentStep).at,
+    decidedAt: state === "requested" ? null : at,
+    reason,
+    ...present("breach", confirmed?.breach),
+    steps: steps.map((step) => ({ state: step.state, at: step.at, index: step.index, amount: step.amount })),
+  };
+}
+
+/** The payment as it was when it reached that state. @param index of the entry that is answered */
+export function paymentBooked(
+  state: BookState,
+  id: number,
+  reached: PaymentState,
+  index: number,
+): PaymentBooked {
+  const payment = state.payments.get(id) as PaymentRecord;
+  const then = {
+    ...payment,
+    steps: payment.steps.slice(0, payment.steps.findIndex((step) => step.state === reached) + 1),
+  };
+  const { balance, seq, index: stepIndex } = lastStepOf(then);
+  return { payment: paymentView(state, id, then), balance, seq, changed: stepIndex === index };
+}
+
+/** Waiting payments come oldest first, because they are a queue. All other lists begin with the newest. */
+export function paymentsPage(state: BookState, query: PaymentsQuery): Page<PaymentView> {
+  const { accounts, files, payers, payments } = state;
+  const account = query.userId === undefined ? undefined : accounts.find(query.userId);
+  const view = (id: number): PaymentView | undefined => {
+    const payment = payments.get(id) as PaymentRecord;
+    const reached = lastStepOf(payment).state;
+    const fits = payment.kind === (query.kind ?? payment.kind) && reached === (query.state ?? reached);
+    return fits ? paymentView(state, id, payment) : undefined;
+  };
+  if (query.state === "requested") {
+    const ids = payments.waiting(account)[Symbol.iterator]();
+    const after = (last: number): number => {
+      for (let next = ids.next(); next.done !== true; next = ids.next())
+        if (next.value > last) return next.value;
+      return 0;
+    };
+    return pageOf(files, query, query.cursor === undefined ? after(0) : 0, after, view, after);
+  }
+  if (account === undefined) {
+    const older = (id: number): number => Math.min(id - 1, payments.count);
+    return pageOf(files, query, payments.count, older, view, older);
+  }
+  // A cursor of somebody else's list must not lead into it.
+  const previous = (id: number): number => {
+    const payment = payments.get(id);
+    return payment?.account === account ? payment.previous : 0;
+  };
+  return pageOf(files, query, payers.get(account)?.newest ?? 0, previous, view, previous);
+}

@@ -1,0 +1,116 @@
+// Payments: money that enters or leaves the book through a cashier. A payment is the list of its steps, so every earlier
+// answer can be given again. It leaves memory with the archive, 30 days after its last step.
+
+import type { Hasher } from "../../base/hash/hasher.ts";
+import type { MinorUnits, Sequence, UnixMillis } from "../../base/units.ts";
+import { ArchivedTable } from "../../state/archive/archived-table.ts";
+import type { SegmentReader } from "../../state/archive/segment-reader.ts";
+import { Deadlines } from "../../state/tables/deadlines.ts";
+import { NONE } from "../../state/tables/game-record.ts";
+import { DAY_MS } from "../accounts/limit-windows.ts";
+
+export const PAYMENT_KINDS = ["deposit", "withdrawal", "chargeback"] as const;
+export type PaymentKind = (typeof PAYMENT_KINDS)[number];
+export type PaymentState = "requested" | "confirmed" | "failed" | "cancelled";
+
+/** The refusal that a deposit would have got, if money that has arrived could be refused. */
+export type Breach = "excluded" | "not_verified" | "limit_reached";
+
+export interface PaymentStep {
+  readonly state: PaymentState;
+  /** The log time and index of the entry. */
+  readonly at: UnixMillis;
+  readonly index: number;
+  readonly amount: MinorUnits;
+  /** The account's balance and sequence after the step. */
+  readonly balance: MinorUnits;
+  readonly seq: Sequence;
+  /** Only the step `confirmed` has the next two. */
+  readonly reference?: string;
+  readonly breach?: Breach;
+  readonly reason?: string;
+}
+
+export interface PaymentRecord {
+  readonly account: number;
+  readonly kind: PaymentKind;
+  /** The account's payment before this one, or 0. */
+  readonly previous: number;
+  /** One to three, oldest first. */
+  readonly steps: readonly PaymentStep[];
+}
+
+/** What the book keeps for an account that has had a payment . */
+export interface Payer {
+  readonly newest: number;
+  /** The times of its requests in the last 24 hours. */
+  readonly requestedAt: readonly number[];
+}
+
+/** After this time without a change a payment is closed for good. */
+export const FINAL_AFTER_MS: number = 30 * DAY_MS;
+
+export function lastStepOf({ steps }: PaymentRecord): PaymentStep {
+  return steps.at(-1) as PaymentStep;
+}
+
+export class PaymentsTable extends ArchivedTable<PaymentRecord> {
+  /** The sums of the payments that wait. They and the lists follow from the rows. */
+  readonly waitingSums: Record<PaymentKind, number> = { deposit: 0, withdrawal: 0, chargeback: 0 };
+  /** When requested deposits fail by themselves. */
+  readonly expiring: Deadlines = new Deadlines((id) => {
+    const payment = this.#waiting.get(id);
+    return payment?.kind === "deposit" ? lastStepOf(payment).at + DAY_MS : NONE;
+  });
+  readonly #waiting = new Map<number, PaymentRecord>();
+  readonly #waitingByAccount = new Map<number, readonly number[]>();
+
+  constructor(hasher: Hasher, files: SegmentReader) {
+    super(hasher, files, {
+      tag: 44,
+      section: 24,
+      digestPart: "ledger",
+      createdAt: ({ steps }) => (steps[0] as PaymentStep).at,
+      endedAt: (payment) => (lastStepOf(payment).state === "requested" ? undefined : lastStepOf(payment).at),
+      finalAfterMs: FINAL_AFTER_MS,
+    });
+  }
+
+  /** The ids of the payments that wait, oldest first. */
+  waiting(account?: number): Iterable<number> {
+    return account === undefined ? this.#waiting.keys() : (this.#waitingByAccount.get(account) ?? []);
+  }
+
+  waitingSumOf(account: number, kind: PaymentKind): number {
+    let sum = 0;
+    for (const id of this.waiting(account)) {
+      const payment = this.#waiting.get(id) as PaymentRecord;
+      if (payment.kind === kind) sum += lastStepOf(payment).amount;
+    }
+    return sum;
+  }
+
+  override put(id: number, payment: PaymentRecord): void {
+    super.put(id, payment);
+    this.#index(id, payment);
+  }
+
+  override restore(id: number, row: object): void {
+    super.restore(id, row);
+    if (id > 0) this.#index(id, row as PaymentRecord);
+  }
+
+  /** A payment waits from its first step to its second one. */
+  #index(id: number, payment: PaymentRecord): void {
+    const { account, kind, steps } = payment;
+    const waits = lastStepOf(payment).state === "requested";
+    if (waits === this.#waiting.has(id)) return;
+    const others = [...this.waiting(account)].filter((each) => each !== id);
+    this.waitingSums[kind] += (waits ? 1 : -1) * (steps[0] as PaymentStep).amount;
+    if (waits) this.#waiting.set(id, payment);
+    else this.#waiting.delete(id);
+    if (waits || others.length > 0) this.#waitingByAccount.set(account, waits ? [...others, id] : others);
+    else this.#waitingByAccount.delete(account);
+    this.expiring.watch(id);
+  }
+}

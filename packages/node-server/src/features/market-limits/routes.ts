@@ -1,0 +1,26 @@
+// The limits of markets and matches, for traders.
+
+import { gameId, type GameId, minorUnits } from "@quorumbook/betting-core";
+import type { App } from "../../http/app.ts";
+import { serve } from "../../http/serve.ts";
+import type { Services } from "../../services.ts";
+import { MARKET_LIMIT_ROUTES } from "./contract.ts";
+
+export function marketLimitRoutes(app: App, services: Services): void {
+  const { machine } = services;
+  const limited = (ids: readonly GameId[], marginMax: number) => ({
+    marginMax,
+    gameIds: ids.filter((id) => machine.book.game(id)?.pricing.marginMax === marginMax),
+  });
+  serve(app, services, MARKET_LIMIT_ROUTES, {
+    async "PUT /api/games/:id/limit"({ params, body: { marginMax, reason } }, { submit }) {
+      const id = gameId(params.id);
+      await submit("setMarginMax", { gameId: id, marginMax: minorUnits(marginMax), reason });
+      return limited([id], marginMax);
+    },
+    async "PUT /api/fixtures/:id/limit"({ params, body: { marginMax, reason } }, { submit }) {
+      await submit("setMarginMax", { fixtureId: params.id, marginMax: minorUnits(marginMax), reason });
+      return limited(machine.book.fixture(params.id)?.gameIds ?? [], marginMax);
+    },
+  });
+}

@@ -1,0 +1,26 @@
+// Payments as their owners and cashiers see them.
+import type { PaymentBooked, PaymentView } from "@quorumbook/betting-core";
+import { timeToWire } from "../../contract/times.ts";
+import type { PaymentAnswer } from "./schemas.ts";
+
+export function ownPaymentAnswer(payment: PaymentView): PaymentAnswer {
+  const { id, userId, kind, amount, state, reference, requestedAt, decidedAt, reason } = payment;
+  const times = {
+    requestedAt: timeToWire(requestedAt),
+    decidedAt: decidedAt === null ? null : timeToWire(decidedAt),
+  };
+  return { id, userId, kind, amount, state, reference, ...times, reason };
+}
+
+export function cashierPaymentAnswer(payment: PaymentView): PaymentAnswer {
+  const { breach } = payment;
+  return { ...ownPaymentAnswer(payment), ...(breach !== undefined && { breach }) };
+}
+
+export function bookedAnswer({ payment, balance, seq }: PaymentBooked, answer = ownPaymentAnswer) {
+  return { payment: answer(payment), balance, seq };
+}
+
+export function paymentChangedText(index: number, payment: PaymentAnswer): string {
+  return JSON.stringify({ type: "paymentChanged", index, payment });
+}

@@ -1,0 +1,86 @@
+// The routes of payments, for their owners and for cashiers: see docs/payments.md.
+import { Type } from "typebox";
+import { Consistency, EmptyBody, IdParams, PageQuery, paging, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+import { Amount, closed, pageOf, Text, UserId } from "../../contract/scalars.ts";
+import { PaymentAnswer, PaymentBookedAnswer, PaymentKind, PaymentState, Reference } from "./schemas.ts";
+
+const filter = {
+  state: Type.Optional(PaymentState),
+  kind: Type.Optional(PaymentKind),
+  ...paging,
+  consistency: Consistency,
+};
+const ownRead = { access: "user", scopes: ["bets", "read"] } as const;
+const cashierRead = { access: "admin", scopes: ["cashier", "read"], staff: ["support"] } as const;
+const cashierWrite = {
+  answer: PaymentBookedAnswer,
+  access: "admin",
+  scopes: ["cashier"],
+  staff: [],
+  key: "optional",
+  secondPerson: "payments",
+} as const;
+
+export const PAYMENT_ROUTES = {
+  "GET /api/payments": {
+    ...ownRead,
+    summary: "Own payments, newest first",
+    query: PageQuery,
+    answer: pageOf(PaymentAnswer),
+  },
+  "GET /api/payments/:id": {
+    ...ownRead,
+    summary: "An own payment",
+    params: IdParams,
+    query: ReadQuery,
+    answer: PaymentAnswer,
+  },
+  "POST /api/payments/:id/cancel": {
+    summary: "Takes back a deposit that is requested",
+    params: IdParams,
+    body: EmptyBody,
+    answer: PaymentBookedAnswer,
+    access: "user",
+    scopes: [],
+    key: "optional",
+    secondPerson: null,
+  },
+  "GET /api/admin/payments": {
+    ...cashierRead,
+    summary: "Payments, newest first; with state=requested oldest first",
+    query: closed({ userId: Type.Optional(UserId), ...filter }),
+    answer: pageOf(PaymentAnswer),
+  },
+  "GET /api/admin/payments/:id": {
+    ...cashierRead,
+    summary: "One payment of any customer",
+    params: IdParams,
+    query: ReadQuery,
+    answer: PaymentAnswer,
+  },
+  "POST /api/admin/payments": {
+    ...cashierWrite,
+    summary: "Requests and confirms a payment in one entry",
+    body: closed({
+      userId: UserId,
+      kind: PaymentKind,
+      amount: Amount,
+      reference: Reference,
+      reason: Type.Optional(Text),
+    }),
+    status: 201,
+  },
+  "POST /api/admin/payments/:id/confirm": {
+    ...cashierWrite,
+    summary: "The money of a payment has arrived, or has left",
+    params: IdParams,
+    body: closed({ reference: Reference, amount: Type.Optional(Amount) }),
+  },
+  "POST /api/admin/payments/:id/fail": {
+    ...cashierWrite,
+    summary: "The money has not moved; a withdrawal returns to the balance",
+    params: IdParams,
+    body: closed({ reason: Text }),
+  },
+} as const satisfies Routes;

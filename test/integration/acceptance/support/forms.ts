@@ -235,13 +235,13 @@ export const clusterNode = object({
   appliedIndex: orNull(count),
   lagMs: orNull(number(0)),
   digest: orNull(digest),
-});
+}, { release: text(), bookVersionMax: count, filesMissing: count });
 export const cluster = object({
   nodeId: text(/^node\d$/),
   leader: orNull(text(/^node\d$/)),
   term: count,
   nodes: list(clusterNode),
-});
+}, { bookVersion: count });
 
 export const user = object({ id: text(), username: text(), role: oneOf("bettor", "operator", "admin") });
 export const session = object({ user, accessToken: text(), expiresIn: integer(1) });

@@ -118,6 +118,7 @@ export function multiplesSuite(world: () => World): void {
       expect(await run("fund")).toMatch(/reserved.*dearest result.*could win/s);
       expect(await run(`void ${id} --reason Wrong --public-reason Sorry`)).toMatch(/ void .*Sorry/s);
       expect(await run("fund --take 1.00 --reason Less")).toContain("free");
+      await run("fund --take 999999999 --reason All");
       expect(await run("fund --take 999999999 --reason All")).toContain("less than it reserves");
     });
   });

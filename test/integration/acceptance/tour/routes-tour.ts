@@ -135,7 +135,7 @@ async function operator({ operator: http, name, leader }: Stop): Promise<void> {
   holds(await http.send("DELETE", `/api/cluster/members/${spare.nodeId}`), 200, form.cluster);
   holds(await http.post("/api/cluster/leader", { nodeId: leader }), 200, form.cluster);
   holds(await http.post("/api/cluster/version", { version: 2 }), 200, form.cluster);
-  expectRefusal(await http.post("/api/cluster/version", { version: 3 }), 409, "membership_invalid");
+  expectRefusal(await http.post("/api/cluster/version", { version: 4 }), 409, "membership_invalid");
   holds(await http.post("/api/cluster/snapshot", {}), 200, object({ nodeId: text(), index: form.index }));
   const figures = await http.get("/api/cluster/figures");
   expectStatus(figures, 200);

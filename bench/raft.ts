@@ -35,7 +35,7 @@ type NatsName = (typeof NATS_NAMES)[number];
 
 /** A system under test. Clients are spread over its members, or all use the leader. */
 interface System {
-  readonly name: "store" | "spread" | "bare" | "etcd" | NatsName;
+  readonly name: "store" | "spread" | "level" | "bare" | "etcd" | NatsName;
   readonly measure: (load: Load) => Promise<Measured>;
 }
 
@@ -45,9 +45,11 @@ export async function benchRaft(): Promise<Row[]> {
   try {
     const program = join(import.meta.dirname, "raft/store-server.ts");
     const nodes = await startStore(program, folder, stops, { commandBytes: COMMAND_BYTES });
+    const inLevel = await startStore(program, join(folder, "level"), stops, { commandBytes: COMMAND_BYTES, inLevel: true });
     const systems: System[] = [
       { name: "store", measure: (load) => loadOn(nodes.slice(0, 1), load) },
       { name: "spread", measure: (load) => loadOn(nodes, load) },
+      { name: "level", measure: (load) => loadOn(inLevel.slice(0, 1), load) },
       await startBare(folder, stops),
     ];
     const etcd = findProgram("etcd", "etcd-server");
@@ -89,6 +91,7 @@ function rowsOf(samples: Samples): Row[] {
     rows.push(rowOf(name, unit, of("store", clients, what) ?? [], bare, peer));
     // One client alone is at the leader either way.
     if (clients > 1) rows.push(rowOf(`${name}.spread`, unit, of("spread", clients, what) ?? [], bare, peer));
+    rows.push(rowOf(`${name}.level`, unit, of("level", clients, what) ?? [], bare, peer));
     if (bare !== undefined) rows.push(rowOf(`${name}.bare`, unit, bare));
     if (peer !== undefined) rows.push(rowOf(`${name}.etcd`, unit, peer));
     for (const system of NATS_NAMES) {

@@ -3,8 +3,9 @@ import { RaftStore, type StateMachine } from "@quorumbook/raft-store";
 import { childOptions } from "../lib/child.ts";
 import { type Answered, closedLoop, type Load } from "../lib/closed-loop.ts";
 import type { MemberOptions, StoreStatus } from "../lib/start-store.ts";
+import { Level } from "level";
 
-type StoreOptions = MemberOptions & { readonly commandBytes: number };
+type StoreOptions = MemberOptions & { readonly commandBytes: number; readonly inLevel?: true };
 type StoreRequest = "status" | Load;
 
 /** A trivial state machine, so that the bench measures only the store. */
@@ -31,10 +32,11 @@ class Counter implements StateMachine<Uint8Array, number> {
   }
 }
 
-const { commandBytes, ...options } = childOptions() as StoreOptions;
+const { commandBytes, inLevel, ...options } = childOptions() as StoreOptions;
 const bytesAsTheyAre = { encode: (bytes: Uint8Array) => bytes, decode: (bytes: Uint8Array) => bytes };
 const store = await RaftStore.open({
   ...options,
+  ...(inLevel && { level: new Level(`${options.dataDir}.level`) }),
   clusterId: "bench",
   machine: new Counter(),
   codec: bytesAsTheyAre,

@@ -27,6 +27,7 @@ export {
 export { type DataDirReport, verifyDataDir } from "./offline/verify-data-dir.ts";
 export { RaftStore, type Submitter, type SubmitResult, type WaitOptions } from "./raft-store.ts";
 export type { RaftStoreOptions } from "./raft-store-options.ts";
+export type { LevelDatabase } from "./storage/level-log.ts";
 export type { StoreMember, StoreStatus } from "./store-status.ts";
 export type { TlsCredentials } from "./transport/tcp-link.ts";
 export type { AppliedEntry, AppliedRun, CommandCodec, SnapshotView, StateMachine } from "./state-machine.ts";

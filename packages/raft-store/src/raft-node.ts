@@ -1,7 +1,7 @@
 import { promiseMsOf } from "./config.ts";
 import { isConfiguration } from "./core/configuration.ts";
 import type { CoreEvent, Effects, Input, Sender } from "./core/effects.ts";
-import type { SnapshotMeta } from "./core/entry.ts";
+import type { EntryList, SnapshotMeta } from "./core/entry.ts";
 import { type CoreOptions, RaftCore } from "./core/raft-core.ts";
 import { Administration } from "./driver/members/administration.ts";
 import { FrameCache } from "./driver/messages/frame-cache.ts";
@@ -34,6 +34,8 @@ import type { AdministrationRequest } from "./transport/administration-messages.
 import { isUpgraded } from "./transport/handshake.ts";
 import type { WireMessage } from "./transport/message-codec.ts";
 import type { LogIndex, NodeId, UnixMillis } from "./units.ts";
+import { readCommitted, readIfSound } from "./driver/disk/read-committed.ts";
+import { DiskCheck } from "./driver/disk/disk-check.ts";
 
 export type { NodeMachine } from "./driver/commands/replica.ts";
 
@@ -72,6 +74,7 @@ export class RaftNode {
   readonly #questions: Questions;
   readonly #listeners: Listeners;
   readonly #coreOptions: CoreOptions;
+  #diskCheck: DiskCheck | undefined;
   #ticks = 0;
   /** Pending writes, oldest first. */
   readonly #persisting: { readonly opId: number; readonly sinceMs: number }[] = [];
@@ -192,9 +195,18 @@ export class RaftNode {
       onWarning: this.#listeners.warn,
     });
     if (data.warning !== undefined) this.#listeners.warn(data.warning);
+    if (data.repaired !== undefined) this.#listeners.warn(`${data.repaired}. The snapshot covers it, so nothing is lost: check this disk`);
     await this.#compaction.space.start();
     this.#ticker.start();
     void this.#becomeReady();
+  }
+
+  /** Checks log and snapshot from now on, and replaces them if they are damaged. */
+  checkDisk(everyMs: number): void {
+    const { data, runtime } = this.#options;
+    const { warn } = this.#listeners;
+    this.#diskCheck = new DiskCheck({ data, scheduler: runtime.scheduler, storage: this.#storage, compaction: this.#compaction, warn });
+    this.#diskCheck.start(everyMs);
   }
 
   submit(data: Uint8Array, timeoutMs: number, submitter: Submitter): void {
@@ -251,6 +263,11 @@ export class RaftNode {
     if (this.#stopped) throw this.#stoppedError();
     const source = await this.#options.data.snapshots.openSource();
     return source && backupOf(source, this.#options.data.identity);
+  }
+
+  async readCommitted(after: LogIndex, bytesMax: number): Promise<EntryList | undefined> {
+    if (this.#stopped) throw this.#stoppedError();
+    return await readCommitted(this.#core, this.#options.data.log, after, bytesMax);
   }
 
   status(): NodeStatus {
@@ -340,7 +357,7 @@ export class RaftNode {
   async #readFor(to: NodeId, after: LogIndex): Promise<void> {
     const { data, tuning } = this.#options;
     try {
-      const part = await data.log.read(after, tuning.appendBytesMax);
+      const part = await readIfSound(data.log, after, tuning.appendBytesMax);
       if (!this.#stopped) this.#step({ type: "entriesRead", to, after, ...(part !== undefined && { part }) });
     } catch (error) {
       this.#fail(asStorageError(error, this.#options.directory));
@@ -529,6 +546,7 @@ export class RaftNode {
     this.#ready = false;
     this.#loop.stop();
     this.#ticker.stop();
+    this.#diskCheck?.stop();
     this.#compaction.space.stop();
     this.#replica.stop();
     const stopped = new RaftError("RAFT_SHUTDOWN", "the node stopped");

@@ -2,6 +2,7 @@ import type { Answerer } from "./driver/messages/questions.ts";
 import type { TlsCredentials } from "./transport/tcp-link.ts";
 import type { RaftTuning } from "./config.ts";
 import type { CommandCodec, StateMachine } from "./state-machine.ts";
+import type { LevelDatabase } from "./storage/level-log.ts";
 
 export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   /** Keeps clusters apart: a node talks only to nodes of the same cluster. */
@@ -9,6 +10,13 @@ export interface RaftStoreOptions<Command, Result> extends RaftTuning {
   readonly nodeId: string;
   /** This node's data directory. Created if it does not exist. */
   readonly dataDir: string;
+  /**
+   * An open database of the package `level`, or a sublevel, that holds the log instead of `dataDir`. The store must be its
+   * only user, and does not close it. Identity and snapshots stay in `dataDir`.
+   */
+  readonly level?: LevelDatabase;
+  /** The pause between checks of log and snapshot on the disk, in ms. Large ones are checked less often. Default: 60 000. */
+  readonly checkEveryMs?: number;
   /**
    * The first members of the cluster, including this node, with their `host:port`. All of them must list the same ids.
    * Only `addLearner`, `promote` and `removeMember` change the members. Addresses may change between starts: this node

@@ -21,6 +21,9 @@ import { FRAME_BYTES_MAX, parseAddress } from "./transport/tcp-options.ts";
 import type { TlsCredentials } from "./transport/tcp-link.ts";
 import { TcpTransport } from "./transport/tcp-transport.ts";
 import { logIndex, type LogIndex, nodeId, type NodeId, type Term, type UnixMillis } from "./units.ts";
+import type { LoggedEntry } from "./offline/read-log.ts";
+
+const CHECK_EVERY_MS = 60_000;
 
 /** A command that is committed, and applied on this node. */
 export interface SubmitResult<Result> {
@@ -122,6 +125,7 @@ export class RaftStore<Command, Result> {
         bootstrap: joins ? NO_MEMBERS : named,
         segmentBytes: tuning.segmentBytes,
         promiseMs: promiseMsOf(tuning),
+        level: options.level,
       }).catch(failStorage);
       const { machine, clusterId, secret, tls } = options;
       const { incarnation, epoch, firstList } = data.identity;
@@ -157,6 +161,7 @@ export class RaftStore<Command, Result> {
         answer: options.answer,
       });
       await node.start();
+      node.checkDisk(options.checkEveryMs ?? CHECK_EVERY_MS);
       return new RaftStore(id, node, codec, { lock, transport }, tuning);
     } catch (error) {
       if (node === undefined) await data?.log.close();
@@ -291,6 +296,15 @@ export class RaftStore<Command, Result> {
   /** This node's latest snapshot as a stream of bytes, for keeping elsewhere; undefined if there is none yet. */
   backup(): Promise<Backup | undefined> {
     return this.#node.backup();
+  }
+
+  /**
+   * Committed entries after the index `after`, about `bytesMax` of them, for copying the log elsewhere. Resolves to
+   * undefined if a snapshot has replaced the first of them.
+   */
+  async readCommitted(after: number, bytesMax: number): Promise<readonly LoggedEntry[] | undefined> {
+    const entries = await this.#node.readCommitted(logIndex(after), bytesMax);
+    return entries && Array.from(entries);
   }
 
   /**

@@ -13,6 +13,7 @@ export interface LogView {
   readonly lastTerm: Term;
   termAt(index: LogIndex): Term | undefined;
   entryAt(index: LogIndex): Entry | undefined;
+  slice(from: LogIndex, through: LogIndex, bytesMax?: number): EntryList;
 }
 
 interface LogEnd {

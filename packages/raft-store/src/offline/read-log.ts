@@ -2,7 +2,7 @@ import type { Entry, LogPosition } from "../core/entry.ts";
 import { isSuperseded } from "../driver/disk/recover.ts";
 import { latestSnapshotName, snapshotPosition } from "../storage/file-snapshot-store.ts";
 import type { FileSystem } from "../storage/file-system.ts";
-import { recoverSegments } from "../storage/segment-recovery.ts";
+import { recoverOrSalvage } from "../storage/segment-salvage.ts";
 import type { LogIndex, Term, UnixMillis } from "../units.ts";
 import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
@@ -32,7 +32,7 @@ export async function* readLog(
   { fileSystem }: Pick<OfflineEnvironment, "fileSystem"> = DEFAULT_ENVIRONMENT,
 ): AsyncGenerator<LoggedEntry, void, void> {
   const { from = 0 } = options;
-  const { contents } = await recoverSegments(fileSystem, `${dataDir}/log`);
+  const { contents } = await recoverOrSalvage(fileSystem, `${dataDir}/log`, () => latestSnapshot(fileSystem, dataDir));
   const log = contents.recovered();
   const snapshot = await latestSnapshot(fileSystem, dataDir);
   if (snapshot !== undefined && log.base.index <= snapshot.index && isSuperseded(log, snapshot)) return;

@@ -8,11 +8,14 @@ import { randomName } from "../storage/random-name.ts";
 import { logIndex, type LogIndex, term, type Term, unixMillis } from "../units.ts";
 import { parseMembers } from "./parse-members.ts";
 import { lockData, DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
+import type { LevelDatabase } from "../storage/level-log.ts";
 
 /** Options for `recoverLostMajority`. */
 export interface RecoverLostMajorityOptions {
   /** The survivor's directory. Its process must not run. */
   readonly dataDir: string;
+  /** The survivor's database, if its log is in one. */
+  readonly level?: LevelDatabase;
   /** The survivor. */
   readonly nodeId: string;
   /**
@@ -74,6 +77,7 @@ export async function recoverLostMajority(
       // The first members do not change; the new entry lists the new members.
       bootstrap: NO_MEMBERS,
       segmentBytes: SEGMENT_BYTES,
+      level: options.level,
     });
     const epoch = randomName(random);
     // Written first, so that the old members are refused even if the next steps fail. With a new incarnation the

@@ -12,6 +12,7 @@ import { logIndex, type LogIndex, type Term } from "../units.ts";
 import { BackupReader } from "./backup-reader.ts";
 import { parseMembers } from "./parse-members.ts";
 import { lockData, DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
+import { type LevelDatabase, LevelLog } from "../storage/level-log.ts";
 
 /** Options for `restoreBackup`. */
 export interface RestoreBackupOptions {
@@ -25,6 +26,8 @@ export interface RestoreBackupOptions {
   readonly members: Readonly<Record<string, string>>;
   /** Which of them this directory is for. */
   readonly nodeId: string;
+  /** An empty database for the log, if the store is to be opened with one. */
+  readonly level?: LevelDatabase;
 }
 
 /** Describes the restored backup. */
@@ -79,14 +82,14 @@ export async function restoreBackup(
       throw error;
     }
     const { index, term } = meta;
-    const log = new SegmentLog({ fileSystem, directory: `${dataDir}/log`, random });
+    const incarnation = randomName(random);
+    const log = options.level ? new LevelLog(options.level, { clusterId, nodeId: self, hasBegun: false }) : new SegmentLog({ fileSystem, directory: `${dataDir}/log`, random });
     await log.open();
     await log.append([
       { hardState: { currentTerm: term, votedFor: null }, reset: { index, term }, entries: [] },
     ]);
     await log.close();
     const epoch = digest.digest("hex").slice(0, 32);
-    const incarnation = randomName(random);
     await writeIdentity(fileSystem, dataDir, {
       clusterId,
       nodeId: self,
@@ -106,7 +109,8 @@ const SNAPSHOTS = "snapshots";
 
 async function refuseUnlessEmpty({ fileSystem }: OfflineEnvironment, dataDir: string): Promise<void> {
   for (const name of await fileSystem.list(dataDir)) {
-    if (name === LOCK_NAME) continue;
+    // Systems leave these in any folder.
+    if (name === LOCK_NAME || name === "lost+found" || name.startsWith(".")) continue;
     // A failed restore of a corrupt backup leaves this directory empty.
     if (name === SNAPSHOTS && (await fileSystem.list(`${dataDir}/${SNAPSHOTS}`)).length === 0) continue;
     throw new RaftError(

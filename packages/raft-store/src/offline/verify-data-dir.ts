@@ -3,7 +3,7 @@ import { isSuperseded } from "../driver/disk/recover.ts";
 import { type FileSystem, LOCK_NAME } from "../storage/file-system.ts";
 import { latestSnapshotName, verifySnapshotFile } from "../storage/file-snapshot-store.ts";
 import { IDENTITY_NAME, type Identity, readIdentity } from "../storage/identity.ts";
-import { recoverSegments } from "../storage/segment-recovery.ts";
+import { recoverOrSalvage } from "../storage/segment-salvage.ts";
 import { DAMAGE_ADVICE, StorageDamage } from "../storage/storage-damage.ts";
 import { logIndex, term } from "../units.ts";
 import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
@@ -59,7 +59,7 @@ export async function verifyDataDir(
     ? await guarded(() => checkedSnapshot(fileSystem, `${dataDir}/${SNAPSHOTS}`))
     : undefined;
   const recovery = has(LOG)
-    ? await guarded(() => recoverSegments(fileSystem, `${dataDir}/${LOG}`))
+    ? await guarded(() => recoverOrSalvage(fileSystem, `${dataDir}/${LOG}`, () => Promise.resolve(snapshot)))
     : undefined;
   const log = recovery?.contents.recovered();
   const noIdentity = identity === undefined && damage.length === 0;
@@ -86,7 +86,7 @@ export async function verifyDataDir(
   return {
     sound: damage.length === 0,
     damage: damage.map(({ file, offset, what }) => ({ file, offset, what })),
-    advice: adviceOn(damage.length > 0, files.length === 0),
+    advice: adviceOn(damage.length > 0, files.length === 0, recovery?.covered),
     files,
     ...(identity !== undefined && { identity: identitySummary(identity) }),
     ...(snapshot !== undefined && { snapshot }),
@@ -106,8 +106,9 @@ const SNAPSHOTS = "snapshots";
 const LOG = "log";
 const LOG_START: LogPosition = { index: logIndex(0), term: term(0) };
 
-function adviceOn(damaged: boolean, empty: boolean): string {
+function adviceOn(damaged: boolean, empty: boolean, covered: StorageDamage | undefined): string {
   if (damaged) return DAMAGE_ADVICE;
+  if (covered) return `${covered.file} is damaged at offset ${covered.offset}, but the snapshot covers that. The node repairs it at its start.`;
   if (empty) return "The directory is empty: a node that starts here is a new one.";
   return "Everything can be read as it was written.";
 }
@@ -130,7 +131,7 @@ async function checkedSnapshot(fileSystem: FileSystem, directory: string): Promi
 async function filesIn(fileSystem: FileSystem, dataDir: string): Promise<DataDirReport["files"]> {
   const files: { path: string; bytes: number }[] = [];
   for (const name of await fileSystem.list(dataDir)) {
-    if (name === LOCK_NAME) continue;
+    if (name === LOCK_NAME || name === "lost+found") continue;
     const path = `${dataDir}/${name}`;
     const paths =
       name === SNAPSHOTS || name === LOG

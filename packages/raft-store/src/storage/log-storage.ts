@@ -19,6 +19,8 @@ export interface RecoveredLog {
   readonly base: LogPosition;
   /** Owned by the caller. */
   readonly entries: EntryList;
+  /** Damage that was passed over, because the snapshot covers it. */
+  readonly repaired?: string;
 }
 
 /**
@@ -52,6 +54,15 @@ export interface LogStorage {
    * the first has been deleted. May overlap `append` and `compact`.
    */
   read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined>;
+  /**
+   * Writes the hard state and the log's end again. After a snapshot, `open` then needs nothing from before. Like
+   * `append`, it must not overlap one.
+   *
+   * @param apart whether `compact` must be able to delete all that was written before
+   */
+  restate?(apart: boolean): Promise<void>;
+  /** Reads what is on the disk again. May overlap everything. @throws RaftError `RAFT_STORAGE_CORRUPT` */
+  check?(pause: (bytes: number) => Promise<void>): Promise<void>;
   /** Allows deleting the entries up to `through`, which a snapshot covers. Some may be kept. */
   compact(through: LogIndex): Promise<void>;
   close(): Promise<void>;

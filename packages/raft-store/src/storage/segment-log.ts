@@ -8,6 +8,7 @@ import type { File, FileSystem } from "./file-system.ts";
 import type { LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
 import { encodeRecord, highestIndex, type LogRecord, recordBytes } from "./record-codec.ts";
 import {
+  corrupt,
   encodeSegmentHeader,
   SEGMENT_HEADER_BYTES,
   SEGMENT_VERSION,
@@ -16,10 +17,12 @@ import {
   segmentName,
 } from "./segment.ts";
 import { SegmentIndex } from "./segment-index.ts";
-import { recoverSegments, type SealedSegment, type SegmentRecovery } from "./segment-recovery.ts";
+import { type SealedSegment, type SegmentRecovery } from "./segment-recovery.ts";
 import { SegmentReader } from "./segment-reader.ts";
 import { SpareFile } from "./spare-file.ts";
 import { TermHistory } from "./term-history.ts";
+import { checkSegment } from "./check-segment.ts";
+import { recoverOrSalvage } from "./segment-salvage.ts";
 
 export interface SegmentLogOptions {
   readonly fileSystem: FileSystem;
@@ -28,6 +31,8 @@ export interface SegmentLogOptions {
   readonly random: Random;
   /** The size of a segment file. A single larger write gets a larger segment. */
   readonly segmentBytes?: number;
+  /** Asked if the log is damaged. Damage before this snapshot is then passed over. */
+  readonly soundSnapshot?: () => Promise<LogPosition | undefined>;
 }
 
 const SEGMENT_BYTES_DEFAULT = 16 << 20;
@@ -56,6 +61,7 @@ export class SegmentLog implements LogStorage {
   readonly #directory: string;
   readonly #random: Random;
   readonly #segmentBytes: number;
+  readonly #soundSnapshot: () => Promise<LogPosition | undefined>;
   readonly #spare: SpareFile;
   readonly #reader: SegmentReader;
   /** Closed for writing, oldest first. */
@@ -78,13 +84,14 @@ export class SegmentLog implements LogStorage {
     this.#directory = options.directory;
     this.#random = options.random;
     this.#segmentBytes = options.segmentBytes ?? SEGMENT_BYTES_DEFAULT;
+    this.#soundSnapshot = options.soundSnapshot ?? (() => Promise.resolve(undefined));
     this.#reader = new SegmentReader(this.#fileSystem, this.#directory);
     this.#spare = new SpareFile(this.#fileSystem, `${this.#directory}/spare.tmp`, this.#segmentBytes);
   }
 
   async open(): Promise<RecoveredLog> {
     await this.#fileSystem.makeDirectory(this.#directory);
-    const recovery = await recoverSegments(this.#fileSystem, this.#directory);
+    const recovery = await recoverOrSalvage(this.#fileSystem, this.#directory, this.#soundSnapshot);
     const recovered = recovery.contents.recovered();
     this.#sealed = [...recovery.segments];
     this.#hardState = { kind: "hard-state", hardState: recovered.hardState };
@@ -100,23 +107,24 @@ export class SegmentLog implements LogStorage {
       end: current.end,
     });
     // Includes segments with truncated entries beyond the log's end.
-    if (this.#isSmall(recovery)) await this.#dropSealed(Number.POSITIVE_INFINITY);
-    return recovered;
+    if (this.#isCopiedWhole(recovery)) await this.#dropSealed(Number.POSITIVE_INFINITY);
+    const { covered } = recovery;
+    return covered === undefined ? recovered : { ...recovered, repaired: `${covered.file}, offset ${covered.offset}: ${covered.what}` };
   }
 
-  /** A small log is copied whole, and its old segments are dropped. */
-  #isSmall({ contents }: SegmentRecovery): boolean {
-    return contents.bytes <= this.#segmentBytes / 4;
+  /** A small or damaged log is copied whole, and its old segments are dropped. */
+  #isCopiedWhole({ contents, covered }: SegmentRecovery & { readonly covered?: unknown }): boolean {
+    return covered !== undefined || contents.bytes <= this.#segmentBytes / 4;
   }
 
   /** Starts the active segment after recovery. */
   async #startAfterRecovery(recovery: SegmentRecovery, recovered: RecoveredLog): Promise<OpenSegment> {
     const { contents, segments, last, settledEnd, unsettled } = recovery;
-    const isSmall = this.#isSmall(recovery);
-    if (!isSmall && last !== undefined && sumOfBytes(last.records) <= this.#segmentBytes / 2) {
+    const isWhole = this.#isCopiedWhole(recovery);
+    if (!isWhole && last !== undefined && sumOfBytes(last.records) <= this.#segmentBytes / 2) {
       return await this.#replaceLast(last.header, last.records);
     }
-    const first: SegmentRecovery["unsettled"] = isSmall
+    const first: SegmentRecovery["unsettled"] = isWhole
       ? { kind: "reset", after: recovered.base }
       : unsettled;
     const copied: LogRecord[] = [];
@@ -148,14 +156,39 @@ export class SegmentLog implements LogStorage {
   }
 
   async append(writes: readonly LogWrite[]): Promise<void> {
-    const { current, mark } = this.#opened();
     const start = this.#terms.last;
     const isOutdated = this.#upgrades && this.#version < SEGMENT_VERSION;
     if (isOutdated) this.#version = SEGMENT_VERSION;
     const records = writes.flatMap((write) => this.#recordsOf(write));
-    if (records.length === 0 && !isOutdated) return;
+    await this.#write(records, start, isOutdated);
+  }
+
+  restate(apart: boolean): Promise<void> {
+    const after = this.#terms.last;
+    return this.#write([this.#hardState, { kind: "truncate", after }], after, apart);
+  }
+
+  async check(pause: (bytes: number) => Promise<void>): Promise<void> {
+    let { sequence, end } = this.#opened().current;
+    const isKept = (): boolean => sequence >= (this.#sealed[0]?.sequence ?? this.#current?.sequence ?? Number.POSITIVE_INFINITY);
+    for (; isKept(); sequence--) {
+      const path = `${this.#directory}/${segmentName(sequence)}`;
+      try {
+        end = (await checkSegment(this.#fileSystem, path, end, pause)).previousEnd;
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+        await this.#compacting;
+        if (isKept()) throw corrupt(path, 0, "the file is missing");
+      }
+    }
+  }
+
+  /** @param start the log's end before these records */
+  async #write(records: readonly LogRecord[], start: LogPosition, inNewSegment: boolean): Promise<void> {
+    const { current, mark } = this.#opened();
+    if (records.length === 0 && !inNewSegment) return;
     const bytes = sumOfBytes(records);
-    if (isOutdated || current.end + bytes > this.#segmentBytes) {
+    if (inNewSegment || current.end + bytes > this.#segmentBytes) {
       this.#current = await this.#beginSegment(current.sequence + 1, current.end, start, records);
       this.#sealed.push({ sequence: current.sequence, highest: current.highest });
       await current.file.close();
@@ -287,7 +320,9 @@ export class SegmentLog implements LogStorage {
       const oldest = this.#sealed[0];
       if (oldest === undefined || oldest.highest > through) return;
       this.#index.forget(oldest.sequence);
-      await this.#fileSystem.remove(`${this.#directory}/${segmentName(oldest.sequence)}`);
+      await this.#fileSystem.remove(`${this.#directory}/${segmentName(oldest.sequence)}`).catch((error: NodeJS.ErrnoException) => {
+        if (error.code !== "ENOENT") throw error;
+      });
       // One at a time: if a crash undid an earlier removal and not a later one, a segment would be missing.
       await this.#fileSystem.syncDirectory(this.#directory);
       this.#sealed.shift();

@@ -98,7 +98,7 @@ export async function recoverSegments(fileSystem: FileSystem, directory: string)
 
 const HEADER_READ_BYTES = 64;
 
-function replay(record: LogRecord, contents: LogContents, path: string, offset: number): void {
+export function replay(record: LogRecord, contents: LogContents, path: string, offset: number): void {
   try {
     switch (record.kind) {
       case "hard-state":
@@ -146,7 +146,7 @@ function withRecord(
   }
 }
 
-async function readFile(
+export async function readFile(
   fileSystem: FileSystem,
   path: string,
   bytesMax = Number.POSITIVE_INFINITY,

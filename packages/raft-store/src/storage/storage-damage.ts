@@ -3,7 +3,8 @@ import { RaftError } from "../errors.ts";
 /** The advice for any kind of corruption. */
 export const DAMAGE_ADVICE =
   "Nothing was changed. Do not delete parts of it: if a majority of the members is healthy, remove this member and " +
-  "let a new one join with an empty directory; if not, restore a backup into a new cluster.";
+  "let a new one join with an empty directory; if not, recover from the sound member with the newest log, which " +
+  "loses least. Only if no member is sound, restore a backup into a new cluster.";
 
 /** Damaged data on the disk: `RAFT_STORAGE_CORRUPT`, with file and offset. */
 export class StorageDamage extends RaftError {

@@ -15,6 +15,7 @@ import { randomName } from "../../storage/random-name.ts";
 import { StorageDamage } from "../../storage/storage-damage.ts";
 import { recordPromise } from "../../storage/vote-promise.ts";
 import type { NodeId } from "../../units.ts";
+import { type LevelDatabase, LevelLog } from "../../storage/level-log.ts";
 
 export interface DataDirectory {
   readonly identity: Identity;
@@ -27,6 +28,8 @@ export interface DataDirectory {
   readonly bootstrap: Configuration;
   /** A warning about the options. */
   readonly warning?: string;
+  /** See `RecoveredLog`. */
+  readonly repaired?: string;
   /** See `FirstMembers`. */
   readonly mustNotLead?: true;
 }
@@ -42,6 +45,8 @@ export interface DataDirectoryOptions {
   readonly segmentBytes: number;
   /** For how long this process will promise its vote. */
   readonly promiseMs?: number;
+  /** Holds the log instead of the directory. */
+  readonly level?: LevelDatabase | undefined;
 }
 
 /**
@@ -51,23 +56,20 @@ export interface DataDirectoryOptions {
  *   `RAFT_STORAGE_CORRUPT` if it is damaged
  */
 export async function openDataDirectory(options: DataDirectoryOptions): Promise<DataDirectory> {
-  const { fileSystem, directory, random } = options;
+  const { fileSystem, directory } = options;
   const identity = await openIdentity(options);
   // An earlier process may have died before the identity file's directory entry was durable. Data without an identity
   // cannot be opened.
   await fileSystem.syncDirectory(directory);
   const snapshots = new FileSnapshotStore(fileSystem, `${directory}/snapshots`);
-  const log = new SegmentLog({
-    fileSystem,
-    directory: `${directory}/log`,
-    random,
-    segmentBytes: options.segmentBytes,
-  });
   const snapshot = await snapshots.open();
-  // Without its log, this node would keep its identity but lose its votes.
-  if (identity.begun && !(await hasLog(fileSystem, directory)))
-    throw new StorageDamage(`${directory}/log`, 0, "the log is missing");
-  const reconciled = await reconcile(directory, log, await log.open(), snapshot);
+  const log = await logOf(options, identity, async () => {
+    for await (const chunk of snapshots.read()) void chunk;
+    return snapshot;
+  });
+  const { repaired, ...opened } = await log.open();
+  const reconciled = await reconcile(directory, log, opened, snapshot);
+  if (snapshot !== undefined) await log.restate?.(false);
   const recovered = { ...reconciled, ...(snapshot !== undefined && { snapshot }) };
   const {
     configuration: bootstrap,
@@ -90,7 +92,23 @@ export async function openDataDirectory(options: DataDirectoryOptions): Promise<
     recovered,
     bootstrap,
     ...doubts,
+    ...(repaired !== undefined && { repaired }),
   };
+}
+
+/** Without its log, a node that has begun would keep its identity but lose its votes. */
+async function logOf(
+  { fileSystem, directory, random, segmentBytes, level }: DataDirectoryOptions,
+  identity: Identity,
+  soundSnapshot: () => Promise<LogPosition | undefined>,
+): Promise<LogStorage> {
+  const hasFiles = await hasLog(fileSystem, directory);
+  if (level !== undefined) {
+    if (hasFiles) throw new RaftError("RAFT_CONFIG_INVALID", `${directory} has its log in files: open it without the option level`);
+    return new LevelLog(level, { ...identity, hasBegun: identity.begun });
+  }
+  if (identity.begun && !hasFiles) throw new StorageDamage(`${directory}/log`, 0, "the log is missing");
+  return new SegmentLog({ fileSystem, directory: `${directory}/log`, random, segmentBytes, soundSnapshot });
 }
 
 async function hasLog(fileSystem: FileSystem, directory: string): Promise<boolean> {

@@ -1,12 +1,14 @@
 import { type BackupHead, encodeBackupHead } from "../../storage/backup-codec.ts";
 import type { SnapshotSource } from "../../storage/snapshot-store.ts";
-import type { LogIndex, Term } from "../../units.ts";
+import type { LogIndex, Term, UnixMillis } from "../../units.ts";
 
 /** A node's latest snapshot in the format of storage/backup-codec.ts, for `restoreBackup`. */
 export interface Backup {
   /** The last entry that it includes. */
   readonly index: LogIndex;
   readonly term: Term;
+  /** The time of that entry. */
+  readonly at?: UnixMillis;
   /** Length of `data`. */
   readonly bytes: number;
   /**
@@ -52,5 +54,5 @@ export function backupOf(source: SnapshotSource, { clusterId, nodeId }: BackupHe
     [Symbol.asyncIterator]: () => data,
   };
   const { index, term } = source.meta;
-  return { index, term, bytes: head.length + source.bytes, data };
+  return { index, term, at: source.meta.at, bytes: head.length + source.bytes, data };
 }

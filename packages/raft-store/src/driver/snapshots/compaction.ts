@@ -89,6 +89,13 @@ export class Compaction {
     return taken;
   }
 
+  /** Takes a snapshot even if the latest has the same index, because that one is damaged. */
+  replace(): Promise<LogIndex> {
+    const taken = this.requests.add(this.#host.replica.appliedIndex);
+    this.#host.replica.snapshotNow();
+    return taken;
+  }
+
   /** The machine has applied the log up to `index`. */
   reached(index: LogIndex): void {
     this.snapshots.reached(index);
@@ -141,6 +148,7 @@ export class Compaction {
     this.requests.taken(meta.index);
     if (this.requests.any) replica.snapshotNow();
     this.#compactLog(readableAfter);
+    this.#host.storage.task(async () => this.#options.data.log.restate?.(false));
   }
 
   #compactLog(through: LogIndex): void {

@@ -1,0 +1,217 @@
+// The log in a database of the package `level`, for programs that have one. Its keys:
+//
+//   state           the owner, the hard state and the last index; every write replaces it
+//   base            the position before the first entry
+//   entry/INDEX     one entry, with the term of the entry before it
+//
+// Each value begins with the CRC-32 of its key and the rest. LevelDB skips damaged writes when it opens its own log, so
+// `open` demands that the entries form one chain from the base to the last index.
+import type { Entry, EntryType, HardState, LogPart, LogPosition } from "../core/entry.ts";
+import { asBuffer } from "../encoding/bytes.ts";
+import { checksum } from "../encoding/checksum.ts";
+import { RaftError } from "../errors.ts";
+import { logIndex, type LogIndex, term, unixMillis } from "../units.ts";
+import type { LogStorage, LogWrite, RecoveredLog } from "./log-storage.ts";
+import { StorageDamage } from "./storage-damage.ts";
+import { TermHistory } from "./term-history.ts";
+
+type Change = { type: "put"; key: string; value: Uint8Array } | { type: "del"; key: string };
+
+interface Encodings {
+  keyEncoding: "utf8";
+  valueEncoding: "view";
+}
+
+/** What the log uses of a `Level` or one of its sublevels. */
+export interface LevelDatabase {
+  batch(changes: Change[], options: Encodings & { sync: boolean }): Promise<void>;
+  iterator(options: Encodings & { gte?: string; lte?: string }): AsyncIterable<[unknown, unknown]>;
+  clear(options: { keyEncoding: "utf8"; gte: string; lte: string }): Promise<void>;
+}
+
+interface State {
+  readonly format: number;
+  readonly owner: string;
+  readonly hardState: HardState;
+  readonly last: LogPosition;
+}
+
+const FORMAT = 1;
+const ENCODINGS = { keyEncoding: "utf8", valueEncoding: "view" } as const;
+const START: LogPosition = { index: logIndex(0), term: term(0) };
+/** The place in this list is stored, so only append. */
+const TYPES: readonly EntryType[] = ["noop", "command", "config", "version", "digest", "cluster"];
+/** The checksum; term, term before, time, session and number of 8 bytes each; the type. */
+const HEAD_BYTES = 45;
+
+export class LevelLog implements LogStorage {
+  readonly #db: LevelDatabase;
+  readonly #owner: string;
+  readonly #hasBegun: boolean;
+  #hardState: HardState = { currentTerm: term(0), votedFor: null };
+  #base = START;
+  #terms = new TermHistory(START);
+  /** Writes and compactions take turns, because both move the base. */
+  #turn: Promise<unknown> = Promise.resolve();
+  #clearing = Promise.resolve();
+
+  /** @param hasBegun whether the node's data directory says that it has a log. The database must agree */
+  constructor(db: LevelDatabase, { clusterId, nodeId, hasBegun }: { readonly clusterId: string; readonly nodeId: string; readonly hasBegun: boolean }) {
+    this.#db = db;
+    this.#owner = `${nodeId} of ${clusterId}`;
+    this.#hasBegun = hasBegun;
+  }
+
+  async open(): Promise<RecoveredLog> {
+    const state = await this.#json<State>("state");
+    if (state === undefined && this.#hasBegun) throw damage("state", "the log is missing");
+    if (state !== undefined && state.format !== FORMAT) throw damage("state", `version ${state.format} of the format is not known to this program`);
+    if (state !== undefined && (state.owner !== this.#owner || (!this.#hasBegun && state.hardState.currentTerm > 0)))
+      throw new RaftError("RAFT_CONFIG_INVALID", `the level database holds the log of another data directory (node ${state.owner})`);
+    this.#hardState = state?.hardState ?? this.#hardState;
+    const base = (this.#base = (await this.#json<LogPosition>("base")) ?? START);
+    const entries = await Array.fromAsync(this.#entriesAfter(base));
+    const end = entries.at(-1) ?? base;
+    const last = state?.last ?? START;
+    if (end.index !== last.index || end.term !== last.term) throw damage(keyOf(end.index), `the log ends here, but was written up to ${last.index}`);
+    this.#terms = new TermHistory(base);
+    for (const { index, term: inTerm } of entries) this.#terms.push({ index, lastIndex: index, term: inTerm });
+    await this.append([]);
+    return { hardState: this.#hardState, base, entries };
+  }
+
+  append(writes: readonly LogWrite[]): Promise<void> {
+    return this.#inTurn(async () => {
+      const changes: Change[] = [];
+      const deleteFrom = (from: number): void => {
+        for (let index = from; index <= this.#terms.last.index; index++) changes.push({ type: "del", key: keyOf(index) });
+      };
+      for (const { hardState, reset, truncateFrom, entries } of writes) {
+        this.#hardState = hardState ?? this.#hardState;
+        if (reset !== undefined) {
+          // Entries up to the base do not count, and the next compaction deletes them.
+          deleteFrom(reset.index + 1);
+          this.#base = { index: reset.index, term: reset.term };
+          this.#terms = new TermHistory(this.#base);
+          changes.push(putJson("base", this.#base));
+        }
+        if (truncateFrom !== undefined) {
+          deleteFrom(truncateFrom);
+          this.#terms.truncateFrom(truncateFrom);
+        }
+        for (const entry of entries) {
+          changes.push(putEntry(entry, this.#terms.last.term));
+          this.#terms.push({ index: entry.index, lastIndex: entry.index, term: entry.term });
+        }
+      }
+      const state: State = { format: FORMAT, owner: this.#owner, hardState: this.#hardState, last: this.#terms.last };
+      await this.#db.batch([...changes, putJson("state", state)], { ...ENCODINGS, sync: true });
+    });
+  }
+
+  settle(): void {
+    // A batch is whole or absent, so no mark has to confirm it.
+  }
+
+  async read(after: LogIndex, bytesMax: number): Promise<LogPart | undefined> {
+    const position = after < this.#base.index ? undefined : this.#terms.positionAt(after);
+    if (position === undefined) return undefined;
+    const entries: Entry[] = [];
+    let bytes = 0;
+    try {
+      for await (const entry of this.#entriesAfter(position)) {
+        entries.push(entry);
+        if ((bytes += HEAD_BYTES + entry.data.length) >= bytesMax) break;
+      }
+    } catch (error) {
+      // A compaction may have overtaken the read.
+      if (after >= this.#base.index) throw error;
+      return undefined;
+    }
+    return entries.length === 0 ? undefined : { after: position, entries };
+  }
+
+  compact(through: LogIndex): Promise<void> {
+    const cleared = this.#inTurn(async () => {
+      const base = this.#terms.positionAt(logIndex(Math.min(through, this.#terms.last.index)));
+      if (base === undefined || base.index <= this.#base.index) return;
+      this.#base = base;
+      await this.#db.batch([putJson("base", base)], { ...ENCODINGS, sync: true });
+    }).then(() => this.#db.clear({ keyEncoding: "utf8", gte: keyOf(0), lte: keyOf(Math.min(through, this.#base.index)) }));
+    this.#clearing = Promise.allSettled([this.#clearing, cleared]).then(() => undefined);
+    return cleared;
+  }
+
+  /** The database stays open: it is the program's. */
+  async close(): Promise<void> {
+    await this.#turn;
+    await this.#clearing;
+  }
+
+  #inTurn(work: () => Promise<void>): Promise<void> {
+    const done = this.#turn.then(work);
+    this.#turn = done.catch(() => undefined);
+    return done;
+  }
+
+  async *#entriesAfter(position: LogPosition): AsyncGenerator<Entry> {
+    let before = position;
+    const range = { gte: keyOf(position.index + 1), lte: keyOf(Number.MAX_SAFE_INTEGER) };
+    for await (const [key, value] of this.#db.iterator({ ...ENCODINGS, ...range })) {
+      const index = logIndex(before.index + 1);
+      if (key !== keyOf(index)) throw damage(keyOf(index), "the entry is missing");
+      const bytes = checked(keyOf(index), value as Uint8Array);
+      const type = TYPES[bytes.readUInt8(44)];
+      if (type === undefined) throw damage(keyOf(index), "its type is not known to this program");
+      if (bytes.readDoubleLE(12) !== before.term) throw damage(keyOf(index), "it was written after another entry than the one before it");
+      const entry: Entry = {
+        index,
+        term: term(bytes.readDoubleLE(4)),
+        at: unixMillis(bytes.readDoubleLE(20)),
+        type,
+        session: bytes.readDoubleLE(28),
+        seq: bytes.readDoubleLE(36),
+        data: bytes.subarray(HEAD_BYTES),
+      };
+      yield entry;
+      before = entry;
+    }
+  }
+
+  async #json<Value>(key: string): Promise<Value | undefined> {
+    const [found] = await Array.fromAsync(this.#db.iterator({ ...ENCODINGS, gte: key, lte: key }));
+    return found && (JSON.parse(checked(key, found[1] as Uint8Array).toString("utf8", 4)) as Value);
+  }
+}
+
+function keyOf(index: number): string {
+  return `entry/${String(index).padStart(16, "0")}`;
+}
+
+function putEntry({ index, term: inTerm, at, type, session, seq, data }: Entry, termBefore: number): Change {
+  const value = Buffer.allocUnsafe(HEAD_BYTES + data.length);
+  for (const [place, number] of [inTerm, termBefore, at, session, seq].entries()) value.writeDoubleLE(number, 4 + 8 * place);
+  value.writeUInt8(TYPES.indexOf(type), 44);
+  value.set(data, HEAD_BYTES);
+  return put(keyOf(index), value);
+}
+
+function putJson(key: string, value: object): Change {
+  return put(key, Buffer.from(`crc:${JSON.stringify(value)}`));
+}
+
+/** @param value its first four bytes become the checksum */
+function put(key: string, value: Buffer): Change {
+  value.writeUInt32LE(checksum([Buffer.from(key), value.subarray(4)]));
+  return { type: "put", key, value };
+}
+
+function checked(key: string, value: Uint8Array): Buffer {
+  const bytes = asBuffer(value);
+  if (bytes.length < 4 || bytes.readUInt32LE() !== checksum([Buffer.from(key), bytes.subarray(4)])) throw damage(key, "its checksum is wrong");
+  return bytes;
+}
+
+function damage(key: string, what: string): StorageDamage {
+  return new StorageDamage(`the key ${key} of the level database`, 0, what);
+}

@@ -1,0 +1,67 @@
+import { mkdtempSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Level } from "level";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { recoverLostMajority } from "../../src/index.ts";
+import { LevelLog } from "../../src/storage/level-log.ts";
+import { logIndex } from "../../src/units.ts";
+import { entries } from "../storage/fixtures.ts";
+import { testLogStorage } from "../storage/log-storage-contract.ts";
+import { StoreCluster } from "./store-cluster.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "raft-level-"));
+const db = new Level(folder);
+let places = 0;
+const newPlace = () => db.sublevel<string, Buffer>(`log${++places}`, { valueEncoding: "buffer" });
+const logIn = (place: ReturnType<typeof newPlace>, hasBegun: boolean) => new LevelLog(place, { clusterId: "c", nodeId: "a", hasBegun });
+const keyOf = (index: number) => `entry/${String(index).padStart(16, "0")}`;
+
+afterAll(async () => {
+  await db.close();
+  await rm(folder, { recursive: true });
+});
+
+testLogStorage("LevelLog", () => {
+  const place = newPlace();
+  let starts = 0;
+  return { log: () => logIn(place, starts++ > 0) };
+});
+
+type Spoil = (place: ReturnType<typeof newPlace>, stale: Buffer) => Promise<void>;
+
+test.each<[string, Spoil]>([
+  ["a flipped bit", async (place) => place.put(keyOf(2), Buffer.from((await place.get(keyOf(2)))!.map((byte, at) => (at === 20 ? byte ^ 1 : byte))))],
+  ["a missing entry", (place) => place.del(keyOf(2))],
+  ["a missing end", (place) => place.del(keyOf(5))],
+  ["an entry that had been replaced", (place, stale) => place.put(keyOf(3), stale)],
+  ["a missing state", (place) => place.del("state")],
+  ["nothing at all", (place) => place.clear()],
+])("a log with %s is refused", async (_, spoil) => {
+  const place = newPlace();
+  const log = logIn(place, false);
+  await log.open();
+  await log.append([{ entries: entries(1, 4) }]);
+  const stale = (await place.get(keyOf(3)))!;
+  await log.append([{ truncateFrom: logIndex(3), entries: entries(3, 5, { term: 2 }) }]);
+  await spoil(place, stale);
+  await expect(logIn(place, true).open()).rejects.toMatchObject({ code: "RAFT_STORAGE_CORRUPT" });
+});
+
+test("a cluster on level keeps its commands over a snapshot, a restart and a recovery", async () => {
+  const cluster = await StoreCluster.make(["a", "b", "c"], { timeoutMs: 60_000 });
+  onTestFinished(() => cluster.end());
+  const levels = { a: newPlace(), b: newPlace(), c: newPlace() };
+  await Promise.all(Object.entries(levels).map(([id, level]) => cluster.start(id, { level })));
+  await cluster.write(1, 5);
+  await cluster.store("a").takeSnapshot();
+  await cluster.write(6, 10);
+  const index = await cluster.store("a").readBarrier();
+  await cluster.stopAll();
+  await expect(cluster.start("a")).rejects.toThrow("the log is missing");
+  await expect(cluster.start("a", { level: levels.b })).rejects.toThrow("another data directory");
+  const members = { a: cluster.members["a"] as string };
+  await recoverLostMajority({ dataDir: cluster.dataDir("a"), level: levels.a, nodeId: "a", members, acceptDataLoss: true });
+  expect(await (await cluster.start("a", { level: levels.a })).readBarrier()).toBeGreaterThan(index);
+});

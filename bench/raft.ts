@@ -45,7 +45,10 @@ export async function benchRaft(): Promise<Row[]> {
   try {
     const program = join(import.meta.dirname, "raft/store-server.ts");
     const nodes = await startStore(program, folder, stops, { commandBytes: COMMAND_BYTES });
-    const inLevel = await startStore(program, join(folder, "level"), stops, { commandBytes: COMMAND_BYTES, inLevel: true });
+    const inLevel = await startStore(program, join(folder, "level"), stops, {
+      commandBytes: COMMAND_BYTES,
+      inLevel: true,
+    });
     const systems: System[] = [
       { name: "store", measure: (load) => loadOn(nodes.slice(0, 1), load) },
       { name: "spread", measure: (load) => loadOn(nodes, load) },

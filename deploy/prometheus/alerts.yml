@@ -64,6 +64,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} still lacks {{ $value }} files of the archive."
 
+      - alert: QuorumbookBackupIsOld
+        expr: max by (part) (quorumbook_backup_age_seconds{part!="archive"}) > 120
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "The backup of the {{ $labels.part }} is {{ $value | humanizeDuration }} old."
+
+      - alert: QuorumbookBackupLacksFiles
+        expr: max(quorumbook_backup_age_seconds{part="archive"}) > 120
+        for: 6h
+        labels: { severity: ticket }
+        annotations:
+          summary: "The backup still lacks files of the archive."
+
       - alert: QuorumbookBookInTheFuture
         expr: min(quorumbook_log_time_ahead_seconds) > 60
         labels: { severity: page }

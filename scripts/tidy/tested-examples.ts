@@ -1,9 +1,9 @@
 import { lineAt, projectFile, type Rule } from "./project-file.ts";
 
-const UNMARKED = /^ *```(?:sh|bash|ts|js)\b(?! run\n| not-run="[^"]+"\n|\n# run\n)/gm;
+const UNMARKED = /^ *```(?:sh|bash|ts|js)\b(?! run\n| not-run="[^"]+"\n|\n# run(?: on one machine)?\n)/gm;
 
 /**
- * The test of the installed package runs blocks with `run` after the language. `npm run lifecycle` runs those that
+ * The test of the installed package runs blocks with `run` after the language, or with the first line `# run on one machine`. `npm run lifecycle` runs those that
  * start with the line `# run`.
  */
 export const testedExamples: Rule = {

@@ -10,6 +10,7 @@ import { projectRoot, until } from "@quorumbook/system/command";
 import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { manualExamples } from "./support/manual-examples.ts";
+import { followRecovery } from "./support/follow-recovery.ts";
 
 const run = promisify(execFile);
 /** A user's PATH, without the programs of this checkout. */
@@ -137,6 +138,11 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
   } finally {
     await stop(system);
   }
+}, 600_000);
+
+test("follows the recovery page: a burnt system comes back from its continuous backup", async () => {
+  const home = await install(tarball);
+  await followRecovery(home, { ...env, PATH: join(home, "node_modules/.bin") + delimiter + PATH });
 }, 600_000);
 
 async function start({ home, port }: { home: string; port: number }): Promise<ChildProcess> {

@@ -35,6 +35,7 @@ import { sessionsRoutes } from "./routes/sessions.ts";
 import { usersRoutes } from "./routes/users.ts";
 import { siteRoutes } from "./site/routes.ts";
 import { terminalRoutes } from "./terminal/routes.ts";
+import { type BackupConfig, backupRoute } from "./backup/backup-route.ts";
 
 /** Except for a logo, the largest body that anybody has a reason to send is a name and two passwords. */
 const BODY_BYTES_MAX = 16_384;
@@ -44,7 +45,8 @@ const REQUEST_TIMEOUT_MS = 15_000;
 const REQUESTS_MAX = 3_000;
 
 export interface AppOptions {
-  readonly config: Pick<AuthConfig, "rateLimit" | "registrations" | "webRoot" | "trustedProxies" | "hsts">;
+  readonly config: Pick<AuthConfig, "rateLimit" | "registrations" | "webRoot" | "trustedProxies" | "hsts"> &
+    BackupConfig;
   readonly services: Services;
   readonly logger: FastifyServerOptions["logger"];
   /** Called for failures that must end the process. */
@@ -85,6 +87,7 @@ export async function buildApp({ config, services, logger, onFatal }: AppOptions
   );
   operationsRoutes(app, services);
   nodeReportRoutes(app, services);
+  backupRoute(app, config);
   await app.register(async (api) => addApi(api as App, config, services), { prefix: "/api/auth" });
   if (webRoot !== undefined) await serveWebApp(app, webRoot, services.site);
   app.addHook("onClose", async () => services.outbox?.close());

@@ -2,10 +2,12 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import {
+  BACKUP_KEY,
   ConfigError,
   type Environment,
   LOG_LEVELS,
   optionalFrom,
+  readBackupKeys,
   readFactor,
   readHost,
   readLogLevel,
@@ -55,6 +57,8 @@ export interface AuthConfig extends WaysInConfig {
   readonly webRoot: string | undefined;
   /** Peers whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies: readonly string[];
+  /** Public keys. Without one, the accounts never leave this server. */
+  readonly backupKeys?: readonly string[];
   readonly logLevel: string;
 }
 
@@ -111,6 +115,7 @@ export const VARIABLES: Variables = [
     "",
     "addresses and networks whose X-Forwarded-For is trusted, in addition to loopback: 10.0.0.10,10.1.0.0/16",
   ],
+  BACKUP_KEY,
   ["QUORUMBOOK_LOG_LEVEL", "info", LOG_LEVELS.join(", ")],
 ];
 
@@ -155,6 +160,7 @@ export function readConfig(env: Environment): AuthConfig {
     ),
     webRoot: readWebRoot(optional(env, "QUORUMBOOK_WEB_ROOT")),
     trustedProxies: readProxies("QUORUMBOOK_TRUSTED_PROXIES", optional(env, "QUORUMBOOK_TRUSTED_PROXIES")),
+    backupKeys: readBackupKeys(env),
     logLevel: readLogLevel("QUORUMBOOK_LOG_LEVEL", optional(env, "QUORUMBOOK_LOG_LEVEL")),
   };
 }

@@ -9,3 +9,5 @@ export { SCOPES } from "./keys/program-key.ts";
 export { makeKey, makeResetLink } from "./server-commands.ts";
 export { type AuthServer, createAuthServer, type ServerOptions } from "./serve.ts";
 export { terminalCode } from "./terminal/terminal-code.ts";
+export { recreateUser } from "./backup/recreate-user.ts";
+export { checkAccounts, type CopiedAccounts, restoreAccounts } from "./backup/restore-accounts.ts";

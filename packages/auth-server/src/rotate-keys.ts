@@ -3,8 +3,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { AuthConfig } from "./config.ts";
 import { CommandError } from "./create-admin.ts";
-import { keyFolderOf } from "./serve.ts";
-import { addKey, deleteKeys, readKeys } from "./tokens/key-store.ts";
+import { addKey, deleteKeys, keyFolderOf, readKeys } from "./tokens/key-store.ts";
 import { unixMillis, wallClock } from "./units.ts";
 
 /** Seconds a new key is published before it signs: longer than verifiers keep the old set. */

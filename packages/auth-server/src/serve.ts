@@ -10,7 +10,7 @@ import type { App } from "./http/fastify-types.ts";
 import { createServices } from "./http/services.ts";
 import { createPasswordHasher } from "./passwords/password-hasher.ts";
 import { openDatabase } from "./storage/open-database.ts";
-import { addKey, deleteKeys, readKeys } from "./tokens/key-store.ts";
+import { addKey, deleteKeys, keyFolderOf, readKeys } from "./tokens/key-store.ts";
 import { readOrCreateSecret } from "./tokens/secret-file.ts";
 import { publishedKeysAt, type SigningKey } from "./tokens/signing-keys.ts";
 import { type Clock, wallClock } from "./units.ts";
@@ -77,10 +77,6 @@ export async function createAuthServer(options: ServerOptions): Promise<AuthServ
     await database.close();
     throw error;
   }
-}
-
-export function keyFolderOf(dataDir: string): string {
-  return join(dataDir, "keys");
 }
 
 async function atLeastOneKey(folder: string, clock: Clock): Promise<readonly SigningKey[]> {

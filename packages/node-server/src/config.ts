@@ -22,9 +22,10 @@ import {
 import { ARCHIVE_FOLDER } from "./archive/archive-folder.ts";
 import type { ArchiveSettings } from "./archive/node-archive.ts";
 import { readRules } from "./commands/rules-change.ts";
-import { receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
+import { originIn, receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
+import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
 
 /** The configuration of a game node. */
 export interface NodeConfig {
@@ -52,6 +53,9 @@ export interface NodeConfig {
   readonly secondPerson: readonly GuardedAction[];
   /** Signs checkpoints of the history; the same on every node. */
   readonly receiptKey: KeyObject;
+  /** The name in checkpoints, if it is not made of the cluster's id. */
+  readonly receiptOrigin?: string | undefined;
+  readonly backup?: BackupSettings;
   /** Of the Raft transport, read from the files named; undefined: it is not encrypted. */
   readonly raftTls: { readonly key: string; readonly cert: string; readonly ca: string } | undefined;
   /** The log is on these servers; undefined: it is raft-store. */
@@ -151,6 +155,7 @@ export const VARIABLES: Variables = [
     "",
     "PEM file: the cluster's private Ed25519 key for receipts; else made of the cluster's secret",
   ],
+  ...BACKUP_VARIABLES,
   CLOCK_WAIT,
   ["QUORUMBOOK_JWKS_URL", undefined, "where auth-server publishes its public keys"],
   ["QUORUMBOOK_REVOCATIONS_URL", "", "auth-server's list of revoked tokens (its /internal/revocations)"],
@@ -203,11 +208,13 @@ export function readConfig(env: Environment): NodeConfig {
     join: readSwitch("QUORUMBOOK_JOIN", optional(env, "QUORUMBOOK_JOIN")),
     peerUrls: readPeerUrls(optional(env, "QUORUMBOOK_PEER_URLS")),
     dataDir: required(env, "QUORUMBOOK_NODE_DATA"),
-    archive: readArchive(env, nats === undefined),
+    archive: readArchive(env),
     clusterId: required(env, "QUORUMBOOK_CLUSTER_ID"),
     ...readClusterSecrets(env, nats === undefined),
     secondPerson: readSecondPerson(optional(env, "QUORUMBOOK_SECOND_PERSON")),
     receiptKey: readReceiptKey(env),
+    receiptOrigin: readReceiptOrigin(optional(env, "QUORUMBOOK_RECEIPT_KEY")),
+    backup: readBackupSettings(env),
     raftTls: readRaftTls(env),
     nats,
     jwksUrl: readUrl("QUORUMBOOK_JWKS_URL", required(env, "QUORUMBOOK_JWKS_URL")),
@@ -253,10 +260,8 @@ function readClusterSecrets(
   return { clusterSecret: secret || undefined, clusterSecretOther: other || undefined };
 }
 
-function readArchive(env: Environment, usesRaft: boolean): ArchiveSettings {
+function readArchive(env: Environment): ArchiveSettings {
   const folder = join(required(env, "QUORUMBOOK_NODE_DATA"), ARCHIVE_FOLDER);
-  // Nodes on NATS have no connections to each other, so they could not exchange files.
-  if (!usesRaft) return { folder, policy: undefined };
   // Deposits and limits then read files as they are applied, and a node that lacks one stops.
   const rows = optional(env, "QUORUMBOOK_ARCHIVE_TEST_ROWS");
   if (rows === "") return { folder, policy: readArchivePolicy(env) };
@@ -307,6 +312,10 @@ function readReceiptKey(env: Environment): KeyObject {
       `${path} must be an Ed25519 private key in PEM, without a passphrase (${(error as Error).message})`,
     );
   }
+}
+
+function readReceiptOrigin(path: string): string | undefined {
+  return path === "" ? undefined : originIn(readTextFile("QUORUMBOOK_RECEIPT_KEY", path));
 }
 
 /** All three or none. The files' contents are checked by the transport. */

@@ -48,6 +48,10 @@ import { clusterFigures, ownFigures } from "./views/cluster-figures.ts";
 import { watchBookId } from "./replication/book/book-id.ts";
 import { BOOK_VERSIONS } from "./replication/book/book-versions.ts";
 import { VERSION } from "./version.ts";
+import type { BackupSettings } from "./backup/backup-settings.ts";
+import { ContinuousBackup } from "./backup/continuous-backup.ts";
+import { Secrets } from "./backup/secrets.ts";
+import { receiptKeyFile } from "./receipts/receipt-key.ts";
 
 export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly openLog: (machine: BettingStateMachine, answer?: AnswerPeer) => Promise<Log>;
@@ -75,6 +79,9 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly clusterId: string;
   /** Private key of Ed25519 that checkpoints of the history are signed with. */
   readonly receiptKey: KeyObject;
+  /** The name in checkpoints. Default: made of the cluster's id. */
+  readonly receiptOrigin?: string | undefined;
+  readonly backup?: BackupSettings;
   readonly rateLimit: number;
   /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies?: readonly string[];
@@ -159,12 +166,34 @@ export async function createGameNode<Log extends ReplicatedLog>(
     opened: () => machine.opened,
     onChange: (now) => logger.info({ readiness: now }, "readiness changed"),
   });
+  const bookId = watchBookId(options.clusterId, log);
+  const origin = options.receiptOrigin ?? originOf(options.clusterId);
+  const secrets = new Secrets(
+    options.backup?.publicKeys ?? [],
+    () => ({ clusterId: options.clusterId, receiptKey: receiptKeyFile(options.receiptKey, origin) }),
+    options.revocationsUrl ?? options.jwksUrl,
+  );
+  const place = options.backup?.place;
+  const backup =
+    options.backup &&
+    place &&
+    new ContinuousBackup({
+      ...options.backup,
+      place,
+      log,
+      book: () => machine.book,
+      files,
+      secrets,
+      bookId,
+      onWarning,
+    });
   let front: Front | undefined;
   const metrics = createMetrics({
     log,
     machine,
     gateway,
     archivist: archive?.archivist,
+    backup,
     connections: () => front?.sockets.connections ?? 0,
     followers: () => broadcaster.subscriptions.followers,
     isReady: () => readiness.readiness === "ready",
@@ -177,7 +206,6 @@ export async function createGameNode<Log extends ReplicatedLog>(
       sockets: front?.sockets.connections ?? 0,
       commits,
     });
-  const bookId = watchBookId(options.clusterId, log);
   const services: Services = {
     get bookId() {
       return bookId();
@@ -196,9 +224,10 @@ export async function createGameNode<Log extends ReplicatedLog>(
     notary: new Notary({
       book: () => machine.book,
       key: options.receiptKey,
-      origin: originOf(options.clusterId),
+      origin,
       now: () => performance.now(),
     }),
+    secrets,
     rates: new RateLimiter(options.rateLimit, () => performance.now()),
     addressOf: clientAddressBy(options.trustedProxies ?? []),
     ownReport: () => ({
@@ -206,6 +235,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       release: VERSION,
       bookVersionMax: BOOK_VERSIONS.max,
       filesMissing: archive?.archivist.missing.length ?? 0,
+      ...(backup?.report && { backup: backup.report }),
     }),
     peerReports: () => peers.reports,
     ownFigures: figuresNow,
@@ -261,6 +291,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       programKeys.start();
       peers.start();
       readiness.start();
+      backup?.start();
       const gate = createSocketGate(services);
       front =
         options.uws === undefined
@@ -293,6 +324,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
       await front?.sockets.close(GOING_AWAY, "the node is going away");
       broadcaster.stop();
       await (front ?? app).close();
+      await backup?.stop();
       const archivistStopped = archive?.archivist.stop();
       await log.close();
       await archivistStopped;

@@ -7,12 +7,14 @@ import type { AppliedEntry, BettingStateMachine } from "./replication/book/betti
 import { bookAheadMs } from "./replication/book/book-time.ts";
 import type { CommandGateway } from "./replication/book/command-gateway.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
+import type { ContinuousBackup } from "./backup/continuous-backup.ts";
 
 export interface Measured {
   readonly log: ReplicatedLog;
   readonly machine: BettingStateMachine;
   readonly gateway: CommandGateway;
   readonly archivist: Archivist | undefined;
+  readonly backup?: Pick<ContinuousBackup, "report"> | undefined;
   readonly connections: () => number;
   /** Connections that follow games. */
   readonly followers: () => number;
@@ -37,6 +39,7 @@ export function createMetrics(measured: Measured): Metrics {
   collectDefaultMetrics({ register: registry });
   addGauges(registry, measured);
   watchLog(registry, measured);
+  watchBackup(registry, measured);
   watchCommands(registry, measured);
   const registers = [registry];
   const requests = new TimeHistogram({
@@ -114,6 +117,19 @@ function addGauges(registry: Registry, measured: Measured): void {
   total("house", "The house's own money, minor units", "house");
   total("escrow", "Stakes of open bets, minor units", "escrow");
   total("open_games", "Games that are neither settled nor voided", "openGames");
+}
+
+function watchBackup(registry: Registry, { backup }: Measured): void {
+  const age: Gauge<"part"> = new Gauge({
+    name: "quorumbook_backup_age_seconds",
+    help: "On the leader: how long ago the continuous backup last had all of the book, the accounts or the archive",
+    labelNames: ["part"],
+    registers: [registry],
+    collect: () => {
+      age.reset();
+      for (const [part, ms] of Object.entries(backup?.report?.ageMs ?? {})) age.set({ part }, ms / 1000);
+    },
+  });
 }
 
 /** Metrics of the log, and on the leader of the other members. */

@@ -16,6 +16,7 @@ import type { RateLimiter } from "./security/rate-limiter.ts";
 import type { SecondPerson } from "./security/second-person.ts";
 import type { TokenVerifier } from "./security/token-verifier.ts";
 import type { PeerReports } from "./views/cluster-answer.ts";
+import type { Secrets } from "./backup/secrets.ts";
 
 export interface Services {
   /** Names this book's history in answers. A restored or new book has another id. Undefined until the node knows it. */
@@ -34,6 +35,7 @@ export interface Services {
   readonly payUrl?: string | undefined;
   readonly accessLog: AccessLog;
   readonly notary: Notary;
+  readonly secrets: Secrets;
   readonly rates: RateLimiter;
   readonly addressOf: ClientAddress;
   /** This node's row of the cluster, now. */

@@ -195,7 +195,8 @@ export class RaftNode {
       onWarning: this.#listeners.warn,
     });
     if (data.warning !== undefined) this.#listeners.warn(data.warning);
-    if (data.repaired !== undefined) this.#listeners.warn(`${data.repaired}. The snapshot covers it, so nothing is lost: check this disk`);
+    if (data.repaired !== undefined)
+      this.#listeners.warn(`${data.repaired}. The snapshot covers it, so nothing is lost: check this disk`);
     await this.#compaction.space.start();
     this.#ticker.start();
     void this.#becomeReady();
@@ -205,7 +206,13 @@ export class RaftNode {
   checkDisk(everyMs: number): void {
     const { data, runtime } = this.#options;
     const { warn } = this.#listeners;
-    this.#diskCheck = new DiskCheck({ data, scheduler: runtime.scheduler, storage: this.#storage, compaction: this.#compaction, warn });
+    this.#diskCheck = new DiskCheck({
+      data,
+      scheduler: runtime.scheduler,
+      storage: this.#storage,
+      compaction: this.#compaction,
+      warn,
+    });
     this.#diskCheck.start(everyMs);
   }
 

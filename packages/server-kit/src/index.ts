@@ -45,3 +45,4 @@ export {
   readClockWait,
   waitForClock,
 } from "./wait-for-clock.ts";
+export { BACKUP_KEY, createBackupKey, decrypt, encrypt, readBackupKeys } from "./backup-key.ts";

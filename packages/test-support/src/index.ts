@@ -1,3 +1,4 @@
 export { freeAddress, freePort, freePorts } from "./free-port.ts";
 export { statusesAfterBody } from "./write-then-read.ts";
 export { documentedSettings } from "./documented-settings.ts";
+export { type S3Server, startS3 } from "./s3-server.ts";

@@ -118,3 +118,7 @@ async function asKeyStoreError<Result>(what: string, work: () => Promise<Result>
     throw new KeyStoreError(`${what}: ${reason}`);
   }
 }
+
+export function keyFolderOf(dataDir: string): string {
+  return join(dataDir, "keys");
+}

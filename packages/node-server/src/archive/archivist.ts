@@ -13,13 +13,15 @@ import {
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
 import type { NodeFiles } from "./node-files.ts";
 import type { PeerFiles } from "./peer-files.ts";
-import { fileNameOf, numberInName } from "./segment-file.ts";
+import { fileNameOf, numberInName, type SegmentName } from "./segment-file.ts";
 
 /** The book is read for so long in one turn. Then requests get as much time. */
 const SLICE_MS = 4;
 /** 16 MB/s at most for files that no request waits for. */
 const BYTES_PER_MS = 16_000;
 const COMMIT_WAIT_MS = 4_000;
+const SHARE_WAIT_MS = 2_000;
+const SHARE_PAUSE_MS = 50;
 /** Some 6 MB. */
 const CHECKED_FILES = 4;
 
@@ -112,7 +114,10 @@ export class Archivist {
 
   async #writeNext(): Promise<boolean> {
     const { log, book, files, policy } = this.#options;
-    const draft = policy === undefined ? undefined : book().archive.next(policy);
+    const draft =
+      policy === undefined || log.sharedFiles?.acceptsFiles === false
+        ? undefined
+        : book().archive.next(policy);
     if (draft?.number !== this.#due?.number)
       this.#due = draft && { number: draft.number, since: performance.now() };
     const { nodeId, ready, role } = log.status();
@@ -123,10 +128,33 @@ export class Archivist {
     files.add({ number: draft.number, hash });
     // Others were quicker. This file is then the same as theirs, or is cut short and gets deleted.
     if (book().archive.segments.length >= draft.number) return true;
-    const voters = log.status().members.flatMap((member) => (member.voter ? [member.nodeId] : []));
+    if (!(await this.#share({ number: draft.number, hash }))) return false;
+    // On NATS, a node that has stopped stays in the list for a day.
+    const voters = log
+      .status()
+      .members.flatMap((member) =>
+        member.voter && (member.reachable || log.sharedFiles === undefined) ? [member.nodeId] : [],
+      );
     await log.submit(draft.stored({ hash, node: nodeId, voters }), COMMIT_WAIT_MS);
     this.#reported = { plan: draft.plan, at: performance.now() };
     return true;
+  }
+
+  /** On NATS, no node reports a file before the servers have it. The leader sends it, and the others wait for that. */
+  async #share(segment: SegmentName): Promise<boolean> {
+    const { log, files } = this.#options;
+    const shared = log.sharedFiles;
+    if (shared === undefined) return true;
+    const name = fileNameOf(segment);
+    for (let waited = 0; waited < SHARE_WAIT_MS; waited += SHARE_PAUSE_MS) {
+      if (await shared.has(name)) return true;
+      if (log.status().role === "leader") {
+        await shared.put(name, files.folder.pieces(segment));
+        return true;
+      }
+      await this.#sleep(SHARE_PAUSE_MS);
+    }
+    return false;
   }
 
   async *#paced(draft: SegmentDraft): AsyncGenerator<Uint8Array> {
@@ -172,8 +200,10 @@ export class Archivist {
     if (files.names.size === segments.length - forgotten - this.missing.length) return;
     for (const name of files.names) {
       const segment = segments[(numberInName(name) ?? 0) - 1];
-      if (segment !== undefined && (segment.number <= forgotten || fileNameOf(segment) !== name))
+      if (segment !== undefined && (segment.number <= forgotten || fileNameOf(segment) !== name)) {
+        await this.#options.log.sharedFiles?.remove(name);
         await files.remove(name);
+      }
     }
   }
 
@@ -189,6 +219,8 @@ export class Archivist {
         () => (files.has(segment) ? undefined : files.add(segment)),
         (error: unknown) => files.noteFailure(segment, error),
       );
+      // The servers may have lost their copy.
+      if (files.has(segment) && this.#options.log.status().role === "leader") await this.#share(segment);
     }
   }
 

@@ -46,7 +46,7 @@ export class NodeArchive {
    */
   async requireCopiesWithout(leaving: string): Promise<void> {
     const { segments, forgotten } = this.#book().archive;
-    if (segments.length === forgotten) return;
+    if (segments.length === forgotten || this.#log.sharedFiles !== undefined) return;
     const short = shortOfCopies(await this.#holders(), leaving, [...segments.keys()].slice(forgotten));
     if (short.length === 0) return;
     throw new ProblemError({

@@ -1,9 +1,9 @@
 // Gets the archive's files from other members, and gives them this node's. It uses the connections of the log.
 import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core";
-import { LogError, type ReplicatedLog } from "../replication/log/replicated-log.ts";
+import { LogError, type ReplicatedLog, type SharedFiles } from "../replication/log/replicated-log.ts";
 import { PIECE_BYTES } from "./archive-folder.ts";
 import type { NodeFiles } from "./node-files.ts";
-import { SegmentIndex, type SegmentName, type Stretch } from "./segment-file.ts";
+import { fileNameOf, SegmentIndex, type SegmentName, type Stretch } from "./segment-file.ts";
 
 const ANSWER_WAIT_MS = 2_000;
 
@@ -33,6 +33,7 @@ export async function answerPeer(files: NodeFiles, book: Book, bytes: Uint8Array
 export class PeerFiles {
   readonly #log: ReplicatedLog;
   readonly #files: NodeFiles;
+  readonly #downloads = new Map<number, Promise<void>>();
 
   constructor(log: ReplicatedLog, files: NodeFiles) {
     this.#log = log;
@@ -46,6 +47,7 @@ export class PeerFiles {
 
   /** Gets one block for a query that waits. @throws ArchiveError if no member has it */
   async borrow(segment: Segment, block: number): Promise<void> {
+    if (this.#log.sharedFiles !== undefined) return await this.#download(segment, this.#log.sharedFiles);
     const sources = this.#sources();
     const index = await this.#index(segment, sources);
     this.#files.lend(segment, block, await this.#stretch(segment, index, index.stretch(block, 1), sources));
@@ -58,10 +60,34 @@ export class PeerFiles {
    * @throws ArchiveError if no member has it; errors of the disk
    */
   async fetch(segment: Segment, pause: (bytes: number) => Promise<void>): Promise<void> {
+    if (this.#log.sharedFiles !== undefined) return await this.#download(segment, this.#log.sharedFiles);
     const sources = this.#sources();
     const index = await this.#index(segment, sources);
     await this.#files.folder.receive(segment, this.#pieces(segment, index, sources, pause));
     this.#files.add(segment);
+  }
+
+  /** Requests that need the same file share one download. */
+  #download(segment: Segment, shared: SharedFiles): Promise<void> {
+    const running =
+      this.#downloads.get(segment.number) ??
+      this.#files.folder
+        .receive(segment, shared.get(fileNameOf(segment)))
+        .then(
+          () => this.#files.add(segment),
+          (error: Error) => {
+            if ("syscall" in error) throw error;
+            throw new ArchiveError(
+              "ARCHIVE_UNAVAILABLE",
+              segment.number,
+              0,
+              `cannot be read from NATS: ${error.message}`,
+            );
+          },
+        )
+        .finally(() => this.#downloads.delete(segment.number));
+    this.#downloads.set(segment.number, running);
+    return running;
   }
 
   async *#pieces(

@@ -342,6 +342,11 @@ export const AuditPage = pageOf(
 const orNull = <Schema extends Type.TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
 const Digest = closed({ index: Index, value: Type.String() });
 /** A member as the answering node sees it. Unknown values are null. */
+const BackupAnswer = closed(
+  { ageMs: closed({ book: Count, accounts: Count, archive: Count }), failing: Type.Boolean() },
+  { description: "On a leader with a continuous backup: how long ago each part was last complete there" },
+);
+export type BackupAnswer = Type.Static<typeof BackupAnswer>;
 export const NodeAnswer = closed({
   nodeId: Type.String(),
   role: Type.Enum(["leader", "follower", "candidate", "learner", "unknown"]),
@@ -356,6 +361,7 @@ export const NodeAnswer = closed({
     Type.Integer({ description: "The newest version of the book that it can run" }),
   ),
   filesMissing: Type.Optional(Type.Integer({ description: "How many of the archive's files it lacks" })),
+  backup: Type.Optional(BackupAnswer),
 });
 export type NodeAnswer = Type.Static<typeof NodeAnswer>;
 export const ClusterAnswer = closed({

@@ -39,6 +39,7 @@ export const PROBLEMS = {
   membership_invalid: [409, "The members do not allow this change"],
   change_in_progress: [409, "Another change of the cluster is under way"],
   not_caught_up: [409, "The members are not ready for this change"],
+  not_on_nats: [409, "The book is on NATS"],
   transfer_failed: [409, "The node did not take over"],
   archive_not_copied: [409, "Too few members would have the archive"],
   history_changed: [409, "The book was restored or replaced"],

@@ -27,3 +27,15 @@ export function receiptKeyFor(clusterId: string, clusterSecret: string | undefin
   const der = Buffer.concat([PKCS8_ED25519, Buffer.from(seed)]);
   return createPrivateKey({ key: der, format: "der", type: "pkcs8" });
 }
+
+/**
+ * The key as a file that also names the history it has signed for. A restored cluster has another id, and with this file
+ * keeps its public key and the key's name. PEM allows text before its block.
+ */
+export function receiptKeyFile(key: KeyObject, origin: string): string {
+  return `origin: ${origin}\n${key.export({ format: "pem", type: "pkcs8" }).toString()}`;
+}
+
+export function originIn(pem: string): string | undefined {
+  return /^origin: (\S+)/.exec(pem)?.[1];
+}

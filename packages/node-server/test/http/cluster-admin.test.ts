@@ -59,7 +59,7 @@ describe("an operator", () => {
 
   it("raises the book only to a version that all programs support", async () => {
     expect((await node.post("/api/cluster/version", { version: 1 }, op)).body["leader"]).toBe("node1");
-    expectProblem(await node.post("/api/cluster/version", { version: 3 }, op), 409, "membership_invalid");
+    expectProblem(await node.post("/api/cluster/version", { version: 99 }, op), 409, "membership_invalid");
     for (const version of [0, 1.5, "1", 1e9]) {
       expectProblem(await node.post("/api/cluster/version", { version }, op), 400, "invalid_request");
     }

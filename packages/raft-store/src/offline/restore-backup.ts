@@ -83,7 +83,9 @@ export async function restoreBackup(
     }
     const { index, term } = meta;
     const incarnation = randomName(random);
-    const log = options.level ? new LevelLog(options.level, { clusterId, nodeId: self, hasBegun: false }) : new SegmentLog({ fileSystem, directory: `${dataDir}/log`, random });
+    const log = options.level
+      ? new LevelLog(options.level, { clusterId, nodeId: self, hasBegun: false })
+      : new SegmentLog({ fileSystem, directory: `${dataDir}/log`, random });
     await log.open();
     await log.append([
       { hardState: { currentTerm: term, votedFor: null }, reset: { index, term }, entries: [] },

@@ -108,7 +108,8 @@ const LOG_START: LogPosition = { index: logIndex(0), term: term(0) };
 
 function adviceOn(damaged: boolean, empty: boolean, covered: StorageDamage | undefined): string {
   if (damaged) return DAMAGE_ADVICE;
-  if (covered) return `${covered.file} is damaged at offset ${covered.offset}, but the snapshot covers that. The node repairs it at its start.`;
+  if (covered)
+    return `${covered.file} is damaged at offset ${covered.offset}, but the snapshot covers that. The node repairs it at its start.`;
   if (empty) return "The directory is empty: a node that starts here is a new one.";
   return "Everything can be read as it was written.";
 }

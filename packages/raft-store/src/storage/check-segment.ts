@@ -11,7 +11,12 @@ const SLICE_BYTES = 128 << 10;
  * @param pause is awaited after each slice
  * @throws RaftError `RAFT_STORAGE_CORRUPT`; Error of the file system if the file is gone
  */
-export async function checkSegment(fileSystem: FileSystem, path: string, end: number, pause: (bytes: number) => Promise<void>): Promise<SegmentHeader> {
+export async function checkSegment(
+  fileSystem: FileSystem,
+  path: string,
+  end: number,
+  pause: (bytes: number) => Promise<void>,
+): Promise<SegmentHeader> {
   const bytes = await readFile(fileSystem, path, end);
   const header = decodeSegmentHeader(bytes, path);
   for (let offset = SEGMENT_HEADER_BYTES, pausedAt = 0; offset < end; ) {

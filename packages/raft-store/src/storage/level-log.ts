@@ -56,7 +56,14 @@ export class LevelLog implements LogStorage {
   #clearing = Promise.resolve();
 
   /** @param hasBegun whether the node's data directory says that it has a log. The database must agree */
-  constructor(db: LevelDatabase, { clusterId, nodeId, hasBegun }: { readonly clusterId: string; readonly nodeId: string; readonly hasBegun: boolean }) {
+  constructor(
+    db: LevelDatabase,
+    {
+      clusterId,
+      nodeId,
+      hasBegun,
+    }: { readonly clusterId: string; readonly nodeId: string; readonly hasBegun: boolean },
+  ) {
     this.#db = db;
     this.#owner = `${nodeId} of ${clusterId}`;
     this.#hasBegun = hasBegun;
@@ -65,17 +72,26 @@ export class LevelLog implements LogStorage {
   async open(): Promise<RecoveredLog> {
     const state = await this.#json<State>("state");
     if (state === undefined && this.#hasBegun) throw damage("state", "the log is missing");
-    if (state !== undefined && state.format !== FORMAT) throw damage("state", `version ${state.format} of the format is not known to this program`);
-    if (state !== undefined && (state.owner !== this.#owner || (!this.#hasBegun && state.hardState.currentTerm > 0)))
-      throw new RaftError("RAFT_CONFIG_INVALID", `the level database holds the log of another data directory (node ${state.owner})`);
+    if (state !== undefined && state.format !== FORMAT)
+      throw damage("state", `version ${state.format} of the format is not known to this program`);
+    if (
+      state !== undefined &&
+      (state.owner !== this.#owner || (!this.#hasBegun && state.hardState.currentTerm > 0))
+    )
+      throw new RaftError(
+        "RAFT_CONFIG_INVALID",
+        `the level database holds the log of another data directory (node ${state.owner})`,
+      );
     this.#hardState = state?.hardState ?? this.#hardState;
     const base = (this.#base = (await this.#json<LogPosition>("base")) ?? START);
     const entries = await Array.fromAsync(this.#entriesAfter(base));
     const end = entries.at(-1) ?? base;
     const last = state?.last ?? START;
-    if (end.index !== last.index || end.term !== last.term) throw damage(keyOf(end.index), `the log ends here, but was written up to ${last.index}`);
+    if (end.index !== last.index || end.term !== last.term)
+      throw damage(keyOf(end.index), `the log ends here, but was written up to ${last.index}`);
     this.#terms = new TermHistory(base);
-    for (const { index, term: inTerm } of entries) this.#terms.push({ index, lastIndex: index, term: inTerm });
+    for (const { index, term: inTerm } of entries)
+      this.#terms.push({ index, lastIndex: index, term: inTerm });
     await this.append([]);
     return { hardState: this.#hardState, base, entries };
   }
@@ -84,7 +100,8 @@ export class LevelLog implements LogStorage {
     return this.#inTurn(async () => {
       const changes: Change[] = [];
       const deleteFrom = (from: number): void => {
-        for (let index = from; index <= this.#terms.last.index; index++) changes.push({ type: "del", key: keyOf(index) });
+        for (let index = from; index <= this.#terms.last.index; index++)
+          changes.push({ type: "del", key: keyOf(index) });
       };
       for (const { hardState, reset, truncateFrom, entries } of writes) {
         this.#hardState = hardState ?? this.#hardState;
@@ -104,7 +121,12 @@ export class LevelLog implements LogStorage {
           this.#terms.push({ index: entry.index, lastIndex: entry.index, term: entry.term });
         }
       }
-      const state: State = { format: FORMAT, owner: this.#owner, hardState: this.#hardState, last: this.#terms.last };
+      const state: State = {
+        format: FORMAT,
+        owner: this.#owner,
+        hardState: this.#hardState,
+        last: this.#terms.last,
+      };
       await this.#db.batch([...changes, putJson("state", state)], { ...ENCODINGS, sync: true });
     });
   }
@@ -137,7 +159,9 @@ export class LevelLog implements LogStorage {
       if (base === undefined || base.index <= this.#base.index) return;
       this.#base = base;
       await this.#db.batch([putJson("base", base)], { ...ENCODINGS, sync: true });
-    }).then(() => this.#db.clear({ keyEncoding: "utf8", gte: keyOf(0), lte: keyOf(Math.min(through, this.#base.index)) }));
+    }).then(() =>
+      this.#db.clear({ keyEncoding: "utf8", gte: keyOf(0), lte: keyOf(Math.min(through, this.#base.index)) }),
+    );
     this.#clearing = Promise.allSettled([this.#clearing, cleared]).then(() => undefined);
     return cleared;
   }
@@ -163,7 +187,8 @@ export class LevelLog implements LogStorage {
       const bytes = checked(keyOf(index), value as Uint8Array);
       const type = TYPES[bytes.readUInt8(44)];
       if (type === undefined) throw damage(keyOf(index), "its type is not known to this program");
-      if (bytes.readDoubleLE(12) !== before.term) throw damage(keyOf(index), "it was written after another entry than the one before it");
+      if (bytes.readDoubleLE(12) !== before.term)
+        throw damage(keyOf(index), "it was written after another entry than the one before it");
       const entry: Entry = {
         index,
         term: term(bytes.readDoubleLE(4)),
@@ -190,7 +215,8 @@ function keyOf(index: number): string {
 
 function putEntry({ index, term: inTerm, at, type, session, seq, data }: Entry, termBefore: number): Change {
   const value = Buffer.allocUnsafe(HEAD_BYTES + data.length);
-  for (const [place, number] of [inTerm, termBefore, at, session, seq].entries()) value.writeDoubleLE(number, 4 + 8 * place);
+  for (const [place, number] of [inTerm, termBefore, at, session, seq].entries())
+    value.writeDoubleLE(number, 4 + 8 * place);
   value.writeUInt8(TYPES.indexOf(type), 44);
   value.set(data, HEAD_BYTES);
   return put(keyOf(index), value);
@@ -208,7 +234,8 @@ function put(key: string, value: Buffer): Change {
 
 function checked(key: string, value: Uint8Array): Buffer {
   const bytes = asBuffer(value);
-  if (bytes.length < 4 || bytes.readUInt32LE() !== checksum([Buffer.from(key), bytes.subarray(4)])) throw damage(key, "its checksum is wrong");
+  if (bytes.length < 4 || bytes.readUInt32LE() !== checksum([Buffer.from(key), bytes.subarray(4)]))
+    throw damage(key, "its checksum is wrong");
   return bytes;
 }
 

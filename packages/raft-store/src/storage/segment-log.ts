@@ -109,7 +109,9 @@ export class SegmentLog implements LogStorage {
     // Includes segments with truncated entries beyond the log's end.
     if (this.#isCopiedWhole(recovery)) await this.#dropSealed(Number.POSITIVE_INFINITY);
     const { covered } = recovery;
-    return covered === undefined ? recovered : { ...recovered, repaired: `${covered.file}, offset ${covered.offset}: ${covered.what}` };
+    return covered === undefined
+      ? recovered
+      : { ...recovered, repaired: `${covered.file}, offset ${covered.offset}: ${covered.what}` };
   }
 
   /** A small or damaged log is copied whole, and its old segments are dropped. */
@@ -170,7 +172,8 @@ export class SegmentLog implements LogStorage {
 
   async check(pause: (bytes: number) => Promise<void>): Promise<void> {
     let { sequence, end } = this.#opened().current;
-    const isKept = (): boolean => sequence >= (this.#sealed[0]?.sequence ?? this.#current?.sequence ?? Number.POSITIVE_INFINITY);
+    const isKept = (): boolean =>
+      sequence >= (this.#sealed[0]?.sequence ?? this.#current?.sequence ?? Number.POSITIVE_INFINITY);
     for (; isKept(); sequence--) {
       const path = `${this.#directory}/${segmentName(sequence)}`;
       try {
@@ -320,9 +323,11 @@ export class SegmentLog implements LogStorage {
       const oldest = this.#sealed[0];
       if (oldest === undefined || oldest.highest > through) return;
       this.#index.forget(oldest.sequence);
-      await this.#fileSystem.remove(`${this.#directory}/${segmentName(oldest.sequence)}`).catch((error: NodeJS.ErrnoException) => {
-        if (error.code !== "ENOENT") throw error;
-      });
+      await this.#fileSystem
+        .remove(`${this.#directory}/${segmentName(oldest.sequence)}`)
+        .catch((error: NodeJS.ErrnoException) => {
+          if (error.code !== "ENOENT") throw error;
+        });
       // One at a time: if a crash undid an earlier removal and not a later one, a segment would be missing.
       await this.#fileSystem.syncDirectory(this.#directory);
       this.#sealed.shift();

@@ -7,7 +7,14 @@ import { DurableMark } from "./durable-mark.ts";
 import type { FileSystem } from "./file-system.ts";
 import { LogContents } from "./log-contents.ts";
 import { type LogRecord, RECORD_ALIGNMENT, recordAt } from "./record-codec.ts";
-import { decodeSegmentHeader, readRecord, SEGMENT_HEADER_BYTES, type SegmentHeader, segmentName, sequenceOf } from "./segment.ts";
+import {
+  decodeSegmentHeader,
+  readRecord,
+  SEGMENT_HEADER_BYTES,
+  type SegmentHeader,
+  segmentName,
+  sequenceOf,
+} from "./segment.ts";
 import { SegmentIndex } from "./segment-index.ts";
 import { readFile, recoverSegments, replay, type SegmentRecovery } from "./segment-recovery.ts";
 import { StorageDamage } from "./storage-damage.ts";
@@ -34,7 +41,11 @@ export async function recoverOrSalvage(
   }
 }
 
-async function salvage(fileSystem: FileSystem, directory: string, soundSnapshot: () => Promise<LogPosition | undefined>): Promise<SegmentRecovery | undefined> {
+async function salvage(
+  fileSystem: FileSystem,
+  directory: string,
+  soundSnapshot: () => Promise<LogPosition | undefined>,
+): Promise<SegmentRecovery | undefined> {
   const sequences = (await fileSystem.list(directory)).flatMap((name) => sequenceOf(name) ?? []);
   const mark = await DurableMark.read(fileSystem, directory);
   const newest = sequences.at(-1);
@@ -47,7 +58,13 @@ async function salvage(fileSystem: FileSystem, directory: string, soundSnapshot:
     const bytes = await readFile(fileSystem, path);
     const header = headerOf(bytes, path, sequence);
     if (header === undefined) break;
-    const tail = soundTail(bytes, header, next?.previousEnd, mark?.sequence === sequence ? mark.end : 0, path);
+    const tail = soundTail(
+      bytes,
+      header,
+      next?.previousEnd,
+      mark?.sequence === sequence ? mark.end : 0,
+      path,
+    );
     if (tail === undefined) break;
     last ??= { header, end: tail.end };
     records = [...tail.records, ...records];
@@ -57,7 +74,10 @@ async function salvage(fileSystem: FileSystem, directory: string, soundSnapshot:
   // The damage ends where a segment begins.
   return next && last && (await rebuild([{ kind: "reset", after: next.start }, ...records], last));
 
-  async function rebuild(after: readonly LogRecord[], { header, end }: { header: SegmentHeader; end: number }): Promise<SegmentRecovery | undefined> {
+  async function rebuild(
+    after: readonly LogRecord[],
+    { header, end }: { header: SegmentHeader; end: number },
+  ): Promise<SegmentRecovery | undefined> {
     const snapshot = await soundSnapshot();
     const contents = snapshot && contentsOf(after, snapshot, directory);
     return (
@@ -117,7 +137,11 @@ function soundTail(
   return end < mustReach ? undefined : { records, end, isWhole };
 }
 
-function contentsOf(records: readonly LogRecord[], snapshot: LogPosition, directory: string): LogContents | undefined {
+function contentsOf(
+  records: readonly LogRecord[],
+  snapshot: LogPosition,
+  directory: string,
+): LogContents | undefined {
   // A lost vote could be given twice.
   if (!records.some(({ kind }) => kind === "hard-state")) return undefined;
   const place = records.findIndex(({ kind }) => kind !== "hard-state");

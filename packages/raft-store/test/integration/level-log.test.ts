@@ -15,7 +15,8 @@ const folder = mkdtempSync(join(tmpdir(), "raft-level-"));
 const db = new Level(folder);
 let places = 0;
 const newPlace = () => db.sublevel<string, Buffer>(`log${++places}`, { valueEncoding: "buffer" });
-const logIn = (place: ReturnType<typeof newPlace>, hasBegun: boolean) => new LevelLog(place, { clusterId: "c", nodeId: "a", hasBegun });
+const logIn = (place: ReturnType<typeof newPlace>, hasBegun: boolean) =>
+  new LevelLog(place, { clusterId: "c", nodeId: "a", hasBegun });
 const keyOf = (index: number) => `entry/${String(index).padStart(16, "0")}`;
 
 afterAll(async () => {
@@ -32,7 +33,14 @@ testLogStorage("LevelLog", () => {
 type Spoil = (place: ReturnType<typeof newPlace>, stale: Buffer) => Promise<void>;
 
 test.each<[string, Spoil]>([
-  ["a flipped bit", async (place) => place.put(keyOf(2), Buffer.from((await place.get(keyOf(2)))!.map((byte, at) => (at === 20 ? byte ^ 1 : byte))))],
+  [
+    "a flipped bit",
+    async (place) =>
+      place.put(
+        keyOf(2),
+        Buffer.from((await place.get(keyOf(2)))!.map((byte, at) => (at === 20 ? byte ^ 1 : byte))),
+      ),
+  ],
   ["a missing entry", (place) => place.del(keyOf(2))],
   ["a missing end", (place) => place.del(keyOf(5))],
   ["an entry that had been replaced", (place, stale) => place.put(keyOf(3), stale)],
@@ -62,6 +70,12 @@ test("a cluster on level keeps its commands over a snapshot, a restart and a rec
   await expect(cluster.start("a")).rejects.toThrow("the log is missing");
   await expect(cluster.start("a", { level: levels.b })).rejects.toThrow("another data directory");
   const members = { a: cluster.members["a"] as string };
-  await recoverLostMajority({ dataDir: cluster.dataDir("a"), level: levels.a, nodeId: "a", members, acceptDataLoss: true });
+  await recoverLostMajority({
+    dataDir: cluster.dataDir("a"),
+    level: levels.a,
+    nodeId: "a",
+    members,
+    acceptDataLoss: true,
+  });
   expect(await (await cluster.start("a", { level: levels.a })).readBarrier()).toBeGreaterThan(index);
 });

@@ -38,7 +38,11 @@ test.each([
   const { term, lastIndex } = store.status();
   await cluster.stop("a");
   await spoil("log", (bytes) => bytes.indexOf(padOf(id)), length);
-  expect(await verifyDataDir(cluster.dataDir("a"))).toMatchObject({ sound: true, last: { index: lastIndex }, log: { hardState: { currentTerm: term, votedFor: "a" } } });
+  expect(await verifyDataDir(cluster.dataDir("a"))).toMatchObject({
+    sound: true,
+    last: { index: lastIndex },
+    log: { hardState: { currentTerm: term, votedFor: "a" } },
+  });
   expect(await (await cluster.start("a")).readBarrier()).toBe(lastIndex + 1);
   expect(cluster.warnings.join()).toContain("The snapshot covers it");
   await cluster.stop("a");
@@ -59,7 +63,12 @@ test.each([
   const { cluster, store, spoil } = await nodeWith({ checkEveryMs: 20 });
   const { lastIndex } = store.status();
   await spoil(folder, find);
-  await expect.poll(() => cluster.warnings.join(), { timeout: 60_000 }).toContain("A new snapshot has replaced it");
+  await expect
+    .poll(() => cluster.warnings.join(), { timeout: 60_000 })
+    .toContain("A new snapshot has replaced it");
   await cluster.stop("a");
-  expect(await verifyDataDir(cluster.dataDir("a"))).toMatchObject({ advice: "Everything can be read as it was written.", last: { index: lastIndex } });
+  expect(await verifyDataDir(cluster.dataDir("a"))).toMatchObject({
+    advice: "Everything can be read as it was written.",
+    last: { index: lastIndex },
+  });
 });

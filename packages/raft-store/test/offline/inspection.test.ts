@@ -110,7 +110,10 @@ describe("reading a log", () => {
 
   test("refuses one that is damaged", async () => {
     const disk = await nodeDisk();
-    const segment = [...disk.files.keys()].filter((path) => path.endsWith(".log")).toSorted().at(-1) as string;
+    const segment = [...disk.files.keys()]
+      .filter((path) => path.endsWith(".log"))
+      .toSorted()
+      .at(-1) as string;
     disk.bytes(segment)[100] = 255;
     await expect(Array.fromAsync(readLog(DATA_DIR, {}, { fileSystem: disk }))).rejects.toMatchObject({
       code: "RAFT_STORAGE_CORRUPT",

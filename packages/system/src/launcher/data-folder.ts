@@ -36,9 +36,11 @@ export interface Marker {
 export type LogEngine = "raft-store" | "nats" | "other-nats";
 
 const MARKER = "quorumbook.json";
+/** Only a restored system has it. Others make the key of their secret. */
+export const RECEIPT_KEY_FILE = "receipts.key";
 const LOCK = "supervisor.lock";
 /** Everything that a system puts into its data folder. `--fresh` deletes these names and no others. */
-const OWN_ENTRIES = /^(node[1-9]|nats[1-9]|auth|gateway|logs|cluster\.json|control\.token)$/;
+const OWN_ENTRIES = /^(node[1-9]|nats[1-9]|auth|gateway|logs|cluster\.json|control\.token|receipts\.key)$/;
 
 /** One system's data folder, held by this process until `release`. */
 export class DataFolder {
@@ -99,6 +101,12 @@ export class DataFolder {
     }
     this.#marker = marker;
     writeMarker(this.path, marker);
+  }
+
+  /** Takes what a restore has put into the folder as the data of a new system. */
+  adopt(adminMade: boolean): void {
+    this.#marker = { ...this.#marker, emptying: false, adminMade };
+    writeMarker(this.path, this.#marker);
   }
 
   rememberJoined(): void {

@@ -8,7 +8,8 @@ import { exitCodes } from "../lib/exit-codes.ts";
 export const ENV_FILE = "quorumbook.env";
 
 /** A file in a stranger's folder must not be able to choose programs, as NODE_OPTIONS would. */
-const SETTING = /^(?:QUORUMBOOK_\w+|PORT|DATABASE_URL)$/;
+const SETTING =
+  /^(?:QUORUMBOOK_\w+|PORT|DATABASE_URL|AWS_(?:ACCESS_KEY_ID|SECRET_ACCESS_KEY|REGION|ENDPOINT_URL))$/;
 
 /**
  * Adds the file's settings to `env`, if the file exists. Variables that are already set win.
@@ -28,7 +29,7 @@ export function loadEnvFile(env: NodeJS.ProcessEnv, file = ENV_FILE): void {
   const settings = parseEnv(text);
   for (const [name, value] of Object.entries(settings)) {
     if (!SETTING.test(name)) {
-      const message = `${file} sets ${name}, but may set only PORT, DATABASE_URL and QUORUMBOOK_…`;
+      const message = `${file} sets ${name}, but may set only PORT, DATABASE_URL and QUORUMBOOK_…, and the backup's AWS_…`;
       throw new CommandError(message, exitCodes.config);
     }
     env[name] ||= value;

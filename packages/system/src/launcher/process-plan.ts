@@ -1,9 +1,9 @@
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { sourceFlags } from "../lib/program-files.ts";
 import { planCaddy } from "./caddy.ts";
 import type { AuthCommand } from "./create-admin.ts";
-import type { Marker } from "./data-folder.ts";
+import { type Marker, RECEIPT_KEY_FILE } from "./data-folder.ts";
 import type { ProcessSpec } from "./managed-process.ts";
 import { HOST, type Ports } from "./ports.ts";
 import type { NatsProgram } from "../nats/find-nats.ts";
@@ -88,10 +88,12 @@ export function planProcesses(
   const nodesFile = join(folder(dataDir, "gateway"), "nodes");
   const nats = natsProgram === undefined ? [] : planNats(dataDir, logs, ports, natsProgram);
   const logUrl = nats.length === 0 ? undefined : natsUrl(ports);
+  const receiptKey = join(dataDir, RECEIPT_KEY_FILE);
   const planNode = (i: number): NodeSpec => ({
     name: `node${i}`,
     args: [...childFlags, run.node],
     env: {
+      ...(existsSync(receiptKey) && { QUORUMBOOK_RECEIPT_KEY: receiptKey }),
       ...nodeShared,
       QUORUMBOOK_NODE_ID: `node${i}`,
       ...(logUrl !== undefined && { QUORUMBOOK_LOG: logUrl }),

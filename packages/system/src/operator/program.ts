@@ -19,6 +19,7 @@ import { reportCommand } from "./report/report-command.ts";
 import { createShell } from "./shell.ts";
 import { VERSION } from "@quorumbook/node-server/operations";
 import { backupCommand } from "./backup/backup-command.ts";
+import { backupKeyCommand } from "./backup/backup-key.ts";
 
 /** The whole command line. Parsing rejects with a CommanderError for bad arguments, or with a command's own error. */
 export function createProgram(
@@ -54,6 +55,7 @@ export function createProgram(
   program.commandsGroup("Operate a running cluster:");
   clusterCommands(program, shell);
   backupCommand(program, shell);
+  backupKeyCommand(program, shell);
   membersCommands(program, shell);
   archiveCommands(program, shell, onDesk);
   program.commandsGroup("Read, verify and restore the data of a stopped node:");

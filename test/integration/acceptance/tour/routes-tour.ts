@@ -142,6 +142,8 @@ async function operator({ operator: http, name, leader }: Stop): Promise<void> {
   expect((figures.body as { nodes: unknown[] }).nodes).toHaveLength(3);
   expect((await http.get("/api/cluster/archive")).body).toMatchObject({ forgotten: 0 });
   expectRefusal(await http.get("/api/cluster/archive/999999"), 404, "not_found");
+  // Without a backup key, accounts and keys never leave their machines.
+  for (const part of ["accounts", "keys"]) expectStatus(await http.get(`/api/cluster/backup/${part}`), 204);
   const backup = await http.get("/api/cluster/backup");
   expectStatus(backup, 200);
   expect(backup.headers["content-type"]).toBe("application/octet-stream");

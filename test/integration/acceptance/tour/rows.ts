@@ -87,6 +87,8 @@ export const NODE_ROUTES = [
   "POST /api/cluster/version",
   "POST /api/cluster/snapshot",
   "GET /api/cluster/backup",
+  "GET /api/cluster/backup/accounts",
+  "GET /api/cluster/backup/keys",
   "GET /api/cluster/figures",
   "GET /api/cluster/archive",
   "GET /api/cluster/archive/{id}",
@@ -175,6 +177,7 @@ export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
   history_changed: "node-server's http/history.test.ts",
   request_timeout: "node-server's http/client-error.test.ts",
   headers_too_large: "node-server's http/client-error.test.ts",
+  not_on_nats: "node-server's integration/nats/nats-cluster.test.ts",
   transfer_failed: "node-server's http/cluster-admin.test.ts",
 };
 

@@ -13,7 +13,7 @@ import type { Routes } from "../../contract/route.ts";
 
 export const CLUSTER_ROUTES = {
   "GET /api/cluster": {
-    summary: "The cluster",
+    summary: "The cluster; with the header Book-Details, also releases, versions and the backup's age",
     query: ReadQuery,
     answer: ClusterAnswer,
     access: "anyone",
@@ -84,6 +84,21 @@ export const CLUSTER_ROUTES = {
   "GET /api/cluster/backup": {
     summary: "A snapshot of the book as it is now, as bytes with their own checksums",
     query: ReadQuery,
+    answer: null,
+    access: "operator",
+    scopes: [],
+    exported: "backup_downloaded",
+  },
+  "GET /api/cluster/backup/accounts": {
+    summary:
+      "The accounts and signing keys, encrypted to the operator's backup key; 204 if there is no such key",
+    answer: null,
+    access: "operator",
+    scopes: [],
+    exported: "backup_downloaded",
+  },
+  "GET /api/cluster/backup/keys": {
+    summary: "The receipt key, encrypted to the operator's backup key; 204 if there is no such key",
     answer: null,
     access: "operator",
     scopes: [],

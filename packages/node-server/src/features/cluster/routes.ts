@@ -11,35 +11,46 @@ import { logRefusalOf } from "../../replication/log/log-refusals.ts";
 import type { Services } from "../../services.ts";
 import { clusterNow } from "../../views/cluster-now.ts";
 import { CLUSTER_ROUTES } from "./contract.ts";
+import type { FastifyReply } from "fastify";
+import type { ClusterAnswer } from "../../contract/answers.ts";
+import { releasedReport } from "../../views/cluster-answer.ts";
 
 export function clusterRoutes(app: App, services: Services): void {
   const { log } = services;
+  // Programs written for release 0.1.0 may refuse fields that they do not know.
+  const answer = ({ request }: FastifyReply): ClusterAnswer => {
+    const all = clusterNow(services);
+    const { nodeId, leader, term, nodes } = all;
+    return request.headers["book-details"] === undefined
+      ? { nodeId, leader, term, nodes: nodes.map(releasedReport) }
+      : all;
+  };
   serve(app, services, CLUSTER_ROUTES, {
-    "GET /api/cluster": () => clusterNow(services),
-    async "POST /api/cluster/learners"({ body }, { deadline }) {
+    "GET /api/cluster": (_request, { reply }) => answer(reply),
+    async "POST /api/cluster/learners"({ body }, { deadline, reply }) {
       const { nodeId, address } = body;
       await withRefusals(
         log.changeMembers({ type: "add-learner", nodeId, address }, deadline.within(REQUEST_WAIT_MS)),
       );
-      return clusterNow(services);
+      return answer(reply);
     },
-    async "POST /api/cluster/members/:id/promote"({ params }, { deadline }) {
+    async "POST /api/cluster/members/:id/promote"({ params }, { deadline, reply }) {
       const nodeId = memberOf(services, params.id);
       await services.archive?.requireCopiesOn(nodeId);
       await withRefusals(log.changeMembers({ type: "promote", nodeId }, deadline.within(REQUEST_WAIT_MS)));
-      return clusterNow(services);
+      return answer(reply);
     },
-    async "DELETE /api/cluster/members/:id"({ params }, { deadline }) {
+    async "DELETE /api/cluster/members/:id"({ params }, { deadline, reply }) {
       const nodeId = memberOf(services, params.id);
       await services.archive?.requireCopiesWithout(nodeId);
       await withRefusals(log.changeMembers({ type: "remove", nodeId }, deadline.within(REQUEST_WAIT_MS)));
-      return clusterNow(services);
+      return answer(reply);
     },
-    async "POST /api/cluster/leader"({ body }, { deadline }) {
+    async "POST /api/cluster/leader"({ body }, { deadline, reply }) {
       await withRefusals(log.handOver(body.nodeId, deadline.within(REQUEST_WAIT_MS)));
-      return clusterNow(services);
+      return answer(reply);
     },
-    async "POST /api/cluster/version"({ body }, { deadline }) {
+    async "POST /api/cluster/version"({ body }, { deadline, reply }) {
       await withRefusals(log.raiseVersion(body.version, deadline.within(REQUEST_WAIT_MS))).catch(
         (error: unknown) => {
           throw namingOlderNodes(error, services, body.version);
@@ -49,7 +60,7 @@ export function clusterRoutes(app: App, services: Services): void {
       if (services.machine.book.version < body.version) {
         await services.gateway.submit({ type: "expire", actor: SYSTEM }, deadline);
       }
-      return clusterNow(services);
+      return answer(reply);
     },
     async "POST /api/cluster/snapshot"() {
       const index = await withRefusals(log.takeSnapshot());
@@ -68,7 +79,20 @@ export function clusterRoutes(app: App, services: Services): void {
         .type("application/octet-stream");
       return Readable.from(backup.data, { objectMode: false });
     },
+    "GET /api/cluster/backup/keys": (_request, { reply }) => download(reply, services.secrets.keys()),
+    async "GET /api/cluster/backup/accounts"(_request, { reply }) {
+      const accounts = await services.secrets.accounts().catch((cause: unknown) => {
+        const detail = `${(cause as Error).message}. Try again.`;
+        throw new ProblemError({ code: "overloaded", detail, retryAfter: 5 }, { cause });
+      });
+      return download(reply, accounts);
+    },
   });
+}
+
+function download(reply: FastifyReply, data: AsyncIterable<Uint8Array> | undefined): Readable | string {
+  reply.code(data === undefined ? 204 : 200).type("application/octet-stream");
+  return data === undefined ? "" : Readable.from(data, { objectMode: false });
 }
 
 /** Turns log errors into refusals. Keys have no effect here, so an unknown outcome gets other advice. */

@@ -12,11 +12,26 @@ export type MemberChange =
 export interface Backup {
   /** The last log index in the snapshot. */
   readonly index: number;
+  /** The time of that entry. */
+  readonly at?: number;
   readonly bytes: number;
   readonly data: AsyncIterable<Uint8Array>;
 }
 
+/** An entry of the log, whatever its engine. */
+export interface CommittedEntry {
+  readonly index: number;
+  readonly at: number;
+  /** The book's version from this entry on, if the entry says it. */
+  readonly version?: number | undefined;
+  /** Missing for the log's own entries. */
+  readonly command?: Uint8Array | undefined;
+}
+
 export interface LogAdministration {
+  /** About `bytesMax` of the committed entries after an index. Undefined if this node has dropped the first of them. */
+  committedAfter?(index: number, bytesMax: number): Promise<readonly CommittedEntry[] | undefined>;
+
   /**
    * @returns the index of the membership that is now committed
    * @throws LogError `membership_invalid`, `change_in_progress`, `not_caught_up`, `no_leader`: nothing was changed;

@@ -43,6 +43,11 @@ export const LOG_REFUSALS: Record<LogErrorCode, Refusal> = {
       "Too few of the voters after this change answer, or the learner does not have enough of the log yet. Try again.",
     retryAfter: 1,
   },
+  not_on_nats: {
+    code: "not_on_nats",
+    detail:
+      "On NATS a node is a member while it runs, and leads until it stops. Start or stop the node instead.",
+  },
   transfer_failed: {
     code: "transfer_failed",
     detail: "The node did not take over in time. The current leader continues.",

@@ -10,7 +10,7 @@ import {
 } from "@quorumbook/raft-store";
 import type { BettingStateMachine, LoggedCommand } from "../book/betting-state-machine.ts";
 import { BOOK_VERSIONS } from "../book/book-versions.ts";
-import type { Backup, MemberChange } from "./log-administration.ts";
+import type { Backup, CommittedEntry, MemberChange } from "./log-administration.ts";
 import {
   type AnswerPeer,
   type Committed,
@@ -21,6 +21,7 @@ import {
   type LogStatus,
   type ReplicatedLog,
 } from "./replicated-log.ts";
+import { committedEntryOf } from "./committed-entry.ts";
 
 export interface RaftLogOptions {
   readonly nodeId: string;
@@ -209,6 +210,10 @@ export class RaftLog implements ReplicatedLog {
     } catch (error) {
       throw asLogError(error);
     }
+  }
+
+  async committedAfter(index: number, bytesMax: number): Promise<readonly CommittedEntry[] | undefined> {
+    return (await this.#store.readCommitted(index, bytesMax))?.map(committedEntryOf);
   }
 
   #change(change: MemberChange, timeoutMs: number): Promise<number> {

@@ -62,7 +62,8 @@ export class ReadinessWatch {
   async #watch(): Promise<void> {
     const askedAt = performance.now();
     try {
-      await this.#options.log.barrier(ANSWER_MS_MAX);
+      const { log } = this.#options;
+      await (log.keepsUp?.(ANSWER_MS_MAX) ?? log.barrier(ANSWER_MS_MAX));
       this.#currentAt = askedAt;
     } catch (error) {
       if (!(error instanceof LogError)) throw error;

@@ -61,6 +61,8 @@ export type LogErrorCode =
   | "change_in_progress"
   /** The learner does not have enough of the log to be given a vote. */
   | "not_caught_up"
+  /** The log is on NATS, which has no such thing. */
+  | "not_on_nats"
   /** The node asked to lead did not take over. */
   | "transfer_failed";
 
@@ -72,6 +74,17 @@ export class LogError extends Error {
     this.name = "LogError";
     this.code = code;
   }
+}
+
+/** Files that the log's servers keep for all nodes. */
+export interface SharedFiles {
+  /** False while nodes of an older release may run, which could not read them. */
+  readonly acceptsFiles: boolean;
+  has(name: string): Promise<boolean>;
+  put(name: string, data: AsyncIterable<Uint8Array>): Promise<void>;
+  /** @throws if there is no such file */
+  get(name: string): AsyncIterable<Uint8Array>;
+  remove(name: string): Promise<void>;
 }
 
 export type AnswerPeer = (question: Uint8Array) => Promise<Uint8Array>;
@@ -140,6 +153,10 @@ export interface ReplicatedLog extends LogAdministration {
    * @throws LogError if there is no answer
    */
   ask?(member: string, question: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
+  /** Where the nodes have no connections to each other, they exchange the archive's files here. */
+  readonly sharedFiles?: SharedFiles;
+  /** Like `barrier`, where that is costly, but only proves that this node is in touch and not far behind. */
+  keepsUp?(timeoutMs: number): Promise<void>;
   /** Uses these PEM texts for new connections between members. Throws and keeps the old ones if they are unusable. */
   reloadTls?(files: { readonly key: string; readonly cert: string; readonly ca: string }): void;
 }

@@ -104,7 +104,7 @@ describe.skipIf(!hasNats)("the book on NATS", () => {
     });
     expect([removal.status, removal.body["code"]], JSON.stringify(removal.body)).toEqual([
       409,
-      "membership_invalid",
+      "not_on_nats",
     ]);
   });
 

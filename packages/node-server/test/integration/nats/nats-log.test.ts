@@ -11,7 +11,7 @@ afterAll(() => nats?.stop());
 describe.skipIf(!hasNats)("on real servers", () => {
   replicatedLogContract("the log on NATS JetStream", async (machine) => {
     nats = await startNats();
-    return openNatsLog(
+    const log = await openNatsLog(
       {
         nodeId: "node1",
         clusterId: "test",
@@ -29,5 +29,8 @@ describe.skipIf(!hasNats)("on real servers", () => {
       },
       machine,
     );
+    // Servers that have just started may take a while to place a stream.
+    await log.barrier(60_000);
+    return log;
   });
 });

@@ -15,6 +15,11 @@ import { BettingStateMachine } from "../../../src/replication/book/betting-state
 import { type NatsLog, openNatsLog } from "../../../src/replication/log/nats/nats-log.ts";
 import { eventually } from "../support/cluster.ts";
 import { hasNats } from "../support/nats.ts";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
+import { HEARTBEAT_MS } from "../../../src/replication/log/nats/roster.ts";
 
 const EXAMPLE = new URL("../../../../../deploy/nats/nats.conf", import.meta.url);
 const PASSWORD = "word-of-the-test";
@@ -132,15 +137,31 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
     await rm(folder, { recursive: true, force: true });
   });
 
-  it("needs only the example's permissions, and creates a stream that forbids deletion", async () => {
-    const { log } = await open("node1");
+  it("needs only the example's permissions to cut its stream, share files, and idle without writing", async () => {
+    const { log, warnings } = await open("node1");
+    await log.raiseVersion(BOOK_VERSIONS.max, 20_000);
     await log.submit(opening, 5_000);
     await log.takeSnapshot();
+    const file = Buffer.alloc(5_000_000, 7);
+    await log.sharedFiles.put("file", Readable.from([file]));
+    expect((await buffer(log.sharedFiles.get("file"))).equals(file)).toBe(true);
+    await log.sharedFiles.remove("file");
+    expect(await log.sharedFiles.has("file")).toBe(false);
+    const state = () => asOperator(async (manager) => (await manager.streams.info("quorumbook_book")).state);
+    expect((await state()).first_seq).toBeGreaterThan(2);
+    await eventually("nothing is written for longer than a heartbeat", async () => {
+      const before = await state();
+      await Promise.all([log.keepsUp(5_000), sleep(HEARTBEAT_MS + 1_200)]);
+      return (await state()).last_seq === before.last_seq;
+    });
     await log.close();
+    expect(warnings).toEqual([]);
+    const fresh = await open("node8");
+    expect(await fresh.log.barrier(20_000)).toBe(1);
+    await fresh.log.close();
     await asOperator(async (manager) => {
       const { config } = await manager.streams.info("quorumbook_book");
-      expect(config).toMatchObject({ storage: "file", deny_delete: true, deny_purge: true, max_age: 0 });
-      await expect(manager.streams.purge("quorumbook_book")).rejects.toThrow();
+      expect(config).toMatchObject({ storage: "file", deny_delete: true, max_age: 0 });
       await expect(manager.streams.deleteMessage("quorumbook_book", 1)).rejects.toThrow();
     });
   });

@@ -111,6 +111,7 @@ export class NodeProcess {
     const answer = await fetch(`http://127.0.0.1:${this.httpPort}${path}`, {
       method,
       headers: {
+        "book-details": "1",
         ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
         ...(key === undefined ? {} : { "idempotency-key": key }),
         ...(minIndex === undefined ? {} : { "book-min-index": String(minIndex) }),
@@ -209,6 +210,27 @@ export class TestCluster {
     this.#joined.push(node);
     node.start();
     return { node, address };
+  }
+
+  /** A node with this cluster's tokens and other settings of its own. It is not started. */
+  async stranger(
+    nodeId: string,
+    settings: (raftAddress: string) => Record<string, string>,
+  ): Promise<NodeProcess> {
+    const [httpPort = 0, raftPort = 0] = await freePorts(2);
+    const env = {
+      ...this.#common,
+      ...ownEnv(nodeId, httpPort, raftPort, this.#folder),
+      QUORUMBOOK_PEER_URLS: "",
+    };
+    const node = new NodeProcess(
+      nodeId,
+      httpPort,
+      { ...env, ...settings(`127.0.0.1:${raftPort}`) },
+      this.issuer,
+    );
+    this.#joined.push(node);
+    return node;
   }
 
   /** The leader and the others, once all of `asked` agree. */

@@ -1,10 +1,9 @@
 // Game nodes of a release are replaced one by one while bets are placed. The tests run in order, on one cluster a release.
 import { mkdtempSync } from "node:fs";
-import { readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { BOOK_VERSIONS } from "../../../src/replication/book/book-versions.ts";
 import {
@@ -15,6 +14,7 @@ import {
   type Reply,
   TestCluster,
 } from "../support/cluster.ts";
+import { releasedProgram } from "./released-program.ts";
 
 const PATIENCE_MS = 90_000;
 const STAKE = 100;
@@ -32,7 +32,7 @@ describe.each(
   ].filter(({ version }) => version < BOOK_VERSIONS.max),
 )("a cluster of $release", ({ file, version }) => {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-released-"));
-  const released = join(folder, "node.mjs");
+  let released = "";
   const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =
     [];
   let cluster: TestCluster;
@@ -40,8 +40,7 @@ describe.each(
   let keys = 0;
 
   beforeAll(async () => {
-    await writeFile(released, gunzipSync(await readFile(new URL(file, import.meta.url))));
-    await symlink(new URL("../../../../../node_modules", import.meta.url), join(folder, "node_modules"));
+    released = await releasedProgram(file, folder);
     cluster = await TestCluster.start({ QUORUMBOOK_SOCKETS: "ws" }, released);
     const game = {
       question: "Who wins?",

@@ -32,7 +32,11 @@ export class DiskCheck {
 
   start(everyMs: number): void {
     const pauseMs = Math.max(everyMs, this.#bytes / AVERAGE_BYTES_PER_MS);
-    if (!this.#stopped) this.#timer = this.#host.scheduler.after(pauseMs, () => void this.#round().then(() => this.start(everyMs)));
+    if (!this.#stopped)
+      this.#timer = this.#host.scheduler.after(
+        pauseMs,
+        () => void this.#round().then(() => this.start(everyMs)),
+      );
   }
 
   stop(): void {
@@ -50,13 +54,19 @@ export class DiskCheck {
     const inLog = await this.#damage(async () => data.log.check?.(this.#pause));
     if (this.#stopped || (inSnapshot ?? inLog) === undefined) return;
     try {
-      if (inLog !== undefined) await new Promise<void>((resolve) => storage.task(async () => resolve(await data.log.restate?.(true))));
+      if (inLog !== undefined)
+        await new Promise<void>((resolve) =>
+          storage.task(async () => resolve(await data.log.restate?.(true))),
+        );
       const index = await compaction.replace();
       // If the damaged segment has later entries too, the next round deletes it.
       if (inLog !== undefined) await data.log.compact(index);
       warn(`${inSnapshot ?? inLog}. A new snapshot has replaced it: check this disk`);
     } catch (error) {
-      if (!this.#stopped) warn(`${inSnapshot ?? inLog}. It cannot be replaced now, so do not restart this node: ${(error as Error).message}`);
+      if (!this.#stopped)
+        warn(
+          `${inSnapshot ?? inLog}. It cannot be replaced now, so do not restart this node: ${(error as Error).message}`,
+        );
     }
   }
 
@@ -66,7 +76,9 @@ export class DiskCheck {
       await check();
       return undefined;
     } catch (error) {
-      return error instanceof StorageDamage ? `${error.file}, offset ${error.offset}: ${error.what}` : (error as Error).message;
+      return error instanceof StorageDamage
+        ? `${error.file}, offset ${error.offset}: ${error.what}`
+        : (error as Error).message;
     }
   }
 

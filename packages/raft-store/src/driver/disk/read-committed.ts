@@ -5,7 +5,12 @@ import { logIndex, type LogIndex } from "../../units.ts";
 import { StorageDamage } from "../../storage/storage-damage.ts";
 
 /** Committed entries after `after`, from memory or else from the disk. Undefined if the first has been deleted. */
-export async function readCommitted(core: RaftCore, disk: LogStorage, after: LogIndex, bytesMax: number): Promise<EntryList | undefined> {
+export async function readCommitted(
+  core: RaftCore,
+  disk: LogStorage,
+  after: LogIndex,
+  bytesMax: number,
+): Promise<EntryList | undefined> {
   const { baseIndex, commitIndex, durableIndex } = core.view();
   if (after >= commitIndex) return [];
   if (after >= baseIndex) return core.log.slice(logIndex(after + 1), commitIndex, bytesMax);
@@ -15,7 +20,11 @@ export async function readCommitted(core: RaftCore, disk: LogStorage, after: Log
 }
 
 /** Entries that are only on the disk are in the snapshot too, so damaged ones count as deleted. */
-export async function readIfSound(disk: LogStorage, after: LogIndex, bytesMax: number): Promise<LogPart | undefined> {
+export async function readIfSound(
+  disk: LogStorage,
+  after: LogIndex,
+  bytesMax: number,
+): Promise<LogPart | undefined> {
   try {
     return await disk.read(after, bytesMax);
   } catch (error) {

@@ -104,7 +104,11 @@ async function logOf(
 ): Promise<LogStorage> {
   const hasFiles = await hasLog(fileSystem, directory);
   if (level !== undefined) {
-    if (hasFiles) throw new RaftError("RAFT_CONFIG_INVALID", `${directory} has its log in files: open it without the option level`);
+    if (hasFiles)
+      throw new RaftError(
+        "RAFT_CONFIG_INVALID",
+        `${directory} has its log in files: open it without the option level`,
+      );
     return new LevelLog(level, { ...identity, hasBegun: identity.begun });
   }
   if (identity.begun && !hasFiles) throw new StorageDamage(`${directory}/log`, 0, "the log is missing");

@@ -6,6 +6,7 @@ import {
   makeKey,
   makeResetLink,
   readStoreConfig,
+  recreateUser,
   replaceKeysNow,
   ROTATION_LEAD,
   rotateKeys,
@@ -45,6 +46,19 @@ export function accountCommands(program: Command, shell: Shell): void {
       const words =
         given === undefined ? `made ${made.username}, password ${made.password}` : `made ${made.username}`;
       output.answer(made, words);
+    });
+
+  shell
+    .local(program.command("recreate-user"))
+    .description("give a customer whom a restore has lost his id, money and bets again")
+    .argument("<id>", "as restore and verify list it", readCount)
+    .argument("<name>", "3 to 32 of A-Z a-z 0-9 . _ -")
+    .addHelpText("after", `${WHERE}\nCheck first who he is, for example by his receipt or his payment.`)
+    .action(async (id: number, name: string, _, command: Command) => {
+      const made = await recreateUser(readStoreConfig(shell.env), id, name);
+      shell
+        .of(command)
+        .output.answer(made, `made ${made.username} with the id ${made.id}, password ${made.password}`);
     });
 
   shell

@@ -1,5 +1,7 @@
 // `quorumbook backup`: one backup of a running cluster, or of a stopped node's folder.
-import { createReadStream } from "node:fs";
+import { createReadStream, createWriteStream } from "node:fs";
+import { rm } from "node:fs/promises";
+import { pipeline } from "node:stream/promises";
 import { type Command, Option } from "commander";
 import { verifyDataDir } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
@@ -16,6 +18,8 @@ import { SNAPSHOT_S } from "../online/cluster-commands.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
 import { type WrittenBackup, writeBackup } from "./write-backup.ts";
+import { refuseNatsFolder } from "../offline/refuse-nats-folder.ts";
+import { secretBeside } from "./backup-file.ts";
 
 interface Options {
   readonly latest?: true;
@@ -27,12 +31,16 @@ interface Options {
 interface Added {
   /** Undefined if the book has archived nothing. */
   readonly archive: CopiedArchive | undefined;
+  /** The encrypted files next to the backup. */
+  readonly secrets?: readonly string[];
+  /** Why the accounts could not be fetched. */
+  readonly failure?: string;
 }
 
 export function backupCommand(program: Command, shell: Shell): void {
   shell
     .online(program.command("backup"))
-    .description("save the book and its archive to a file")
+    .description("save book, archive, accounts and keys to a file and next to it")
     .argument("<file>", "created only when the backup is complete and verified", shell.readPath)
     .option("--latest", "use a node's latest snapshot instead of a new one")
     .option(
@@ -50,6 +58,7 @@ export function backupCommand(program: Command, shell: Shell): void {
     .addHelpText(
       "after",
       "\nThe archive's files go to the folder archive beside it. Only those that are not there yet are copied." +
+        "\nAccounts and keys go to FILE.accounts.age and FILE.keys.age, if the servers have QUORUMBOOK_BACKUP_KEY." +
         `\nIf no node has one of them, the backup is kept without it, and the command ends with ${exitCodes.incomplete}.`,
     )
     .action(async (file: string, options: Options, command: Command) => {
@@ -66,7 +75,17 @@ export function backupCommand(program: Command, shell: Shell): void {
         lines.push(
           `it needs ${archive.segments} files in ${archive.folder}; ${archive.copied} were copied now`,
         );
+      if (added.secrets?.length === 2) lines.push(`accounts and keys are in ${added.secrets.join(" and ")}`);
+      else if (added.failure === undefined && options.data === undefined)
+        lines.push(
+          "it has no accounts: give auth-server and the nodes QUORUMBOOK_BACKUP_KEY (see backup-key)",
+        );
       output.answer({ file, ...written, ...added }, lines.join("\n"));
+      if (added.failure !== undefined)
+        throw new CommandError(
+          `the backup was kept, but without new accounts: ${added.failure}`,
+          exitCodes.incomplete,
+        );
       if (archive?.gaps === undefined) return;
       throw new CommandError(
         `the backup was kept, but lacks segments ${numbersOf(archive.gaps)} of the archive. Balances and open bets are whole`,
@@ -86,13 +105,39 @@ async function backUpCluster(
     ? api.backup(0)
     : backupOf(api, await takeSnapshot(api, patience.waitMs, progress)));
   return await writeBackup(data, file, async (draft, index) => {
+    const secrets = await fetchSecrets(api, draft, file);
     // A book without an archive can be too large to load here.
-    if (!(await hasArchive(api, index, patience))) return { archive: undefined };
+    if (!(await hasArchive(api, index, patience))) return { archive: undefined, ...secrets };
     const folder = archiveBeside(file);
     // Only the backup knows what it needs: the cluster may have forgotten segments since.
     const { book } = await loadBackup(createReadStream(draft), folder);
-    return { archive: await copyArchive(book, fromCluster(api, book.index, patience), folder, progress) };
+    return {
+      archive: await copyArchive(book, fromCluster(api, book.index, patience), folder, progress),
+      ...secrets,
+    };
   });
+}
+
+/** They are fetched after the book, so that every customer of the book is in them. */
+async function fetchSecrets(
+  api: ClusterApi,
+  draft: string,
+  file: string,
+): Promise<Pick<Added, "secrets" | "failure">> {
+  const secrets: string[] = [];
+  for (const part of ["keys", "accounts"] as const) {
+    try {
+      const data = await api.secret(part);
+      if (data === undefined) continue;
+      await pipeline(data, createWriteStream(secretBeside(draft, part), { mode: 0o600, flush: true }));
+      secrets.push(secretBeside(file, part));
+    } catch (error) {
+      // The book matters most while auth-server is down.
+      await rm(secretBeside(draft, part), { force: true });
+      return { secrets, failure: (error as Error).message };
+    }
+  }
+  return { secrets };
 }
 
 async function backUpFolder(
@@ -101,6 +146,7 @@ async function backUpFolder(
   { index }: Options,
   { progress }: Output,
 ): Promise<WrittenBackup<Added>> {
+  refuseNatsFolder(dataDir);
   const { identity } = await verifyDataDir(dataDir);
   if (identity === undefined) throw new CommandError(`${dataDir} holds no node's data`);
   const replay = await replayFolder(dataDir, undefined, index);

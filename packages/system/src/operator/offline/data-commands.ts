@@ -1,100 +1,48 @@
-import { createReadStream } from "node:fs";
+import { statSync } from "node:fs";
+import { tmpdir } from "node:os";
 import type { Command } from "commander";
 import { CodecError, checkBook } from "@quorumbook/betting-core";
-import {
-  type DataDirReport,
-  readLog,
-  recoverLostMajority,
-  restoreBackup,
-  verifyDataDir,
-} from "@quorumbook/raft-store";
+import { type DataDirReport, readLog, recoverLostMajority, verifyDataDir } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
 import { table } from "../../lib/table.ts";
-import { archiveBeside, archiveIn } from "../archive/kept-segments.ts";
-import { restoreArchive } from "../archive/restore-archive.ts";
+import { archiveIn } from "../archive/kept-segments.ts";
 import { verifyArchive } from "../archive/verify-archive.ts";
 import type { Output } from "../lib/output.ts";
 import { readCount, readMembers } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
 import { commandReader } from "./command-reader.ts";
-import { loadBackup, loadBook } from "./load-book.ts";
-import { fromFolder } from "../archive/copy-archive.ts";
+import { loadBook } from "./load-book.ts";
+import { isContinuous, type SourceOptions, useSource, withSource } from "../backup/open-source.ts";
+import { restoreCommand } from "../backup/restore-command.ts";
+import { verifyBackup } from "../backup/verify-backup.ts";
+import { refuseNatsFolder } from "./refuse-nats-folder.ts";
 
 const FETCH_ADVICE =
   "A node can start here. It fetches the segments named below from other members; if none has them, copy them from a backup.";
 
 export function dataCommands(program: Command, shell: Shell): void {
-  shell
-    .local(
-      program
-        .command("verify")
-        .description("check every byte of a stopped node's data, or of a backup")
-        .argument("<path>", "a data folder, a copy of one, or a backup file", shell.readPath)
-        .option("--backup", "the path is a backup file")
-        .option("--index <entry>", "replay a node's log only up to this entry", readCount)
-        .option("--no-book", "check only log and snapshot, not the book's invariants or its archive"),
-    )
-    .action(
-      async (
-        path: string,
-        options: { readonly backup?: true; readonly book: boolean; readonly index?: number },
-        command,
-      ) => {
-        const { output } = shell.of(command);
-        await (options.backup === true ? verifyBackup(path, output) : verifyFolder(path, options, output));
-      },
-    );
+  withSource(
+    shell.local(program.command("verify")),
+    shell,
+    "a data folder or a copy of one, a backup file, or a QUORUMBOOK_BACKUP_URL",
+  )
+    .description("check every byte of a stopped node's data, or rehearse a restore")
+    .option("--backup", "the path is a backup file")
+    .option("--no-book", "check only log and snapshot, not the book's invariants or its archive")
+    .action(async (path: string, options: SourceOptions & { readonly backup?: true }, command: Command) => {
+      const { output } = shell.of(command);
+      if (options.backup === undefined && !isContinuous(path) && statSync(path).isDirectory())
+        return await verifyFolder(path, options, output);
+      await useSource(
+        path,
+        options,
+        { env: shell.env, progress: output.progress, workIn: tmpdir() },
+        async (source) => verifyBackup(await source.state(), options.key !== undefined, output),
+      );
+    });
 
-  shell
-    .local(
-      program
-        .command("restore")
-        .description("create a member's data folder for a new cluster from a backup")
-        .argument("<file>", "the backup, with its folder archive beside it", shell.readPath)
-        .requiredOption("--data <folder>", "a folder that is empty or does not exist", shell.readPath)
-        .requiredOption("--cluster <id>", "the new cluster's id; it must differ from the backup's")
-        .requiredOption("--node <id>", "which member this folder is for")
-        .requiredOption(
-          "--members <list>",
-          "all first members, the same on each: a=host:port,b=host:port,c=host:port",
-          readMembers,
-        )
-        .option("--accept-gaps", "go on although files of the archive are missing or damaged")
-        .addHelpText(
-          "after",
-          "\nRun it once for every member, with the same file and the same --members, before any of them is started.",
-        ),
-    )
-    .action(
-      async (
-        file: string,
-        options: {
-          readonly data: string;
-          readonly cluster: string;
-          readonly node: string;
-          readonly members: Record<string, string>;
-          readonly acceptGaps?: true;
-        },
-        command,
-      ) => {
-        const { output } = shell.of(command);
-        const { data: dataDir, cluster: clusterId, node: nodeId, members } = options;
-        const source = createReadStream(file);
-        const restored = await restoreBackup({ source, dataDir, clusterId, nodeId, members });
-        const { segments } = await restoreArchive(
-          fromFolder(archiveBeside(file)),
-          dataDir,
-          options.acceptGaps === true,
-          output.progress,
-        );
-        output.answer(
-          { ...restored, dataDir, clusterId, nodeId, segments },
-          `${dataDir} is ${nodeId} of cluster ${clusterId}, with what cluster ${restored.from} had up to entry ` +
-            `${restored.index}; epoch ${restored.epoch}, which must be the same on every member`,
-        );
-      },
-    );
+  restoreCommand(program, shell);
 
   shell
     .local(
@@ -131,6 +79,7 @@ export function dataCommands(program: Command, shell: Shell): void {
       ) => {
         const { output } = shell.of(command);
         const { data: dataDir, node: nodeId, members } = options;
+        refuseNatsFolder(dataDir);
         if (options.acceptDataLoss !== true) {
           throw new CommandError(
             "this loses acknowledged bets that only the lost members stored. To go ahead, add --accept-data-loss",
@@ -160,6 +109,7 @@ export function dataCommands(program: Command, shell: Shell): void {
     )
     .action(async (folder: string, options: { readonly from: number; readonly to: number }, command) => {
       const { output } = shell.of(command);
+      refuseNatsFolder(folder);
       const readCommand = commandReader(folder);
       for await (const { index, term, at, type, data } of readLog(folder, { from: options.from })) {
         if (index > options.to) break;
@@ -183,36 +133,18 @@ function unreadable(error: unknown, data: Uint8Array): object {
   return { type: "unreadable", why: error.message, hex: Buffer.from(data).toString("hex") };
 }
 
-async function verifyBackup(file: string, output: Output): Promise<void> {
-  const folder = archiveBeside(file);
-  const { clusterId, nodeId, index, book } = await loadBackup(createReadStream(file), folder);
-  checkBook(book);
-  const { json: archive, lines } = await verifyArchive(book, folder, output.progress);
-  const sound = archive.missing.length + archive.damaged.length === 0;
-  const digest = book.digest();
-  const summary = `cluster ${clusterId} as ${nodeId} had it, up to entry ${index}; digest ${digest}`;
-  output.answer(
-    { sound, clusterId, nodeId, index, digest, archive },
-    [`${sound ? "sound" : "incomplete"}: ${summary}`, ...lines].join("\n"),
-  );
-  if (sound) return;
-  throw new CommandError(
-    `${file} lacks these segments: restore needs --accept-gaps. Another backup to its folder copies them again`,
-    exitCodes.damaged,
-  );
-}
-
 async function verifyFolder(
   path: string,
-  { book: withBook, index }: { readonly book: boolean; readonly index?: number },
+  { book: withBook, index }: SourceOptions,
   output: Output,
 ): Promise<void> {
+  refuseNatsFolder(path);
   const report = await verifyDataDir(path);
   if (!report.sound) {
     output.answer(report, formatDamage(report));
     throw new CommandError(`${path} is damaged`, exitCodes.damaged);
   }
-  if (!withBook || report.files.length === 0) {
+  if (withBook === false || report.files.length === 0) {
     output.answer(report, `${formatIntact(report)}\n${report.advice}`);
     return;
   }

@@ -4,6 +4,8 @@ import { readBackup, readLog, readSnapshot } from "@quorumbook/raft-store";
 import { archiveIn } from "../archive/kept-segments.ts";
 import { BOOK_OPTIONS } from "./book-options.ts";
 import { Replay } from "./replay.ts";
+import { committedEntryOf } from "@quorumbook/node-server/operations";
+import { refuseNatsFolder } from "./refuse-nats-folder.ts";
 
 /**
  * Applies the log up to the entry `until`, although its last entries may not be committed. If the snapshot is later than
@@ -16,10 +18,11 @@ export async function replayFolder(
   archive: ArchiveFiles = archiveIn(dataDir),
   until = Number.POSITIVE_INFINITY,
 ): Promise<Replay> {
+  refuseNatsFolder(dataDir);
   const replay = await Replay.from(await readSnapshot(dataDir), archive);
   for await (const entry of readLog(dataDir, { from: replay.index + 1 })) {
     if (entry.index > until) break;
-    replay.take(entry);
+    replay.take(committedEntryOf(entry));
   }
   return replay;
 }
@@ -36,8 +39,9 @@ export async function loadBackup(
   readonly clusterId: string;
   readonly nodeId: string;
   readonly index: number;
+  readonly at: number;
   readonly book: Book;
 }> {
-  const { clusterId, nodeId, index, data } = await readBackup(source);
-  return { clusterId, nodeId, index, book: await restoreBook(data, { ...BOOK_OPTIONS, archive }) };
+  const { clusterId, nodeId, index, at, data } = await readBackup(source);
+  return { clusterId, nodeId, index, at, book: await restoreBook(data, { ...BOOK_OPTIONS, archive }) };
 }

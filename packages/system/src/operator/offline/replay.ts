@@ -7,16 +7,9 @@ import {
   restoreBook,
   unixMillis,
 } from "@quorumbook/betting-core";
-import { namingEntry } from "@quorumbook/node-server/operations";
+import { type CommittedEntry, namingEntry } from "@quorumbook/node-server/operations";
 import * as raft from "@quorumbook/raft-store";
 import { BOOK_OPTIONS } from "./book-options.ts";
-
-export interface ReplayedEntry {
-  readonly index: number;
-  readonly at: number;
-  readonly type: string;
-  readonly data: Uint8Array;
-}
 
 /** A book that follows a log outside a node. */
 export class Replay {
@@ -43,13 +36,11 @@ export class Replay {
   }
 
   /** @throws CodecError or InvariantError, whose message names the entry. The book is unusable afterwards */
-  take({ index, at, type, data }: ReplayedEntry): void {
-    // The book's version from this entry on: four bytes, little-endian.
-    if (type === "version")
-      this.#version = Math.max(this.#version, new DataView(data.buffer, data.byteOffset).getUint32(0, true));
+  take({ index, at, version = 0, command }: CommittedEntry): void {
+    this.#version = Math.max(this.#version, version);
     try {
       const entry = { index: logIndex(index), at: unixMillis(at), version: this.#version };
-      if (type === "command") this.book.applyAll([decodeLogged(data)], entry);
+      if (command !== undefined) this.book.applyAll([decodeLogged(command)], entry);
     } catch (error) {
       throw namingEntry(error, index);
     }

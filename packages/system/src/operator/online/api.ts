@@ -30,6 +30,8 @@ export interface NodeRow {
   readonly release?: string;
   readonly bookVersionMax?: number;
   readonly filesMissing?: number;
+  /** Only on a leader with a continuous backup. */
+  readonly backup?: { readonly ageMs: Readonly<Record<string, number>>; readonly failing: boolean };
 }
 
 export interface ClusterView {
@@ -168,6 +170,15 @@ export class ClusterApi {
     return { index: Number(response.headers.get("book-index")), data: response.body };
   }
 
+  /** Encrypted. Undefined if the servers have no backup key, or are of an older release. */
+  async secret(part: "accounts" | "keys"): Promise<ReadableStream<Uint8Array> | undefined> {
+    const response = await this.#ask("GET", `/api/cluster/backup/${part}`, true, {});
+    if (response.status === 200) return response.body ?? undefined;
+    if (response.status !== 204 && response.status !== 404) throw await refusalOf(response);
+    await response.body?.cancel();
+    return undefined;
+  }
+
   /** @param minIndex the entry that the answer must include */
   archive(minIndex = 0): Promise<Archive> {
     const headers = { "book-min-index": String(minIndex) };
@@ -207,6 +218,7 @@ export class ClusterApi {
 
   async #ask(method: string, path: string, signedIn: boolean, request: RequestInit): Promise<Response> {
     const headers = new Headers(request.headers);
+    headers.set("book-details", "1");
     if (signedIn) headers.set("authorization", `Bearer ${await this.signIn()}`);
     const url = new URL(path, this.#url);
     try {

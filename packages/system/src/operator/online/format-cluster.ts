@@ -15,7 +15,7 @@ export function formatCluster(view: ClusterView): string {
     node.release ?? "–",
   ]);
   const head = ["node", "role", "reachable", "last", "commit", "applied", "lag", "digest", "release"];
-  return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), healthOf(view)].join("\n")}\n`;
+  return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), ...backupLines(view), healthOf(view)].join("\n")}\n`;
 }
 
 function versionLines({ bookVersion, nodes }: ClusterView): string[] {
@@ -32,6 +32,15 @@ function archiveLines({ nodes }: ClusterView): string[] {
   return lacking.length === 0
     ? []
     : [`whole copies of the archive: ${archiveCopies(nodes)}; ${lacking.join(", ")}`];
+}
+
+function backupLines({ leader, nodes }: ClusterView): string[] {
+  const { backup, bookVersionMax } = nodes.find(({ nodeId }) => nodeId === leader) ?? {};
+  if (backup === undefined) return bookVersionMax === undefined ? [] : ["there is no continuous backup"];
+  const ages = Object.entries(backup.ageMs).map(([part, ms]) => `${part} ${Math.round(ms / 1000)} s`);
+  return [
+    `age of the continuous backup: ${ages.join(", ")}${backup.failing ? `; it fails: read the log of ${leader}` : ""}`,
+  ];
 }
 
 function archiveCopies(nodes: ClusterView["nodes"]): number {

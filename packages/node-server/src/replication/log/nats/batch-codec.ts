@@ -14,6 +14,12 @@ export interface BatchHead {
   readonly appliedIndex: number;
   /** The sender's digest at the newest multiple of 1000 that it had passed. */
   readonly digest?: { readonly index: number; readonly value: string };
+  /** The newest version of the book that the sender's program can run. Release 0.1.0 does not say it. */
+  readonly knows?: number;
+  /** The leader's last sign of life outside the stream, as the sender heard it. */
+  readonly follows?: { readonly nodeId: string; readonly agoMs: number };
+  /** The book has this version from here on. */
+  readonly raisesTo?: number;
   /** The sender is still catching up. */
   readonly catchingUp?: true;
   /** The sender is shutting down. */
@@ -43,6 +49,8 @@ export class BatchVersionUnknown extends Error {
 
 const MAGIC = Buffer.from("QBL", "latin1");
 const VERSION = 1;
+/** A batch that raises the book has this format, so that a program that would ignore the raise stops at it. */
+const RAISING = 0x80 | VERSION;
 const PREFIX_BYTES = MAGIC.length + 1;
 const LENGTH_BYTES = 4;
 
@@ -56,7 +64,7 @@ export function encodeBatch({ head, commands }: Batch): Uint8Array {
   for (const command of commands) bytes += LENGTH_BYTES + command.length;
   const batch = Buffer.allocUnsafe(bytes);
   let at = MAGIC.copy(batch);
-  at = batch.writeUInt8(VERSION, at);
+  at = batch.writeUInt8(head.raisesTo === undefined ? VERSION : RAISING, at);
   for (const part of [json, ...commands]) {
     at = batch.writeUInt32LE(part.length, at);
     batch.set(part, at);
@@ -72,7 +80,7 @@ export function decodeBatch(bytes: Uint8Array): Batch {
     throw new BatchDamage("a message of the stream is not a batch of commands");
   }
   const version = batch.readUInt8(MAGIC.length);
-  if (version !== VERSION) throw new BatchVersionUnknown(version);
+  if (version !== VERSION && version !== RAISING) throw new BatchVersionUnknown(version);
   const parts: Buffer[] = [];
   for (let at = PREFIX_BYTES; at < batch.length; ) {
     const from = at + LENGTH_BYTES;

@@ -1,14 +1,16 @@
 // A NATS node's local data: the identity of its stream, and the latest snapshot with its position. It only speeds up
-// the start: the stream has everything.
+// the start: the servers have everything. Only after a restore does the folder have the book before they do.
 import { createHash } from "node:crypto";
-import { createReadStream } from "node:fs";
+import { createReadStream, existsSync } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { ReplicaState } from "./replica.ts";
+import { EMPTY, type ReplicaState } from "./replica.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
+import type { StoredSnapshot } from "@quorumbook/raft-store";
 
 const IDENTITY = "stream.json";
 const SNAPSHOT = "book.snapshot";
+const SEED = "restore.json";
 const FORMAT = 1;
 const LENGTH_BYTES = 4;
 const HASH = "sha256";
@@ -16,13 +18,25 @@ const HASH_BYTES = 32;
 /** No part of a snapshot is longer, so a greater length means damage. */
 const PART_BYTES_MAX = 64 << 20;
 
+const READ_BYTES = 1 << 20;
+
+interface ReadSnapshot {
+  readonly state: ReplicaState;
+  /** The book. It is known to be whole only after its end. */
+  readonly parts: AsyncGenerator<Buffer, void, void>;
+}
+
+export interface OpenSnapshot {
+  /** The file as it is. Like `read`, it may be called again. */
+  bytes(): AsyncIterable<Uint8Array>;
+  read(): Promise<ReadSnapshot>;
+  close(): Promise<void>;
+}
+
 /** The folder's files are damaged, or belong to another cluster. */
 export class DataDamaged extends Error {
   constructor(file: string, what: string, options?: ErrorOptions) {
-    super(
-      `${file} ${what}. If the stream is complete, empty the folder: the node then rebuilds its book`,
-      options,
-    );
+    super(`${file} ${what}. Empty the folder: the node then gets its book from the NATS servers`, options);
     this.name = "DataDamaged";
   }
 }
@@ -46,8 +60,9 @@ export class DataFolder {
     const text = await readIfThere(file);
     if (text === undefined) return undefined;
     try {
-      const { name, created } = JSON.parse(text) as Record<string, unknown>;
-      if (typeof name === "string" && typeof created === "string") return { name, created };
+      const { name, created, history } = JSON.parse(text) as Record<string, unknown>;
+      if (typeof name === "string" && typeof created === "string")
+        return { name, created, ...(typeof history === "string" && { history }) };
     } catch (cause) {
       throw new DataDamaged(file, "is no JSON", { cause });
     }
@@ -61,6 +76,46 @@ export class DataFolder {
     });
   }
 
+  get path(): string {
+    return this.#path;
+  }
+
+  /** The history that `quorumbook restore` has prepared this folder for. It counts until the node has found that stream. */
+  async seededHistory(): Promise<string | undefined> {
+    const text = await readIfThere(join(this.#path, SEED));
+    return text === undefined ? undefined : (JSON.parse(text) as { history: string }).history;
+  }
+
+  async seed(history: string): Promise<void> {
+    await this.#replace(SEED, (file) => file.writeFile(JSON.stringify({ history })));
+  }
+
+  /** The latest snapshot, which stays readable when it is replaced. Undefined if there is none. */
+  async openSnapshot(): Promise<OpenSnapshot | undefined> {
+    const path = join(this.#path, SNAPSHOT);
+    if (!(await exists(path))) return undefined;
+    const file = await open(path);
+    const bytes = (): AsyncIterable<Uint8Array> => bytesOf(file);
+    return { bytes, read: () => readSnapshot(bytes(), path), close: () => file.close() };
+  }
+
+  /** Replaces the snapshot by a copy of another node's. The copy is checked first. */
+  async receiveSnapshot(bytes: AsyncIterable<Uint8Array>): Promise<void> {
+    await this.#replace(SNAPSHOT, async (file) => {
+      async function* written(): AsyncGenerator<Uint8Array> {
+        for await (const chunk of bytes) {
+          await writeAll(file, chunk);
+          yield chunk;
+        }
+      }
+      await checkSnapshot(written(), "the snapshot on the NATS servers");
+    });
+  }
+
+  async removeSnapshot(): Promise<void> {
+    await rm(join(this.#path, SNAPSHOT), { force: true });
+  }
+
   /**
    * Gives the book of the latest snapshot to `restore`, checked to its last byte.
    *
@@ -72,12 +127,7 @@ export class DataFolder {
   ): Promise<ReplicaState | undefined> {
     const path = join(this.#path, SNAPSHOT);
     if (!(await exists(path))) return undefined;
-    const parts = readParts(path);
-    const head = await parts.next();
-    if (head.done === true) throw new DataDamaged(path, "is empty");
-    const { format, ...state } = JSON.parse(head.value.toString("utf8")) as ReplicaState & { format: number };
-    if (format !== FORMAT)
-      throw new DataDamaged(path, `has the format ${format}, which this program does not know`);
+    const { state, parts } = await readSnapshot(createReadStream(path, { highWaterMark: READ_BYTES }), path);
     await restore(parts);
     // `restore` may stop at the end of the book, but the checksum follows it.
     if ((await parts.next()).done !== true) throw new DataDamaged(path, "has unexpected data after the book");
@@ -104,11 +154,11 @@ export class DataFolder {
         await writeAll(file, part);
       };
       await write(Buffer.from(JSON.stringify({ format: FORMAT, ...state }), "utf8"));
-      for await (const chunk of chunks) await write(chunk);
+      for await (const chunk of chunks) if (chunk.length > 0) await write(chunk);
       await writeAll(file, Buffer.alloc(LENGTH_BYTES));
       await writeAll(file, hash.digest());
       if (verify === undefined) return;
-      const parts = readParts(draft);
+      const parts = readParts(createReadStream(draft, { highWaterMark: READ_BYTES }), draft);
       await parts.next();
       await verify(parts);
     });
@@ -138,12 +188,61 @@ export class DataFolder {
   }
 }
 
+export function isNatsFolder(path: string): boolean {
+  return [IDENTITY, SEED].some((name) => existsSync(join(path, name)));
+}
+
+/** Prepares an empty folder for the stream of a restored book. A node with the book creates that stream; others wait for it. */
+export async function seedNatsFolder(path: string, history: string, backup?: StoredSnapshot): Promise<void> {
+  const folder = await DataFolder.open(path);
+  if (backup !== undefined) {
+    const { index, at, machineVersion: version = 1, data } = backup;
+    await folder.writeSnapshot({ ...EMPTY, index, at, version }, data);
+  }
+  await folder.seed(history);
+}
+
+/** Reads every byte. @throws DataDamaged */
+export async function checkSnapshot(bytes: AsyncIterable<Uint8Array>, name: string): Promise<void> {
+  for await (const part of (await readSnapshot(bytes, name)).parts) void part;
+}
+
+async function readSnapshot(bytes: AsyncIterable<Uint8Array>, name: string): Promise<ReadSnapshot> {
+  const parts = readParts(bytes, name);
+  const head = await parts.next();
+  if (head.done === true) throw new DataDamaged(name, "is empty");
+  const { format, ...state } = parseHead(head.value, name);
+  if (format !== FORMAT)
+    throw new DataDamaged(name, `has the format ${format}, which this program does not know`);
+  return { state, parts };
+}
+
+function parseHead(bytes: Buffer, name: string): ReplicaState & { format: number } {
+  try {
+    return JSON.parse(bytes.toString("utf8")) as ReplicaState & { format: number };
+  } catch (cause) {
+    throw new DataDamaged(name, "is damaged", { cause });
+  }
+}
+
+async function* bytesOf(file: FileHandle): AsyncGenerator<Uint8Array> {
+  for (let at = 0; ; ) {
+    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(READ_BYTES), 0, READ_BYTES, at);
+    if (bytesRead === 0) return;
+    at += bytesRead;
+    yield buffer.subarray(0, bytesRead);
+  }
+}
+
 /** Each part follows its length. A length of 0 and the hash of everything end the file. */
-async function* readParts(path: string): AsyncGenerator<Buffer, void, void> {
+async function* readParts(
+  source: AsyncIterable<Uint8Array>,
+  path: string,
+): AsyncGenerator<Buffer, void, void> {
   const hash = createHash(HASH);
   let pending: Buffer = Buffer.alloc(0);
-  for await (const bytes of createReadStream(path, { highWaterMark: 1 << 20 })) {
-    pending = Buffer.concat([pending, bytes as Buffer]);
+  for await (const bytes of source) {
+    pending = Buffer.concat([pending, bytes]);
     while (pending.length >= LENGTH_BYTES) {
       const length = pending.readUInt32LE();
       if (length === 0) break;

@@ -3,23 +3,32 @@
 import { randomBytes } from "node:crypto";
 import { type Command, encodeCommand } from "@quorumbook/betting-core";
 import type { BettingStateMachine } from "../../book/betting-state-machine.ts";
-import type { Backup, MemberChange } from "../log-administration.ts";
+import type { Backup, CommittedEntry, MemberChange } from "../log-administration.ts";
 import {
   type Committed,
   LogError,
   type LogEvent,
   type LogStatus,
   type ReplicatedLog,
+  type SharedFiles,
 } from "../replicated-log.ts";
-import { encodeBatch } from "./batch-codec.ts";
-import { DataFolder } from "./data-folder.ts";
+import { type BatchHead, encodeBatch } from "./batch-codec.ts";
+import { checkSnapshot, DataDamaged, DataFolder } from "./data-folder.ts";
 import { EchoWatch } from "./echo-watch.ts";
 import type { NatsSettings } from "./nats-settings.ts";
 import { Outbox, type Sent } from "./outbox.ts";
 import { Replica, type StreamMessage } from "./replica.ts";
-import { HEARTBEAT_MS } from "./roster.ts";
+import { AWAY_MS, HEARTBEAT_MS } from "./roster.ts";
 import { BookStream } from "./stream.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BOOK_VERSIONS } from "../../book/book-versions.ts";
+import { Deadline } from "../deadline.ts";
+import type { BookObjects } from "./object-store.ts";
+import { type HeardSign, Presence, type Sign } from "./presence.ts";
+import { ARCHIVE_PREFIX, fetchSnapshot, sendRestored, sendSnapshot } from "./shared-snapshots.ts";
+import { backupOf } from "./snapshot-backup.ts";
+import { StreamUnusable } from "./stream-unusable.ts";
 
 export interface NatsLogOptions {
   readonly nodeId: string;
@@ -37,6 +46,12 @@ const OUTAGE_MS_MAX = 12_000;
 const READY_TRY_MS = 2_000;
 /** How long a stopping node tries to announce that. */
 const LEAVE_MS = 500;
+/**
+ * From this version of the book on, no node of release 0.1.0 reads the stream. Those know neither the object store nor
+ * signs of life outside the stream.
+ */
+const OBJECTS_FROM_VERSION = 3;
+const FETCH_PAUSE_MS = 1_000;
 
 /**
  * Opens the local data and starts to connect. Requests wait for the connection.
@@ -46,9 +61,28 @@ const LEAVE_MS = 500;
 export async function openNatsLog(options: NatsLogOptions, machine: BettingStateMachine): Promise<NatsLog> {
   const folder = await DataFolder.open(options.dataDir);
   const identity = await folder.identity();
+  // The snapshot is a copy of what the servers have, unless it is from a restore.
+  if (identity !== undefined) await removeIfDamaged(folder, options.onWarning);
   const state = await folder.restore((chunks) => machine.restore(chunks));
   return new NatsLog(options, machine, folder, identity, new Replica(machine, state));
 }
+
+async function removeIfDamaged(folder: DataFolder, onWarning: (message: string) => void): Promise<void> {
+  const snapshot = await folder.openSnapshot();
+  if (snapshot === undefined) return;
+  try {
+    await checkSnapshot(snapshot.bytes(), "this node's snapshot");
+  } catch (error) {
+    if (!(error instanceof DataDamaged)) throw error;
+    onWarning("this node's snapshot is damaged, so it gets the book from the NATS servers");
+    await folder.removeSnapshot();
+  } finally {
+    await snapshot.close();
+  }
+}
+
+/** The stream begins after what this node has applied. */
+class BehindTheCut extends Error {}
 
 interface IndexWait {
   readonly index: number;
@@ -60,7 +94,9 @@ export class NatsLog implements ReplicatedLog {
   readonly #options: NatsLogOptions;
   readonly #machine: BettingStateMachine;
   readonly #folder: DataFolder;
-  readonly #replica: Replica;
+  #replica: Replica;
+  #history: string | undefined;
+  readonly #presence = new Presence();
   readonly #outbox: Outbox;
   readonly #session = randomBytes(8).toString("hex");
   readonly #listeners = new Set<(event: LogEvent) => void>();
@@ -74,6 +110,8 @@ export class NatsLog implements ReplicatedLog {
   /** Local send times of the batches in flight, to compare with the servers' stamps. */
   readonly #sentAt = new Map<number, number>();
   #lastSent = 0;
+  /** When this node last knew that it had the whole stream, on the monotonic clock. */
+  #inTouchAt = Number.NEGATIVE_INFINITY;
   /** Nodes that were seen to have another book. */
   readonly #differing = new Set<string>();
   #bytesSinceSnapshot = 0;
@@ -92,6 +130,7 @@ export class NatsLog implements ReplicatedLog {
     this.#machine = machine;
     this.#folder = folder;
     this.#replica = replica;
+    this.#history = identity && (identity.history ?? "");
     // A replica starts from the snapshot's state.
     this.#snapshotIndex = replica.index;
     this.#outbox = new Outbox({
@@ -120,6 +159,42 @@ export class NatsLog implements ReplicatedLog {
     }
   }
 
+  /** An idle node asks the servers for the stream's end instead of writing to it. */
+  async keepsUp(timeoutMs: number): Promise<void> {
+    if (this.#isQuiet && this.#stream !== undefined) {
+      const end = await Promise.race([
+        this.#stream.extent().catch(() => undefined),
+        sleep(timeoutMs, undefined, { ref: false }),
+      ]);
+      if (end !== undefined && end.last <= this.#replica.position) {
+        this.#inTouchAt = performance.now();
+        return;
+      }
+    }
+    await this.barrier(timeoutMs);
+  }
+
+  get sharedFiles(): SharedFiles {
+    const objects = (): BookObjects => {
+      if (this.#stream === undefined)
+        throw new LogError("no_leader", "the NATS servers are not connected yet");
+      return this.#stream.objects;
+    };
+    return {
+      acceptsFiles: this.#machine.logVersion >= OBJECTS_FROM_VERSION,
+      has: async (name) => objects().has(ARCHIVE_PREFIX + name),
+      put: async (name, data) => objects().put(ARCHIVE_PREFIX + name, data),
+      async *get(name) {
+        yield* objects().get(ARCHIVE_PREFIX + name);
+      },
+      remove: async (name) => objects().remove(ARCHIVE_PREFIX + name),
+    };
+  }
+
+  async committedAfter(index: number, bytesMax: number): Promise<readonly CommittedEntry[] | undefined> {
+    return index >= this.#replica.index ? [] : this.#replica.recent.after(index, bytesMax);
+  }
+
   async appliedAtLeast(index: number, timeoutMs: number): Promise<void> {
     if (this.#replica.index >= index) return;
     await new Promise<void>((resolve, reject) => {
@@ -146,7 +221,8 @@ export class NatsLog implements ReplicatedLog {
     const connected = this.#stream?.connected === true;
     // While it catches up, old messages may name it as the leader.
     const leads = connected && this.#ready && roster.leader === nodeId;
-    const others = roster.members.filter((member) => member.nodeId !== nodeId);
+    const known = new Map(roster.members.map((member) => [member.nodeId, member]));
+    const others = [...new Set([...known.keys(), ...this.#presence.nodeIds])].filter((id) => id !== nodeId);
     return {
       nodeId,
       role: leads ? "leader" : "follower",
@@ -158,14 +234,18 @@ export class NatsLog implements ReplicatedLog {
       snapshotIndex: this.#snapshotIndex,
       ready: this.#ready,
       clockOffsetMs: this.#stream?.clockOffsetMs ?? 0,
+      history: this.#history,
       members: [
         { nodeId, voter: true, reachable: true, ...(leads && { matchIndex: index, lagMs: 0 }) },
-        ...others.map((member) => ({
-          nodeId: member.nodeId,
-          voter: true,
-          reachable: roster.isHere(member, silentMs),
-          ...(leads && { matchIndex: member.appliedIndex }),
-        })),
+        ...others.map((id) => {
+          const [member, sign] = [known.get(id), this.#presence.of(id, performance.now())];
+          return {
+            nodeId: id,
+            voter: true,
+            reachable: sign !== undefined || (member !== undefined && roster.isHere(member, silentMs)),
+            ...(leads && { matchIndex: Math.max(member?.appliedIndex ?? 0, sign?.appliedIndex ?? 0) }),
+          };
+        }),
       ].toSorted((a, b) => (a.nodeId < b.nodeId ? -1 : 1)),
     };
   }
@@ -183,35 +263,52 @@ export class NatsLog implements ReplicatedLog {
 
   /** Every reader of the stream is a member. NATS manages the servers that store it. */
   async changeMembers(_change: MemberChange): Promise<number> {
-    throw new LogError(
-      "membership_invalid",
-      "on NATS a node is a member while it runs: start it, or stop it",
-    );
+    throw new LogError("not_on_nats", "on NATS a node is a member while it runs: start it, or stop it");
   }
 
   async handOver(nodeId: string): Promise<void> {
     if (this.status().leader === nodeId) return;
-    throw new LogError(
-      "membership_invalid",
-      "on NATS leadership passes when the node that has it is stopped",
-    );
+    throw new LogError("not_on_nats", "on NATS leadership passes when the node that has it is stopped");
   }
 
-  async raiseVersion(version: number): Promise<number> {
-    if (version === 1) return this.status().commitIndex;
-    throw new LogError("membership_invalid", "the version of a book on NATS cannot be raised yet");
+  /** A node that is away does not count. If its program is too old, it stops at the raise when it returns. */
+  async raiseVersion(version: number, timeoutMs: number): Promise<number> {
+    const { logVersion, book } = this.#machine;
+    // Release 0.1.0 opens books at version 2 without raising the log, and would stop at a raise.
+    if (version <= logVersion || (version <= book.version && version < OBJECTS_FROM_VERSION))
+      return this.#replica.index;
+    const deadline = new Deadline(timeoutMs);
+    await this.barrier(deadline.within(timeoutMs));
+    const { roster } = this.#replica;
+    const older = roster.members.filter((member) => roster.isHere(member) && (member.knows ?? 1) < version);
+    if (version > BOOK_VERSIONS.max || older.length > 0)
+      throw new LogError("membership_invalid", `not every node's program knows version ${version}`);
+    const sent = await this.#sendAlone({ raisesTo: version }, Math.max(1, deadline.within(timeoutMs)));
+    if (sent !== "stored")
+      throw new LogError(
+        sent === "unknown" ? "outcome_unknown" : "no_leader",
+        "the servers did not confirm the raise",
+      );
+    return await this.#outbox.pass(deadline.within(timeoutMs)).catch((cause: unknown) => {
+      throw new LogError("outcome_unknown", "the raise did not come back from the stream in time", { cause });
+    });
   }
 
   takeSnapshot(): Promise<number> {
-    this.#snapshotting ??= this.#writeSnapshot().finally(() => {
+    return this.#snapshotOnce(true);
+  }
+
+  #snapshotOnce(shares: boolean): Promise<number> {
+    this.#snapshotting ??= this.#writeSnapshot(shares).finally(() => {
       this.#snapshotting = undefined;
     });
     return this.#snapshotting;
   }
 
-  /** Back up the stream with the tools of NATS. */
   async backup(): Promise<Backup | undefined> {
-    return undefined;
+    const { clusterId, nodeId } = this.#options;
+    const snapshot = await this.#folder.openSnapshot();
+    return snapshot && backupOf(snapshot, { clusterId, nodeId, history: this.#history ?? "" });
   }
 
   async close(): Promise<void> {
@@ -227,13 +324,18 @@ export class NatsLog implements ReplicatedLog {
   async #run(identity: StreamIdentity | undefined): Promise<void> {
     const { nodeId, clusterId, nats, onWarning } = this.#options;
     try {
+      const seeded = identity === undefined ? await this.#folder.seededHistory() : undefined;
       const stream = await BookStream.open(
         {
           settings: nats,
           nodeId,
           clusterId,
           expected: identity,
-          position: this.#replica.position,
+          seed:
+            seeded === undefined
+              ? undefined
+              : { history: seeded, send: (objects) => sendRestored(this.#folder, objects, seeded) },
+          onSign: (bytes) => this.#presence.note(bytes, performance.now()),
           onWarning,
           onConnection: () => this.#emit({ type: "changed" }),
         },
@@ -241,16 +343,57 @@ export class NatsLog implements ReplicatedLog {
       );
       if (this.#stopping.signal.aborted) return await stream.close();
       if (identity === undefined) await this.#folder.rememberIdentity(stream.identity);
+      this.#history = stream.identity.history ?? "";
       this.#stream = stream;
       void this.#becomeReady();
       void this.#watchEnd(stream);
-      await stream.read(
-        () => this.#replica.position,
-        (message) => this.#onMessage(message),
-      );
+      if (stream.isRestored && this.#replica.index === 0) await this.#startFromSharedSnapshot(stream);
+      await this.#read(stream);
     } catch (error) {
       if (!this.#stopping.signal.aborted) this.#fail(error);
     }
+  }
+
+  async #read(stream: BookStream): Promise<void> {
+    for (;;) {
+      try {
+        return await stream.read(
+          () => this.#replica.position,
+          (message) => this.#onMessage(message),
+        );
+      } catch (error) {
+        if (!(error instanceof BehindTheCut)) throw error;
+        await this.#startFromSharedSnapshot(stream, error.cause as number);
+      }
+    }
+  }
+
+  /** @param next the message that the stream continues with */
+  async #startFromSharedSnapshot({ objects }: BookStream, next = 1): Promise<void> {
+    const { signal } = this.#stopping;
+    await this.#snapshotting?.catch(() => undefined);
+    const loading = (async (): Promise<number> => {
+      for (let told = ""; ; await sleep(FETCH_PAUSE_MS, undefined, { signal })) {
+        const why = await fetchSnapshot(this.#folder, objects, this.#history ?? "").catch(String);
+        if (why === undefined) break;
+        if (why !== told)
+          this.#options.onWarning(
+            `this node needs the snapshot on the NATS servers, and tries again: ${why}`,
+          );
+        told = why;
+      }
+      const state = await this.#folder.restore((chunks) => this.#machine.restore(chunks));
+      if (state === undefined || state.position + 1 < next)
+        throw new StreamUnusable(
+          `the stream continues at ${next}, and its snapshot ends at ${state?.position}: messages are missing`,
+        );
+      this.#replica = new Replica(this.#machine, state);
+      this.#emit({ type: "changed" });
+      return (this.#snapshotIndex = state.index);
+    })();
+    // No snapshot of this node's own may be written meanwhile.
+    this.#snapshotting = loading;
+    await loading.finally(() => (this.#snapshotting = undefined));
   }
 
   /** The client reconnects after a loss. A closed connection means that the servers refuse this node. */
@@ -297,15 +440,21 @@ export class NatsLog implements ReplicatedLog {
     const { index, value } = this.#machine.lastDigest;
     const isNews = index > this.#digestReported;
     if (isNews) this.#digestReported = index;
+    const sign = this.#leaderSign;
+    const follows = sign && { nodeId: sign.nodeId, agoMs: Math.round(performance.now() - sign.at) };
     return {
       nodeId: this.#options.nodeId,
       appliedIndex: this.#replica.index,
+      knows: BOOK_VERSIONS.max,
+      ...(follows !== undefined && { follows }),
       ...(isNews && { digest: { index, value } }),
       ...(!this.#ready && { catchingUp: true as const }),
     };
   }
 
   #onMessage(message: StreamMessage): void {
+    if (message.seq > this.#replica.position + 1 && this.#stream?.canBeCut === true)
+      throw new BehindTheCut("", { cause: message.seq });
     const taken = this.#replica.take(message);
     if (taken === undefined) return;
     const { head, results, rosterChanged, differs } = taken;
@@ -317,6 +466,7 @@ export class NatsLog implements ReplicatedLog {
       const sentAt = this.#sentAt.get(head.seq);
       if (sentAt !== undefined) this.#stream?.noteStamp(sentAt, message.at, Date.now());
       this.#sentAt.delete(head.seq);
+      this.#inTouchAt = performance.now();
       this.#outbox.applied(head.seq, results);
     }
     if (differs && head !== undefined && !this.#differing.has(head.nodeId)) {
@@ -331,19 +481,56 @@ export class NatsLog implements ReplicatedLog {
     this.#bytesSinceSnapshot += message.data.length;
     if (this.#bytesSinceSnapshot < SNAPSHOT_EVERY_BYTES || this.#snapshotting !== undefined) return;
     // Without a snapshot the next start only takes longer. Try again after the same interval.
-    this.takeSnapshot().catch((error: unknown) => {
+    this.#snapshotOnce(this.status().role === "leader").catch((error: unknown) => {
       this.#options.onWarning(`no snapshot could be written: ${String(error)}`);
     });
   }
 
-  async #writeSnapshot(): Promise<number> {
+  async #writeSnapshot(shares: boolean): Promise<number> {
     // Both are taken in one turn, so no message is applied in between.
     const snapshot = this.#machine.snapshot();
     const state = this.#replica.state();
     this.#bytesSinceSnapshot = 0;
     await this.#folder.writeSnapshot(state, snapshot.encode(), snapshot.verify);
     this.#snapshotIndex = state.index;
+    if (shares) await this.#cutStream();
     return state.index;
+  }
+
+  /** Gives the servers this node's snapshot, and deletes the messages before it. A failure only lets the stream grow. */
+  async #cutStream(): Promise<void> {
+    const stream = this.#stream;
+    if (stream?.canBeCut !== true || this.#machine.logVersion < OBJECTS_FROM_VERSION) return;
+    try {
+      await stream.cutBefore((await sendSnapshot(this.#folder, stream.objects, this.#history ?? "")) ?? 0);
+    } catch (error) {
+      this.#options.onWarning(`the stream is not cut behind the snapshot: ${String(error)}`);
+    }
+  }
+
+  /** Whether this node's signs of life travel outside the stream. */
+  get #isQuiet(): boolean {
+    const isHeard = this.#presence.of(this.#options.nodeId, performance.now()) !== undefined;
+    return isHeard && this.#ready && this.#machine.logVersion >= OBJECTS_FROM_VERSION;
+  }
+
+  /** The leader's last sign of life outside the stream, if it is fit to lead. */
+  get #leaderSign(): HeardSign | undefined {
+    const sign = this.#isQuiet
+      ? this.#presence.of(this.#replica.roster.leader, performance.now())
+      : undefined;
+    return sign?.isReady === true ? sign : undefined;
+  }
+
+  #sign(leaving?: true): void {
+    const isReady = this.#ready && performance.now() - this.#inTouchAt < AWAY_MS;
+    const sign: Sign = {
+      nodeId: this.#options.nodeId,
+      appliedIndex: this.#replica.index,
+      isReady,
+      ...(leaving && { leaving }),
+    };
+    this.#stream?.sign(Buffer.from(JSON.stringify(sign)));
   }
 
   /** An idle node sends empty batches. They show the others that it is alive, and test its own connection. */
@@ -353,17 +540,26 @@ export class NatsLog implements ReplicatedLog {
     const due = this.#echo.due(performance.now());
     if (due === "reader") stream.readAnew();
     if (due === "server") stream.changeServer();
+    this.#sign();
     if (performance.now() - this.#outbox.sentAt < HEARTBEAT_MS) return;
+    // A batch is still needed to take over from a silent leader, and to compare a new digest.
+    if (this.#leaderSign !== undefined && this.#machine.lastDigest.index <= this.#digestReported) return;
     this.#outbox.pass(HEARTBEAT_MS).catch(() => undefined);
   }
 
   /** Lets another node take over at once. Losing this message does no harm. */
   async #leave(): Promise<void> {
-    const stream = this.#stream;
-    if (stream === undefined) return;
-    const session = `${this.#session}-end`;
-    const head = { ...this.#describe(), session, seq: 1, floor: 1, leaving: true as const };
-    await stream.send(`${session}.1`, encodeBatch({ head, commands: [] }), LEAVE_MS);
+    this.#sign(true);
+    await this.#sendAlone({ leaving: true }, LEAVE_MS);
+  }
+
+  /** Sends a batch without commands, once, in a session of its own. */
+  async #sendAlone(says: Pick<BatchHead, "leaving" | "raisesTo">, timeoutMs: number): Promise<Sent> {
+    const session = `${this.#session}-${randomBytes(4).toString("hex")}`;
+    const head = { ...this.#describe(), session, seq: 1, floor: 1, ...says };
+    return (
+      (await this.#stream?.send(`${session}.1`, encodeBatch({ head, commands: [] }), timeoutMs)) ?? "nobody"
+    );
   }
 
   #fail(error: unknown): void {

@@ -1,11 +1,14 @@
 // Applies the stream's messages to the book. The result depends only on the stream, so all nodes get the same indexes,
 // times and digests. It does not depend on NATS.
-import { type Applied, decodeCommand } from "@quorumbook/betting-core";
+import { type Applied, type Command, decodeCommand } from "@quorumbook/betting-core";
 import type { BettingStateMachine, DigestPoint } from "../../book/betting-state-machine.ts";
 import { type BatchHead, BatchDamage, decodeBatch } from "./batch-codec.ts";
 import { Roster, type RosterRow } from "./roster.ts";
 import { type SessionRow, Sessions } from "./sessions.ts";
 import { StreamUnusable } from "./stream-unusable.ts";
+import { namingEntry } from "../../book/apply-naming-failure.ts";
+import { BOOK_VERSIONS } from "../../book/book-versions.ts";
+import { RecentCommands } from "./recent-commands.ts";
 
 /** The state that a snapshot holds in addition to the book. */
 export interface ReplicaState {
@@ -17,6 +20,8 @@ export interface ReplicaState {
   readonly index: number;
   /** The latest time of any message. */
   readonly at: number;
+  /** The version that the log was raised to, if any. */
+  readonly version?: number;
   readonly sessions: readonly SessionRow[];
   readonly roster: RosterRow;
 }
@@ -61,7 +66,7 @@ const DIGESTS_MAX = 16;
 /** This many nodes must agree on another book. A single one may itself be wrong. */
 const AGAINST_MIN = 2;
 
-const EMPTY: ReplicaState = {
+export const EMPTY: ReplicaState = {
   position: 0,
   index: 0,
   at: 0,
@@ -78,6 +83,8 @@ export class Replica {
   #stamp: number | undefined;
   #index: number;
   #at: number;
+  #version: number;
+  readonly recent = new RecentCommands();
 
   /** @param state what belongs to the book that the machine has */
   constructor(machine: BettingStateMachine, state: ReplicaState = EMPTY) {
@@ -88,6 +95,8 @@ export class Replica {
     this.#stamp = state.stamp;
     this.#index = state.index;
     this.#at = state.at;
+    this.#version = state.version ?? 1;
+    machine.onVersion(this.#version);
   }
 
   get position(): number {
@@ -140,6 +149,8 @@ export class Replica {
     const isNew = this.#sessions.note(head.session, head.seq, head.floor);
     const rosterChanged = isNew && this.roster.note(head);
     const differs = this.#compare(head);
+    if (head.raisesTo !== undefined) this.#raise(head.raisesTo);
+    if (isNew) this.recent.add({ first: this.#index + 1, at: this.#at, version: this.#version, commands });
     const results = isNew ? commands.map((command) => this.#apply(command)) : undefined;
     return { head, results, rosterChanged, differs };
   }
@@ -150,15 +161,30 @@ export class Replica {
       stamp: this.#stamp,
       index: this.#index,
       at: this.#at,
+      ...(this.#version > 1 && { version: this.#version }),
       sessions: this.#sessions.rows(),
       roster: this.roster.row(),
     };
   }
 
+  #raise(version: number): void {
+    if (version > BOOK_VERSIONS.max)
+      throw new StreamUnusable(
+        `the stream raises the book to version ${version}, which this program does not know: upgrade it`,
+      );
+    this.#version = Math.max(this.#version, version);
+    this.#machine.onVersion(this.#version);
+  }
+
   #apply(bytes: Uint8Array): { index: number; applied: Applied } {
     this.#index += 1;
     const index = this.#index;
-    const applied = this.#machine.apply({ index, at: this.#at, command: decodeCommand(bytes) });
+    const applied = this.#machine.apply({
+      index,
+      at: this.#at,
+      version: this.#version,
+      command: commandAt(index, bytes),
+    });
     const digest = this.#machine.lastDigest;
     if (digest.index > 0 && digest.index !== this.#digests.at(-1)?.index) {
       this.#digests.push({ ...digest, said: new Map() });
@@ -178,6 +204,14 @@ export class Replica {
       throw new StateDiverged(against, digest, ours.value);
     }
     return true;
+  }
+}
+
+function commandAt(index: number, bytes: Uint8Array): Command {
+  try {
+    return decodeCommand(bytes);
+  } catch (error) {
+    throw namingEntry(error, index);
   }
 }
 

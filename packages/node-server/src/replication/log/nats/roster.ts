@@ -12,6 +12,8 @@ export interface Heard {
   /** It does not have the whole book yet, and cannot lead. */
   readonly catchingUp?: true;
   readonly appliedIndex: number;
+  /** See `BatchHead`. */
+  readonly knows?: number;
 }
 
 /** The roster as a snapshot holds it. */
@@ -70,7 +72,7 @@ export class Roster {
    *
    * @returns whether the leader or the members changed
    */
-  note({ nodeId, appliedIndex, leaving, catchingUp }: BatchHead): boolean {
+  note({ nodeId, appliedIndex, leaving, catchingUp, knows, follows }: BatchHead): boolean {
     const left = leaving === true;
     const before = this.#members.get(nodeId);
     const speaker: Heard = {
@@ -79,7 +81,15 @@ export class Roster {
       left,
       appliedIndex,
       ...(catchingUp === true && { catchingUp }),
+      ...(knows !== undefined && { knows }),
     };
+    // An idle leader writes nothing, so the sender vouches for it.
+    const followed = follows && this.#members.get(follows.nodeId);
+    if (follows && followed)
+      this.#members.set(followed.nodeId, {
+        ...followed,
+        at: Math.max(followed.at, this.#clock - follows.agoMs),
+      });
     this.#members.set(nodeId, speaker);
     const forgotten = [...this.#members.values()].filter(({ at }) => this.#clock - at >= FORGOTTEN_MS);
     for (const member of forgotten) this.#members.delete(member.nodeId);

@@ -27,8 +27,10 @@ import type { NatsSettings } from "./nats-settings.ts";
 import type { Sent } from "./outbox.ts";
 import { publishOutcome } from "./publish-outcome.ts";
 import type { StreamMessage } from "./replica.ts";
-import { isAnother, isMade, type StreamIdentity } from "./stream-identity.ts";
+import { describe, isAnother, isMade, originOf, type StreamIdentity } from "./stream-identity.ts";
 import { StreamUnusable } from "./stream-unusable.ts";
+import { randomBytes } from "node:crypto";
+import { BookObjects } from "./object-store.ts";
 
 /** Older ones may leave a hole in the stream where an account is at its quota (nats-server's pull request 5056). */
 const SERVER_VERSION_MIN = "2.10.11";
@@ -63,8 +65,12 @@ export interface StreamOptions {
   readonly clusterId: string;
   /** The stream that the local data belong to. A node without data creates the stream if it is missing. */
   readonly expected: StreamIdentity | undefined;
-  /** Sequence of the last message that this node has taken; 0 before the first. */
-  readonly position: number;
+  /** The folder is from a restore: the stream must have this history, and `send` must succeed before it is made. */
+  readonly seed:
+    | { readonly history: string; readonly send: (objects: BookObjects) => Promise<void> }
+    | undefined;
+  /** Receives the signs of life of all nodes, this one included. */
+  readonly onSign: (bytes: Uint8Array) => void;
   readonly onWarning: (message: string) => void;
   /** Whether a server is connected. */
   readonly onConnection: (connected: boolean) => void;
@@ -77,6 +83,12 @@ export class BookStream {
   readonly #subject: string;
   readonly #options: StreamOptions;
   readonly identity: StreamIdentity;
+  readonly objects: BookObjects;
+  /** Whether the book begins with a snapshot in the object store. */
+  readonly isRestored: boolean;
+  /** Streams of release 0.1.0 forbid it, and the servers do not let that be changed. */
+  readonly canBeCut: boolean;
+  #maySign = true;
   #connected = true;
   #closing = false;
   #reader: ConsumerMessages | undefined;
@@ -89,7 +101,8 @@ export class BookStream {
     connection: NatsConnection,
     manager: JetStreamManager,
     subject: string,
-    identity: StreamIdentity,
+    { config, created }: StreamInfo,
+    objects: BookObjects,
     options: StreamOptions,
   ) {
     this.#connection = connection;
@@ -97,7 +110,18 @@ export class BookStream {
     this.#client = jetstream(connection, { timeout: ANSWER_MS_MAX });
     this.#subject = subject;
     this.#options = options;
-    this.identity = identity;
+    const origin = originOf(config.description);
+    this.identity = { name: config.name, created, ...(origin && { history: origin.history }) };
+    this.isRestored = origin?.isRestored === true;
+    this.canBeCut = origin !== undefined && !config.deny_purge;
+    this.objects = objects;
+    connection.subscribe(signsSubject(subject), {
+      callback: (error, message) => {
+        // Permissions from before this subject existed leave it out. The node then writes its signs into the stream.
+        if (error === null) options.onSign(message.data);
+        else this.#maySign = false;
+      },
+    });
     void this.#watchConnection();
   }
 
@@ -134,9 +158,11 @@ export class BookStream {
     try {
       const manager = await jetstreamManager(connection, { checkAPI: false, timeout: ANSWER_MS_MAX });
       const { name, subject } = namesOf(clusterId);
-      const info = await find(connection, manager, name, subject, options, signal);
+      const objects = new BookObjects(jetstream(connection), name, settings.replicas);
+      const create = (): Promise<string | undefined> => tryCreateStream(manager, objects, options);
+      const info = await find(connection, manager, name, create, options, signal);
       requireUsable(info, options);
-      return new BookStream(connection, manager, subject, { name, created: info.created }, options);
+      return new BookStream(connection, manager, subject, info, objects, options);
     } catch (error) {
       await connection.close();
       throw error;
@@ -171,6 +197,24 @@ export class BookStream {
     } catch (error) {
       return publishOutcome(error);
     }
+  }
+
+  /** Tells the other nodes something outside the stream. It may get lost. */
+  sign(bytes: Uint8Array): void {
+    if (this.#maySign && this.#connected && !this.#connection.isClosed())
+      this.#connection.publish(signsSubject(this.#subject), bytes);
+  }
+
+  /** The sequences of the first and the last message. @throws unless the stream has a leader */
+  async extent(): Promise<{ readonly first: number; readonly last: number }> {
+    const { state, cluster } = await this.#manager.streams.info(this.identity.name);
+    if (cluster?.replicas !== undefined && !cluster.leader) throw new Error("the stream has no leader");
+    return { first: state.first_seq, last: state.last_seq };
+  }
+
+  /** Deletes the messages before this one. */
+  async cutBefore(seq: number): Promise<void> {
+    if (seq > 1) await this.#manager.streams.purge(this.identity.name, { seq });
   }
 
   /**
@@ -311,6 +355,10 @@ function namesOf(clusterId: string): { readonly name: string; readonly subject: 
   return { name: `quorumbook_${id}`, subject: `quorumbook.${id}.log` };
 }
 
+function signsSubject(subject: string): string {
+  return subject.replace(/log$/, "alive");
+}
+
 function authenticatorOf({ user, password, token, creds }: NatsSettings): Authenticator | undefined {
   if (creds !== undefined) return credsAuthenticator(Buffer.from(creds, "utf8"));
   if (token !== undefined) return tokenAuthenticator(token);
@@ -322,8 +370,8 @@ async function find(
   connection: NatsConnection,
   manager: JetStreamManager,
   name: string,
-  subject: string,
-  { expected, settings, onWarning }: StreamOptions,
+  create: () => Promise<string | undefined>,
+  { expected, onWarning }: StreamOptions,
   signal: AbortSignal,
 ): Promise<StreamInfo> {
   let told: string | undefined;
@@ -347,9 +395,7 @@ async function find(
           `this node's data are from the stream ${name}, which the servers do not have`,
         );
       }
-      const why = isMissing
-        ? await tryCreateStream(manager, name, subject, settings.replicas)
-        : String(error);
+      const why = isMissing ? await create() : String(error);
       if (why !== undefined && why !== told) onWarning(`the stream ${name} is not available yet: ${why}`);
       told = why;
       if (why !== undefined) await new Promise((resolve) => setTimeout(resolve, TRY_EVERY_MS));
@@ -366,22 +412,25 @@ function wrongStreamError(name: string, expected: string, found: string): Stream
 /** @returns why it could not be made now, such as servers that are not up yet */
 async function tryCreateStream(
   manager: JetStreamManager,
-  name: string,
-  subject: string,
-  replicas: number,
+  objects: BookObjects,
+  { clusterId, settings: { replicas }, seed }: StreamOptions,
 ): Promise<string | undefined> {
+  const { name, subject } = namesOf(clusterId);
   try {
+    await seed?.send(objects);
     await manager.streams.add({
       name,
       subjects: [subject],
-      description: "A book of Quorumbook: every command, in order. Nothing may be taken out of it.",
+      description: describe({
+        history: seed?.history ?? randomBytes(16).toString("hex"),
+        isRestored: seed !== undefined,
+      }),
       retention: RetentionPolicy.Limits,
       discard: DiscardPolicy.New,
       storage: StorageType.File,
       num_replicas: replicas,
       duplicate_window: nanos(DUPLICATE_WINDOW_MS),
       deny_delete: true,
-      deny_purge: true,
     });
     return undefined;
   } catch (error) {
@@ -390,10 +439,7 @@ async function tryCreateStream(
 }
 
 /** @throws StreamUnusable where commands in it could get lost */
-function requireUsable(
-  { config, state }: StreamInfo,
-  { settings, position, onWarning }: StreamOptions,
-): void {
+function requireUsable({ config }: StreamInfo, { settings, seed, onWarning }: StreamOptions): void {
   const faults: string[] = [];
   if (config.storage !== StorageType.File) faults.push("it is not kept in files");
   if (config.retention !== RetentionPolicy.Limits) faults.push("it drops what was read");
@@ -401,9 +447,10 @@ function requireUsable(
     faults.push("it drops what is old");
   }
   if (config.max_bytes > 0 && config.discard !== DiscardPolicy.New) faults.push("it drops what is old");
-  if (state.first_seq > position + 1) {
-    faults.push(`it begins at ${state.first_seq}, and this node's data end at ${position}`);
-  }
+  if (seed !== undefined && originOf(config.description)?.history !== seed.history)
+    faults.push(
+      "it holds another book than the one restored into this folder. Give the restored book a new cluster id",
+    );
   if (faults.length > 0) throw new StreamUnusable(`the stream ${config.name}: ${faults.join("; ")}`);
   if (config.num_replicas < settings.replicas) {
     onWarning(`the stream ${config.name} has ${config.num_replicas} replicas, not ${settings.replicas}`);

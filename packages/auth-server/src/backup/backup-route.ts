@@ -1,0 +1,31 @@
+// Game nodes fetch the accounts for backups here. The entry point hides the path, and only the operator's key opens
+// the answer.
+import { Readable } from "node:stream";
+import { encrypt } from "@quorumbook/server-kit";
+import type { AuthConfig } from "../config.ts";
+import type { App } from "../http/fastify-types.ts";
+import { ProblemError } from "../http/problem.ts";
+import { copyAccounts } from "./copy-accounts.ts";
+
+export type BackupConfig = Partial<Pick<AuthConfig, "dataDir" | "databaseUrl" | "backupKeys">>;
+
+/** The continuous backup, and one by hand. */
+const COPIES_MAX = 2;
+/** A reader that stalls would keep its view of the database open. */
+const STALL_MS = 120_000;
+
+export function backupRoute(app: App, { dataDir, databaseUrl, backupKeys = [] }: BackupConfig): void {
+  let running = 0;
+  app.get("/internal/backup", { schema: { hide: true } }, async (_request, reply) => {
+    if (dataDir === undefined || backupKeys.length === 0) return await reply.code(204).send();
+    if (running === COPIES_MAX)
+      throw new ProblemError({ code: "overloaded", detail: "Other backups are running.", retryAfter: 5 });
+    running += 1;
+    const data = Readable.from(encrypt(copyAccounts({ dataDir, databaseUrl }), backupKeys), {
+      objectMode: false,
+    });
+    data.once("close", () => (running -= 1));
+    reply.raw.socket?.setTimeout(STALL_MS);
+    return await reply.type("application/octet-stream").header("cache-control", "no-store").send(data);
+  });
+}

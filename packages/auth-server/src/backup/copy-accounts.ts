@@ -1,0 +1,105 @@
+// A copy of the accounts that fits both databases. It finds the tables by itself, so a new one cannot be forgotten.
+// It is gzipped JSON, one value a line: a head, each file of the key folder, then each table's columns and rows.
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { createGzip } from "node:zlib";
+import { type Kysely, sql } from "kysely";
+import type { AuthConfig } from "../config.ts";
+import { openMysqlDatabase } from "../storage/mysql-database.ts";
+import { sqliteFileOf } from "../storage/open-database.ts";
+import type { Schema } from "../storage/schema.ts";
+import { openSqliteDatabase } from "../storage/sqlite-database.ts";
+import { keyFolderOf } from "../tokens/key-store.ts";
+import { through } from "./through.ts";
+
+export type Row = readonly (string | number | null)[];
+
+export type Line =
+  | { readonly format: number; readonly at: number }
+  | { readonly file: string; readonly base64: string }
+  | { readonly table: string; readonly columns: readonly string[] }
+  | Row;
+
+export const COPY_FORMAT = 1;
+
+/** Logins, challenges and reset links are left out, so that a restore ends them all. */
+const LOGIN_TABLES: ReadonlySet<string> = new Set([
+  "refresh_families",
+  "refresh_tokens",
+  "passkey_challenges",
+  "tickets",
+]);
+
+const PAGE_ROWS = 1_000;
+
+/** The accounts at one moment, unencrypted. It uses a connection of its own, so no login waits for it. */
+export function copyAccounts(store: Pick<AuthConfig, "dataDir" | "databaseUrl">): AsyncIterable<Uint8Array> {
+  return through(lines(store), createGzip({ level: 1 }));
+}
+
+async function* lines({
+  dataDir,
+  databaseUrl,
+}: Pick<AuthConfig, "dataDir" | "databaseUrl">): AsyncGenerator<string> {
+  yield textOf([{ format: COPY_FORMAT, at: Date.now() }]);
+  yield textOf(await keyFiles(keyFolderOf(dataDir)));
+  const database =
+    databaseUrl === undefined ? openSqliteDatabase(sqliteFileOf(dataDir)) : openMysqlDatabase(databaseUrl);
+  try {
+    if (database.kind === "sqlite") {
+      // An ordinary transaction would take the write lock.
+      await sql`begin deferred`.execute(database.queries);
+      yield* tables(database.queries);
+      return;
+    }
+    const view = await database.queries.startTransaction().setIsolationLevel("repeatable read").execute();
+    try {
+      yield* tables(view);
+    } finally {
+      await view.rollback().execute();
+    }
+  } finally {
+    await database.close();
+  }
+}
+
+async function* tables(db: Kysely<Schema>): AsyncGenerator<string> {
+  for (const { name: table, columns: described, isView } of await db.introspection.getTables()) {
+    if (isView || table.includes("migration") || LOGIN_TABLES.has(table)) continue;
+    const columns = described.map(({ name }) => name);
+    yield textOf([{ table, columns }]);
+    for await (const rows of pages(db, table, columns)) yield textOf(rows);
+  }
+}
+
+/** Every table has a key that begins with its first column. Rows may share that column's value. */
+async function* pages(db: Kysely<Schema>, table: string, columns: readonly string[]): AsyncGenerator<Row[]> {
+  const first = sql.id(columns[0] ?? "");
+  const select = async (rest: ReturnType<typeof sql>): Promise<Row[]> => {
+    const { rows } = await sql<Record<string, Row[number]>>`select * from ${sql.id(table)} ${rest}`.execute(
+      db,
+    );
+    return rows.map((row) => columns.map((column) => row[column] ?? null));
+  };
+  for (let after = sql``; ; await setImmediate()) {
+    const rows = await select(sql`${after} order by ${first} limit ${sql.lit(PAGE_ROWS)}`);
+    const last = rows[PAGE_ROWS - 1]?.[0];
+    if (last === undefined) return yield rows;
+    yield [...rows.filter(([key]) => key !== last), ...(await select(sql`where ${first} = ${last}`))];
+    after = sql`where ${first} > ${last}`;
+  }
+}
+
+async function keyFiles(folder: string): Promise<Line[]> {
+  const found = (await readdir(folder, { withFileTypes: true })).filter(
+    (entry) => entry.isFile() && !entry.name.startsWith("."),
+  );
+  return Promise.all(
+    found.map(async ({ name }) => ({ file: name, base64: await readFile(join(folder, name), "base64") })),
+  );
+}
+
+function textOf(values: readonly Line[]): string {
+  return values.map((value) => `${JSON.stringify(value)}\n`).join("");
+}

@@ -1,0 +1,127 @@
+import { mkdir, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { createGunzip } from "node:zlib";
+import { type Kysely, sql } from "kysely";
+import type { AuthConfig } from "../config.ts";
+import { CommandError } from "../create-admin.ts";
+import { replaceKeysNow } from "../rotate-keys.ts";
+import { openDatabase } from "../storage/open-database.ts";
+import type { Schema } from "../storage/schema.ts";
+import { keyFolderOf } from "../tokens/key-store.ts";
+import { COPY_FORMAT, type Line, type Row } from "./copy-accounts.ts";
+import { through } from "./through.ts";
+
+export interface CopiedAccounts {
+  /** When the copy was made, in milliseconds since 1970. */
+  readonly at: number;
+  readonly userIds: ReadonlySet<string>;
+}
+
+interface Receiver {
+  file(name: string, content: Buffer): void;
+  rows(table: string, columns: readonly string[], rows: readonly Row[]): Promise<void>;
+}
+
+const BATCH_ROWS = 200;
+
+/** Reads every line of a copy, and stores nothing. */
+export function checkAccounts(copy: AsyncIterable<Uint8Array>): Promise<CopiedAccounts> {
+  return read(copy, { file: () => undefined, rows: () => Promise.resolve() });
+}
+
+/**
+ * Fills an empty database, of either kind, from a copy. All rows arrive or none. A new key then replaces the signing
+ * keys, because tokens from before the restore could otherwise outlive their logins.
+ *
+ * @returns undefined if the database has users; nothing is changed then
+ */
+export async function restoreAccounts(
+  copy: AsyncIterable<Uint8Array>,
+  store: Pick<AuthConfig, "dataDir" | "databaseUrl">,
+): Promise<CopiedAccounts | undefined> {
+  const database = await openDatabase(store);
+  try {
+    const { queries, kind } = database;
+    if ((await queries.selectFrom("users").select("id").limit(1).execute()).length > 0) return undefined;
+    const known = new Map(
+      (await queries.introspection.getTables()).map(({ name, columns }) => [
+        name,
+        columns.map((column) => column.name),
+      ]),
+    );
+    return await queries.transaction().execute(async (trx) => {
+      // The tables come in no order. This connection is closed afterwards.
+      await sql
+        .raw(kind === "sqlite" ? "pragma defer_foreign_keys = on" : "set foreign_key_checks = 0")
+        .execute(trx);
+      const files = new Map<string, Buffer>();
+      const copied = await read(copy, {
+        file: (name, content) => files.set(basename(name), content),
+        rows: (table, columns, rows) => insert(trx, known.get(table), table, columns, rows),
+      });
+      const folder = keyFolderOf(store.dataDir);
+      await mkdir(folder, { recursive: true, mode: 0o700 });
+      for (const [name, content] of files)
+        await writeFile(join(folder, name), content, { mode: 0o600, flush: true });
+      await replaceKeysNow(store);
+      return copied;
+    });
+  } finally {
+    await database.close();
+  }
+}
+
+async function insert(
+  db: Kysely<Schema>,
+  known: readonly string[] | undefined,
+  table: string,
+  columns: readonly string[],
+  rows: readonly Row[],
+): Promise<void> {
+  const unknown = columns.find((column) => known?.includes(column) !== true);
+  if (unknown !== undefined)
+    throw new CommandError(
+      `the accounts have ${table}.${unknown}: restore them with the release that made the backup`,
+    );
+  const values = rows.map((row) => sql`(${sql.join(row)})`);
+  await sql`insert into ${sql.id(table)} (${sql.join(columns.map((column) => sql.id(column)))}) values ${sql.join(values)}`.execute(
+    db,
+  );
+}
+
+async function read(copy: AsyncIterable<Uint8Array>, receiver: Receiver): Promise<CopiedAccounts> {
+  const userIds = new Set<string>();
+  let at = 0;
+  let head = { table: "", columns: [] as readonly string[] };
+  let batch: Row[] = [];
+  const flush = async (): Promise<void> => {
+    if (batch.length > 0) await receiver.rows(head.table, head.columns, batch);
+    batch = [];
+  };
+  for await (const line of linesOf(copy)) {
+    if ("length" in line) {
+      if (head.table === "users") userIds.add(String(line[head.columns.indexOf("id")]));
+      if (batch.push(line) === BATCH_ROWS) await flush();
+    } else if ("table" in line) {
+      await flush();
+      head = line;
+    } else if ("file" in line) receiver.file(line.file, Buffer.from(line.base64, "base64"));
+    else if (line.format === COPY_FORMAT) at = line.at;
+    else
+      throw new CommandError(
+        `the accounts have the format ${line.format}: restore them with the release that made the backup`,
+      );
+  }
+  await flush();
+  return { at, userIds };
+}
+
+async function* linesOf(copy: AsyncIterable<Uint8Array>): AsyncGenerator<Line> {
+  const decoder = new TextDecoder();
+  let rest = "";
+  for await (const chunk of through(copy, createGunzip())) {
+    const lines = (rest + decoder.decode(chunk, { stream: true })).split("\n");
+    rest = lines.pop() ?? "";
+    for (const line of lines) yield JSON.parse(line) as Line;
+  }
+}

@@ -1,0 +1,103 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { sql } from "kysely";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { copyAccounts } from "../../src/backup/copy-accounts.ts";
+import { recreateUser } from "../../src/backup/recreate-user.ts";
+import { restoreAccounts } from "../../src/backup/restore-accounts.ts";
+import { openDatabase } from "../../src/storage/open-database.ts";
+import { addKey, keyFolderOf, readKeys } from "../../src/tokens/key-store.ts";
+import { wallClock } from "../../src/units.ts";
+import { installMariadb, isInstalled } from "./mariadb.ts";
+
+const root = await mkdtemp(join(tmpdir(), "quorumbook-accounts-"));
+afterAll(() => rm(root, { recursive: true, force: true }));
+
+const storeIn = (name: string, url?: string) => ({
+  dataDir: join(root, name),
+  databaseUrl: url === undefined ? undefined : new URL(url),
+});
+type Store = ReturnType<typeof storeIn>;
+const USER = 1_700_000;
+
+/** More rows of one user than a page has, and a login. */
+async function filled(store: Store): Promise<Store> {
+  const database = await openDatabase(store);
+  const { queries } = database;
+  const user = (id: number) => ({
+    id,
+    username: `u${id}`,
+    username_key: `u${id}`,
+    role: "bettor",
+    disabled: 0,
+    password_hash: "hash ü\n",
+    created_at: id,
+  });
+  await queries
+    .insertInto("users")
+    .values([user(USER), user(USER + 1)])
+    .execute();
+  const codes = Array.from({ length: 1_500 }, (_, at) => ({
+    user_id: USER + Number(at >= 1_200),
+    code_hash: `code-${1_000 + at}`,
+  }));
+  await queries.insertInto("recovery_codes").values(codes).execute();
+  await queries
+    .insertInto("passkey_challenges")
+    .values({ challenge: "c", user_id: USER, expires_at: 1 })
+    .execute();
+  await database.close();
+  await readKeys(keyFolderOf(store.dataDir));
+  await addKey(keyFolderOf(store.dataDir), wallClock());
+  return store;
+}
+
+async function rowsOf(store: Store, table: string): Promise<object[]> {
+  const database = await openDatabase(store);
+  const { rows } = await sql<object>`select * from ${sql.id(table)} order by 1, 2`.execute(database.queries);
+  await database.close();
+  return rows.map((row) => ({ ...row }));
+}
+
+test.skipIf(!isInstalled)(
+  "accounts move from SQLite to MySQL and back with every row, but without logins",
+  async () => {
+    const mariadb = await installMariadb();
+    onTestFinished(() => mariadb.remove());
+    await mariadb.start();
+    const [first, second, third] = [
+      await filled(storeIn("first")),
+      storeIn("second", await mariadb.newDatabase()),
+      storeIn("third"),
+    ];
+    await restoreAccounts(copyAccounts(first), second);
+    expect((await restoreAccounts(copyAccounts(second), third))?.userIds).toEqual(
+      new Set([`${USER}`, `${USER + 1}`]),
+    );
+    for (const table of ["users", "recovery_codes"])
+      expect(await rowsOf(third, table)).toEqual(await rowsOf(first, table));
+    expect(await rowsOf(third, "passkey_challenges")).toEqual([]);
+    const [before, after] = await Promise.all(
+      [first, third].map(({ dataDir }) => readKeys(keyFolderOf(dataDir))),
+    );
+    expect(after?.map(({ kid }) => kid === before?.[0]?.kid)).toEqual([false]);
+  },
+);
+
+test("a copy that is cut short restores nothing, and a database with users is left alone", async () => {
+  const source = await filled(storeIn("source"));
+  const copy = await buffer(copyAccounts(source));
+  await expect(restoreAccounts(Readable.from([copy.subarray(0, -20)]), storeIn("target"))).rejects.toThrow();
+  expect(await rowsOf(storeIn("target"), "users")).toEqual([]);
+  expect(await restoreAccounts(Readable.from([copy]), source)).toBeUndefined();
+});
+
+test("a lost user gets his id again, but nobody gets an id that has a user", async () => {
+  const store = await filled(storeIn("lost"));
+  expect(await recreateUser(store, USER + 2, "late")).toMatchObject({ id: `${USER + 2}` });
+  await expect(recreateUser(store, USER, "thief")).rejects.toThrow("belongs to a user");
+  await expect(recreateUser(store, Date.now() + 60_000, "future")).rejects.toThrow("no user ever had");
+});

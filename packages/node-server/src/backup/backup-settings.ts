@@ -1,0 +1,46 @@
+import {
+  BACKUP_KEY,
+  ConfigError,
+  type Environment,
+  readBackupKeys,
+  type Variables,
+} from "@quorumbook/server-kit";
+import { placeOf } from "./places/place.ts";
+import type { Place } from "./places/port.ts";
+
+export interface BackupSettings {
+  /** Without one, neither keys nor accounts leave their machines. */
+  readonly publicKeys: readonly string[];
+  /** Undefined: there is no continuous backup. */
+  readonly place: Place | undefined;
+  /** How far back a restore can go. */
+  readonly keepMs: number;
+}
+
+const DAYS_DEFAULT = "7";
+
+export const BACKUP_VARIABLES: Variables = [
+  [
+    "QUORUMBOOK_BACKUP_URL",
+    "",
+    "place of the continuous backup: a folder, or s3://bucket/prefix?endpoint=…&region=…",
+  ],
+  BACKUP_KEY,
+  ["QUORUMBOOK_BACKUP_DAYS", DAYS_DEFAULT, "how many days back the continuous backup can restore"],
+];
+
+/** @throws ConfigError */
+export function readBackupSettings(env: Environment): BackupSettings {
+  const publicKeys = readBackupKeys(env);
+  const url = env["QUORUMBOOK_BACKUP_URL"] || undefined;
+  if (url !== undefined && publicKeys.length === 0)
+    throw new ConfigError(
+      BACKUP_KEY[0],
+      "must be set with QUORUMBOOK_BACKUP_URL. Create a key with: quorumbook backup-key FILE",
+    );
+  const days = env["QUORUMBOOK_BACKUP_DAYS"] || DAYS_DEFAULT;
+  if (!/^[1-9]\d{0,3}$/.test(days))
+    throw new ConfigError("QUORUMBOOK_BACKUP_DAYS", `"${days}" must be a whole number from 1 to 9999`);
+  const place = url === undefined ? undefined : placeOf(url, env, "QUORUMBOOK_BACKUP_URL");
+  return { publicKeys, place, keepMs: Number(days) * 86_400_000 };
+}

@@ -1,0 +1,133 @@
+// The layout of a continuous backup. Every object is encrypted, written once, and named so that names sort by age:
+//
+//   books/ID.age                                   the cluster's id and the receipt key
+//   ID/snapshots/INDEX-TIME-FORGOTTEN.age          a backup file, as `quorumbook backup` writes it
+//   ID/log/HOUR/LAST-FIRST.age                     committed entries (entries-codec.ts)
+//   ID/accounts/TIME.age                           auth-server's copy
+//   archive/NAME.age                               the archive's files, which all books share
+//
+// ID is the `Book-Id`, so no book can replace the objects of another.
+import { fileNameOf, type SegmentName } from "../archive/segment-file.ts";
+import type { Place } from "./places/port.ts";
+
+/** What a restore needs besides the book and the accounts. */
+export interface BookKeys {
+  readonly clusterId: string;
+  /** A file for QUORUMBOOK_RECEIPT_KEY. */
+  readonly receiptKey: string;
+}
+
+export interface StoredSnapshot {
+  readonly name: string;
+  readonly index: number;
+  readonly at: number;
+  /** How many segments of the archive had been deleted for good. */
+  readonly forgotten: number;
+}
+
+export interface StoredEntries {
+  readonly name: string;
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface StoredAccounts {
+  readonly name: string;
+  readonly at: number;
+}
+
+/** The start of every book. */
+export const NO_SNAPSHOT = { index: 0, at: 0 } as const;
+
+/** One book's objects in a place. Names that do not fit the layout are other programs' files, and are ignored. */
+export class BookCopy {
+  readonly place: Place;
+  readonly id: string;
+
+  constructor(place: Place, id: string) {
+    this.place = place;
+    this.id = id;
+  }
+
+  static async allIn(place: Place): Promise<BookCopy[]> {
+    const names = await Array.fromAsync(place.list("books/"));
+    return names
+      .filter((name) => /^[0-9a-f]{16}\.age$/.test(name))
+      .map((name) => new BookCopy(place, name.slice(0, 16)));
+  }
+
+  get keysName(): string {
+    return `books/${this.id}.age`;
+  }
+
+  snapshotName({ index, at, forgotten }: Omit<StoredSnapshot, "name">): string {
+    return `${this.id}/snapshots/${digits(index)}-${at}-${forgotten}.age`;
+  }
+
+  entriesName(first: number, last: { readonly index: number; readonly at: number }): string {
+    return `${this.id}/log/${hourOf(last.at)}/${digits(last.index)}-${first}.age`;
+  }
+
+  accountsName(at: number): string {
+    return `${this.id}/accounts/${digits(at)}.age`;
+  }
+
+  /** Oldest first, like all lists here. */
+  async snapshots(): Promise<StoredSnapshot[]> {
+    const found = await Array.fromAsync(this.#numbers("snapshots", /^(\d{16})-(\d+)-(\d+)\.age$/));
+    return found.map(([name, index = 0, at = 0, forgotten = 0]) => ({ name, index, at, forgotten }));
+  }
+
+  async accounts(): Promise<StoredAccounts[]> {
+    return (await Array.fromAsync(this.#numbers("accounts", /^(\d{16})\.age$/))).map(([name, at = 0]) => ({
+      name,
+      at,
+    }));
+  }
+
+  /** The objects with entries after this one. Two leaders may have written overlapping ones. */
+  async *entriesAfter({
+    index,
+    at,
+  }: {
+    readonly index: number;
+    readonly at: number;
+  }): AsyncGenerator<StoredEntries> {
+    for await (const [name, last = 0, first = 0] of this.#numbers(
+      "log",
+      /^[\dT-]{13}\/(\d{16})-(\d+)\.age$/,
+      `${hourOf(at)}/${digits(index)}`,
+    ))
+      if (last > index) yield { name, first, last };
+  }
+
+  /** The last entry up to which the objects continue a snapshot without a hole. */
+  async endAfter(snapshot: { readonly index: number; readonly at: number }): Promise<number> {
+    let end = snapshot.index;
+    for await (const { first, last } of this.entriesAfter(snapshot))
+      if (first <= end + 1) end = Math.max(end, last);
+    return end;
+  }
+
+  async *#numbers(kind: string, form: RegExp, after?: string): AsyncGenerator<[string, ...number[]]> {
+    const folder = `${this.id}/${kind}/`;
+    for await (const name of this.place.list(folder, after)) {
+      const numbers = form.exec(name)?.slice(1).map(Number);
+      if (numbers !== undefined) yield [folder + name, ...numbers];
+    }
+  }
+}
+
+export const ARCHIVE_PREFIX = "archive/";
+
+export function archiveName(segment: SegmentName): string {
+  return `${ARCHIVE_PREFIX}${fileNameOf(segment)}.age`;
+}
+
+function digits(number: number): string {
+  return String(number).padStart(16, "0");
+}
+
+function hourOf(at: number): string {
+  return new Date(at).toISOString().slice(0, 13);
+}

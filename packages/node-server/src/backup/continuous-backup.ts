@@ -1,0 +1,143 @@
+// The leader copies the book to another place, in the background. It reads what the log has stored anyway, so no bet
+// waits for the place, and nothing piles up in memory while the place is out of reach.
+import { setTimeout as sleep } from "node:timers/promises";
+import type { BackupAnswer } from "../contract/answers.ts";
+import { BookCopy } from "./book-copy.ts";
+import type { Place } from "./places/port.ts";
+import { prune } from "./prune.ts";
+import { Shipment, type Shipped } from "./shipment.ts";
+
+export interface ContinuousBackupOptions extends Shipped {
+  readonly place: Place;
+  readonly keepMs: number;
+  readonly bookId: () => string | undefined;
+  readonly onWarning: (message: string) => void;
+}
+
+const ROUND_MS = 1_000;
+/** The accounts are copied this often, and sooner if the book has a new customer. */
+const ACCOUNTS_MS = 30_000;
+const NEW_CUSTOMER_MS = 5_000;
+const PRUNE_MS = 3_600_000;
+/** A copy of a snapshot or the accounts is followed by a pause of so many times its duration. */
+const REST_FACTOR = 10;
+/** How long a stopping leader tries to send its last entries. */
+const LAST_ROUND_MS = 2_000;
+
+type Part = "book" | "accounts" | "archive";
+type Job = Part | "snapshot" | "pruning";
+
+export class ContinuousBackup {
+  readonly #options: ContinuousBackupOptions;
+  readonly #stopping = new AbortController();
+  #shipment: { readonly term: number; readonly begun: Promise<Shipment> } | undefined;
+  /** When each part was last complete. Times are monotonic milliseconds. */
+  readonly #completeAt: Record<Part, number>;
+  /** Until when a job rests. */
+  readonly #restsUntil = { snapshot: 0, accounts: 0, pruning: 0 };
+  #customers = -1;
+  readonly #failures = new Map<Job, string>();
+
+  constructor(options: ContinuousBackupOptions) {
+    this.#options = options;
+    const now = performance.now();
+    this.#completeAt = { book: now, accounts: now, archive: now };
+  }
+
+  /** Undefined unless this node leads. */
+  get report(): BackupAnswer | undefined {
+    if (this.#options.log.status().role !== "leader") return undefined;
+    const age = (part: Part): number => Math.round(performance.now() - this.#completeAt[part]);
+    return {
+      ageMs: { book: age("book"), accounts: age("accounts"), archive: age("archive") },
+      failing: this.#failures.size > 0,
+    };
+  }
+
+  start(): void {
+    void this.#repeat("book", (shipment) => this.#complete("book", () => shipment.sendEntries()));
+    void this.#repeat("archive", (shipment) => this.#complete("archive", () => shipment.sendArchive()));
+    void this.#repeat("snapshot", (shipment) => this.#sendSnapshot(shipment));
+    void this.#repeat("accounts", (shipment) => this.#sendAccounts(shipment));
+    void this.#repeat("pruning", (shipment) => this.#prune(shipment));
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    const last = this.#shipment?.begun.then((shipment) => shipment.sendEntries()).catch(() => undefined);
+    await Promise.race([last, sleep(LAST_ROUND_MS, undefined, { ref: false })]);
+  }
+
+  async #repeat(job: Job, work: (shipment: Shipment) => Promise<void>): Promise<void> {
+    const { signal } = this.#stopping;
+    while (!signal.aborted) {
+      const began = performance.now();
+      try {
+        const shipment = await this.#currentShipment();
+        if (shipment !== undefined) await work(shipment);
+        this.#failures.delete(job);
+      } catch (error) {
+        const { message, cause } = error as Error;
+        const failure =
+          cause instanceof Error && !message.includes(cause.message)
+            ? `${message}: ${cause.message}`
+            : message;
+        if (!signal.aborted && ![...this.#failures.values()].includes(failure))
+          this.#options.onWarning(`the backup fails, and is tried again: ${failure}`);
+        this.#failures.set(job, failure);
+      }
+      await sleep(Math.max(0, began + ROUND_MS - performance.now()), undefined, { signal }).catch(
+        () => undefined,
+      );
+    }
+  }
+
+  /** Undefined unless this node leads and has caught up. */
+  #currentShipment(): Promise<Shipment> | undefined {
+    const { log, place, bookId } = this.#options;
+    const { role, ready, term } = log.status();
+    const id = bookId();
+    if (role !== "leader" || !ready || id === undefined) return (this.#shipment = undefined);
+    if (this.#shipment?.term === term) return this.#shipment.begun;
+    const begun = Shipment.begin(new BookCopy(place, id), this.#options);
+    this.#shipment = { term, begun };
+    this.#customers = -1;
+    begun.catch(() => {
+      if (this.#shipment?.begun === begun) this.#shipment = undefined;
+    });
+    return begun;
+  }
+
+  async #complete(part: Part, send: () => Promise<boolean>): Promise<void> {
+    const began = performance.now();
+    if (await send()) this.#completeAt[part] = began;
+  }
+
+  async #sendSnapshot(shipment: Shipment): Promise<void> {
+    const began = performance.now();
+    if (began < this.#restsUntil.snapshot && !shipment.needsSnapshot) return;
+    await shipment.sendSnapshot();
+    this.#restsUntil.snapshot = began + REST_FACTOR * (performance.now() - began);
+  }
+
+  async #sendAccounts(shipment: Shipment): Promise<void> {
+    const began = performance.now();
+    const book = this.#options.book();
+    const customers = book.index === 0 ? 0 : book.totals().accounts;
+    if (began < this.#restsUntil.accounts) return;
+    if (customers === this.#customers && began < this.#completeAt.accounts + ACCOUNTS_MS) return;
+    await shipment.sendAccounts();
+    this.#customers = customers;
+    this.#completeAt.accounts = began;
+    this.#restsUntil.accounts =
+      began + Math.min(ACCOUNTS_MS, Math.max(NEW_CUSTOMER_MS, REST_FACTOR * (performance.now() - began)));
+  }
+
+  async #prune({ copy }: Shipment): Promise<void> {
+    if (performance.now() < this.#restsUntil.pruning) return;
+    // A place that forbids deleting is not asked every second.
+    this.#restsUntil.pruning = performance.now() + PRUNE_MS;
+    const { log, book, keepMs } = this.#options;
+    await prune(copy, book().archive.segments, log.now() - keepMs, log.now());
+  }
+}

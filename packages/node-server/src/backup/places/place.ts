@@ -1,0 +1,40 @@
+// Where a continuous backup goes: a folder, or S3.
+import { fileURLToPath } from "node:url";
+import { isAbsolute } from "node:path";
+import { ConfigError, type Environment } from "@quorumbook/server-kit";
+import { FolderPlace } from "./folder-place.ts";
+import type { Place } from "./port.ts";
+import { S3Place } from "./s3-place.ts";
+
+/**
+ * Reads `/path`, `file:///path` or `s3://bucket/prefix?endpoint=…&region=…`. It connects to nothing yet.
+ *
+ * @param source the variable or argument that the text is from
+ * @throws ConfigError
+ */
+export function placeOf(text: string, env: Environment, source: string): Place {
+  if (isAbsolute(text)) return new FolderPlace(text);
+  const url = URL.parse(text);
+  if (url?.protocol === "file:" && url.host === "") return new FolderPlace(fileURLToPath(url));
+  if (url?.protocol !== "s3:" || url.host === "")
+    throw new ConfigError(source, "must be an absolute folder, or s3://bucket/prefix");
+  if (url.username !== "")
+    throw new ConfigError(source, "holds credentials: use AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+  const unknown = [...url.searchParams.keys()].find((name) => name !== "endpoint" && name !== "region");
+  if (unknown !== undefined)
+    throw new ConfigError(source, `has the unknown parameter "${unknown}". Use endpoint or region`);
+  const [accessKeyId, secretAccessKey] = ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"].map((name) => {
+    if (!env[name]) throw new ConfigError(name, "must be set for a backup on S3");
+    return env[name];
+  }) as [string, string];
+  const region = url.searchParams.get("region") ?? (env["AWS_REGION"] || "us-east-1");
+  const server =
+    url.searchParams.get("endpoint") ?? (env["AWS_ENDPOINT_URL"] || `https://s3.${region}.amazonaws.com`);
+  if (!/^https?:\/\//.test(server) || !URL.canParse(server))
+    throw new ConfigError(source, `the endpoint "${server}" must start with https:// or http://`);
+  const prefix = decodeURIComponent(url.pathname).replaceAll(/^\/+|\/+$/g, "");
+  return new S3Place(
+    { accessKeyId, secretAccessKey, region, endpoint: `${server.replace(/\/+$/, "")}/${url.host}` },
+    prefix && `${prefix}/`,
+  );
+}

@@ -1,0 +1,38 @@
+import type { Segment } from "@quorumbook/betting-core";
+import { archiveName, type BookCopy, NO_SNAPSHOT } from "./book-copy.ts";
+
+const HOUR_MS = 3_600_000;
+const NAMES_AT_ONCE = 1_000;
+
+/**
+ * Deletes what no restore to a time after `from` needs. Of the accounts it keeps the last hour's copies, and one for each
+ * earlier hour.
+ *
+ * @param segments all that the book ever had
+ */
+export async function prune(
+  copy: BookCopy,
+  segments: readonly Segment[],
+  from: number,
+  now: number,
+): Promise<void> {
+  const { place } = copy;
+  const accounts = await copy.accounts();
+  const spare = accounts.filter(({ at }, position) => {
+    const next = accounts[position + 1]?.at ?? Number.POSITIVE_INFINITY;
+    return next <= from || (at < now - HOUR_MS && Math.floor(at / HOUR_MS) === Math.floor(next / HOUR_MS));
+  });
+  await place.remove(spare.map(({ name }) => name));
+
+  const snapshots = await copy.snapshots();
+  const base = snapshots.findLast(({ at }) => at <= from);
+  if (base === undefined) return;
+  const older = snapshots.filter(({ index }) => index < base.index);
+  const names: string[] = [];
+  for await (const { name, last } of copy.entriesAfter(NO_SNAPSHOT)) {
+    if (last > base.index) break;
+    if (names.push(name) === NAMES_AT_ONCE) await place.remove(names.splice(0));
+  }
+  const forgotten = segments.slice(older[0]?.forgotten ?? 0, base.forgotten);
+  await place.remove([...names, ...forgotten.map(archiveName), ...older.map(({ name }) => name)]);
+}

@@ -1,0 +1,40 @@
+// The parts of a backup that can forge tokens, approvals and receipts. They exist only encrypted to the operator's key.
+import { encrypt } from "@quorumbook/server-kit";
+import type { BookKeys } from "./book-copy.ts";
+
+const ANSWER_MS = 10_000;
+
+export class Secrets {
+  readonly #publicKeys: readonly string[];
+  readonly #keys: () => BookKeys;
+  readonly #accountsUrl: URL;
+
+  /** @param auth any address of auth-server */
+  constructor(publicKeys: readonly string[], keys: () => BookKeys, auth: URL) {
+    this.#publicKeys = publicKeys;
+    this.#keys = keys;
+    this.#accountsUrl = new URL("/internal/backup", auth);
+  }
+
+  /** Undefined if this node has no backup key. */
+  keys(): AsyncIterable<Uint8Array> | undefined {
+    return this.#publicKeys.length === 0
+      ? undefined
+      : encrypt([Buffer.from(JSON.stringify(this.#keys()))], this.#publicKeys);
+  }
+
+  /** auth-server encrypts them itself. Undefined if it has no backup key, or is of an older release. */
+  async accounts(): Promise<ReadableStream<Uint8Array> | undefined> {
+    const giveUp = new AbortController();
+    const timer = setTimeout(() => giveUp.abort(), ANSWER_MS);
+    const answer = await fetch(this.#accountsUrl, { signal: giveUp.signal })
+      .catch((cause: unknown) => {
+        throw new Error("auth-server does not answer", { cause });
+      })
+      .finally(() => clearTimeout(timer));
+    if (answer.status === 200 && answer.body !== null) return answer.body;
+    await answer.body?.cancel();
+    if (answer.status === 204 || answer.status === 404) return undefined;
+    throw new Error(`auth-server answered ${answer.status}`);
+  }
+}

@@ -1,0 +1,181 @@
+// The work of one leadership on a continuous backup. It starts from what the place has, so leaders need no hand-over.
+import { setTimeout as sleep } from "node:timers/promises";
+import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core";
+import { encrypt } from "@quorumbook/server-kit";
+import type { NodeFiles } from "../archive/node-files.ts";
+import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
+import { ARCHIVE_PREFIX, archiveName, type BookCopy, NO_SNAPSHOT } from "./book-copy.ts";
+import { encodeEntries } from "./entries-codec.ts";
+import type { Secrets } from "./secrets.ts";
+
+export interface Shipped {
+  readonly log: ReplicatedLog;
+  /** The book at this moment. */
+  readonly book: () => Book;
+  readonly files: NodeFiles | undefined;
+  readonly secrets: Secrets;
+  readonly publicKeys: readonly string[];
+}
+
+/** Encrypting so much holds up requests for a few milliseconds. */
+const ENTRIES_BYTES = 512 << 10;
+/** Large objects are encrypted in pieces of this size, with a pause after each. */
+const PIECE_BYTES = 256 << 10;
+const PIECE_PAUSE_MS = 4;
+const FILES_AT_ONCE = 4;
+
+export class Shipment {
+  readonly copy: BookCopy;
+  readonly #from: Shipped;
+  /** The last entry in the place. */
+  #end: number;
+  /** The entries in the place continue from this index without a hole. A restore needs a snapshot from there on. */
+  #start: number;
+  #snapshotIndex: number;
+  /** The archive's objects in the place. */
+  readonly #archived: Set<string>;
+  /** Segments up to this number are the archive loop's work. */
+  #segmentsSeen: number;
+
+  private constructor(
+    copy: BookCopy,
+    from: Shipped,
+    snapshotIndex: number,
+    end: number,
+    archived: readonly string[],
+  ) {
+    this.copy = copy;
+    this.#from = from;
+    this.#start = snapshotIndex;
+    this.#snapshotIndex = snapshotIndex;
+    this.#end = end;
+    this.#archived = new Set(archived.map((name) => ARCHIVE_PREFIX + name));
+    this.#segmentsSeen = from.book().archive.segments.length;
+  }
+
+  static async begin(copy: BookCopy, from: Shipped): Promise<Shipment> {
+    const keys = from.secrets.keys();
+    const [snapshots, archived] = await Promise.all([
+      copy.snapshots(),
+      Array.fromAsync(copy.place.list(ARCHIVE_PREFIX)),
+      keys && copy.place.put(copy.keysName, keys),
+    ]);
+    const snapshot = snapshots.at(-1) ?? NO_SNAPSHOT;
+    const end = await copy.endAfter(snapshot);
+    // A leader has everything that was ever committed. So this is a node's folder or a stream that was put back by hand.
+    if (end > from.log.status().lastIndex)
+      throw new Error(
+        `it has entries up to ${end}, which this book lacks. Restore from it, or choose another place`,
+      );
+    return new Shipment(copy, from, snapshot.index, end, archived);
+  }
+
+  /** Whether the place lacks a snapshot for its newest entries to continue. */
+  get needsSnapshot(): boolean {
+    return this.#snapshotIndex < this.#start;
+  }
+
+  /** @returns whether a restore would now reach everything that was committed at the call */
+  async sendEntries(): Promise<boolean> {
+    const { log, publicKeys } = this.#from;
+    const { commitIndex } = log.status();
+    while (this.#end < commitIndex) {
+      const entries = await log.committedAfter?.(this.#end, ENTRIES_BYTES);
+      if (entries === undefined) {
+        // The place was out of reach for longer than the log is kept.
+        const { snapshotIndex } = log.status();
+        this.#start = this.#end = snapshotIndex > this.#end ? snapshotIndex : await log.takeSnapshot();
+        continue;
+      }
+      const last = entries.at(-1);
+      if (last === undefined) return false;
+      await this.#sendNewFiles();
+      await this.copy.place.put(
+        this.copy.entriesName(this.#end + 1, last),
+        encrypt([encodeEntries(entries)], publicKeys),
+      );
+      this.#end = last.index;
+    }
+    return !this.needsSnapshot;
+  }
+
+  /** Sends this node's snapshot, if it is newer than the place's. */
+  async sendSnapshot(): Promise<void> {
+    const { log, book, publicKeys } = this.#from;
+    if (log.status().snapshotIndex <= this.#snapshotIndex) return;
+    const backup = await log.backup();
+    if (backup === undefined) return;
+    const { index, at = book().at, data } = backup;
+    try {
+      const name = this.copy.snapshotName({ index, at, forgotten: book().archive.forgotten });
+      await this.copy.place.put(name, encrypt(paced(data), publicKeys));
+    } finally {
+      // A failed upload may leave the snapshot's file open.
+      await data[Symbol.asyncIterator]().return?.();
+    }
+    this.#snapshotIndex = index;
+  }
+
+  /** @returns whether the place has all the archive's files */
+  async sendArchive(): Promise<boolean> {
+    const { segments, forgotten } = this.#from.book().archive;
+    return await this.#sendFiles(segments.slice(forgotten));
+  }
+
+  async sendAccounts(): Promise<void> {
+    const at = this.#from.log.now();
+    const data = await this.#from.secrets.accounts();
+    if (data === undefined) throw new Error("auth-server has no QUORUMBOOK_BACKUP_KEY");
+    try {
+      await this.copy.place.put(this.copy.accountsName(at), data);
+    } finally {
+      await data.cancel().catch(() => undefined);
+    }
+  }
+
+  /** An entry that moves rows into a file should not arrive before that file. It does not wait for a file that is lacking. */
+  async #sendNewFiles(): Promise<void> {
+    const fresh = this.#from.book().archive.segments.slice(this.#segmentsSeen);
+    this.#segmentsSeen += fresh.length;
+    await this.#sendFiles(fresh);
+  }
+
+  async #sendFiles(segments: readonly Segment[]): Promise<boolean> {
+    const { files, publicKeys } = this.#from;
+    const waiting = segments.filter((segment) => !this.#archived.has(archiveName(segment)));
+    let isWhole = true;
+    const send = async (): Promise<void> => {
+      for (let segment = waiting.pop(); segment !== undefined; segment = waiting.pop()) {
+        try {
+          if (files?.has(segment) !== true) isWhole = false;
+          else {
+            await this.copy.place.put(
+              archiveName(segment),
+              encrypt(paced(files.folder.pieces(segment)), publicKeys),
+            );
+            this.#archived.add(archiveName(segment));
+          }
+        } catch (error) {
+          if (!(error instanceof ArchiveError)) throw error;
+          files?.noteFailure(segment, error);
+          isWhole = false;
+        }
+      }
+    };
+    await Promise.all(Array.from({ length: FILES_AT_ONCE }, send));
+    return isWhole;
+  }
+}
+
+async function* paced(data: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let bytes = 0;
+  for await (const chunk of data) {
+    for (let at = 0; at < chunk.length; at += PIECE_BYTES) {
+      const piece = chunk.subarray(at, at + PIECE_BYTES);
+      yield piece;
+      if ((bytes += piece.length) < PIECE_BYTES) continue;
+      bytes = 0;
+      await sleep(PIECE_PAUSE_MS);
+    }
+  }
+}

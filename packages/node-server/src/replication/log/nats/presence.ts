@@ -1,0 +1,44 @@
+// Signs of life outside the stream, so that an idle book writes nothing. They are never stored.
+import { AWAY_MS } from "./roster.ts";
+
+export interface Sign {
+  readonly nodeId: string;
+  readonly appliedIndex: number;
+  /** The sender could lead: it is connected and has caught up. */
+  readonly isReady: boolean;
+  readonly leaving?: true;
+}
+
+/** With the time of its arrival, on the monotonic clock. */
+export type HeardSign = Sign & { readonly at: number };
+
+export class Presence {
+  readonly #heard = new Map<string, HeardSign>();
+
+  note(bytes: Uint8Array, nowMs: number): void {
+    const sign = signIn(bytes);
+    if (sign?.leaving) this.#heard.delete(sign.nodeId);
+    else if (sign !== undefined) this.#heard.set(sign.nodeId, { ...sign, at: nowMs });
+    for (const { nodeId, at } of this.#heard.values()) if (nowMs - at >= AWAY_MS) this.#heard.delete(nodeId);
+  }
+
+  /** The node's last sign, unless that is old. */
+  of(nodeId: string | undefined, nowMs: number): HeardSign | undefined {
+    const sign = nodeId === undefined ? undefined : this.#heard.get(nodeId);
+    return sign !== undefined && nowMs - sign.at < AWAY_MS ? sign : undefined;
+  }
+
+  get nodeIds(): string[] {
+    return [...this.#heard.keys()];
+  }
+}
+
+/** Undefined if another program uses the subject. */
+function signIn(bytes: Uint8Array): Sign | undefined {
+  try {
+    const sign = JSON.parse(Buffer.from(bytes).toString()) as Sign;
+    return typeof sign.nodeId === "string" && Number.isSafeInteger(sign.appliedIndex) ? sign : undefined;
+  } catch {
+    return undefined;
+  }
+}

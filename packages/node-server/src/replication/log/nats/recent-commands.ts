@@ -1,0 +1,47 @@
+import type { CommittedEntry } from "../log-administration.ts";
+
+interface AppliedBatch {
+  /** The index of its first command. */
+  readonly first: number;
+  readonly at: number;
+  readonly version: number;
+  readonly commands: readonly Uint8Array[];
+}
+
+/** About a minute at 1 000 bets a second. After a longer outage of its place, the backup continues with a snapshot. */
+const BYTES_MAX = 16 << 20;
+/** What a command costs in memory besides its bytes. */
+const OVERHEAD_BYTES = 128;
+
+/** The newest commands, for the continuous backup. The stream has no log indexes, so it cannot be asked for them. */
+export class RecentCommands {
+  #batches: AppliedBatch[] = [];
+  #bytes = 0;
+
+  add(batch: AppliedBatch): void {
+    if (batch.commands.length === 0) return;
+    this.#batches.push(batch);
+    this.#bytes += sizeOf(batch);
+    if (this.#bytes <= BYTES_MAX) return;
+    for (const old of this.#batches.splice(0, this.#batches.length >> 2)) this.#bytes -= sizeOf(old);
+  }
+
+  /** Undefined if the command after `index` is not here. */
+  after(index: number, bytesMax: number): CommittedEntry[] | undefined {
+    const start = this.#batches.findLastIndex(({ first }) => first <= index + 1);
+    if (start < 0) return undefined;
+    const entries: CommittedEntry[] = [];
+    for (let place = start, bytes = 0; bytes < bytesMax && place < this.#batches.length; place++) {
+      const batch = this.#batches[place] as AppliedBatch;
+      const { first, at, version, commands } = batch;
+      for (const [offset, command] of commands.entries())
+        if (first + offset > index) entries.push({ index: first + offset, at, version, command });
+      if (entries.length > 0) bytes += sizeOf(batch);
+    }
+    return entries;
+  }
+}
+
+function sizeOf({ commands }: AppliedBatch): number {
+  return commands.reduce((sum, { length }) => sum + length + OVERHEAD_BYTES, 0);
+}

@@ -1,0 +1,121 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { createBook } from "@quorumbook/betting-core";
+import { createBackupKey, decrypt } from "@quorumbook/server-kit";
+import { expect, onTestFinished, test } from "vitest";
+import { readBackupSettings } from "../../src/backup/backup-settings.ts";
+import { archiveName, BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
+import { decodeEntries } from "../../src/backup/entries-codec.ts";
+import { FolderPlace } from "../../src/backup/places/folder-place.ts";
+import { prune } from "../../src/backup/prune.ts";
+import { Secrets } from "../../src/backup/secrets.ts";
+import { Shipment } from "../../src/backup/shipment.ts";
+
+const HOUR = 3_600_000;
+const key = await createBackupKey();
+const bytes = () => Readable.from([Buffer.from("x")]);
+
+async function newCopy() {
+  const folder = await mkdtemp(join(tmpdir(), "quorumbook-place-"));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  return { folder, copy: new BookCopy(new FolderPlace(folder), "0123456789abcdef") };
+}
+
+/** A log with one entry an hour, which keeps only those after its snapshot. */
+function source() {
+  const status = { commitIndex: 0, lastIndex: 100, snapshotIndex: 0 };
+  const entry = (index: number) => ({ index, at: index * HOUR, version: 3, command: Buffer.of(index) });
+  const log = {
+    status: () => status,
+    committedAfter: async (index: number) => (index < status.snapshotIndex ? undefined : [entry(index + 1)]),
+    backup: async () => ({
+      index: status.snapshotIndex,
+      at: status.snapshotIndex * HOUR,
+      bytes: 1,
+      data: bytes(),
+    }),
+  };
+  const publicKeys = [key.publicKey];
+  const secrets = new Secrets(
+    publicKeys,
+    () => ({ clusterId: "c", receiptKey: "k" }),
+    new URL("http://127.0.0.1:1"),
+  );
+  const book = createBook();
+  return {
+    status,
+    entry,
+    from: { log: log as never, book: () => book, files: undefined, secrets, publicKeys },
+  };
+}
+
+test("a new leader continues where the last one ended, and foreign files do not count", async () => {
+  const { copy, folder } = await newCopy();
+  const { status, entry, from } = source();
+  status.commitIndex = 2;
+  expect(await (await Shipment.begin(copy, from)).sendEntries()).toBe(true);
+  for (const name of ["._0000000000000009-3.age", "Thumbs.db"])
+    await writeFile(join(folder, copy.id, "log/1970-01-01T02", name), "");
+  status.commitIndex = 3;
+  await (await Shipment.begin(copy, from)).sendEntries();
+  const read = async (name: string) =>
+    decodeEntries(await buffer(decrypt((await copy.place.get(name))!, [key.privateKey])));
+  const objects = await Array.fromAsync(copy.entriesAfter(NO_SNAPSHOT), ({ name }) => read(name));
+  expect(objects.flat()).toEqual([1, 2, 3].map(entry));
+  expect(await Array.fromAsync(copy.entriesAfter(entry(2)))).toMatchObject([{ first: 3 }]);
+});
+
+test("after an outage that outlasts the log, the copy is complete only with a new snapshot", async () => {
+  const { copy } = await newCopy();
+  const { status, from } = source();
+  const shipment = await Shipment.begin(copy, from);
+  Object.assign(status, { snapshotIndex: 50, commitIndex: 52 });
+  expect(await shipment.sendEntries()).toBe(false);
+  await shipment.sendSnapshot();
+  expect(await shipment.sendEntries()).toBe(true);
+  expect(await copy.endAfter((await copy.snapshots())[0]!)).toBe(52);
+});
+
+test("a book that is behind its own copy writes no entries over it", async () => {
+  const { copy } = await newCopy();
+  await copy.place.put(copy.entriesName(1, { index: 101, at: 0 }), bytes());
+  await expect(Shipment.begin(copy, source().from)).rejects.toThrow("which this book lacks");
+});
+
+test("pruning keeps what a restore to any time in the window needs", async () => {
+  const { copy } = await newCopy();
+  const segments = [1, 2].map((number) => ({ number, hash: "a".repeat(64) }));
+  const names = [
+    ...[2, 4, 8].map((index) =>
+      copy.snapshotName({ index, at: index * HOUR, forgotten: index === 2 ? 0 : 1 }),
+    ),
+    ...[3, 4, 5, 9].map((index) => copy.entriesName(index, { index, at: index * HOUR })),
+    ...[1, 5, 7.1, 7.2, 9.5, 9.6].map((hour) => copy.accountsName(Math.round(hour * HOUR))),
+    ...segments.map(archiveName),
+  ];
+  for (const name of names) await copy.place.put(name, bytes());
+  await prune(copy, segments as never, 6 * HOUR, 10 * HOUR);
+  expect((await copy.snapshots()).map(({ index }) => index)).toEqual([4, 8]);
+  expect(await Array.fromAsync(copy.entriesAfter(NO_SNAPSHOT), ({ last }) => last)).toEqual([5, 9]);
+  expect((await copy.accounts()).map(({ at }) => at / HOUR)).toEqual([5, 7.2, 9.5, 9.6]);
+  expect(await Array.fromAsync(copy.place.list("archive/"))).toEqual([
+    "00000002-aaaaaaaaaaaaaaaa.segment.age",
+  ]);
+});
+
+test.each([
+  [
+    { QUORUMBOOK_BACKUP_KEY: "", QUORUMBOOK_BACKUP_URL: "/mnt/backups" },
+    /QUORUMBOOK_BACKUP_KEY.*must be set/,
+  ],
+  [{ QUORUMBOOK_BACKUP_KEY: key.privateKey }, /holds a private key[^A]*$/],
+  [{ QUORUMBOOK_BACKUP_URL: "backups" }, /absolute folder/],
+  [{ QUORUMBOOK_BACKUP_URL: "s3://bucket" }, /AWS_ACCESS_KEY_ID/],
+  [{ QUORUMBOOK_BACKUP_URL: "s3://user:secret@bucket" }, /holds credentials/],
+  [{ QUORUMBOOK_BACKUP_DAYS: "0" }, /whole number/],
+])("wrong settings are refused (%#)", (env, reason) => {
+  expect(() => readBackupSettings({ QUORUMBOOK_BACKUP_KEY: key.publicKey, ...env })).toThrow(reason);
+});

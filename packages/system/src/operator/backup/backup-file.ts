@@ -1,0 +1,24 @@
+import { createReadStream, existsSync } from "node:fs";
+import { json } from "node:stream/consumers";
+import type { BookKeys } from "@quorumbook/node-server/operations";
+import { archiveBeside } from "../archive/kept-segments.ts";
+import { loadBackup } from "../offline/load-book.ts";
+import type { Opener } from "./backup-key.ts";
+import type { Restorable } from "./restorable.ts";
+
+export function secretBeside(file: string, part: "accounts" | "keys"): string {
+  return `${file}.${part}.age`;
+}
+
+/** @param open without it, the accounts and keys next to the file are left out */
+export async function openBackupFile(file: string, open: Opener | undefined): Promise<Restorable> {
+  const secret = (part: "accounts" | "keys") => {
+    const path = secretBeside(file, part);
+    return open !== undefined && existsSync(path) ? () => open(path, createReadStream(path)) : undefined;
+  };
+  const readKeys = secret("keys");
+  const keys = readKeys && ((await json(readKeys())) as BookKeys);
+  const archive = archiveBeside(file);
+  const loaded = await loadBackup(createReadStream(file), archive);
+  return { ...loaded, bytes: () => createReadStream(file), archive, keys, accounts: secret("accounts") };
+}

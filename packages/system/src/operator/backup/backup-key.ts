@@ -1,0 +1,68 @@
+// The operator's key: `quorumbook backup-key` makes it, and `restore` and `verify` read it.
+import { readFile, writeFile } from "node:fs/promises";
+import type { Command } from "commander";
+import { createBackupKey, decrypt } from "@quorumbook/server-kit";
+import { CommandError } from "../../lib/command-error.ts";
+import { exitCodes } from "../../lib/exit-codes.ts";
+import type { Shell } from "../shell.ts";
+
+export function backupKeyCommand(program: Command, shell: Shell): void {
+  shell
+    .local(program.command("backup-key"))
+    .description("create the key that backups are encrypted to")
+    .argument("<file>", "gets the private key; keep it away from the servers", shell.readPath)
+    .action(async (file: string, _, command: Command) => {
+      const { privateKey, publicKey } = await createBackupKey();
+      await writeFile(file, `# public key: ${publicKey}\n${privateKey}\n`, {
+        flag: "wx",
+        mode: 0o600,
+        flush: true,
+      }).catch((error: NodeJS.ErrnoException) => {
+        throw error.code === "EEXIST"
+          ? new CommandError(`${file} exists. Backups may need it, so it was left unchanged`)
+          : error;
+      });
+      const { output } = shell.of(command);
+      output.progress(
+        `Keep ${file} in two safe places: no backup can be restored without it. Give the servers this setting:`,
+      );
+      output.answer({ file, publicKey }, `QUORUMBOOK_BACKUP_KEY=${publicKey}`);
+    });
+}
+
+/** Decrypts one object of a backup. @throws CommandError that names it */
+export type Opener = (name: string, data: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+
+/** @param file as `backup-key` or `age-keygen` writes it */
+export async function openerOf(file: string): Promise<Opener> {
+  const keys = (await readFile(file, "utf8")).match(/AGE-SECRET-KEY-[0-9A-Z-]+/g);
+  if (keys === null)
+    throw new CommandError(`${file} holds no private key. Name the file that quorumbook backup-key wrote`);
+  return async function* (name, data) {
+    let failedSource: unknown;
+    async function* watched(): AsyncGenerator<Uint8Array> {
+      try {
+        yield* data;
+      } catch (error) {
+        failedSource = error;
+        throw error;
+      }
+    }
+    try {
+      yield* decrypt(watched(), keys);
+    } catch (cause) {
+      const { message } = cause as Error;
+      if (failedSource !== undefined)
+        throw new CommandError(`${name} cannot be read: ${message}`, undefined, { cause });
+      const what = message.includes("no identity matched")
+        ? `is not encrypted to the key in ${file}`
+        : `is damaged (${message})`;
+      throw new CommandError(`${name} ${what}`, exitCodes.damaged, { cause });
+    }
+  };
+}
+
+/** Whether the error shows that an object is unusable, and not that the place is out of reach. */
+export function isDamage(error: unknown): error is CommandError {
+  return error instanceof CommandError && error.exitCode === exitCodes.damaged;
+}

@@ -1,0 +1,191 @@
+// `quorumbook restore`: a whole system on this machine, one member of a cluster, or the accounts.
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { type Command, Option } from "commander";
+import { readStoreConfig, restoreAccounts } from "@quorumbook/auth-server";
+import { CommandError } from "../../lib/command-error.ts";
+import { RECEIPT_KEY_FILE } from "../../launcher/data-folder.ts";
+import { programs } from "../../launcher/programs.ts";
+import { readSettings } from "../../launcher/settings.ts";
+import type { CopiedArchive } from "../archive/copy-archive.ts";
+import { numbersOf } from "../archive/kept-segments.ts";
+import type { Output } from "../lib/output.ts";
+import { readMembers } from "../lib/readers.ts";
+import type { Shell } from "../shell.ts";
+import { secretBeside } from "./backup-file.ts";
+import { describeAccounts } from "./describe-accounts.ts";
+import { isContinuous, type SourceOptions, useSource, withSource } from "./open-source.ts";
+import type { Restorable } from "./restorable.ts";
+import { type NodeTarget, requireEmpty, restoreNode } from "./restore-node.ts";
+import { restoreSystem } from "./restore-system.ts";
+
+interface Options extends SourceOptions {
+  readonly data?: string;
+  readonly start: boolean;
+  readonly nats?: true;
+  readonly node?: string;
+  readonly cluster?: string;
+  readonly members?: Record<string, string>;
+  readonly accounts?: true;
+}
+
+interface Job {
+  readonly source: string;
+  readonly options: Options;
+  readonly env: Shell["env"];
+  readonly output: Output;
+}
+
+const HELP = `
+Without --node and --accounts, it restores the whole system into an empty folder, and runs it as quorumbook start does.
+With --node, run it once for every member, with the same source and --members, before any of them is started. On NATS,
+run it for one node, and start that node first. docs/recovery.md has the procedures.`;
+
+export function restoreCommand(program: Command, shell: Shell): void {
+  withSource(
+    shell.local(program.command("restore")),
+    shell,
+    "a backup file, or the QUORUMBOOK_BACKUP_URL of a continuous backup",
+  )
+    .description("restore and run a whole system, or restore one member or the accounts")
+    .option(
+      "--data <folder>",
+      "a folder that is empty or does not exist (default: QUORUMBOOK_DATA, or ./data)",
+      shell.readPath,
+    )
+    .option("--no-start", "do not run the system")
+    .addOption(new Option("--nats", "keep the book on NATS").conflicts(["cluster", "members"]))
+    .option("--node <id>", "restore only this member's folder")
+    .option("--cluster <id>", "with --node: the new cluster's id; it must differ from the backup's")
+    .option(
+      "--members <list>",
+      "with --node: all first members, the same on each: a=host:port,b=host:port,c=host:port",
+      readMembers,
+    )
+    .addOption(
+      new Option(
+        "--accounts",
+        "restore only the accounts, into QUORUMBOOK_AUTH_DATA and DATABASE_URL",
+      ).conflicts(["data", "node", "nats", "cluster", "members"]),
+    )
+    .addHelpText("after", HELP)
+    .action(async (source: string, options: Options, command: Command) => {
+      const job = { source, options, env: shell.env, output: shell.of(command).output };
+      const { node, data, cluster, members, nats } = options;
+      if (options.accounts) return await restoreOnlyAccounts(job);
+      if (node === undefined && cluster === undefined && members === undefined)
+        return await restoreAndStart(job);
+      if (node !== undefined && data !== undefined) {
+        if (nats) return await restoreMember(job, node, data, { history: randomBytes(16).toString("hex") });
+        if (cluster !== undefined && members !== undefined)
+          return await restoreMember(job, node, data, { clusterId: cluster, nodeId: node, members });
+      }
+      return command.error(
+        "error: a member needs --data, --node, and either --cluster and --members, or --nats",
+      );
+    });
+}
+
+async function restoreAndStart({ source, options, env: given, output }: Job): Promise<void> {
+  const env = { ...given, ...(options.data !== undefined && { QUORUMBOOK_DATA: options.data }) };
+  const settings = readSettings(env, { nats: options.nats === true });
+  const { dataDir } = settings;
+  const { progress } = output;
+  await requireEmpty(dataDir);
+  if (options.key === undefined && existsSync(secretBeside(source, "accounts")))
+    throw new CommandError("the backup's accounts are encrypted: name the private key with --key FILE");
+  await useSource(source, options, { env, progress, workIn: dataDir }, async (opened) => {
+    const state = await opened.state();
+    const { clusterId, archive, accounts } = await restoreSystem(state, settings, {
+      env,
+      progress,
+      acceptsGaps: acceptsGaps(source, options),
+    });
+    const summary = typeof accounts === "object" ? describeAccounts(accounts, state.book) : undefined;
+    const otherwise =
+      accounts === "kept"
+        ? "the database of DATABASE_URL has users, and was left unchanged"
+        : "the backup has no accounts, so no customer can log in";
+    output.answer(
+      { ...factsOf(state, archive), dataDir, clusterId, accounts: summary?.json ?? accounts },
+      [`${dataDir} has ${wordsOf(state)}`, ...gapLines(archive), ...(summary?.lines ?? [otherwise])].join(
+        "\n",
+      ),
+    );
+  });
+  if (!options.start) return;
+  const { startCommand } = await import("../../launcher/start-command.ts");
+  process.exitCode = await startCommand(options.nats ? ["--nats"] : [], env, programs);
+}
+
+async function restoreMember(
+  { source, options, env, output }: Job,
+  nodeId: string,
+  dataDir: string,
+  log: NodeTarget["log"],
+): Promise<void> {
+  const { progress } = output;
+  await useSource(source, options, { env, progress, workIn: dirname(dataDir) }, async (opened) => {
+    const state = await opened.state();
+    const { archive, ...raft } = await restoreNode(
+      state,
+      { dataDir, log, acceptsGaps: acceptsGaps(source, options) },
+      progress,
+    );
+    const lines = [
+      "history" in log
+        ? `${dataDir} has ${wordsOf(state)}. At its start, ${nodeId} puts that into a new stream`
+        : `${dataDir} is ${nodeId} of cluster ${log.clusterId}, with ${wordsOf(state)}; epoch ${raft.epoch}, which must be the same on every member`,
+      ...gapLines(archive),
+    ];
+    if (state.keys !== undefined) {
+      const file = join(dataDir, RECEIPT_KEY_FILE);
+      await writeFile(file, state.keys.receiptKey, { mode: 0o600, flush: true });
+      lines.push(`to keep the public key of receipts, give every node ${file} as QUORUMBOOK_RECEIPT_KEY`);
+    }
+    output.answer(
+      { ...factsOf(state, archive), ...raft, dataDir, clusterId: options.cluster, nodeId },
+      lines.join("\n"),
+    );
+  });
+}
+
+async function restoreOnlyAccounts({ source, options, env, output }: Job): Promise<void> {
+  const store = readStoreConfig(env);
+  await useSource(source, options, { env, progress: output.progress, workIn: tmpdir() }, async (opened) => {
+    const copy = await opened.accounts();
+    if (copy === undefined)
+      throw new CommandError(
+        options.key === undefined
+          ? "name the private key with --key FILE"
+          : "the backup has no such accounts",
+      );
+    const restored = await restoreAccounts(copy(), store);
+    if (restored === undefined)
+      throw new CommandError("the database has users, and was left unchanged. Restore into an empty one");
+    const { json, lines } = describeAccounts(restored);
+    output.answer(json, lines.join("\n"));
+  });
+}
+
+/** Next to a file, the folder `archive` may just have been left behind. A continuous backup has what it has. */
+function acceptsGaps(source: string, options: Options): boolean {
+  return options.acceptGaps === true || isContinuous(source);
+}
+
+function factsOf({ clusterId, index, at, book }: Restorable, { segments, gaps }: CopiedArchive): object {
+  return { from: clusterId, index, at: new Date(at).toISOString(), digest: book.digest(), segments, gaps };
+}
+
+function wordsOf({ clusterId, index, at, book }: Restorable): string {
+  return `what cluster ${clusterId} had up to entry ${index} of ${new Date(at).toISOString()}, digest ${book.digest()}`;
+}
+
+function gapLines({ gaps }: CopiedArchive): string[] {
+  return gaps === undefined
+    ? []
+    : [`the archive lacks segments ${numbersOf(gaps)}: their old bets and statements cannot be shown`];
+}

@@ -1,0 +1,67 @@
+// Fills the data folder of `quorumbook start` from a backup: all nodes, the accounts and the keys.
+import { randomBytes } from "node:crypto";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type CopiedAccounts, readStoreConfig, restoreAccounts } from "@quorumbook/auth-server";
+import { seedNatsFolder } from "@quorumbook/node-server/operations";
+import { DataFolder, RECEIPT_KEY_FILE } from "../../launcher/data-folder.ts";
+import { HOST, portsFrom } from "../../launcher/ports.ts";
+import { DEFAULT_NODES, type Settings } from "../../launcher/settings.ts";
+import type { CopiedArchive } from "../archive/copy-archive.ts";
+import type { Shell } from "../shell.ts";
+import type { Restorable } from "./restorable.ts";
+import { empty, restoreNode } from "./restore-node.ts";
+
+export interface RestoredSystem {
+  readonly clusterId: string;
+  readonly archive: CopiedArchive;
+  /** "kept" if the database of DATABASE_URL had users. */
+  readonly accounts: CopiedAccounts | "kept" | undefined;
+}
+
+/** The folder must be empty. If this fails, it is empty again. */
+export async function restoreSystem(
+  state: Restorable,
+  { dataDir, nodes, log, port }: Settings,
+  {
+    env,
+    acceptsGaps,
+    progress,
+  }: Pick<Shell, "env"> & { readonly acceptsGaps: boolean; readonly progress: (line: string) => void },
+): Promise<RestoredSystem> {
+  const folder = DataFolder.open(dataDir, { nodes, nodesDefault: DEFAULT_NODES, log, fresh: false });
+  try {
+    const { clusterId } = folder.marker;
+    const ids = Array.from({ length: folder.marker.nodes }, (_, at) => `node${at + 1}`);
+    const members = Object.fromEntries(
+      ids.map((id, at) => [id, `${HOST}:${portsFrom(port).nodeRaft(at + 1)}`]),
+    );
+    const history = randomBytes(16).toString("hex");
+    const restore = (nodeId: string) =>
+      restoreNode(
+        state,
+        {
+          dataDir: join(dataDir, nodeId),
+          acceptsGaps,
+          log: log === "raft-store" ? { clusterId, nodeId, members } : { history },
+        },
+        progress,
+      );
+    const { archive } = await restore("node1");
+    // On NATS, the first node fills the object store, and the others wait for that.
+    for (const nodeId of ids.slice(1))
+      await (log === "raft-store" ? restore(nodeId) : seedNatsFolder(join(dataDir, nodeId), history));
+    if (state.keys)
+      await writeFile(join(dataDir, RECEIPT_KEY_FILE), state.keys.receiptKey, { mode: 0o600, flush: true });
+    const store = readStoreConfig({ ...env, QUORUMBOOK_AUTH_DATA: join(dataDir, "auth") });
+    const accounts = state.accounts && ((await restoreAccounts(state.accounts(), store)) ?? "kept");
+    // The marker comes last, so that a restore that was interrupted cannot be started.
+    folder.adopt(accounts !== undefined);
+    return { clusterId, archive, accounts };
+  } catch (error) {
+    await empty(dataDir);
+    throw error;
+  } finally {
+    folder.release();
+  }
+}

@@ -1,0 +1,184 @@
+// Follows docs/recovery.md on one machine: the system burns while bets arrive, and is restored from its continuous backup.
+import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { verifyReceipt } from "@quorumbook/betting-core";
+import { projectRoot, until } from "@quorumbook/system/command";
+import { startS3 } from "@quorumbook/test-support";
+import { findFreeEntryPort } from "@quorumbook/test-support/entry-port";
+import { expect, onTestFinished } from "vitest";
+
+const PASSWORD = "a password for tests";
+const PATIENCE_MS = 100_000;
+const ADDRESS = "s3://example-backups/book";
+
+/** @param outer its PATH has the command `quorumbook` */
+export async function followRecovery(home: string, outer: Readonly<Record<string, string>>): Promise<void> {
+  const s3 = await startS3(join(home, "s3"), "example-backups");
+  onTestFinished(() => s3?.stop());
+  const address = s3 === undefined ? join(home, "backups") : ADDRESS;
+  const page = readFileSync(join(projectRoot, "docs/recovery.md"), "utf8").replaceAll(ADDRESS, address);
+  const [makeKey = "", start = "", rehearse = "", restore = ""] = [
+    ...page.matchAll(/^# run on one machine\n(.*?)^```/gms),
+  ].map(([, code]) => code);
+  const port = await findFreeEntryPort(3);
+  const url = `http://127.0.0.1:${port}`;
+  const env = {
+    ...outer,
+    ...s3?.env,
+    PORT: `${port}`,
+    QUORUMBOOK_URL: url,
+    QUORUMBOOK_RATE_LIMIT: "0",
+    QUORUMBOOK_AUTH_DATA: "data/auth",
+  };
+  const shell = async (script: string) =>
+    (await promisify(execFile)("bash", ["-euc", script], { cwd: home, env })).stdout;
+
+  async function serve(
+    script: string,
+    more: object = {},
+  ): Promise<{ readonly child: ChildProcess; readonly output: string }> {
+    const child = spawn("bash", ["-c", `exec ${script}`], {
+      cwd: home,
+      env: { ...env, ...more },
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+    const ended = once(child, "close");
+    onTestFinished(async () => {
+      child.kill();
+      await ended;
+    });
+    let output = "";
+    for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += String(text)));
+    await until(() => output.includes("is ready:") || child.exitCode !== null, PATIENCE_MS);
+    expect(output).toContain("is ready:");
+    return { child, output };
+  }
+
+  async function call(path: string, token?: string, body?: object) {
+    const headers = {
+      "content-type": "application/json",
+      "idempotency-key": randomUUID(),
+      ...(token && { authorization: `Bearer ${token}` }),
+    };
+    for (;;) {
+      const answer = await fetch(url + path, {
+        headers,
+        ...(body && { method: "POST", body: JSON.stringify(body) }),
+      });
+      if (answer.status < 500)
+        return {
+          status: answer.status,
+          headers: answer.headers,
+          body: (await answer.json()) as Record<string, unknown>,
+        };
+    }
+  }
+  const signIn = async (how: string, username: string, password = PASSWORD): Promise<string> =>
+    (await call(`/api/auth/${how}`, undefined, { username, password })).body["accessToken"] as string;
+
+  await shell(makeKey);
+  const first = await serve(start, { QUORUMBOOK_ADMIN: `admin:${PASSWORD}` });
+  const admin = await signIn("login", "admin");
+  await expect
+    .poll(
+      async () => JSON.parse(await shell(`quorumbook verify ${address} --key backup.key --json`)) as object,
+      { timeout: PATIENCE_MS },
+    )
+    .toHaveProperty("accounts");
+  const beforeAnn = new Date().toISOString();
+  const [ann, late] = [await signIn("register", "ann"), await signIn("register", "late")];
+  const game = await call("/api/games", admin, {
+    question: "Who wins?",
+    category: "real",
+    outcomes: ["Home", "Away"],
+  });
+  const bet = () =>
+    call("/api/bets", ann, {
+      gameId: game.body["id"],
+      outcome: "opt1",
+      stake: 100,
+      odds: 1.01,
+      accept: "any",
+    });
+  const { id: betId } = (await bet()).body["bet"] as { id: number };
+  const receipt = (await call(`/api/bets/${betId}/receipt`, ann)).body;
+  const lateBalance = (await call("/api/deposits", late, { amount: 4_200 })).body["balance"];
+  const publishedKey = (await call("/api/receipt-key")).body;
+  const bookId = game.headers.get("book-id");
+
+  // A point before a wrong command, with a snapshot after it.
+  const snapshot = `QUORUMBOOK_TOKEN=${admin} bash -c 'for n in 11 12 13; do quorumbook snapshot --url http://127.0.0.1:$((PORT + n)); done'`;
+  const ownDigest = async () => {
+    const view = (await call("/api/cluster?consistency=linearizable")).body as unknown as {
+      nodeId: string;
+      nodes: { nodeId: string; digest: { index: number; value: string } }[];
+    };
+    return view.nodes.find(({ nodeId }) => nodeId === view.nodeId)?.digest;
+  };
+  await expect.poll(async () => (await ownDigest())?.index, { timeout: PATIENCE_MS }).toBeGreaterThan(0);
+  const point = { ...(await ownDigest()), time: new Date().toISOString() };
+  await shell(snapshot);
+  await bet();
+  const verified = async (more = "") =>
+    JSON.parse(await shell(`quorumbook verify ${address} --key backup.key --json ${more}`)) as Record<
+      string,
+      unknown
+    >;
+  await expect
+    .poll(() => verified(), { timeout: PATIENCE_MS })
+    .toMatchObject({
+      accounts: { users: 3 },
+      index: expect.toSatisfy((index: number) => index > (point.index ?? 0)) as number,
+    });
+  expect(await shell(rehearse)).toMatch(/age of the continuous backup: book \d+ s.*sound: cluster/s);
+  expect(await verified(`--time ${point.time}`)).toMatchObject({ digest: point.value });
+  expect(await verified(`--index ${point.index} --accounts-time ${beforeAnn}`)).toMatchObject({
+    index: point.index,
+    digest: point.value,
+  });
+
+  const { processes } = JSON.parse(readFileSync(join(home, "data/cluster.json"), "utf8")) as {
+    processes: { identity: { pid: number } }[];
+  };
+  const betting = (async () => {
+    for (;;) await call("/api/deposits", ann, { amount: 1 });
+  })().catch(() => undefined);
+  await bet();
+  first.child.kill("SIGKILL");
+  for (const { identity } of processes) process.kill(identity.pid, "SIGKILL");
+  await betting;
+  await rm(join(home, "data"), { recursive: true, maxRetries: 5 });
+
+  const second = await serve(restore);
+  expect(second.output).toMatch(/up to entry \d+ of 20\S+Z, digest/);
+  expect((await call("/api/balance", ann)).status).toBe(401);
+  const annAgain = await signIn("login", "ann");
+  const kept = await call(`/api/bets/${betId}`, annAgain);
+  expect([kept.status, kept.headers.get("book-id") === bookId]).toEqual([200, false]);
+  expect((await call("/api/receipt-key")).body).toEqual(publishedKey);
+  for (const signed of [receipt, (await call(`/api/bets/${betId}/receipt`, annAgain)).body])
+    expect(await verifyReceipt(signed as never, Object.values(publishedKey)[0] as string)).toMatchObject({
+      valid: true,
+    });
+  second.child.kill();
+  await once(second.child, "close");
+
+  // With accounts from before their registration, the book has customers without a user.
+  await rm(join(home, "data"), { recursive: true });
+  const third = await serve(`${restore.trim()} --book ${bookId} --accounts-time ${beforeAnn}`, {
+    QUORUMBOOK_NODES: "1",
+  });
+  const [, lateId] =
+    new RegExp(`user (\\d+), balance ${(Number(lateBalance) / 100).toFixed(2)}`).exec(third.output) ?? [];
+  const { password } = JSON.parse(await shell(`quorumbook recreate-user ${lateId} late --json`)) as {
+    password: string;
+  };
+  expect((await call("/api/balance", await signIn("login", "late", password))).body["balance"]).toBe(
+    lateBalance,
+  );
+}

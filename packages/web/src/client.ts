@@ -4,6 +4,8 @@ import {
   Commands,
   HttpClient,
   type Limits,
+  type Multiple,
+  type MultipleRequest,
   newKey,
   type Problem,
   type Rules,
@@ -24,6 +26,7 @@ import { FixturesStore } from "./stores/fixtures.ts";
 import { GamesStore } from "./stores/games.ts";
 import { HouseKey } from "./stores/house-key.ts";
 import { Intentions } from "./stores/intentions.ts";
+import { MultiplesStore } from "./stores/multiples.ts";
 import { Notices } from "./stores/notices.ts";
 import { Offer } from "./stores/offer.ts";
 import { type Order, OrderDesk } from "./stores/orders.ts";
@@ -52,11 +55,12 @@ export const wait = (milliseconds: number): Promise<void> =>
     after(milliseconds, resolve);
   });
 
-const browserStorage = new SafeStorage(() => localStorage);
+export const browserStorage = new SafeStorage(() => localStorage);
 /** Each tab has its own slip, and follows up its own orders. */
 export const tabStorage = new SafeStorage(() => sessionStorage);
 export const storedPicks = tabStorage.list<SlipEntry>("quorumbook.picks");
 export const storedOrders = tabStorage.list<Order>("quorumbook.orders");
+export const storedMultiples = tabStorage.list<Order<MultipleRequest>>("quorumbook.multiples");
 
 export const preferences = new Preferences(browserStorage);
 export const notices = new Notices(after);
@@ -65,6 +69,7 @@ export const games = new GamesStore();
 export const fixtures = new FixturesStore(games);
 export const account = new AccountStore();
 export const bets = new BetsStore();
+export const multiples = new MultiplesStore();
 export const slip = new SlipStore(storedPicks.load(), tabStorage.getItem(STAKE_KEY) ?? "");
 export const cluster = new ClusterStore();
 export const book = new BookStore();
@@ -95,7 +100,7 @@ export const session = new Session({
   wait,
 });
 
-/** Empty for everybody but operators of a system that was started as a demonstration. */
+/** It stays empty unless the system was started as a demonstration. */
 export const demo = new DemoStore({
   fetch: fetchSameOrigin,
   token: () => session.token(),
@@ -116,21 +121,49 @@ export const canVerify = "subtle" in crypto;
 export const houseKey = new HouseKey(browserStorage);
 export const offer = new Offer(commands, games, fixtures);
 
+/** An accepted multiple, in the shape of an accepted bet. */
+export interface MultiplePlaced {
+  readonly bet: Multiple;
+  readonly balance: number;
+  readonly seq: number;
+}
+
+const repeating = { wait: untilConnected, newKey, now: Date.now, random: Math.random };
+const userId = () => session.user.peek()?.id ?? null;
+
 export const orders = new OrderDesk({
-  userId: () => session.user.peek()?.id ?? null,
+  ...repeating,
+  userId,
   send: (order) => commands.placeBet(order.bet, order.key),
-  wait: untilConnected,
   storage: storedOrders,
-  newKey,
-  now: Date.now,
-  random: Math.random,
 });
-orders.onChecking = (key) => slip.checking(key);
-orders.onWaiting = (key, decideAt) => slip.waiting(key, decideAt);
+export const multipleOrders = new OrderDesk<MultipleRequest, MultiplePlaced>({
+  ...repeating,
+  userId,
+  send: async ({ bet, key }) => {
+    const answer = await commands.placeMultiple(bet, key);
+    return answer.ok ? { ...answer, value: { ...answer.value, bet: answer.value.multiple } } : answer;
+  },
+  storage: storedMultiples,
+});
+for (const desk of [orders, multipleOrders]) {
+  desk.onChecking = (key) => slip.checking(key);
+  desk.onWaiting = (key, decideAt) => slip.waiting(key, decideAt);
+}
+
+export const multipleCashOuts = new CashOutDesk({
+  ...repeating,
+  quote: (id) => commands.multipleCashOutPrice(id),
+  sell: (id, price, key) => commands.cashOutMultiple(id, price, "exact", key),
+});
 
 export const cashOuts = new CashOutDesk({
   quote: (betId) => commands.cashOutQuote(betId),
-  sell: (betId, price, key) => commands.cashOut(betId, price, "exact", key),
+  // A sale in play waits like a bet. It takes a price that has risen meanwhile, or hardly any would go through.
+  sell: (betId, price, key, waits) =>
+    waits
+      ? commands.requestCashOut(betId, price, "better", key)
+      : commands.cashOut(betId, price, "exact", key),
   wait: untilConnected,
   newKey,
   random: Math.random,

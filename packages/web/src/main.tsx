@@ -14,18 +14,29 @@ import "./styles/match-day.css";
 import "./styles/touch.css";
 import "./styles/high-contrast.css";
 import { render } from "preact";
+import { rules, wait } from "./client.ts";
+import { followDemonstration } from "./demonstration.ts";
 import { loadLanguage } from "./language.ts";
 import { surviveTranslation } from "./parts/frame/translated-page.ts";
+import { followSite } from "./site.ts";
 import { start } from "./sync.ts";
 import { App } from "./views/app.tsx";
+
+const FIRST_DRAW_MS = 1_500;
 
 const root = document.getElementById("app");
 if (!root) throw new Error("the page has no #app element");
 void start();
+followDemonstration();
 void draw(root);
 
 async function draw(root: Element): Promise<void> {
-  await loadLanguage();
+  // The header waits a moment for what it shows, or its links would move when that arrives.
+  const hasRules = new Promise((resolve) => rules.subscribe((read) => read && resolve(read)));
+  await Promise.all([
+    loadLanguage(),
+    Promise.race([Promise.all([followSite(), hasRules]), wait(FIRST_DRAW_MS)]),
+  ]);
   render(<App />, root);
   surviveTranslation(root, () => render(<App key="translated" />, root));
 }

@@ -8,7 +8,7 @@ import { problems } from "./strings/problems.ts";
 
 export const strings = { ...frame, ...bettors, ...problems };
 
-/** The sentence for a refusal. For a code that the page does not know it is the server's own. */
+/** The sentence for a refusal. The server's own is written for developers, so bettors do not get it. */
 export function problemText(problem: Problem): string {
   const words = strings.refusals;
   const money = (fact: string): string => {
@@ -27,8 +27,12 @@ export function problemText(problem: Problem): string {
       return Number(withdrawable) < Number(balance)
         ? words.withdrawable(money("balance"), money("withdrawable"))
         : words.balance(money("balance"));
+    case "invalid_request": {
+      const [field] = (problem.facts["errors"] ?? []) as readonly { path: string }[];
+      return /password$/i.test(field?.path ?? "") ? words.badPassword : words.badInput;
+    }
     default:
-      return new Map(Object.entries(strings.problems)).get(problem.code) ?? problem.detail;
+      return new Map(Object.entries(strings.problems)).get(problem.code) ?? words.other;
   }
 }
 
@@ -45,7 +49,7 @@ export function badAmountText(): string {
  */
 export function settledNotice(
   name: string,
-  { status, grade, payout }: Pick<Bet, "status" | "grade" | "payout">,
+  { status, grade, payout, corrections }: Pick<Bet, "status" | "grade" | "payout" | "corrections">,
   paidBefore: number | null,
 ): [Tone, string] {
   const words = strings.settled;
@@ -53,10 +57,14 @@ export function settledNotice(
     name,
     formatMoney(payout ?? 0),
   );
-  if (paidBefore === null) return [status === "won" || status === "cashedOut" ? "good" : "plain", sentence];
-  const taken = paidBefore - (payout ?? 0);
-  return [
-    "plain",
-    [words.corrected, sentence, taken > 0 && words.takenBack(formatMoney(taken))].filter(Boolean).join(" "),
+  const taken = (paidBefore ?? 0) - (payout ?? 0);
+  const reason = corrections?.at(-1)?.reason;
+  const parts = [
+    paidBefore !== null && words.corrected,
+    sentence,
+    taken > 0 && words.takenBack(formatMoney(taken)),
+    reason && strings.corrections.reason(reason),
   ];
+  const isGood = paidBefore === null && (status === "won" || status === "cashedOut");
+  return [isGood ? "good" : "plain", parts.filter(Boolean).join(" ")];
 }

@@ -15,6 +15,9 @@ import {
   intentions,
   keepReading,
   limits,
+  multipleCashOuts,
+  multipleOrders,
+  multiples,
   notices,
   orders,
   paymentChanges,
@@ -27,10 +30,16 @@ import {
 } from "./client.ts";
 import { matchName, pickName } from "./format/market-names.ts";
 import { editableMoney } from "./format/money.ts";
+import { multipleName } from "./format/multiple-name.ts";
+import { shorten } from "./format/shorten.ts";
 import type { BetRecord } from "./stores/bets.ts";
 import type { Tone } from "./stores/notices.ts";
 import type { Decision } from "./stores/orders.ts";
 import { settledNotice, strings } from "./strings.ts";
+import { resumeMultiples } from "./sync-multiples.ts";
+
+/** A notice names the first picks of a multiple. */
+const NAMES_LENGTH_MAX = 48;
 
 /** Starts over whenever another user signs in, or the user signs out. */
 export function followUser(onUser: (userId: string | null) => void): void {
@@ -44,6 +53,15 @@ export function followUser(onUser: (userId: string | null) => void): void {
     });
   });
   cashOuts.onSold = applyPlaced;
+  multipleCashOuts.onSold = (sold, asOf) => {
+    account.apply(sold);
+    multiples.putAll([sold.multiple], asOf);
+  };
+  multiples.onSettled = (multiple, paidBefore) => {
+    const labels = multiple.legs.flatMap(({ picks }) => picks.map(({ label }) => label));
+    const name = `${multipleName(multiple)} (${shorten(labels.join(", "), NAMES_LENGTH_MAX)})`;
+    announce(settledNotice(name, multiple, paidBefore), `multiple-${multiple.id}`);
+  };
   bets.onSettled = (bet, paidBefore) => void announceBet(bet, paidBefore);
 }
 
@@ -67,12 +85,25 @@ function announce([tone, text]: [Tone, string], tag: string): void {
 function signedIn(userId: string): () => void {
   const stopReading = keepReading(readOwn);
   for (const { order, decision } of orders.resume(userId)) {
-    slip.restore(order, editableMoney(order.bet.stake));
+    slip.restore(order.key, [order.bet], editableMoney(order.bet.stake));
     void decision.then((decided) => applyDecision(order.key, decided));
   }
+  resumeMultiples(userId);
   return () => {
     stopReading();
-    for (const store of [account, bets, cashOuts, intentions, book, ticker, demo, slip]) store.clear();
+    for (const store of [
+      account,
+      bets,
+      multiples,
+      cashOuts,
+      multipleCashOuts,
+      intentions,
+      book,
+      ticker,
+      demo,
+      slip,
+    ])
+      store.clear();
     cluster.clearFigures();
     limits.value = null;
   };
@@ -82,10 +113,16 @@ function signedIn(userId: string): () => void {
 export async function readOwn(): Promise<boolean> {
   const user = session.user.peek();
   const balance = await commands.balance();
-  const [newest, hasLimits] = await Promise.all([commands.bets({}), readLimits()]);
+  const [newest, combined, hasLimits] = await Promise.all([
+    commands.bets({}),
+    commands.multiples({}),
+    readLimits(),
+  ]);
   if (session.user.peek() !== user) return true;
   if (balance.ok) account.apply(balance.value, balance.index);
   if (newest.ok) bets.putAll(newest.value.items, newest.index);
+  // An older node has no multiples, so a failure here is no reason to read again.
+  if (combined.ok) multiples.putAll(combined.value.items, combined.index);
   return balance.ok && newest.ok && hasLimits;
 }
 
@@ -108,7 +145,7 @@ export function placeEntry(id: string): void {
   const order = slip.order(id, preferences.accept.peek());
   if (!user || !order) return;
   const { key, decision } = orders.place(user.id, order);
-  slip.sent(id, key);
+  slip.sent([id], key);
   void decision.then((decided) => applyDecision(key, decided));
 }
 
@@ -140,18 +177,24 @@ export function takePersonal(message: PersonalMessage): void {
       slip.waiting(message.requestId, Date.parse(message.decideAt));
       break;
     case "betRejected":
-      orders.refused(message.requestId, {
-        code: message.code,
-        detail: message.detail,
-        status: 0,
-        facts: { ...message },
-      });
-      break;
-    case "betSettled":
-      bets.settled(message.bet, message.index);
+      for (const desk of [orders, multipleOrders])
+        desk.refused(message.requestId, {
+          code: message.code,
+          detail: message.detail,
+          status: 0,
+          facts: { ...message },
+        });
       break;
     case "multipleConfirmed":
     case "multipleSettled":
+      multiples.putAll([message.multiple], message.index);
+      if (message.requestId !== undefined) {
+        multipleOrders.confirmed(message.requestId, message.multiple);
+        slip.decided(message.requestId, { type: "placed", bet: message.multiple });
+      }
+      break;
+    case "betSettled":
+      bets.settled(message.bet, message.index);
       break;
     case "paymentChanged":
       paymentChanges.value++;
@@ -162,6 +205,7 @@ export function takePersonal(message: PersonalMessage): void {
     case "personalSnapshot":
       account.apply(message, message.index);
       bets.putAll(message.openBets, message.index);
+      multiples.putAll(message.openMultiples ?? [], message.index);
       void readOwn();
       break;
     default:

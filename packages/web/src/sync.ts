@@ -23,6 +23,7 @@ import {
   serverClock,
   session,
   slip,
+  storedMultiples,
   storedOrders,
   storedPicks,
   streamState,
@@ -144,6 +145,7 @@ async function poll(): Promise<void> {
 function startOver(): void {
   slip.clear();
   storedOrders.save([]);
+  storedMultiples.save([]);
   tabStorage.setItem(BOOK_KEY, null);
   location.reload();
 }

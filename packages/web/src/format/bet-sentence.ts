@@ -1,6 +1,8 @@
-import type { BetListing, Game } from "@quorumbook/client";
+import type { BetListing, Game, Multiple, RefusedBet } from "@quorumbook/client";
 import { caller } from "../strings/caller.ts";
+import { formatList } from "./list.ts";
 import { formatMoney } from "./money.ts";
+import { formatTime } from "./time.ts";
 
 type SentenceGame = Pick<Game, "outcomes" | "winner" | "push" | "strategy">;
 
@@ -12,9 +14,48 @@ export function betSentence(bet: BetListing, game: SentenceGame): string {
     replaces !== undefined && caller.replaces(replaces),
     fate(bet, game),
     isDeducted && caller.deduction(deduction),
+    ...correctionsOf(bet),
   ]
     .filter(Boolean)
     .join(" ");
+}
+
+export function multipleSentence(multiple: Multiple): string {
+  const { status, legs, cost, payout, potentialPayout } = multiple;
+  const picks = legs.flatMap((leg) => leg.picks);
+  const paid = formatMoney(payout ?? 0);
+  const fates = {
+    open: () =>
+      caller.multipleOpen(
+        picks.filter(({ grade }) => grade).length,
+        picks.length,
+        formatMoney(potentialPayout),
+      ),
+    won: () => caller.multiplePaid(paid),
+    lost: () =>
+      caller.multipleLost(
+        formatList(picks.filter(({ grade }) => grade === "lost").map(({ label }) => label)),
+      ),
+    void: () => `${caller.betVoid} ${caller.refunded(formatMoney(cost))}`,
+    cashedOut: () => caller.cashedOut(paid),
+  };
+  return [fates[status](), ...correctionsOf(multiple)].join(" ");
+}
+
+export function refusedSentence({ label, stake, code }: RefusedBet): string {
+  const why = { betting_closed: caller.stopped, odds_changed: caller.priceFell }[code];
+  return [caller.refused(label, formatMoney(stake)), why, caller.keptStake].filter(Boolean).join(" ");
+}
+
+/** Support reads the same as the customer: the time, the sum and the public reason. */
+function correctionsOf({ corrections = [] }: Pick<BetListing, "corrections">): string[] {
+  return corrections.flatMap(({ at, amount, reason }) => [
+    caller.corrected(formatTime(at)),
+    ...(amount === 0
+      ? []
+      : [(amount < 0 ? caller.takenBack : caller.paidMore)(formatMoney(Math.abs(amount)))]),
+    ...(reason ? [caller.reason(reason)] : []),
+  ]);
 }
 
 function fate(bet: BetListing, game: SentenceGame): string {

@@ -1,5 +1,6 @@
 // A crest is an initial on two colours. A name without colours of its own picks a pair, always the same.
 import { signal } from "@preact/signals";
+import type { Fixture } from "@quorumbook/client";
 
 export interface Club {
   readonly code?: string;
@@ -9,6 +10,16 @@ export interface Club {
 
 /** The clubs whose colours are known, by name. */
 export const clubs = signal<ReadonlyMap<string, Club>>(new Map());
+
+/** An import may give each participant its colours. */
+export function noteColours({ participants, colours = [] }: Pick<Fixture, "participants" | "colours">): void {
+  for (const [position, own] of colours.entries()) {
+    const name = participants[position] ?? "";
+    const known = clubs.peek().get(name);
+    if (own.length > 0 && String(own) !== String(known?.colours))
+      clubs.value = new Map(clubs.peek()).set(name, { ...known, colours: own });
+  }
+}
 
 const PAIRS =
   `c8202f-ffffff 1c4fb8-ffffff 86c5f0-ffffff 7a1f3d-9bd0f5 1d2226-ffffff f7bb21-1d2226 14784a-ffffff
@@ -65,12 +76,12 @@ function hashOf(name: string): number {
   return Math.imul(hash, 3_137_319_129) >>> 16;
 }
 
-function channels(colour: string): number[] {
+export function channels(colour: string): number[] {
   return [1, 3, 5].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
 }
 
 /** The relative luminance of WCAG 2. */
-function luminance(colour: readonly number[]): number {
+export function luminance(colour: readonly number[]): number {
   const [red = 0, green = 0, blue = 0] = colour.map((value) =>
     value < 11 ? value / 3294.6 : ((value / 255 + 0.055) / 1.055) ** 2.4,
   );

@@ -24,7 +24,7 @@ export function marketTitle({
 }: Pick<Game, "type" | "line" | "period">): string {
   if (type === "outright" && line !== undefined && line > 1) return desk.top(line);
   const title = `${desk.types[type]} ${lineText({ type, ...(line !== undefined && { line }) })}`.trim();
-  return period ? desk.firstHalf(title) : title;
+  return period ? `${title}, ${desk.periods[period]}` : title;
 }
 
 export function lineText({ type, line }: Pick<Game, "type" | "line">): string {

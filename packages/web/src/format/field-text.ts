@@ -4,12 +4,12 @@ import { formatMoney } from "./money.ts";
 import { formatTimeExact } from "./time.ts";
 
 const MONEY =
-  /^(amount|balance|house|paid|refunded|written|stake(Max|Min)?|margin|\w+ExceededBy|virtualStake|bookResult|openingBankroll|welcome\w*)$/;
+  /^(amount|balance|house|paid|refunded|written|stake(Max|Min)?|margin(Max)?|fund|payout(Max)?|cost|takenBack|\w+ExceededBy|virtualStake|bookResult|openingBankroll|welcome\w*)$/;
 const TIME = /^(\w+At|from|until)$/;
 
 /** Shows amounts as money, times in the reader's zone, and outcomes by their label. */
 export function fieldText(name: string, value: unknown, game?: Pick<Game, "outcomes">): string {
-  if (typeof value === "number" && MONEY.test(name)) return formatMoney(value);
+  if (typeof value === "number" && isMoneyField(name)) return formatMoney(value);
   if (TIME.test(name) && (typeof value === "number" || typeof value === "string")) {
     const time = new Date(value);
     if (time.getTime() > 0) return formatTimeExact(time.toISOString());
@@ -19,7 +19,18 @@ export function fieldText(name: string, value: unknown, game?: Pick<Game, "outco
       .map((one) => fieldText(name, one, game))
       .join(name === "score" || name === "halfTime" ? "–" : ", ");
   }
+  if (typeof value === "object" && value !== null && !Array.isArray(value)) {
+    // The windows of a limit hold amounts.
+    const isLimit = /^(deposit|stake|loss)$/.test(name);
+    return Object.entries(value)
+      .map(([inner, one]) => `${inner} ${fieldText(isLimit ? "amount" : inner, one, game)}`)
+      .join(", ");
+  }
   return game?.outcomes.find(({ key }) => key === value)?.label ?? plainText(value);
+}
+
+export function isMoneyField(name: string): boolean {
+  return MONEY.test(name);
 }
 
 export function plainText(value: unknown): string {

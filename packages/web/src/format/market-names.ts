@@ -1,7 +1,6 @@
 // Markets and their outcomes in the reader's language. The servers name them in English.
-import type { Game } from "@quorumbook/client";
+import type { Game, Sport } from "@quorumbook/client";
 import { strings } from "../strings.ts";
-import type { Sport } from "./play.ts";
 
 type Market = Pick<Game, "id" | "question" | "fixtureId" | "type" | "line" | "period">;
 
@@ -15,7 +14,8 @@ export function marketName({ question, type, line = 1, period }: Market): string
 /** Which score decides a market: `90 minutes`, `with overtime`. */
 export function countedText({ type, period }: Pick<Market, "type" | "period">, sport: Sport): string {
   const words = strings.markets.counts;
-  if (type === "outright") return sport === "football" ? words.toTheEnd : words.withOvertime;
+  if (type === "outright" || type === "winner")
+    return sport === "football" ? words.toTheEnd : sport === "tennis" ? words.sets : words.withOvertime;
   if (period !== undefined) return words[period];
   if (sport === "football") return words.ninety;
   return sport === "tennis" ? words.games : words.regularTime;
@@ -29,7 +29,8 @@ export function matchName({ question, fixtureId }: Pick<Market, "question" | "fi
 /** `Arsenal`, or `Yes · Both teams to score` where the outcome alone does not say enough. */
 export function pickName(game: Market, label: string): string {
   const { type = "outright", period, line = 1 } = game;
-  const speaks = ["1x2", "doubleChance", "total"].includes(type) || (type === "outright" && line === 1);
+  const speaks =
+    ["1x2", "winner", "doubleChance", "total"].includes(type) || (type === "outright" && line === 1);
   const name = outcomeName(game, label);
   return speaks && period !== "firstHalf" ? name : `${name} · ${marketName(game)}`;
 }
@@ -41,7 +42,7 @@ export function gameName(game: Market): string {
 }
 
 export function outcomeName({ type }: Pick<Market, "type">, label: string): string {
-  if (type === undefined || type === "outright") return label;
+  if (type === undefined || type === "outright" || type === "winner") return label;
   const { words } = strings.markets;
   const english = /^(?:Yes|No|Any other)$|^(?:Over|Under)(?= \d)|\b[Dd]raw\b| or /g;
   if (/^\d+-\d+$/.test(label)) return label.replace("-", "–");

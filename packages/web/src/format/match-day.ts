@@ -1,7 +1,8 @@
 // The list of the match day: which lines it has, and how they are grouped.
+import type { Fixture, Sport } from "@quorumbook/client";
 import { type CatalogEntry, isOnOffer } from "../stores/games.ts";
 import { strings } from "../strings.ts";
-import { type Fixture, type Sport, sportOf, type Stage, stageOf } from "./play.ts";
+import { sportOf, type Stage, stageOf } from "./play.ts";
 import { startOfDay } from "./time.ts";
 
 /** A fixture, or a game that has none. */

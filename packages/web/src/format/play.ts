@@ -1,27 +1,7 @@
 // Where a match stands: its stage, its score and its minute.
-import type { Fixture as Released } from "@quorumbook/client";
+import type { Fixture, Sport } from "@quorumbook/client";
 
-export type Sport =
-  | "football"
-  | "basketball"
-  | "americanFootball"
-  | "iceHockey"
-  | "tennis"
-  | "racing"
-  | "other";
-export interface Live {
-  readonly phase: "firstHalf" | "halfTime" | "secondHalf" | "ended" | "playing" | "break";
-  readonly minute?: number;
-  readonly score: readonly number[];
-  readonly halfTime?: readonly number[];
-  readonly at: string;
-}
-export type Fixture = Released & {
-  readonly sport?: Sport;
-  readonly live?: Live;
-  readonly goals?: readonly { readonly side: number; readonly minute: number }[];
-  readonly numbers?: readonly number[];
-};
+export type Live = NonNullable<Fixture["live"]>;
 
 /** A match is `off` when it was postponed or abandoned. */
 export type Stage = "live" | "later" | "over" | "off";
@@ -40,7 +20,7 @@ export function sportOf({ sport, participants }: Fixture): Sport {
   return sport ?? (participants.length === 2 ? "football" : "other");
 }
 
-/** Home and away; nothing for a race, or for a fixture with a name of its own. */
+/** Home and away; nothing for a race. */
 export function sidesOf({ participants }: Fixture): readonly [string, string] | undefined {
   const [home = "", away = ""] = participants;
   return participants.length === 2 ? [home, away] : undefined;
@@ -48,20 +28,19 @@ export function sidesOf({ participants }: Fixture): readonly [string, string] | 
 
 /** A match that nobody reports has no score: the page must not guess 0–0. */
 export function scoreOf({ facts, live }: Fixture): readonly number[] | undefined {
-  return facts?.state === "final" ? facts.score : live?.score;
+  return facts?.state === "final" ? (facts.sets ?? facts.scoreAfterOvertime ?? facts.score) : live?.score;
 }
 
 /** The minute of play. In a half it runs on from the last report. */
-export function minuteOf({ phase, minute, at }: Live, now: number): number | undefined {
+export function minuteOf({ phase, minute, at }: Live, now: number): number {
   if (phase === "halfTime") return HALF_TIME;
-  if (minute === undefined || (phase !== "firstHalf" && phase !== "secondHalf")) return minute;
+  if (phase !== "firstHalf" && phase !== "secondHalf") return minute;
   return minute + Math.max(0, Math.floor((now - Date.parse(at)) / MINUTE_MS));
 }
 
 /** `67′`, or `45+′` in added time. */
-export function minuteText(live: Live, now: number): string | undefined {
+export function minuteText(live: Live, now: number): string {
   const minute = minuteOf(live, now);
-  if (minute === undefined) return undefined;
   const end = { firstHalf: HALF_TIME, secondHalf: FULL_TIME }[live.phase as string] ?? minute;
   return minute > end ? `${end}+′` : `${minute}′`;
 }

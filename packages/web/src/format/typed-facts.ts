@@ -3,17 +3,21 @@ import { result as words } from "../strings/desk.ts";
 import { formText } from "./form-text.ts";
 import { parseScore } from "./typed-figures.ts";
 
+const SCORES = ["score", "halfTime", "scoreAfterOvertime", "sets"] as const;
+
 /** The facts in the result form, or a sentence that says what is missing. The book checks that they fit the markets. */
 export function readFacts(form: FormData): Facts | string {
   const state = formText(form, "state") as Facts["state"];
   if (state === "postponed") return { state };
-  const scores: { score?: number[]; halfTime?: number[] } = {};
-  for (const name of state === "halfTime" ? (["halfTime"] as const) : (["score", "halfTime"] as const)) {
+  const scores: { [Name in (typeof SCORES)[number]]?: number[] } & { winner?: number } = {};
+  for (const name of state === "halfTime" ? (["halfTime"] as const) : SCORES) {
     const text = formText(form, name).trim();
     const score = parseScore(text);
     if (score) scores[name] = score;
     else if (text !== "") return words.needsScore;
   }
+  if (state !== "halfTime" && formText(form, "winner") !== "")
+    scores.winner = Number(formText(form, "winner"));
   if (state === "abandoned") return { state, ...scores };
   if (state === "halfTime") return scores.halfTime ? { state, ...scores } : words.needsScore;
   if (form.has("score") && !scores.score) return words.needsScore;

@@ -3,8 +3,8 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import {
   type Answer,
+  BET_WAITING,
   type CashedOut,
-  type CashOutQuote,
   type DecisionPorts,
   factNumber,
   type Problem,
@@ -20,22 +20,24 @@ export type CashOutState =
   | { readonly type: "moved"; readonly from: number; readonly to: number }
   | { readonly type: "refused"; readonly problem: Problem };
 
-export interface CashOutPorts extends DecisionPorts {
-  quote(betId: number): Promise<Answer<CashOutQuote>>;
-  /** One attempt, at exactly this price. */
-  sell(betId: number, price: number, key: string): Promise<Answer<CashedOut>>;
+export interface CashOutPorts<Sold = CashedOut> extends DecisionPorts {
+  quote(betId: number): Promise<Answer<{ readonly price: number; readonly delayMs?: number }>>;
+  /** One attempt, at no less than this price. @param waits the quote said that a sale waits */
+  sell(betId: number, price: number, key: string, waits: boolean): Promise<Answer<Sold>>;
   newKey(): string;
 }
 
-export class CashOutDesk {
-  readonly #ports: CashOutPorts;
+export class CashOutDesk<Sold = CashedOut> {
+  readonly #ports: CashOutPorts<Sold>;
   readonly #states = signal<ReadonlyMap<number, CashOutState>>(new Map());
+  /** The bets whose last quote had a delay. */
+  readonly #delayed = new Set<number>();
   /** Grows when the user changes, so that late answers for the earlier user are ignored. */
   #generation = 0;
   /** Called with an accepted sale and its log index. */
-  onSold: (sold: CashedOut, asOf: number) => void = () => undefined;
+  onSold: (sold: Sold, asOf: number) => void = () => undefined;
 
-  constructor(ports: CashOutPorts) {
+  constructor(ports: CashOutPorts<Sold>) {
     this.#ports = ports;
   }
 
@@ -49,6 +51,8 @@ export class CashOutDesk {
     this.#setState(betId, { type: "asking" });
     const answer = await this.#ports.quote(betId);
     if (generation !== this.#generation || this.#states.peek().get(betId)?.type !== "asking") return;
+    if (answer.ok && answer.value.delayMs) this.#delayed.add(betId);
+    else this.#delayed.delete(betId);
     this.#setState(
       betId,
       answer.ok
@@ -66,14 +70,18 @@ export class CashOutDesk {
     const key = earlier ?? this.#ports.newKey();
     const generation = this.#generation;
     this.#setState(betId, { type: "selling", price, isChecking: false });
-    const decision = await untilDecided(() => this.#ports.sell(betId, price, key), this.#ports, {
-      mayHaveHappened: earlier !== undefined,
-      shouldRetry: () => {
-        if (generation !== this.#generation) return false;
-        this.#setState(betId, { type: "selling", price, isChecking: true });
-        return true;
+    const decision = await untilDecided(
+      () => this.#ports.sell(betId, price, key, this.#delayed.has(betId)),
+      this.#ports,
+      {
+        mayHaveHappened: earlier !== undefined,
+        shouldRetry: ({ code }) => {
+          if (generation !== this.#generation) return false;
+          this.#setState(betId, { type: "selling", price, isChecking: code !== BET_WAITING });
+          return true;
+        },
       },
-    });
+    );
     if (generation !== this.#generation) return;
     if (decision.type === "accepted") {
       this.dismiss(betId);

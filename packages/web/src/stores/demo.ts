@@ -1,4 +1,4 @@
-// The state of a demonstration. Its supervisor sends it to operators twice a second.
+// The state of a demonstration. Its supervisor sends it twice a second.
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { DemoAction, DemoState } from "@quorumbook/client";
 
@@ -54,6 +54,11 @@ export class DemoStore {
     return { ok: answer?.ok ?? false, text: reply?.message ?? reply?.detail ?? "" };
   }
 
+  /** @returns whether a leader was killed */
+  async killLeader(): Promise<boolean> {
+    return (await this.#request("POST", "/kill-leader"))?.ok ?? false;
+  }
+
   /** @returns whether it succeeded */
   async setLoad(running: boolean): Promise<boolean> {
     const answer = await this.#request("POST", `/load/${running ? "start" : "stop"}`);
@@ -68,8 +73,10 @@ export class DemoStore {
 
   async #request(method: string, path: string, signal?: AbortSignal): Promise<Response | undefined> {
     const token = await this.#ports.token();
-    if (token === null) return undefined;
-    const headers = { authorization: `Bearer ${token}`, accept: "application/json" };
+    const headers = {
+      ...(token !== null && { authorization: `Bearer ${token}` }),
+      accept: "application/json",
+    };
     try {
       return await this.#ports.fetch(PATH + path, { method, headers, ...(signal && { signal }) });
     } catch {

@@ -1,7 +1,7 @@
 // The fixtures that the page has read or received. Their markets are in the store of games.
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { Game } from "@quorumbook/client";
-import type { Fixture } from "../format/play.ts";
+import type { Fixture, Game } from "@quorumbook/client";
+import { noteColours } from "../format/crest.ts";
 import type { GamesStore } from "./games.ts";
 
 /** A goal that the page has seen fall, or seen taken back. */
@@ -51,6 +51,7 @@ export class FixturesStore {
       if (asOf < (this.#known.get(fixture.id)?.asOf ?? 0)) return;
       for (const id of fixture.gameIds) this.#marketIds.add(id);
       this.#noteScore(fixture);
+      noteColours(fixture);
       this.#known.set(fixture.id, { fixture, asOf });
       this.#changes.value = this.#changes.peek() + 1;
     });

@@ -140,6 +140,7 @@ export class GamesStore {
       outcomes: readonly OutcomePrice[];
       totalStaked?: number;
       priceVersion?: number;
+      pricedBy?: "model" | "hand";
     },
     seen: boolean,
   ): void {
@@ -160,6 +161,7 @@ export class GamesStore {
       totalStaked,
       version: Math.max(before.version, change.version),
       pricesVersion: change.version,
+      ...(change.pricedBy && { pricedBy: change.pricedBy }),
       ...(change.priceVersion !== undefined && { priceVersion: change.priceVersion }),
     };
   }

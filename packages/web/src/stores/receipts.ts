@@ -1,6 +1,12 @@
 // Verifies receipts in the browser, without trusting the house.
-import { type Receipt, verifyReceipt } from "@quorumbook/betting-core";
-import type { Answer, Bet, Problem } from "@quorumbook/client";
+import {
+  type BetStatement,
+  type MultipleStatement,
+  ODDS_SCALE,
+  type Receipt,
+  verifyReceipt,
+} from "@quorumbook/betting-core";
+import type { Answer, Bet, Multiple, Problem } from "@quorumbook/client";
 import type { HouseKey } from "./house-key.ts";
 
 /** What the receipt of a bet has shown. */
@@ -47,26 +53,46 @@ export class Receipts {
     return { ...receipt, value: { receipt: receipt.value, verifierKey: key.value.key } };
   }
 
-  async verify(bet: Bet): Promise<BetVerdict> {
+  async verify(bet: Bet | Multiple): Promise<BetVerdict> {
     if (!this.#canVerify) return { type: "insecure" };
     const answer = await this.fetch(bet.id);
     if (!answer.ok) return { type: "problem", problem: answer.problem };
     const { receipt, verifierKey } = answer.value;
     if (!this.#houseKey.keep(verifierKey)) return { type: "other-key" };
-    const verdict = await verifyReceipt(receipt, verifierKey);
+    const verdict = await verifyReceipt<"bet" | "multiple">(receipt, verifierKey);
     if (!verdict.valid) return { type: "unproven" };
-    const { betId, gameId, outcome, stake, odds, payout, index } = verdict.bet;
-    const proven = [betId, gameId, outcome, stake, odds, payout, index];
-    const shown = [
-      bet.id,
-      bet.gameId,
-      bet.outcome,
-      bet.stake,
-      Math.round(bet.odds * 10_000),
-      bet.potentialPayout,
-      bet.index,
-    ];
-    if (proven.join(" ") !== shown.join(" ")) return { type: "differs" };
-    return { type: "proven", entries: verdict.checkpoint.size };
+    const isSame =
+      "bet" in verdict
+        ? !("legs" in bet) && provesBet(verdict.bet, bet)
+        : "legs" in bet && provesMultiple(verdict.multiple, bet);
+    return isSame ? { type: "proven", entries: verdict.checkpoint.size } : { type: "differs" };
   }
+}
+
+function provesBet({ betId, gameId, outcome, stake, odds, payout, index }: BetStatement, bet: Bet): boolean {
+  const shown = [
+    bet.id,
+    bet.gameId,
+    bet.outcome,
+    bet.stake,
+    Math.round(bet.odds * ODDS_SCALE),
+    bet.potentialPayout,
+    bet.index,
+  ];
+  return [betId, gameId, outcome, stake, odds, payout, index].join() === shown.join();
+}
+
+function provesMultiple(proven: MultipleStatement, shown: Multiple): boolean {
+  const termsOf = (
+    { id, stake, folds, potentialPayout, index, legs }: MultipleStatement | Multiple,
+    scale: number,
+  ) =>
+    JSON.stringify([
+      [id, stake, folds, potentialPayout, index],
+      legs.map(({ picks, odds, place }) => [
+        picks.map(({ gameId, outcome }) => [gameId, outcome]),
+        [Math.round(odds * scale), place?.gameId, Math.round((place?.odds ?? 0) * scale)],
+      ]),
+    ]);
+  return termsOf(proven, 1) === termsOf(shown, ODDS_SCALE);
 }

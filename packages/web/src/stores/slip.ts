@@ -1,9 +1,18 @@
 // The bet slip: what the bettor has picked, at the odds that were on the screen. Odds that move afterwards change
 // nothing here; the bettor is asked.
 import { type ReadonlySignal, computed, signal } from "@preact/signals";
-import { type AcceptPolicy, type Bet, type BetOrder, factNumber, type Problem } from "@quorumbook/client";
+import {
+  type AcceptPolicy,
+  type Bet,
+  type BetOrder,
+  factNumber,
+  type Multiple,
+  type Problem,
+} from "@quorumbook/client";
 import { parseMoney } from "../format/money.ts";
-import type { Decision, Order } from "./orders.ts";
+import type { Decision } from "./orders.ts";
+
+type AnyDecision = Decision<{ readonly bet: Bet | Multiple }>;
 
 export type EntryState =
   | { readonly type: "editing" }
@@ -15,7 +24,7 @@ export type EntryState =
   /** The server refused the odds: these are the current ones. */
   | { readonly type: "moved"; readonly currentOdds: number | null }
   | { readonly type: "refused"; readonly problem: Problem }
-  | { readonly type: "placed"; readonly bet: Bet }
+  | { readonly type: "placed"; readonly bet: Bet | Multiple }
   /** It may have been placed, but the page has stopped asking. */
   | { readonly type: "unknown"; readonly key: string };
 
@@ -109,38 +118,46 @@ export class SlipStore {
     return { gameId: entry.gameId, outcome: entry.outcome, stake, odds: entry.odds, accept };
   }
 
-  sent(id: string, key: string): void {
-    this.#change(id, (entry) => ({ ...entry, state: { type: "placing", key } }));
+  /** @param ids one entry, or all those of a multiple. They share one state from here on */
+  sent(ids: readonly string[], key: string): void {
+    const state: EntryState = { type: "placing", key };
+    this.#entries.value = this.#entries.value.map((entry) =>
+      ids.includes(entryId(entry)) ? { ...entry, state } : entry,
+    );
   }
 
   checking(key: string): void {
-    this.#changeKey(key, (entry) => ({ ...entry, state: { type: "checking", key } }));
+    this.#setState(key, { type: "checking", key });
   }
 
   waiting(key: string, decideAt: number): void {
-    this.#changeKey(key, (entry) => ({ ...entry, state: { type: "waiting", key, decideAt } }));
+    this.#setState(key, { type: "waiting", key, decideAt });
   }
 
   /** Shows an order that an earlier load of the page left undecided. */
-  restore(order: Order, stakeText: string): void {
-    const { gameId, outcome, odds } = order.bet;
-    const state: EntryState = { type: "checking", key: order.key };
-    const others = this.#entries.value.filter((entry) => entryId(entry) !== entryId(order.bet));
-    this.#entries.value = [...others, { gameId, outcome, odds, state }];
+  restore(key: string, picks: readonly Omit<SlipEntry, "state">[], stakeText: string): void {
+    const state: EntryState = { type: "checking", key };
+    const others = this.#entries.value.filter(
+      (entry) => !picks.some((pick) => entryId(pick) === entryId(entry)),
+    );
+    this.#entries.value = [
+      ...others,
+      ...picks.map(({ gameId, outcome, odds }) => ({ gameId, outcome, odds, state })),
+    ];
     if (this.picks.value.length === 0) this.#stakeText.value = stakeText;
   }
 
-  decided(key: string, decision: Decision): void {
-    this.#changeKey(key, (entry) => ({ ...entry, state: stateAfter(decision, key) }));
+  decided(key: string, decision: AnyDecision): void {
+    this.#setState(key, stateAfter(decision, key));
   }
 
   #change(id: string, change: (entry: SlipEntry) => SlipEntry): void {
     this.#entries.value = this.#entries.value.map((entry) => (entryId(entry) === id ? change(entry) : entry));
   }
 
-  #changeKey(key: string, change: (entry: SlipEntry) => SlipEntry): void {
+  #setState(key: string, state: EntryState): void {
     this.#entries.value = this.#entries.value.map((entry) =>
-      "key" in entry.state && entry.state.key === key ? change(entry) : entry,
+      "key" in entry.state && entry.state.key === key ? { ...entry, state } : entry,
     );
   }
 }
@@ -196,7 +213,7 @@ export function oddsOnOffer(
   return isTaken ? current : entry.odds;
 }
 
-function stateAfter(decision: Decision, key: string): EntryState {
+function stateAfter(decision: AnyDecision, key: string): EntryState {
   switch (decision.type) {
     case "placed":
       return { type: "placed", bet: decision.bet };

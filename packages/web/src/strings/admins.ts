@@ -7,6 +7,7 @@ export const admins = {
   screens: {
     matches: "Matches",
     games: "Other games",
+    multiples: "Multiples",
     house: "House",
     invitations: "Invitations",
     site: "Site",
@@ -130,6 +131,13 @@ export const admins = {
     betReplaced: (id: number, newId: number) => `Bet ${newId} replaces bet ${id}.`,
     voidBets: "Void late bets",
     voidBetsHint: "This voids every bet placed in this time, such as after a goal. It cannot be undone.",
+    publicReason: "What the customers read",
+    publicReasonHint: "This is optional. It is shown with their bets.",
+    wouldVoid: (count: number, refunded: string) =>
+      count === 0 ? "No bet would be void." : `This voids ${counted(count, "bet")}, and returns ${refunded}.`,
+    wouldDeduct: (percent: number) => `Earlier bets on the others lose ${percent}% of their winnings.`,
+    andMore: (count: number) => `and ${count} more`,
+    toModel: "Give back to the model",
     voidBetsConfirm: "Void these bets",
     from: "Placed from",
     until: "Placed before (empty: until now)",

@@ -21,6 +21,18 @@ export const caller = {
   refunded: (stake: string) => `Your stake of ${stake} is back in your account.`,
   replaced: (id: number) => `We corrected the odds of this bet. Your stake is now on bet ${id}.`,
   replaces: (id: number) => `This bet replaces bet ${id}, with corrected odds.`,
+  corrected: (time: string) => `We changed this bet on ${time}.`,
+  takenBack: (amount: string) => `We took back ${amount}.`,
+  paidMore: (amount: string) => `We paid you ${amount}.`,
+  reason: (reason: string) => `The reason was: “${reason}”`,
+  refused: (label: string, stake: string) => `Your live bet of ${stake} on ${label} was not placed.`,
+  stopped: "Betting was stopped while it waited, as it is after a goal.",
+  priceFell: "The price changed while it waited.",
+  keptStake: "You kept your stake.",
+  multipleOpen: (decided: number, count: number, most: string) =>
+    `Your bet is on the book: ${decided} of its ${count} picks are decided. It pays up to ${most}.`,
+  multiplePaid: (paid: string) => `Your bet is decided. We paid ${paid} into your account.`,
+  multipleLost: (labels: string) => `Your bet lost, because of ${labels}.`,
   deduction: (percent: number) =>
     `That is after a deduction of ${percent}% from the winnings, because another runner was withdrawn.`,
 } as const;

@@ -1,16 +1,17 @@
 // The trading desk: prices, stops, results and imports.
-import type { Facts, ImportItem, MarketType } from "@quorumbook/client";
+import type { Facts, MarketType } from "@quorumbook/client";
 import { counted } from "./counted.ts";
 
 export const desk = {
   title: "Trading desk",
   view: "Matches to show",
-  views: { today: "Today", ahead: "All days" },
+  views: { live: "Live", today: "Today", ahead: "All days" },
   toSettle: (count: number) => `To settle ${count}`,
   search: "Find any match",
   empty: {
+    live: "No match starts within twelve hours. “All days” shows the next ones.",
     today: "There are no matches today. “All days” shows the next ones.",
-    ahead: "There are no matches yet. Choose “Import matches” to add some.",
+    ahead: "There are no matches yet. Add one, import a file, or follow a league with “quorumbook feed”.",
     toSettle: "No match is waiting for its result.",
   },
   noHit: (query: string) => `No match has the words “${query}”.`,
@@ -30,7 +31,7 @@ export const desk = {
     winner: "To win",
   } satisfies Record<MarketType, string>,
   top: (places: number) => `Top ${places}`,
-  firstHalf: (market: string) => `${market}, first half`,
+  periods: { firstHalf: "first half", withOvertime: "with overtime", sets: "sets" },
   allMarkets: (count: number) => counted(count, "market"),
   grades: { lost: "Lost", won: "Won", halfWon: "Half won", halfLost: "Half lost" } as Record<string, string>,
   stakesBack: "Stakes go back",
@@ -87,8 +88,13 @@ export const result = {
   title: (match: string) => `Result of ${match}`,
   correctionHint: "A correction takes back the old payouts and makes new ones. Balances can go below zero.",
   score: "Full time",
+  scoreHint: "The score after regular time, without extra time or penalties.",
   scoreThen: "Score when play stopped",
   halfTime: "Half-time",
+  withOvertime: "With overtime",
+  sets: "Sets",
+  winner: "Who won in the end",
+  byScore: "The score says it",
   places: "Places",
   ending: "How it ended",
   endings: {
@@ -107,30 +113,68 @@ export const result = {
   total: (paid: string) => `Pays ${paid} in all. House:`,
   confirm: (action: string, count: number, paid: string) =>
     `${action} ${counted(count, "market")}, pay ${paid}`,
+  takesBack: (amount: string, customers: number) =>
+    `This takes ${amount} back from ${counted(customers, "customer")}.`,
   recordOnly: "Record it; no market changes",
   postpone: "Postpone; bets stand for 48 hours",
   recorded: (match: string, paid: string) => `${match}: recorded, ${paid} paid out.`,
 } as const;
 
-type Counts = Record<ImportItem["result"], number>;
+type Counts = Readonly<{
+  changed: number;
+  readonly refused: number;
+}>;
+
+const leftOut = (refused: number): string => (refused > 0 ? `, leave out ${refused}` : "");
 
 export const importing = {
-  title: "Import matches",
+  titles: { import: "Import matches", results: "Import results" },
   paste: "Paste rows of a spreadsheet",
-  file: "Or choose a CSV file",
-  hint: "One market a row, below a header. Rows with the same ref are one match.",
+  file: "Or choose a file: CSV, Excel, JSON or a calendar",
+  hint: {
+    import:
+      "A match needs home, away and a start, below a header. Published lists of fixtures are read as they are.",
+    results: "A result needs the sides and the day, or a ref, and the score after regular time.",
+  },
   example: "Start from an example",
-  markets: "Markets",
-  more: (count: number) => `and ${count} more`,
-  sureWin: "A bettor can win for sure",
+  updatePrices: "Also move the prices of known matches",
+  regularTime: "These scores are those of regular time",
+  dateOrder: "Dates in this file",
+  dateOrders: { "": "Choose …", dmy: "Day first: 31/12", mdy: "Month first: 12/31" },
+  detail: "In the file",
+  amounts: { stakeMax: "largest stake", paid: "pays", takenBack: "takes back" },
+  more: (count: number) => `${count} more rows are not shown.`,
   outcome: "Will be",
   results: {
     created: "✓ New",
-    changed: "✓ Changed; existing prices stay",
-    same: "Unchanged; existing prices stay",
+    changed: "✓ Changed",
+    settled: "✓ Settled",
+    corrected: "✓ Corrected",
+    same: "Unchanged",
+    skipped: "Skipped",
+    refused: "✗ Left out",
   },
-  confirm: ({ created, changed, refused }: Counts) =>
-    `Import ${counted(created + changed, "match", "matches")}${refused > 0 ? `, leave out ${refused}` : ""}`,
-  done: ({ created, changed, refused }: Counts) =>
-    `Imported: ${created} new, ${changed} changed, ${refused} left out.`,
+  confirm: {
+    import: ({ changed, refused }: Counts) =>
+      `Import ${counted(changed, "match", "matches")}${leftOut(refused)}`,
+    results: ({ changed, refused }: Counts) => `Record ${counted(changed, "result")}${leftOut(refused)}`,
+  },
+  progress: (done: number, total: number) => `${done} of ${total} …`,
+  partly: "The book refused more than the preview showed. The table says what was done.",
+} as const;
+
+export const addMatch = {
+  title: "Add a match",
+  confirm: "Add the match",
+  hint: "Name the match and its start. The model derives the other markets from these prices, best with a total.",
+  fields: {
+    home: "Home side",
+    away: "Away side",
+    competition: "Competition",
+    homeOdds: "Home wins",
+    drawOdds: "Draw",
+    awayOdds: "Away wins",
+    over25: "Over 2.5",
+    under25: "Under 2.5",
+  },
 } as const;

@@ -9,7 +9,9 @@ export const operators = {
     live: "They update every second.",
     term: "Term",
     leader: "Leader",
-    noLeader: "No leader: electing",
+    noLeader: "No leader",
+    spare: "May still fail",
+    noMajority: "No majority: bets wait",
     roles: {
       leader: "leader",
       follower: "follower",

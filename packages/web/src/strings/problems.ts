@@ -27,6 +27,9 @@ export const problems = {
     no_cash_out: "There is no price for this bet now.",
     price_changed: "The price has changed.",
     bet_closed: "This bet is not open any more.",
+    not_combinable: "These picks cannot be combined.",
+    too_many_waiting: "Too many of your bets are waiting. Try again in a few seconds.",
+    not_verified: "The house must verify your account first. Ask support.",
   },
   refusals: {
     wait: (seconds: number) =>
@@ -36,6 +39,9 @@ export const problems = {
     balance: (balance: string) => `Not enough money: your balance is ${balance}.`,
     withdrawable: (balance: string, free: string) =>
       `Not enough money: your balance is ${balance}, of which you can withdraw ${free}.`,
+    badPassword: "Choose another password. It needs 10 characters, and must not be easy to guess.",
+    badInput: "This cannot be accepted as it is. Check what you entered.",
+    other: "That did not work. Try again, or ask support.",
   },
   badAmount: (example: string) => `Enter an amount like ${example}.`,
   settled: {

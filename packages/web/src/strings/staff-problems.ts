@@ -8,6 +8,8 @@ const SENTENCES = new Map(
     ...problems.problems,
     preview_stale:
       "The bets have changed since the preview. Check the new figures, or suspend betting first.",
+    prices_out_of_date: "Its prices are from before the last event. It opens when it gets new ones.",
+    no_fit: "No plausible match has these prices.",
     drawn_game: "This result is drawn by lot. Only the parties' seeds decide it.",
     bet_not_found: "There is no bet of this number.",
     already_settled: "Another result is recorded already. A correction needs a reason.",

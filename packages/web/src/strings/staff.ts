@@ -1,7 +1,7 @@
 // The texts of the admins' and operators' pages. Bettors never load them.
 import { admins } from "./admins.ts";
 import { customers } from "./customers.ts";
-import { desk, importing, result } from "./desk.ts";
+import { addMatch, desk, importing, result } from "./desk.ts";
 import { frame } from "./frame.ts";
 import { house } from "./house.ts";
 import { operators } from "./operators.ts";
@@ -13,6 +13,7 @@ export const strings = {
   ...admins,
   ...house,
   ...operators,
+  addMatch,
   customers,
   desk,
   import: importing,

@@ -1,7 +1,8 @@
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { offer, refreshes, session, slip } from "../client.ts";
+import { refreshes, session, slip } from "../client.ts";
+import { isListReady, isOpenDemo } from "../demonstration.ts";
 import { SideFilters } from "../parts/day/filters.tsx";
 import { LatestGoals } from "../parts/day/latest-goals.tsx";
 import { SameDay } from "../parts/day/same-day.tsx";
@@ -10,6 +11,7 @@ import { Header } from "../parts/frame/header.tsx";
 import { lazyPage } from "../parts/frame/lazy-page.tsx";
 import { NoticeList } from "../parts/frame/notice-list.tsx";
 import { isNarrow, isWide } from "../parts/frame/screen-width.ts";
+import { Welcome } from "../parts/frame/welcome.tsx";
 import { SlipPanel } from "../parts/slip/slip-panel.tsx";
 import { showSlip } from "../parts/slip/slip-view.ts";
 import { useShortcuts } from "../parts/controls/use-shortcuts.ts";
@@ -29,6 +31,7 @@ const DoorsPage = lazyPage(async () => (await import("./doors.tsx")).DoorsPage);
 const DrawPage = lazyPage(async () => (await import("./draw.tsx")).DrawPage);
 const Console = lazyPage(async () => (await import("./console.tsx")).Console);
 const ClusterPage = lazyPage(async () => (await import("./cluster.tsx")).ClusterPage);
+const DemoStrip = lazyPage(async () => (await import("../parts/strip/demo-strip.tsx")).DemoStrip, true);
 
 /** Pages that have no translation. */
 const IN_ENGLISH: readonly Route["page"][] = ["admin", "cluster", "draw"];
@@ -45,12 +48,17 @@ export function App() {
         {strings.skipToContent}
       </a>
       <Header />
+      {route.page === "games" && isListReady.value && isOpenDemo.value && (
+        <div class="strip-room">
+          <DemoStrip />
+        </div>
+      )}
       <div class={withSlip ? "frame with-slip flush" : route.page === "bets" ? "frame narrow" : "frame"}>
         {withSlip && isWide.value && <Side route={route} />}
         <main id={CONTENT_ID} tabIndex={-1} lang={IN_ENGLISH.includes(route.page) ? "en" : undefined}>
           <Page route={route} />
         </main>
-        {withSlip && <Rail />}
+        {withSlip && (isListReady.value || route.page !== "games") && <Rail />}
       </div>
       <Footer />
       <NoticeList />
@@ -59,7 +67,7 @@ export function App() {
 }
 
 function Side({ route }: { route: Route }) {
-  if (!offer.isLoaded.value) return <div class="side" />;
+  if (!isListReady.value) return <div class="side" />;
   return route.page === "games" ? <SideFilters /> : <SameDay />;
 }
 
@@ -67,6 +75,7 @@ function Rail() {
   return (
     <aside class="rail">
       <SlipPanel />
+      {!isNarrow.value && session.state.value.type === "guest" && <Welcome />}
       {!isNarrow.value && <LatestGoals />}
     </aside>
   );

@@ -1,6 +1,9 @@
 import type { AuditItem } from "@quorumbook/client";
-import { commands, games } from "../client.ts";
-import { fieldText, plainText } from "../format/field-text.ts";
+import { inParallel } from "../api/in-parallel.ts";
+import { commands, games, readGame } from "../client.ts";
+import { amountCell, fieldsText } from "../format/audit-rows.ts";
+import type { Cell } from "../format/csv.ts";
+import { fieldText } from "../format/field-text.ts";
 import { formatCount } from "../format/number.ts";
 import { formatTimeExact } from "../format/time.ts";
 import type { Column } from "../parts/controls/table.tsx";
@@ -22,27 +25,45 @@ const COLUMNS: readonly Column<AuditItem>[] = [
   { name: columns.change, kind: "wide", cell: (item) => <Changes item={item} /> },
 ];
 
-const EXPORTED = [
-  "index",
-  "at",
-  "actor",
-  "action",
-  "gameId",
-  "userId",
-  "reason",
-  "before",
-  "after",
-  "fixtureId",
-] as const;
+const gameOf = ({ gameId = 0 }: AuditItem) => games.peek(gameId);
+
+const EXPORTED: Readonly<Record<string, (item: AuditItem) => Cell>> = {
+  index: (item) => item.index,
+  at: (item) => item.at,
+  actor: (item) => item.actor,
+  action: (item) => item.action,
+  gameId: (item) => item.gameId,
+  userId: (item) => item.userId,
+  reason: (item) => item.reason,
+  before: (item) => fieldsText(item.before, gameOf(item)),
+  after: (item) => fieldsText(item.after, gameOf(item)),
+  fixtureId: (item) => item.fixtureId,
+  houseBefore: (item) => amountCell(item.before, "house"),
+  houseAfter: (item) => amountCell(item.after, "house"),
+  paid: (item) => amountCell(item.after, "paid"),
+};
+
+/** A page of the log, with the games whose outcomes its entries name. */
+async function readWithGames(cursor: string | null) {
+  const page = await commands.audit(cursor);
+  const unread = (page.ok ? page.value.items : []).filter(
+    (item) => !gameOf(item) && /"opt\d/.test(JSON.stringify([item.before, item.after])),
+  );
+  await inParallel(
+    [...new Set(unread.flatMap(({ gameId }) => gameId ?? []))],
+    async (id) => void (await readGame(id)),
+  );
+  return page;
+}
 
 /** What admins did to the book. */
 export function AuditPage() {
   const read = (cursor: string | null) => commands.audit(cursor);
-  const exported = Object.fromEntries(
-    EXPORTED.map((name) => [name, (item: AuditItem) => plainText(item[name])]),
-  );
   return (
-    <Screen title={words.title} tools={<ExportButton file="audit.csv" read={read} columns={exported} />}>
+    <Screen
+      title={words.title}
+      tools={<ExportButton file="audit.csv" read={readWithGames} columns={EXPORTED} />}
+    >
       <div class="panel">
         <PagedTable
           testId="audit"

@@ -89,6 +89,8 @@ function useOffered(isOperator: boolean): ReadonlySet<string> {
 function Nodes(props: { known: Cluster; isOperator: boolean; mayChange: boolean }) {
   const { known, isOperator, mayChange } = props;
   const agreement = agreementOf(known.nodes);
+  const voters = known.nodes.filter(({ role }) => role !== "learner");
+  const spare = voters.filter(({ reachable }) => reachable).length - Math.floor(voters.length / 2) - 1;
   // Without the stream these figures would be older than the time that the page states.
   const figures = isOperator && streamState.value.type === "live" ? cluster.figures.value?.nodes : undefined;
   return (
@@ -101,6 +103,10 @@ function Nodes(props: { known: Cluster; isOperator: boolean; mayChange: boolean 
         <div>
           <dt>{strings.cluster.leader}</dt>
           <dd class="figure">{known.leader ?? strings.cluster.noLeader}</dd>
+        </div>
+        <div>
+          <dt>{strings.cluster.spare}</dt>
+          <dd class="figure">{spare < 0 ? strings.cluster.noMajority : spare}</dd>
         </div>
       </dl>
       {agreement && (

@@ -1,5 +1,6 @@
 import "../styles/console.css";
 import "../styles/desk.css";
+import "../styles/live-desk.css";
 import "../styles/customers.css";
 import { session } from "../client.ts";
 import { router } from "../routing.ts";
@@ -15,6 +16,7 @@ import { DeskMatchPage } from "./desk-match.tsx";
 import { HousePage } from "./house.tsx";
 import { InvitationsPage } from "./invitations.tsx";
 import { KeysPage } from "./keys.tsx";
+import { MultiplesFundPage } from "./multiples-fund.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 import { SitePage } from "./site.tsx";
 
@@ -27,7 +29,7 @@ export function Console() {
   if (screen === "customers") return <CustomersPage userId={id} betId={numberOf(betId)} />;
   return (
     <>
-      <nav class="console-nav" aria-label={strings.nav.desk}>
+      <nav class="tabs console-nav" aria-label={strings.nav.desk}>
         {Object.entries(strings.screens)
           .filter(([name]) => isAdmin || TRADERS_SCREENS.includes(name))
           .map(([name, text]) => (
@@ -53,6 +55,8 @@ function Content({ screen, id }: { screen: string; id: string | undefined }) {
       return number ? <DeskMatchPage fixtureId={number} /> : <DeskPage />;
     case "games":
       return number ? <AdminGamePage gameId={number} /> : <AdminGamesPage />;
+    case "multiples":
+      return <MultiplesFundPage />;
     case "house":
       return <HousePage />;
     case "invitations":

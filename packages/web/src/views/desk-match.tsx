@@ -1,6 +1,6 @@
 import type { Answer, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
-import { commands, fixtures, offer } from "../client.ts";
+import { commands, fixtures, games, notices, offer } from "../client.ts";
 import { gradesText, isUndecided, marketTitle, overround } from "../format/desk-markets.ts";
 import { formText } from "../format/form-text.ts";
 import { formatMoney } from "../format/money.ts";
@@ -19,10 +19,11 @@ import { StatusButton } from "../parts/house/game-actions.tsx";
 import { useExposure } from "../parts/house/use-exposure.ts";
 import { VoidBetsButton } from "../parts/house/void-bets.tsx";
 import { WithdrawButton } from "../parts/house/withdraw-outcome.tsx";
+import { lateFrom } from "../parts/live-desk/latest-goal.ts";
 import { ActionButton } from "../parts/staff/action-dialog.tsx";
 import { Screen, Signed } from "../parts/staff/panel.tsx";
 import { Pending } from "../parts/staff/trouble.tsx";
-import type { LiveGame } from "../stores/games.ts";
+import { isOnOffer, type LiveGame } from "../stores/games.ts";
 import { problemText, strings } from "../strings/staff.ts";
 
 const RISK_EVERY_MS = 2_000;
@@ -48,7 +49,7 @@ export function DeskMatchPage({ fixtureId }: { fixtureId: number }) {
         />
         {!hasResult(fixture) && <ChangeStart fixture={fixture} />}
         <WithdrawButton markets={markets} />
-        <VoidBetsButton markets={markets} />
+        <VoidBetsButton markets={markets} from={lateFrom(fixtures.scoreChanges.value.get(fixtureId))} />
       </div>
       <PriceLine />
       <div class="desk-markets">
@@ -76,6 +77,11 @@ function Market({ game }: { game: LiveGame }) {
         <span class={book < 1 && isUndecided(game) ? "trouble" : "quiet"}>
           {game.grades ? gradesText(game, game.grades) : formatPercent(book)}
         </span>
+        {game.pricedBy === "hand" && isOnOffer(game) && (
+          <button type="button" class="link" onClick={() => void giveToModel(game.id)}>
+            {strings.admin.toModel}
+          </button>
+        )}
         <StatusBadge status={game.status} />
         <StatusButton game={game} />
       </div>
@@ -113,6 +119,12 @@ function Market({ game }: { game: LiveGame }) {
       />
     </section>
   );
+}
+
+async function giveToModel(id: number): Promise<void> {
+  const answer = await commands.call("DELETE /api/games/:id/prices", { params: { id } });
+  if (answer.ok) games.put(answer.value);
+  else notices.show("bad", problemText(answer.problem));
 }
 
 function ChangeStart({ fixture }: { fixture: Fixture }) {

@@ -1,16 +1,21 @@
 import type { ExposedFixture, Fixture } from "@quorumbook/client";
 import { useState } from "preact/hooks";
+import { fixtures, offer } from "../client.ts";
 import { formatMoney } from "../format/money.ts";
 import { DialogButton } from "../parts/controls/dialog-button.tsx";
 import { Segmented } from "../parts/controls/segmented.tsx";
-import { ImportDialog } from "../parts/desk/import-dialog.tsx";
-import { hasResult } from "../parts/desk/match-state.tsx";
+import { useTitle } from "../parts/controls/use-title.ts";
+import { AddMatchDialog } from "../parts/desk/add-match.tsx";
+import { FileDialog } from "../parts/desk/file-dialog.tsx";
+import { hasResult, hasStarted } from "../parts/desk/match-state.tsx";
 import { ResultDialog } from "../parts/desk/result-dialog.tsx";
 import { Sheet } from "../parts/desk/sheet.tsx";
 import { changeMatches, StopReason, SuspendAll } from "../parts/desk/stops.tsx";
 import { ROWS_STEP, toSettleCount, useDesk, type View, VIEWS } from "../parts/desk/use-desk.ts";
 import { BetTicker } from "../parts/house/bet-ticker.tsx";
-import { Screen, Signed } from "../parts/staff/panel.tsx";
+import { DayResult } from "../parts/live-desk/day-result.tsx";
+import { LiveSheet } from "../parts/live-desk/live-sheet.tsx";
+import { Signed } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
 import { strings } from "../strings/staff.ts";
 
@@ -18,13 +23,23 @@ const words = strings.desk;
 
 /** Prices, risk, stops, results and imports for a whole day. */
 export function DeskPage() {
-  const [view, setView] = useState<View>("ahead");
+  return offer.isLoaded.value ? <Desk /> : <Pending problem={null} />;
+}
+
+function Desk() {
+  // A book whose prices are all typed by hand begins with the sheet of prices.
+  const [view, setView] = useState<View>(() =>
+    fixtures.all.peek().some((one) => !hasResult(one) && (one.live ?? (one.model && hasStarted(one))))
+      ? "live"
+      : "ahead",
+  );
   const [query, setQuery] = useState("");
   const [most, setMost] = useState(ROWS_STEP);
   const [marked, setMarked] = useState<readonly number[]>([]);
   const [reason, setReason] = useState<string>(words.reasons[0]);
   const [settling, setSettling] = useState<Fixture | null>(null);
-  const { matches, hasMore, problem, reload } = useDesk(view, query, most);
+  const sought = view === "live" ? "" : query.trim();
+  const { matches, hasMore, problem, reload } = useDesk(view, sought, most);
   // A match that has left the sheet is not changed unseen.
   const ticked = marked.filter((id) => matches?.some((match) => match.id === id));
   const views = VIEWS.map((value) => ({
@@ -32,64 +47,81 @@ export function DeskPage() {
     text: value === "toSettle" ? words.toSettle(toSettleCount.value) : words.views[value],
   }));
   const onImported = (): void => {
-    setView("ahead");
+    if (view !== "live") setView("ahead");
     reload();
   };
+  const isLive = view === "live";
+  useTitle(words.title);
   return (
-    <Screen
-      title={words.title}
-      tools={
-        <>
-          <Totals matches={matches ?? []} hasMore={hasMore} />
-          <div class="button-row">
+    <div class={isLive ? "desk" : "stack"}>
+      <section class="stack">
+        <div class="desk-tools">
+          <h1>{words.title}</h1>
+          <Segmented label={words.view} choices={views} value={view} onChange={setView} />
+          <DialogButton
+            text={strings.addMatch.title}
+            dialog={(close) => <AddMatchDialog onDone={onImported} onClose={close} />}
+          />
+          {(["import", "results"] as const).map((kind) => (
             <DialogButton
-              text={strings.import.title}
-              dialog={(close) => <ImportDialog onImported={onImported} onClose={close} />}
+              key={kind}
+              text={strings.import.titles[kind]}
+              dialog={(close) => <FileDialog kind={kind} onDone={onImported} onClose={close} />}
             />
-            <SuspendAll />
+          ))}
+          <SuspendAll />
+        </div>
+        {!isLive && (
+          <div class="desk-tools">
+            <input
+              type="search"
+              aria-label={words.search}
+              placeholder={words.search}
+              maxLength={200}
+              value={query}
+              onInput={(event) => setQuery(event.currentTarget.value)}
+            />
+            <Totals matches={matches ?? []} hasMore={hasMore} />
+            {(["suspend", "resume"] as const).map((action) => (
+              <button
+                key={action}
+                type="button"
+                class="button small"
+                disabled={ticked.length === 0}
+                onClick={() => void changeMatches(ticked, action, reason)}
+              >
+                {words.ticked(strings.admin[action], ticked.length)}
+              </button>
+            ))}
+            <StopReason value={reason} onChange={setReason} />
           </div>
-        </>
-      }
-    >
-      <div class="desk-tools">
-        <Segmented label={words.view} choices={views} value={view} onChange={setView} />
-        <input
-          type="search"
-          aria-label={words.search}
-          placeholder={words.search}
-          maxLength={200}
-          onInput={(event) => setQuery(event.currentTarget.value.trim())}
-        />
-        {(["suspend", "resume"] as const).map((action) => (
-          <button
-            key={action}
-            type="button"
-            class="button small"
-            disabled={ticked.length === 0}
-            onClick={() => void changeMatches(ticked, action, reason)}
-          >
-            {words.ticked(strings.admin[action], ticked.length)}
+        )}
+        {matches ? <Trouble of={problem} /> : <Pending problem={problem} />}
+        {matches?.length === 0 && (
+          <p class="panel empty">{sought === "" ? words.empty[view] : words.noHit(sought)}</p>
+        )}
+        {matches && matches.length > 0 && isLive && <LiveSheet matches={matches} onResult={setSettling} />}
+        {matches && matches.length > 0 && !isLive && (
+          <Sheet
+            matches={matches}
+            ticked={ticked}
+            reason={reason}
+            onTick={setMarked}
+            onResult={setSettling}
+          />
+        )}
+        {hasMore && (
+          <button type="button" class="button wide" onClick={() => setMost(most + ROWS_STEP)}>
+            {strings.showMore}
           </button>
-        ))}
-        <StopReason value={reason} onChange={setReason} />
-      </div>
-      {matches ? <Trouble of={problem} /> : <Pending problem={problem} />}
-      {matches?.length === 0 && (
-        <p class="panel empty">{query === "" ? words.empty[view] : words.noHit(query)}</p>
-      )}
-      {matches && matches.length > 0 && (
-        <Sheet matches={matches} ticked={ticked} reason={reason} onTick={setMarked} onResult={setSettling} />
-      )}
-      {hasMore && (
-        <button type="button" class="button wide" onClick={() => setMost(most + ROWS_STEP)}>
-          {strings.showMore}
-        </button>
-      )}
-      <div hidden={!matches && !problem}>
+        )}
+      </section>
+      <div class={isLive ? "rail" : "with-aside below"} hidden={!matches && !problem}>
+        <DayResult matches={matches ?? []} />
         <BetTicker />
       </div>
       {settling && <ResultDialog fixture={settling} onClose={() => setSettling(null)} />}
-    </Screen>
+    </div>
   );
 }
 

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { games, offer, serverClock, session } from "../client.ts";
+import { games, serverClock, session } from "../client.ts";
+import { isListReady } from "../demonstration.ts";
 import { ANY_TIME, type Group, groupsOf, inOrder, type Line } from "../format/match-day.ts";
 import { formatRemaining } from "../format/time.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
@@ -30,7 +31,7 @@ export function MatchDayPage() {
     <div class="page" data-testid="games">
       <h1 class="visually-hidden">{strings.nav.matches}</h1>
       <BreakBanner />
-      {offer.isLoaded.value ? (
+      {isListReady.value ? (
         <Matches />
       ) : (
         <p class="match-blanks" role="status">
@@ -55,8 +56,9 @@ function Matches() {
     () => (isWhole && isWide.value ? featuredOf(groupsOf(lines)) : []),
     [places, isWide.value],
   );
+  const boards = useBoards(chosen);
   if (lines.length === 0) return listedLines.value.length === 0 ? <NoMatches /> : <NoneFits />;
-  const featured = chosen.flatMap((path) => lines.find((line) => line.path === path)?.fixture ?? []);
+  const featured = boards.flatMap((path) => lines.find((line) => line.path === path)?.fixture ?? []);
   const groups = groupsOf(lines.filter(({ path }) => !chosen.includes(path)));
   return (
     <>
@@ -88,9 +90,23 @@ function useReturns(): number {
   return returns;
 }
 
+/** A scoreboard whose match has its result goes to another live match. That one keeps its line, so nothing moves. */
+function useBoards(chosen: readonly string[]): readonly string[] {
+  const boards = useMemo(() => [...chosen], [chosen]);
+  const lines = allLines.value;
+  for (const [position, path] of boards.entries()) {
+    if (lines.find((line) => line.path === path)?.fixture?.state !== "final") continue;
+    boards[position] = lines.findLast((line) => hasScore(line) && !boards.includes(line.path))?.path ?? path;
+  }
+  return boards;
+}
+
+function hasScore({ stage, fixture }: Line): boolean {
+  return stage === "live" && fixture?.live !== undefined;
+}
+
 /** The first live match of each competition, and further ones if there are few competitions. */
 function featuredOf(groups: readonly Group[]): string[] {
-  const hasScore = ({ stage, fixture }: Line): boolean => stage === "live" && fixture?.live !== undefined;
   return groups
     .flatMap(({ lines }) => lines.filter(hasScore).map(({ path }, position) => ({ path, position })))
     .sort((a, b) => a.position - b.position)

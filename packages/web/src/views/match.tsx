@@ -1,8 +1,9 @@
 import "../styles/match.css";
 import { useComputed } from "@preact/signals";
+import type { Fixture } from "@quorumbook/client";
 import { fixtures, offer } from "../client.ts";
 import { formatList } from "../format/list.ts";
-import { type Fixture, sidesOf } from "../format/play.ts";
+import { sidesOf } from "../format/play.ts";
 import { OwnBets } from "../parts/bets/own-bets.tsx";
 import { useFound } from "../parts/controls/use-found.ts";
 import { useTitle } from "../parts/controls/use-title.ts";

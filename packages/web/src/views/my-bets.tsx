@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { BetList, OpenBets, type Shown } from "../parts/bets/bet-lists.tsx";
 import { OwnLimit } from "../parts/bets/own-limit.tsx";
+import { OwnResult } from "../parts/bets/own-result.tsx";
 import { Choice } from "../parts/controls/choice.tsx";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { strings } from "../strings.ts";
@@ -30,6 +31,7 @@ export function MyBetsPage() {
         </div>
         <section class="page">
           <h2 class="section-title">{words.myResult}</h2>
+          <OwnResult />
           <OwnLimit />
         </section>
       </div>

@@ -20,7 +20,6 @@ const suite = startSuite({ nodes: 1 });
 
 describe.each(["light", "dark"] as const)("in %s", (colorScheme) => {
   test("no page breaks a rule", async () => {
-    // Colours are judged where they rest, not in the middle of a flash.
     const look = { colorScheme, reducedMotion: "reduce" } as const;
     const anna = await suite.open("/", look);
     const found: string[] = [];

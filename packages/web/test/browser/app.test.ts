@@ -195,7 +195,7 @@ test("an admin sees stakes come in, and what a bet would mean before it is made"
   await bet(anna, gameId, "opt1", "20");
   await anna.getByText(/Bet \d+ placed/).waitFor();
   const ticker = suite.admin.getByTestId("ticker");
-  await eventually(() => ticker.textContent()).toMatch(/20\.00Yes Match/);
+  await eventually(() => ticker.textContent()).toMatch(/Yes20\.00 at [\d.]+Match/);
   await ticker.getByRole("textbox", { name: "From" }).fill("20.01");
   await eventually(() => ticker.getByRole("listitem").count()).toBe(0);
   await suite.admin.goto(`/admin/games/${gameId}`);

@@ -204,7 +204,7 @@ describe("a bettor", () => {
     await anna.goto("/account");
     await expect
       .poll(() => anna.getByTestId("statement").textContent())
-      .toContain(`Cash-out bet ${id}+${now}${left}`);
+      .toMatch(new RegExp(`Cash-out bet ${id}: Yes \\(Match \\d+\\)\\+${now}${left}`));
   });
 
   test("sees an explanation if a bet has no cash-out price", async () => {
@@ -411,7 +411,7 @@ describe("a bettor", () => {
       await route.fallback();
     });
     await anna.goto("/bets");
-    await anna.getByText("Loading your bets …").waitFor();
+    await anna.getByText("Loading your bets …").first().waitFor();
     expect(await anna.getByText("You have not bet yet").count()).toBe(0);
     release();
     await anna.getByText("You have not bet yet. Press a price to begin.").waitFor();
@@ -479,7 +479,10 @@ describe("in a browser", () => {
     }
     await anna.getByTestId("price-moved").getByRole("button").click();
     await anna.getByRole("button", { name: "PLACE 5.00", exact: true }).click();
-    await anna.getByText(/5.00 AT 1.87 RETURNS 9.35/).waitFor();
+    await anna
+      .getByTestId("slip")
+      .getByText(/5.00 AT 1.87 RETURNS 9.35/)
+      .waitFor();
     await suite.call("POST", `/api/games/${gameId}/suspend`, {});
     await eventually(() => anna.getByTestId("match-state").textContent()).toBe("SUSPENDED");
   });

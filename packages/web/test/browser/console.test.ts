@@ -69,7 +69,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await dialog.getByLabel("Reason").fill("a typing error of ours");
   await dialog.getByRole("button", { name: "Void this bet" }).click();
   await eventually(() => ticker.locator("li", { hasText: "8.00" }).getAttribute("class")).toContain("void");
-  await bert.getByText(/is void: 8\.00 returned/).waitFor();
+  await bert.getByText(/Void: .* 8\.00 returned/).waitFor();
   await eventually(() => bert.getByTestId("balance").textContent()).toBe("88.00");
   await admin.getByRole("heading", { name: "Trading desk" }).click();
   await eventually(() => lines.count()).toBe(2);
@@ -93,7 +93,7 @@ test("a single bet is found on its game's page or by its number, and voided", as
   const dialog = admin.getByRole("dialog");
   await dialog.getByLabel("Reason").fill("price error");
   await dialog.getByRole("button", { name: "Void this bet" }).click();
-  await anna.getByText(/is void: 50\.00 returned/).waitFor();
+  await anna.getByText(/Void: .* 50\.00 returned/).waitFor();
   await admin.getByText("We cancelled this bet.").waitFor();
   expect(await admin.getByRole("button", { name: "Void or correct" }).count()).toBe(0);
   await admin.getByLabel("Name or number of a bet").fill("99999999");
@@ -127,11 +127,11 @@ test("a bet that covers another is voided only once the admin says that the marg
   await force.check();
   await force.uncheck();
   expect(await confirm.isDisabled()).toBe(true);
-  expect(await anna.getByText(/is void/).count()).toBe(0);
+  expect(await anna.getByText(/Void: /).count()).toBe(0);
   await force.check();
   await confirm.click();
   await dialog.waitFor({ state: "detached" });
-  await anna.getByText(`Bet ${id} is void: 200.00 returned.`).waitFor();
+  await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
   await eventually(() => admin.getByTestId(`ticker-${id}`).getAttribute("class")).toBe("void");
   await admin.goto(`/admin/games/${gameId}`);
   // What was forced is on the page: the worst case is beyond the margin of 500.
@@ -176,7 +176,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
     .getByTestId(`cash-out-${ids[1] ?? 0}`)
     .getByRole("button", { name: "Cash out" })
     .click();
-  await anna.getByRole("button", { name: /^Cash out for/ }).click();
+  await anna.getByRole("button", { name: /^Confirm/ }).click();
   await eventually(() => sold?.textContent()).toContain("Cashed out");
   expect(await offers()).toBe(2);
 
@@ -375,7 +375,7 @@ test("an outcome is withdrawn: refused first for the margin, then forced, and ev
   await guest.getByTestId(`outcome-${gameId}-opt3`).click();
   await guest.reload();
   await guest.getByTestId(`outcome-${gameId}-opt1`).getByText("Withdrawn").waitFor();
-  await anna.getByText(/is void: 200\.00 returned/).waitFor();
+  await anna.getByText(/Void: .* 200\.00 returned/).waitFor();
   // The last two outcomes cannot be withdrawn.
   await eventually(() => withdraw.count()).toBe(0);
   await eventually(() => admin.getByTestId("exposure").textContent()).toContain("Swift Withdrawn");

@@ -87,11 +87,11 @@ test("pasted rows become matches after a preview that names what is wrong", asyn
     `c;Bundesliga;Freiburg;Augsburg;${inHours(24)};;1x2;;1,67 4,5 9`,
     `d;Bundesliga;Kiel;Hamburg;${inHours(2)};;1x2;;1,57 4,2`,
   ].join("\n");
-  await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "evens"));
-  await dialog.getByText(/row 4.*odds/i).waitFor();
+  await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "maybe"));
+  await dialog.getByRole("row", { name: /Bremen.*row 4.*maybe/is }).waitFor();
   await dialog.getByLabel("Paste rows").fill(table);
   await dialog.getByRole("row", { name: /Kiel.*3 prices/ }).waitFor();
-  await dialog.getByRole("row", { name: /Freiburg.*win for sure/ }).waitFor();
+  await dialog.getByRole("row", { name: /Freiburg.*sure win/ }).waitFor();
   await expectAccessible();
   expect((await call<Listed<Fixture>>("GET", `/api/fixtures?${CURRENT}`)).items).toEqual([]);
   await confirm("Import 3 matches, leave out 1");
@@ -99,7 +99,7 @@ test("pasted rows become matches after a preview that names what is wrong", asyn
 
   await press("Import matches");
   await dialog
-    .getByLabel("CSV file")
+    .getByLabel("choose a file")
     .setInputFiles({ name: "day.csv", mimeType: "text/csv", buffer: Buffer.from(`\uFEFF${table}`) });
   await dialog.getByRole("row", { name: /Köln.*Unchanged/ }).waitFor();
   await confirm("Cancel");

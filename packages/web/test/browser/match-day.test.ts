@@ -224,18 +224,19 @@ test("300 matches load in 95 KB, fill the screen, and stay in place while prices
   expect(bytes()).toBeGreaterThan(40_000);
   expect(bytes()).toBeLessThanOrEqual(95_000);
   expect(await linesInSight(guest)).toBeGreaterThanOrEqual(13);
-  expect(await lines(guest).nth(2).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
+  expect(await lines(guest).nth(10).locator("time").innerText()).toMatch(/^\d+:\d\d\sPM$/);
 
   // What is left under a browser's own bars.
   await guest.setViewportSize({ width: 390, height: 664 });
   expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
   await guest.setViewportSize(PHONE.viewport);
-  const shown = await lines(guest).nth(2).getAttribute("data-testid");
+  // The matches of the earlier tests are live, and stand first.
+  const shown = await lines(guest).nth(10).getAttribute("data-testid");
   const match = parts.find(({ gameIds }) => shown === `game-${gameIds[0]}`);
   const gameId = match?.gameIds[0] ?? 0;
   const places = () =>
     lines(guest).evaluateAll((all) =>
-      all.slice(0, 11).map((line) => JSON.stringify(line.lastElementChild?.getBoundingClientRect())),
+      all.slice(0, 13).map((line) => JSON.stringify(line.lastElementChild?.getBoundingClientRect())),
     );
   const before = await places();
   await call("PUT", `/api/games/${gameId}/prices`, { odds: [101, 13, 1.05] });
@@ -245,7 +246,7 @@ test("300 matches load in 95 KB, fill the screen, and stay in place while prices
   await guest.getByText("Suspended: Team news").waitFor();
   expect(await places()).toEqual(before);
 
-  await lines(guest).first().getByRole("button").first().tap();
+  await lines(guest).getByRole("button").first().tap();
   await guest.getByTestId("slip").waitFor();
   expect(await linesInSight(guest)).toBeGreaterThanOrEqual(8);
   // "Back" closes the sheet, and leaves the list where it is.

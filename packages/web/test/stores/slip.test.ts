@@ -46,7 +46,7 @@ describe("the slip", () => {
     const slip = picked();
     slip.toggle(2, "opt3", 4);
     expect(slip.order("2:opt3", "exact")?.stake).toBe(1000);
-    slip.sent(ID, "key-1");
+    slip.sent([ID], "key-1");
     slip.removeAll();
     expect(slip.entries.value.map(entryId)).toEqual([ID]);
     slip.toggle(3, "opt1", 2);
@@ -60,7 +60,7 @@ describe("the slip", () => {
 
   test("makes no second order while the first is under way, and cannot be emptied then", () => {
     const slip = picked();
-    slip.sent(ID, "key-1");
+    slip.sent([ID], "key-1");
     expect(slip.order(ID, "exact")).toBeNull();
     slip.remove(ID);
     slip.toggle(1, "opt1", 2.1);
@@ -69,7 +69,7 @@ describe("the slip", () => {
 
   test("ignores decisions on other orders", () => {
     const slip = picked();
-    slip.sent(ID, "key-2");
+    slip.sent([ID], "key-2");
     slip.decided("key-1", { type: "refused", problem: refusal("insufficient_balance") });
     expect(slip.entries.value[0]?.state.type).toBe("placing");
     slip.decided("key-2", { type: "refused", problem: refusal("insufficient_balance") });
@@ -78,7 +78,7 @@ describe("the slip", () => {
 
   test("asks for agreement when the server refused the odds", () => {
     const slip = picked();
-    slip.sent(ID, "key-1");
+    slip.sent([ID], "key-1");
     slip.decided("key-1", {
       type: "refused",
       problem: refusal("odds_changed", { currentOdds: 2.04, version: 9 }),
@@ -91,7 +91,7 @@ describe("the slip", () => {
 
   test("shows an unknown outcome until the bet arrives or the entry is removed", () => {
     const slip = picked();
-    slip.sent(ID, "key-1");
+    slip.sent([ID], "key-1");
     slip.checking("key-1");
     slip.decided("key-1", { type: "undecided" });
     expect(slip.entries.value[0]?.state).toEqual({ type: "unknown", key: "key-1" });
@@ -137,7 +137,7 @@ describe("agreement to new odds", () => {
 
   test("uses the server's odds if they depend on the stake", () => {
     const slip = picked(2.1);
-    slip.sent(ID, "key-1");
+    slip.sent([ID], "key-1");
     const told = refusal("odds_changed", { currentOdds: 1.98, version: 9 });
     slip.decided("key-1", { type: "refused", problem: told });
     const asked = slip.entries.value[0];

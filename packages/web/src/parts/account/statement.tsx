@@ -2,9 +2,12 @@ import { effect } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import type { Transaction } from "@quorumbook/client";
 import { throttleReads } from "../../api/throttle-reads.ts";
-import { account, bets, commands } from "../../client.ts";
+import { account, bets, commands, games, multiples } from "../../client.ts";
+import { matchName, pickName } from "../../format/market-names.ts";
 import { formatMoney } from "../../format/money.ts";
+import { multipleName } from "../../format/multiple-name.ts";
 import { formatTimeExact } from "../../format/time.ts";
+import type { BetRecord } from "../../stores/bets.ts";
 import { PagedList } from "../../stores/paged-list.ts";
 import { SoldBets } from "../../stores/sold-bets.ts";
 import { problemText, strings } from "../../strings.ts";
@@ -53,6 +56,7 @@ export function Statement({ onRead }: { onRead: () => void }) {
   const sold = new Set<number | undefined>(
     bets.all.value.filter((bet) => bet.status === "cashedOut").map((bet) => bet.id),
   );
+  const names = new Map(bets.all.value.map((bet) => [bet.id, betName(bet)]));
   const rows = ledger.items.value;
   const trouble = ledger.trouble.value;
   return (
@@ -91,7 +95,14 @@ export function Statement({ onRead }: { onRead: () => void }) {
                       ? strings.account.cashOut
                       : strings.account.causes[row.cause]}
                     {row.betId !== undefined && (
-                      <span class="quiet"> {strings.account.betReference(row.betId)}</span>
+                      <span class="quiet">
+                        {" "}
+                        {strings.account.betReference(row.betId)}
+                        {names.get(row.betId)}
+                      </span>
+                    )}
+                    {row.multipleId !== undefined && (
+                      <span class="quiet"> {multipleText(row.multipleId)}</span>
                     )}
                   </td>
                   <td class={row.amount < 0 ? "number" : "number gain"}>
@@ -118,4 +129,17 @@ export function Statement({ onRead }: { onRead: () => void }) {
       )}
     </section>
   );
+}
+
+/** `: Arsenal (Arsenal – Chelsea)`, as far as the page has read the bet's names. */
+function betName({ gameId, outcome, label, question }: BetRecord): string {
+  const game = games.peek(gameId);
+  const picked = game?.outcomes.find(({ key }) => key === outcome);
+  if (game && picked) return `: ${pickName(game, picked.label)} (${matchName(game)})`;
+  return label === undefined ? "" : `: ${label} (${question})`;
+}
+
+function multipleText(id: number): string {
+  const multiple = multiples.all.value.find((one) => one.id === id);
+  return `${multiple ? multipleName(multiple) : strings.multiples.kinds.accumulator} ${id}`;
 }

@@ -1,12 +1,12 @@
 import "../../styles/bets.css";
-import type { BetStatus } from "@quorumbook/client";
+import type { BetStatus, Fixture } from "@quorumbook/client";
 import { preferences } from "../../client.ts";
 import { type BetFate, fateOf } from "../../format/bet-fate.ts";
 import { formatList } from "../../format/list.ts";
 import { outcomeName, pathOf } from "../../format/market-names.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { type Fixture, scoreOf, sidesOf } from "../../format/play.ts";
+import { scoreOf, sidesOf } from "../../format/play.ts";
 import { afterDeduction } from "../../format/potential-return.ts";
 import { formatTime } from "../../format/time.ts";
 import type { BetRecord } from "../../stores/bets.ts";
@@ -14,9 +14,10 @@ import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
 import { BetCashOut } from "./cash-out.tsx";
+import { Corrections } from "./corrections.tsx";
 import { Leg, namesOf } from "./leg.tsx";
 import { useMarket } from "./use-market.ts";
-import { useReceipt } from "./use-receipt.tsx";
+import { useBetReceipt } from "./use-receipt.tsx";
 
 /** A single bet, and what happened to its money. */
 export function BetCard({ bet }: { bet: BetRecord }) {
@@ -24,7 +25,7 @@ export function BetCard({ bet }: { bet: BetRecord }) {
   const { game, fixture } = useMarket(bet.gameId);
   const { name, match } = namesOf(bet, game);
   const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label ?? bet.label;
-  const { links, verdict } = useReceipt(bet, { question: game?.question ?? bet.question, label });
+  const { links, verdict } = useBetReceipt(bet, { question: game?.question ?? bet.question, label });
   const { status, payout } = bet;
   return (
     <li class={`card panel bet-card ${status}`} data-testid={`bet-${bet.id}`} data-status={status}>
@@ -50,7 +51,7 @@ export function BetCard({ bet }: { bet: BetRecord }) {
         <>
           <div class="spread">
             <h3>{name}</h3>
-            <StatusMark status={status} />
+            <StatusMark status={status} isCorrected={bet.corrections !== undefined && status !== "void"} />
           </div>
           <p class="hint">
             <a href={pathOf(game ?? { id: bet.gameId })}>{playedText(fixture) ?? match}</a> · {termsText(bet)}{" "}
@@ -73,7 +74,9 @@ export function termsText({ stake, odds }: { stake: number; odds: number }): str
   return `${formatMoney(stake)} ${strings.bets.at(formatOdds(odds, preferences.oddsFormat.value))}`;
 }
 
-export function StatusMark({ status }: { status: BetStatus }) {
+export function StatusMark({ status, isCorrected }: { status: BetStatus; isCorrected?: boolean }) {
+  if (isCorrected)
+    return <span class="badge warn">{`${strings.corrections.mark}: ${strings.bets.status[status]}`}</span>;
   return (
     <span class={`badge bet-${status}`}>
       {(status === "won" || status === "lost") && <Icon name={status === "won" ? "check" : "close"} />}
@@ -111,7 +114,12 @@ export function BetNotes({ bet, game }: { bet: BetRecord; game: LiveGame | undef
     deduction > 0 && (status === "open" || status === "won") && words.deduction(deduction),
     replaces !== undefined && words.replaces(replaces),
   ].filter(Boolean);
-  return notes.length === 0 ? null : <p class="hint fate">{notes.join(" ")}</p>;
+  return (
+    <>
+      {notes.length > 0 && <p class="hint fate">{notes.join(" ")}</p>}
+      <Corrections {...bet} />
+    </>
+  );
 }
 
 /** `Liverpool 3–1 Bournemouth` */

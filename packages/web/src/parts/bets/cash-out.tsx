@@ -1,8 +1,7 @@
 // Sells an open bet back to the house. The button shows the amount, and a second press sells at that amount.
-import type { Answer } from "@quorumbook/client";
+import type { Answer, Fixture } from "@quorumbook/client";
 import { cashOuts, commands } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
-import type { Fixture } from "../../format/play.ts";
 import { isPool } from "../../format/strategy.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import type { CashOutDesk, CashOutState } from "../../stores/cash-outs.ts";

@@ -1,9 +1,11 @@
+import type { Fixture } from "@quorumbook/client";
 import { preferences } from "../../client.ts";
 import { standingsOf } from "../../format/decided.ts";
 import { matchName, pathOf, pickName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { type Fixture, scoreOf, stageOf } from "../../format/play.ts";
+import { scoreOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay, startOfDay } from "../../format/time.ts";
+import { hasWon } from "../../format/winners.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { dayName, lastStart } from "../day/listing.ts";
@@ -62,8 +64,16 @@ export function standingOf({ outcome }: Picked, game: LiveGame | undefined, fixt
   return game && standingsOf(game, fixture?.live)[game.outcomes.findIndex(({ key }) => key === outcome)];
 }
 
+/** The stream brings a market's result, and says nothing of a multiple that stays open. */
+export function gradeOf({ outcome }: Picked, game: LiveGame | undefined): string | undefined {
+  const position = game?.outcomes.findIndex(({ key }) => key === outcome) ?? -1;
+  if (game?.status === "voided" || game?.push || game?.outcomes[position]?.withdrawn) return "void";
+  if (game?.status !== "settled") return undefined;
+  return game.grades?.[position] ?? (hasWon(game, outcome) ? "won" : "lost");
+}
+
 function stateOf(pick: Picked, game: LiveGame | undefined, fixture: Fixture | undefined): LegState {
-  const { grade } = pick;
+  const grade = pick.grade ?? gradeOf(pick, game);
   if (grade === "void") return grade;
   if (grade !== undefined) return grade === "lost" || grade === "halfLost" ? "lost" : "won";
   const standing = standingOf(pick, game, fixture);

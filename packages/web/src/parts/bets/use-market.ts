@@ -1,6 +1,6 @@
 import { useComputed } from "@preact/signals";
+import type { Fixture } from "@quorumbook/client";
 import { fixtures, games, offer, refreshes } from "../../client.ts";
-import type { Fixture } from "../../format/play.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { isFinal } from "../controls/use-answer.ts";
 import { useReading } from "../controls/use-reading.ts";

@@ -1,3 +1,4 @@
+import type { Multiple } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { canVerify, commands, houseKey } from "../../client.ts";
 import type { BetRecord } from "../../stores/bets.ts";
@@ -5,13 +6,47 @@ import { Receipts } from "../../stores/receipts.ts";
 import { problemText, strings } from "../../strings.ts";
 import { download } from "../controls/download.ts";
 
-const receipts = new Receipts(commands, houseKey, canVerify);
+const ofBets = new Receipts(commands, houseKey, canVerify);
+const ofMultiples = new Receipts(
+  { receipt: (id) => commands.multipleReceipt(id), receiptKey: () => commands.receiptKey() },
+  houseKey,
+  canVerify,
+);
 
-/** Saves a bet with its receipt, or checks the receipt here in the browser. @param names go into the file */
-export function useReceipt(
+/** @param names go into the file */
+export function useBetReceipt(
   bet: BetRecord,
   names: { question: string | undefined; label: string | undefined },
 ) {
+  const { id, gameId, outcome, stake, odds, potentialPayout, placedAt, index } = bet;
+  return useReceipt(ofBets, bet, "bet", {
+    id,
+    gameId,
+    ...names,
+    outcome,
+    stake,
+    odds,
+    potentialPayout,
+    placedAt,
+    index,
+  });
+}
+
+export function useMultipleReceipt(multiple: Multiple) {
+  const { id, stake, folds, legs, potentialPayout, placedAt, index } = multiple;
+  return useReceipt(ofMultiples, multiple, "multiple", {
+    id,
+    stake,
+    folds,
+    legs,
+    potentialPayout,
+    placedAt,
+    index,
+  });
+}
+
+/** Saves what was agreed with its receipt, or checks the receipt here in the browser. */
+function useReceipt(receipts: Receipts, bet: BetRecord | Multiple, kind: "bet" | "multiple", agreed: object) {
   const words = strings.bets;
   const [verdict, setVerdict] = useState("");
   const verify = async (): Promise<void> => {
@@ -23,12 +58,10 @@ export function useReceipt(
   const save = async (): Promise<void> => {
     const answer = await receipts.fetch(bet.id);
     if (!answer.ok) return setVerdict(problemText(answer.problem));
-    const { id, gameId, outcome, stake, odds, potentialPayout, placedAt, index } = bet;
-    const agreed = { id, gameId, ...names, outcome, stake, odds, potentialPayout, placedAt, index };
     download(
-      `bet-${id}.json`,
+      `${kind}-${bet.id}.json`,
       "application/json",
-      `${JSON.stringify({ bet: agreed, ...answer.value }, null, 2)}\n`,
+      `${JSON.stringify({ [kind]: agreed, ...answer.value }, null, 2)}\n`,
     );
   };
   return {

@@ -5,7 +5,7 @@ import { hasWon } from "../../format/winners.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
-import { useFlash } from "../controls/use-flash.ts";
+import { useArrow } from "../controls/use-arrow.ts";
 import { afterPick, focusStake } from "../slip/slip-view.ts";
 
 /**
@@ -15,7 +15,7 @@ import { afterPick, focusStake } from "../slip/slip-view.ts";
  */
 export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sign?: string | undefined }) {
   const { game, outcome } = props;
-  const { arrow, flash } = useFlash(outcome.move);
+  const arrow = useArrow(outcome.move);
   const { odds, key } = outcome;
   const isSelected = slip.selected.value.has(entryId({ gameId: game.id, outcome: key }));
   // The prices of a suspended market are out of date.
@@ -34,13 +34,7 @@ export function OutcomeButton(props: { game: LiveGame; outcome: LiveOutcome; sig
   return (
     <button
       type="button"
-      class={[
-        "outcome",
-        isPriced && arrow,
-        flash && "flash",
-        isWinner && "won",
-        outcome.withdrawn && "withdrawn",
-      ]
+      class={["outcome", isPriced && arrow, isWinner && "won", outcome.withdrawn && "withdrawn"]
         .filter(Boolean)
         .join(" ")}
       aria-pressed={isSelected}

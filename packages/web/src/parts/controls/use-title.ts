@@ -1,8 +1,10 @@
 import { useEffect } from "preact/hooks";
+import { site } from "../../site.ts";
 
 /** Names the page in the tab and in the reader's history. */
 export function useTitle(title: string): void {
+  const { name } = site.value;
   useEffect(() => {
-    document.title = `${title} · Quorumbook`;
-  }, [title]);
+    document.title = `${title} · ${name}`;
+  }, [title, name]);
 }

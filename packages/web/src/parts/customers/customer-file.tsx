@@ -15,6 +15,7 @@ import { Pending, Trouble } from "../staff/trouble.tsx";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { CustomerAccess } from "./customer-access.tsx";
 import { CustomerBets } from "./customer-bets.tsx";
+import { CustomerMultiples, CustomerRefusals } from "./customer-multiples.tsx";
 import { HouseTerms, OwnLimits } from "./customer-terms.tsx";
 
 const READ_EVERY_MS = 3_000;
@@ -45,6 +46,12 @@ export function CustomerFile({ userId, betId }: { userId: string; betId: number 
               userId={userId}
               betId={betId}
               to={to}
+              revision={`${customer.seq} ${customer.openStake}`}
+              onChange={reload}
+            />
+            <CustomerRefusals userId={userId} revision={String(bookIndex)} />
+            <CustomerMultiples
+              userId={userId}
               revision={`${customer.seq} ${customer.openStake}`}
               onChange={reload}
             />

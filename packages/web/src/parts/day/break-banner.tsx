@@ -1,7 +1,7 @@
 import { breakUntil } from "../../client.ts";
 import { formatTime } from "../../format/time.ts";
 import { strings } from "../../strings.ts";
-import { HELP_URL } from "../frame/footer.tsx";
+import { helpUrl } from "../frame/footer.tsx";
 import { Icon } from "../look/icon.tsx";
 
 export function BreakBanner() {
@@ -11,7 +11,7 @@ export function BreakBanner() {
       <Icon name="pause" />
       <span>
         <strong>{strings.pause.until(formatTime(breakUntil.value))}</strong> {strings.pause.effect}{" "}
-        <a href={HELP_URL} rel="noreferrer">
+        <a href={helpUrl.value} rel="noreferrer">
           {strings.pause.help}
         </a>
       </span>

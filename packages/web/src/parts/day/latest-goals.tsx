@@ -1,5 +1,6 @@
+import type { Fixture } from "@quorumbook/client";
 import { fixtures } from "../../client.ts";
-import { type Fixture, sportOf, stageOf } from "../../format/play.ts";
+import { sportOf, stageOf } from "../../format/play.ts";
 import { strings } from "../../strings.ts";
 import { Crest } from "../look/crest.tsx";
 

@@ -1,8 +1,8 @@
 // What the match day lists. The filters outlive the page: coming back from a match shows the same list.
 import { computed, signal } from "@preact/signals";
+import type { Sport } from "@quorumbook/client";
 import { fixtures, games, serverClock } from "../../client.ts";
 import { ANY_TIME, type Line, linesOf } from "../../format/match-day.ts";
-import type { Sport } from "../../format/play.ts";
 import { matchesWords } from "../../format/search.ts";
 import { formatDay, startOfDay } from "../../format/time.ts";
 import { strings } from "../../strings.ts";

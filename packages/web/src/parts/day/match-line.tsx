@@ -1,7 +1,8 @@
+import type { Fixture } from "@quorumbook/client";
 import { games, preferences } from "../../client.ts";
 import { marketName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { type Fixture, sidesOf, stageOf } from "../../format/play.ts";
+import { sidesOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import type { LiveGame } from "../../stores/games.ts";

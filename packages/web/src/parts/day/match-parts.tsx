@@ -1,7 +1,8 @@
 // The clock, the score and the sides of a match, as lists and cards show them.
 import { useComputed } from "@preact/signals";
+import type { Fixture } from "@quorumbook/client";
 import { fixtures, serverClock } from "../../client.ts";
-import { type Fixture, FULL_TIME, minuteOf, minuteText, scoreOf, stageOf } from "../../format/play.ts";
+import { FULL_TIME, minuteOf, minuteText, scoreOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings.ts";
@@ -25,16 +26,20 @@ export function liveText({ live }: Fixture): string {
   const words = strings.match;
   if (live?.phase === "halfTime") return words.halfTimeShort;
   if (live?.phase === "break") return words.inBreak;
-  return (live && minuteText(live, serverClock.now.value)) ?? strings.day.inPlay;
+  // Only a match in halves has minutes that everybody reads alike.
+  return live && live.phase !== "playing" ? minuteText(live, serverClock.now.value) : strings.day.inPlay;
 }
 
 export function Clock({ fixture }: { fixture: Fixture }) {
   const stage = stageOf(fixture, lastStart.value);
   if (stage === "over") return <span class="clock">{strings.match.fullTimeShort}</span>;
   if (stage !== "live") return <time class="clock">{formatTimeOfDay(Date.parse(fixture.startsAt))}</time>;
-  const minute = fixture.live && minuteOf(fixture.live, serverClock.now.value);
+  const minute =
+    fixture.live?.halfTime === undefined && fixture.live?.phase !== "firstHalf"
+      ? undefined
+      : minuteOf(fixture.live, serverClock.now.value);
   return (
-    <span class={fixture.live ? "clock live" : "clock live in-words"}>
+    <span class={minute !== undefined ? "clock live" : "clock live in-words"}>
       {liveText(fixture)}
       {minute !== undefined && <Meter share={minute / FULL_TIME} />}
     </span>

@@ -1,7 +1,8 @@
 // The scoreboard: each side's colour, and the lines of a pitch.
+import type { Fixture } from "@quorumbook/client";
 import { Fragment } from "preact";
 import { deepColour } from "../../format/crest.ts";
-import { type Fixture, scoreOf, stageOf } from "../../format/play.ts";
+import { scoreOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay, startOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { strings } from "../../strings.ts";

@@ -24,7 +24,7 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
   const [form, setForm] = useState<FormData | null>(null);
   const [outdated, setOutdated] = useState<FactsPreview | null>(null);
   const prompt = fixture.participants.length > 2 ? words.needsPlaces : words.needsScore;
-  const typed = form ? readFacts(form) : prompt;
+  const typed = form ? readFacts(form) : (endedFacts(opened) ?? prompt);
   const facts = typeof typed === "string" ? null : typed;
   const {
     value: preview,
@@ -33,12 +33,12 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
   } = usePreview(JSON.stringify(facts), facts && (() => commands.previewFacts(fixture.id, facts)));
   const corrects = facts ? isCorrection(fixture.facts, facts) : hasResult(fixture);
 
-  const send = async ({ reason, key }: ActionInput) => {
+  const send = async ({ reason, shown, key }: ActionInput) => {
     if (!facts || !preview) return prompt;
     const answer = await commands.recordFacts(
       fixture.id,
       facts,
-      { previewHash: preview.previewHash, ...(reason !== "" && { reason }) },
+      { previewHash: preview.previewHash, ...shown, ...(reason !== "" && { reason }) },
       key,
     );
     if (!answer.ok && answer.problem.status === 409) {
@@ -54,6 +54,7 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
       action={facts && preview ? confirmText(facts, preview, corrects) : strings.admin.settle}
       hint={hasResult(fixture) ? words.correctionHint : undefined}
       reason={corrects ? "required" : "none"}
+      isPublic={corrects}
       isWide
       disabled={!preview}
       send={send}
@@ -74,6 +75,12 @@ export function ResultDialog({ fixture: opened, onClose }: { fixture: Fixture; o
   );
 }
 
+/** The live score at full time is a proposal for the result. */
+function endedFacts({ live, state }: Fixture): Facts | undefined {
+  if (live?.phase !== "ended" || state === "final" || state === "abandoned") return undefined;
+  return { state: "final", score: live.score, ...(live.halfTime && { halfTime: live.halfTime }) };
+}
+
 function firstState({ state }: Fixture): Facts["state"] {
   return state === "abandoned" ? state : "final";
 }
@@ -88,9 +95,11 @@ function confirmText({ state }: Facts, { markets, paid }: FactsPreview, corrects
 /** Fields that do not apply are hidden, not removed, so that they keep their text. */
 function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
   const { facts, participants } = fixture;
+  const ended = fixture.live?.phase === "ended" ? fixture.live : undefined;
   const markets = marketsOf(fixture);
   const outrights = markets.filter(({ type }) => type === "outright");
   const hasScore = participants.length === 2 && (outrights.length === 0 || outrights.length < markets.length);
+  const periods = new Set(markets.map(({ period }) => period));
   const { halfTime, ...raceEndings } = words.endings;
   return (
     <>
@@ -104,7 +113,7 @@ function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
               <Field
                 key={name}
                 name="place"
-                label={name}
+                label={fixture.numbers ? `${fixture.numbers[position]} ${name}` : name}
                 inputMode="numeric"
                 initial={placeOf(facts?.order ?? [], position + 1)?.toString()}
               />
@@ -119,8 +128,9 @@ function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
               <Field
                 name="score"
                 label={state === "abandoned" ? words.scoreThen : words.score}
+                hint={words.scoreHint}
                 inputMode="decimal"
-                initial={facts?.score?.join("-")}
+                initial={(facts?.score ?? ended?.score)?.join("-")}
               />
             </div>
             <div hidden={state === "postponed"}>
@@ -128,10 +138,29 @@ function FactFields({ fixture, state }: { fixture: Fixture; state: string }) {
                 name="halfTime"
                 label={words.halfTime}
                 inputMode="decimal"
-                initial={facts?.halfTime?.join("-")}
+                initial={(facts?.halfTime ?? fixture.live?.halfTime)?.join("-")}
               />
             </div>
           </>
+        )}
+        {periods.has("withOvertime") && (
+          <Field
+            name="scoreAfterOvertime"
+            label={words.withOvertime}
+            inputMode="decimal"
+            initial={facts?.scoreAfterOvertime?.join("-")}
+          />
+        )}
+        {periods.has("sets") && (
+          <Field name="sets" label={words.sets} inputMode="decimal" initial={facts?.sets?.join("-")} />
+        )}
+        {markets.some(({ type }) => type === "winner") && (
+          <Choice
+            name="winner"
+            label={words.winner}
+            choices={{ "": words.byScore, 1: participants[0] ?? "", 2: participants[1] ?? "" }}
+            initial={String(facts?.winner ?? "")}
+          />
         )}
         <Choice
           name="state"
@@ -178,6 +207,9 @@ function Preview({ preview, outdated }: { preview: FactsPreview; outdated: Facts
       />
       <p class="sum" role="status">
         {words.total(formatMoney(preview.paid))} <Signed amount={preview.bookResult} />
+        {preview.takenBack ? (
+          <span class="loss"> {words.takesBack(formatMoney(preview.takenBack), preview.takenFrom ?? 0)}</span>
+        ) : null}
       </p>
     </>
   );

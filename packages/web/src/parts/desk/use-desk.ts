@@ -8,10 +8,12 @@ import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 import { hasResult, hasStarted } from "./match-state.tsx";
 
-export const VIEWS = ["today", "ahead", "toSettle"] as const;
+export const VIEWS = ["live", "today", "ahead", "toSettle"] as const;
 export type View = (typeof VIEWS)[number];
 export const ROWS_STEP = 50;
 
+/** The live desk has the matches that start within this time. */
+const LIVE_AHEAD_MS = 12 * 3_600_000;
 const LIST_EVERY_MS = 500;
 const RISK_EVERY_MS = 2_000;
 
@@ -53,6 +55,7 @@ function filtersOf(view: View, query: string): FixtureFilter[] {
   const time = (at: number): string => new Date(at).toISOString();
   const unsettled = (to: string) =>
     (["scheduled", "halfTime", "postponed"] as const).map((state) => ({ state, to }));
+  if (view === "live") return unsettled(time(now + LIVE_AHEAD_MS));
   if (view === "toSettle") return unsettled(time(now + 1));
   const from = time(startOfDay(now));
   return [...unsettled(from), { from, to: view === "today" ? time(startOfDay(now, 1) - 1) : undefined }];

@@ -1,24 +1,43 @@
-import type { ComponentChildren } from "preact";
+import { isSimulated } from "../../demonstration.ts";
+import { isPlayMoney, site } from "../../site.ts";
+import { strings } from "../../strings.ts";
 
-/** The logo and the name of the house. @param children stand next to the name, or below it on a phone */
-export function Brand({ children }: { children?: ComponentChildren }) {
+/** The logo and the name of the house. */
+export function Brand() {
+  const { name, logo } = site.value;
+  const words = strings.nav;
+  const marks = [isPlayMoney.value && words.playMoney, isSimulated.value && words.simulated].filter(Boolean);
   return (
     <a class="brand" href="/">
-      <svg viewBox="0 0 32 32" aria-hidden="true">
-        <rect width="32" height="32" rx="8" fill="#fff" />
+      {logo === null ? <Mark /> : <img src={logo} alt="" width="30" height="30" />}
+      <span>
+        <span class="cut" translate={false}>
+          {name}
+        </span>{" "}
+        {marks.length > 0 && <span class="play-money">{marks.join(" · ")}</span>}
+      </span>
+    </a>
+  );
+}
+
+/** An owner without a logo gets the initial of the name. */
+function Mark() {
+  const { name } = site.value;
+  return (
+    <svg viewBox="0 0 32 32" aria-hidden="true">
+      <rect width="32" height="32" rx="8" fill="#fff" />
+      {name === "Quorumbook" ? (
         <path
           d="M9.25 18v5M16 13v10M22.75 8.5V23"
           stroke="#0b6b50"
           stroke-width="4.5"
           stroke-linecap="round"
         />
-      </svg>
-      <span>
-        <span class="cut" translate={false}>
-          Quorumbook
-        </span>{" "}
-        {children}
-      </span>
-    </a>
+      ) : (
+        <text x="16" y="23" text-anchor="middle" font-size="20" fill="var(--band)">
+          {Array.from(name)[0]}
+        </text>
+      )}
+    </svg>
   );
 }

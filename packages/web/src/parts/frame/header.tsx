@@ -1,4 +1,5 @@
-import { account, offer, session } from "../../client.ts";
+import { account, session } from "../../client.ts";
+import { isListReady } from "../../demonstration.ts";
 import { formatMoney } from "../../format/money.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
@@ -10,6 +11,7 @@ import { Brand } from "./brand.tsx";
 import { ConnectionNotice } from "./connection-notice.tsx";
 import { Navigation } from "./navigation.tsx";
 import { isWide } from "./screen-width.ts";
+import { JoinButton } from "./welcome.tsx";
 
 export function Header() {
   const who = session.state.value.type;
@@ -35,14 +37,12 @@ export function Header() {
               <a class="button sign-in" href="/login">
                 {strings.nav.signIn}
               </a>
-              <a class="button join" href="/join">
-                {strings.nav.join}
-              </a>
+              <JoinButton kind="button join" />
             </>
           )}
         </div>
       </div>
-      {path === "/" && !isWide.value && <FilterRow isReady={offer.isLoaded.value} />}
+      {path === "/" && !isWide.value && <FilterRow isReady={isListReady.value} />}
     </header>
   );
 }

@@ -1,4 +1,4 @@
-import type { ComponentType } from "preact";
+import type { ComponentType, FunctionComponent } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { strings } from "../../strings.ts";
 
@@ -11,9 +11,13 @@ import { strings } from "../../strings.ts";
 export function lazyPage<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   isQuiet = false,
-): ComponentType<Props> {
+): FunctionComponent<Props> & { preload(): void } {
   let Loaded: ComponentType<Props> | undefined;
-  return function LazyPage(props: Props) {
+  // A failure shows when the part is needed.
+  LazyPage.preload = (): void => void load().then((part) => (Loaded = part), console.debug);
+  return LazyPage;
+
+  function LazyPage(props: Props) {
     const [state, setState] = useState<"loading" | "here" | "failed">(Loaded ? "here" : "loading");
     useEffect(() => {
       if (Loaded) return;
@@ -41,7 +45,7 @@ export function lazyPage<Props extends object>(
         </button>
       </section>
     );
-  };
+  }
 }
 
 /**

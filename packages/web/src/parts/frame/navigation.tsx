@@ -1,4 +1,5 @@
 import { session } from "../../client.ts";
+import { isOpenDemo } from "../../demonstration.ts";
 import { hasSlip } from "../../router.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
@@ -30,7 +31,7 @@ export function Navigation() {
     <nav class="top-nav" aria-label={words.label}>
       {link("/", "pitch", words.matches, hasSlip(router.route.value))}
       {link("/bets", "bets", strings.bets.title)}
-      {(role === "admin" || role === "trader") &&
+      {(role === "admin" || role === "trader" || isOpenDemo.value) &&
         link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
       {(role === "admin" || role === "support") &&
         link("/admin/customers", "people", words.customers, isCustomers)}

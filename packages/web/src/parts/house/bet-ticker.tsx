@@ -6,7 +6,9 @@ import { formatMoney, parseMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { formatClock } from "../../format/time.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
+import { liveDesk } from "../../strings/live-desk.ts";
 import { problemText, strings } from "../../strings/staff.ts";
+import { latestGoal } from "../live-desk/latest-goal.ts";
 import { CustomerLink, GameLink } from "../staff/links.tsx";
 import { VoidBetDialog } from "./void-bet-dialog.tsx";
 
@@ -62,8 +64,8 @@ export function BetTicker() {
   const left = ticker.left.value;
   const waiting = ticker.waiting.value;
   return (
-    <section class="panel" data-testid="ticker">
-      <div class="panel-head wrap">
+    <section class="card panel" data-testid="ticker">
+      <div class="spread wraps">
         <h2>{words.title}</h2>
         <form
           class="ticker-filter"
@@ -151,27 +153,37 @@ function Line(props: { bet: TakenBet; onVoid: () => void }) {
   const outcome = game?.outcomes.find((candidate) => candidate.key === bet.outcome);
   const label = outcome?.label ?? bet.outcome;
   const end = endOf(bet, game, outcome);
+  const isLate = latestGoal.value?.lateBets.some(({ id }) => id === bet.id) === true;
   return (
-    <li class={end?.isVoid ? "void" : ""} data-testid={`ticker-${bet.id}`}>
-      <time dateTime={bet.placedAt}>{formatClock(Date.parse(bet.placedAt))}</time>
-      <span class="number">{formatMoney(bet.stake)}</span>
-      <span class="ticker-what">
-        <strong>{label}</strong> <GameLink id={bet.gameId} />
+    <li
+      class={end?.isVoid ? "void" : isLate ? "late" : ""}
+      data-testid={`ticker-${bet.id}`}
+      title={formatClock(Date.parse(bet.placedAt))}
+    >
+      <b class="cut">
+        {isLate && <mark>{liveDesk.lateMark}</mark>} {label}
+      </b>
+      <span class="number">
+        <b>{formatMoney(bet.stake)}</b> at {formatOdds(bet.odds, "decimal")}
       </span>
-      <span class="number">{formatOdds(bet.odds, "decimal")}</span>
-      <CustomerLink userId={bet.userId} betId={bet.id} />
-      {end ? (
-        <span class="badge">{end.text}</span>
-      ) : (
-        <button
-          type="button"
-          class="link"
-          aria-label={`${strings.admin.void}: ${strings.names.bet(bet.id)}`}
-          onClick={onVoid}
-        >
-          {strings.admin.void}
-        </button>
-      )}
+      <small>
+        <GameLink id={bet.gameId} />
+      </small>
+      <small>
+        <CustomerLink userId={bet.userId} betId={bet.id} />
+        {end ? (
+          <span class="badge">{end.text}</span>
+        ) : (
+          <button
+            type="button"
+            class="link"
+            aria-label={`${strings.admin.void}: ${strings.names.bet(bet.id)}`}
+            onClick={onVoid}
+          >
+            {strings.admin.void}
+          </button>
+        )}
+      </small>
     </li>
   );
 }

@@ -35,11 +35,11 @@ export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClos
   const [typed, setTyped] = useState("");
   const odds = parseOdds(typed);
   const game = games.find(bet.gameId)?.peek();
-  const send = ({ reason, force, key }: ActionInput) => {
+  const send = ({ reason, shown, force, key }: ActionInput) => {
     if (typed !== "" && odds === null) return strings.notOdds;
     return commands.correctBet(
       bet.id,
-      { reason, ...(force && { force }), ...(odds !== null && { odds }) },
+      { reason, ...shown, ...(force && { force }), ...(odds !== null && { odds }) },
       key,
     );
   };
@@ -49,6 +49,7 @@ export function VoidBetDialog({ bet, onEnded, onClose }: VoidBetProps & { onClos
       action={odds === null ? words.voidBet : words.correctBet(formatOdds(odds, "decimal"))}
       hint={words.voidBetHint}
       isDangerous
+      isPublic
       send={send}
       onInput={(form) => setTyped(formText(form, "odds").trim())}
       onDone={(ended) => {

@@ -1,10 +1,15 @@
-import type { Answer, Game } from "@quorumbook/client";
-import { commands, games, notices, rules } from "../../client.ts";
+import type { Game } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, notices, offer, rules } from "../../client.ts";
 import { isUndecided } from "../../format/desk-markets.ts";
 import { formText } from "../../format/form-text.ts";
 import { strings } from "../../strings/staff.ts";
+import { DialogButton } from "../controls/dialog-button.tsx";
 import { Choice } from "../controls/field.tsx";
-import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { ActionDialog } from "../staff/action-dialog.tsx";
+import { Pending } from "../staff/trouble.tsx";
+import { usePreview } from "../staff/use-preview.ts";
+import { hasDryRuns, VoidPreview } from "./void-preview.tsx";
 
 const words = strings.admin;
 const PERCENTS = Array.from({ length: 18 }, (_, step) => `${5 + step * 5}%`);
@@ -14,26 +19,65 @@ const DEDUCTIONS = {
   ...Object.fromEntries(PERCENTS.map((percent) => [percent, percent])),
 };
 
-/** Takes a runner that does not start out of one game, or out of all markets of a race. */
+const running = (game: Game) => game.outcomes.filter((outcome) => !outcome.withdrawn);
+
+/** Takes a runner that does not start out of one game. The book takes it out of the race's other markets too. */
 export function WithdrawButton({ markets }: { markets: readonly Game[] }) {
-  const races = markets
+  const [toWin] = markets
     .filter((game) => isUndecided(game) && (game.type ?? "outright") === "outright")
     .sort((a, b) => (a.places ?? 1) - (b.places ?? 1));
-  const running = (game: Game) => game.outcomes.filter((outcome) => !outcome.withdrawn);
-  if (!races.some((game) => running(game).length > (game.places ?? 1) + 1)) return null;
-  const runners = Object.fromEntries(races.flatMap(running).map(({ key, label }) => [key, label]));
-  const isQuoted = races.some(({ strategy }) => strategy === "quoted");
-  const canDeduct =
-    rules.value?.version !== 1 &&
-    races.every(({ strategy = "ratio/pre" }) => /^(quoted|ratio)/.test(strategy));
+  if (!toWin || running(toWin).length <= (toWin.places ?? 1) + 1) return null;
   return (
-    <ActionButton
+    <DialogButton
+      text={words.withdrawOutcome}
+      dialog={(close) => <WithdrawDialog game={toWin} onClose={close} />}
+    />
+  );
+}
+
+function WithdrawDialog({ game, onClose }: { game: Game; onClose: () => void }) {
+  const { id, fixtureId, strategy = "ratio/pre" } = game;
+  const isQuoted = strategy === "quoted";
+  const canDeduct = rules.value?.version !== 1 && /^(quoted|ratio)/.test(strategy);
+  const [asked, setAsked] = useState({ outcome: "", chosen: isQuoted && canDeduct ? "rule4" : "0%" });
+  const runners = Object.fromEntries(running(game).map(({ key, label }) => [key, label]));
+  const deduction: number | "rule4" = asked.chosen === "rule4" ? "rule4" : Number.parseInt(asked.chosen, 10);
+  const terms = { outcome: asked.outcome, ...(deduction !== 0 && { deduction }) } as const;
+  const { value: preview, problem } = usePreview(
+    JSON.stringify(asked),
+    asked.outcome === "" || !hasDryRuns.value
+      ? null
+      : () =>
+          commands.call("POST /api/games/:id/withdraw", {
+            params: { id },
+            query: { dryRun: "true" },
+            body: { ...terms, reason: words.withdrawOutcome, force: true },
+          }),
+  );
+  return (
+    <ActionDialog
       title={words.withdrawOutcome}
       action={words.withdrawConfirm}
       hint={words.withdrawHint}
       isDangerous
-      send={(entered) => withdraw(races, entered)}
-      onDone={(key) => notices.show("good", words.outcomeWithdrawn(runners[key] ?? key, isQuoted))}
+      isPublic
+      send={({ reason, shown, force, key }) =>
+        asked.outcome === ""
+          ? words.withdrawPick
+          : commands.call(
+              "POST /api/games/:id/withdraw",
+              { params: { id }, query: {}, body: { ...terms, reason, ...shown, ...(force && { force }) } },
+              key,
+            )
+      }
+      onInput={(form) =>
+        setAsked({ outcome: formText(form, "outcome"), chosen: formText(form, "deduction") || "0%" })
+      }
+      onDone={() => {
+        notices.show("good", words.outcomeWithdrawn(runners[asked.outcome] ?? "", isQuoted));
+        void (fixtureId === undefined ? offer.readGame(id) : offer.readFixture(fixtureId));
+      }}
+      onClose={onClose}
     >
       <Choice
         name="outcome"
@@ -41,42 +85,10 @@ export function WithdrawButton({ markets }: { markets: readonly Game[] }) {
         choices={{ "": words.withdrawPick, ...runners }}
       />
       {canDeduct && (
-        <Choice
-          name="deduction"
-          label={words.deduction}
-          choices={DEDUCTIONS}
-          initial={isQuoted ? "rule4" : "0%"}
-        />
+        <Choice name="deduction" label={words.deduction} choices={DEDUCTIONS} initial={asked.chosen} />
       )}
-    </ActionButton>
+      {preview && "voided" in preview && <VoidPreview voiding={preview} />}
+      {!preview && hasDryRuns.value && asked.outcome !== "" && <Pending problem={problem} />}
+    </ActionDialog>
   );
-}
-
-/** Rule 4 goes by the odds to win, so the first market's deduction holds for the place markets too. */
-async function withdraw(
-  races: readonly Game[],
-  { form, reason, force, key }: ActionInput,
-): Promise<Answer<string> | string> {
-  const outcome = formText(form, "outcome");
-  if (outcome === "") return words.withdrawPick;
-  const chosen = formText(form, "deduction") || "0";
-  let deduction: number | "rule4" = chosen === "rule4" ? chosen : Number.parseInt(chosen, 10);
-  const runnerIn = ({ outcomes }: Game) => outcomes.find((one) => one.key === outcome);
-  for (let game of races) {
-    if (!runnerIn(game)?.withdrawn) {
-      const answer: Answer<Game> = await commands.withdrawOutcome(
-        game.id,
-        outcome,
-        reason,
-        force,
-        `${key}-${game.id}`,
-        deduction,
-      );
-      if (!answer.ok) return answer;
-      game = answer.value;
-      games.put(game);
-    }
-    if (deduction === "rule4") deduction = runnerIn(game)?.deduction ?? 0;
-  }
-  return { ok: true, value: outcome, index: 0 };
 }

@@ -1,9 +1,8 @@
-import type { MarketType } from "@quorumbook/client";
+import type { Fixture, MarketType } from "@quorumbook/client";
 import { useState } from "preact/hooks";
 import { games } from "../../client.ts";
 import { marketName } from "../../format/market-names.ts";
 import { groupBy } from "../../format/match-day.ts";
-import type { Fixture } from "../../format/play.ts";
 import type { LiveGame } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { Market } from "./market.tsx";
@@ -13,7 +12,7 @@ type Tab = keyof typeof strings.markets.tabs;
 /** The types of each tab, as one card or as two. Every type must be in a tab of the whole match. */
 const TABS: Record<Tab, readonly (readonly MarketType[])[]> = {
   main: [
-    ["1x2", "outright", "total"],
+    ["1x2", "winner", "outright", "total"],
     ["doubleChance", "correctScore"],
   ],
   goals: [["total"], ["bothScore"]],

@@ -1,8 +1,9 @@
+import type { Fixture } from "@quorumbook/client";
 import { useMemo } from "preact/hooks";
 import { games } from "../../client.ts";
 import { standingsOf } from "../../format/decided.ts";
 import { countedText, marketName } from "../../format/market-names.ts";
-import { type Fixture, sportOf } from "../../format/play.ts";
+import { sportOf } from "../../format/play.ts";
 import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
 import { OutcomeButton } from "../betting/outcome-button.tsx";

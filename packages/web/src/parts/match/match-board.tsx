@@ -1,6 +1,7 @@
+import type { Fixture } from "@quorumbook/client";
 import type { ComponentChildren } from "preact";
 import { games, serverClock } from "../../client.ts";
-import { type Fixture, FULL_TIME, minuteOf, sidesOf, sportOf, stageOf } from "../../format/play.ts";
+import { FULL_TIME, minuteOf, sidesOf, sportOf, stageOf } from "../../format/play.ts";
 import { formatRemaining, formatTime } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import { isOnOffer } from "../../stores/games.ts";
@@ -102,7 +103,7 @@ function delayOf({ delayMs, live }: Fixture): number {
 function GoalLine({ fixture }: { fixture: Fixture }) {
   const { live, goals = [], participants } = fixture;
   if (!live) return <p class="goal-line" />;
-  const played = stageOf(fixture, 0) === "over" ? FULL_TIME : (minuteOf(live, serverClock.now.value) ?? 0);
+  const played = stageOf(fixture, 0) === "over" ? FULL_TIME : minuteOf(live, serverClock.now.value);
   return (
     <p class="goal-line">
       <Meter share={played / FULL_TIME} />

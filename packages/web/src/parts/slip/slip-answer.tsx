@@ -1,15 +1,16 @@
 import { preferences, serverClock } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
+import { multipleName } from "../../format/multiple-name.ts";
 import { formatOdds } from "../../format/odds.ts";
 import type { EntryState } from "../../stores/slip.ts";
 import { problemText, strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
 
 /** How an order is doing. Its box is always there, so that screen readers announce what appears in it. */
-export function SlipAnswer({ state }: { state: EntryState }) {
+export function SlipAnswer({ state }: { state: EntryState | undefined }) {
   return (
     <div class="slip-answer" role="status">
-      <Answer state={state} />
+      {state && <Answer state={state} />}
     </div>
   );
 }
@@ -36,6 +37,11 @@ function Answer({ state }: { state: EntryState }) {
         </>
       );
     case "placed": {
+      if ("legs" in state.bet) {
+        const { cost, potentialPayout } = state.bet;
+        const text = strings.multiples.returnsUpTo(formatMoney(cost), formatMoney(potentialPayout));
+        return <Placed title={strings.multiples.placed(multipleName(state.bet))} text={text} />;
+      }
       const { id, stake, odds, potentialPayout } = state.bet;
       const price = formatOdds(odds, preferences.oddsFormat.value);
       return (

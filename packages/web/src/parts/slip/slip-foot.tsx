@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useId } from "preact/hooks";
 import { preferences, session, slip } from "../../client.ts";
+import { isOpenDemo } from "../../demonstration.ts";
 import { currency, editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { badAmountText, strings } from "../../strings.ts";
@@ -20,7 +21,7 @@ export function readinessOf(plan: Plan): { text: string; isReady: boolean } {
     return { text: words.seeNote, isReady: false };
   if (plan.moves.length > 0) return { text: words.priceMoved, isReady: false };
   if (stake === null) return { text: words.enterStake, isReady: false };
-  const isReady = session.user.value !== null && plan.limit !== undefined;
+  const isReady = session.state.value.type !== "unknown";
   return { text: words.place(plan.lines, formatMoney(stake * plan.lines)), isReady };
 }
 
@@ -64,7 +65,7 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
         </p>
       ))}
       <div data-testid="place">
-        {session.state.value.type === "guest" ? (
+        {session.state.value.type === "guest" && !isOpenDemo.value ? (
           <a class="button primary wide" href="/login">
             {words.signIn}
           </a>

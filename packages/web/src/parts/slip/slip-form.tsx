@@ -1,8 +1,15 @@
-import { account, session, slip } from "../../client.ts";
+import { useRef } from "preact/hooks";
+import { account, notices, session, slip } from "../../client.ts";
+import { isOpenDemo, joinAsGuest } from "../../demonstration.ts";
 import { router } from "../../routing.ts";
-import { entryId } from "../../stores/slip.ts";
+import { entryId, type SlipEntry } from "../../stores/slip.ts";
+import { problemText } from "../../strings.ts";
 import { readLimits } from "../../sync-own.ts";
 import { useReading } from "../controls/use-reading.ts";
+import { legOdds, multiplePlan } from "../multiples/multiple-plan.ts";
+import { choice } from "../multiples/slip-choice.ts";
+import { BuilderHead, Kinds, SystemAndEachWay } from "../multiples/slip-controls.tsx";
+import { useQuote } from "../multiples/use-quote.ts";
 import { checkedPicks } from "./checked-picks.ts";
 import { singlesPlan } from "./singles-plan.ts";
 import { readinessOf, SlipFoot } from "./slip-foot.tsx";
@@ -13,20 +20,54 @@ export function SlipForm() {
   const picks = checkedPicks.value;
   // Each stake and each result changes what is left of a limit.
   useReading(readLimits, [account.money.value?.balance]);
-  const plan = singlesPlan(picks);
+  const chosen = choice.value;
+  useQuote(chosen);
+  const isSingles = chosen.kind === "singles";
+  const isJoining = useRef(false);
+  const plan = isSingles && !chosen.isEachWay ? singlesPlan(picks) : multiplePlan(chosen);
+  const row = (entry: SlipEntry, isPart = false) => (
+    <SlipRow
+      key={entryId(entry)}
+      entry={entry}
+      pick={picks.find((pick) => pick.entry === entry)}
+      isPart={isPart}
+    />
+  );
+  const legRows = () => [
+    ...slip.entries.value
+      .filter((entry) => !picks.some((pick) => pick.entry === entry))
+      .map((entry) => row(entry)),
+    ...chosen.legs.flatMap((leg, position) => [
+      leg.picks.length > 1 && (
+        <BuilderHead key={leg.picks[0].game.id} leg={leg} odds={legOdds(chosen, position)} />
+      ),
+      ...leg.picks.map(({ entry }) => row(entry, leg.picks.length > 1)),
+    ]),
+  ];
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (session.state.peek().type === "guest") router.go("/login");
-    else if (readinessOf(plan).isReady) plan.place();
+    const isGuest = session.state.peek().type === "guest";
+    if (isGuest && !isOpenDemo.peek()) router.go("/login");
+    else if (!readinessOf(plan).isReady || isJoining.current) return;
+    else if (isGuest) void placeAsGuest();
+    else plan.place();
+  };
+  const placeAsGuest = async (): Promise<void> => {
+    isJoining.current = true;
+    const problem = await joinAsGuest();
+    isJoining.current = false;
+    if (problem) notices.show("bad", problemText(problem));
+    else plan.place();
   };
   return (
     <form class="slip-form" onSubmit={submit} noValidate>
-      <ul class="slip-rows">
-        {slip.entries.value.map((entry) => (
-          <SlipRow key={entryId(entry)} entry={entry} pick={picks.find((pick) => pick.entry === entry)} />
-        ))}
-      </ul>
-      {slip.picks.value.length > 0 && <SlipFoot plan={plan} />}
+      <Kinds choice={chosen} />
+      <ul class="slip-rows">{isSingles ? slip.entries.value.map((entry) => row(entry)) : legRows()}</ul>
+      {slip.picks.value.length > 0 && (
+        <SlipFoot plan={plan}>
+          <SystemAndEachWay choice={chosen} />
+        </SlipFoot>
+      )}
     </form>
   );
 }

@@ -1,6 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { bets, session, slip } from "../../client.ts";
-import { outcomeName } from "../../format/market-names.ts";
+import { bets, multiples, session, slip } from "../../client.ts";
 import { router } from "../../routing.ts";
 import { strings } from "../../strings.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
@@ -9,10 +8,14 @@ import { isNarrow } from "../frame/screen-width.ts";
 import { Icon } from "../look/icon.tsx";
 import { checkedPicks } from "./checked-picks.ts";
 import { PriceAnnouncer } from "./price-announcer.tsx";
-import { SlipForm } from "./slip-form.tsx";
 import { leaveSlip, SLIP_ID, showSlip, slipTab } from "./slip-view.ts";
 
 const OpenBets = lazyPage(async () => (await import("../bets/bet-lists.tsx")).OpenBets);
+const SlipForm = lazyPage(async () => (await import("./slip-form.tsx")).SlipForm);
+const FoldedSlip = lazyPage(async () => (await import("./folded-slip.tsx")).FoldedSlip, true);
+
+/** The first of these shows that somebody is there, who may press a price next. */
+const SIGNS_OF_LIFE = ["pointermove", "pointerdown", "keydown", "scroll"];
 
 /** The slip: next to the matches with the open bets, or a sheet below them. */
 export function SlipPanel() {
@@ -27,6 +30,7 @@ export function SlipPanel() {
   useEffect(() => {
     if (entries.length === 0) router.closeSheet();
   }, [entries.length]);
+  usePreloadedForm();
   return (
     <>
       {isNarrow.value && isOpen && entries.length > 1 && <div class="scrim" onClick={leaveSlip} />}
@@ -46,7 +50,9 @@ export function SlipPanel() {
           {hasBets && (
             <button type="button" aria-pressed={showsBets} onClick={() => (slipTab.value = "bets")}>
               {strings.bets.open}{" "}
-              <small>{bets.all.value.filter(({ status }) => status === "open").length}</small>
+              <small>
+                {[...bets.all.value, ...multiples.all.value].filter(({ status }) => status === "open").length}
+              </small>
             </button>
           )}
           {entries.length > 1 && !showsBets && (
@@ -71,31 +77,28 @@ export function SlipPanel() {
           </p>
         )}
       </section>
-      {isNarrow.value && !isOpen && <FoldedSlip />}
+      {isNarrow.value && !isOpen && entries.length > 0 && <FoldedSlip />}
       {/* This stands outside the sheet, which is hidden from screen readers while it is closed. */}
       <PriceAnnouncer />
     </>
   );
 }
 
+/** The form is no part of the first load, but must be there before the first pick, and before the network goes. */
+function usePreloadedForm(): void {
+  const isSignedIn = session.user.value !== null;
+  useEffect(() => {
+    const preload = (): void => [SlipForm, FoldedSlip].forEach((part) => part.preload());
+    const leaving = new AbortController();
+    if (isSignedIn) preload();
+    else
+      for (const sign of SIGNS_OF_LIFE)
+        addEventListener(sign, preload, { once: true, signal: leaving.signal });
+    return () => leaving.abort();
+  }, [isSignedIn]);
+}
+
 export function PickCount() {
   const count = slip.selected.value.size;
   return count === 0 ? null : <span class="count">{count}</span>;
-}
-
-function FoldedSlip() {
-  const picks = checkedPicks.value;
-  if (picks.length === 0) return null;
-  return (
-    <button type="button" class="peek" data-testid="folded-slip" onClick={showSlip}>
-      <Icon name="slip" />
-      <span>
-        <b>{strings.slip.onSlip(picks.length)}</b>{" "}
-        <small class="cut">
-          {picks.map(({ game, outcome }) => outcomeName(game, outcome.label)).join(" · ")}
-        </small>
-      </span>
-      <Icon name="up" />
-    </button>
-  );
 }

@@ -1,7 +1,8 @@
+import type { Bet, Fixture, Multiple } from "@quorumbook/client";
 import { fixtures, games, offer, preferences, refreshes, slip } from "../../client.ts";
 import { marketName, matchName, outcomeName, pickName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
-import { type Fixture, sidesOf, stageOf } from "../../format/play.ts";
+import { sidesOf, stageOf } from "../../format/play.ts";
 import { entryId, isInFlight, type SlipEntry } from "../../stores/slip.ts";
 import { strings } from "../../strings.ts";
 import { useReading } from "../controls/use-reading.ts";
@@ -26,10 +27,14 @@ export function SlipRow({ entry, pick, isPart = false }: RowProps) {
   const fixture = fixtures.find(game?.fixtureId ?? 0);
   const { label } = game?.outcomes.find(({ key }) => key === entry.outcome) ?? {};
   const name = game && label !== undefined ? (isPart ? outcomeName : pickName)(game, label) : strings.loading;
-  const odds = state.type === "placed" ? state.bet.odds : (pick?.odds ?? entry.odds);
+  const odds = state.type === "placed" ? agreedOdds(state.bet, entry) : (pick?.odds ?? entry.odds);
   const format = preferences.oddsFormat.value;
   return (
-    <li data-testid={`slip-${entryId(entry)}`} data-state={state.type}>
+    <li
+      class={isPart ? "of-builder" : undefined}
+      data-testid={`slip-${entryId(entry)}`}
+      data-state={state.type}
+    >
       <div class={isPart ? "slip-row part" : "slip-row"}>
         {!isPart && <Mark fixture={fixture} label={label ?? ""} />}
         <p>
@@ -44,8 +49,8 @@ export function SlipRow({ entry, pick, isPart = false }: RowProps) {
           </small>
         </p>
         <span class="odds" translate={false}>
-          {!isPart && pick?.movedTo && <s>{formatOdds(entry.odds, format)} </s>}
-          {!isPart && formatOdds(pick?.movedTo ?? odds, format)}
+          {!isPart && pick?.movedTo && <s>{formatOdds(entry.odds, format)}</s>}
+          {!isPart && odds !== undefined && formatOdds(pick?.movedTo ?? odds, format)}
         </span>
         <button
           type="button"
@@ -57,9 +62,19 @@ export function SlipRow({ entry, pick, isPart = false }: RowProps) {
           <Icon name="close" />
         </button>
       </div>
-      <SlipAnswer state={state} />
+      {/* The picks of a multiple share their state, and the last one shows it. */}
+      <SlipAnswer
+        state={slip.entries.value.findLast((other) => other.state === state) === entry ? state : undefined}
+      />
     </li>
   );
+}
+
+/** A pick of a builder has no odds of its own. */
+function agreedOdds(bet: Bet | Multiple, { gameId }: SlipEntry): number | undefined {
+  return "legs" in bet
+    ? bet.legs.find(({ picks }) => picks.length === 1 && picks[0]?.gameId === gameId)?.odds
+    : bet.odds;
 }
 
 function LiveNote({ fixture }: { fixture: Fixture | undefined }) {

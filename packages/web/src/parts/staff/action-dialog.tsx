@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { rules } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { Dialog } from "../controls/dialog.tsx";
@@ -13,6 +14,8 @@ import { Trouble } from "./trouble.tsx";
 export interface ActionInput {
   readonly form: FormData;
   readonly reason: string;
+  /** The reason that customers read, as a field of a request. */
+  readonly shown: { readonly publicReason?: string };
   /** The admin accepts that the house may lose more than the margin. */
   readonly force: boolean;
   readonly key: string;
@@ -26,6 +29,8 @@ interface ActionProps<Value> {
   /** Required unless stated. */
   readonly reason?: "required" | "optional" | "none";
   readonly isDangerous?: boolean;
+  /** The action changes bets, so the dialog also asks what their owners are told. */
+  readonly isPublic?: boolean;
   readonly isWide?: boolean;
   readonly disabled?: boolean;
   readonly send: (entered: ActionInput) => Sent<Value>;
@@ -39,7 +44,11 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
   const { reason = "required", onClose } = props;
   const [force, setForce] = useState(false);
   const { isBusy, trouble, onSubmit, clearTrouble } = useSubmit(
-    (form, key) => props.send({ form, key, force, reason: formText(form, "reason").trim() }),
+    (form, key) => {
+      const publicReason = formText(form, "publicReason").trim();
+      const shown = publicReason === "" ? {} : { publicReason };
+      return props.send({ form, key, force, shown, reason: formText(form, "reason").trim() });
+    },
     (value, index) => {
       onClose();
       props.onDone(value, index);
@@ -61,6 +70,13 @@ export function ActionDialog<Value>(props: ActionProps<Value> & { onClose: () =>
         <div class="stack action-foot">
           {reason !== "none" && (
             <Field name="reason" label={strings.reason} required={reason === "required"} />
+          )}
+          {props.isPublic && (rules.value?.version ?? 1) >= 3 && (
+            <Field
+              name="publicReason"
+              label={strings.admin.publicReason}
+              hint={strings.admin.publicReasonHint}
+            />
           )}
           <Trouble of={trouble} />
           {mustForce && (

@@ -12,6 +12,8 @@ export interface Suite {
   readonly admin: Page;
   /** A page of another person. */
   readonly open: (path?: string, options?: Parameters<typeof openPage>[3]) => Promise<Page>;
+  /** The same, for all tests of the file. */
+  readonly openForAll: Suite["open"];
   /** A request as the admin. */
   readonly call: Call;
   /** Requests as a bettor who was registered on the page. */
@@ -31,6 +33,7 @@ export function eventually<Value>(read: () => Value): ReturnType<typeof expect.p
 export function startSuite(systemOptions: SystemOptions = {}): Suite {
   const watched: Watched[] = [];
   let running: { browser: Browser; system: System; admin: Page; call: Call } | undefined;
+  const kept = new Set<Page>();
   let games = 0;
 
   const now = () => {
@@ -61,7 +64,7 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
   afterEach(async () => {
     const others = watched
       .map(({ page }) => page)
-      .filter((page) => page !== running?.admin && !page.isClosed());
+      .filter((page) => page !== running?.admin && !kept.has(page) && !page.isClosed());
     await Promise.all(others.map((page) => page.context().close()));
   });
   afterAll(async () => {
@@ -77,6 +80,11 @@ export function startSuite(systemOptions: SystemOptions = {}): Suite {
       return now().admin;
     },
     open,
+    openForAll: async (path, options) => {
+      const page = await open(path, options);
+      kept.add(page);
+      return page;
+    },
     call: (method, path, body) => now().call(method, path, body),
     callAs: (username) => callAs(now().system.origin, { username, password: PASSWORD }),
     newGame: async (outcomes = ["Home", "Draw", "Away"], question = `Match ${++games}`, more = {}) => {

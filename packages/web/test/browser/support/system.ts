@@ -31,7 +31,8 @@ const run = promisify(execFile);
 export interface SystemOptions {
   /** One node is enough for tests that do not look at the cluster. */
   readonly nodes?: number;
-  readonly demo?: boolean;
+  /** `open` is `quorumbook demo`, and true is `start --demo`. */
+  readonly demo?: boolean | "open";
 }
 
 export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {}): Promise<System> {
@@ -61,15 +62,12 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
     // Short enough for pages to renew their tokens, and sockets to authenticate again, in the middle of a test.
     QUORUMBOOK_ACCESS_TTL: "15",
   };
-  const child = spawn(
-    process.execPath,
-    [...NODE_ARGUMENTS, "packages/system/src/main.ts", "start", "--fresh", ...(demo ? ["--demo"] : [])],
-    {
-      cwd: ROOT,
-      env,
-      stdio: ["ignore", "pipe", "pipe"],
-    },
-  );
+  const command = demo === "open" ? ["demo"] : ["start", "--fresh", ...(demo ? ["--demo"] : [])];
+  const child = spawn(process.execPath, [...NODE_ARGUMENTS, "packages/system/src/main.ts", ...command], {
+    cwd: ROOT,
+    env,
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   const output = lastOutput(child);
   const origin = `http://127.0.0.1:${port}`;
   const stop = async (): Promise<void> => {
@@ -80,7 +78,7 @@ export async function startSystem({ nodes = 3, demo = false }: SystemOptions = {
     await rm(data, { recursive: true, force: true });
   };
   try {
-    await untilReady(origin, child, output);
+    await untilReady(origin, child, output, demo === "open" ? "Quorumbook is ready" : "");
   } catch (error) {
     await stop();
     throw error;
@@ -103,13 +101,18 @@ function commandsOf(env: NodeJS.ProcessEnv, password: string): Pick<System, "clu
   };
 }
 
-/** Waits until every node is up and one leads. */
-async function untilReady(origin: string, child: ChildProcess, output: () => string): Promise<void> {
+/** Waits until every node is up and one leads. @param banner the process must also have said this */
+async function untilReady(
+  origin: string,
+  child: ChildProcess,
+  output: () => string,
+  banner: string,
+): Promise<void> {
   const end = Date.now() + START_WITHIN_MS;
   while (Date.now() < end) {
     if (child.exitCode !== null)
       throw new Error(`the system ended with code ${child.exitCode}:\n${output()}`);
-    if (await isReady(origin)) return;
+    if (output().includes(banner) && (await isReady(origin))) return;
     // The poll's own pause; what is waited for is the condition above.
     await new Promise((wake) => setTimeout(wake, 200));
   }

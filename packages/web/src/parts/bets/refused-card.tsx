@@ -1,0 +1,35 @@
+import type { RefusedBet } from "@quorumbook/client";
+import { formatTime } from "../../format/time.ts";
+import { problemText, strings } from "../../strings.ts";
+import { Icon } from "../look/icon.tsx";
+import { termsText } from "./bet-card.tsx";
+import { namesOf } from "./leg.tsx";
+import { useMarket } from "./use-market.ts";
+
+/** A live bet that waited and was refused. It stays listed, or it would seem to have vanished. */
+export function RefusedCard({ bet }: { bet: RefusedBet }) {
+  const words = strings.bets;
+  const { name, match } = namesOf(bet, useMarket(bet.gameId).game);
+  const why =
+    bet.code === "betting_closed"
+      ? words.stoppedMeanwhile
+      : problemText({ code: bet.code, status: 0, detail: "", facts: {} });
+  return (
+    <li class="card panel bet-card" data-status="refused">
+      <div class="spread">
+        <h3>{(bet.legs ?? 1) > 1 ? `${strings.multiples.kinds.accumulator}: ${name}, …` : name}</h3>
+        <span class="badge">
+          <Icon name="close" />
+          {words.notPlaced}
+        </span>
+      </div>
+      <p class="hint">{`${match} · ${termsText(bet)} · ${formatTime(bet.at)}`}</p>
+      <p class="note">
+        <Icon name="info" />
+        <span>
+          {why} <b>{words.keptStake}</b>
+        </span>
+      </p>
+    </li>
+  );
+}

@@ -1,0 +1,137 @@
+import type { Report } from "@quorumbook/sources";
+import { useMemo, useRef, useState } from "preact/hooks";
+import { notices, serverClock } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { startOfDay } from "../../format/time.ts";
+import { strings } from "../../strings/staff.ts";
+import { Checkbox, Choice } from "../controls/field.tsx";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
+import { Pending } from "../staff/trouble.tsx";
+import { countsOf, FileReport } from "./file-report.tsx";
+import {
+  applyPreview,
+  type FileInput,
+  NEEDS_DATE_ORDER,
+  sentence,
+  useFilePreview,
+} from "./use-file-preview.ts";
+
+/** The readers refuse far less than this, with a message. A larger file is not even read into memory. */
+const BYTES_READ_MAX = 64 * 1024 * 1024;
+const words = strings.import;
+
+/** A published file, or pasted rows, become matches or results. The button confirms exactly the preview. */
+export function FileDialog({
+  kind,
+  onDone,
+  onClose,
+}: {
+  kind: FileInput["kind"];
+  onDone: () => void;
+  onClose: () => void;
+}) {
+  const [file, setFile] = useState<Pick<FileInput, "content" | "name">>({ content: "" });
+  const [answers, setAnswers] = useState({ dateOrder: "", updatePrices: false, regularTime: false });
+  const [progress, setProgress] = useState("");
+  const [partly, setPartly] = useState<{ input: unknown; report: Report } | null>(null);
+  const picker = useRef<HTMLInputElement>(null);
+  const input = useMemo((): FileInput | null => {
+    const dateOrder =
+      answers.dateOrder === "dmy" || answers.dateOrder === "mdy" ? answers.dateOrder : undefined;
+    return typeof file.content === "string" && file.content.trim() === ""
+      ? null
+      : { kind, ...file, ...answers, dateOrder };
+  }, [file, ...Object.values(answers)]);
+  const { value: preview, problem } = useFilePreview(input);
+  const counts = preview ? countsOf(preview) : { changed: 0, refused: 0 };
+  const shown = partly?.input === input ? partly.report : preview;
+  const hasExtraTime = preview?.rows.some(({ remarks }) => remarks.some(({ code }) => code === "extra_time"));
+
+  const type = (content: string): void => {
+    if (picker.current) picker.current.value = "";
+    setFile({ content });
+  };
+  // This copies the bytes: what is imported is what was previewed, even if the file is saved again meanwhile.
+  const pick = async (picked: File | undefined): Promise<void> => {
+    const content = picked ? new Uint8Array(await picked.slice(0, BYTES_READ_MAX).arrayBuffer()) : "";
+    setFile({ content, name: picked?.name });
+  };
+  const send = async ({ reason }: ActionInput) => {
+    if (!preview) return words.hint[kind];
+    const onProgress = (done: number, total: number): void => setProgress(words.progress(done, total));
+    const answer = await applyPreview(preview, { reason: reason || undefined, onProgress });
+    setProgress("");
+    if (!answer.ok || countsOf(answer.value).refused <= counts.refused) return answer;
+    setPartly({ input, report: answer.value });
+    onDone();
+    return words.partly;
+  };
+  return (
+    <ActionDialog
+      title={words.titles[kind]}
+      action={progress || words.confirm[kind](counts)}
+      reason={preview?.rows.some(({ result }) => result === "corrected") ? "required" : "none"}
+      isWide
+      disabled={counts.changed === 0}
+      send={send}
+      onInput={(form) =>
+        setAnswers({
+          dateOrder: formText(form, "dateOrder"),
+          updatePrices: form.has("updatePrices"),
+          regularTime: form.has("regularTime"),
+        })
+      }
+      onDone={({ summary }) => {
+        notices.show("good", sentence(summary));
+        onDone();
+      }}
+      onClose={onClose}
+    >
+      <label>
+        <span>{words.paste}</span>
+        <textarea
+          rows={5}
+          wrap="off"
+          spellcheck={false}
+          value={typeof file.content === "string" ? file.content : ""}
+          onInput={(event) => type(event.currentTarget.value)}
+        />
+      </label>
+      <label>
+        <span>{words.file}</span>
+        <input
+          ref={picker}
+          type="file"
+          accept=".csv,.tsv,.txt,.xlsx,.json,.ics"
+          onClick={(event) => {
+            event.currentTarget.value = "";
+          }}
+          onChange={(event) => void pick(event.currentTarget.files?.[0])}
+        />
+      </label>
+      {kind === "import" && <Checkbox name="updatePrices" label={words.updatePrices} initial={false} />}
+      {(hasExtraTime === true || answers.regularTime) && (
+        <Checkbox name="regularTime" label={words.regularTime} initial={false} />
+      )}
+      {(problem?.code === NEEDS_DATE_ORDER || answers.dateOrder !== "") && (
+        <Choice name="dateOrder" label={words.dateOrder} choices={words.dateOrders} />
+      )}
+      {!input && (
+        <p class="quiet">
+          {words.hint[kind]}{" "}
+          {kind === "import" && (
+            <button type="button" class="link" onClick={() => type(example())}>
+              {words.example}
+            </button>
+          )}
+        </p>
+      )}
+      {input && (shown ? <FileReport report={shown} /> : <Pending problem={problem} />)}
+    </ActionDialog>
+  );
+}
+
+function example(): string {
+  const day = new Date(startOfDay(serverClock.now.peek(), 1)).toLocaleDateString("sv");
+  return `competition,home,away,start,1,X,2\nPremier League,Arsenal,Chelsea,${day} 15:00,1.95,3.6,4.1\n`;
+}

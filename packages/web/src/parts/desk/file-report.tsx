@@ -1,0 +1,79 @@
+import type { PreviewRow, Report } from "@quorumbook/sources";
+import { formatMoney } from "../../format/money.ts";
+import { strings } from "../../strings/staff.ts";
+import { Table } from "../controls/table.tsx";
+import { Trouble } from "../staff/trouble.tsx";
+import { startText } from "./match-state.tsx";
+import { sentence } from "./use-file-preview.ts";
+
+/** Rows with trouble come first, so a long file loses nothing by this. */
+const ROWS_SHOWN = 200;
+const { columns, import: words } = strings;
+
+/** The same preview as in the terminal: a row for each match. */
+export function FileReport({ report: { notes, rows, summary } }: { report: Report }) {
+  return (
+    <>
+      {notes.length > 0 && <p class="quiet">{notes.map(sentence).join(" ")}</p>}
+      <Table
+        testId="import-preview"
+        rows={rows.slice(0, ROWS_SHOWN)}
+        keyOf={({ place, ref }) => `${place} ${ref}`}
+        columns={[
+          {
+            name: columns.match,
+            kind: "title",
+            cell: ({ name, startsAt, place }) => (
+              <>
+                {name}{" "}
+                <small class="match-note">{startsAt ? `${startText(startsAt)} · ${place}` : place}</small>
+              </>
+            ),
+          },
+          { name: words.detail, kind: "wide", cell: (row) => <Detail row={row} /> },
+          { name: words.outcome, kind: "wide", cell: (row) => <Outcome row={row} /> },
+        ]}
+      />
+      <p class="sum" role="status">
+        {rows.length > ROWS_SHOWN && `${words.more(rows.length - ROWS_SHOWN)} `}
+        {sentence(summary)}
+      </p>
+    </>
+  );
+}
+
+function Detail({ row }: { row: PreviewRow }) {
+  const amounts = (["stakeMax", "paid", "takenBack"] as const).flatMap((name) =>
+    row[name] ? `${words.amounts[name]} ${formatMoney(row[name])}` : [],
+  );
+  return (
+    <>
+      {row.detail} <small class="match-note">{amounts.join(" · ")}</small>
+    </>
+  );
+}
+
+function Outcome({ row: { result, remarks } }: { row: PreviewRow }) {
+  const tone = { refused: "loss", same: "level", skipped: "level" }[result as string] ?? "gain";
+  return (
+    <>
+      <span class={tone}>{words.results[result]}</span>{" "}
+      {remarks.map(({ text, place, isRefusal, problem }) =>
+        problem?.facts["approval"] ? (
+          <Trouble key={text} of={problem} />
+        ) : (
+          <div key={text} class={isRefusal ? "loss" : "caution"}>
+            {sentence(place ? `${place}: ${text}` : text)}
+          </div>
+        ),
+      )}
+    </>
+  );
+}
+
+/** How many rows would change the book, and how many are refused. */
+export function countsOf({ rows }: Report): { changed: number; refused: number } {
+  const count = (...results: PreviewRow["result"][]) =>
+    rows.filter(({ result }) => results.includes(result)).length;
+  return { changed: count("created", "changed", "settled", "corrected"), refused: count("refused") };
+}

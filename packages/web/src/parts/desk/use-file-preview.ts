@@ -1,0 +1,65 @@
+// What a file would do to the book. The readers are large, so they are loaded with the first file.
+import type { Answer, Problem } from "@quorumbook/client";
+import type { Preview, Report } from "@quorumbook/sources";
+import { commands } from "../../client.ts";
+import { usePreview } from "../staff/use-preview.ts";
+
+export interface FileInput {
+  readonly kind: "import" | "results";
+  readonly content: Uint8Array | string;
+  readonly name?: string | undefined;
+  readonly dateOrder?: "dmy" | "mdy" | undefined;
+  readonly updatePrices?: boolean;
+  /** The file's scores are those of regular time. */
+  readonly regularTime?: boolean;
+}
+
+/** The code of the problem if the file leaves open whether the day or the month comes first. */
+export const NEEDS_DATE_ORDER = "dateOrder";
+
+/** @param input is compared by identity; null while there is no file */
+export function useFilePreview(input: FileInput | null) {
+  return usePreview(input, input && (() => answerOf(() => previewOf(input))));
+}
+
+export function applyPreview(
+  preview: Preview,
+  options: Parameters<Preview["apply"]>[0],
+): Promise<Answer<Report>> {
+  return answerOf(() => preview.apply(options));
+}
+
+async function previewOf({
+  kind,
+  content,
+  name,
+  dateOrder,
+  updatePrices,
+  regularTime,
+}: FileInput): Promise<Preview> {
+  const { readSourceFile, previewImport, previewResults } = await import("@quorumbook/sources");
+  const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const file = await readSourceFile(content, { name, zone, dateOrder });
+  return kind === "import"
+    ? previewImport(commands, file, { updatePrices })
+    : previewResults(commands, file, { regularTime });
+}
+
+async function answerOf<Value>(work: () => Promise<Value>): Promise<Answer<Value>> {
+  const refusal = (problem: Problem) => ({ ok: false, problem }) as const;
+  const sources = await import("@quorumbook/sources").catch(() => undefined);
+  if (!sources) return refusal({ code: "network_failed", status: 0, detail: "", facts: {} });
+  try {
+    return { ok: true, value: await work(), index: 0 };
+  } catch (error) {
+    if (error instanceof sources.BookError) return refusal(error.problem);
+    if (!(error instanceof sources.InputError)) throw error;
+    const code = error instanceof sources.OpenQuestion ? error.needs : "unreadable";
+    return refusal({ code, status: 400, detail: sentence(error.message), facts: {} });
+  }
+}
+
+/** The readers write for the terminal, where a message follows the name of its file. */
+export function sentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?]$/.test(text) ? "" : ".");
+}

@@ -1,0 +1,71 @@
+import type { Fixture, NewLiveScore } from "@quorumbook/client";
+import { fixtures, serverClock } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { type Live, minuteOf } from "../../format/play.ts";
+import { parseScore } from "../../format/typed-figures.ts";
+import { liveDesk as words } from "../../strings/live-desk.ts";
+import { strings } from "../../strings/staff.ts";
+import { Choice, Field } from "../controls/field.tsx";
+import { ActionDialog } from "../staff/action-dialog.tsx";
+import { runner } from "./runner.ts";
+
+const NEXT: Partial<Record<Live["phase"], Live["phase"]>> = { firstHalf: "halfTime", secondHalf: "ended" };
+
+/** Calls half-time or full time, and mends a wrong minute or score. */
+export function ClockDialog({
+  fixture,
+  live,
+  onClose,
+}: {
+  fixture: Fixture;
+  live: Live;
+  onClose: () => void;
+}) {
+  const { firstHalf, halfTime, secondHalf, ended, playing } = words.phases;
+  const hasHalves = live.phase === "firstHalf" || live.halfTime !== undefined;
+  const phases = hasHalves
+    ? { firstHalf, halfTime, secondHalf, ended }
+    : { playing, break: words.phases.break, ended };
+  return (
+    <ActionDialog
+      title={fixture.name}
+      action={strings.save}
+      reason="none"
+      send={({ form }) => {
+        const typed = formText(form, "phase") === "none" ? null : liveOf(form, live);
+        return typeof typed === "string" ? typed : runner.setLive(fixture, typed);
+      }}
+      onDone={(changed, index) => fixtures.put(changed, index)}
+      onClose={onClose}
+    >
+      <Choice
+        name="phase"
+        label={words.phase}
+        choices={{ ...phases, none: words.notBegun }}
+        initial={NEXT[live.phase] ?? live.phase}
+      />
+      <div class="form-pair">
+        <Field name="score" label={words.score} inputMode="decimal" initial={live.score.join("-")} required />
+        <Field
+          name="minute"
+          label={words.minute}
+          inputMode="numeric"
+          initial={String(minuteOf(live, serverClock.now.peek()))}
+          required
+        />
+      </div>
+    </ActionDialog>
+  );
+}
+
+function liveOf(form: FormData, before: Live): NewLiveScore | string {
+  const phase = formText(form, "phase") as Live["phase"];
+  const score = parseScore(formText(form, "score").trim());
+  const minute = Number(formText(form, "minute"));
+  if (!score) return words.badScore;
+  if (!Number.isInteger(minute) || minute < 0) return words.badMinute;
+  const halfTime = { halfTime: score, secondHalf: before.halfTime ?? score, ended: before.halfTime }[
+    phase as string
+  ];
+  return { phase, minute, score, ...(halfTime && { halfTime }) };
+}

@@ -1,0 +1,71 @@
+import type { ExposedFixture } from "@quorumbook/client";
+import { book, commands } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { liveDesk as words } from "../../strings/live-desk.ts";
+import { useAnswer } from "../controls/use-answer.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
+import { hasResult } from "../desk/match-state.tsx";
+import { Signed } from "../staff/panel.tsx";
+
+const READ_EVERY_MS = 3_000;
+
+/** What settled bets have brought the house today, and what the open ones of the matches shown could cost it. */
+export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
+  const { value: day, problem } = useAnswer(
+    () => commands.call("GET /api/admin/results", { query: {} }),
+    [useThrottled(book.book.value?.index, READ_EVERY_MS)],
+  );
+  const open = matches.filter((match) => !hasResult(match)).map(({ exposure }) => exposure);
+  const staked = open.flatMap(({ markets }) => markets.flatMap(({ outcomes }) => outcomes));
+  // An older book keeps no results by day.
+  if (problem && !day) return null;
+  return (
+    <section class="card panel day-result" data-testid="day-result">
+      <h2 class="section-title">{words.dayResult}</h2>
+      <p class="figure large">{day ? <Signed amount={day.result} /> : "…"}</p>
+      <Curve
+        steps={(day?.items[0]?.matches ?? [])
+          .toSorted((a, b) => a.fixtureId - b.fixtureId)
+          .map(({ result }) => result)}
+      />
+      <dl class="sums">
+        <div class="spread">
+          <dt>{words.settledBets(day?.bets ?? 0)}</dt>
+          <dd class="number">{formatMoney(day?.staked ?? 0)}</dd>
+        </div>
+        <div class="spread">
+          <dt>{words.openStakes}</dt>
+          <dd class="number">{formatMoney(staked.reduce((sum, outcome) => sum + outcome.staked, 0))}</dd>
+        </div>
+        <div class="spread">
+          <dt>{words.atWorst}</dt>
+          <dd class="number">
+            <Signed amount={open.reduce((sum, { worst }) => sum + worst.result, 0)} />
+          </dd>
+        </div>
+      </dl>
+    </section>
+  );
+}
+
+/** The sum of the results, match by match. */
+function Curve({ steps }: { steps: readonly number[] }) {
+  const sums = [0];
+  for (const step of steps) sums.push((sums.at(-1) ?? 0) + step);
+  const [lowest, highest] = [Math.min(...sums), Math.max(1, ...sums)];
+  const width = Math.max(1, steps.length);
+  const points = sums.map((sum, at) => `${at},${(100 * (highest - sum)) / (highest - lowest)}`).join(" ");
+  const zero = (100 * highest) / (highest - lowest);
+  return (
+    <svg
+      class={(sums.at(-1) ?? 0) < 0 ? "loss" : "gain"}
+      viewBox={`0 0 ${width} 100`}
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
+      <polygon class="area" points={`${points} ${steps.length},${zero}`} />
+      <path class="zero" d={`M0 ${zero}h${width}`} />
+      <polyline class="curve" points={points} />
+    </svg>
+  );
+}

@@ -1,0 +1,75 @@
+import type { Multiple } from "@quorumbook/client";
+import { commands, games, multipleCashOuts } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { multipleName } from "../../format/multiple-name.ts";
+import { strings } from "../../strings.ts";
+import { Paid, StatusMark, termsText } from "../bets/bet-card.tsx";
+import { CashOut } from "../bets/cash-out.tsx";
+import { Corrections } from "../bets/corrections.tsx";
+import { gradeOf, Leg } from "../bets/leg.tsx";
+import { useMultipleReceipt } from "../bets/use-receipt.tsx";
+
+/** A multiple with its legs, and what happened to its money. */
+export function MultipleCard({ multiple }: { multiple: Multiple }) {
+  const { id, legs, status, stake, lines, cost, potentialPayout, payout } = multiple;
+  const { links, verdict } = useMultipleReceipt(multiple);
+  const picks = legs.flatMap((leg) => leg.picks);
+  const won = picks.filter(
+    (pick) => (pick.grade ?? gradeOf(pick, games.find(pick.gameId)?.value)) === "won",
+  ).length;
+  const deduction = Math.max(...picks.map((pick) => pick.deduction ?? 0));
+  const terms =
+    lines === 1
+      ? termsText({
+          stake,
+          odds: Math.max(1.01, Math.floor(100 * legs.reduce((odds, leg) => odds * leg.odds, 1) + 1e-6) / 100),
+        })
+      : `${formatMoney(cost)}: ${lines} × ${formatMoney(stake)}`;
+  return (
+    <li class={`card panel bet-card ${status}`} data-testid={`multiple-${id}`} data-status={status}>
+      <div class="spread wraps">
+        <h3>
+          {multipleName(multiple)}{" "}
+          {picks.length > 1 && <small>{strings.multiples.wonOf(won, picks.length)}</small>}
+        </h3>
+        {status === "open" ? links : <StatusMark status={status} />}
+      </div>
+      <ul>
+        {legs.flatMap(({ picks, odds, place }) => [
+          ...picks.map((pick, position) => (
+            <Leg key={pick.gameId} pick={pick} odds={position === 0 ? odds : undefined} />
+          )),
+          place && (
+            <Leg key={place.gameId} pick={{ ...place, outcome: picks[0]?.outcome ?? "" }} odds={place.odds} />
+          ),
+        ])}
+      </ul>
+      {deduction > 0 && <p class="hint">{strings.bets.deduction(deduction)}</p>}
+      <Corrections {...multiple} />
+      {payout === null ? (
+        <div class="spread wraps bet-foot">
+          <p class="bet-sum">
+            {terms} <br />
+            {strings.bets.returns} <b>{formatMoney(potentialPayout)}</b>
+          </p>
+          <CashOut
+            desk={multipleCashOuts}
+            id={id}
+            quote={() => commands.multipleCashOutPrice(id)}
+            prices={picks.map(({ gameId }) => games.find(gameId)?.value.version).join()}
+            testId={`cash-out-multiple-${id}`}
+          />
+        </div>
+      ) : (
+        <div class="spread wraps bet-foot">
+          <div>
+            <p class="bet-sum">{terms}</p>
+            <Paid stake={cost} payout={payout} />
+          </div>
+          {links}
+        </div>
+      )}
+      {verdict}
+    </li>
+  );
+}

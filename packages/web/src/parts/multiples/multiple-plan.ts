@@ -1,0 +1,153 @@
+// The picks as one multiple: an accumulator, a system, a builder, or an each-way bet.
+import { signal } from "@preact/signals";
+import { linesOf, potentialPayoutOf } from "@quorumbook/betting-core";
+import type { Problem } from "@quorumbook/client";
+import { account, fixtures, limits, preferences, serverClock, slip } from "../../client.ts";
+import { parseMoney } from "../../format/money.ts";
+import { formatOdds, oddsToUnits } from "../../format/odds.ts";
+import { stageOf } from "../../format/play.ts";
+import { stakeLimit } from "../../format/stake-limit.ts";
+import { problemText, strings } from "../../strings.ts";
+import { placeMultiple } from "../../sync-multiples.ts";
+import { obstacleOf } from "../slip/checked-picks.ts";
+import type { Plan, PriceMove } from "../slip/plan.ts";
+import { movesOf } from "../slip/singles-plan.ts";
+import { type Choice, isCombinable, type SlipLeg } from "./slip-choice.ts";
+import { quoteOf } from "./use-quote.ts";
+
+/** A builder's price and that of a place were on no button. The bettor agrees to the first that the slip shows. */
+const firstSeen = new Map<string, number>();
+const acceptances = signal(0);
+
+export function multiplePlan(choice: Choice): Plan {
+  const words = strings.multiples;
+  const { legs, folds, isEachWay } = choice;
+  const picks = legs.flatMap((leg) => leg.picks);
+  const odds = legs.map((_, position) => legOdds(choice, position));
+  const toWin = odds.map((price) => oddsToUnits(price ?? 1));
+  const toPlace = legs.map(({ place }) => oddsToUnits(place?.odds ?? 1));
+  const lines = linesOf(legs.length, folds) * (isEachWay ? 2 : 1);
+  const quote = quoteOf(choice);
+  const obstacle =
+    obstacleOf(picks) ??
+    whyNotCombined(legs) ??
+    (quote &&
+      (quote.ok ? (quote.value.cap === 0 ? words.noRoom : undefined) : refusalText(quote.problem, odds))) ??
+    (odds.includes(undefined) ? strings.cashOut.asking : undefined);
+  // The book's cap has the customer's terms in it already.
+  const bettor = {
+    balance: account.money.value?.balance,
+    limits: limits.value && { ...limits.value, terms: {} },
+    shareBp: undefined,
+  };
+  return {
+    lines,
+    sentence: sentenceOf(choice, lines, potentialPayoutOf(100, folds, [toWin]) / 100),
+    hints: [],
+    obstacle,
+    moves: [
+      ...movesOf(legs.flatMap((leg) => (leg.picks.length === 1 ? leg.picks : []))),
+      ...otherMoves(choice, odds),
+    ],
+    limit: quote?.ok ? stakeLimit(quote.value.cap, bettor, lines) : undefined,
+    stakeMin: 1,
+    returns: (stake) => [
+      ...(isEachWay ? [[words.returnPlaced, potentialPayoutOf(stake, folds, [toPlace])] as const] : []),
+      [
+        strings.slip.returnIf(picks.length),
+        potentialPayoutOf(stake, folds, isEachWay ? [toWin, toPlace] : [toWin]),
+      ],
+    ],
+    place: () =>
+      placeMultiple({
+        stake: parseMoney(slip.stakeText.peek()) ?? 0,
+        folds: [...folds],
+        accept: preferences.accept.peek(),
+        legs: legs.map((leg, position) => ({
+          picks: leg.picks.map(({ entry: { gameId, outcome } }) => ({ gameId, outcome })),
+          odds: odds[position] ?? 0,
+          ...(isEachWay && leg.place && { place: { gameId: leg.place.game.id, odds: leg.place.odds } }),
+        })),
+      }),
+  };
+}
+
+/** Only the book knows the price of a builder. */
+export function legOdds(choice: Choice, position: number): number | undefined {
+  const [first, second] = choice.legs[position]?.picks ?? [];
+  if (!second) return first?.odds;
+  const quote = quoteOf(choice);
+  return (quote?.ok ? quote.value.legs[position]?.odds : undefined) ?? undefined;
+}
+
+function whyNotCombined(legs: readonly SlipLeg[]): string | undefined {
+  const words = strings.multiples;
+  for (const { picks } of legs) {
+    const [{ game }] = picks;
+    if (picks.some((pick) => !isCombinable(pick.game))) return words.notCombinable;
+    if (picks.length === 1) continue;
+    const fixture = fixtures.find(game.fixtureId ?? 0);
+    if (fixture && stageOf(fixture, serverClock.now.value) !== "later") return words.singlesInPlay;
+    const isOneMarket = new Set(picks.map((pick) => pick.game.id)).size < picks.length;
+    if (isOneMarket) return game.type === "outright" ? words.notCombinable : words.notAllWin;
+  }
+  return undefined;
+}
+
+function refusalText(problem: Problem, odds: readonly (number | undefined)[]): string | undefined {
+  const words = strings.multiples;
+  const needsPrice = odds.includes(undefined);
+  switch (problem.code) {
+    case "unauthenticated":
+      return needsPrice ? words.signInForPrice : undefined;
+    case "outcome_not_offered":
+      return needsPrice ? words.noJointPrice : problemText(problem);
+    case "not_combinable":
+      return words.notCombinable;
+    case "invalid_request":
+      return words.tooMany;
+    case "book_version":
+      return words.noRoom;
+    default:
+      return problemText(problem);
+  }
+}
+
+function otherMoves({ legs, isEachWay }: Choice, odds: readonly (number | undefined)[]): PriceMove[] {
+  void acceptances.value;
+  const prices = new Map<string, number>();
+  for (const [position, { picks, place }] of legs.entries()) {
+    const name = picks.map(({ id }) => id).join();
+    const price = picks.length > 1 ? odds[position] : isEachWay ? place?.odds : undefined;
+    if (price !== undefined) prices.set(name, price);
+  }
+  for (const name of firstSeen.keys()) if (!prices.has(name)) firstSeen.delete(name);
+  const policy = preferences.accept.value;
+  return [...prices].flatMap(([name, to]) => {
+    const from = firstSeen.get(name) ?? to;
+    firstSeen.set(name, from);
+    if (to === from || policy === "any" || (policy === "better" && to > from)) return [];
+    const accept = (): void => {
+      firstSeen.set(name, to);
+      acceptances.value += 1;
+    };
+    return { from, to, accept };
+  });
+}
+
+function sentenceOf({ kind, legs, folds, isEachWay }: Choice, lines: number, odds: number): [string, string] {
+  const words = strings.multiples;
+  const price = (decimal: number) => formatOdds(decimal, preferences.oddsFormat.value);
+  const count = strings.slip.betCount(lines);
+  const [least = 0] = folds;
+  const place = legs[0]?.place;
+  if (kind === "singles")
+    return [count, words.eachWayOf(price(odds), place?.game.places ?? 0, price(place?.odds ?? 2))];
+  const again = isEachWay ? ` ${words.againToPlace}` : "";
+  if (kind !== "system") {
+    const rest = words.allMustWin(legs.flatMap(({ picks }) => picks).length);
+    return [isEachWay ? count : words.oneBetAt(price(Math.max(1.01, odds))), rest + again];
+  }
+  const every = words[folds.length === 1 ? "every" : "everyFrom"](least, legs.length);
+  return [count, `${every}${again || (least > 1 ? ` ${words.unless(least)}` : "")}`];
+}

@@ -1,0 +1,63 @@
+// The live desk: goals, expected goals, limits and the day's result.
+import { counted } from "./counted.ts";
+
+export const liveDesk = {
+  columns: {
+    match: "Match and score",
+    happening: "What happens",
+    rates: "Expected goals",
+    prices: ["Home", "Draw", "Away"],
+    limit: "Limit",
+    worst: "Worst case",
+    source: "Run by",
+    betting: "Betting",
+  },
+  keys: "Expected goals, score and minute set all prices of a match. Arrows move, + and − change, Enter sends.",
+  feed: "Feed",
+  hand: "Hand",
+  takeOver: "Take over",
+  silent: "The feed is silent. Betting is suspended.",
+  noModel: "Priced by hand",
+  rateOf: ["Expected goals home", "Expected goals away"],
+  goalOf: ["Goal home", "Goal away"],
+  undo: "Undo the goal",
+  changeScore: "Change the score",
+  result: "Enter the result",
+  starts: { none: "Kick off", halfTime: "Start the second half", break: "Play on" },
+
+  goal: (side: string, score: string) => `Goal for ${side}, ${score}.`,
+  noGoal: (side: string, score: string) => `No goal for ${side}, ${score}.`,
+  opensIn: (seconds: number) => `Betting opens at new prices in ${seconds} s.`,
+  needsPrices: "Each market opens when it gets new prices.",
+  staysSuspended: "Betting stays suspended until you resume it.",
+  late: (count: number, staked: string) => `${counted(count, "bet")} may be late (${staked}).`,
+  seeLate: "See the late bets",
+  lateMark: "Late?",
+  keep: "Keep it suspended",
+  keptFor: "Video review",
+
+  clockOf: (match: string) => `Clock and score, ${match}`,
+  phase: "The match is now at",
+  phases: {
+    firstHalf: "First half",
+    halfTime: "Half-time",
+    secondHalf: "Second half",
+    ended: "Full time",
+    playing: "Playing",
+    break: "Break",
+  },
+  notBegun: "Not begun: take the live score back",
+  score: "Score",
+  minute: "Minute",
+  badScore: "Enter a score such as 2-1, home side first.",
+  badMinute: "Enter the minute as a whole number.",
+
+  limitHint: "The most that the house may lose on one market",
+  limitReason: "Set on the desk",
+  limitSet: (match: string, limit: string) => `${match}: the house may lose up to ${limit} on each market.`,
+
+  dayResult: "Today’s result (UTC), settled bets",
+  settledBets: (count: number) => counted(count, "settled bet"),
+  openStakes: "Open stakes",
+  atWorst: "At the very worst",
+} as const;

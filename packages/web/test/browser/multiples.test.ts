@@ -1,0 +1,144 @@
+// Accumulators, systems, builders and each-way bets: from the slip to the payout.
+import type { Page } from "playwright-core";
+import { beforeAll, expect, test } from "vitest";
+import { inAllLooks } from "./support/axe.ts";
+import { BLANK, DESKTOP, PHONE, placeButton, register, stakeField } from "./support/browser.ts";
+import { importMatches, inHours, type Match, matchOf } from "./support/matches.ts";
+import { eventually, startSuite } from "./support/suite.ts";
+
+const suite = startSuite({ nodes: 1 });
+const { call } = suite;
+const balance = (page: Page) => page.getByTestId("balance").textContent();
+const outcome = (page: Page, gameId: number, key = "opt1") => page.getByTestId(`outcome-${gameId}-${key}`);
+const press = (page: Page, name: string | RegExp) =>
+  page.getByTestId("slip").getByRole("button", { name, exact: true }).click();
+let five: Match[];
+
+beforeAll(async () => {
+  const sides = ["Leeds", "Derby", "Stoke", "Wigan", "Luton"];
+  five = await importMatches(
+    call,
+    sides.map((side) => matchOf(side, `Old ${side}`, {}, [2, 3.5, 4])),
+  );
+});
+
+test("an admin fills the fund, without which the slip offers singles only", async () => {
+  const { admin } = suite;
+  await admin.goto("/");
+  for (const { gameIds } of five.slice(0, 2)) await outcome(admin, gameIds[0]).click();
+  await press(admin, "Accumulator");
+  await admin.getByText("The house does not take these picks as one bet now.").waitFor();
+  await admin.goto("/admin/multiples");
+  await admin.getByRole("button", { name: "Move money in" }).click();
+  await admin.getByLabel("Amount").fill("20000");
+  await admin.getByLabel("Reason").fill("a new season");
+  await admin.getByRole("dialog").getByRole("button", { name: "Move money in" }).click();
+  await eventually(() => admin.getByTestId("fund").textContent()).toContain("Free20,000.00");
+});
+
+test("nine taps place an accumulator of five, whose legs are then won, and which is cashed out", async () => {
+  const anna = await suite.open(BLANK, PHONE);
+  await register(anna);
+  for (const { gameIds } of five) await outcome(anna, gameIds[0]).tap();
+  await anna.getByTestId("folded-slip").tap();
+  await press(anna, "Accumulator");
+  await press(anna, "5");
+  await anna.getByText("1 bet at 32.00: all 5 picks must win.").waitFor();
+  const isHidden = (rows: HTMLElement) => rows.scrollHeight > rows.clientHeight;
+  expect(await anna.locator(".slip-rows").evaluate(isHidden)).toBe(false);
+  await press(anna, "Place 5.00");
+  await anna.getByText("5.00 returns up to 160.00").waitFor();
+  await eventually(() => balance(anna)).toBe("95.00");
+
+  await anna.getByRole("link", { name: "My bets" }).tap();
+  const [first] = five;
+  await call("POST", `/api/games/${first?.gameIds[0]}/close`, {});
+  await call("POST", `/api/games/${first?.gameIds[0]}/settle`, { winner: "opt1" });
+  const card = anna.getByTestId("multiple-1");
+  await card.getByText("1 of 5 won").waitFor();
+  await card.getByRole("button", { name: "Verify" }).tap();
+  await card.getByText("Verified").waitFor();
+  expect(await inAllLooks(anna)).toEqual([]);
+  await suite.admin.reload();
+  await suite.admin.getByTestId("fund-customers").getByText("160.00").waitFor();
+  await card.getByRole("button", { name: /^Cash out \d/ }).tap();
+  const confirm = card.getByRole("button", { name: /^Confirm/ });
+  const price = Number((await confirm.textContent())?.replace("Confirm", ""));
+  await confirm.tap();
+  await anna.getByText(/^Cashed out: Accumulator \(Leeds, Derby/).waitFor();
+  await eventually(() => balance(anna)).toBe((95 + price).toFixed(2));
+});
+
+test("a system counts its bets, and is placed once although the page is reloaded before the answer", async () => {
+  const anna = await suite.open(BLANK, DESKTOP);
+  await register(anna);
+  for (const { gameIds } of five.slice(1)) await outcome(anna, gameIds[0]).click();
+  await stakeField(anna).fill("9");
+  await press(anna, "System");
+  expect(await stakeField(anna).inputValue()).toBe("");
+  await press(anna, "Yankee 11 bets");
+  await stakeField(anna).fill("1");
+  await anna.reload();
+  // Six doubles at 4, four trebles at 8 and a fourfold at 16.
+  await eventually(() => anna.getByTestId("returns").textContent()).toBe("72.00");
+  expect(await inAllLooks(anna)).toEqual([]);
+  await anna.route("**/api/multiples", (route) => route.abort("connectionreset"));
+  await press(anna, "Place 11 bets for 11.00");
+  await anna.getByText("No answer yet.").waitFor();
+  await anna.unroute("**/api/multiples");
+  await anna.reload();
+  await anna.getByText("Yankee placed").waitFor();
+  await eventually(() => balance(anna)).toBe("89.00");
+});
+
+test("picks of one match get one price, unless they exclude each other or the match is live", async () => {
+  const [later, live] = await importMatches(call, [
+    matchOf("Hull", "Bolton"),
+    matchOf("Bury", "Crewe", { startsAt: inHours(-0.2), inPlay: true }),
+  ]);
+  const anna = await suite.open(BLANK, DESKTOP);
+  await register(anna);
+  await anna.goto(`/matches/${later.fixtureId}`);
+  for (const key of ["opt1", "opt2"]) await outcome(anna, later.gameIds[0], key).click();
+  await press(anna, "Bet builder");
+  await anna.getByText("These picks cannot all win. Remove one, or choose Singles.").waitFor();
+  await outcome(anna, later.gameIds[0], "opt2").click();
+  await outcome(anna, later.gameIds[1]).click();
+  const odds = Number(await anna.getByTestId("builder-odds").getByText(/\d/).textContent());
+  // A home win makes many goals likelier, so the price is below the product.
+  expect(odds).toBeLessThan(1.95 * 3);
+  await stakeField(anna).fill("10");
+  await placeButton(anna).click();
+  await anna.getByText(`10.00 returns up to ${(odds * 10).toFixed(2)}`).waitFor();
+
+  await anna.goto(`/matches/${live?.fixtureId}`);
+  for (const gameId of live?.gameIds.slice(0, 2) ?? []) await outcome(anna, gameId).click();
+  await press(anna, "Bet builder");
+  await anna.getByText("Singles only in play").waitFor();
+});
+
+test("each-way is one tick, and shows both returns", async () => {
+  const [race] = await importMatches(call, [
+    matchOf("", "", {
+      name: "The Mile",
+      participants: ["Alpha", "Bravo", "Charlie", "Delta"],
+      markets: [
+        { type: "outright", pricing: { odds: [8, 3, 2, 5] } },
+        { type: "outright", line: 2, pricing: { odds: [2.4, 1.6, 1.2, 2] } },
+      ],
+    }),
+  ]);
+  const anna = await suite.open(BLANK, DESKTOP);
+  await register(anna);
+  await anna.goto(`/matches/${race.fixtureId}`);
+  await outcome(anna, race.gameIds[0]).click();
+  await anna.getByLabel("Each-way").check();
+  await stakeField(anna).fill("5");
+  await eventually(() => anna.locator(".sums dd").allTextContents()).toEqual(["10.00", "12.00", "52.00"]);
+  await press(anna, "Place 2 bets for 10.00");
+  await anna.getByText("10.00 returns up to 52.00").waitFor();
+});
+
+test("no page threw, broke its content policy or contacted another origin", () => {
+  expect(suite.faults()).toEqual([]);
+});

@@ -15,6 +15,7 @@ export function compileCheck(schema: TSchema): Check {
 export function compileGuard<Schema extends TSchema>(schema: Schema) {
   const validator = Compile(schema);
   return {
+    schema,
     accepts: (value: unknown): value is Static<Schema> => validator.Check(value),
     errors: (value: unknown): readonly FieldError[] => fieldErrors(schema, validator.Errors(value)),
   };

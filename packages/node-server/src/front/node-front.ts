@@ -1,5 +1,6 @@
 // REST and WebSocket on Node's own HTTP server and `ws`: runs everywhere.
 import type { IncomingMessage } from "node:http";
+import { BET_BATCH } from "@quorumbook/server-kit";
 import type { App } from "../http/app.ts";
 import { keepBody } from "../http/early-body.ts";
 import { BODY_BYTES_MAX } from "../http/request-limits.ts";
@@ -7,6 +8,7 @@ import type { RequestLog } from "../http/request-log.ts";
 import type { Services } from "../services.ts";
 import type { SocketGate } from "../socket/socket-server.ts";
 import { WsSocketServer } from "../socket/ws-socket-server.ts";
+import { isBetBatch, serveBetBatch } from "./bet-batch-route.ts";
 import { BETS_PATH, BetRoute } from "./bet-route.ts";
 import type { Front } from "./front.ts";
 import { NodeExchange } from "./node-exchange.ts";
@@ -20,6 +22,11 @@ export function createNodeFront(rest: App, services: Services, log: RequestLog, 
   // Replace fastify's listener, so that the fast path comes first.
   server.removeAllListeners("request");
   server.on("request", (request, response) => {
+    if (server.listening && isBetBatch(request)) {
+      serveBetBatch(bets, request, response);
+      return;
+    }
+    if (request.url === "/readyz") response.setHeader(BET_BATCH.header, "1");
     const exchange = new NodeExchange(request, response);
     const orderly = server.listening && mayBeBet(request) ? bets.read(exchange) : undefined;
     if (orderly === undefined) {

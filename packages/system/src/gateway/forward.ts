@@ -1,7 +1,9 @@
 // Proxies a request. It tries a second server only if that cannot duplicate an effect.
 import { type IncomingMessage, request, type ServerResponse } from "node:http";
 import { buffer } from "node:stream/consumers";
+import type { BatchedBet } from "@quorumbook/server-kit";
 import { sendUnknownOutcome, sendProblem } from "./answers.ts";
+import { type BetBatches, batchedBetOf } from "./bet-batches.ts";
 import { endToEndHeaders } from "./headers.ts";
 import {
   answerTimeoutMs,
@@ -14,7 +16,9 @@ import type { Targets, Upstream } from "./upstream.ts";
 
 /** The body is complete before the first attempt, so a slow client holds no connection to a server. */
 interface Outgoing {
-  readonly headers: readonly string[];
+  readonly requestId: string;
+  /** Made on demand, because a bet in a batch needs none. */
+  readonly headers: () => readonly string[];
   readonly body: Buffer;
 }
 
@@ -61,10 +65,47 @@ export class Forwarding {
   }
 
   #attempt(upstream: Upstream): void {
+    this.#tried.add(upstream);
+    const { batches } = upstream;
+    const { body, requestId } = this.#outgoing;
+    const bet = batches && this.#kind === "keyed" ? batchedBetOf(this.#response.req, body, requestId) : undefined;
+    if (batches === undefined || bet === undefined) this.#sendAlone(upstream);
+    else this.#sendInBatch(upstream, batches, bet);
+  }
+
+  #sendInBatch(upstream: Upstream, batches: BetBatches, bet: BatchedBet): void {
+    const endWait = upstream.wait(() => this.#onSilent());
+    const cancel = batches.add(bet, {
+      onAnswer: (status, headers, body) => {
+        this.#open.delete(upstream);
+        endWait("answered");
+        if (!this.#isFinal(status, headers.includes("book-command-index"))) return;
+        headers.push("content-length", String(Buffer.byteLength(body)));
+        this.#response.writeHead(status, headers).end(body);
+      },
+      onHandedBack: () => {
+        endWait("answered");
+        this.#sendAlone(upstream);
+      },
+      onError: (mayHaveArrived) => {
+        this.#open.delete(upstream);
+        endWait("failed");
+        this.#onFailed(mayHaveArrived);
+      },
+    });
+    this.#open.set(upstream, () => {
+      // The batch may travel on for its other bets, with this one in it.
+      this.#isInDoubt = true;
+      endWait("cancelled");
+      cancel();
+    });
+  }
+
+  #sendAlone(upstream: Upstream): void {
     const { method, url: path } = this.#response.req;
     const { body } = this.#outgoing;
     const length = body.length > 0 || this.#kind !== "read" ? ["Content-Length", String(body.length)] : [];
-    const headers = [...this.#outgoing.headers, ...length];
+    const headers = [...this.#outgoing.headers(), ...length];
     const sent = request({
       ...upstream.address,
       method,
@@ -75,7 +116,6 @@ export class Forwarding {
     });
     const endWait = upstream.wait(() => this.#onSilent());
     let isConnected = false;
-    this.#tried.add(upstream);
     this.#open.set(upstream, () => {
       this.#isInDoubt ||= isConnected;
       endWait("cancelled");
@@ -87,9 +127,8 @@ export class Forwarding {
     });
     sent.on("error", () => {
       if (!this.#open.delete(upstream)) return;
-      this.#isInDoubt ||= isConnected;
       endWait("failed");
-      if (this.#open.size === 0) this.#tryNext();
+      this.#onFailed(isConnected);
     });
     sent.once("response", (answer) => {
       this.#open.delete(upstream);
@@ -97,6 +136,11 @@ export class Forwarding {
       this.#onResponse(answer);
     });
     sent.end(body.length > 0 ? body : undefined);
+  }
+
+  #onFailed(mayHaveArrived: boolean): void {
+    this.#isInDoubt ||= mayHaveArrived;
+    if (this.#open.size === 0) this.#tryNext();
   }
 
   /** Reads the refusal, to see whether another node could do better. */
@@ -115,7 +159,7 @@ export class Forwarding {
       return;
     }
     this.#end();
-    this.#response.writeHead(503, answer.statusMessage, endToEndHeaders(answer)).end(body);
+    this.#withRequestId().writeHead(503, answer.statusMessage, endToEndHeaders(answer)).end(body);
   }
 
   #onResponse(answer: IncomingMessage): void {
@@ -123,24 +167,36 @@ export class Forwarding {
       void this.#onUnavailable(answer);
       return;
     }
+    if (this.#isFinal(answer.statusCode ?? 500, "book-command-index" in answer.headers))
+      sendBack(answer, this.#withRequestId());
+    else answer.resume();
+  }
+
+  /** Whether the client gets this answer. If so, all other attempts end. */
+  #isFinal(status: number, hasCommandIndex: boolean): boolean {
     const isOnlyCopy = this.#open.size === 0 && !this.#isInDoubt;
-    if (isOnlyCopy || this.#kind === "read" || holdsForAllCopies(answer)) {
+    if (isOnlyCopy || this.#kind === "read" || holdsForAllCopies(status, hasCommandIndex)) {
       this.#end();
-      sendBack(answer, this.#response);
-      return;
+      return true;
     }
-    answer.resume();
     // A 503 can be `outcome_unknown`. The client should repeat soon, and not wait for a silent node.
-    const mayHaveHappened = (answer.statusCode ?? 500) >= 500;
+    const mayHaveHappened = status >= 500;
     this.#isInDoubt ||= mayHaveHappened;
     const open = [...this.#open.keys()];
     if (open.length === 0 || (mayHaveHappened && open.every(({ isSilent }) => isSilent))) this.#giveUp(502);
+    return false;
   }
 
   #giveUp(status: 502 | 504): void {
     this.#end();
-    if (this.#isInDoubt) sendUnknownOutcome(this.#response, status);
-    else sendProblem(this.#response, this.#targets.whenNone);
+    if (this.#isInDoubt) sendUnknownOutcome(this.#withRequestId(), status);
+    else sendProblem(this.#withRequestId(), this.#targets.whenNone);
+  }
+
+  /** The answer to a bet in a batch has the id already. Node writes it faster if no header was set before. */
+  #withRequestId(): ServerResponse {
+    const response = this.#response;
+    return response.headersSent ? response : response.setHeader("x-request-id", this.#outgoing.requestId);
   }
 
   #end(): void {

@@ -117,22 +117,21 @@ export class Gateway {
 
   #handle(request: IncomingMessage, response: ServerResponse): void {
     const requestId = requestIdOf(request);
-    response.setHeader("x-request-id", requestId);
     const route = routeOf(request.url ?? "");
     if (route === "nowhere") {
       request.resume();
-      sendProblem(response, "not_found");
+      sendProblem(response.setHeader("x-request-id", requestId), "not_found");
       return;
     }
     collect(request, (body) => {
       if (body === "too large") {
         // Read and drop the rest of the body. Closing now would reset the connection and lose the answer.
         response.shouldKeepAlive = true;
-        sendProblem(response, "payload_too_large");
+        sendProblem(response.setHeader("x-request-id", requestId), "payload_too_large");
         return;
       }
-      const headers = forwardedHeaders(request, requestId, this.#isBalancer);
-      new Forwarding(response, { headers, body }, this.#targetsOf(route)).start();
+      const headers = (): string[] => forwardedHeaders(request, requestId, this.#isBalancer);
+      new Forwarding(response, { requestId, headers, body }, this.#targetsOf(route)).start();
     });
   }
 }

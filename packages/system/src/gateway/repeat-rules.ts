@@ -35,6 +35,6 @@ export function lacksArchive(body: Buffer): boolean {
  * Whether this answer to a keyed write holds for all its copies. "No leader" or "too many requests" does not: it says
  * that nothing was done, while another node may still place the bet.
  */
-export function holdsForAllCopies({ statusCode = 0, headers }: IncomingMessage): boolean {
-  return statusCode < 300 || MALFORMED.has(statusCode) || headers["book-command-index"] !== undefined;
+export function holdsForAllCopies(status: number, hasCommandIndex: boolean): boolean {
+  return status < 300 || MALFORMED.has(status) || hasCommandIndex;
 }

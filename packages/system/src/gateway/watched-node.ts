@@ -2,6 +2,8 @@
 // waits for a commit still answers them.
 import { request } from "node:http";
 import type { Duplex } from "node:stream";
+import { BET_BATCH } from "@quorumbook/server-kit";
+import { BetBatches } from "./bet-batches.ts";
 import type { Address } from "./settings.ts";
 import { Upstream, type WaitEnd } from "./upstream.ts";
 
@@ -9,6 +11,8 @@ import { Upstream, type WaitEnd } from "./upstream.ts";
 type Health = "ready" | "impaired" | "out";
 
 const PROBE_IDLE_MS = 250;
+/** The pause between the probes of a ready node that nobody uses. A request ends it. */
+const PROBE_UNUSED_MS = 1_000;
 /** The pause between probes while requests wait. */
 const PROBE_BUSY_MS = 50;
 /** After so long without any answer a node gets no requests, even if it is the last one. */
@@ -24,6 +28,9 @@ export class WatchedNode extends Upstream {
   readonly #waiting = new Set<() => void>();
   readonly #sockets = new Set<() => void>();
   #silenceMs = 0;
+  #probedAt = 0;
+  /** Whether a client has sent it something since the last probe. */
+  #wasUsed = true;
   #nextProbe: { readonly timer: NodeJS.Timeout; readonly pauseMs: number } | undefined;
   #isStopped = false;
 
@@ -47,7 +54,7 @@ export class WatchedNode extends Upstream {
     this.#probeSoon();
     return (end) => {
       if (!this.#waiting.delete(onSilent)) return;
-      if (end === "answered") this.#onResponse();
+      if (end === "answered") this.#onAnswer();
       if (end === "failed") this.health = "out";
     };
   }
@@ -65,13 +72,22 @@ export class WatchedNode extends Upstream {
     this.#silenceMs = 0;
     const giveUp = new AbortController();
     const ticker = setInterval(() => this.#tick(giveUp), TICK_MS);
-    const { health, bookId } = await probe(this.address, giveUp.signal);
+    const { health, bookId, takesBatches } = await probe(this.address, giveUp.signal);
     this.health = health;
     if (health !== "out") this.bookId = bookId;
+    this.batches = takesBatches ? (this.batches ?? new BetBatches(this.address, this.agent)) : undefined;
+    this.#probedAt = performance.now();
     this.#onProbed();
     clearInterval(ticker);
     if (!giveUp.signal.aborted) this.#onResponse();
-    if (!this.#isStopped) this.#probeAfter(this.waiting > 0 ? PROBE_BUSY_MS : PROBE_IDLE_MS);
+    if (!this.#isStopped) this.#probeAfter(this.#pauseMs());
+    this.#wasUsed = false;
+  }
+
+  #pauseMs(): number {
+    if (this.waiting > 0) return PROBE_BUSY_MS;
+    const isUnused = this.health === "ready" && !this.#wasUsed && this.#sockets.size === 0;
+    return isUnused ? PROBE_UNUSED_MS : PROBE_IDLE_MS;
   }
 
   stop(): void {
@@ -81,12 +97,20 @@ export class WatchedNode extends Upstream {
   }
 
   #probeSoon(): void {
-    if (this.#nextProbe?.pauseMs === PROBE_IDLE_MS) this.#probeAfter(PROBE_BUSY_MS);
+    this.#wasUsed = true;
+    if ((this.#nextProbe?.pauseMs ?? 0) > PROBE_BUSY_MS) this.#probeAfter(PROBE_BUSY_MS);
   }
 
   #probeAfter(pauseMs: number): void {
     clearTimeout(this.#nextProbe?.timer);
     this.#nextProbe = { pauseMs, timer: setTimeout(() => void this.watch(), pauseMs) };
+  }
+
+  /** An answer shows that the node is not hung, so the probe of a busy node can wait until its health is due. */
+  #onAnswer(): void {
+    this.#onResponse();
+    if (this.#nextProbe?.pauseMs === PROBE_BUSY_MS && performance.now() - this.#probedAt < PROBE_IDLE_MS)
+      this.#nextProbe.timer.refresh();
   }
 
   #onResponse(): void {
@@ -106,19 +130,23 @@ export class WatchedNode extends Upstream {
   }
 }
 
+interface Probed {
+  readonly health: Health;
+  readonly bookId?: string | undefined;
+  readonly takesBatches?: boolean;
+}
+
 /** Each probe opens a new connection, so that it also tests the listener. */
-function probe(
-  { host, port }: Address,
-  signal: AbortSignal,
-): Promise<{ health: Health; bookId?: string | undefined }> {
+function probe({ host, port }: Address, signal: AbortSignal): Promise<Probed> {
   return new Promise((resolve) => {
     const asked = request({ host, port, path: "/readyz", agent: false, signal }, (answer) => {
       let body = "";
       answer.on("data", (chunk: Buffer) => (body += chunk.toString()));
       answer.once("close", () => {
-        const bookId = answer.headers["book-id"]?.toString();
-        if (answer.statusCode === 200) resolve({ health: "ready", bookId });
-        else resolve({ health: /"(behind|cut-off)"/.test(body) ? "impaired" : "out", bookId });
+        const { statusCode, headers } = answer;
+        const unready = /"(behind|cut-off)"/.test(body) ? "impaired" : "out";
+        const health = statusCode === 200 ? "ready" : unready;
+        resolve({ health, bookId: headers["book-id"]?.toString(), takesBatches: BET_BATCH.header in headers });
       });
     });
     asked.on("error", () => resolve({ health: "out" })).end();

@@ -36,7 +36,7 @@ const SECONDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 
 
 export function createMetrics(measured: Measured): Metrics {
   const registry = new Registry();
-  collectDefaultMetrics({ register: registry });
+  let isScraped = false;
   addGauges(registry, measured);
   watchLog(registry, measured);
   watchBackup(registry, measured);
@@ -58,7 +58,12 @@ export function createMetrics(measured: Measured): Metrics {
   /** By route, method and status: to make one key of them costs more than three look-ups. */
   const tallies = new Map<string, Map<string, Map<number, TimeTally>>>();
   return {
-    text: () => registry.metrics(),
+    text() {
+      // Measuring the event loop wakes the process a hundred times a second, so it begins with the first scrape.
+      if (!isScraped) collectDefaultMetrics({ register: registry });
+      isScraped = true;
+      return registry.metrics();
+    },
     onResponse: (method, route, status, seconds) => {
       const ofRoute = keptBy(tallies, route, () => new Map());
       const ofMethod = keptBy(ofRoute, method, () => new Map());

@@ -31,7 +31,7 @@ export class PeerReporter {
 
   /**
    * @param urls base URLs by node id, this node's own not among them
-   * @param log asks the members that have no URL
+   * @param log asks the members over its own connections
    */
   constructor(urls: () => ReadonlyMap<string, URL>, log: Pick<ReplicatedLog, "ask" | "status">) {
     this.#log = log;
@@ -70,15 +70,17 @@ export class PeerReporter {
   }
 
   async #askNode(nodeId: string, url: URL | undefined): Promise<void> {
-    const answers = await (url === undefined
-      ? this.#askMember(nodeId)
-      : Promise.all([this.#ask(new URL("/statusz?all", url)), this.#ask(new URL("/figuresz", url))]));
+    const before = this.#reports.get(nodeId);
+    // A question over the log's connections costs far less than two requests. Release 0.1 does not answer there.
+    const isOnLog = url === undefined || (before?.reachable === true && !/^0\.1\./.test(before.release ?? "0.1."));
+    let answers = isOnLog ? await this.#askMember(nodeId) : [];
+    if (answers.length === 0 && url !== undefined)
+      answers = await Promise.all([this.#ask(new URL("/statusz?all", url)), this.#ask(new URL("/figuresz", url))]);
     const report = isFigures(answers[1]) ? answers[1] : undefined;
     const said = isStatus(answers[0])
       ? { ...(report && { release: report.version }), ...answers[0] }
       : undefined;
     if (report?.nodeId === nodeId) this.#figures.set(nodeId, { report, at: performance.now() });
-    const before = this.#reports.get(nodeId);
     if (said?.nodeId === nodeId) this.#reports.set(nodeId, said);
     else if (before !== undefined)
       this.#reports.set(nodeId, { ...before, role: "unknown", reachable: false });

@@ -3,7 +3,8 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom
 import type { WorkQueue } from "../passwords/work-queue.ts";
 
 export interface Metrics {
-  readonly registry: Registry;
+  /** All metrics in the format of Prometheus. */
+  readonly text: () => Promise<string>;
   readonly requests: Histogram<"method" | "route" | "status">;
   readonly logins: Counter<"outcome">;
   readonly registrations: Counter;
@@ -12,7 +13,13 @@ export interface Metrics {
 
 export function createMetrics(hashing: WorkQueue): Metrics {
   const registry = new Registry();
-  collectDefaultMetrics({ register: registry });
+  let isScraped = false;
+  const text = (): Promise<string> => {
+    // Measuring the event loop wakes the process a hundred times a second, so it begins with the first scrape.
+    if (!isScraped) collectDefaultMetrics({ register: registry });
+    isScraped = true;
+    return registry.metrics();
+  };
   const registers = [registry];
   gauge(registry, "quorumbook_auth_hashes_running", "Password hashes being computed.", () => hashing.running);
   gauge(
@@ -22,7 +29,7 @@ export function createMetrics(hashing: WorkQueue): Metrics {
     () => hashing.waiting,
   );
   return {
-    registry,
+    text,
     requests: new Histogram({
       name: "quorumbook_auth_request_seconds",
       help: "Time to answer a request, by route.",

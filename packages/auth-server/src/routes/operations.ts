@@ -1,4 +1,5 @@
 // Routes for operators and game nodes. The entry point hides them.
+import { Registry } from "prom-client";
 import type { App } from "../http/fastify-types.ts";
 import { RevocationsAnswer, RevocationsQuery } from "../http/schemas.ts";
 import type { Services } from "../http/services.ts";
@@ -18,7 +19,7 @@ export function operationsRoutes(app: App, { accounts, accessTokens, sessions, m
     return await listRevocations({ users, sessions, accessTokens }, clock, request.query.since);
   });
   app.get("/metrics", { schema: { hide: true } }, async (_request, reply) => {
-    reply.type(metrics.registry.contentType);
-    return await metrics.registry.metrics();
+    reply.type(Registry.PROMETHEUS_CONTENT_TYPE);
+    return await metrics.text();
   });
 }

@@ -2,6 +2,8 @@
 import type { Book } from "@quorumbook/betting-core";
 
 const TURN_MS = 50;
+/** The pause after a turn that found the book as the one before had left it. */
+const QUIET_MS = 1_000;
 /** The work of a turn: 2 % of the node while commands wait, and 6 % otherwise. */
 const BUSY_MS = 1;
 const IDLE_MS = 3;
@@ -12,10 +14,15 @@ const STEP_LEAVES = 64;
  * @returns how to stop
  */
 export function startHashing(book: () => Book, busy: () => boolean): () => void {
-  const timer = setInterval(() => {
+  let hashedAt = -1;
+  const turn = (): void => {
+    const isQuiet = book().index === hashedAt;
     const until = performance.now() + (busy() ? BUSY_MS : IDLE_MS);
     let waiting = 1;
     while (waiting > 0 && performance.now() < until) waiting = book().history.hash(STEP_LEAVES);
-  }, TURN_MS);
-  return () => clearInterval(timer);
+    if (waiting === 0) hashedAt = book().index;
+    timer = setTimeout(turn, isQuiet ? QUIET_MS : TURN_MS);
+  };
+  let timer = setTimeout(turn, TURN_MS);
+  return () => clearTimeout(timer);
 }

@@ -14,21 +14,45 @@ export function benchDoor(rounds = 3): Promise<Row[]> {
     const all = [...cluster.nodes, door, process];
     const measure = async (ports: readonly number[]) => {
       const [allUs, doorUs] = [cpuUsOf(all), cpuUsOf([door])];
-      const load = { ports, tokens, games, policy: "any", connections: 128, warmMs: 0, measureMs: ROUND_MS } as const;
+      const load = {
+        ports,
+        tokens,
+        games,
+        policy: "any",
+        connections: 128,
+        warmMs: 0,
+        measureMs: ROUND_MS,
+      } as const;
       const { acceptedPerSecond: perSecond } = await loadOverHttp(load);
       const bets = (perSecond * ROUND_MS) / 1_000;
-      return { perSecond, perCpuSecond: (bets * 1e6) / (cpuUsOf(all) - allUs), doorUs: (cpuUsOf([door]) - doorUs) / bets };
+      return {
+        perSecond,
+        perCpuSecond: (bets * 1e6) / (cpuUsOf(all) - allUs),
+        doorUs: (cpuUsOf([door]) - doorUs) / bets,
+      };
     };
     const runs = [];
     for (let round = 0; round <= rounds; round++)
-      runs.push({ through: await measure([door.port]), direct: await measure(cluster.nodes.map(({ httpPort }) => httpPort)) });
+      runs.push({
+        through: await measure([door.port]),
+        direct: await measure(cluster.nodes.map(({ httpPort }) => httpPort)),
+      });
     const counted = runs.slice(1);
     const row = (name: string, field: "perSecond" | "perCpuSecond"): Row =>
-      rowOf(name, "bets/s", counted.map(({ through }) => through[field]), counted.map(({ direct }) => direct[field]));
+      rowOf(
+        name,
+        "bets/s",
+        counted.map(({ through }) => through[field]),
+        counted.map(({ direct }) => direct[field]),
+      );
     return [
       row("door.per_s", "perSecond"),
       row("door.per_cpu_s", "perCpuSecond"),
-      rowOf("door.entry_point_us", "µs", counted.map(({ through }) => through.doorUs)),
+      rowOf(
+        "door.entry_point_us",
+        "µs",
+        counted.map(({ through }) => through.doorUs),
+      ),
     ];
   });
 }

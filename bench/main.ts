@@ -20,7 +20,9 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   auth: async () => (await import("./auth.ts")).benchAuth(),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),
   core: async () => (await import("./core.ts")).benchCore(),
+  crowd: async () => (await import("./crowd.ts")).benchCrowd(),
   curves: async () => (await import("./curves.ts")).benchCurves(),
+  door: async ({ rounds }) => (await import("./door.ts")).benchDoor(rounds),
   embedded: async () => (await import("./embedded.ts")).benchEmbedded(),
   failover: async () => (await import("./failover.ts")).benchFailover(),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
@@ -61,7 +63,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail, visitors)
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for live, markets and years)
+  npm run bench -- http --rounds N      the number of rounds (also for door, live, markets and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving

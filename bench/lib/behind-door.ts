@@ -21,7 +21,10 @@ export async function withDoor<Result>(work: (system: BehindDoor) => Promise<Res
     QUORUMBOOK_GATEWAY_NODES: cluster.nodes.map(({ httpPort }) => `127.0.0.1:${httpPort}`).join(),
     QUORUMBOOK_GATEWAY_AUTH: `127.0.0.1:${port}`,
   };
-  const gateway = spawn(process.execPath, [...sourceFlags, GATEWAY], { env, stdio: ["ignore", "pipe", "inherit"] });
+  const gateway = spawn(process.execPath, [...sourceFlags, GATEWAY], {
+    env,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   try {
     await Promise.race([once(gateway.stdout, "data"), once(gateway, "exit")]);
     return await work({ cluster, door: { pid: gateway.pid, port } });

@@ -7,6 +7,8 @@ import type {
   PersonalMessage,
   PublicMessage,
   ServerMessage,
+  Shown,
+  ShownMessage,
   StateMessage,
 } from "./messages.ts";
 import { SocketBets } from "./socket-bets.ts";
@@ -37,6 +39,8 @@ export interface EventStreamPorts {
 
 export interface EventStreamHandlers {
   onPublic(message: PublicMessage): void;
+  /** The prices of the markets that `show` names. */
+  onShown?(message: ShownMessage): void;
   onPersonal(message: PersonalMessage): void;
   onState(message: StateMessage): void;
   /** The personal stream starts at `index`. Unless it was resumed, read the earlier state by REST. */
@@ -59,6 +63,8 @@ export type StreamState =
 /** Back-off: first pause, and the longest. Full jitter between, so that a node's clients do not return as a wave. */
 const BACKOFF_MS = 250;
 const BACKOFF_MS_MAX = 8_000;
+/** A node may carry thousands of pages. Those that only watch come back at some time within this. */
+const WATCHERS_RETURN_MS = 3_000;
 /** A ping is sent after this much silence. */
 const PING_AFTER_MS = 5_000;
 /** Without a pong in this time the connection is dead. A paused node keeps its sockets open. */
@@ -72,6 +78,10 @@ export class EventStream {
   readonly #ports: EventStreamPorts;
   readonly #handlers: EventStreamHandlers;
   #games: "all" | "open" | readonly number[];
+  /** If set, it stands in for `#games` on nodes that take it. */
+  #shown: Shown | undefined;
+  #canShow = false;
+  #isPaused = false;
   readonly #bets: SocketBets;
   #watched: Watched = {};
   #state: StreamState = { type: "connecting" };
@@ -110,6 +120,11 @@ export class EventStream {
 
   get state(): StreamState {
     return this.#state;
+  }
+
+  /** All public messages up to this log index have arrived. */
+  get publicIndex(): number {
+    return this.#publicIndex;
   }
 
   /** Connects, and stays connected until `stop`. */
@@ -162,6 +177,7 @@ export class EventStream {
   /** Follows these games from now on, beginning with a snapshot of them. */
   follow(games: "all" | "open" | readonly number[]): void {
     this.#games = games;
+    this.#shown = undefined;
     this.#wantsSnapshot = true;
     this.#publicIndex = 0;
     if (this.#nodeId !== "") this.#subscribe(0);
@@ -173,9 +189,38 @@ export class EventStream {
    */
   followChanges(from: number): void {
     this.#games = "all";
+    this.#shown = undefined;
     this.#wantsSnapshot = false;
     this.#publicIndex = from;
     if (this.#nodeId !== "") this.#subscribe(from);
+  }
+
+  /**
+   * Follows only the markets that a page shows, and the changes of its lists: fixtures, and games without one. Call it
+   * again when the page shows others. A node of release 0.1.0 sends all changes instead, as for `followChanges`.
+   *
+   * @param from the index at which the caller has read its lists
+   */
+  show(shown: Shown, from: number = this.#publicIndex): void {
+    const wasShowing = this.#shown !== undefined;
+    this.#games = "all";
+    this.#shown = shown;
+    this.#wantsSnapshot = false;
+    this.#publicIndex = from;
+    if (this.#nodeId !== "" && (this.#canShow || !wasShowing)) this.#askForGames();
+  }
+
+  /** Stops the public stream, such as for a hidden page. The personal stream goes on. */
+  pause(): void {
+    if (!this.#isPaused && this.#nodeId !== "") this.#send({ type: "unsubscribe" });
+    this.#isPaused = true;
+  }
+
+  /** Continues the public stream where it was paused. */
+  resume(): void {
+    if (!this.#isPaused) return;
+    this.#isPaused = false;
+    if (this.#nodeId !== "") this.#askForGames();
   }
 
   /** Watches this from now on, on every connection, for as long as the role allows it. */
@@ -216,7 +261,9 @@ export class EventStream {
     // The data were current at the last message, not when the silence was noticed.
     if (this.#state.type !== "stale")
       this.#become({ type: "stale", since: this.#lastHeard || this.#ports.now() });
-    const ceiling = Math.min(BACKOFF_MS * 2 ** this.#attempt++, BACKOFF_MS_MAX);
+    const onlyWatches = this.#shown !== undefined && (this.#shown.inFull ?? []).length === 0;
+    const backOffMs = Math.min(BACKOFF_MS * 2 ** this.#attempt++, BACKOFF_MS_MAX);
+    const ceiling = Math.max(backOffMs, onlyWatches ? WATCHERS_RETURN_MS : 0);
     this.#cancelTimer = this.#ports.after(ceiling * (0.2 + 0.8 * this.#ports.random()), () =>
       this.#connect(),
     );
@@ -252,7 +299,7 @@ export class EventStream {
     this.#lastHeard = this.#ports.now();
     if (this.#awaitsMessage) this.#watchSilence(PING_AFTER_MS);
     if (this.#authenticatedWith !== null) this.#bets.endSilence();
-    const message = JSON.parse(data) as ServerMessage;
+    const message = JSON.parse(data) as ServerMessage | ShownMessage;
     if (message.type === "welcome") this.#compareHistory(message.bookId, message.index);
     if ("index" in message && typeof message.index === "number") this.#handlers.onIndex(message.index);
     this.#dispatch(message);
@@ -265,10 +312,11 @@ export class EventStream {
     if (index < history.seenIndex) void history.check();
   }
 
-  #dispatch(message: ServerMessage): void {
+  #dispatch(message: ServerMessage | ShownMessage): void {
     switch (message.type) {
       case "welcome":
         this.#nodeId = message.nodeId;
+        this.#canShow = true;
         this.#handlers.onServerTime(Date.parse(message.serverTime));
         this.#subscribe(message.index);
         break;
@@ -305,6 +353,11 @@ export class EventStream {
         this.#publicIndex = Math.max(this.#publicIndex, message.index - 1);
         this.#handlers.onPublic(message);
         break;
+      case "games":
+      case "prices":
+        this.#publicIndex = Math.max(this.#publicIndex, message.index - (message.type === "games" ? 0 : 1));
+        this.#handlers.onShown?.(message);
+        break;
       case "personalSnapshot":
         this.#personalIndex = message.index;
         this.#handlers.onPersonal(message);
@@ -335,6 +388,7 @@ export class EventStream {
         if (message.index !== undefined) this.#handlers.onPersonal({ ...message, index: message.index });
         break;
       case "error":
+        if (this.#refusesShow(message.detail)) break;
         this.#handlers.onRefused?.(message.code, message.detail);
         if (this.#isTokenRefused(message.code)) this.#authenticateLater();
         break;
@@ -342,6 +396,15 @@ export class EventStream {
         // A newer server may say more than this program understands.
         message satisfies never;
     }
+  }
+
+  /** A node of release 0.1.0 does not know `show`. The stream then subscribes instead. */
+  #refusesShow(detail: string): boolean {
+    if (this.#shown === undefined || detail !== "The message has no known type.") return false;
+    const wasUnknown = this.#canShow;
+    this.#canShow = false;
+    if (wasUnknown) this.#askForGames();
+    return true;
   }
 
   #isTokenRefused(code: string): boolean {
@@ -364,11 +427,17 @@ export class EventStream {
     this.#catchingUp = true;
     const behind = this.#publicIndex > 0 ? Math.max(0, serverIndex - this.#publicIndex) : 0;
     this.#become(this.#publicIndex > 0 ? { type: "catching-up", behind } : { type: "connecting" });
-    const from = this.#publicIndex > 0 ? { from: this.#publicIndex } : {};
-    const snapshot = this.#wantsSnapshot ? {} : { snapshot: false };
-    this.#send({ type: "subscribe", games: this.#games, ...snapshot, ...from });
+    this.#askForGames();
     void this.authenticate();
     this.#send({ type: "ping" });
+  }
+
+  #askForGames(): void {
+    if (this.#isPaused) return;
+    const from = this.#publicIndex > 0 ? { from: this.#publicIndex } : {};
+    const snapshot = this.#wantsSnapshot ? {} : { snapshot: false };
+    if (this.#shown !== undefined && this.#canShow) this.#send({ type: "show", ...this.#shown, ...from });
+    else this.#send({ type: "subscribe", games: this.#games, ...snapshot, ...from });
   }
 
   #caughtUp(): void {

@@ -56,6 +56,23 @@ export type PublicMessage =
   | (Logged & { readonly type: "fixtureChanged"; readonly fixture: Fixture })
   | (Logged & { readonly type: "snapshot"; readonly games: readonly Game[] });
 
+/** The markets that a page shows. */
+export interface Shown {
+  /** Their prices come about once a second, as `prices`. All else about them comes at once. */
+  readonly games: readonly number[];
+  /** Their prices come as `oddsChanged`, with caps and stakes. */
+  readonly inFull?: readonly number[];
+}
+
+/** Only a stream that names what it shows gets these. */
+export type ShownMessage =
+  /** The markets that the stream has begun to show, as they are now. */
+  | (Logged & { readonly type: "games"; readonly games: readonly Game[] })
+  | (Logged & {
+      readonly type: "prices";
+      readonly games: readonly (readonly [gameId: number, version: number, ...odds: (number | null)[]])[];
+    });
+
 export interface BetConfirmed extends Logged {
   readonly type: "betConfirmed";
   readonly requestId?: string;

@@ -120,6 +120,50 @@ describe("the public stream", () => {
     expect(socket().last("subscribe")).toEqual({ type: "subscribe", games: "all" });
   });
 
+  test("names what a page shows, pauses, and resumes where it was", () => {
+    const { stream, socket } = streamOf();
+    stream.show({ games: [1] }, 7);
+    stream.start();
+    socket().say(
+      welcome(10),
+      { type: "games", index: 10, games: [] },
+      { type: "prices", index: 15, games: [] },
+    );
+    expect(socket().last("show")).toEqual({ type: "show", games: [1], from: 7 });
+    stream.pause();
+    stream.show({ games: [2], inFull: [3] });
+    expect(socket().sent.at(-1)).toEqual({ type: "unsubscribe" });
+    stream.resume();
+    expect(socket().sent.at(-1)).toEqual({ type: "show", games: [2], inFull: [3], from: 14 });
+  });
+
+  test("subscribes to all changes at a node that does not know `show`", () => {
+    const { stream, socket } = streamOf();
+    stream.show({ games: [1] }, 7);
+    stream.start();
+    socket().say(welcome(10), {
+      type: "error",
+      code: "invalid_request",
+      detail: "The message has no known type.",
+    });
+    stream.show({ games: [2] });
+    expect(socket().sent.at(-1)).toEqual({ type: "subscribe", games: "all", snapshot: false, from: 7 });
+  });
+
+  test.each([
+    [[], 3_000],
+    [[1], 250],
+  ])("with the picks %j a page returns within %i ms", (inFull, ms) => {
+    const { stream, sockets, socket, advance } = streamOf();
+    stream.show({ games: [1], inFull });
+    stream.start();
+    socket().cut();
+    advance(ms - 1);
+    expect(sockets).toHaveLength(1);
+    advance(1);
+    expect(sockets).toHaveLength(2);
+  });
+
   test("can follow changes from an index without a snapshot", () => {
     const { stream, socket } = streamOf();
     stream.followChanges(7);

@@ -26,6 +26,7 @@ import { originIn, receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
 import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
 import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
+import { SOCKETS_OF_ADDRESS_MAX } from "./security/rate-limiter.ts";
 
 /** The configuration of a game node. */
 export interface NodeConfig {
@@ -74,6 +75,7 @@ export interface NodeConfig {
   readonly rules: RulesChange;
   /** Factor on all rate limits; 0 switches them off. */
   readonly rateLimit: number;
+  readonly connectionsPerAddress: number;
   /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies: readonly string[];
   readonly clockWaitSeconds: number;
@@ -170,6 +172,11 @@ export const VARIABLES: Variables = [
     "where the page sends a customer after a deposit request; {id} stands for the payment",
   ],
   ["QUORUMBOOK_RULES", "", "JSON of the rules that a new book has instead of the defaults"],
+  [
+    "QUORUMBOOK_CONNECTIONS_PER_ADDRESS",
+    String(SOCKETS_OF_ADDRESS_MAX),
+    "WebSockets that one address may have open at a node; raise it where a crowd shares one, as in a stadium",
+  ],
   ["QUORUMBOOK_RATE_LIMIT", "1", "factor on all rate limits; 0 switches them off"],
   [
     "QUORUMBOOK_TRUSTED_PROXIES",
@@ -225,6 +232,7 @@ export function readConfig(env: Environment): NodeConfig {
     payUrl: readPayUrl(optional(env, "QUORUMBOOK_PAY_URL")),
     fund: readFund(optional(env, "QUORUMBOOK_FUND"), readBankroll(optional(env, "QUORUMBOOK_BANKROLL"))),
     rules: readRules("QUORUMBOOK_RULES", optional(env, "QUORUMBOOK_RULES")),
+    connectionsPerAddress: readConnections(optional(env, "QUORUMBOOK_CONNECTIONS_PER_ADDRESS")),
     rateLimit: readFactor("QUORUMBOOK_RATE_LIMIT", optional(env, "QUORUMBOOK_RATE_LIMIT")),
     trustedProxies: readProxies("QUORUMBOOK_TRUSTED_PROXIES", optional(env, "QUORUMBOOK_TRUSTED_PROXIES")),
     clockWaitSeconds: readClockWait(env),
@@ -458,6 +466,14 @@ function readAdvertised(value: string): string | undefined {
 function readPeerUrls(value: string): ReadonlyMap<string, URL> {
   const pairs = readPairs("QUORUMBOOK_PEER_URLS", value);
   return new Map(pairs.map(([id, url]) => [id, readUrl("QUORUMBOOK_PEER_URLS", url)]));
+}
+
+function readConnections(value: string): number {
+  if (/^[1-9]\d{0,6}$/.test(value)) return Number(value);
+  throw new ConfigError(
+    "QUORUMBOOK_CONNECTIONS_PER_ADDRESS",
+    `"${value}" must be a whole number from 1 to 9999999`,
+  );
 }
 
 function readBankroll(value: string): number {

@@ -83,6 +83,8 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly receiptOrigin?: string | undefined;
   readonly backup?: BackupSettings;
   readonly rateLimit: number;
+  /** The WebSockets that one address may have open. */
+  readonly connectionsPerAddress?: number | undefined;
   /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
   readonly trustedProxies?: readonly string[];
   /** Serves REST and WebSocket. Default: Node's own HTTP server and `ws`. */
@@ -228,7 +230,12 @@ export async function createGameNode<Log extends ReplicatedLog>(
       now: () => performance.now(),
     }),
     secrets,
-    rates: new RateLimiter(options.rateLimit, () => performance.now()),
+    rates: new RateLimiter(
+      options.rateLimit,
+      () => performance.now(),
+      undefined,
+      options.connectionsPerAddress,
+    ),
     addressOf: clientAddressBy(options.trustedProxies ?? []),
     ownReport: () => ({
       ...ownReport(log.status(), machine, performance.now() - appliedAt),

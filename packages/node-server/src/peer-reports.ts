@@ -72,10 +72,14 @@ export class PeerReporter {
   async #askNode(nodeId: string, url: URL | undefined): Promise<void> {
     const before = this.#reports.get(nodeId);
     // A question over the log's connections costs far less than two requests. Release 0.1 does not answer there.
-    const isOnLog = url === undefined || (before?.reachable === true && !/^0\.1\./.test(before.release ?? "0.1."));
+    const isOnLog =
+      url === undefined || (before?.reachable === true && before.release?.startsWith("0.1.") === false);
     let answers = isOnLog ? await this.#askMember(nodeId) : [];
     if (answers.length === 0 && url !== undefined)
-      answers = await Promise.all([this.#ask(new URL("/statusz?all", url)), this.#ask(new URL("/figuresz", url))]);
+      answers = await Promise.all([
+        this.#ask(new URL("/statusz?all", url)),
+        this.#ask(new URL("/figuresz", url)),
+      ]);
     const report = isFigures(answers[1]) ? answers[1] : undefined;
     const said = isStatus(answers[0])
       ? { ...(report && { release: report.version }), ...answers[0] }

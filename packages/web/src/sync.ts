@@ -1,7 +1,13 @@
 // Keeps the stores current. Lists are read by request, because answers are compressed and pass every proxy. The event
 // stream brings the changes. Without a stream, the page reads again every few seconds.
 import { batch, effect, signal } from "@preact/signals";
-import { EventStream, type PublicMessage, type Socket, type StateMessage } from "@quorumbook/client";
+import {
+  EventStream,
+  type PublicMessage,
+  type ShownMessage,
+  type Socket,
+  type StateMessage,
+} from "@quorumbook/client";
 import { FrameQueue } from "./api/frame-queue.ts";
 import { whenOk } from "./api/when-ok.ts";
 import {
@@ -33,6 +39,7 @@ import {
   watched,
 } from "./client.ts";
 import { LATE_MATCH_MS } from "./format/match-day.ts";
+import { followShown } from "./follow-shown.ts";
 import { currency } from "./format/money.ts";
 import { startOfDay } from "./format/time.ts";
 import { followUser, readOwn, takePersonal } from "./sync-own.ts";
@@ -46,7 +53,7 @@ const DRAW_EVERY_MS = 200;
 export const polling = signal<"answered" | { readonly silentSince: number } | null>(null);
 
 let drawnAt = Number.NEGATIVE_INFINITY;
-const publicMessages = new FrameQueue<PublicMessage>(
+const publicMessages = new FrameQueue<PublicMessage | ShownMessage>(
   { onFrame: (work) => after(Math.max(0, drawnAt + DRAW_EVERY_MS - performance.now()), work), after },
   (messages) => {
     drawnAt = performance.now();
@@ -65,6 +72,7 @@ const stream = new EventStream(
   },
   {
     onPublic: (message) => publicMessages.push(message),
+    onShown: (message) => publicMessages.push(message),
     onPersonal: takePersonal,
     onState: takeState,
     onAuthenticated: (_index, resumed) => {
@@ -104,7 +112,7 @@ export async function start(): Promise<void> {
   // Every later answer is at least as new as this one, so the stream can begin at its index and miss nothing.
   while (!(await readRules())) await wait(POLL_MS / 5);
   tabStorage.setItem(BOOK_KEY, http.history.bookId ?? null);
-  stream.followChanges(http.seenIndex);
+  followShown(stream, http.seenIndex, refresh);
   stream.start();
   refresh();
   addEventListener("online", () => stream.nudge());
@@ -161,9 +169,12 @@ function openSocket(): Socket {
   }
 }
 
-function takePublic(message: PublicMessage): void {
+function takePublic(message: PublicMessage | ShownMessage): void {
   if (message.type === "fixtureChanged") {
     fixtures.put(message.fixture, message.index);
+    // A new start opens the markets again. The list leaves out a match whose markets it knows as closed.
+    const main = games.peek(message.fixture.gameIds[0] ?? 0);
+    if (main?.status === "closed" && main.startsAt !== message.fixture.startsAt) void readGame(main.id);
     return;
   }
   games.apply(message);

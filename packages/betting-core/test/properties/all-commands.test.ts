@@ -25,9 +25,10 @@ test("all commands in random order with edge values: none throws, and a restored
     });
   }
   // A life in which nearly all is refused would show nothing.
-  expect(accepted.size, `never accepted: ${COMMAND_TYPES.filter((type) => !accepted.has(type)).join()}`).toBeGreaterThan(
-    COMMAND_TYPES.length * 0.6,
-  );
+  expect(
+    accepted.size,
+    `never accepted: ${COMMAND_TYPES.filter((type) => !accepted.has(type)).join()}`,
+  ).toBeGreaterThan(COMMAND_TYPES.length * 0.6);
 });
 
 async function live(seed: number, accepted: Set<string>, onSent: (sent: Command) => void): Promise<void> {
@@ -62,9 +63,18 @@ async function live(seed: number, accepted: Set<string>, onSent: (sent: Command)
   for (const user of USERS) book.transactions(userId(user));
 }
 
-function nextCommand(random: Random, desk: ArchivingDesk, step: number, history: Command[]): Command | undefined {
+function nextCommand(
+  random: Random,
+  desk: ArchivingDesk,
+  step: number,
+  history: Command[],
+): Command | undefined {
   if (step % 40 === 0) {
-    const times = { startsAt: desk.now + random.pick([1, HOUR]), inPlay: true, delayMs: random.pick([0, 3_000]) };
+    const times = {
+      startsAt: desk.now + random.pick([1, HOUR]),
+      inPlay: true,
+      delayMs: random.pick([0, 3_000]),
+    };
     return command("putFixture", match(MARKETS, { ref: `match-${step}`, ...times }));
   }
   if (random.below(12) === 0) return random.pick(history);

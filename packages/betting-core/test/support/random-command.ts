@@ -17,7 +17,19 @@ import type { Random } from "./random.ts";
 
 export const USERS = ["alice", "bob", "cyd"];
 const EDGES = [0, 1, 255, 9_999, 10_000, 10_000_000, 2 ** 31, 2 ** 32 + 1, 1e11, 1e11 + 1, 2 ** 53 - 1];
-const TEXTS = ["", " ", "A", "B", "opt1", "1/2", "won", "__proto__", "\ud800", "💶".repeat(99), "ab".repeat(32)];
+const TEXTS = [
+  "",
+  " ",
+  "A",
+  "B",
+  "opt1",
+  "1/2",
+  "won",
+  "__proto__",
+  "\ud800",
+  "💶".repeat(99),
+  "ab".repeat(32),
+];
 
 /** Invents what a layout asks for, within the range that the layout names. */
 class InventingReader extends ByteReader {
@@ -50,7 +62,8 @@ class InventingReader extends ByteReader {
   override integer(max = Number.MAX_SAFE_INTEGER, min = 0): number {
     const random = this.#random;
     // A small range is the length of a list, or has few edges.
-    const value = max <= 0xffff || random.below(6) > 0 ? random.pick([0, 1, 1, 2, 2, 2, 3]) : random.pick(EDGES);
+    const value =
+      max <= 0xffff || random.below(6) > 0 ? random.pick([0, 1, 1, 2, 2, 2, 3]) : random.pick(EDGES);
     return Math.min(max, Math.max(min, value));
   }
 
@@ -67,7 +80,12 @@ export function randomCommand(random: Random, book: Book, type: CommandType): Co
         ? { gameId: 1, outcome: "", stake: random.pick(EDGES), odds: random.pick(EDGES), accept: "exact" }
         : declarationOf(type).body.read(new InventingReader(random));
     const key = random.below(2) === 0 ? { key: `key-${random.below(300)}` } : {};
-    const command = { type, actor: random.pick(USERS), ...key, ...(withSense(random, book, invented) as object) };
+    const command = {
+      type,
+      actor: random.pick(USERS),
+      ...key,
+      ...(withSense(random, book, invented) as object),
+    };
     return decodeCommand(encodeCommand(command as Command));
   } catch (error) {
     if (error instanceof CodecError) return undefined;
@@ -93,7 +111,8 @@ function kindOf(value: unknown): string {
 function sensibleValue(random: Random, book: Book, name: string, invented: unknown): unknown {
   const { games, bets } = book.totals();
   /** Mostly one of the newest, which are still open. */
-  const recent = (count: number): number => Math.max(1, count - random.below(random.pick([4, 12, count + 1])));
+  const recent = (count: number): number =>
+    Math.max(1, count - random.below(random.pick([4, 12, count + 1])));
   if (name === "gameId") return recent(games);
   if (name === "betId") return recent(bets);
   if (name === "fixtureId") return recent(Math.ceil(games / 4));
@@ -106,7 +125,12 @@ function sensibleValue(random: Random, book: Book, name: string, invented: unkno
     winner: ["opt1", "opt2"],
     reason: ["A test"],
     accept: ["any"],
-    odds: Array.isArray(invented) ? [[19_000, 19_000], [20_000, 35_000, 40_000]] : [10_100, 19_000],
+    odds: Array.isArray(invented)
+      ? [
+          [19_000, 19_000],
+          [20_000, 35_000, 40_000],
+        ]
+      : [10_100, 19_000],
     stake: [100, 1_000, 20_000],
     amount: [100, 1_000_000],
     price: [1],
@@ -115,8 +139,14 @@ function sensibleValue(random: Random, book: Book, name: string, invented: unkno
     validMs: [1_000, 60_000],
     ref: ["match-1", `match-${random.below(1_000)}`],
     participants: [["Arsenal", "Chelsea"]],
-    outcomes: [["Red", "Blue"], ["Red", "Green", "Blue"]],
-    score: [[0, 0], [2, 1]],
+    outcomes: [
+      ["Red", "Blue"],
+      ["Red", "Green", "Blue"],
+    ],
+    score: [
+      [0, 0],
+      [2, 1],
+    ],
     line: [2, 5, 10],
   };
   return Object.hasOwn(values, name) ? random.pick(values[name]!) : undefined;

@@ -7,6 +7,8 @@ import { compileGuard } from "./validation.ts";
 
 /** For more games, a client subscribes to "all". */
 const GAMES_MAX = 1_000;
+/** More than a slip holds. */
+const IN_FULL_MAX = 100;
 
 export const Games = Type.Union([
   Type.Literal("all"),
@@ -25,6 +27,13 @@ const Subscribe = closed({
   from: Type.Optional(Index),
   snapshot: Type.Optional(Type.Boolean()),
 });
+/** Names the markets that a page shows. It replaces the subscription. */
+const Show = closed({
+  type: Type.Literal("show"),
+  games: Type.Array(Id, { maxItems: GAMES_MAX }),
+  inFull: Type.Optional(Type.Array(Id, { maxItems: IN_FULL_MAX })),
+  from: Type.Optional(Index),
+});
 const Unsubscribe = closed({ type: Type.Literal("unsubscribe") });
 const Ping = closed({ type: Type.Literal("ping") });
 const PlaceBet = closed({ type: Type.Literal("placeBet"), requestId: IdempotencyKey, ...betFields });
@@ -40,6 +49,7 @@ const Watch = closed({
 export const CLIENT_MESSAGES = {
   authenticate: compileGuard(Authenticate),
   subscribe: compileGuard(Subscribe),
+  show: compileGuard(Show),
   unsubscribe: compileGuard(Unsubscribe),
   ping: compileGuard(Ping),
   placeBet: compileGuard(PlaceBet),
@@ -48,11 +58,13 @@ export const CLIENT_MESSAGES = {
 
 export type AuthenticateMessage = Type.Static<typeof Authenticate>;
 export type SubscribeMessage = Type.Static<typeof Subscribe>;
+export type ShowMessage = Type.Static<typeof Show>;
 export type PlaceBetMessage = Type.Static<typeof PlaceBet>;
 export type WatchMessage = Type.Static<typeof Watch>;
 export type ClientMessage =
   | AuthenticateMessage
   | SubscribeMessage
+  | ShowMessage
   | Type.Static<typeof Unsubscribe>
   | Type.Static<typeof Ping>
   | PlaceBetMessage

@@ -5,7 +5,9 @@ import type { BetRoute } from "./bet-route.ts";
 import { NodeExchange } from "./node-exchange.ts";
 
 export function isBetBatch({ method, url, headers }: IncomingMessage): boolean {
-  return method === "POST" && url === BET_BATCH.path && Number(headers["content-length"]) <= BET_BATCH.bytesMax;
+  return (
+    method === "POST" && url === BET_BATCH.path && Number(headers["content-length"]) <= BET_BATCH.bytesMax
+  );
 }
 
 export function serveBetBatch(route: BetRoute, request: IncomingMessage, response: ServerResponse): void {
@@ -33,7 +35,8 @@ function betsIn(body: Buffer): readonly BatchedBet[] | undefined {
   } catch {
     return undefined;
   }
-  const isBatch = Array.isArray(bets) && bets.length > 0 && bets.length <= BET_BATCH.betsMax && bets.every(isBet);
+  const isBatch =
+    Array.isArray(bets) && bets.length > 0 && bets.length <= BET_BATCH.betsMax && bets.every(isBet);
   return isBatch ? (bets as BatchedBet[]) : undefined;
 }
 

@@ -1,6 +1,6 @@
 // Compresses long public lists. Answers with secrets stay as they are: their length could reveal them.
 import { brotliCompress, type CompressCallback, constants, gzip } from "node:zlib";
-import type { onSendHookHandler } from "fastify";
+import type { FastifyRequest, onSendAsyncHookHandler } from "fastify";
 
 /** A shorter answer fits into one packet anyway. */
 const LENGTH_MIN = 1_400;
@@ -9,19 +9,30 @@ const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
 /** An encoding that is named and not refused with `q=0`. */
 const ACCEPTED = /\b(?:br|gzip)\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/g;
 
-/** An `onSend` hook. The work is done outside the main thread. */
-export const compress: onSendHookHandler = (request, reply, payload, done) => {
+export type Encoding = "br" | "gzip";
+
+/** An `onSend` hook. */
+export const compress: onSendAsyncHookHandler = async (request, reply, payload) => {
   reply.header("vary", "accept-encoding");
-  const accepted = request.headers["accept-encoding"]?.toLowerCase().match(ACCEPTED);
-  if (!accepted || typeof payload !== "string" || payload.length < LENGTH_MIN) {
-    done();
-    return;
-  }
-  const encoding = accepted.includes("br") ? "br" : "gzip";
-  const send: CompressCallback = (error, packed) => {
-    if (error === null) reply.header("content-encoding", encoding);
-    done(null, error === null ? packed : payload);
-  };
-  if (encoding === "br") brotliCompress(payload, BROTLI, send);
-  else gzip(payload, send);
+  if (typeof payload !== "string") return payload;
+  const encoding = encodingFor(request, payload);
+  const packed = encoding && (await compressed(payload, encoding));
+  if (packed !== undefined) reply.header("content-encoding", encoding);
+  return packed ?? payload;
 };
+
+/** Undefined if the text is short, or the client takes no encoding. */
+export function encodingFor(request: FastifyRequest, text: string): Encoding | undefined {
+  const accepted = request.headers["accept-encoding"]?.toLowerCase().match(ACCEPTED);
+  if (!accepted || text.length < LENGTH_MIN) return undefined;
+  return accepted.includes("br") ? "br" : "gzip";
+}
+
+/** The work is done outside the main thread. Undefined if it fails. */
+export function compressed(text: string, encoding: Encoding): Promise<Buffer | undefined> {
+  return new Promise((resolve) => {
+    const done: CompressCallback = (error, packed) => resolve(error === null ? packed : undefined);
+    if (encoding === "br") brotliCompress(text, BROTLI, done);
+    else gzip(text, done);
+  });
+}

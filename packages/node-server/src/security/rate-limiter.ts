@@ -28,8 +28,8 @@ const WORK_MS_PER_SECOND = 250;
 const WORK_MS_BURST = 2_000;
 /** A token is verified off the thread, where it cannot be measured, so it has a fixed price. */
 const TOKEN_CHECK_MS = 0.5;
-/** WebSockets that one address may have open, and open a second in the long run. */
-const SOCKETS_OF_ADDRESS_MAX = 500;
+/** By default: WebSockets that one address may have open, and open a second in the long run. */
+export const SOCKETS_OF_ADDRESS_MAX = 500;
 const SOCKET_BURST = 200;
 const SOCKET_REFILL_PER_SECOND = 20;
 /** A page subscribes when it opens and at each navigation. */
@@ -49,6 +49,9 @@ const UNLIMITED: WorkBudget = { isUsedUp: () => false, charge: (work) => work() 
 
 export class RateLimiter {
   readonly #factor: number;
+  readonly #socketsMax: number;
+  /** How many times the usual number of people may share an address. */
+  readonly #crowd: number;
   readonly #now: () => number;
   readonly #cpuMs: () => number;
   readonly #work = new Map<string, TokenBucket>();
@@ -68,8 +71,16 @@ export class RateLimiter {
   /**
    * @param factor on the limits; 0 switches them off
    * @param now milliseconds, monotonic
+   * @param socketsMax of one address. Above the default, its rates of requests and connections grow in proportion
    */
-  constructor(factor: number, now: () => number, cpu: () => number = cpuMs) {
+  constructor(
+    factor: number,
+    now: () => number,
+    cpu: () => number = cpuMs,
+    socketsMax = SOCKETS_OF_ADDRESS_MAX,
+  ) {
+    this.#socketsMax = socketsMax;
+    this.#crowd = Math.max(1, socketsMax / SOCKETS_OF_ADDRESS_MAX);
     this.#cpuMs = cpu;
     this.#factor = factor;
     this.#now = now;
@@ -88,7 +99,12 @@ export class RateLimiter {
 
   /** @throws ProblemError `rate_limited` if the address is over its limit of requests or CPU time */
   takeOfAddress(address: string): void {
-    this.#chargeKey(this.#addresses, address, ADDRESS_BURST, ADDRESS_REFILL_PER_SECOND);
+    this.#chargeKey(
+      this.#addresses,
+      address,
+      ADDRESS_BURST * this.#crowd,
+      ADDRESS_REFILL_PER_SECOND * this.#crowd,
+    );
     this.requireBudget(address);
   }
 
@@ -139,8 +155,13 @@ export class RateLimiter {
   openSocket(address: string): () => void {
     if (this.#factor === 0) return () => undefined;
     const open = this.#sockets.get(address) ?? 0;
-    if (open >= SOCKETS_OF_ADDRESS_MAX * this.#factor) throw limited(1);
-    this.#chargeKey(this.#openings, address, SOCKET_BURST, SOCKET_REFILL_PER_SECOND);
+    if (open >= this.#socketsMax * this.#factor) throw limited(1);
+    this.#chargeKey(
+      this.#openings,
+      address,
+      SOCKET_BURST * this.#crowd,
+      SOCKET_REFILL_PER_SECOND * this.#crowd,
+    );
     this.#sockets.set(address, open + 1);
     return () => {
       const left = (this.#sockets.get(address) ?? 1) - 1;

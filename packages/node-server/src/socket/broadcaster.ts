@@ -18,6 +18,7 @@ import {
 } from "../replication/feed/event-feed.ts";
 import type { Services } from "../services.ts";
 import { clusterNow } from "../views/cluster-now.ts";
+import { Audience } from "./audience.ts";
 import { Conflation, type ConflationClock } from "./conflation.ts";
 import {
   bookChangedText,
@@ -43,6 +44,7 @@ const REPLAYED_MAX = 100_000;
 export class Broadcaster implements MachineListener {
   readonly feed: EventFeed;
   readonly subscriptions = new Subscriptions<Session>();
+  readonly audience: Audience;
   readonly sessions = new Set<Session>();
   /** Shared by the long answers of all sessions. */
   readonly turns = new TurnQueue();
@@ -72,6 +74,7 @@ export class Broadcaster implements MachineListener {
     this.feed.reset(services.machine.book.index);
     this.#skipsUpTo = services.log.status().lastIndex - REPLAYED_MAX;
     this.#conflation = new Conflation((items) => this.#broadcastPublic(items), clock);
+    this.audience = new Audience(clock, (error) => this.#disconnectAll(error));
     this.#news = new SettlementNews(
       {
         isHere: (id) => this.subscriptions.ofUser(id).size > 0,
@@ -111,6 +114,7 @@ export class Broadcaster implements MachineListener {
     this.#onError(error);
     this.feed.reset(this.#services.machine.book.index);
     this.#conflation.reset();
+    this.audience.reset();
     this.#news.reset();
     for (const session of this.sessions) session.terminate();
   }
@@ -120,18 +124,23 @@ export class Broadcaster implements MachineListener {
       switch (event.type) {
         case "gameCreated": {
           const game = this.#services.machine.book.game(event.gameId);
-          if (game !== undefined) this.#addPublic({ index, event, game });
+          if (game === undefined) break;
+          this.#addPublic({ index, event, game, isStandalone: game.fixtureId === undefined });
           break;
         }
         case "oddsChanged":
+          this.#addPublic({ index, event });
+          break;
         case "gameSuspended":
         case "gameResumed":
         case "gameClosed":
         case "gameVoided":
         case "gameSettled":
-        case "outcomeWithdrawn":
-          this.#addPublic({ index, event });
+        case "outcomeWithdrawn": {
+          const isStandalone = this.#services.machine.book.game(event.gameId)?.fixtureId === undefined;
+          this.#addPublic({ index, event, isStandalone });
           break;
+        }
         case "fixtureChanged": {
           const fixture = this.#services.machine.book.fixture(event.fixtureId);
           if (fixture !== undefined) this.#addPublic({ index, event, fixture });
@@ -176,6 +185,14 @@ export class Broadcaster implements MachineListener {
   #addPublic(item: PublicItem): void {
     this.feed.addPublic(item);
     if (this.#isFollowed(item)) this.#conflation.add(item);
+    if (!this.audience.isEmpty) this.audience.add(item, this.#marketsConcerned(item));
+  }
+
+  /** A page that shows one market of a fixture needs the news of that fixture, and its new markets. */
+  #marketsConcerned({ event, game, fixture }: PublicItem): readonly number[] {
+    if (event.type === "fixtureChanged") return fixture?.gameIds ?? [];
+    if (game?.fixtureId === undefined) return [event.gameId];
+    return this.#services.machine.book.fixture(game.fixtureId)?.gameIds ?? [];
   }
 
   /** Users get the settlements of an entry together, with its last one. */
@@ -194,6 +211,7 @@ export class Broadcaster implements MachineListener {
   onRestored(index: number): void {
     this.feed.reset(index);
     this.#conflation.reset();
+    this.audience.reset();
     this.#news.reset();
     for (const session of this.sessions) {
       try {
@@ -308,6 +326,7 @@ export class Broadcaster implements MachineListener {
   stop(): void {
     this.#unsubscribe();
     this.#conflation.reset();
+    this.audience.reset();
     this.#news.reset();
     this.#bookTimer?.();
     this.#betsTimer?.();

@@ -15,6 +15,11 @@ export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], inde
   return oneMessage(jsonPieces({ type: "snapshot", index }, "games", items));
 }
 
+/** The `games` message, which gives a page the markets that it has begun to show. */
+export function wholeGames(book: Book, ids: readonly number[], index: number): LongAnswer {
+  return oneMessage(jsonPieces({ type: "games", index }, "games", gamesById(book, ids)));
+}
+
 function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {
   let cursor: number | null = newest + 1;
   while (cursor !== null) {

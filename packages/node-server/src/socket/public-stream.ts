@@ -1,7 +1,8 @@
 // The games that one connection follows: a snapshot or what was missed, and from there on every message.
-import type { SubscribeMessage } from "../contract/socket-messages.ts";
+import type { ShowMessage, SubscribeMessage } from "../contract/socket-messages.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
-import { gamesSnapshot } from "./games-snapshot.ts";
+import { isForEverybody, type Shown } from "./audience.ts";
+import { gamesSnapshot, wholeGames } from "./games-snapshot.ts";
 import { type LongAnswer, manyMessages } from "./long-answer.ts";
 import { asReplay, publicText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
@@ -13,7 +14,9 @@ export class PublicStream {
   readonly #session: Session;
   readonly #outbox: Outbox;
   readonly #context: SessionContext;
+  /** At most one of these two is set. */
   #following: Games | undefined;
+  #shown: Shown | undefined;
   /** If not, snapshots are empty: they only signal that the client must read its lists again. */
   #wantsSnapshot = true;
   /** Events up to this index are in the client's snapshot or replay. */
@@ -29,6 +32,7 @@ export class PublicStream {
   begin({ games, from, snapshot = true }: SubscribeMessage): void {
     const { services, broadcaster } = this.#context;
     const index = services.gateway.index;
+    this.stop();
     this.#following = games;
     this.#wantsSnapshot = snapshot;
     // "open" differs from "all" only in its snapshot.
@@ -40,6 +44,39 @@ export class PublicStream {
     this.floor = index;
   }
 
+  /**
+   * Replaces the subscription, or the markets that the page shows. Markets that are new to it come whole. `from` counts
+   * only when the page begins.
+   */
+  show({ games, inFull = [], from }: ShowMessage): void {
+    const { services, broadcaster } = this.#context;
+    const before = this.#shown;
+    if (before === undefined) this.stop();
+    this.#shown = { games, inFull };
+    broadcaster.audience.join(this.#outbox, this.#shown);
+    if (before === undefined && from !== undefined) this.#replayShared(from);
+    const [known, knownInFull] = [new Set(before?.games), new Set(before?.inFull)];
+    const fresh = [...games.filter((id) => !known.has(id)), ...inFull].filter((id) => !knownInFull.has(id));
+    this.#outbox.send(wholeGames(services.machine.book, fresh, services.gateway.index));
+  }
+
+  /** An empty snapshot tells the page to read its lists again. */
+  #replayShared(from: number): void {
+    const { services, broadcaster } = this.#context;
+    const { index } = services.gateway;
+    const missed = from > index ? undefined : broadcaster.feed.publicSince(from);
+    if (missed === undefined) {
+      this.#outbox.send(gamesSnapshot(services.machine.book, [], index));
+      return;
+    }
+    const shown = new Set(this.#shown?.games);
+    const isBesideShown = ({ game }: PublicItem): boolean =>
+      game?.fixtureId !== undefined &&
+      services.machine.book.fixture(game.fixtureId)?.gameIds.some((id) => shown.has(id)) === true;
+    const items = missed.filter((item) => isForEverybody(item) || isBesideShown(item));
+    if (items.length > 0) this.#outbox.send(manyMessages(items, (item) => asReplay(publicText(item))));
+  }
+
   #sendSnapshot(games: Games): void {
     const { services, broadcaster } = this.#context;
     const index = typeof games === "string" ? broadcaster.feed.lastPublicIndex : services.gateway.index;
@@ -48,6 +85,12 @@ export class PublicStream {
 
   /** The book was replaced: the client gets the new state of what it follows. */
   startOver(): void {
+    if (this.#shown !== undefined) {
+      const { machine, gateway } = this.#context.services;
+      const { games, inFull } = this.#shown;
+      this.#outbox.send(gamesSnapshot(machine.book, [], gateway.index));
+      this.#outbox.send(wholeGames(machine.book, [...games, ...inFull], gateway.index));
+    }
     if (this.#following === undefined) return;
     this.#sendSnapshot(this.#following);
     this.floor = this.#context.services.gateway.index;
@@ -55,6 +98,8 @@ export class PublicStream {
 
   stop(): void {
     this.#following = undefined;
+    this.#shown = undefined;
+    this.#context.broadcaster.audience.leave(this.#outbox);
     this.#context.broadcaster.subscriptions.unfollow(this.#session);
   }
 }

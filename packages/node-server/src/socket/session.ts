@@ -164,6 +164,9 @@ export class Session implements ConnectionListener {
       case "subscribe":
         if (this.#isWithinLimit()) this.#public.begin(message);
         break;
+      case "show":
+        if (this.#isWithinLimit()) this.#public.show(message);
+        break;
       case "unsubscribe":
         this.#public.stop();
         this.tell('{"type":"unsubscribed"}');

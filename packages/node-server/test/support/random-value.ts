@@ -41,22 +41,31 @@ export function randomValue(random: Random, schema: Schema, sense: Sense, name =
       const fields = Object.entries(schema.properties ?? {}).filter(
         ([field]) => schema.required?.includes(field) === true || random.fraction() < share,
       );
-      return Object.fromEntries(fields.map(([field, inner]) => [field, randomValue(random, inner, sense, field)]));
+      return Object.fromEntries(
+        fields.map(([field, inner]) => [field, randomValue(random, inner, sense, field)]),
+      );
     }
     case "array": {
       const items = schema.prefixItems ?? [schema.items ?? {}].flat();
-      const length = Math.min(maxItems, isEdge ? random.pick([minItems, 33]) : Math.max(minItems, 1 + random.below(2)));
+      const length = Math.min(
+        maxItems,
+        isEdge ? random.pick([minItems, 33]) : Math.max(minItems, 1 + random.below(2)),
+      );
       return Array.from({ length }, (_, at) => randomValue(random, items[at % items.length]!, sense));
     }
     case "integer":
     case "number":
-      return isEdge ? random.pick([maximum ?? random.pick(NUMBERS), random.pick(NUMBERS)]) : Math.max(minimum, 0) + random.below(3);
+      return isEdge
+        ? random.pick([maximum ?? random.pick(NUMBERS), random.pick(NUMBERS)])
+        : Math.max(minimum, 0) + random.below(3);
     case "boolean":
       return random.below(2) === 0;
     case "null":
       return null;
     default:
       if (schema.format === "date-time") return random.pick(TIMES);
-      return isEdge ? random.pick([...TEXTS, "💶".repeat(Math.min(maxLength, 500))]) : `text-${random.below(9)}`;
+      return isEdge
+        ? random.pick([...TEXTS, "💶".repeat(Math.min(maxLength, 500))])
+        : `text-${random.below(9)}`;
   }
 }

@@ -13,7 +13,11 @@ export interface BetListener {
 }
 
 /** Undefined unless the request is an ordinary bet. */
-export function batchedBetOf(incoming: IncomingMessage, body: Buffer, requestId: string): BatchedBet | undefined {
+export function batchedBetOf(
+  incoming: IncomingMessage,
+  body: Buffer,
+  requestId: string,
+): BatchedBet | undefined {
   const { method, url, headers } = incoming;
   if (method !== "POST" || url !== "/api/bets") return undefined;
   // `Connection` can name headers that must not be passed on.

@@ -68,7 +68,8 @@ export class Forwarding {
     this.#tried.add(upstream);
     const { batches } = upstream;
     const { body, requestId } = this.#outgoing;
-    const bet = batches && this.#kind === "keyed" ? batchedBetOf(this.#response.req, body, requestId) : undefined;
+    const bet =
+      batches && this.#kind === "keyed" ? batchedBetOf(this.#response.req, body, requestId) : undefined;
     if (batches === undefined || bet === undefined) this.#sendAlone(upstream);
     else this.#sendInBatch(upstream, batches, bet);
   }

@@ -146,7 +146,11 @@ function probe({ host, port }: Address, signal: AbortSignal): Promise<Probed> {
         const { statusCode, headers } = answer;
         const unready = /"(behind|cut-off)"/.test(body) ? "impaired" : "out";
         const health = statusCode === 200 ? "ready" : unready;
-        resolve({ health, bookId: headers["book-id"]?.toString(), takesBatches: BET_BATCH.header in headers });
+        resolve({
+          health,
+          bookId: headers["book-id"]?.toString(),
+          takesBatches: BET_BATCH.header in headers,
+        });
       });
     });
     asked.on("error", () => resolve({ health: "out" })).end();

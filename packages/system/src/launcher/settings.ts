@@ -146,6 +146,8 @@ const passedOnChecks: Readonly<Record<string, (value: string) => string | undefi
     /^\d{1,6}$/.test(value) && Number(value) >= 1 && Number(value) <= 86_400
       ? undefined
       : "whole seconds, 1 to 86400",
+  QUORUMBOOK_CONNECTIONS_PER_ADDRESS: (value) =>
+    /^[1-9]\d{0,6}$/.test(value) ? undefined : "a whole number from 1 to 9999999",
   QUORUMBOOK_RATE_LIMIT: (value) =>
     /^\d{1,6}(\.\d{1,6})?$/.test(value) ? undefined : "a factor of 0 or more (0 switches the limits off)",
   DATABASE_URL: (value) =>

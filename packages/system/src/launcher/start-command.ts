@@ -44,6 +44,7 @@ Settings (environment, or ${ENV_FILE} in this folder):
   QUORUMBOOK_RULES       currency, welcome gift and default pricing of a new book, as JSON
   QUORUMBOOK_ACCESS_TTL  lifetime of an access token in seconds (900)
   QUORUMBOOK_RATE_LIMIT  factor on all rate limits (1); 0 switches them off
+  QUORUMBOOK_CONNECTIONS_PER_ADDRESS  WebSockets of one address at a node (500)
   QUORUMBOOK_SOCKETS     HTTP server: auto (uWebSockets.js if it is installed, else ws), uws or ws
   QUORUMBOOK_LOG         nats://host:port,… for a book on NATS servers that run already
   DATABASE_URL           mysql://… for the accounts; unset: a file in the data folder

@@ -11,7 +11,14 @@ const BET = { gameId: 1, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" 
 const at = (port: number) => ({ host: "127.0.0.1", port });
 
 async function gatewayTo(...ports: number[]) {
-  const gateway = await Gateway.open({ ...at(0), nodes: ports.map(at), auth: at(1), demo: undefined, balancers: [], silentMs: 150 });
+  const gateway = await Gateway.open({
+    ...at(0),
+    nodes: ports.map(at),
+    auth: at(1),
+    demo: undefined,
+    balancers: [],
+    silentMs: 150,
+  });
   onTestFinished(() => gateway.close());
   return async (key: string) => {
     const headers = { "content-type": "application/json", "idempotency-key": key, authorization: "Bearer a" };
@@ -28,14 +35,21 @@ async function standIn(onBatch: (keys: string[], response: ServerResponse) => vo
     if (node.isHung) return;
     if (request.url === "/readyz") response.setHeader(BET_BATCH.header, "1").end();
     else if (request.url !== BET_BATCH.path) response.writeHead(201).end("alone");
-    else void text(request).then((body) => onBatch((JSON.parse(body) as string[][]).map((bet) => bet[3]!), response));
+    else
+      void text(request).then((body) =>
+        onBatch(
+          (JSON.parse(body) as string[][]).map((bet) => bet[3]!),
+          response,
+        ),
+      );
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => server.close().closeAllConnections());
   return Object.assign(node, { port: (server.address() as AddressInfo).port });
 }
 
-const line = (place: number, status: number, body: string) => `${JSON.stringify([place, status, [], body])}\n`;
+const line = (place: number, status: number, body: string) =>
+  `${JSON.stringify([place, status, [], body])}\n`;
 const accept = (keys: string[], response: ServerResponse) =>
   void response.end(keys.map((key, place) => line(place, 201, key)).join(""));
 

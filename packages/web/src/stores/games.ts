@@ -1,7 +1,15 @@
 // The games that the page has read or received. Messages may arrive twice, or late on one of the two streams. Prices
 // and status each keep the version that they hold from, and nothing older replaces them.
 import { type ReadonlySignal, type Signal, computed, signal } from "@preact/signals";
-import type { BetGame, Game, GameStatus, Outcome, OutcomePrice, PublicMessage } from "@quorumbook/client";
+import type {
+  BetGame,
+  Game,
+  GameStatus,
+  Outcome,
+  OutcomePrice,
+  PublicMessage,
+  ShownMessage,
+} from "@quorumbook/client";
 
 type Direction = "up" | "down";
 
@@ -28,7 +36,7 @@ export type CatalogEntry = Pick<
   "id" | "question" | "category" | "status" | "fixtureId" | "startsAt" | "closesAt"
 >;
 
-type GameMessage = Exclude<PublicMessage, { type: "fixtureChanged" }>;
+type GameMessage = Exclude<PublicMessage, { type: "fixtureChanged" }> | ShownMessage;
 type Result = Pick<Game, "winner" | "winners" | "push" | "grades" | "reason">;
 
 /** Whether the game takes bets, or will again when it is resumed. */
@@ -42,6 +50,11 @@ export class GamesStore {
   readonly #catalogChanges = signal(0);
   /** The newest version that a message named, of each game that was not known then. */
   readonly #missed = new Map<number, number>();
+  /** By game: a signal that never changes. It only notices when it has subscribers. */
+  readonly #markers = new Map<number, Signal<number>>();
+  readonly #shown = new Set<number>();
+  /** Called when `shown` changes, possibly while a component is drawn. */
+  onShownChanged: () => void = () => undefined;
   /** Called when a game must be read again, because the messages alone do not give its state. */
   onIncomplete: (gameId: number) => void = () => undefined;
 
@@ -51,8 +64,14 @@ export class GamesStore {
     return [...this.#catalog.values()].sort((a, b) => b.id - a.id);
   });
 
+  /** The games that a mounted component has asked `find` for. The event stream follows these. */
+  shown(): number[] {
+    return [...this.#shown];
+  }
+
   /** Reads the game and subscribes to it, even if it is not in the store yet. */
   find(gameId: number): ReadonlySignal<LiveGame> | undefined {
+    void this.#markerOf(gameId).value;
     const known = this.#games.get(gameId);
     if (!known) void this.#catalogChanges.value;
     return known;
@@ -69,6 +88,10 @@ export class GamesStore {
       return;
     }
     switch (message.type) {
+      case "prices":
+        for (const [gameId, version, ...odds] of message.games) this.#repriceBriefly(gameId, version, odds);
+        break;
+      case "games":
       case "snapshot":
         for (const game of message.games) this.put(game);
         break;
@@ -131,6 +154,27 @@ export class GamesStore {
   /** Stores the prices from the answer to the user's bet. */
   applyBet(game: BetGame): void {
     this.#reprice(game.id, game, true);
+  }
+
+  #markerOf(gameId: number): Signal<number> {
+    const notice = (isShown: boolean) => (): void => {
+      if (isShown) this.#shown.add(gameId);
+      else this.#shown.delete(gameId);
+      this.onShownChanged();
+    };
+    const marker =
+      this.#markers.get(gameId) ?? signal(gameId, { watched: notice(true), unwatched: notice(false) });
+    this.#markers.set(gameId, marker);
+    return marker;
+  }
+
+  /** Caps and stakes stay as they were. They come with the whole game when it is picked. */
+  #repriceBriefly(gameId: number, version: number, odds: readonly (number | null)[]): void {
+    const outcomes = this.peek(gameId)?.outcomes.map((outcome, at) => ({
+      ...outcome,
+      odds: odds[at] ?? null,
+    }));
+    if (outcomes) this.#reprice(gameId, { version, outcomes }, true);
   }
 
   #reprice(

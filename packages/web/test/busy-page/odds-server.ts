@@ -62,7 +62,7 @@ export async function startOddsServer(options: {
     socket.on("message", (data: Buffer) => {
       const { type } = JSON.parse(data.toString()) as { type: string };
       if (type === "ping") say({ type: "pong" });
-      if (type !== "subscribe") return;
+      if (type !== "show") return;
       following = socket;
       say({ type: "subscribed", games: "all", index });
     });

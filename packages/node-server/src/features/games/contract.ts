@@ -40,7 +40,7 @@ export const GAME_ROUTES = {
     query: GamesQuery,
     answer: GamesPage,
     access: "anyone",
-    compressed: true,
+    shared: true,
   },
   "GET /api/games/:id": {
     summary: "One game",
@@ -48,6 +48,7 @@ export const GAME_ROUTES = {
     query: ReadQuery,
     answer: GameAnswer,
     access: "anyone",
+    shared: true,
   },
   "GET /api/games/:id/odds-history": {
     summary: "How the odds moved: at most 1000 points, first and last kept",
@@ -55,6 +56,7 @@ export const GAME_ROUTES = {
     query: OddsHistoryQuery,
     answer: OddsHistoryAnswer,
     access: "anyone",
+    shared: true,
   },
   "POST /api/games": {
     summary: "Opens a game",

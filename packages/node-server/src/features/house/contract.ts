@@ -12,6 +12,7 @@ export const HOUSE_ROUTES = {
     query: ReadQuery,
     answer: RulesAnswer,
     access: "anyone",
+    shared: true,
   },
   "PUT /api/admin/rules": {
     summary: "Replaces the named rules, for what comes later",

@@ -46,6 +46,8 @@ export interface PublicItem {
   readonly game?: GameView;
   /** With `fixtureChanged`: the fixture right after the entry. */
   readonly fixture?: FixtureView;
+  /** Set unless the game belongs to a fixture. Changes of odds never have it. */
+  readonly isStandalone?: boolean;
 }
 
 export type OddsAfterBet = Pick<OddsChanged, "version" | "odds" | "caps" | "staked">;

@@ -1,7 +1,14 @@
 // All requests of the OpenAPI document and all messages of the socket, in random order and with edge values. A new route
 // or message is covered without a line here.
 import { deepStrictEqual } from "node:assert";
-import { type Book, checkBook, decodeLogged, encodeCommand, logIndex, restoreBook } from "@quorumbook/betting-core";
+import {
+  type Book,
+  checkBook,
+  decodeLogged,
+  encodeCommand,
+  logIndex,
+  restoreBook,
+} from "@quorumbook/betting-core";
 import { expect, it } from "vitest";
 import { budget } from "../../../../betting-core/test/support/budget.ts";
 import { Random } from "../../../../betting-core/test/support/random.ts";
@@ -27,7 +34,10 @@ it.each(SEEDS)("no answer is a 500, and a restored replica agrees (seed %i)", as
   const day = new MatchDay(node);
   const replica = await Replica.of(node);
   const sense = senseOf(random, node);
-  const paths = (await node.get("/api/openapi.json")).body["paths"] as Record<string, Record<string, Operation>>;
+  const paths = (await node.get("/api/openapi.json")).body["paths"] as Record<
+    string,
+    Record<string, Operation>
+  >;
   const routes = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ path, method: method.toUpperCase(), operation })),
   );
@@ -35,7 +45,9 @@ it.each(SEEDS)("no answer is a 500, and a restored replica agrees (seed %i)", as
   const succeeded = new Set<unknown>();
   for (let step = 0; step < STEPS; step++) {
     if (step % 100 === 0) {
-      await day.admin("POST", "/api/fixtures", { fixtures: [day.match({ startsAt: day.time(1_000), inPlay: true })] });
+      await day.admin("POST", "/api/fixtures", {
+        fixtures: [day.match({ startsAt: day.time(1_000), inPlay: true })],
+      });
       await talk(random, node, sense);
     }
     const route = random.pick(random.below(8) === 0 ? bets : routes);
@@ -106,7 +118,7 @@ function urlOf(random: Random, path: string, { parameters = [] }: Operation, sen
     if (place === "path") url = url.replace(`{${name}}`, encodeURIComponent(text));
     else query.set(name, text);
   }
-  return query.size === 0 ? url : `${url}?${query}`;
+  return query.size === 0 ? url : `${url}?${query.toString()}`;
 }
 
 /** Sends random messages on one connection. The node may close it for bad ones, but never for a failure of its own. */
@@ -116,11 +128,20 @@ async function talk(random: Random, node: TestNode, sense: Sense): Promise<void>
   client.send({ type: "authenticate", token: await node.token(user, user === "admin" ? "admin" : "bettor") });
   for (let sent = 0; sent < 20; sent++)
     client.send(randomValue(random, random.pick(Object.values(CLIENT_MESSAGES)).schema as Schema, sense));
-  client.send({ type: "placeBet", requestId: `the-last-${random.bits()}`, gameId: 1e9, outcome: "opt1", stake: 1, odds: 2 });
+  client.send({
+    type: "placeBet",
+    requestId: `the-last-${random.bits()}`,
+    gameId: 1e9,
+    outcome: "opt1",
+    stake: 1,
+    odds: 2,
+  });
   const answered = client.next("betRejected", { code: "game_not_found", gameId: 1e9 }).catch(() => undefined);
   await Promise.race([client.closed, answered]);
   expect(await client.close()).not.toBe(1011);
-  expect(client.heard.filter(({ code }) => code === "internal_error" || code === "outcome_unknown")).toEqual([]);
+  expect(client.heard.filter(({ code }) => code === "internal_error" || code === "outcome_unknown")).toEqual(
+    [],
+  );
 }
 
 function senseOf(random: Random, node: TestNode): Sense {
@@ -128,7 +149,9 @@ function senseOf(random: Random, node: TestNode): Sense {
   return (name, { type, format }) => {
     const { book } = node.node.services.machine;
     if (format === "date-time" || /^(?:to|from|until|before)$|At$/.test(name))
-      return type === "string" ? new Date(book.at + random.pick([-HOUR, 1_000, HOUR])).toISOString() : undefined;
+      return type === "string"
+        ? new Date(book.at + random.pick([-HOUR, 1_000, HOUR])).toISOString()
+        : undefined;
     const values: Readonly<Record<string, readonly unknown[]>> = {
       gameId: [recent(book.totals().games)],
       betId: [recent(book.totals().bets)],
@@ -137,7 +160,13 @@ function senseOf(random: Random, node: TestNode): Sense {
       requestId: [`request-${random.bits()}`],
       outcome: ["opt1", "opt2"],
       winner: ["opt1", "opt2"],
-      odds: type === "array" ? [[1.9, 1.9], [2, 3.5, 4]] : [1.9, 1.95],
+      odds:
+        type === "array"
+          ? [
+              [1.9, 1.9],
+              [2, 3.5, 4],
+            ]
+          : [1.9, 1.95],
       stake: [100, 1_000],
       amount: [100, 1_000_000],
       participants: [["Arsenal", "Chelsea"]],

@@ -1,4 +1,5 @@
 import type { Fixture } from "@quorumbook/client";
+import { useRef } from "preact/hooks";
 import { games, preferences } from "../../client.ts";
 import { marketName } from "../../format/market-names.ts";
 import { formatOdds } from "../../format/odds.ts";
@@ -11,6 +12,7 @@ import { OutcomeGroup, statusText } from "../betting/outcome-group.tsx";
 import { Icon } from "../look/icon.tsx";
 import { Clock, Score, Team, useGoal } from "./match-parts.tsx";
 import { boardColours, endText, Scoreboard } from "./scoreboard.tsx";
+import { useOnScreen } from "./use-on-screen.ts";
 
 const PRICES_MAX = 3;
 
@@ -18,8 +20,10 @@ export function MatchLine({ fixture }: { fixture: Fixture }) {
   const goal = useGoal(fixture.id);
   const [gameId = 0, ...others] = fixture.gameIds;
   const path = `/matches/${fixture.id}`;
+  const line = useRef<HTMLLIElement>(null);
+  const isOnScreen = useOnScreen(line);
   return (
-    <li class="match-line" data-testid={`game-${gameId}`}>
+    <li ref={line} class="match-line" data-testid={`game-${gameId}`}>
       {sidesOf(fixture) && fixture.name === fixture.participants.join(" – ") ? (
         <a href={path}>
           <Clock fixture={fixture} /> <Team fixture={fixture} side={0} />{" "}
@@ -37,7 +41,7 @@ export function MatchLine({ fixture }: { fixture: Fixture }) {
           <Clock fixture={fixture} /> <span class="cut">{fixture.name}</span>
         </a>
       )}
-      <MainPrices fixture={fixture} goal={goal} layout="columns" />
+      <MainPrices fixture={fixture} goal={goal} layout="columns" isOffScreen={!isOnScreen} />
     </li>
   );
 }
@@ -80,9 +84,16 @@ export function columnsOf(game: LiveGame | undefined): readonly string[] {
 }
 
 /** Only this part is drawn again when a price moves. Whatever it shows takes the same room. */
-function MainPrices(props: { fixture: Fixture; goal: ScoreChange | undefined; layout: "columns" | "signs" }) {
+function MainPrices(props: {
+  fixture: Fixture;
+  goal: ScoreChange | undefined;
+  layout: "columns" | "signs";
+  isOffScreen?: boolean;
+}) {
   const { fixture, goal } = props;
-  const game = games.find(fixture.gameIds[0] ?? 0)?.value;
+  const [gameId = 0] = fixture.gameIds;
+  // The page follows only the prices that somebody can see.
+  const game = props.isOffScreen ? games.peek(gameId) : games.find(gameId)?.value;
   const stage = stageOf(fixture, 0);
   if (stage === "over" || stage === "off") return <p class="no-prices">{afterText(fixture)}</p>;
   if (!game) return null;

@@ -1,0 +1,135 @@
+// `crowd`: what pages cost that follow a day of live matches, behind the entry point.
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { NodeProcess } from "../packages/node-server/test/integration/support/cluster.ts";
+import type { BareOptions } from "./crowd/bare-server.ts";
+import { Pages } from "./crowd/pages.ts";
+import { type BehindDoor, withDoor } from "./lib/behind-door.ts";
+import { startChild } from "./lib/child.ts";
+import { cpuUsOf } from "./lib/cpu-time.ts";
+import { type Row, rowOf } from "./lib/report.ts";
+import { freshKey } from "./load/bettors.ts";
+
+const PAGES = 5_000;
+const [MATCHES, MARKETS, SHOWN] = [40, 10, 13];
+const [WARM_MS, MEASURE_MS] = [3_000, 6_000];
+
+interface Cost {
+  readonly cores: number;
+  readonly bytesPerSecond: number;
+}
+
+export async function benchCrowd(): Promise<Row[]> {
+  const { cores, bytesPerSecond, suspensionsMs } = await withDoor(measureOurs);
+  const bare = await measureBare();
+  return [
+    rowOf("crowd.bytes_per_s", "bytes/s", [bytesPerSecond], [bare.bytesPerSecond]),
+    rowOf("crowd.pages_per_core", "pages", [PAGES / cores], [PAGES / bare.cores]),
+    rowOf("crowd.suspension_ms", "ms", suspensionsMs),
+  ];
+}
+
+async function measureOurs({ cluster, door }: BehindDoor): Promise<Cost & { suspensionsMs: number[] }> {
+  const { leader } = await cluster.roles();
+  await openMatches(leader);
+  const stop = new AbortController();
+  const feed = movePrices(leader, stop.signal);
+  const servers = [...cluster.nodes, door];
+  const pages = new Pages();
+  try {
+    const without = await costOf(servers, pages);
+    await pages.open(door.port, PAGES, (page) => {
+      // All show the first match, which is the one that gets suspended.
+      const matches = Array.from({ length: SHOWN }, (_, at) =>
+        at === 0 ? 0 : at + (page % (MATCHES - SHOWN)),
+      );
+      return JSON.stringify({ type: "show", games: matches.map((match) => match * MARKETS + 1) });
+    });
+    pages.sendPong();
+    const { cores, bytesPerSecond } = await costOf(servers, pages);
+    const suspensionsMs = [];
+    for (let round = 0; round < 5; round++) {
+      const began = performance.now();
+      await Promise.all([
+        pages.allReceive("gameSuspended"),
+        write(leader, "POST", "/api/fixtures/1/suspend", {}),
+      ]);
+      suspensionsMs.push(performance.now() - began);
+      await Promise.all([
+        pages.allReceive("gameResumed"),
+        write(leader, "POST", "/api/fixtures/1/resume", {}),
+      ]);
+      await sleep(400);
+    }
+    return { cores: cores - without.cores, bytesPerSecond, suspensionsMs };
+  } finally {
+    stop.abort();
+    pages.close();
+    await feed;
+  }
+}
+
+async function measureBare(): Promise<Cost> {
+  const start = (options: BareOptions) =>
+    startChild(join(import.meta.dirname, "crowd/bare-server.ts"), { options });
+  const server = start({ shown: SHOWN });
+  const proxy = start({ shown: SHOWN, to: Number(await server.ready) });
+  const pages = new Pages();
+  try {
+    await pages.open(Number(await proxy.ready), PAGES, () => "{}");
+    return await costOf([server.process, proxy.process], pages);
+  } finally {
+    await Promise.all([server.kill(), proxy.kill()]);
+    pages.close();
+  }
+}
+
+async function costOf(servers: Parameters<typeof cpuUsOf>[0], pages: Pages): Promise<Cost> {
+  await sleep(WARM_MS);
+  const [us, bytes, began] = [cpuUsOf(servers), pages.bytes, performance.now()];
+  await sleep(MEASURE_MS);
+  const seconds = (performance.now() - began) / 1_000;
+  return {
+    cores: (cpuUsOf(servers) - us) / 1e6 / seconds,
+    bytesPerSecond: (pages.bytes - bytes) / seconds / PAGES,
+  };
+}
+
+async function openMatches(node: NodeProcess): Promise<void> {
+  const totals = Array.from({ length: MARKETS - 1 }, (_, at) => ({
+    type: "total",
+    line: at + 0.5,
+    pricing: { odds: [1.9, 1.9] },
+  }));
+  const fixtures = Array.from({ length: MATCHES }, (_, match) => ({
+    ref: `match-${match}`,
+    competition: "League",
+    participants: [`Home ${match}`, `Away ${match}`],
+    startsAt: new Date(Date.now() + 3_600_000).toISOString(),
+    markets: [{ type: "1x2", pricing: { odds: [2.1, 3.4, 3.5] } }, ...totals],
+  }));
+  await write(node, "POST", "/api/fixtures", { fixtures });
+}
+
+/** A tenth of the markets moves in each tenth of a second. */
+async function movePrices(node: NodeProcess, signal: AbortSignal): Promise<void> {
+  const size = (MATCHES * MARKETS) / 10;
+  const began = performance.now();
+  for (let step = 0; !signal.aborted; step++) {
+    const move = (Math.floor(step / 10) % 7) / 100;
+    const prices = Array.from({ length: size }, (_, at) => ({
+      gameId: (step % 10) * size + at + 1,
+      odds: (at % MARKETS === 0 ? [2.11 + move, 3.4, 3.5] : [1.91 + move, 1.8]).map((odds) =>
+        Number(odds.toFixed(2)),
+      ),
+      validMs: 60_000,
+    }));
+    await write(node, "PUT", "/api/prices", { prices });
+    await sleep(Math.max(0, began + (step + 1) * 100 - performance.now()));
+  }
+}
+
+async function write(node: NodeProcess, method: string, path: string, body: object): Promise<void> {
+  const answer = await node.ask(method, path, { as: "admin", key: freshKey(), body });
+  if (answer.status >= 300) throw new Error(`${path} was refused: ${JSON.stringify(answer.body)}`);
+}

@@ -1,0 +1,71 @@
+// Answers that are the same for all guests are made once for each state of the book, and compressed once. So a crowd that
+// arrives together costs little more than its bytes.
+import { hash } from "node:crypto";
+import type { FastifyReply, FastifyRequest } from "fastify";
+import type { Services } from "../services.ts";
+import { compressed, type Encoding, encodingFor } from "./compress.ts";
+
+/** Characters of all kept answers. Beyond that, an answer is made for its request alone. */
+const KEPT_LENGTH_MAX = 8 << 20;
+/** What an entry costs besides its texts. */
+const ENTRY_LENGTH = 512;
+
+interface SharedAnswer {
+  readonly text: string;
+  /** It names the content, so it holds on every node and after entries that did not change this answer. */
+  readonly etag: string;
+  readonly packed: Partial<Record<Encoding, Promise<Buffer | undefined>>>;
+}
+
+export class SharedAnswers {
+  readonly #services: Services;
+  /** By URL. */
+  readonly #answers = new Map<string, SharedAnswer>();
+  #length = 0;
+  #state = "";
+
+  constructor(services: Services) {
+    this.#services = services;
+  }
+
+  /** @param make reads the book, and must not wait. @returns the body, for a handler to return */
+  answer(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    make: () => unknown,
+  ): string | Promise<string | Buffer> {
+    const { text, etag, packed } = this.#answerTo(request.url, make);
+    reply.header("etag", `W/${etag}`).header("vary", "accept-encoding");
+    if (request.headers["if-none-match"]?.includes(etag) === true) {
+      reply.code(304);
+      return "";
+    }
+    reply.type("application/json; charset=utf-8");
+    const encoding = encodingFor(request, text);
+    if (encoding === undefined) return text;
+    return (packed[encoding] ??= compressed(text, encoding)).then((bytes) => {
+      if (bytes !== undefined) reply.header("content-encoding", encoding);
+      return bytes ?? text;
+    });
+  }
+
+  #answerTo(url: string, make: () => unknown): SharedAnswer {
+    const { machine, log } = this.#services;
+    // Some answers follow the clock, such as a price that has run out before the tick.
+    const state = `${machine.book.index} ${machine.version} ${Math.floor(log.now() / 1_000)}`;
+    if (state !== this.#state) {
+      this.#state = state;
+      this.#answers.clear();
+      this.#length = 0;
+    }
+    const known = this.#answers.get(url);
+    if (known !== undefined) return known;
+    const made = make();
+    if (made instanceof Promise) throw new Error(`the handler of the shared route ${url} must not wait`);
+    const text = JSON.stringify(made);
+    const answer = { text, etag: `"${hash("sha1", text, "base64url")}"`, packed: {} };
+    this.#length += url.length + text.length + ENTRY_LENGTH;
+    if (this.#length <= KEPT_LENGTH_MAX) this.#answers.set(url, answer);
+    return answer;
+  }
+}

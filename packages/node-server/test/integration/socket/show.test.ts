@@ -1,0 +1,51 @@
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { MatchDay } from "../../support/match-day.ts";
+import { startMemoryNode, type TestNode } from "../../support/memory-node.ts";
+import { SocketClient } from "../support/socket-client.ts";
+
+let node: TestNode;
+let day: MatchDay;
+
+beforeAll(async () => {
+  node = await startMemoryNode({ rules: {} });
+  day = new MatchDay(node);
+});
+afterAll(() => node.close());
+
+async function connect(): Promise<SocketClient> {
+  const client = await SocketClient.connect(await node.port());
+  onTestFinished(() => client.terminate());
+  return client;
+}
+
+it("a page gets the markets that it names whole, then their prices and suspensions, and no others", async () => {
+  const [shown, other] = [await day.open(), await day.open()];
+  const page = await connect();
+  const first = await page.ask({ type: "show", games: [shown.result] }, "games");
+  expect(first["games"]).toEqual([(await node.get(`/api/games/${shown.result}`)).body]);
+  for (const { result } of [other, shown])
+    await day.admin("PUT", `/api/games/${result}/prices`, { odds: [2, 3, 4] });
+  expect((await page.next("prices"))["games"]).toEqual([[shown.result, expect.any(Number), 2, 3, 4]]);
+  for (const { path } of [other, shown]) await day.admin("POST", `${path}/suspend`, {});
+  await page.next("gameSuspended");
+  expect(page.of("gameSuspended", "oddsChanged")).toMatchObject([{ gameId: shown.result }]);
+  const second = await page.ask({ type: "show", games: [shown.result, other.result] }, "games");
+  expect(second["games"]).toMatchObject([{ id: other.result, status: "suspended" }]);
+});
+
+it("a page that was hidden gets what its lists have missed, or is told to read them again", async () => {
+  const { result } = await day.open();
+  const page = await connect();
+  const { index } = await page.ask({ type: "show", games: [result] }, "games");
+  await page.ask({ type: "unsubscribe" }, "unsubscribed");
+  const { fixtureId } = await day.open();
+  const special = await node.openGame();
+  await page.ask({ type: "show", games: [result], from: index }, "games");
+  expect(page.of("fixtureChanged", "gameCreated", "snapshot")).toMatchObject([
+    { fixture: { id: fixtureId }, replay: true },
+    { game: { id: special }, replay: true },
+  ]);
+  const stranger = await connect();
+  await stranger.ask({ type: "show", games: [], from: 1_000_000 }, "games");
+  expect(stranger.of("snapshot")).toMatchObject([{ games: [] }]);
+});

@@ -37,6 +37,7 @@ const FLOORS = [
   "features/draws",
   "features/fixtures",
   "features/multiples",
+  "features/feeds",
   "features/archive",
   // What joins all features. The files at the top come last.
   "dispatch",

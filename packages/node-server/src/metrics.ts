@@ -1,6 +1,7 @@
 // Figures for Prometheus.
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
 import type { Archivist } from "./archive/archivist.ts";
+import { addFeedGauges } from "./features/feeds/metrics.ts";
 import { keptBy } from "./metrics/kept-by.ts";
 import { TimeHistogram, type TimeTally } from "./metrics/time-histogram.ts";
 import type { AppliedEntry, BettingStateMachine } from "./replication/book/betting-state-machine.ts";
@@ -38,6 +39,7 @@ export function createMetrics(measured: Measured): Metrics {
   const registry = new Registry();
   let isScraped = false;
   addGauges(registry, measured);
+  addFeedGauges(registry, () => measured.machine.book.feeds());
   watchLog(registry, measured);
   watchBackup(registry, measured);
   watchCommands(registry, measured);

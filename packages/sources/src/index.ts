@@ -1,5 +1,8 @@
 // Matches from files and services, and the sync that brings them into a book: see README.md.
 export { InputError } from "@quorumbook/server-kit/text";
+export { Feed, type FeedOptions } from "./feed/feed.ts";
+export type { Service } from "./feed/service.ts";
+export { SERVICES } from "./feed/services.ts";
 export { FILE_BYTES_MAX } from "./files/limits.ts";
 export { type FileOptions, readSourceFile } from "./files/read-source-file.ts";
 export type { Listing, Live, Match, Result, Score, Sport } from "./match.ts";

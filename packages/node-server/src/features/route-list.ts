@@ -6,6 +6,7 @@ import { BET_ROUTES } from "./bets/contract.ts";
 import { CLUSTER_ROUTES } from "./cluster/contract.ts";
 import { CUSTOMER_ROUTES } from "./customers/contract.ts";
 import { DRAW_ROUTES } from "./draws/contract.ts";
+import { FEED_ROUTES } from "./feeds/contract.ts";
 import { FIXTURE_ROUTES, IMPORT_ROUTES } from "./fixtures/contract.ts";
 import { GAME_ROUTES } from "./games/contract.ts";
 import { HOUSE_ROUTES } from "./house/contract.ts";
@@ -23,6 +24,7 @@ export const ROUTE_LIST = [
   CLUSTER_ROUTES,
   CUSTOMER_ROUTES,
   DRAW_ROUTES,
+  FEED_ROUTES,
   FIXTURE_ROUTES,
   GAME_ROUTES,
   HOUSE_ROUTES,

@@ -1,5 +1,11 @@
 // Matches that the book prices with its match model.
-import { fitMatch, type ModelSource, priceMarkets, QUARTERS } from "@quorumbook/betting-core";
+import {
+  fitMatch,
+  type ModelSource,
+  priceMarkets,
+  QUARTERS,
+  standardMarkets,
+} from "@quorumbook/betting-core";
 import type { Listing, Market, Match, Score } from "../match.ts";
 import { type Played, rateSides } from "../prices-from-results.ts";
 import { nameKey } from "../text/names.ts";
@@ -94,17 +100,12 @@ export function openingOdds(model: Model & { readonly overroundBp: number }): (n
   return odds.map((price) => price && price / ODDS_UNITS);
 }
 
-/** The markets for a source that has no half-time scores. Others get the book's own standard set. */
+/** The markets for a source that has no half-time scores. Others get the whole standard set. */
 export function fullTimeMarkets(model: Model): { type: string; line?: number }[] {
-  const { home = 0, away = 0 } = fitMatch(sourceOf(model)) ?? {};
-  const total = Math.max(1, Math.floor(home + away)) + 0.5;
-  const handicap = Math.round(away - home);
-  return [
-    ...["1x2", "doubleChance", "drawNoBet"].map((type) => ({ type })),
-    ...[total - 1, total, total + 1].map((line) => ({ type: "total", line })),
-    ...[handicap - 0.5, handicap + 0.5].map((line) => ({ type: "handicap", line })),
-    ...["bothScore", "correctScore"].map((type) => ({ type })),
-  ];
+  const fit = fitMatch(sourceOf(model));
+  return (fit === undefined ? [] : standardMarkets(fit))
+    .filter(({ type, period }) => period === undefined && type !== "halfFull")
+    .map(({ type, line }) => ({ type, ...(line !== undefined && { line: line / QUARTERS }) }));
 }
 
 function toFourPlaces(price: number | null): number {

@@ -1,5 +1,5 @@
 // A match as the fixture that the book is asked to offer.
-import type { NewFixture, Rules } from "@quorumbook/client";
+import type { FixtureToImport, Rules } from "@quorumbook/client";
 import type { Listing, Match, Start } from "../match.ts";
 import { madeRef } from "../text/names.ts";
 import { type Fixture, hasBegun, wireTime } from "./book.ts";
@@ -22,7 +22,7 @@ export interface OfferContext {
 
 export interface Offer {
   /** Undefined if the match had prices, and all were refused. */
-  readonly fixture: NewFixture | undefined;
+  readonly fixture: FixtureToImport | undefined;
   readonly ref: string;
   readonly detail: string;
   readonly stakeMax?: number | undefined;
@@ -119,7 +119,7 @@ export function withModel(
   model: Model,
   known: Fixture | undefined,
   { hasHalfTime }: Listing,
-): NewFixture {
+): FixtureToImport {
   const needsMarkets = !hasHalfTime && (known?.gameIds.length ?? 0) === 0;
   return onTheWire({ ...terms, model, markets: needsMarkets ? fullTimeMarkets(model) : undefined });
 }
@@ -143,6 +143,6 @@ function limitOf({ pricing }: Rules): number {
 }
 
 /** JSON leaves out what is undefined, and the server checks the rest. */
-function onTheWire(fixture: object): NewFixture {
-  return fixture as NewFixture;
+function onTheWire(fixture: object): FixtureToImport {
+  return fixture as FixtureToImport;
 }

@@ -1,5 +1,5 @@
 // Compares the matches of a file with the book, and says what an import would do.
-import type { Commands, ImportItem, NewFixture } from "@quorumbook/client";
+import type { Commands, ImportItem, FixtureToImport } from "@quorumbook/client";
 import { InputError } from "@quorumbook/server-kit/text";
 import { listAt, numberAt, textAt, valueAt } from "../formats/json.ts";
 import type { Listing, Market, Match } from "../match.ts";
@@ -32,7 +32,7 @@ export interface ImportOptions {
 /** One match: its row before the book has spoken, and what the book is asked. */
 interface Step {
   readonly row: PreviewRow;
-  readonly fixture?: NewFixture | undefined;
+  readonly fixture?: FixtureToImport | undefined;
   readonly known?: Fixture | undefined;
   readonly marketPlaces?: readonly string[];
 }
@@ -62,7 +62,10 @@ export async function previewImport(
   const now = Date.now();
   const rules = await ask(() => commands.rules());
   const isOwn = listing.origin === "own";
-  const fixtures = isOwn ? [] : await listFixtures(commands, { from: wireTime(now - SEASON_MS) });
+  const last = listing.matches.reduce((latest, { start }) => Math.max(latest, start?.at ?? 0), 0);
+  const fixtures = isOwn
+    ? []
+    : await listFixtures(commands, { from: wireTime(Math.min(now, last) - SEASON_MS) });
   const history = pricesFromResults && !isOwn ? new History(listing, fixtures) : undefined;
   const asked = stepsOf({ listing, rules, now, history }, fixtures);
   const previewed = await send(commands, asked, { dryRun: true, updatePrices });
@@ -177,7 +180,7 @@ function stepOfJson(match: Match, json: unknown): Step {
   const isRefused = remarks.length > 0 && kept.length === 0;
   return {
     row,
-    fixture: isRefused ? undefined : (fixture as NewFixture),
+    fixture: isRefused ? undefined : (fixture as FixtureToImport),
     marketPlaces: kept.map(({ place }) => place),
   };
 }

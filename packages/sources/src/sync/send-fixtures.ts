@@ -1,4 +1,4 @@
-import type { Commands, ImportItem, NewFixture } from "@quorumbook/client";
+import type { Commands, ImportItem, FixtureToImport } from "@quorumbook/client";
 import { ask, BookError } from "./book.ts";
 
 /** Few enough to be answered within a request's time limit. */
@@ -16,7 +16,7 @@ export interface SendOptions {
 /** Imports any number of fixtures, in parts. The answer has an item for each. @throws BookError */
 export async function sendFixtures(
   commands: Commands,
-  fixtures: readonly NewFixture[],
+  fixtures: readonly FixtureToImport[],
   { dryRun, updatePrices, onProgress }: SendOptions,
 ): Promise<ImportItem[]> {
   const query = { dryRun, ...(updatePrices === true && { prices: "update" as const }) };
@@ -30,8 +30,8 @@ export async function sendFixtures(
 
 /** One fixture of the wrong form makes the server refuse the whole request. It is taken out, and the rest is sent. */
 async function sendPart(
-  part: readonly NewFixture[],
-  send: (fixtures: readonly NewFixture[]) => Promise<{ readonly items: readonly ImportItem[] }>,
+  part: readonly FixtureToImport[],
+  send: (fixtures: readonly FixtureToImport[]) => Promise<{ readonly items: readonly ImportItem[] }>,
 ): Promise<ImportItem[]> {
   const items: ImportItem[] = [];
   for (let rest = part; rest.length > 0; ) {
@@ -60,8 +60,8 @@ async function sendPart(
   return items;
 }
 
-function* partsOf(fixtures: readonly NewFixture[], most: number): Generator<NewFixture[]> {
-  let part: NewFixture[] = [];
+function* partsOf(fixtures: readonly FixtureToImport[], most: number): Generator<FixtureToImport[]> {
+  let part: FixtureToImport[] = [];
   let bytes = 0;
   for (const fixture of fixtures) {
     const size = new TextEncoder().encode(JSON.stringify(fixture)).length + 1;

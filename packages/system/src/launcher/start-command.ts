@@ -42,6 +42,7 @@ Settings (environment, or ${ENV_FILE} in this folder):
   QUORUMBOOK_BANKROLL    house money of a new book in minor units (100000000)
   QUORUMBOOK_FUND        the part of it that pays multiples; without a fund the book takes none (0)
   QUORUMBOOK_RULES       currency, welcome gift and default pricing of a new book, as JSON
+  QUORUMBOOK_FEEDS       where matches come from, such as openfootball:en.1; see feed --help
   QUORUMBOOK_ACCESS_TTL  lifetime of an access token in seconds (900)
   QUORUMBOOK_RATE_LIMIT  factor on all rate limits (1); 0 switches them off
   QUORUMBOOK_CONNECTIONS_PER_ADDRESS  WebSockets of one address at a node (500)
@@ -109,6 +110,9 @@ async function runSystem(
 ): Promise<number> {
   const ports = portsFrom(settings.port);
   const clockWaitSeconds = clockWaitOf(env);
+  const feeds = env["QUORUMBOOK_FEEDS"]
+    ? new (await import("../feeds/feeds-process.ts")).FeedsProcess(env)
+    : undefined;
   await stopOrphans(folder.path, print);
   const nats = settings.log === "nats" ? findNats(env["PATH"] ?? "") : undefined;
   const nodes = folder.marker.nodes + (folder.marker.joined ?? 0);
@@ -134,6 +138,8 @@ async function runSystem(
     );
     await supervisor.start(stop);
     if (!stop.aborted) await ensureAdmin(settings, folder, supervisor, stop);
+    if (!stop.aborted)
+      await feeds?.start(`http://${HOST}:${ports.entry}`, folder.path, plan.authCommand, print);
     if (!stop.aborted) {
       printBanner(settings, folder, await outsideNotes(settings, env));
       demo?.playOneSeason();
@@ -146,6 +152,7 @@ async function runSystem(
     relay?.close();
     control.close();
     control.closeAllConnections();
+    await feeds?.stop();
     await supervisor.stop();
     print(`stopped; the data are in ${folder.path}`);
   }

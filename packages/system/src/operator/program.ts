@@ -1,4 +1,5 @@
 import { Command } from "commander";
+import { feedCommands } from "../feeds/feed-command.ts";
 import { accountCommands } from "./accounts/account-commands.ts";
 import { loginCommands } from "./accounts/login-commands.ts";
 import { archiveCommands } from "./archive/archive-commands.ts";
@@ -44,6 +45,7 @@ export function createProgram(
   loginCommands(program, shell);
   program.commandsGroup("Run a match day:");
   fixtureCommands(program, shell);
+  feedCommands(program, shell);
   gameCommands(program, onDesk);
   program.commandsGroup("Answer customers and keep the books:");
   customerCommands(program, onDesk);

@@ -10,6 +10,7 @@ import { waitFor } from "../support/wait-for.ts";
 import { messages } from "../suites/sockets.ts";
 import { tourAuth } from "./auth-tour.ts";
 import { Coverage } from "./coverage.ts";
+import { tourFeeds } from "./feeds-tour.ts";
 import { tourMarkets } from "./markets-tour.ts";
 import { tourMultiples } from "./multiples-tour.ts";
 import { refuseFutureIndex, tourRefusals } from "./refusals-tour.ts";
@@ -69,6 +70,7 @@ export function tourSuite(world: () => World): void {
           await tourRoutes(stop);
           await tourMarkets(stop);
           await tourMultiples(stop);
+          await tourFeeds(stop);
           await tourRefusals(stop);
           await tourSocket(stop);
         }

@@ -1,0 +1,78 @@
+// The routes about feeds: see docs/feeds.md.
+import { Type } from "typebox";
+import { ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+import { closed, Count, Text, Time } from "../../contract/scalars.ts";
+
+const orNull = <Schema extends Type.TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
+
+const FeedParams = closed({
+  name: Type.String({ pattern: "^[A-Za-z0-9._:-]{1,100}$", description: "1 to 100 of A-Z a-z 0-9 . _ : -" }),
+});
+const Credit = closed({
+  text: Text,
+  url: Type.String({
+    pattern: "^https://[!-~]{1,190}$",
+    description: "an address that begins with https://",
+  }),
+});
+const Waiting = Type.Array(closed({ ref: Type.String({ maxLength: 64 }), name: Text, reason: Text }), {
+  maxItems: 50,
+  description: "The matches that a person must look at",
+});
+const publicFields = { name: Type.String(), credit: orNull(Credit) };
+const FeedAnswer = closed({
+  ...publicFields,
+  competition: orNull(Type.String()),
+  reportedAt: Time,
+  lastSuccessAt: orNull(Time),
+  nextAt: orNull(Time),
+  quotaLeft: orNull(Count),
+  error: orNull(Type.String()),
+  waiting: Waiting,
+});
+const FeedsAnswer = closed({ items: Type.Array(FeedAnswer) });
+const write = {
+  params: FeedParams,
+  answer: FeedsAnswer,
+  access: "admin",
+  staff: ["trader"],
+  key: "optional",
+  secondPerson: null,
+} as const;
+
+export const FEED_ROUTES = {
+  "GET /api/feeds": {
+    summary: "The feeds, with the credit lines that their sources ask for",
+    query: ReadQuery,
+    answer: closed({ items: Type.Array(closed(publicFields)) }),
+    access: "anyone",
+  },
+  "GET /api/admin/feeds": {
+    summary: "The last report of each feed",
+    query: ReadQuery,
+    answer: FeedsAnswer,
+    access: "admin",
+    scopes: ["read", "feed"],
+    staff: ["trader"],
+  },
+  "PUT /api/feeds/:name": {
+    ...write,
+    summary: "Replaces the report of a feed",
+    body: closed({
+      competition: Type.Optional(Text),
+      credit: Type.Optional(Credit),
+      lastSuccessAt: Type.Optional(Time),
+      nextAt: Type.Optional({ ...Time, description: "When the feed will report again" }),
+      quotaLeft: Type.Optional(Count),
+      error: Type.Optional(Text),
+      waiting: Type.Optional(Waiting),
+    }),
+    scopes: ["feed"],
+  },
+  "DELETE /api/feeds/:name": {
+    ...write,
+    summary: "Forgets a feed that has stopped, with its credit line",
+    scopes: [],
+  },
+} as const satisfies Routes;

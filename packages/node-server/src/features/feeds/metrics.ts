@@ -1,0 +1,47 @@
+import type { FeedView } from "@quorumbook/betting-core";
+import { Gauge, type Registry } from "prom-client";
+
+const GAUGES: readonly (readonly [
+  name: string,
+  help: string,
+  valueOf: (feed: FeedView) => number | undefined,
+])[] = [
+  [
+    "quorumbook_feed_last_success_seconds",
+    "When its source last answered, since 1970",
+    ({ lastSuccessAt = 0 }) => lastSuccessAt / 1000,
+  ],
+  [
+    "quorumbook_feed_next_report_seconds",
+    "When it is due to report again, since 1970",
+    ({ nextAt }) => nextAt && nextAt / 1000,
+  ],
+  [
+    "quorumbook_feed_quota_left",
+    "Requests or credits that its source still allows",
+    ({ quotaLeft }) => quotaLeft,
+  ],
+  [
+    "quorumbook_feed_waiting_matches",
+    "Matches that wait for a person, 50 at most",
+    ({ waiting }) => waiting.length,
+  ],
+];
+
+export function addFeedGauges(registry: Registry, feeds: () => readonly FeedView[]): void {
+  for (const [name, help, valueOf] of GAUGES) {
+    const gauge: Gauge<"feed"> = new Gauge({
+      name,
+      help,
+      labelNames: ["feed"],
+      registers: [registry],
+      collect() {
+        gauge.reset();
+        for (const feed of feeds()) {
+          const value = valueOf(feed);
+          if (value !== undefined) gauge.set({ feed: feed.name }, value);
+        }
+      },
+    });
+  }
+}

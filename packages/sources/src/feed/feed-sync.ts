@@ -1,0 +1,182 @@
+// Brings the fixtures of one competition up to date with one answer of its source.
+import type { Commands } from "@quorumbook/client";
+import type { Listing, Match } from "../match.ts";
+import { ask, type Fixture, findFixture, isOver, listFixtures, wireTime } from "../sync/book.ts";
+import { History } from "../sync/modelled-markets.ts";
+import { likenessOf, Pairing } from "../sync/pairing.ts";
+import { nameOf } from "../sync/preview.ts";
+import { isPlaceholder } from "../text/names.ts";
+import { type FeedContext, importMatch } from "./feed-offer.ts";
+import { type Finding, FollowedMatch, lostFinding, STOPS } from "./followed-match.ts";
+import type { Service } from "./service.ts";
+
+export interface Waiting {
+  readonly ref: string;
+  readonly name: string;
+  readonly reason: string;
+}
+
+export interface SyncOptions {
+  readonly service: Service;
+  /** Matches are offered so long before their start. */
+  readonly aheadMs: number;
+  readonly inPlay: boolean;
+  readonly say: (line: string) => void;
+}
+
+const SEASON_MS = 365 * 86_400_000;
+
+export class FeedSync {
+  /** The book's name of the competition. It finds the feed's fixtures when the source names none. */
+  competition: string | undefined;
+  /** What waits for a person. */
+  waiting: readonly Waiting[] = [];
+  /** The starts of the fixtures that have no result yet, and wait for no person. Undefined before the first answer. */
+  openStarts: readonly number[] | undefined;
+  /** Whether a result or a lower score waits for the source to repeat it. */
+  isUnconfirmed = false;
+  readonly #commands: Commands;
+  readonly #options: SyncOptions;
+  /** By fixture. It has only those of the last answer, so it does not grow. */
+  #followed = new Map<number, FollowedMatch>();
+  /** Fixtures keep the name that their competition had at their import. */
+  #earlierNames: readonly string[] = [];
+
+  constructor(commands: Commands, options: SyncOptions) {
+    this.#commands = commands;
+    this.#options = options;
+  }
+
+  /** @param validMs how long a live score holds @throws BookError if the book does not answer */
+  async sync(listing: Listing, now: number, validMs: number): Promise<void> {
+    const { service, inPlay, say } = this.#options;
+    const commands = this.#commands;
+    const matches = listing.matches.filter(
+      ({ start, participants }) => start !== undefined && !participants.some(isPlaceholder),
+    );
+    const named = matches[0]?.competition;
+    const fixtures = await this.#fixtures(now, named, matches);
+    const withoutId = matches.filter(({ ref }) => ref === undefined);
+    const toCome = withoutId.filter(({ result }) => result === undefined);
+    const pairing = new Pairing(fixtures).byRef(matches).bySidesAndDay(withoutId, "same").renamed(withoutId);
+    pairing.bySidesAndDay(withoutId, "swapped").moved(toCome, now);
+    const history = service.hasOdds ? undefined : new History(listing, fixtures);
+    const rules = await ask(() => commands.rules());
+    const context: FeedContext = { commands, listing, rules, now, history, inPlay, hasOdds: service.hasOdds };
+
+    const round: { fixture: Fixture | undefined; name: string; ref: string; finding: Finding }[] = [];
+    for (const match of matches) {
+      const done = await this.#syncMatch(match, pairing.fixtureOf(match), context, validMs);
+      round.push({
+        ...done,
+        name: done.fixture?.name ?? nameOf(match),
+        ref: done.fixture?.ref ?? match.ref ?? "",
+      });
+    }
+    for (const fixture of fixtures.filter((one) => !pairing.isTaken(one) && service.refs.test(one.ref))) {
+      const finding = fixture.control === "hand" ? {} : lostFinding(fixture, now);
+      await this.#followerOf(fixture).setStop(fixture, finding.stop);
+      round.push({ fixture, name: fixture.name, ref: fixture.ref, finding });
+    }
+
+    const waiting = round.flatMap(({ ref, name, finding }) =>
+      finding.waiting ? [{ ref, name, reason: finding.waiting }] : [],
+    );
+    const isKnown = (one: Waiting) =>
+      this.waiting.some(({ name, reason }) => name === one.name && reason === one.reason);
+    for (const { name, reason } of waiting.filter((one) => !isKnown(one)))
+      say(`${name} waits for a person: ${reason}`);
+    const own = round.flatMap(({ fixture }) => fixture ?? []);
+    const open = round.flatMap(({ fixture, finding }) =>
+      fixture && isPending(fixture) && needsAnswers(finding, fixture, now) ? [fixture] : [],
+    );
+    this.waiting = waiting;
+    this.openStarts = open.map(({ startsAt }) => Date.parse(startsAt));
+    this.isUnconfirmed = open.some((fixture) => this.#followerOf(fixture).isUnconfirmed);
+    this.#followed = new Map(own.map((fixture) => [fixture.id, this.#followerOf(fixture)]));
+    this.#earlierNames = [
+      ...new Set(own.filter((fixture) => !isOver(fixture)).map(({ competition }) => competition)),
+    ];
+    this.competition = named ?? this.competition;
+  }
+
+  /** Suspends all its matches, because nobody knows what has happened in them. */
+  async suspendAll(now: number): Promise<void> {
+    for (const fixture of await this.#fixtures(now, undefined, [])) {
+      const isOwn = this.#followed.has(fixture.id) || this.#options.service.refs.test(fixture.ref);
+      if (isOwn && isPending(fixture)) await this.#followerOf(fixture).setStop(fixture, STOPS.silent);
+    }
+  }
+
+  async #syncMatch(match: Match, known: Fixture | undefined, context: FeedContext, validMs: number) {
+    const { commands, now } = context;
+    const { start, result } = match;
+    const followed = known === undefined ? new FollowedMatch(commands) : this.#followerOf(known);
+    const isWanted = known !== undefined || this.#isSoon(match, now);
+    if (!isWanted || start === undefined || known?.control === "hand") return { fixture: known, finding: {} };
+    if (!followed.isCurrent(match)) {
+      return {
+        fixture: known,
+        finding: { waiting: this.waiting.find(({ ref }) => ref === known?.ref)?.reason },
+      };
+    }
+    const isCalledOff = result?.state === "postponed" || result?.state === "abandoned";
+    const isSwapped = known !== undefined && likenessOf(match, known) === "swapped";
+    const imports = !isCalledOff && !isSwapped && known?.state !== "final";
+    const imported = imports ? await importMatch(match, start, known, followed, context) : {};
+    const isUnread = imported.ref !== undefined && (imported.isChanged === true || known === undefined);
+    let fixture = isUnread ? await findFixture(commands, imported.ref ?? "") : known;
+    if (fixture === undefined) return { fixture, finding: imported };
+    if (fixture.id !== known?.id) this.#options.say(`${fixture.name} is offered, for ${fixture.startsAt}`);
+    this.#followed.set(fixture.id, followed);
+    const found = await followed.follow(match, fixture, now, validMs);
+    const finding = { stop: found.stop ?? imported.stop, waiting: found.waiting ?? imported.waiting };
+    if (result !== undefined && !isOver(fixture)) {
+      fixture = (await findFixture(commands, fixture.ref)) ?? fixture;
+      if (isOver(fixture))
+        this.#options.say(`${fixture.name} is settled: ${fixture.facts?.score?.join("-") ?? fixture.state}`);
+    }
+    await followed.setStop(fixture, finding.stop);
+    return { fixture, finding };
+  }
+
+  #isSoon({ start, result, live, faults }: Match, now: number): boolean {
+    const isToCome = (result ?? live ?? faults?.[0]) === undefined;
+    return isToCome && start !== undefined && start.at > now && start.at <= now + this.#options.aheadMs;
+  }
+
+  /** The fixtures of the competition, and those that have the ref of a match in another. */
+  async #fixtures(now: number, named: string | undefined, matches: readonly Match[]): Promise<Fixture[]> {
+    const fixtures: Fixture[] = [];
+    for (const competition of new Set([named, this.competition, ...this.#earlierNames])) {
+      if (competition === undefined) continue;
+      fixtures.push(
+        ...(await listFixtures(this.#commands, { competition, from: wireTime(now - SEASON_MS) })),
+      );
+    }
+    const refs = new Set(fixtures.map(({ ref }) => ref));
+    for (const match of matches.filter((one) => this.#isSoon(one, now))) {
+      const fixture =
+        match.ref === undefined || refs.has(match.ref)
+          ? undefined
+          : await findFixture(this.#commands, match.ref);
+      if (fixture !== undefined) fixtures.push(fixture);
+    }
+    return fixtures;
+  }
+
+  #followerOf({ id }: Fixture): FollowedMatch {
+    const followed = this.#followed.get(id) ?? new FollowedMatch(this.#commands);
+    this.#followed.set(id, followed);
+    return followed;
+  }
+}
+
+function isPending(fixture: Fixture): boolean {
+  return !isOver(fixture) && fixture.state !== "postponed";
+}
+
+/** A match that waits for a person costs no quota, once it is three days old. */
+function needsAnswers({ waiting }: Finding, { startsAt }: Fixture, now: number): boolean {
+  return waiting === undefined || now - Date.parse(startsAt) < 3 * 86_400_000;
+}

@@ -1,0 +1,177 @@
+// A feed: it asks a service, brings the book up to date, and reports how that went. It stores nothing outside the book.
+import type { Commands } from "@quorumbook/client";
+import { cleanText, InputError } from "@quorumbook/server-kit/text";
+import type { Listing } from "../match.ts";
+import { OpenQuestion } from "../open-question.ts";
+import { ask, wireTime } from "../sync/book.ts";
+import { Connection, SourceError } from "./connection.ts";
+import { FeedSync } from "./feed-sync.ts";
+import { pauseForQuota } from "./pace.ts";
+import type { Service, Urgency } from "./service.ts";
+
+export interface FeedOptions {
+  readonly service: Service;
+  /** In the service's own words. */
+  readonly competition: string;
+  readonly url: string;
+  readonly key?: string | undefined;
+  readonly zone?: string | undefined;
+  /** Matches are offered so many days before their start. */
+  readonly days: number;
+  readonly inPlay: boolean;
+  /** Replaces the service's own pauses. The quota still holds. */
+  readonly everyMs?: number | undefined;
+  readonly say: (line: string) => void;
+  readonly now: () => number;
+}
+
+export interface Round {
+  /** The pause before the next round. */
+  readonly waitMs: number;
+  /** What went wrong with the source. */
+  readonly error?: string | undefined;
+}
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+/** After so long without an answer, the feed suspends its matches. */
+const SILENCE_MS = 5 * MINUTE_MS;
+/** A quota that allows no question for so long counts as used up. */
+const STARVED_MS = DAY_MS;
+const BACKOFF_MS = { first: 30_000, most: 15 * MINUTE_MS };
+const PLAYING_MS = 3 * HOUR_MS;
+const NEAR_MS = 3 * HOUR_MS;
+const WAITING_MAX = 50;
+const TEXT_LENGTH_MAX = 200;
+
+export class Feed {
+  readonly name: string;
+  readonly #commands: Commands;
+  readonly #options: FeedOptions;
+  readonly #connection: Connection;
+  readonly #sync: FeedSync;
+  #hasRecalled = false;
+  #lastSuccessAt: number | undefined;
+  #failing: { readonly since: number; readonly count: number } | undefined;
+  #lastError: string | undefined;
+
+  constructor(commands: Commands, options: FeedOptions) {
+    const { service, competition, url, days, inPlay, say } = options;
+    this.name = `${service.name}:${competition.replaceAll("/", ":")}`;
+    this.#commands = commands;
+    this.#options = options;
+    this.#connection = new Connection(url);
+    this.#sync = new FeedSync(commands, { service, aheadMs: days * DAY_MS, inPlay, say });
+  }
+
+  /** Asks the service once. @throws BookError if the book does not answer, and OpenQuestion without a zone */
+  async round(): Promise<Round> {
+    const { service, competition, key = "", zone, now, say } = this.#options;
+    await this.#recall();
+    const wantsScores = this.#sync.openStarts?.some((start) => start <= now()) ?? true;
+    let listing: Listing | SourceError;
+    try {
+      listing = await service.ask(this.#connection.get, { competition, key, zone, now: now(), wantsScores });
+    } catch (error) {
+      if (error instanceof OpenQuestion || !(error instanceof SourceError || error instanceof InputError))
+        throw error;
+      listing = error instanceof SourceError ? error : new SourceError(error.message);
+    }
+    const { waitMs, error } =
+      listing instanceof SourceError ? await this.#failed(listing) : await this.#answered(listing);
+    const shown =
+      error &&
+      asText(key === "" ? error : error.replaceAll(key, "…").replaceAll(encodeURIComponent(key), "…"));
+    if (shown !== this.#lastError)
+      say(shown === undefined ? `${service.title} answers again` : `${service.title}: ${shown}`);
+    this.#lastError = shown;
+    await this.#report(shown, waitMs);
+    return { waitMs, error: shown };
+  }
+
+  /** Its last report has the competition, which a silent source cannot tell. */
+  async #recall(): Promise<void> {
+    if (this.#hasRecalled) return;
+    const { items } = await ask(() => this.#commands.call("GET /api/admin/feeds", { query: {} }));
+    const last = items.find(({ name }) => name === this.name);
+    this.#sync.competition = last?.competition ?? undefined;
+    this.#sync.waiting = last?.waiting ?? [];
+    this.#lastSuccessAt = last?.lastSuccessAt ? Date.parse(last.lastSuccessAt) : undefined;
+    this.#hasRecalled = true;
+  }
+
+  async #answered(listing: Listing): Promise<Round> {
+    const now = this.#options.now();
+    this.#failing = undefined;
+    this.#lastSuccessAt = now;
+    await this.#sync.sync(
+      listing,
+      now,
+      Math.min(DAY_MS, Math.max(MINUTE_MS / 2, 3 * this.#pauseOf("playing", now))),
+    );
+    const starts = this.#sync.openStarts ?? [];
+    const isPlaying =
+      this.#sync.isUnconfirmed || starts.some((start) => start <= now && now - start < PLAYING_MS);
+    const untilNextMs = Math.min(...starts.filter((start) => start > now).map((start) => start - now));
+    const urgency = isPlaying ? "playing" : untilNextMs < NEAR_MS ? "near" : "idle";
+    const playingMs = this.#pauseOf("playing", now);
+    // No pause reaches far into a match.
+    const waitMs = Math.min(this.#pauseOf(urgency, now), Math.max(untilNextMs, playingMs));
+    if (waitMs < STARVED_MS && (this.#connection.quotaLeft ?? Infinity) > 0) return { waitMs };
+    await this.#sync.suspendAll(now);
+    return { waitMs, error: "its quota is nearly used up, so the matches are suspended" };
+  }
+
+  async #failed({ message, waitMs: askedMs }: SourceError): Promise<Round> {
+    const now = this.#options.now();
+    const { since, count } = this.#failing ?? { since: now, count: 0 };
+    this.#failing = { since, count: count + 1 };
+    const backoffMs = Math.min(
+      this.#options.everyMs ?? Infinity,
+      BACKOFF_MS.most,
+      BACKOFF_MS.first * 2 ** count,
+    );
+    // A failed round may have cost credits, so the quota counts from the second failure on.
+    const quotaMs = count === 0 ? 0 : pauseForQuota(this.#connection.quotaLeft, "playing", now);
+    const waitMs = Math.max(askedMs, backoffMs, Math.min(quotaMs, HOUR_MS));
+    if (now + waitMs - since >= SILENCE_MS) await this.#sync.suspendAll(now);
+    return { waitMs, error: message };
+  }
+
+  #pauseOf(urgency: Urgency, now: number): number {
+    const { service, inPlay, everyMs } = this.#options;
+    const usualMs =
+      (inPlay && urgency === "playing" ? service.inPlayMs : undefined) ?? service.pauseMs[urgency];
+    return Math.max(everyMs ?? usualMs, pauseForQuota(this.#connection.quotaLeft, urgency, now));
+  }
+
+  async #report(error: string | undefined, waitMs: number): Promise<void> {
+    const { competition, waiting } = this.#sync;
+    const { quotaLeft } = this.#connection;
+    const { credit } = this.#options.service;
+    const body = {
+      nextAt: wireTime(this.#options.now() + waitMs),
+      waiting: waiting
+        .slice(0, WAITING_MAX)
+        .map(({ ref, name, reason }) => ({ ref, name: asText(name), reason: asText(reason) })),
+      ...(competition !== undefined && { competition: asText(competition) }),
+      ...(credit !== undefined && { credit }),
+      ...(this.#lastSuccessAt !== undefined && { lastSuccessAt: wireTime(this.#lastSuccessAt) }),
+      ...(quotaLeft !== undefined && { quotaLeft }),
+      ...(error !== undefined && { error }),
+    };
+    await ask((key) =>
+      this.#commands.call("PUT /api/feeds/:name", { params: { name: this.name }, body }, key),
+    );
+  }
+}
+
+/** A source's words as the book takes text. */
+function asText(text: string): string {
+  return (
+    cleanText(text.replaceAll(/\p{Cc}/gu, " "))
+      .slice(0, TEXT_LENGTH_MAX)
+      .toWellFormed() || "?"
+  );
+}

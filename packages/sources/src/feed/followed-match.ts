@@ -1,0 +1,220 @@
+// One match as a feed follows it. What it remembers only makes it careful: after a restart it waits again.
+import type { Commands, Facts, Game } from "@quorumbook/client";
+import type { Live, Match, Result } from "../match.ts";
+import { ask, type Fixture, hasBegun, isOver, refusalIn } from "../sync/book.ts";
+import { factsOf } from "../sync/facts.ts";
+import { LIVE_VERSION } from "../sync/offer.ts";
+import { isSameDay, likenessOf } from "../sync/pairing.ts";
+import { resultInWords } from "../sync/preview.ts";
+
+/** Bettors read these reasons. The feed resumes only a suspension that has one of them. */
+export const STOPS = {
+  silent: "The data feed is silent",
+  lost: "The data feed has lost this match",
+  unpriced: "The data feed has no prices",
+  unsure: "The data feed is being checked",
+} as const;
+export type Stop = (typeof STOPS)[keyof typeof STOPS];
+
+/** What a round found: why betting must stop, and what a person must do. */
+export interface Finding {
+  readonly stop?: Stop | undefined;
+  readonly waiting?: string | undefined;
+}
+
+/** A result counts when the source has given it twice, this far apart. */
+const CONFIRM_MS = 3 * 60_000;
+/** A lower score counts when the source has kept it for so long. */
+const LOWER_SCORE_MS = 60_000;
+/** For so long after its start, the desk is told that the source has another result than the book. */
+const DISPUTED_MS = 7 * 86_400_000;
+/** After so long without a result, a person has to look. */
+const OVERDUE_MS = 2 * 86_400_000;
+const PHASE_ORDER = ["firstHalf", "halfTime", "secondHalf", "ended"];
+
+export class FollowedMatch {
+  /** The last import that the book took, so that an unchanged source does not undo a person's change. */
+  imported: string | undefined;
+  /** The prices that it last sent for each quoted market. */
+  readonly quoted = new Map<string, string>();
+  readonly #commands: Commands;
+  #updatedAt = -Infinity;
+  /** What the source has been saying since when. */
+  #claim: { readonly text: string; readonly since: number } | undefined;
+  /** The suspension that it last set, or found. If a person resumes that, it is not set again. */
+  #stop: Stop | undefined;
+  #wasScheduled = false;
+
+  constructor(commands: Commands) {
+    this.#commands = commands;
+  }
+
+  /** Whether the source's claim still has to be confirmed. */
+  get isUnconfirmed(): boolean {
+    return this.#claim !== undefined;
+  }
+
+  /** False for an answer that is older than one it has seen. */
+  isCurrent({ updatedAt }: Match): boolean {
+    if (updatedAt !== undefined && updatedAt < this.#updatedAt) return false;
+    this.#updatedAt = updatedAt ?? this.#updatedAt;
+    return true;
+  }
+
+  /** Sends the live score or the result. @param validMs how long a live score holds */
+  async follow(match: Match, fixture: Fixture, now: number, validMs: number): Promise<Finding> {
+    const { result, live } = match;
+    const claim = this.#claim;
+    this.#claim = undefined;
+    const heldFor = (text: string): number => {
+      this.#claim = claim?.text === text ? claim : { text, since: now };
+      return now - this.#claim.since;
+    };
+    const age = now - Date.parse(fixture.startsAt);
+    if (isOver(fixture)) return age < DISPUTED_MS ? disputeOf(match, fixture) : {};
+    if (["swapped", "other"].includes(likenessOf(match, fixture))) {
+      return unsure(`the source has other sides: ${match.participants.join(" – ")}`);
+    }
+    const fault = match.faults?.find(({ about }) => about === "result");
+    if (fault !== undefined) return unsure(fault.text);
+    try {
+      if (result?.state === "postponed") return await this.#postpone(match, fixture);
+      this.#wasScheduled = true;
+      if (result !== undefined) return await this.#settle(match, result, fixture, heldFor, validMs);
+      const overdue =
+        age > OVERDUE_MS && fixture.state !== "postponed" ? "the source has no result yet" : undefined;
+      if (live === undefined || fixture.state === "postponed") return { waiting: overdue };
+      return { waiting: overdue, ...(await this.#sendLive(live, fixture, heldFor, validMs)) };
+    } catch (error) {
+      const { code, detail } = refusalIn(error);
+      return code === "taken_over" ? {} : unsure(`the book refuses: ${detail}`);
+    }
+  }
+
+  /** Suspends the fixture, or lifts the feed's own suspension. A person's suspension stays as it is. */
+  async setStop(fixture: Fixture, stop: Stop | undefined): Promise<void> {
+    if (isOver(fixture) || fixture.control === "hand") return;
+    const { suspension, id } = fixture;
+    const isOwn = Object.values<string>(STOPS).includes(suspension?.reason ?? "");
+    const suspends =
+      stop !== undefined &&
+      stop !== this.#stop &&
+      (suspension === undefined || (isOwn && suspension.reason !== stop));
+    try {
+      if (suspends) await ask((key) => this.#commands.changeFixture(id, "suspend", stop, key));
+      if (stop === undefined && isOwn)
+        await ask((key) => this.#commands.changeFixture(id, "resume", "", key));
+      // Under a person's suspension, the feed's own is still due.
+      this.#stop = suspension === undefined || isOwn ? stop : undefined;
+    } catch (error) {
+      refusalIn(error);
+    }
+  }
+
+  /** Suspends quoted markets that the source has dropped, such as an old line, and opens those that it has again. */
+  async followMarkets(games: readonly Game[], isOffered: (game: Game) => boolean): Promise<void> {
+    for (const game of games) {
+      const isOwnStop = game.status === "suspended" && game.reason === STOPS.unpriced;
+      if (game.status === "open" && !isOffered(game))
+        await this.#commands.changeStatus(game.id, "suspend", STOPS.unpriced);
+      if (isOwnStop && isOffered(game)) await this.#commands.changeStatus(game.id, "resume", "");
+    }
+  }
+
+  async #postpone({ start }: Match, fixture: Fixture): Promise<Finding> {
+    // With another start in the book, a person may have given the match its new date already.
+    const isNews = this.#wasScheduled || start === undefined || isSameDay(start, fixture);
+    if (fixture.state !== "postponed" && isNews)
+      await this.#record(fixture, { state: "postponed", startsAt: fixture.startsAt });
+    this.#wasScheduled = false;
+    return {};
+  }
+
+  async #settle(
+    match: Match,
+    result: Result,
+    fixture: Fixture,
+    heldFor: (text: string) => number,
+    validMs: number,
+  ): Promise<Finding> {
+    const made = await factsOf(this.#commands, match, result, fixture, { version: LIVE_VERSION });
+    if ("code" in made) return unsure(made.text);
+    const heldMs = heldFor(made.words);
+    const { state, score, halfTime } = result;
+    const isShown =
+      state === "final" && score !== undefined && fixture.state !== "postponed" && !isLower(score, fixture);
+    // Only the final whistle closes the markets of a match whose start is wrong in the book.
+    if (isShown) await this.#putLive(fixture, { phase: "ended", score, halfTime }, validMs);
+    if (heldMs < CONFIRM_MS) return { stop: isShown ? undefined : STOPS.unsure };
+    await this.#record(fixture, made.facts);
+    this.#claim = undefined;
+    return {};
+  }
+
+  async #sendLive(
+    live: Live,
+    fixture: Fixture,
+    heldFor: (text: string) => number,
+    validMs: number,
+  ): Promise<Finding> {
+    const [order, before] = [live.phase, fixture.live?.phase ?? ""].map((phase) =>
+      PHASE_ORDER.indexOf(phase),
+    );
+    const isEarlier =
+      fixture.live?.phase === "ended" ? live.phase !== "ended" : order !== -1 && (order ?? 0) < (before ?? 0);
+    const isOlder = live.phase === fixture.live?.phase && (live.minute ?? Infinity) < fixture.live.minute;
+    if (isEarlier) return {};
+    if (isLower(live.score, fixture) && heldFor(live.score.join()) < LOWER_SCORE_MS)
+      return { stop: STOPS.unsure };
+    if (isOlder && live.score.join() === fixture.live?.score.join()) return {};
+    this.#claim = undefined;
+    await this.#putLive(fixture, live, validMs);
+    return {};
+  }
+
+  async #putLive({ id }: Fixture, { phase, minute, score, halfTime }: Live, validMs: number): Promise<void> {
+    const body = {
+      phase,
+      score: [...score],
+      validMs,
+      ...(minute !== undefined && { minute }),
+      ...(halfTime && { halfTime: [...halfTime] }),
+    };
+    await ask((key) => this.#commands.call("PUT /api/fixtures/:id/live", { params: { id }, body }, key));
+  }
+
+  /** Without a reason, the book refuses any correction. */
+  async #record({ id }: Fixture, facts: Facts): Promise<void> {
+    await ask((key) => this.#commands.recordFacts(id, facts, {}, key));
+  }
+}
+
+/** What to do with a fixture of the feed that its answer lacks. */
+export function lostFinding(fixture: Fixture, now: number): Finding {
+  if (isOver(fixture) || fixture.state === "postponed") return {};
+  const waiting = hasBegun(fixture, now)
+    ? "the source has lost it before its result"
+    : "the source has lost it";
+  return { stop: STOPS.lost, waiting };
+}
+
+export function unsure(waiting: string): Finding {
+  return { stop: STOPS.unsure, waiting };
+}
+
+function isLower(score: readonly number[], { live }: Fixture): boolean {
+  return score.some((goals, side) => goals < (live?.score[side] ?? 0));
+}
+
+/** The feed never corrects a result. */
+function disputeOf({ result, counts, participants }: Match, { facts }: Fixture): Finding {
+  if (result?.state !== "final" || counts === "perhapsExtraTime") return {};
+  const settled = counts === "overtime" ? (facts?.scoreAfterOvertime ?? facts?.score) : facts?.score;
+  const differs = (ours: readonly number[] | undefined, theirs: readonly number[] | undefined) =>
+    ours !== undefined && theirs !== undefined && ours.join() !== theirs.join();
+  const agrees =
+    facts?.state === "final" && !differs(settled, result.score) && !differs(facts.halfTime, result.halfTime);
+  return agrees
+    ? {}
+    : { waiting: `the source now has another result: ${resultInWords(result, participants)}` };
+}

@@ -1,0 +1,176 @@
+// `quorumbook feed`: follows live services until it is stopped. `quorumbook feeds` shows what each has reported.
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Command } from "commander";
+import { QuorumbookClient } from "@quorumbook/client";
+import { BookError, Feed, OpenQuestion, SERVICES } from "@quorumbook/sources";
+import { CommandError } from "../lib/command-error.ts";
+import { exitCodes } from "../lib/exit-codes.ts";
+import { table } from "../lib/table.ts";
+import { type Context, onDeskOf } from "../operator/desk/desk-command.ts";
+import { refusalOf } from "../operator/desk/desk.ts";
+import { printable } from "../operator/desk/format-report.ts";
+import { readCount } from "../operator/lib/readers.ts";
+import { credentialsFrom } from "../operator/online/credentials.ts";
+import { entryPointFrom } from "../operator/online/entry-point.ts";
+import type { Shell } from "../operator/shell.ts";
+import { readFeeds } from "./feed-settings.ts";
+
+interface Flags {
+  readonly url?: URL;
+  readonly days: number;
+  readonly inPlay?: true;
+  readonly zone?: string;
+  readonly every?: number;
+  readonly once?: true;
+}
+
+/** The pause after a round in which the book did not answer. */
+const BOOK_PAUSE_MS = 60_000;
+/** A timer cannot wait for a month. */
+const SLEEP_MS_MAX = 86_400_000;
+
+const HELP = `
+${table([
+  ["feed", "default competition", "key", "address"],
+  ...SERVICES.map(({ name, competition, needsKey, settings }) => [
+    name,
+    competition,
+    needsKey ? `${settings}_KEY` : "none",
+    `${settings}_URL`,
+  ]),
+])}
+
+It offers matches, moves their starts and prices, shows their scores, and settles a match when the source has
+given its result twice, three minutes apart. Sign in with a key of the scope feed: quorumbook keys create.
+  quorumbook feed openfootball:en.1 odds-api:basketball_nba`;
+
+export function feedCommands(program: Command, shell: Shell): void {
+  const command = program
+    .command("feed")
+    .description("follow live services: matches, prices and results come by themselves")
+    .argument("<feeds...>", "NAME or NAME:COMPETITION")
+    .option("--days <days>", "offer matches so long before their start", readCount, 14)
+    .option("--in-play", "take bets in play; needs football-data with its paid live scores")
+    .option("--zone <zone>", "the zone of openfootball's times, where it is not that of the country")
+    .option("--every <seconds>", "ask this often, as far as the quota allows", readCount)
+    .option("--once", "ask once and stop, to try a key; this settles nothing")
+    .addHelpText("after", HELP);
+  shell.online(command, "an admin").action(async (words: string[], flags: Flags) => {
+    const { output } = shell.of(command);
+    const wanted = readFeeds(words, shell.env);
+    if (flags.inPlay && wanted.every(({ service }) => service.inPlayMs === undefined)) {
+      throw new CommandError(
+        "--in-play needs football-data: the scores of the other services come too late",
+        exitCodes.config,
+      );
+    }
+    const { commands } = await signIn(flags.url ?? entryPointFrom(shell.env), shell.env);
+    const failed = new AbortController();
+    const runs = wanted.map((one) => {
+      const say = (message: string): void => {
+        const at = new Date().toISOString();
+        output.answer(
+          { at, feed: feed.name, message },
+          printable([`${at.slice(0, 19)}Z ${feed.name}: ${message}`]),
+        );
+      };
+      const inPlay = flags.inPlay === true && one.service.inPlayMs !== undefined;
+      const everyMs = flags.every === undefined ? undefined : Math.max(1, flags.every) * 1000;
+      const feed: Feed = new Feed(commands, {
+        ...one,
+        days: flags.days,
+        zone: flags.zone,
+        inPlay,
+        everyMs,
+        say,
+        now: Date.now,
+      });
+      say(`asks ${one.service.title}, and offers the matches of the next ${flags.days} days`);
+      return follow(feed, flags.once === true, say, failed.signal);
+    });
+    await Promise.all(runs).finally(() => failed.abort());
+  });
+  onDeskOf(shell)(
+    program
+      .command("feeds")
+      .description("show each feed's last success, its quota, and what waits for a person")
+      .option("--forget <name>", "remove a feed that has stopped, with its credit line"),
+    listFeeds,
+  );
+}
+
+async function signIn(url: URL, env: Shell["env"]): Promise<QuorumbookClient> {
+  const { token, username, password } = credentialsFrom(env);
+  const client = new QuorumbookClient({ url: url.href, key: token });
+  if (token !== undefined) return client;
+  if (username === undefined || password === undefined) {
+    throw new CommandError(
+      'put a key into QUORUMBOOK_TOKEN. "quorumbook keys create NAME --scope feed" makes one',
+      exitCodes.config,
+    );
+  }
+  const problem = await client.login(username, password);
+  if (problem === null) return client;
+  throw problem.status === 0
+    ? new CommandError(`${url.origin} does not answer. Start the system, or name it with --url`)
+    : refusalOf(problem);
+}
+
+async function follow(
+  feed: Feed,
+  once: boolean,
+  say: (message: string) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  for (;;) {
+    let waitMs = BOOK_PAUSE_MS;
+    try {
+      const round = await feed.round();
+      if (once && round.error !== undefined) throw new CommandError(`${feed.name}: ${round.error}`);
+      waitMs = round.waitMs;
+    } catch (error) {
+      if (error instanceof OpenQuestion)
+        throw new CommandError(`${feed.name}: ${error.message}. Add --zone`, exitCodes.config);
+      if (!(error instanceof BookError)) throw error;
+      if ([401, 403].includes(error.problem.status)) {
+        throw new CommandError(
+          `the book refuses the feed's key, which needs the scope feed: ${error.message}`,
+          exitCodes.config,
+        );
+      }
+      if (once) throw new CommandError(`the book: ${error.message}`);
+      say(`the book: ${error.message}`);
+    }
+    if (once) return;
+    for (const until = Date.now() + waitMs; Date.now() < until; ) {
+      await sleep(Math.min(SLEEP_MS_MAX, until - Date.now()), undefined, { signal });
+    }
+  }
+}
+
+async function listFeeds({ desk, output }: Context, { forget }: { readonly forget?: string }): Promise<void> {
+  let { items } = await desk.ask((commands) => commands.call("GET /api/admin/feeds", { query: {} }));
+  if (forget !== undefined) {
+    if (!items.some(({ name }) => name === forget))
+      throw new CommandError(`no feed has the name "${forget}"`);
+    ({ items } = await desk.ask((commands, key) =>
+      commands.call("DELETE /api/feeds/:name", { params: { name: forget } }, key),
+    ));
+  }
+  const time = (text: string | null): string => (text === null ? "-" : `${text.slice(0, 16)}Z`);
+  const rows = items.map(({ name, lastSuccessAt, nextAt, quotaLeft, error }) => [
+    name,
+    time(lastSuccessAt),
+    time(nextAt),
+    String(quotaLeft ?? "-"),
+    error ?? "",
+  ]);
+  const waiting = items.flatMap((feed) =>
+    feed.waiting.map(({ ref, name, reason }) => `Waits: ${name} (${ref}): ${reason}`),
+  );
+  const header = ["feed", "last success", "next question", "quota left", "error"];
+  output.answer(
+    { items },
+    items.length === 0 ? "No feed has reported." : [table([header, ...rows]), ...waiting].join("\n"),
+  );
+}

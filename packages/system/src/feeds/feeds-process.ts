@@ -1,0 +1,100 @@
+// `QUORUMBOOK_FEEDS`: `quorumbook start` runs the feeds as one more process, with a key of their own.
+import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { type AuthCommand, createAdmin } from "../launcher/create-admin.ts";
+import { writeFileAtomically } from "../launcher/data-folder.ts";
+import { ManagedProcess } from "../launcher/managed-process.ts";
+import { childFlags, commandFile } from "../launcher/programs.ts";
+import { CommandError } from "../lib/command-error.ts";
+import { sourceFlags } from "../lib/program-files.ts";
+import { readFeeds } from "./feed-settings.ts";
+
+interface StoredKey {
+  readonly admin: string;
+  readonly key: string;
+  readonly expiresAt: string;
+}
+
+const KEY_DAYS = 729;
+/** A start renews a key that has less left, so a system may run for a year without one. */
+const RENEWED_WITHIN_MS = 365 * 86_400_000;
+
+export class FeedsProcess {
+  readonly #words: readonly string[];
+  readonly #env: Readonly<Record<string, string>>;
+  #process: ManagedProcess | undefined;
+
+  /** @throws CommandError (exit 78) for a wrong setting */
+  constructor(env: NodeJS.ProcessEnv) {
+    this.#words = (env["QUORUMBOOK_FEEDS"] ?? "").split(/[\s,]+/).filter(Boolean);
+    const feeds = readFeeds(
+      this.#words.filter((word) => word !== "--in-play"),
+      env,
+    );
+    // The process talks to strangers, so it gets no secret of the system.
+    const isNeeded = (name: string) =>
+      /^(PATH|TZ|NODE_\w+|\w+_PROXY)$/i.test(name) ||
+      feeds.some(({ service }) => name.startsWith(service.settings));
+    this.#env = Object.fromEntries(
+      Object.entries(env).flatMap(([name, value]) =>
+        value !== undefined && isNeeded(name) ? [[name, value]] : [],
+      ),
+    );
+  }
+
+  async start(url: string, dataDir: string, auth: AuthCommand, say: (line: string) => void): Promise<void> {
+    const logFile = join(dataDir, "logs", "feeds.log");
+    const env = {
+      ...this.#env,
+      QUORUMBOOK_URL: url,
+      QUORUMBOOK_TOKEN: await keyOf(join(dataDir, "auth", "feeds.key"), auth),
+    };
+    const spec = {
+      name: "feeds",
+      args: [...childFlags, commandFile, "feed", ...this.#words],
+      env,
+      logFile,
+      readyUrl: "",
+    };
+    this.#process = new ManagedProcess(spec, { changed: () => undefined, said: say });
+    this.#process.start();
+    say(`feeds: ${this.#words.join(" ")} (log: ${logFile})`);
+  }
+
+  async stop(): Promise<void> {
+    await this.#process?.stop();
+  }
+}
+
+/** The key acts for an account of its own, so that the audit log shows what the feeds did. Nobody has its password. */
+async function keyOf(file: string, auth: AuthCommand): Promise<string> {
+  const stored = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as StoredKey) : undefined;
+  if (stored !== undefined && Date.parse(stored.expiresAt) > Date.now() + RENEWED_WITHIN_MS)
+    return stored.key;
+  const admin =
+    stored?.admin ?? (await createAdmin(auth, `feeds.${randomBytes(2).toString("hex")}`)).username;
+  const words = [
+    "create-key",
+    "QUORUMBOOK_FEEDS",
+    "--scope",
+    "feed",
+    "--admin",
+    admin,
+    "--days",
+    String(KEY_DAYS),
+    "--json",
+  ];
+  const { stdout } = await promisify(execFile)(process.execPath, [...sourceFlags, commandFile, ...words], {
+    env: auth.env,
+  }).catch((error: { stderr?: string }) => {
+    throw new CommandError(
+      `could not create the key of the feeds: ${error.stderr?.trim()}. Delete ${file}, and start again`,
+    );
+  });
+  const { key, expiresAt } = JSON.parse(stdout) as StoredKey;
+  writeFileAtomically(file, JSON.stringify({ admin, key, expiresAt } satisfies StoredKey));
+  return key;
+}

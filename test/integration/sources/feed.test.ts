@@ -1,0 +1,255 @@
+// The rules of a feed, one at a time.
+import { expect, test } from "vitest";
+import { Feed, SERVICES } from "@quorumbook/sources";
+import { BEGIN, bookOnAClock, DAY, HOUR, MINUTE } from "./book-on-a-clock.ts";
+import { localService, type Reply } from "./local-service.ts";
+
+const START = new Date(BEGIN + HOUR).toISOString();
+const goals = (text: string) => ({ home: Number(text[0]), away: Number(text[2]) });
+const footballData = (status: string, score = "0-0", more: object = {}) => ({
+  competition: { name: "League" },
+  matches: [
+    {
+      id: 7,
+      utcDate: START,
+      status,
+      homeTeam: { name: "North" },
+      awayTeam: { name: "South" },
+      score: { fullTime: goals(score), halfTime: goals("0-0") },
+      ...more,
+    },
+  ],
+});
+
+async function following(name: string, inPlay = false) {
+  const book = await bookOnAClock();
+  let reply: Reply | undefined;
+  const service = await localService(() => reply);
+  const found = SERVICES.find((one) => one.name === name)!;
+  const options = {
+    service: found,
+    competition: found.competition,
+    url: service.url,
+    key: "k3y",
+    days: 14,
+    inPlay,
+    say: () => undefined,
+    now: Date.now,
+  };
+  let feed = new Feed(book.commands, options);
+  return {
+    ...book,
+    /** The service answers this after so long. Without a body it is silent. */
+    async answers(body: unknown, afterMs = 0) {
+      book.advance(afterMs);
+      reply = body === undefined ? undefined : { body };
+      await feed.round();
+      return book.fixture({});
+    },
+    restart: () => (feed = new Feed(book.commands, options)),
+    waiting: () => book.node.node.services.machine.book.feeds()[0]?.waiting.map(({ reason }) => reason),
+    async [Symbol.asyncDispose]() {
+      service[Symbol.dispose]();
+      await book[Symbol.asyncDispose]();
+    },
+  };
+}
+
+test("it settles on a result that it has seen twice, and never corrects one", async () => {
+  await using book = await following("football-data");
+  await book.answers(footballData("TIMED"));
+  expect(await book.answers(footballData("FINISHED", "1-0"), 3 * HOUR)).toMatchObject({
+    state: "scheduled",
+    live: { phase: "ended" },
+  });
+  expect((await book.answers(footballData("FINISHED", "2-0"), 5 * MINUTE)).state).toBe("scheduled");
+  expect((await book.answers(footballData("FINISHED", "2-0"), MINUTE)).state).toBe("scheduled");
+  expect((await book.answers(footballData("FINISHED", "2-0"), 2 * MINUTE)).facts).toMatchObject({
+    state: "final",
+    score: [2, 0],
+  });
+  await book.answers(footballData("FINISHED", "2-1"), HOUR);
+  expect((await book.answers(footballData("FINISHED", "2-1"), HOUR)).facts?.score).toEqual([2, 0]);
+  expect(book.waiting()).toEqual(["the source now has another result: final 2-1 (0-0)"]);
+  const metrics = (await book.node.get("/metrics")).text;
+  expect(metrics).toMatch(/quorumbook_feed_waiting_matches\{.*feed="football-data:PL".*\} 1/);
+});
+
+test("in play it sends no earlier phase, and a lower score only after a minute", async () => {
+  await using book = await following("football-data", true);
+  expect(await book.answers(footballData("TIMED"))).toMatchObject({ inPlay: true });
+  await book.answers(footballData("IN_PLAY", "1-0", { minute: 60 }), 2 * HOUR);
+  expect((await book.answers(footballData("IN_PLAY", "1-0", { minute: 30 }), 10_000)).live).toMatchObject({
+    phase: "secondHalf",
+    minute: 60,
+  });
+  expect(await book.answers(footballData("IN_PLAY", "0-0", { minute: 61 }), 10_000)).toMatchObject({
+    live: { score: [1, 0] },
+    suspension: {},
+  });
+  const later = await book.answers(footballData("IN_PLAY", "0-0", { minute: 62 }), MINUTE);
+  expect([later.live?.score, later.suspension]).toEqual([[0, 0], undefined]);
+});
+
+test("silence suspends its matches, also after a restart, and it resumes only its own suspension", async () => {
+  await using book = await following("football-data");
+  const { id } = await book.answers(footballData("TIMED"));
+  book.restart();
+  expect((await book.answers(undefined)).suspension).toBeUndefined();
+  expect((await book.answers(undefined, 5 * MINUTE)).suspension).toEqual({
+    reason: "The data feed is silent",
+  });
+  expect((await book.answers(footballData("TIMED"))).suspension).toBeUndefined();
+
+  const empty = { resultSet: {}, matches: [] };
+  expect((await book.answers(empty)).suspension).toEqual({ reason: "The data feed has lost this match" });
+  await book.commands.changeFixture(id, "resume");
+  expect((await book.answers(empty)).suspension).toBeUndefined();
+  await book.commands.changeFixture(id, "suspend", "Floodlights");
+  expect((await book.answers(footballData("TIMED"))).suspension).toEqual({ reason: "Floodlights" });
+});
+
+test("it leaves a match alone that a person has taken over", async () => {
+  await using book = await following("football-data");
+  const { id } = await book.answers(footballData("TIMED"));
+  await book.commands.call("PUT /api/fixtures/:id/control", { params: { id }, body: { by: "hand" } });
+  await book.answers(footballData("FINISHED", "1-0"), 3 * HOUR);
+  const fixture = await book.answers(footballData("FINISHED", "1-0"), HOUR);
+  expect([fixture.state, fixture.live]).toEqual(["scheduled", undefined]);
+});
+
+test("basketball follows the line, keeps a trader's price, and takes no old prices", async () => {
+  await using book = await following("odds-api");
+  const event = {
+    id: "f".repeat(32),
+    sport_key: "basketball_nba",
+    sport_title: "NBA",
+    commence_time: START,
+    home_team: "Zebras",
+    away_team: "Ants",
+  };
+  const odds = (minute: number, price: number, point: number) => {
+    const last_update = new Date(BEGIN + minute * MINUTE).toISOString();
+    const markets = [
+      {
+        key: "h2h",
+        outcomes: [
+          { name: "Ants", price: 2.5 },
+          { name: "Zebras", price },
+        ],
+      },
+      {
+        key: "totals",
+        outcomes: [
+          { name: "Under", price: 1.9, point },
+          { name: "Over", price: 1.9, point },
+        ],
+      },
+    ];
+    return [{ ...event, bookmakers: [{ key: "a", last_update, markets }] }];
+  };
+  const shown = async (body: unknown) =>
+    (await book.answers(body)).games.map(
+      ({ line, status, outcomes }) => `${line ?? "winner"} ${status} ${outcomes[0]?.odds}`,
+    );
+  expect(await shown(odds(1, 1.5, 200.5))).toEqual(["winner open 1.5", "200.5 open 1.9"]);
+  expect(await shown(odds(3, 1.555, 210.5))).toEqual([
+    "winner open 1.55",
+    "200.5 suspended 1.9",
+    "210.5 open 1.9",
+  ]);
+  expect(await shown(odds(1, 1.5, 200.5))).toEqual([
+    "winner open 1.55",
+    "200.5 suspended 1.9",
+    "210.5 open 1.9",
+  ]);
+  await book.commands.setPrices(1, { odds: [1.4, 2.8] });
+  expect(await shown(odds(4, 1.6, 200.5))).toEqual([
+    "winner open 1.4",
+    "200.5 open 1.9",
+    "210.5 suspended 1.9",
+  ]);
+  const over = [
+    {
+      ...event,
+      completed: true,
+      scores: [
+        { name: "Ants", score: "104" },
+        { name: "Zebras", score: "101" },
+      ],
+    },
+  ];
+  await book.answers(over, 4 * HOUR);
+  expect((await book.answers(over, HOUR)).games.map(({ grades }) => grades?.[0])).toEqual([
+    "lost",
+    "won",
+    "lost",
+  ]);
+});
+
+test("openfootball has no ids: a moved and renamed match stays one fixture", async () => {
+  await using book = await following("openfootball");
+  const season = (date: string, team1: string, score = {}) => ({
+    name: "League",
+    matches: [{ date, time: "15:00", team1, team2: "South", score }],
+  });
+  await book.answers(season("2026-11-28", "North"));
+  expect(await book.answers(season("2026-12-02", "North FC"))).toMatchObject({
+    id: 1,
+    startsAt: "2026-12-02T15:00:00.000Z",
+  });
+  expect(await book.answers(season("2026-12-02", "Northern Town"))).toMatchObject({
+    id: 1,
+    participants: ["Northern Town", "South"],
+  });
+  await book.answers(season("2026-12-02", "Northern Town", { ft: [0, 0] }), 11 * DAY);
+  expect(await book.answers(season("2026-12-02", "Northern Town", { ft: [0, 0] }), HOUR)).toMatchObject({
+    id: 1,
+    state: "final",
+  });
+});
+
+test("a cup match of OpenLigaDB waits for a person", async () => {
+  await using book = await following("openligadb");
+  const match = {
+    matchID: 1,
+    leagueName: "Pokal",
+    matchDateTimeUTC: START,
+    group: { groupName: "Finale" },
+    team1: { teamName: "A" },
+    team2: { teamName: "B" },
+  };
+  await book.answers([match]);
+  const over = [
+    { ...match, matchIsFinished: true, matchResults: [{ resultTypeID: 2, pointsTeam1: 5, pointsTeam2: 4 }] },
+  ];
+  await book.answers(over, 4 * HOUR);
+  const fixture = await book.answers(over, HOUR);
+  expect([fixture.state, fixture.live]).toEqual(["scheduled", undefined]);
+  expect(book.waiting()).toEqual([expect.stringContaining("whether 5-4 counts extra time")]);
+});
+
+test("the command asks the address of its setting, and says what is wrong without showing the key", async () => {
+  await using book = await bookOnAClock();
+  using service = await localService((_, headers) =>
+    headers["x-auth-token"] === "right"
+      ? { body: footballData("TIMED") }
+      : { status: 403, body: { message: "wr0ng is not a key" } },
+  );
+  const feed = (key: string, ...words: string[]) =>
+    book.run(["feed", ...words, "--once"], {
+      QUORUMBOOK_FOOTBALL_DATA_URL: service.url,
+      QUORUMBOOK_FOOTBALL_DATA_KEY: key,
+    });
+  expect(String((await feed("right", "teletext")).error)).toContain('"teletext" is not a feed');
+  expect(String((await feed("", "football-data")).error)).toContain("QUORUMBOOK_FOOTBALL_DATA_KEY");
+  expect(String((await feed("wr0ng", "football-data")).error)).toContain("it answers 403: … is not a key");
+  expect((await feed("right", "football-data", "PL")).out).toContain(
+    "football-data:PL: North – South is offered",
+  );
+  expect((await book.run(["feeds"])).out).toMatch(/football-data:PL +2026-11-22T12:00Z/);
+  expect((await book.node.get("/api/feeds")).body).toMatchObject({
+    items: [{ credit: { text: expect.stringContaining("Football-Data.org") } }],
+  });
+  expect((await book.run(["feeds", "--forget", "football-data:PL"])).out).toBe("No feed has reported.\n");
+});

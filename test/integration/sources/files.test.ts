@@ -1,0 +1,221 @@
+// `import` and `scores` with files as others publish them, against a book.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { bookOnAClock, DAY } from "./book-on-a-clock.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "quorumbook-files-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function saved(...lines: string[]): string {
+  const file = join(folder, `${Math.random()}.txt`);
+  writeFileSync(file, lines.join("\n"));
+  return file;
+}
+
+test("a season in the form of football-data.co.uk is imported and settled as a naive script grades it", async () => {
+  await using book = await bookOnAClock();
+  const season = readFileSync(
+    new URL("../../../examples/season/premier-league-2023-24.csv", import.meta.url),
+    "utf8",
+  );
+  const matches = season
+    .trim()
+    .split("\n")
+    .slice(1)
+    .map((line, at) => {
+      const [date = "", home, away, ...goals] = line.split(",");
+      const [year, month, day] = date.split("-");
+      return {
+        date: `${day}/${month}/${Number(year) + 4}`,
+        home,
+        away,
+        goals: goals.map(Number) as [number, number],
+        line: ((at % 13) - 6) / 4,
+      };
+    });
+  const file = saved(
+    "Div,Date,Time,HomeTeam,AwayTeam,FTHG,FTAG,Referee,B365H,B365D,B365A,B365>2.5,B365<2.5,AHh,B365AHH,B365AHA",
+    ...matches.map(
+      ({ date, home, away, goals, line }) =>
+        `E0,${date},15:00,${home},${away},${goals.join()},X,2.5,3.4,2.8,1.9,1.9,${line},1.952,1.9`,
+    ),
+  );
+  expect(await book.run(["import", file])).toMatchObject({
+    error: undefined,
+    out: "Imported: 380 created, 0 changed, 0 same, 0 refused\n",
+  });
+  book.advance(700 * DAY);
+  expect(await book.run(["scores", file])).toMatchObject({
+    error: undefined,
+    out: expect.stringContaining("1140 settled"),
+  });
+
+  const grade = (lead: number) =>
+    lead > 0.25 ? "won" : lead > 0 ? "halfWon" : lead === 0 ? "void" : lead < -0.25 ? "lost" : "halfLost";
+  const { book: state } = book.node.node.services.machine;
+  for (const [
+    at,
+    {
+      goals: [home, away],
+      line,
+    },
+  ] of matches.entries()) {
+    expect(state.fixture(at + 1)?.gameIds.map((id) => state.game(id)?.grades)).toEqual([
+      [home > away, home === away, home < away].map((won) => (won ? "won" : "lost")),
+      [grade(home + away - 2.5), grade(2.5 - home - away)],
+      [grade(home + line - away), grade(away - home - line)],
+    ]);
+  }
+});
+
+test("the preview names sure wins, moved starts and duplicates, and one bad row stops no other", async () => {
+  await using book = await bookOnAClock();
+  const header = "date,competition,home,away,1,X,2";
+  await book.run([
+    "import",
+    saved(header, "2026-12-05 15:00,Cup,East,West,2.4,3.3,3", "2026-12-05 15:00,Cup,Hill,Lake,2.4,3.3,3"),
+    "--zone",
+    "UTC",
+  ]);
+  const file = saved(
+    `${header},ref`,
+    "2026-12-06 15:00,Cup,North,South,19.5,3.6,4.1",
+    "2026-12-19 15:00,Cup,East FC,West,2.4,3.3,3",
+    "2026-12-05 15:00,Cup,Hill,Lake,+150,+230,+175,other-1",
+    "soon,Cup,Up,Down,2,3,4",
+    `2026-12-07 15:00,Cup,Same,Same,2,3,4`,
+  );
+  expect(String((await book.run(["import", file])).error)).toContain("Name it with --zone");
+  const { out, error } = await book.run(["import", file, "--zone", "Europe/Berlin", "--dry-run"]);
+  expect(out).toMatch(/created +2026-12-05 14:00 +Hill – Lake +1x2 at 2.5 3.3 2.75 +869.56 +other-1/);
+  expect(out).toContain("Times without a zone are read as Europe/Berlin.");
+  expect(out).toContain("its start moves from 2026-12-05 15:00 UTC: East FC – West");
+  expect(out).toContain("already, as cup/hill/lake/2026-12-05: Hill – Lake");
+  expect(out).toMatch(/row 2 .*north.*57.3 %: a sure win/);
+  expect(out).toContain('row 5, column date (Up – Down): unreadable: "soon" must be a date');
+  expect(out).toContain("Preview: 1 created, 1 changed, 0 same, 3 refused");
+  expect(String(error)).toContain("3 of 5 fixtures refused");
+});
+
+test("results are checked against the names in the book", async () => {
+  await using book = await bookOnAClock();
+  const sides = ["North,South", "East,West", "Hill,Lake", "Up,Down"];
+  await book.run([
+    "import",
+    saved(
+      "ref,competition,home,away,startsAt,type,odds",
+      ...sides.map((two, at) => `${at + 1},Cup,${two},2026-11-23T15:00Z,1x2,2 3 4`),
+    ),
+  ]);
+  book.advance(2 * DAY);
+  const { error } = await book.run([
+    "scores",
+    saved(
+      "ref,date,home,away,score",
+      "1,,South,North,3-0",
+      "2,,Harbour,Valley,1-0",
+      "9,,A,B,1-0",
+      ",2026-11-23,hill fc,Lake,2-2",
+      ",2026-11-16,Up,Down,1-0",
+    ),
+  ]);
+  expect(String(error).split("\n")).toEqual([
+    expect.stringContaining("row 2, 1: sides_swapped"),
+    expect.stringContaining("row 3, 2: names_differ"),
+    expect.stringContaining('no fixture has the ref "9"'),
+    expect.stringContaining("no fixture has these sides on 2026-11-16"),
+  ]);
+  const states = await Promise.all(
+    ["1", "2", "3", "4"].map(async (ref) => (await book.fixture({ ref })).state),
+  );
+  expect(states).toEqual(["scheduled", "scheduled", "final", "scheduled"]);
+});
+
+test("a race is settled by card number, and the preview has names", async () => {
+  await using book = await bookOnAClock();
+  await book.run([
+    "import",
+    saved(
+      "ref,competition,name,participants,startsAt,type,odds",
+      "r,Park,Race,1. Amber|2. Birch|4. Cedar|5. Dune,2026-11-23T15:00Z,outright,3 4 4 5",
+    ),
+  ]);
+  book.advance(2 * DAY);
+  expect(String((await book.run(["score", "r", "--order", "3,1"])).error)).toContain(
+    'no participant has the number or name "3"',
+  );
+  expect((await book.run(["score", "r", "--order", "4,amber", "--dry-run"])).out).toContain(
+    "4. Cedar, then 1. Amber",
+  );
+  await book.run(["score", "r", "--order", "4,amber"]);
+  expect((await book.fixture({ ref: "r" })).games[0]?.grades).toEqual(["lost", "lost", "won", "lost"]);
+});
+
+test("an old file does not postpone a match that has its new date", async () => {
+  await using book = await bookOnAClock();
+  const fixtures = (day: string) => saved("date,home,away,1,X,2", `${day} 15:00Z,North,South,2,3,4`);
+  const postponed = saved("ref,date,status", "matches/north/south/2026-11-23,2026-11-23,PPD");
+  await book.run(["import", fixtures("2026-11-23")]);
+  await book.run(["scores", postponed]);
+  expect((await book.fixture({ q: "North" })).state).toBe("postponed");
+  await book.run(["import", fixtures("2026-12-01")]);
+  expect((await book.run(["scores", postponed])).error).toBeUndefined();
+  expect(await book.fixture({ q: "North" })).toMatchObject({
+    id: 1,
+    state: "scheduled",
+    startsAt: "2026-12-01T15:00:00.000Z",
+  });
+});
+
+test("a source without odds is priced from results, and offers only what it can settle", async () => {
+  await using book = await bookOnAClock();
+  const rows = (result: string) => [
+    "Match Number,Round Number,Date,Home Team,Away Team,Result",
+    "1,1,01/11/2026 15:00,North,South,5 - 0",
+    `2,2,01/12/2026 15:00,North,South,${result}`,
+    `3,Finals,02/12/2026 15:00,East,West,${result}`,
+    "4,Finals,03/12/2026 15:00,To be announced,To be announced,",
+  ];
+  expect((await book.run(["import", saved(...rows("")), "--zone", "UTC"])).out).toContain(
+    "2 created, 0 changed, 0 same, 0 refused, 2 skipped",
+  );
+  const [rated, unknown] = [await book.fixture({ q: "North" }), await book.fixture({ q: "East" })];
+  expect(rated.model).toMatchObject({ overroundBp: 1500 });
+  expect(rated.model?.expectedGoals?.[0]).toBeGreaterThan(unknown.model?.expectedGoals?.[0] ?? 9);
+  expect(rated.games.length).toBeGreaterThan(10);
+  expect(rated.games.filter(({ period, type }) => period !== undefined || type === "halfFull")).toEqual([]);
+  book.advance(12 * DAY);
+  const results = saved(...rows("2 - 1"));
+  expect(String((await book.run(["scores", results])).error)).toContain(
+    "does not say whether 2-1 counts extra time",
+  );
+  expect([(await book.fixture({ q: "North" })).state, (await book.fixture({ q: "East" })).state]).toEqual([
+    "final",
+    "scheduled",
+  ]);
+  expect((await book.run(["scores", results, "--regular-time"])).error).toBeUndefined();
+});
+
+test("two admins correct several results with one file", async () => {
+  await using book = await bookOnAClock({ secondPerson: ["settle"] });
+  await book.run([
+    "import",
+    saved(
+      "ref,competition,home,away,startsAt,type,odds",
+      "a,Cup,A,B,2026-11-23T15:00Z,1x2,2 3 4",
+      "b,Cup,C,D,2026-11-23T15:00Z,1x2,2 3 4",
+    ),
+  ]);
+  book.advance(2 * DAY);
+  const file = saved("ref,score", "a,1-0", "b,0-1");
+  const approvals = String((await book.run(["scores", file])).error).match(/--approval \S+/g) ?? [];
+  expect(approvals).toHaveLength(2);
+  const second = await book.run(
+    ["scores", file, ...approvals.flatMap((words) => words.split(" "))],
+    {},
+    "second",
+  );
+  expect(second).toMatchObject({ error: undefined, out: expect.stringContaining("2 settled") });
+});

@@ -97,10 +97,14 @@ function resultPosition(lead: number): number {
 }
 
 function oneWinner(outcomes: number, position: number): Grade[] {
-  return all(outcomes, "lost").with(position, "won");
+  const grades = all(outcomes, "lost");
+  grades[position] = "won";
+  return grades;
 }
 
+/** The model grades thousands of scores a match, and `Array.from` takes several times as long. */
 function all(outcomes: number, grade: Grade): Grade[] {
-  // The match model grades thousands of scores, and `Array.from` would take most of its time.
-  return Array<Grade>(outcomes).fill(grade);
+  const grades: Grade[] = [];
+  for (let left = outcomes; left > 0; left--) grades.push(grade);
+  return grades;
 }

@@ -203,6 +203,15 @@ describe("the model", () => {
     expect([desk.statuses().length, new Set(desk.statuses())]).toEqual([20, new Set(["suspended"])]);
   });
 
+  it("takes 100.00 at every price up to 10.00, and 10.00 up to 100.00, and a season fits the default bankroll", () => {
+    const desk = deskWith(match([], { model: MODEL, standardMarkets: STANDARD }), { openingBankroll: 100_000_000, rules: {} });
+    lead(desk);
+    const outcomes = desk.book.fixture(1)!.gameIds.flatMap((id) => desk.game(id).outcomes);
+    const isShort = (odds: number, cap: number) => (odds <= 100_000 && cap < 10_000) || (odds <= 1_000_000 && cap < 1000);
+    expect(outcomes.filter(({ odds, cap }) => isShort(odds!, cap))).toEqual([]);
+    expect(380 * desk.book.totals().escrow).toBeLessThan(50_000_000);
+  });
+
   it("gives wider margins on goals if it has only the result's odds", () => {
     const desk = modelled({ model: { from: [{ type: "1x2", odds: prices(1.95, 3.6, 4.1) }] } });
     lead(desk);

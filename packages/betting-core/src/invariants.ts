@@ -218,7 +218,10 @@ function checkFixtures(state: BookState): void {
         (status === "open") === (desk.stop === STOP.none),
         `game ${text.id} is ${status} with stop ${desk.stop}`,
       );
-      invariant(status !== "open" || desk.stale !== true, `game ${text.id} is open with prices that are out of date`);
+      invariant(
+        status !== "open" || desk.stale !== true,
+        `game ${text.id} is open with prices that are out of date`,
+      );
     }
   }
 }

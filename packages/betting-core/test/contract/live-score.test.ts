@@ -204,10 +204,14 @@ describe("the model", () => {
   });
 
   it("takes 100.00 at every price up to 10.00, and 10.00 up to 100.00, and a season fits the default bankroll", () => {
-    const desk = deskWith(match([], { model: MODEL, standardMarkets: STANDARD }), { openingBankroll: 100_000_000, rules: {} });
+    const desk = deskWith(match([], { model: MODEL, standardMarkets: STANDARD }), {
+      openingBankroll: 100_000_000,
+      rules: {},
+    });
     lead(desk);
     const outcomes = desk.book.fixture(1)!.gameIds.flatMap((id) => desk.game(id).outcomes);
-    const isShort = (odds: number, cap: number) => (odds <= 100_000 && cap < 10_000) || (odds <= 1_000_000 && cap < 1000);
+    const isShort = (odds: number, cap: number) =>
+      (odds <= 100_000 && cap < 10_000) || (odds <= 1_000_000 && cap < 1000);
     expect(outcomes.filter(({ odds, cap }) => isShort(odds!, cap))).toEqual([]);
     expect(380 * desk.book.totals().escrow).toBeLessThan(50_000_000);
   });
@@ -232,6 +236,26 @@ describe("the model", () => {
     // The goal has decided both totals of 0.5.
     expect([lead(desk, 19_999), lead(desk, 1), lead(desk, 40_000)]).toEqual([0, 18, 0]);
     expect(desk.statuses()).not.toContain("open");
+  });
+
+  it("gives nothing to a bot that sees goals two seconds early, although prices are back before its delay ends", () => {
+    const desk = modelled({ model: { ...MODEL, pauseMs: 0 }, standardMarkets: [{ type: "1x2" }] });
+    lead(desk);
+    const losing = desk.place(1, 3, 1000);
+    for (const goals of [0, 1, 2]) {
+      desk.accept("setLive", firstHalf([goals, goals]));
+      lead(desk, 60_000);
+      expect([
+        desk.answer("placeBet", desk.slip(1, 1, 1000, { accept: "any" })),
+        desk.answer("requestCashOut", { actor: "alice", betId: losing, price: 1, accept: "any" }),
+        desk.answer("cashOut", { actor: "alice", betId: losing, price: 1, accept: "any" }),
+      ]).toEqual(["waiting", "waiting", "no_cash_out"]);
+      lead(desk, 2000);
+      desk.accept("setLive", firstHalf([goals + 1, goals]));
+      expect([lead(desk), desk.statuses()]).toEqual([1, ["open"]]);
+      lead(desk, 3000);
+    }
+    expect([desk.statement(), desk.bet(losing).status]).toEqual([["stake -1000"], "open"]);
   });
 
   it("stops if the leader stalls, and if a half runs 15 minutes over", () => {

@@ -13,7 +13,17 @@ import { timeFromWire, timeToWire } from "./times.ts";
 import { compileGuard } from "./validation.ts";
 
 const REQUIRED = ["ref", "competition", "startsAt"] as const;
-const FIXTURE_COLUMNS = ["home", "away", "participants", "name", "inPlay", "delayMs", "closesAt", "sport", "numbers"] as const;
+const FIXTURE_COLUMNS = [
+  "home",
+  "away",
+  "participants",
+  "name",
+  "inPlay",
+  "delayMs",
+  "closesAt",
+  "sport",
+  "numbers",
+] as const;
 const MARKET_COLUMNS = ["type", "line", "period", "odds", "margin"] as const;
 type Column = (typeof REQUIRED | typeof FIXTURE_COLUMNS | typeof MARKET_COLUMNS)[number];
 type Row = TableRow<Column>;
@@ -89,7 +99,9 @@ function readFixture(rows: readonly Row[], separator: string): CsvFixture {
     delayMs: optional(rows, "delayMs", WHOLE),
     closesAt: optional(rows, "closesAt", TIME),
     sport: optional(rows, "sport", oneOf(Sport.enum)),
-    numbers: optional(rows, "numbers", TEXT)?.split("|").map((number) => readWhole(number.trim()) ?? number),
+    numbers: optional(rows, "numbers", TEXT)
+      ?.split("|")
+      .map((number) => readWhole(number.trim()) ?? number),
     markets: markets.map((row) => readMarket([row], separator)),
   });
   const place = { row: rows[0]?.row ?? 0, marketRows: markets.map(({ row }) => row) };

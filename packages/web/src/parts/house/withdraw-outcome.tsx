@@ -6,7 +6,7 @@ import { formText } from "../../format/form-text.ts";
 import { strings } from "../../strings/staff.ts";
 import { DialogButton } from "../controls/dialog-button.tsx";
 import { Choice } from "../controls/field.tsx";
-import { ActionDialog } from "../staff/action-dialog.tsx";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 import { Pending } from "../staff/trouble.tsx";
 import { usePreview } from "../staff/use-preview.ts";
 import { hasDryRuns, VoidPreview } from "./void-preview.tsx";
@@ -23,19 +23,19 @@ const running = (game: Game) => game.outcomes.filter((outcome) => !outcome.withd
 
 /** Takes a runner that does not start out of one game. The book takes it out of the race's other markets too. */
 export function WithdrawButton({ markets }: { markets: readonly Game[] }) {
-  const [toWin] = markets
+  const [toWin, ...others] = markets
     .filter((game) => isUndecided(game) && (game.type ?? "outright") === "outright")
     .sort((a, b) => (a.places ?? 1) - (b.places ?? 1));
   if (!toWin || running(toWin).length <= (toWin.places ?? 1) + 1) return null;
   return (
     <DialogButton
       text={words.withdrawOutcome}
-      dialog={(close) => <WithdrawDialog game={toWin} onClose={close} />}
+      dialog={(close) => <WithdrawDialog game={toWin} others={others} onClose={close} />}
     />
   );
 }
 
-function WithdrawDialog({ game, onClose }: { game: Game; onClose: () => void }) {
+function WithdrawDialog({ game, others, onClose }: { game: Game; others: readonly Game[]; onClose: () => void }) {
   const { id, fixtureId, strategy = "ratio/pre" } = game;
   const isQuoted = strategy === "quoted";
   const canDeduct = rules.value?.version !== 1 && /^(quoted|ratio)/.test(strategy);
@@ -54,6 +54,18 @@ function WithdrawDialog({ game, onClose }: { game: Game; onClose: () => void }) 
             body: { ...terms, reason: words.withdrawOutcome, force: true },
           }),
   );
+  const withdraw = async ({ reason, shown, force, key }: ActionInput) => {
+    const body = { ...terms, reason, ...shown, ...(force && { force }) };
+    const answer = await commands.call("POST /api/games/:id/withdraw", { params: { id }, query: {}, body }, key);
+    if (!answer.ok || !("outcomes" in answer.value) || hasDryRuns.peek()) return answer;
+    // Before version 3 each market loses its runner by itself. Rule 4 goes by the odds to win.
+    const { deduction: percent = 0 } = answer.value.outcomes.find((one) => one.key === asked.outcome) ?? {};
+    for (const other of others) {
+      const further = await commands.withdrawOutcome(other.id, asked.outcome, reason, force, `${key}-${other.id}`, percent);
+      if (!further.ok) return further;
+    }
+    return answer;
+  };
   return (
     <ActionDialog
       title={words.withdrawOutcome}
@@ -61,15 +73,7 @@ function WithdrawDialog({ game, onClose }: { game: Game; onClose: () => void }) 
       hint={words.withdrawHint}
       isDangerous
       isPublic
-      send={({ reason, shown, force, key }) =>
-        asked.outcome === ""
-          ? words.withdrawPick
-          : commands.call(
-              "POST /api/games/:id/withdraw",
-              { params: { id }, query: {}, body: { ...terms, reason, ...shown, ...(force && { force }) } },
-              key,
-            )
-      }
+      send={(entered) => (asked.outcome === "" ? words.withdrawPick : withdraw(entered))}
       onInput={(form) =>
         setAsked({ outcome: formText(form, "outcome"), chosen: formText(form, "deduction") || "0%" })
       }

@@ -56,6 +56,14 @@ export const liveDesk = {
   limitReason: "Set on the desk",
   limitSet: (match: string, limit: string) => `${match}: the house may lose up to ${limit} on each market.`,
 
+  feeds: {
+    title: "Feeds",
+    never: "Its source has not answered yet.",
+    lastSuccess: (time: string) => `Last read ${time}.`,
+    quota: (left: string) => `${left} requests are left.`,
+    stopped: (time: string) => `It has not reported since ${time}.`,
+  },
+
   dayResult: "Today’s result (UTC), settled bets",
   settledBets: (count: number) => counted(count, "settled bet"),
   openStakes: "Open stakes",

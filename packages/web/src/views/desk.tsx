@@ -14,6 +14,7 @@ import { changeMatches, StopReason, SuspendAll } from "../parts/desk/stops.tsx";
 import { ROWS_STEP, toSettleCount, useDesk, type View, VIEWS } from "../parts/desk/use-desk.ts";
 import { BetTicker } from "../parts/house/bet-ticker.tsx";
 import { DayResult } from "../parts/live-desk/day-result.tsx";
+import { Feeds } from "../parts/live-desk/feeds.tsx";
 import { LiveSheet } from "../parts/live-desk/live-sheet.tsx";
 import { Signed } from "../parts/staff/panel.tsx";
 import { Pending, Trouble } from "../parts/staff/trouble.tsx";
@@ -118,6 +119,7 @@ function Desk() {
       </section>
       <div class={isLive ? "rail" : "with-aside below"} hidden={!matches && !problem}>
         <DayResult matches={matches ?? []} />
+        <Feeds />
         <BetTicker />
       </div>
       {settling && <ResultDialog fixture={settling} onClose={() => setSettling(null)} />}

@@ -156,9 +156,14 @@ test("a silent feed suspends its match, until the desk takes it over", async () 
     score: [2, 0],
     validMs: 1_000,
   });
+  const credit = { text: "Data by a source", url: "https://source.example/" };
+  const waiting = [{ ref: "cup-1", name: "Bury – Crewe", reason: "it went to extra time" }];
+  await call("PUT", "/api/feeds/cup", { credit, waiting, quotaLeft: 480 });
   await Promise.all([anna.goto("/"), desk.goto("/admin")]);
   await row().getByText("The feed is silent.").waitFor();
   await line().getByText("Suspended").waitFor();
+  await desk.getByTestId("feeds").getByText("Bury – Crewe: it went to extra time").waitFor();
+  await anna.getByRole("link", { name: credit.text }).waitFor();
   await press("Take over");
   await line().getByRole("button").first().waitFor();
 });

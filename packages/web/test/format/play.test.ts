@@ -9,7 +9,13 @@ import { KeptPlaces } from "../../src/stores/kept-places.ts";
 
 const NOW = new Date(2027, 7, 14, 16).getTime();
 const at = (minutes: number) => new Date(NOW + minutes * 60_000).toISOString();
-const live = (score: number[], more: Partial<Live> = {}): Live => ({ phase: "firstHalf", minute: 20, score, at: at(0), ...more });
+const live = (score: number[], more: Partial<Live> = {}): Live => ({
+  phase: "firstHalf",
+  minute: 20,
+  score,
+  at: at(0),
+  ...more,
+});
 const match = (id: number, startsIn: number, more: Partial<Fixture> = {}): Fixture => ({
   id,
   ref: `m${id}`,
@@ -49,11 +55,17 @@ test.each<[Partial<Game>, Live, string]>([
 test("live matches come first and finished ones last, and each keeps its place when it starts or ends", () => {
   const order = (places: KeptPlaces, fixtures: Fixture[]) => {
     const lines = linesOf(fixtures, [], NOW);
-    return groupsOf(places.arrange(lines, lines, false)).flatMap((group) => group.lines.map(({ gameId }) => gameId));
+    return groupsOf(places.arrange(lines, lines, false)).flatMap((group) =>
+      group.lines.map(({ gameId }) => gameId),
+    );
   };
   const places = new KeptPlaces();
   expect(order(places, [match(1, -200, { state: "final" }), match(2, 30), match(3, -20)])).toEqual([3, 2, 1]);
-  const later = [match(1, -200, { state: "final" }), match(2, 30, { live: live([0, 0]) }), match(3, -20, { state: "final" })];
+  const later = [
+    match(1, -200, { state: "final" }),
+    match(2, 30, { live: live([0, 0]) }),
+    match(3, -20, { state: "final" }),
+  ];
   expect(order(places, later)).toEqual([3, 2, 1]);
   expect(order(new KeptPlaces(), later)).toEqual([2, 3, 1]);
 });

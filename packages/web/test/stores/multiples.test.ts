@@ -2,7 +2,8 @@ import type { Multiple } from "@quorumbook/client";
 import { expect, test } from "vitest";
 import { MultiplesStore } from "../../src/stores/multiples.ts";
 
-const multiple = (status: Multiple["status"], payout: number | null) => ({ id: 1, status, payout }) as Multiple;
+const multiple = (status: Multiple["status"], payout: number | null) =>
+  ({ id: 1, status, payout }) as Multiple;
 
 test("a correction opens a multiple again, and a late answer does not", () => {
   const store = new MultiplesStore();

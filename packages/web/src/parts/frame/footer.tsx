@@ -1,6 +1,8 @@
 import { computed } from "@preact/signals";
+import { commands } from "../../client.ts";
 import { isPlayMoney, site } from "../../site.ts";
 import { strings } from "../../strings.ts";
+import { useAnswer } from "../controls/use-answer.ts";
 
 /** Unless the owner names another, help comes from a service that gives free advice in many languages. */
 export const helpUrl = computed(() => site.value.helpUrl ?? "https://www.gamblingtherapy.org/");
@@ -30,7 +32,21 @@ export function Footer() {
           <a href="/settings">{strings.settings.title}</a>
           {name !== "Quorumbook" && <span>{words.runsOn}</span>}
         </nav>
+        <Credits />
       </div>
     </footer>
   );
+}
+
+/** The credit lines that the sources of the matches ask for. */
+function Credits() {
+  const { value } = useAnswer(() => commands.call("GET /api/feeds", { query: {} }), []);
+  const credits = new Map(
+    value?.items.flatMap(({ credit }) => (credit ? [[credit.text, credit.url] as const] : [])),
+  );
+  return [...credits].map(([text, url]) => (
+    <a key={text} class="credit" href={url} rel="noreferrer">
+      {text}
+    </a>
+  ));
 }

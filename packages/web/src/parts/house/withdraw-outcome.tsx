@@ -35,7 +35,15 @@ export function WithdrawButton({ markets }: { markets: readonly Game[] }) {
   );
 }
 
-function WithdrawDialog({ game, others, onClose }: { game: Game; others: readonly Game[]; onClose: () => void }) {
+function WithdrawDialog({
+  game,
+  others,
+  onClose,
+}: {
+  game: Game;
+  others: readonly Game[];
+  onClose: () => void;
+}) {
   const { id, fixtureId, strategy = "ratio/pre" } = game;
   const isQuoted = strategy === "quoted";
   const canDeduct = rules.value?.version !== 1 && /^(quoted|ratio)/.test(strategy);
@@ -56,12 +64,23 @@ function WithdrawDialog({ game, others, onClose }: { game: Game; others: readonl
   );
   const withdraw = async ({ reason, shown, force, key }: ActionInput) => {
     const body = { ...terms, reason, ...shown, ...(force && { force }) };
-    const answer = await commands.call("POST /api/games/:id/withdraw", { params: { id }, query: {}, body }, key);
+    const answer = await commands.call(
+      "POST /api/games/:id/withdraw",
+      { params: { id }, query: {}, body },
+      key,
+    );
     if (!answer.ok || !("outcomes" in answer.value) || hasDryRuns.peek()) return answer;
     // Before version 3 each market loses its runner by itself. Rule 4 goes by the odds to win.
     const { deduction: percent = 0 } = answer.value.outcomes.find((one) => one.key === asked.outcome) ?? {};
     for (const other of others) {
-      const further = await commands.withdrawOutcome(other.id, asked.outcome, reason, force, `${key}-${other.id}`, percent);
+      const further = await commands.withdrawOutcome(
+        other.id,
+        asked.outcome,
+        reason,
+        force,
+        `${key}-${other.id}`,
+        percent,
+      );
       if (!further.ok) return further;
     }
     return answer;

@@ -98,6 +98,19 @@ groups:
         annotations:
           summary: "{{ $labels.route }} fails; the nodes' logs say why, by request id."
 
+      - alert: QuorumbookFeedStopped
+        expr: time() - max without (instance) (quorumbook_feed_next_report_seconds) > 300
+        labels: { severity: page }
+        annotations:
+          summary: "The feed {{ $labels.feed }} does not report, and its matches stay open at old prices."
+
+      - alert: QuorumbookFeedWaits
+        expr: max without (instance) (quorumbook_feed_waiting_matches) > 0
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value }} matches of the feed {{ $labels.feed }} wait for a person."
+
       - alert: QuorumbookExposureBeyondTheHouse
         expr: max(quorumbook_book_exposure) > max(quorumbook_book_house)
         labels: { severity: page }

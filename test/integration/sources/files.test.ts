@@ -99,6 +99,20 @@ test("the preview names sure wins, moved starts and duplicates, and one bad row 
   expect(String(error)).toContain("3 of 5 fixtures refused");
 });
 
+test("row numbers as ids do not turn last week's match into this week's", async () => {
+  await using book = await bookOnAClock();
+  await book.run(["import", saved("id,date,home,away,1,X,2", "1,2026-11-28 15:00Z,North,South,2,3,4")]);
+  const { out } = await book.run([
+    "import",
+    saved("id,date,home,away,1,X,2", "1,2026-12-05 15:00Z,East,West,2,3,4"),
+  ]);
+  expect(out).toContain("the book has North – South under this id");
+  expect(await book.fixture({ ref: "1" })).toMatchObject({
+    name: "North – South",
+    startsAt: "2026-11-28T15:00:00.000Z",
+  });
+});
+
 test("results are checked against the names in the book", async () => {
   await using book = await bookOnAClock();
   const sides = ["North,South", "East,West", "Hill,Lake", "Up,Down"];

@@ -21,6 +21,7 @@ beforeAll(async () => {
     { gameId, outcome: "opt1", stake: 100, odds: 1.01, accept: "any" },
     { as: "ann" },
   );
+  await node.call("PUT", "/api/feeds/a", { as: "admin", body: { nextAt: "2026-11-22T12:01:00Z" } });
   const socket = await SocketClient.connect(port);
   for (let sent = 0; sent < 10; sent += 1) socket.send({ type: "nonsense" });
   await socket.closed;
@@ -87,6 +88,7 @@ describe("the dashboard and the alerts", () => {
       "quorumbook_archive_segments",
       "quorumbook_book_escrow",
       "quorumbook_book_open_games",
+      "quorumbook_feed_last_success_seconds",
       "quorumbook_log_time_seconds",
     ]);
   });

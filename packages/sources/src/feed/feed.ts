@@ -65,6 +65,14 @@ export class Feed {
     this.#sync = new FeedSync(commands, { service, aheadMs: days * DAY_MS, inPlay, say });
   }
 
+  /** The pause after a round that has thrown a `BookError`. */
+  get retryMs(): number {
+    return Math.max(
+      MINUTE_MS,
+      Math.min(HOUR_MS, pauseForQuota(this.#connection.quotaLeft, "playing", this.#options.now())),
+    );
+  }
+
   /** Asks the service once. @throws BookError if the book does not answer, and OpenQuestion without a zone */
   async round(): Promise<Round> {
     const { service, competition, key = "", zone, now, say } = this.#options;
@@ -90,10 +98,13 @@ export class Feed {
     return { waitMs, error: shown };
   }
 
-  /** Its last report has the competition, which a silent source cannot tell. */
+  /**
+   * Its last report has the competition, which a silent source cannot tell. Each round reads it, so that no quota is
+   * spent while the book is down or refuses the feed's key.
+   */
   async #recall(): Promise<void> {
-    if (this.#hasRecalled) return;
     const { items } = await ask(() => this.#commands.call("GET /api/admin/feeds", { query: {} }));
+    if (this.#hasRecalled) return;
     const last = items.find(({ name }) => name === this.name);
     this.#sync.competition = last?.competition ?? undefined;
     this.#sync.waiting = last?.waiting ?? [];

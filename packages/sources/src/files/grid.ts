@@ -73,7 +73,7 @@ function splitCells(text: string, delimiter: string, firstRow: number): string[]
 }
 
 async function readSheets(bytes: Uint8Array): Promise<unknown[][][]> {
-  const [{ unzipSync }, { default: readWorkbook }] = await Promise.all([
+  const [{ unzipSync, zipSync }, { default: readWorkbook }] = await Promise.all([
     import("fflate"),
     import("read-excel-file/universal"),
   ]);
@@ -90,7 +90,9 @@ async function readSheets(bytes: Uint8Array): Promise<unknown[][][]> {
     });
     if (!isWorkbook) throw unknownFile("a zip archive, but not an .xlsx workbook");
     checkSize(unpacked, "the workbook unpacks to");
-    return (await readWorkbook(new Uint8Array(bytes).buffer)).map(({ data }) => data);
+    // The library would unpack large parts in a worker, which the page's content policy forbids.
+    const stored = zipSync(unzipSync(bytes), { level: 0 });
+    return (await readWorkbook(new Uint8Array(stored).buffer)).map(({ data }) => data);
   } catch (error) {
     if (error instanceof InputError) throw error;
     throw new InputError("the workbook is damaged. Open it in a spreadsheet, and save it again");

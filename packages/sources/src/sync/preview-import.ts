@@ -7,7 +7,7 @@ import { isPlaceholder } from "../text/names.ts";
 import { ask, type Fixture, findFixture, listFixtures, wireTime } from "./book.ts";
 import { History } from "./modelled-markets.ts";
 import { type OfferContext, offerOf } from "./offer.ts";
-import { Pairing } from "./pairing.ts";
+import { likenessOf, Pairing } from "./pairing.ts";
 import {
   nameOf,
   type Preview,
@@ -137,6 +137,18 @@ function stepOf(match: Match, known: Fixture | undefined, context: OfferContext)
   if (participants.length === 0)
     return { row: { ...row, remarks: [refusal("unreadable", "it names no sides")] } };
   if (listing.origin !== "own") {
+    // Ids such as 1, 2, 3 repeat from file to file. Taken as a new name, they would move another match.
+    if (
+      known !== undefined &&
+      !known.participants.some(isPlaceholder) &&
+      likenessOf(match, known) === "other"
+    ) {
+      const remark = refusal(
+        "names_differ",
+        `the book has ${known.name} under this id. Give the match another, or none`,
+      );
+      return { row: { ...row, remarks: [remark] } };
+    }
     if (participants.some(isPlaceholder)) return skipped(row, "sides_unknown", "its sides are not known yet");
     if (result?.state === "postponed" || result?.state === "abandoned")
       return skipped(row, "called_off", "it is called off");

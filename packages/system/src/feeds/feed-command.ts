@@ -24,10 +24,7 @@ interface Flags {
   readonly once?: true;
 }
 
-/** The pause after a round in which the book did not answer. */
-const BOOK_PAUSE_MS = 60_000;
-/** A timer cannot wait for a month. */
-const SLEEP_MS_MAX = 86_400_000;
+const DAY_MS = 86_400_000;
 
 const HELP = `
 ${table([
@@ -64,7 +61,11 @@ export function feedCommands(program: Command, shell: Shell): void {
         exitCodes.config,
       );
     }
-    const { commands } = await signIn(flags.url ?? entryPointFrom(shell.env), shell.env);
+    const url = flags.url ?? entryPointFrom(shell.env);
+    const { commands } = await signIn(url, shell.env);
+    const checkKey = () => warnOfKeyEnd(url, shell.env, output.progress);
+    await checkKey();
+    setInterval(() => void checkKey(), DAY_MS).unref();
     const failed = new AbortController();
     const runs = wanted.map((one) => {
       const say = (message: string): void => {
@@ -116,6 +117,19 @@ async function signIn(url: URL, env: Shell["env"]): Promise<QuorumbookClient> {
     : refusalOf(problem);
 }
 
+/** The book says in a header that a key is about to end. If it does not answer, the feed's own requests show that. */
+async function warnOfKeyEnd(url: URL, env: Shell["env"], warn: (line: string) => void): Promise<void> {
+  const { token } = credentialsFrom(env);
+  if (token === undefined) return;
+  const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(10_000) };
+  const response = await fetch(new URL("api/admin/feeds", url.href.replace(/\/?$/, "/")), request).catch(
+    () => undefined,
+  );
+  await response?.body?.cancel();
+  const endsAt = response?.headers.get("book-key-ends");
+  if (endsAt) warn(`Warning: this key ends at ${endsAt}. Create a new one.`);
+}
+
 async function follow(
   feed: Feed,
   once: boolean,
@@ -123,7 +137,7 @@ async function follow(
   signal: AbortSignal,
 ): Promise<void> {
   for (;;) {
-    let waitMs = BOOK_PAUSE_MS;
+    let waitMs: number;
     try {
       const round = await feed.round();
       if (once && round.error !== undefined) throw new CommandError(`${feed.name}: ${round.error}`);
@@ -138,12 +152,15 @@ async function follow(
           exitCodes.config,
         );
       }
+      if (error.problem.code === "book_version") throw new CommandError(error.message, exitCodes.config);
       if (once) throw new CommandError(`the book: ${error.message}`);
       say(`the book: ${error.message}`);
+      waitMs = feed.retryMs;
     }
     if (once) return;
+    // A timer cannot wait for a month.
     for (const until = Date.now() + waitMs; Date.now() < until; ) {
-      await sleep(Math.min(SLEEP_MS_MAX, until - Date.now()), undefined, { signal });
+      await sleep(Math.min(DAY_MS, until - Date.now()), undefined, { signal });
     }
   }
 }

@@ -37,9 +37,13 @@ describe("the demonstration's bettors", () => {
       await load.start();
       await expect.poll(() => bets).toBeGreaterThan(0);
       load.close();
-      const before = asked;
-      await sleep(QUIET_MS);
-      expect(asked).toBe(before);
+      // Requests that were on their way may still arrive.
+      const askedWhileWatching = async () => {
+        const before = asked;
+        await sleep(QUIET_MS);
+        return asked - before;
+      };
+      await expect.poll(askedWhileWatching).toBe(0);
       expect(errors).toEqual([]);
       expect(load.figures.running).toBe(false);
     } finally {

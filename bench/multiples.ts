@@ -19,8 +19,8 @@ const ODDS = [19_500, 36_000, 41_000];
 const MONEY = 100_000_000_000;
 const START = 1_800_000_000_000;
 const KICK_OFF = START + 3_600_000;
-const BETS_A_ROUND = 20_000;
-const PAIRS = 15;
+const BETS_A_ROUND = 40_000;
+const PAIRS = 16;
 
 export function benchMultiples(): Row[] {
   const [desk, plain] = [new Desk(), new Desk()];
@@ -29,7 +29,10 @@ export function benchMultiples(): Row[] {
     for (let number = 0; number < MULTIPLES; number++) desk.apply(accumulator(number));
   });
   const bytes = (heapBytes() - bytesBefore) / MULTIPLES;
-  const pairs = Array.from({ length: PAIRS }, () => [betsASecond(desk), betsASecond(plain)] as const);
+  // They take turns to go first, because the second one meets the garbage of the first.
+  const pairs = Array.from({ length: PAIRS }, (_, pair) =>
+    pair % 2 === 0 ? [desk, plain].map(betsASecond) : [plain, desk].map(betsASecond).toReversed(),
+  ) as [number, number][];
 
   // Every multiple has a leg in match 1, which ends last. So each has its whole payout to compute.
   desk.now = KICK_OFF;

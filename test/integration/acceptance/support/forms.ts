@@ -226,28 +226,22 @@ export const oddsHistory = object({ items: list(object({ index, at: time, odds: 
 
 export const digest = object({ index: count, value: text(/^\S+$/) });
 export const role = oneOf("leader", "follower", "candidate", "learner", "unknown");
-export const clusterNode = object(
-  {
-    nodeId: text(/^node\d$/),
-    role,
-    reachable: boolean,
-    lastIndex: orNull(count),
-    commitIndex: orNull(count),
-    appliedIndex: orNull(count),
-    lagMs: orNull(number(0)),
-    digest: orNull(digest),
-  },
-  { release: text(), bookVersionMax: count, filesMissing: count },
-);
-export const cluster = object(
-  {
-    nodeId: text(/^node\d$/),
-    leader: orNull(text(/^node\d$/)),
-    term: count,
-    nodes: list(clusterNode),
-  },
-  { bookVersion: count },
-);
+export const clusterNode = object({
+  nodeId: text(/^node\d$/),
+  role,
+  reachable: boolean,
+  lastIndex: orNull(count),
+  commitIndex: orNull(count),
+  appliedIndex: orNull(count),
+  lagMs: orNull(number(0)),
+  digest: orNull(digest),
+});
+export const cluster = object({
+  nodeId: text(/^node\d$/),
+  leader: orNull(text(/^node\d$/)),
+  term: count,
+  nodes: list(clusterNode),
+});
 
 export const user = object({ id: text(), username: text(), role: oneOf("bettor", "operator", "admin") });
 export const session = object({ user, accessToken: text(), expiresIn: integer(1) });

@@ -15,7 +15,7 @@ import { multiplesSuite } from "./suites/multiples.ts";
 import { socketsSuite } from "./suites/sockets.ts";
 import { tourSuite } from "./tour/tour.ts";
 import { World } from "./support/people.ts";
-import { ADMIN, System } from "./support/system.ts";
+import { ADMIN, ON_NATS, System } from "./support/system.ts";
 
 let system: System;
 let theWorld: World;
@@ -43,7 +43,8 @@ betsSuite(world);
 idempotencySuite(world);
 moneySuite(world);
 socketsSuite(world);
-tourSuite(world);
+// The tour hands leadership round, and adds learners.
+if (!ON_NATS) tourSuite(world);
 examplesSuite(world);
 gradesSuite(world);
 multiplesSuite(world);

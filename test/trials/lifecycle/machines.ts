@@ -17,7 +17,7 @@ import {
 import { CommandError, projectRoot, sourceFlags, until } from "@quorumbook/system/command";
 import type { AuditedNodes } from "../crowd/audit.ts";
 import { SystemdUnit } from "../system/systemd-unit.ts";
-import { makeNextRelease } from "./next-release.ts";
+import { makeEarlierRelease } from "./earlier-release.ts";
 
 /** The page's ports and addresses: auth-server on 10.0.0.9, the entry point on 10.0.0.10, node N on 10.0.0.N. */
 const AUTH = { host: 9, port: 8081 } as const;
@@ -49,8 +49,8 @@ export class Machines {
     this.#say = say;
     this.entry = `http://${this.address(ENTRY.host)}:${ENTRY.port}`;
     for (const name of ["lib", "backups", "logs", "bin", "opt"]) mkdirSync(join(this.folder, name));
-    symlinkSync(projectRoot, join(this.folder, "opt/quorumbook-1"));
-    makeNextRelease(join(this.folder, "opt/quorumbook-2"));
+    makeEarlierRelease(join(this.folder, "opt/quorumbook-1"));
+    symlinkSync(projectRoot, join(this.folder, "opt/quorumbook-2"));
     this.install("quorumbook-1");
     this.#systemctl = createServer((request, response) => {
       text(request)

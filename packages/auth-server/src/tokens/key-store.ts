@@ -19,7 +19,8 @@ export async function readKeys(folder: string): Promise<readonly SigningKey[]> {
   return await asKeyStoreError(`the keys in ${folder} cannot be read`, async () => {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     await chmod(folder, 0o700);
-    const names = (await readdir(folder)).filter((name) => name.endsWith(SUFFIX));
+    // macOS leaves a hidden `._NAME` next to each file that it copies. No key's id begins with a dot.
+    const names = (await readdir(folder)).filter((name) => name.endsWith(SUFFIX) && !name.startsWith("."));
     const keys = await Promise.all(names.map((name) => readKey(join(folder, name)).catch(ignoreMissing)));
     return keys.filter((key) => key !== undefined);
   });
@@ -83,7 +84,7 @@ export async function readPrivateFile(path: string): Promise<string> {
 }
 
 async function readKey(path: string): Promise<SigningKey> {
-  const stored = JSON.parse(await readPrivateFile(path)) as Partial<SigningKey> & { format?: unknown };
+  const stored = parseKey(await readPrivateFile(path), path);
   const { format, kid, signsFrom, jwk } = stored;
   if (format !== FORMAT || typeof kid !== "string" || typeof signsFrom !== "number" || jwk === undefined) {
     throw new KeyStoreError(`${path} is not a key of this program`);
@@ -91,6 +92,15 @@ async function readKey(path: string): Promise<SigningKey> {
   await importJWK(jwk, "EdDSA");
   if ((await calculateJwkThumbprint(jwk, "sha256")) !== kid) throw new KeyStoreError(`${path} is damaged`);
   return { kid, signsFrom: unixMillis(signsFrom), jwk };
+}
+
+/** The parser's message quotes its input, and a private key must not reach a log. */
+function parseKey(text: string, path: string): Partial<SigningKey> & { format?: unknown } {
+  try {
+    return JSON.parse(text) as Partial<SigningKey>;
+  } catch {
+    throw new KeyStoreError(`the key ${path} cannot be read: not JSON`);
+  }
 }
 
 /** Another process has deleted the file meanwhile. */
@@ -113,9 +123,7 @@ async function asKeyStoreError<Result>(what: string, work: () => Promise<Result>
     return await work();
   } catch (error) {
     if (error instanceof KeyStoreError) throw error;
-    // The parser's message quotes its input, and a private key must not reach a log.
-    const reason = error instanceof SyntaxError ? "not JSON" : messageOf(error);
-    throw new KeyStoreError(`${what}: ${reason}`);
+    throw new KeyStoreError(`${what}: ${messageOf(error)}`);
   }
 }
 

@@ -23,6 +23,16 @@ describe("the keys on disk", () => {
     }
   });
 
+  it("ignore hidden files from a Mac, and name a key that cannot be read", async () => {
+    const folder = join(await dataFolder(), "keys");
+    await readKeys(folder);
+    const key = await addKey(folder, START);
+    await writeFile(join(folder, `._${key.kid}.key.json`), "\0\x05", { mode: 0o600 });
+    expect(await readKeys(folder)).toEqual([key]);
+    await writeFile(join(folder, "cut.key.json"), "{", { mode: 0o600 });
+    await expect(readKeys(folder)).rejects.toThrow("cut.key.json cannot be read");
+  });
+
   it("ignore the leftovers of a killed process, which are deleted later", async () => {
     const folder = join(await dataFolder(), "keys");
     await readKeys(folder);

@@ -80,7 +80,8 @@ export class Shipment {
     const { log, publicKeys } = this.#from;
     const { commitIndex } = log.status();
     while (this.#end < commitIndex) {
-      const entries = await log.committedAfter?.(this.#end, ENTRIES_BYTES);
+      const after = this.#end;
+      const entries = await log.committedAfter?.(after, ENTRIES_BYTES);
       if (entries === undefined) {
         // The place was out of reach for longer than the log is kept.
         const { snapshotIndex } = log.status();
@@ -91,10 +92,10 @@ export class Shipment {
       if (last === undefined) return false;
       await this.#sendNewFiles();
       await this.copy.place.put(
-        this.copy.entriesName(this.#end + 1, last),
+        this.copy.entriesName(after + 1, last),
         encrypt([encodeEntries(entries)], publicKeys),
       );
-      this.#end = last.index;
+      this.#end = Math.max(this.#end, last.index);
     }
     return !this.needsSnapshot;
   }

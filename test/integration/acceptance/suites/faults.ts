@@ -17,7 +17,7 @@ import {
 } from "../support/people.ts";
 import { expectForm, list, object, orNull, text } from "../support/shape.ts";
 import { Socket } from "../support/socket.ts";
-import type { NodeStatus } from "../support/system.ts";
+import { type NodeStatus, ON_NATS } from "../support/system.ts";
 import { waitFor } from "../support/wait-for.ts";
 
 const statusForm = list(
@@ -259,47 +259,49 @@ export function faultsSuite(world: () => World): void {
       }
     });
 
-    it("without a majority reads work and writes fail, and a retry with the key resolves them later", {
-      timeout: 240_000,
-    }, async () => {
-      const bettor = await world().bettor();
-      const game = await world().game();
-      await place(bettor, betOn(game, "opt2", 10));
-      const nodes = await world().system.status();
-      const [alone, ...others] = nodes as [NodeStatus, NodeStatus, NodeStatus];
-      for (const { nodeId } of others) await cluster("kill", nodeId);
-      const node = new Http(alone.httpPort, bettor.token);
-      const key = newKey();
-      const from = performance.now();
-      const refused = await node.post<Problem>("/api/bets", betOn(game, "opt1", 10), { key });
-      expect(performance.now() - from).toBeLessThan(6_500);
-      expectStatus(refused, 503);
-      expect(["no_leader", "outcome_unknown"]).toContain(refused.body.code);
-      const linearizable = await node.get<Problem>(`/api/games/${game.id}?consistency=linearizable`);
-      expectStatus(linearizable, 503);
-      expect(["no_leader", "replica_behind"]).toContain(linearizable.body.code);
-      expectStatus(await node.get(`/api/games/${game.id}`), 200);
-      await using socket = await Socket.open(alone.wsPort);
-      await socket.ask({ type: "authenticate", token: bettor.token }, "authenticated");
-      const rejected = await socket.ask(
-        { type: "placeBet", requestId: newKey(), ...betOn(game, "opt1", 20) },
-        "betRejected",
-      );
-      expect(["no_leader", "outcome_unknown"]).toContain(rejected["code"]);
+    // On NATS, one game node is enough.
+    if (!ON_NATS)
+      it("without a majority reads work and writes fail, and a retry with the key resolves them later", {
+        timeout: 240_000,
+      }, async () => {
+        const bettor = await world().bettor();
+        const game = await world().game();
+        await place(bettor, betOn(game, "opt2", 10));
+        const nodes = await world().system.status();
+        const [alone, ...others] = nodes as [NodeStatus, NodeStatus, NodeStatus];
+        for (const { nodeId } of others) await cluster("kill", nodeId);
+        const node = new Http(alone.httpPort, bettor.token);
+        const key = newKey();
+        const from = performance.now();
+        const refused = await node.post<Problem>("/api/bets", betOn(game, "opt1", 10), { key });
+        expect(performance.now() - from).toBeLessThan(6_500);
+        expectStatus(refused, 503);
+        expect(["no_leader", "outcome_unknown"]).toContain(refused.body.code);
+        const linearizable = await node.get<Problem>(`/api/games/${game.id}?consistency=linearizable`);
+        expectStatus(linearizable, 503);
+        expect(["no_leader", "replica_behind"]).toContain(linearizable.body.code);
+        expectStatus(await node.get(`/api/games/${game.id}`), 200);
+        await using socket = await Socket.open(alone.wsPort);
+        await socket.ask({ type: "authenticate", token: bettor.token }, "authenticated");
+        const rejected = await socket.ask(
+          { type: "placeBet", requestId: newKey(), ...betOn(game, "opt1", 20) },
+          "betRejected",
+        );
+        expect(["no_leader", "outcome_unknown"]).toContain(rejected["code"]);
 
-      await Promise.all(others.map(({ nodeId }) => cluster("restart", nodeId)));
-      await leaderIs("there is a leader again", nodes, () => true);
-      const resolved = await waitFor("the bet is decided", async () => {
-        const answer = await bettor.http.post<Placed>("/api/bets", betOn(game, "opt1", 10), { key });
-        return answer.status === 201 && answer;
+        await Promise.all(others.map(({ nodeId }) => cluster("restart", nodeId)));
+        await leaderIs("there is a leader again", nodes, () => true);
+        const resolved = await waitFor("the bet is decided", async () => {
+          const answer = await bettor.http.post<Placed>("/api/bets", betOn(game, "opt1", 10), { key });
+          return answer.status === 201 && answer;
+        });
+        const mine = await allBets(bettor.http);
+        expect(mine.filter(({ stake, outcome }) => stake === 10 && outcome === "opt1")).toMatchObject([
+          resolved.body.bet,
+        ]);
+        // A no_leader refusal wrote nothing, so the bet must not appear now.
+        if (rejected["code"] === "no_leader") expect(mine.filter(({ stake }) => stake === 20)).toEqual([]);
       });
-      const mine = await allBets(bettor.http);
-      expect(mine.filter(({ stake, outcome }) => stake === 10 && outcome === "opt1")).toMatchObject([
-        resolved.body.bet,
-      ]);
-      // A no_leader refusal wrote nothing, so the bet must not appear now.
-      if (rejected["code"] === "no_leader") expect(mine.filter(({ stake }) => stake === 20)).toEqual([]);
-    });
 
     it("commands refuse unknown targets", async () => {
       for (const args of [["kill", "node9"], ["dance", "node1"], ["pause"]]) {

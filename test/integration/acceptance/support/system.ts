@@ -8,6 +8,9 @@ import { promisify } from "node:util";
 import { waitFor } from "./wait-for.ts";
 import { freePorts } from "@quorumbook/test-support";
 
+/** Runs the suites on NATS, without those that are about Raft's members. */
+export const ON_NATS = process.env["QUORUMBOOK_ACCEPTANCE_NATS"] === "1";
+
 export const ADMIN = { username: "root.admin", password: "acceptance-of-the-whole-9" } as const;
 
 const projectRoot = resolve(import.meta.dirname, "../../../..");
@@ -66,7 +69,7 @@ export class System {
   async start(...options: readonly string[]): Promise<void> {
     this.#output = "";
     // A process group of its own, so that a signal to the group does not reach the tests.
-    const npm = spawn("npm", ["start", "--", ...options], {
+    const npm = spawn("npm", ["start", "--", ...options, ...(ON_NATS ? ["--nats"] : [])], {
       cwd: projectRoot,
       env: this.#env,
       stdio: ["ignore", "pipe", "pipe"],

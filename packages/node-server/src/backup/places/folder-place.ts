@@ -1,13 +1,15 @@
 import { randomUUID } from "node:crypto";
-import { createWriteStream } from "node:fs";
-import { mkdir, open, readdir, rename, rm, rmdir } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir, rename, rm, rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { pipeline } from "node:stream/promises";
 import type { Place } from "./port.ts";
+
+/** A large file is synced in steps, so that no single call keeps the others waiting for long. */
+const SYNC_EVERY_BYTES = 8 << 20;
 
 /** A folder, usually on another machine's disk. */
 export class FolderPlace implements Place {
   readonly #root: string;
+  #turn: Promise<unknown> = Promise.resolve();
 
   constructor(root: string) {
     this.#root = root;
@@ -15,18 +17,18 @@ export class FolderPlace implements Place {
 
   async put(name: string, data: AsyncIterable<Uint8Array>): Promise<void> {
     const path = join(this.#root, name);
-    const made = await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    const made = await this.#inTurn(() => mkdir(dirname(path), { recursive: true, mode: 0o700 }));
     const draft = join(dirname(path), `.${randomUUID()}`);
     try {
-      await pipeline(data, createWriteStream(draft, { mode: 0o600, flush: true }));
-      await rename(draft, path);
+      await this.#synced(draft, "wx", (file) => this.#fill(file, data));
+      await this.#inTurn(() => rename(draft, path));
     } catch (error) {
-      await rm(draft, { force: true });
+      await this.#inTurn(() => rm(draft, { force: true }));
       throw error;
     }
     const top = dirname(made ?? path);
     for (let folder = dirname(path); ; folder = dirname(folder)) {
-      await syncFolder(folder);
+      await this.#synced(folder, "r");
       if (folder.length <= top.length) return;
     }
   }
@@ -36,10 +38,11 @@ export class FolderPlace implements Place {
   }
 
   async *list(folder: string, after = ""): AsyncGenerator<string> {
-    const entries =
-      (await readdir(join(this.#root, folder), { withFileTypes: true }).catch(unlessMissing)) ?? [];
+    const entries = await this.#inTurn(() =>
+      readdir(join(this.#root, folder), { withFileTypes: true }),
+    ).catch(unlessMissing);
     // Hidden files are drafts, or were left by other programs.
-    const names = entries.flatMap((entry) =>
+    const names = (entries ?? []).flatMap((entry) =>
       entry.name.startsWith(".") ? [] : entry.name + (entry.isDirectory() ? "/" : ""),
     );
     for (const name of names.toSorted()) {
@@ -54,22 +57,40 @@ export class FolderPlace implements Place {
 
   async remove(names: readonly string[]): Promise<void> {
     const paths = names.map((name) => join(this.#root, name));
-    for (const path of paths) await rm(path, { force: true });
+    for (const path of paths) await this.#inTurn(() => rm(path, { force: true }));
     // This fails for a folder that is not empty, which is meant to stay.
     for (const folder of new Set(paths.map((path) => dirname(path))))
-      await rmdir(folder).catch(() => undefined);
+      await this.#inTurn(() => rmdir(folder)).catch(() => undefined);
+  }
+
+  async #fill(file: FileHandle, data: AsyncIterable<Uint8Array>): Promise<void> {
+    let unsynced = 0;
+    for await (const chunk of data) {
+      await this.#inTurn(() => file.appendFile(chunk));
+      if ((unsynced += chunk.length) < SYNC_EVERY_BYTES) continue;
+      unsynced = 0;
+      await this.#inTurn(() => file.datasync());
+    }
+  }
+
+  async #synced(path: string, flags: string, fill?: (file: FileHandle) => Promise<void>): Promise<void> {
+    const file = await this.#inTurn(() => open(path, flags, 0o600));
+    try {
+      await fill?.(file);
+      await this.#inTurn(() => file.sync());
+    } finally {
+      await this.#inTurn(() => file.close());
+    }
+  }
+
+  /** Node has four threads for all files. A network folder that hangs must hold only one, because the log needs the others. */
+  #inTurn<Result>(call: () => Promise<Result>): Promise<Result> {
+    const done = this.#turn.then(call);
+    this.#turn = done.catch(() => undefined);
+    return done;
   }
 }
 
 function unlessMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code !== "ENOENT") throw error;
-}
-
-async function syncFolder(path: string): Promise<void> {
-  const folder = await open(path);
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
-  }
 }

@@ -25,12 +25,10 @@ async function bookIdOn({ httpPort }: NodeProcess): Promise<string | null> {
   return (await fetch(`http://127.0.0.1:${httpPort}/healthz`, { method: "HEAD" })).headers.get("book-id");
 }
 
-describe.each(
-  [
-    { release: "a43b6c0", file: "released-node.js.gz", version: 1 },
-    { release: "93bb1bc3", file: "released-node-93bb1bc3.js.gz", version: 2 },
-  ].filter(({ version }) => version < BOOK_VERSIONS.max),
-)("a cluster of $release", ({ file, version }) => {
+describe.each([
+  { release: "a43b6c0", file: "released-node.js.gz", version: 1 },
+  { release: "93bb1bc3", file: "released-node-93bb1bc3.js.gz", version: 2 },
+])("a cluster of $release", ({ file, version }) => {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-released-"));
   let released = "";
   const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =

@@ -143,6 +143,33 @@ test("a club opens with init and start, and its members get in by invitation, ma
   await signIn(ann, "ann", PASSWORD, "Create account");
   await ann.getByTestId("balance").getByText("100.00").waitFor();
 
+  const post = async (path: string, data: object, token = "") =>
+    (await (
+      await fetch(env.QUORUMBOOK_URL + path, {
+        method: "POST",
+        body: JSON.stringify(data),
+        headers: { "content-type": "application/json", authorization: `Bearer ${token}` },
+      })
+    ).json()) as { id: number; accessToken: string };
+  const { accessToken } = await post("/api/auth/login", { username: "admin", password: adminPassword });
+  const { id } = await post(
+    "/api/games",
+    { question: "Who wins?", category: "real", outcomes: ["Home", "Away"] },
+    accessToken,
+  );
+  await ann.goto(`/games/${id}`);
+  await ann.getByTestId(`outcome-${id}-opt1`).click();
+  await ann.getByTestId("slip").getByRole("textbox").fill("5");
+  await ann.getByTestId("place").getByRole("button").click();
+  await ann.getByTestId("balance").getByText("95.00").waitFor();
+  await post(`/api/games/${id}/close`, {}, accessToken);
+  await post(`/api/games/${id}/settle`, { winner: "opt1" }, accessToken);
+  const table = async () =>
+    await (
+      await fetch(`${env.QUORUMBOOK_URL}/api/table`, { headers: { authorization: `Bearer ${accessToken}` } })
+    ).json();
+  await expect.poll(table, PATIENCE).toMatchObject({ items: [{ rank: 1, staked: 500 }] });
+
   await ann.goto("/account");
   await ann.getByText("Mail and other ways in").click();
   await press(ann, "Set a mail address");

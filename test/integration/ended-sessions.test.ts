@@ -243,16 +243,19 @@ async function createKey(scope: KeyScope) {
 
 describe("the key of a program", () => {
   it.each<[KeyScope, RegExp]>([
-    ["prices", /^(PUT|POST) \/api\/((games|fixtures)\/\d+\/)?(prices|suspend|resume)$/],
+    ["prices", /^(?!GET).*\/(prices|suspend|resume|live|model)$/],
     ["results", /^POST .*\/(close|settle|facts)(\/preview)?$/],
-    ["bets", /^GET \/api\/(balance|transactions|limits)$| \/api\/bets/],
+    [
+      "bets",
+      /^GET \/api\/(balance|transactions|limits|payments|results|table|allowance)| \/api\/(bets|multiples)/,
+    ],
     ["read", /^GET \/api\/(?!auth|cluster\/(backup|archive))/],
   ])("with the scope %s opens its routes and no others", async (scope, allowed) => {
     const statuses = await statusesFor((await createKey(scope)).key, await allRoutes());
     const open = [...statuses]
       .filter(([, status]) => status !== 401 && status !== 403)
       .map(([route]) => route);
-    expect(open, "see security/scopes.ts").toEqual(
+    expect(open, "see the scopes in the routes' contracts").toEqual(
       [...statuses.keys()].filter((route) => allowed.test(route)),
     );
   });

@@ -37,7 +37,7 @@ function Game({ game }: { game: LiveGame }) {
         {game.startsAt !== undefined && <span>{formatTime(game.startsAt)}</span>}
         <Countdown game={game} />
         {game.fixtureId !== undefined && <a href={pathOf(game)}>{strings.game.allMarkets}</a>}
-        {session.user.value?.role === "admin" && (
+        {["admin", "trader"].includes(session.user.value?.role ?? "") && (
           <a href={`/admin/games/${game.id}`}>{strings.game.manage}</a>
         )}
       </TitleBoard>

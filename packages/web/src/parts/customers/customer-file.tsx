@@ -68,7 +68,7 @@ export function CustomerFile({ userId, betId }: { userId: string; betId: number 
             <Statement customer={customer} to={to} />
           </>
         )}
-        <CustomerAccess userId={userId} />
+        <CustomerAccess key={userId} userId={userId} />
       </div>
     </>
   );

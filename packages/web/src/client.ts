@@ -4,6 +4,7 @@ import {
   Commands,
   HttpClient,
   type Limits,
+  type MoneyMoved,
   type Multiple,
   type MultipleRequest,
   newKey,
@@ -192,14 +193,14 @@ export const watching = {
 };
 
 /** Deposits or withdraws. @returns the problem, or null */
-export async function moveMoney(direction: "deposit" | "withdraw", amount: number): Promise<Problem | null> {
+export async function moveMoney(direction: "deposit" | "withdraw", amount: number): Promise<MoneyMoved | Problem> {
   const user = session.user.peek();
   const decision = await intentions.carryOut(`${direction} ${amount}`, (key) =>
     commands[direction](amount, key),
   );
   if (decision.type !== "accepted") return decision.problem;
   if (session.user.peek() === user) account.apply(decision.value);
-  return null;
+  return decision.value;
 }
 
 /** @returns whether the game could be read */

@@ -10,6 +10,7 @@ export type Route =
   | { readonly page: "bets" }
   | { readonly page: "settings" }
   | { readonly page: "account" }
+  | { readonly page: "table" }
   /** Everything below /admin: views/console.tsx picks the screen. */
   | { readonly page: "admin" }
   | { readonly page: "cluster" }
@@ -18,7 +19,7 @@ export type Route =
   | { readonly page: "doors" }
   | { readonly page: "not-found" };
 
-const PLAIN_PAGES = ["bets", "settings", "account", "cluster", "login"] as const;
+const PLAIN_PAGES = ["bets", "settings", "account", "table", "cluster", "login"] as const;
 
 export function parsePath(address: string): Route {
   const path = address.replace(/\/+$/, "");

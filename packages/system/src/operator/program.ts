@@ -10,6 +10,8 @@ import { gameCommands } from "./desk/game-commands.ts";
 import { inviteCommand } from "./desk/invite-command.ts";
 import { keyCommands } from "./desk/key-commands.ts";
 import { multipleCommands } from "./desk/multiple-commands.ts";
+import { paymentCommands } from "./desk/payment-commands.ts";
+import { resultCommands } from "./desk/result-commands.ts";
 import { rulesCommands } from "./desk/rules-commands.ts";
 import { dataCommands } from "./offline/data-commands.ts";
 import { replayCommand } from "./offline/replay-command.ts";
@@ -52,6 +54,8 @@ export function createProgram(
   multipleCommands(program, onDesk);
   inviteCommand(program, onDesk);
   reportCommand(program, shell);
+  paymentCommands(program, onDesk);
+  resultCommands(program, onDesk);
   rulesCommands(program, onDesk);
   keyCommands(program, onDesk);
   program.commandsGroup("Operate a running cluster:");

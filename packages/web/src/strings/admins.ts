@@ -9,6 +9,7 @@ export const admins = {
     games: "Other games",
     multiples: "Multiples",
     house: "House",
+    payments: "Payments",
     invitations: "Invitations",
     site: "Site",
     keys: "Keys",

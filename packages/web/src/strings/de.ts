@@ -4,6 +4,7 @@ import type { strings } from "../strings.ts";
 export const de: typeof strings = {
   skipToContent: "Zum Inhalt",
   nav: {
+    table: "Tabelle",
     label: "Hauptmenü",
     matches: "Spiele",
     desk: "Trading",
@@ -389,6 +390,12 @@ export const de: typeof strings = {
     fixed: "Die Animation zeigt ein Ergebnis, das schon feststeht.",
   },
   problems: {
+    not_verified: "Der Betreiber muss zuerst Ihre Identität prüfen.",
+    too_many_waiting: "Zu viele Ihrer Wetten warten. Versuchen Sie es gleich noch einmal.",
+    payments_off: "Hier wird mit Spielgeld gewettet. Ein- und Auszahlungen gibt es nicht.",
+    too_many_payments: "Zu viele Ihrer Zahlungen warten. Stornieren Sie eine, oder versuchen Sie es später.",
+    payment_closed: "Über diese Zahlung ist schon entschieden.",
+    allowance_not_due: "Sie können Ihr Spielgeld noch nicht wieder auffüllen.",
     network_failed: "Keine Verbindung. Versuchen Sie es gleich noch einmal.",
     not_understood: "Der Server hat nicht richtig geantwortet. Versuchen Sie es gleich noch einmal.",
     outcome_unknown: "Keine Antwort. Wiederholen Sie dieselbe Eingabe: Nichts geschieht doppelt.",

@@ -4,6 +4,7 @@ import type { strings } from "../strings.ts";
 export const es: typeof strings = {
   skipToContent: "Ir al contenido",
   nav: {
+    table: "Clasificación",
     label: "Principal",
     matches: "Partidos",
     desk: "Trading",
@@ -393,6 +394,12 @@ export const es: typeof strings = {
     fixed: "La animación muestra un resultado ya decidido.",
   },
   problems: {
+    not_verified: "El operador debe verificar antes tu identidad.",
+    too_many_waiting: "Tienes demasiadas apuestas en espera. Inténtalo en un momento.",
+    payments_off: "Aquí se juega con dinero ficticio. No hay depósitos ni retiradas.",
+    too_many_payments: "Tienes demasiados pagos pendientes. Cancela uno o inténtalo más tarde.",
+    payment_closed: "Este pago ya está resuelto.",
+    allowance_not_due: "Todavía no puedes recargar de nuevo.",
     network_failed: "Sin conexión. Inténtalo en un momento.",
     not_understood: "El servidor no respondió bien. Inténtalo en un momento.",
     outcome_unknown: "No hubo respuesta. Repite con los mismos datos: no se duplicará.",

@@ -5,6 +5,7 @@ import type { OddsFormat } from "../format/odds.ts";
 export const frame = {
   skipToContent: "Skip to content",
   nav: {
+    table: "Table",
     label: "Main",
     matches: "Matches",
     desk: "Desk",

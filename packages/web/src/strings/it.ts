@@ -4,6 +4,7 @@ import type { strings } from "../strings.ts";
 export const it: typeof strings = {
   skipToContent: "Vai al contenuto",
   nav: {
+    table: "Classifica",
     label: "Principale",
     matches: "Partite",
     desk: "Trading",
@@ -393,6 +394,12 @@ export const it: typeof strings = {
     fixed: "L'animazione mostra un risultato già deciso.",
   },
   problems: {
+    not_verified: "Il gestore deve prima verificare la tua identità.",
+    too_many_waiting: "Hai troppe scommesse in attesa. Riprova tra un attimo.",
+    payments_off: "Qui si gioca con denaro virtuale. Non ci sono depositi né prelievi.",
+    too_many_payments: "Hai troppi pagamenti in attesa. Annullane uno o riprova più tardi.",
+    payment_closed: "Questo pagamento è già stato deciso.",
+    allowance_not_due: "Non puoi ancora ricaricare.",
     network_failed: "Connessione assente. Riprova tra poco.",
     not_understood: "Il server non ha risposto correttamente. Riprova tra poco.",
     outcome_unknown: "Nessuna risposta. Riprova con gli stessi dati: non avverrà due volte.",

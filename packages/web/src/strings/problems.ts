@@ -3,6 +3,12 @@
 export const problems = {
   /** By the code of the refusal. */
   problems: {
+    not_verified: "The operator must verify your identity first.",
+    too_many_waiting: "Too many of your bets wait. Try again in a moment.",
+    payments_off: "This book has play money. Nothing can be paid in or out.",
+    too_many_payments: "Too many of your payments wait. Cancel one, or try again later.",
+    payment_closed: "This payment is already decided.",
+    allowance_not_due: "Your next allowance is not due yet.",
     network_failed: "No connection. Try again in a moment.",
     not_understood: "The server did not answer properly. Try again in a moment.",
     outcome_unknown: "No answer came. Try again with the same details: it will not happen twice.",

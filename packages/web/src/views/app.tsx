@@ -25,6 +25,7 @@ const MatchPage = lazyPage(async () => (await import("./match.tsx")).MatchPage);
 const GamePage = lazyPage(async () => (await import("./game.tsx")).GamePage);
 const MyBetsPage = lazyPage(async () => (await import("./my-bets.tsx")).MyBetsPage);
 const AccountPage = lazyPage(async () => (await import("./account.tsx")).AccountPage);
+const TablePage = lazyPage(async () => (await import("./table.tsx")).TablePage);
 const SettingsPage = lazyPage(async () => (await import("./settings.tsx")).SettingsPage);
 const LoginPage = lazyPage(async () => (await import("./login.tsx")).LoginPage);
 const DoorsPage = lazyPage(async () => (await import("./doors.tsx")).DoorsPage);
@@ -83,7 +84,7 @@ function Rail() {
 
 function Page({ route }: { route: Route }) {
   // These pages read amounts, which takes the book's currency.
-  const readsMoney = ["account", "admin", "bets"].includes(route.page);
+  const readsMoney = ["account", "table", "admin", "bets"].includes(route.page);
   if (readsMoney && !hasRules.value) return <p class="quiet">{strings.loading}</p>;
   switch (route.page) {
     case "games":
@@ -102,6 +103,12 @@ function Page({ route }: { route: Route }) {
       return <DrawPage key={String(route.gameId)} gameId={route.gameId} />;
     case "settings":
       return <SettingsPage />;
+    case "table":
+      return (
+        <SignedIn>
+          <TablePage />
+        </SignedIn>
+      );
     case "account":
       return (
         <SignedIn>

@@ -12,6 +12,7 @@ import { useSubmit } from "../parts/controls/use-submit.ts";
 import { CustomerLink, GameLink, MatchLink, Subject, userName } from "../parts/staff/links.tsx";
 import { Screen } from "../parts/staff/panel.tsx";
 import { Trouble } from "../parts/staff/trouble.tsx";
+import { cashier } from "../strings/cashier.ts";
 import { strings } from "../strings/staff.ts";
 
 const words = strings.approval;
@@ -39,6 +40,7 @@ function Request({ text, approval: { by, path, body, expiresAt } }: { text: stri
     () => setDone(true),
   );
   const [kind, id = "", action = ""] = path.split("/").slice(-3);
+  const userId = typeof body["userId"] === "string" ? body["userId"] : undefined;
   const game = kind === "games" ? games.find(Number(id))?.peek() : undefined;
   const fields = Object.entries(body)
     .filter(([name]) => name !== "previewHash")
@@ -50,6 +52,8 @@ function Request({ text, approval: { by, path, body, expiresAt } }: { text: stri
       {kind === "games" && <GameLink id={Number(id)} />}
       {kind === "fixtures" && <MatchLink id={Number(id)} />}
       {kind === "users" && <CustomerLink userId={id} />}
+      {userId !== undefined && <CustomerLink userId={userId} />}
+      {kind === "payments" && <PaymentSummary id={Number(id)} />}
       {kind === "bets" && <BetSummary betId={Number(id)} />}
       <Facts
         testId="approval"
@@ -77,6 +81,16 @@ function BetSummary({ betId }: { betId: number }) {
       <Subject {...bet} betId={betId} />
       {bet &&
         ` · ${bet.label}, ${strings.customers.stakeAt(formatMoney(bet.stake), formatOdds(bet.odds, "decimal"))}`}
+    </p>
+  );
+}
+
+function PaymentSummary({ id }: { id: number }) {
+  const { value: payment } = useAnswer(() => commands.call("GET /api/admin/payments/:id", { params: { id }, query: {} }), []);
+  if (!payment) return null;
+  return (
+    <p>
+      {cashier.kinds[payment.kind]} {id} · <CustomerLink userId={payment.userId} /> · {formatMoney(payment.amount)}
     </p>
   );
 }

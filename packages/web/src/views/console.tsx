@@ -10,6 +10,7 @@ import { AdminGamePage } from "./admin-game.tsx";
 import { AdminGamesPage } from "./admin-games.tsx";
 import { ApprovePage } from "./approve.tsx";
 import { AuditPage } from "./audit.tsx";
+import { CashierPage } from "./cashier.tsx";
 import { CustomersPage } from "./customers.tsx";
 import { DeskPage } from "./desk.tsx";
 import { DeskMatchPage } from "./desk-match.tsx";
@@ -57,6 +58,8 @@ function Content({ screen, id }: { screen: string; id: string | undefined }) {
       return number ? <AdminGamePage gameId={number} /> : <AdminGamesPage />;
     case "multiples":
       return <MultiplesFundPage />;
+    case "payments":
+      return <CashierPage />;
     case "house":
       return <HousePage />;
     case "invitations":

@@ -5,14 +5,7 @@ import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
 import { Refused } from "../online/api.ts";
-import {
-  confirm,
-  type Context,
-  type OnDesk,
-  type PreviewOptions,
-  withApproval,
-  withPreview,
-} from "./desk-command.ts";
+import { confirm, type Context, type OnDesk, type PreviewOptions, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { readAmount, readOdds, readTime } from "./typed-values.ts";
 import { betsWords } from "./words.ts";
@@ -46,6 +39,13 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
     setTerms,
   );
   onDesk(
+    command("verify", "note that the customer's identity was checked; the other terms stay")
+      .option("--undo", "take that back")
+      .requiredOption("--reason <text>", "kept in the audit log"),
+    verify,
+  );
+  onDesk(command("refused", "list the bets that were refused after waiting, for seven days"), listRefused);
+  onDesk(
     withApproval(command("write-off", "let the house pay a negative balance")).requiredOption(
       "--reason <text>",
       "kept in the audit log",
@@ -62,6 +62,7 @@ export function customerCommands(program: Command, onDesk: OnDesk): void {
       .argument("<bet>", "its number", readCount)
       .option("--odds <odds>", "take the stake again at these odds", readOdds)
       .requiredOption("--reason <text>", "kept in the audit log")
+      .option(...PUBLIC_REASON)
       .option("--force", "even if the house can then lose more than the margin"),
     voidBet,
   );
@@ -101,10 +102,11 @@ async function show({ desk, output }: Context, name: string): Promise<void> {
   output.answer(customer, table(rows));
 }
 
-function termsRows(desk: Desk, { stakeMax, shareBp }: CustomerTerms): string[][] {
+function termsRows(desk: Desk, { stakeMax, shareBp, verified }: CustomerTerms): string[][] {
   return [
     ["largest stake", stakeMax === undefined ? "no limit" : desk.money(stakeMax)],
     ["share of a cap", shareBp === undefined ? "as in the rules" : `${shareBp / 100}%`],
+    ...(verified === undefined ? [] : [["verified", verified ? "yes" : "no"]]),
   ];
 }
 
@@ -155,6 +157,19 @@ async function setTerms(
   output.answer(terms, table(termsRows(desk, terms)));
 }
 
+async function verify({ desk, output }: Context, name: string, { undo, reason }: { undo?: true; reason: string }): Promise<void> {
+  const id = await userIdOf(desk, name);
+  const terms = await desk.ask((commands, key) => commands.setCustomerTerms(id, { verified: !undo }, reason, key));
+  output.answer(terms, table(termsRows(desk, terms)));
+}
+
+async function listRefused({ desk, output }: Context, name: string): Promise<void> {
+  const params = { id: await userIdOf(desk, name) };
+  const { items } = await desk.ask((commands) => commands.call("GET /api/admin/users/:id/bets/refused", { params, query: {} }));
+  const rows = items.map(({ at, question, label, stake, code }) => [at, question, label, desk.money(stake), code]);
+  output.answer({ items }, table([["time", "market", "outcome", "stake", "refusal"], ...rows]));
+}
+
 async function writeOff(
   { desk, output }: Context,
   name: string,
@@ -191,9 +206,9 @@ async function showBet({ desk, output }: Context, id: number): Promise<void> {
 async function voidBet(
   { desk, output }: Context,
   id: number,
-  { odds, reason, force }: BetCorrection,
+  { odds, reason, publicReason, force }: BetCorrection,
 ): Promise<void> {
-  const correction = { reason, ...(odds !== undefined && { odds }), ...(force && { force }) };
+  const correction = { reason, ...(publicReason && { publicReason }), ...(odds !== undefined && { odds }), ...(force && { force }) };
   const bet = await desk.ask((commands, key) => commands.correctBet(id, correction, key));
   output.answer(bet, betsWords(desk, [bet]));
 }

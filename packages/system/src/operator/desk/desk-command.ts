@@ -42,6 +42,8 @@ export function onDeskOf(shell: Shell): OnDesk {
   };
 }
 
+export const PUBLIC_REASON = ["--public-reason <text>", "what the customers see on their bets"] as const;
+
 export function withPreview(command: Command): Command {
   return command
     .option("--dry-run", "show the preview and change nothing")

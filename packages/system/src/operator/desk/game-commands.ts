@@ -2,10 +2,10 @@
 import type { Command } from "commander";
 import type { BetsToVoid, Game, NewTimes, WithdrawalPreview } from "@quorumbook/client";
 import { readCount } from "../lib/readers.ts";
-import { type Context, type OnDesk, withApproval, withPreview } from "./desk-command.ts";
+import { type Context, type OnDesk, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
 import type { Request } from "./desk.ts";
 import { settleGame } from "./settle-game.ts";
-import { readDeduction, readOdds, readTime } from "./typed-values.ts";
+import { readAmount, readDeduction, readOdds, readTime } from "./typed-values.ts";
 import { betsWords, formatGames, formatWithdrawal } from "./words.ts";
 
 const STATUS_CHANGES = [
@@ -90,9 +90,18 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
     withdraw,
   );
   onDesk(
+    command("limit", "set the most that the house may lose on a quoted market")
+      .argument("<amount>", "such as 5000.00")
+      .option("--match", "for each quoted market of its match, also later ones")
+      .requiredOption(...REASON),
+    setLimit,
+  );
+  onDesk(
     withApproval(command("void-bets", "void the bets placed since a moment, such as a goal"))
       .requiredOption("--from <time>", "the moment", readTime)
       .option("--until <time>", "bets from this time on stand", readTime)
+      .option("--dry-run", "name the bets and change nothing")
+      .option(...PUBLIC_REASON)
       .requiredOption(...REASON)
       .option(...FORCE),
     voidBets,
@@ -160,9 +169,27 @@ async function withdraw(
 async function voidBets(
   { desk, output }: Context,
   id: number,
-  { from, until, reason, force }: BetsToVoid,
+  { from, until, reason, publicReason, force, dryRun }: BetsToVoid & { dryRun?: true },
 ): Promise<void> {
-  const bets = { from, reason, ...(until && { until }), ...(force && { force }) };
+  const bets = { from, reason, ...(publicReason && { publicReason }), ...(until && { until }), ...(force && { force }) };
+  if (dryRun) {
+    const query = { dryRun: "true" } as const;
+    const preview = await desk.ask((commands) => commands.call("POST /api/games/:id/void-bets", { params: { id }, query, body: bets }));
+    const needsForce = preview.excess ? ` The market could then lose ${desk.money(preview.excess)} beyond its limit, which needs --force.` : "";
+    const words = `Bets to void: ${preview.betIds?.join(", ") || "none"}. To refund: ${desk.money(preview.refunded)}.${needsForce}`;
+    return output.answer(preview, `${words}\nDry run: nothing was changed.`);
+  }
   const done = await desk.ask((commands, key) => commands.voidBets(id, bets, key));
   output.answer(done, `Bets voided: ${done.voided}. Refunded: ${desk.money(done.refunded)}.`);
+}
+
+async function setLimit({ desk, output }: Context, id: number, amount: string, { match, reason }: { match?: true; reason: string }): Promise<void> {
+  const body = { marginMax: readAmount(amount, desk.decimals), reason };
+  const fixtureId = match && (await desk.ask((commands) => commands.game(id))).fixtureId;
+  const done = await desk.ask((commands, key) =>
+    fixtureId === undefined
+      ? commands.call("PUT /api/games/:id/limit", { params: { id }, body }, key)
+      : commands.call("PUT /api/fixtures/:id/limit", { params: { id: fixtureId }, body }, key),
+  );
+  output.answer(done, `Markets with the limit ${desk.money(done.marginMax)}: ${done.gameIds.join(", ")}.`);
 }

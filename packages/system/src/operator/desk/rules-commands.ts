@@ -1,6 +1,6 @@
 // `quorumbook rules`: the book's currency, welcome gift and default pricing.
 import { type Command, InvalidArgumentError } from "commander";
-import type { Context, OnDesk } from "./desk-command.ts";
+import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
 
 export function rulesCommands(program: Command, onDesk: OnDesk): void {
   const rules = program
@@ -14,8 +14,7 @@ export function rulesCommands(program: Command, onDesk: OnDesk): void {
     },
   );
   onDesk(
-    rules
-      .command("set")
+    withApproval(rules.command("set"))
       .description("replace welcome, shareBp, pricing or multiples, each as a whole")
       .argument("<json>", `amounts in minor units, such as '{"welcome": {"amount": 500}}'`, readObject)
       .requiredOption("--reason <text>", "kept in the audit log"),

@@ -17,10 +17,13 @@ import { loadBackup, replayFolder } from "../offline/load-book.ts";
 import { backupOf } from "../online/backup-of.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
-import { ACCOUNT_FIGURES, BETTING_FIGURES, GROUPINGS, type ReportQuery, sumLedger } from "./sum-ledger.ts";
+import { PAYMENT_FIGURES, paymentRows } from "./payments.ts";
+import { ACCOUNT_FIGURES, BETTING_FIGURES, dayReader, GROUPINGS, type ReportQuery, sumLedger } from "./sum-ledger.ts";
 
 /** For the snapshot, and for each file of the archive. */
 const WAIT_MS = 600_000;
+
+const PAYMENT_LABELS = ["payment", "reference", "customer", "kind", "state", "requestedAt", "decidedAt", "breach"] as const;
 
 interface Options extends Omit<ReportQuery, "index"> {
   readonly index?: number;
@@ -115,8 +118,22 @@ function reportOf(
     throw new CommandError(`--index ${index} is past the book's last entry, ${book.index}`);
   const query = { by, from, to, timeZone, index };
   const { currency } = book.rules();
+  const language = locale ?? new Intl.NumberFormat().resolvedOptions().locale;
+  if (by === "payment") {
+    const items = paymentRows(book, query, dayReader(timeZone));
+    const cells = items.map((row): Cell[] => [
+      ...PAYMENT_LABELS.map((label) => row[label]),
+      { units: row.amount, decimals: currency.exponent },
+      currency.code,
+      index,
+    ]);
+    const csv = writeTable([[...PAYMENT_LABELS, "amount", "currency", "logIndex"], ...cells], language);
+    return { json: { ...query, ...recordsFrom(book), currency, items }, csv };
+  }
+  // A book without a cashier's payments keeps the columns that it always had.
+  const ofPayments = book.payments({ limit: 1 }).items.length === 0 ? [] : PAYMENT_FIGURES;
   const labels = by === "match" ? (["key", "name", "bets"] as const) : (["key", "bets"] as const);
-  const amounts = by === "match" ? BETTING_FIGURES : [...BETTING_FIGURES, ...ACCOUNT_FIGURES];
+  const amounts = by === "match" ? BETTING_FIGURES : [...BETTING_FIGURES, ...ACCOUNT_FIGURES, ...ofPayments];
   const rows = sumLedger(book, query);
   const cells = rows.map((row): Cell[] => [
     ...labels.map((label) => row[label] ?? ""),
@@ -128,7 +145,6 @@ function reportOf(
   const titleOf = (field: string): string => (field === "key" ? by : field);
   const items = rows.map((row) => Object.fromEntries(fields.map((field) => [titleOf(field), row[field]])));
   const header = [...fields.map(titleOf), "currency", "logIndex"];
-  const language = locale ?? new Intl.NumberFormat().resolvedOptions().locale;
   return {
     json: { ...query, ...recordsFrom(book), currency, items },
     csv: writeTable([header, ...cells], language),

@@ -9,8 +9,9 @@ import {
 import { CommandError } from "../../lib/command-error.ts";
 import { lastForgotten } from "../archive/kept-segments.ts";
 import { everyItem } from "../offline/every-item.ts";
+import { changeOf, PAYMENT_FIGURES, type PaymentChange, paymentsOf } from "./payments.ts";
 
-export const GROUPINGS = ["day", "match", "customer"] as const;
+export const GROUPINGS = ["day", "match", "customer", "payment"] as const;
 export const BETTING_FIGURES = ["turnover", "refunds", "payouts", "corrections", "result"] as const;
 export const ACCOUNT_FIGURES = [
   "deposits",
@@ -21,7 +22,7 @@ export const ACCOUNT_FIGURES = [
   "debts",
 ] as const;
 
-type Figures = Record<"bets" | (typeof BETTING_FIGURES | typeof ACCOUNT_FIGURES)[number], number>;
+type Figures = Record<"bets" | (typeof BETTING_FIGURES | typeof ACCOUNT_FIGURES | typeof PAYMENT_FIGURES)[number], number>;
 
 export interface ReportQuery {
   readonly by: (typeof GROUPINGS)[number];
@@ -70,6 +71,7 @@ export function sumLedger(book: Book, query: ReportQuery): ReportRow[] {
     rows.set(group.key, row);
     return row;
   };
+  const replacements = replacementsOf(book);
   const moved = new Map<UserId, number>();
   eachPosting(book, (userId, posting) => {
     moved.set(userId, (moved.get(userId) ?? 0) + posting.amount);
@@ -78,8 +80,19 @@ export function sumLedger(book: Book, query: ReportQuery): ReportRow[] {
     if (group === undefined) return;
     const row = rowOf(group);
     addBalanceChange(row, posting);
-    if (day >= from) addMovement(row, posting);
+    const undone = posting.cause === "stake" ? replacements.get(posting.betId ?? 0) : undefined;
+    if (day >= from) addMovement(row, undone === undefined ? posting : { ...posting, cause: undone });
   });
+  for (const payment of by === "match" ? [] : paymentsOf(book)) {
+    for (const [place, step] of payment.steps.entries()) {
+      const day = dayOf(step.at);
+      if (step.index > index || day > to) break;
+      const row = rowOf({ key: by === "day" ? day : payment.userId });
+      const change = changeOf(payment, place);
+      // The first two are levels, as funds are.
+      for (const name of day >= from ? Object.keys(change) : ["requested", "held"]) row[name as keyof PaymentChange] += change[name as keyof PaymentChange];
+    }
+  }
   // What the rows do not explain of a balance comes from rows that were forgotten.
   const opening = noFigures();
   for (const userId of book.userIds()) {
@@ -107,9 +120,19 @@ function eachPosting(book: Book, visit: (userId: UserId, posting: TransactionVie
   }
 }
 
+/** A bet at corrected odds is no new turnover. Its stake undoes the row that gave the first stake back, which has this cause. */
+function replacementsOf(book: Book): Map<number, "refund" | "adjustment"> {
+  const found = new Map<number, "refund" | "adjustment">();
+  for (const { action, before, after } of everyItem((page) => book.audit(page))) {
+    const bet = action === "voidBet" ? after?.["replacedBy"] : undefined;
+    if (typeof bet === "number") found.set(bet, before?.["status"] === "open" ? "refund" : "adjustment");
+  }
+  return found;
+}
+
 function noFigures(): Figures {
   return Object.fromEntries(
-    ["bets", ...BETTING_FIGURES, ...ACCOUNT_FIGURES].map((name) => [name, 0]),
+    ["bets", ...BETTING_FIGURES, ...ACCOUNT_FIGURES, ...PAYMENT_FIGURES].map((name) => [name, 0]),
   ) as Figures;
 }
 
@@ -152,11 +175,13 @@ function addBalanceChange(figures: Figures, { amount, balance }: { amount: numbe
 
 /** Turns each day's change of funds and debts into their level at its end. */
 function carryForward(opening: Figures, days: readonly ReportRow[]): ReportRow[] {
-  let { customerFunds, debts } = opening;
+  let { customerFunds, debts, requested, held } = opening;
   return days.map((day) => {
     customerFunds += day.customerFunds;
     debts += day.debts;
-    return { ...day, customerFunds, debts };
+    requested += day.requested;
+    held += day.held;
+    return { ...day, customerFunds, debts, requested, held };
   });
 }
 
@@ -176,7 +201,7 @@ function unlessForgotten<View>(read: () => View): View | undefined {
   }
 }
 
-function dayReader(timeZone: string): (at: number) => string {
+export function dayReader(timeZone: string): (at: number) => string {
   // Swedish dates are written as in ISO 8601.
   const dates = new Intl.DateTimeFormat("sv", { timeZone });
   const dayOf = remembered((quarter: number) => dates.format(quarter * QUARTER_HOUR_MS));

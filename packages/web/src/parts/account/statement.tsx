@@ -6,6 +6,7 @@ import { account, bets, commands, games, multiples } from "../../client.ts";
 import { matchName, pickName } from "../../format/market-names.ts";
 import { formatMoney } from "../../format/money.ts";
 import { multipleName } from "../../format/multiple-name.ts";
+import { specialCauseOf } from "../../format/statement-cause.ts";
 import { formatTimeExact } from "../../format/time.ts";
 import type { BetRecord } from "../../stores/bets.ts";
 import { PagedList } from "../../stores/paged-list.ts";
@@ -93,7 +94,7 @@ export function Statement({ onRead }: { onRead: () => void }) {
                   <td>
                     {row.cause === "payout" && sold.has(row.betId)
                       ? strings.account.cashOut
-                      : strings.account.causes[row.cause]}
+                      : (specialCauseOf(row) ?? strings.account.causes[row.cause])}
                     {row.betId !== undefined && (
                       <span class="quiet">
                         {" "}

@@ -1,4 +1,4 @@
-import { session } from "../../client.ts";
+import { rules, session } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
 import { hasSlip } from "../../router.ts";
 import { router } from "../../routing.ts";
@@ -31,6 +31,7 @@ export function Navigation() {
     <nav class="top-nav" aria-label={words.label}>
       {link("/", "pitch", words.matches, hasSlip(router.route.value))}
       {link("/bets", "bets", strings.bets.title)}
+      {rules.value?.table === true && link("/table", "cup", words.table)}
       {(role === "admin" || role === "trader" || isOpenDemo.value) &&
         link("/admin", "desk", words.desk, path.startsWith("/admin") && !isCustomers)}
       {(role === "admin" || role === "support") &&

@@ -1,0 +1,111 @@
+// `quorumbook payment …`: a person as the cashier.
+import type { Payment } from "@quorumbook/client";
+import { Argument, type Command, Option } from "commander";
+import { table } from "../../lib/table.ts";
+import { readCount } from "../lib/readers.ts";
+import { userIdOf } from "./customer-commands.ts";
+import { type Context, type OnDesk, withApproval } from "./desk-command.ts";
+import type { Desk } from "./desk.ts";
+import { readAmount } from "./typed-values.ts";
+
+const KINDS = ["deposit", "withdrawal", "chargeback"] as const;
+const ID = ["<payment>", "its number", readCount] as const;
+const REFERENCE = ["--reference <text>", "the bank's or provider's id of the transfer; it moves money once"] as const;
+
+interface Filter {
+  readonly state: Payment["state"] | "all";
+  readonly kind?: Payment["kind"];
+  readonly customer?: string;
+  readonly limit: number;
+}
+
+export function paymentCommands(program: Command, onDesk: OnDesk): void {
+  const payment = program.command("payment").description("list, confirm, fail or enter deposits and withdrawals");
+  onDesk(
+    payment
+      .command("list", { isDefault: true })
+      .description("list the payments that wait, oldest first, or others")
+      .addOption(new Option("--state <state>").choices(["requested", "confirmed", "failed", "cancelled", "all"]).default("requested"))
+      .addOption(new Option("--kind <kind>").choices(KINDS))
+      .option("--customer <name>", "the user name, or an id as id:17")
+      .option("--limit <count>", "how many", readCount, 50),
+    list,
+  );
+  onDesk(
+    withApproval(payment.command("confirm"))
+      .description("the money has arrived, or has left")
+      .argument(...ID)
+      .requiredOption(...REFERENCE)
+      .option("--amount <amount>", "what really arrived, such as 45.00, if a deposit differs from its request"),
+    confirm,
+  );
+  onDesk(
+    withApproval(payment.command("fail"))
+      .description("the money has not moved, or the bank has returned a withdrawal")
+      .argument(...ID)
+      .requiredOption("--reason <text>", "the customer sees it"),
+    fail,
+  );
+  onDesk(
+    withApproval(payment.command("enter"))
+      .description("book money that moved without a request")
+      .addArgument(new Argument("<kind>").choices(KINDS))
+      .argument("<name>", "the user name, or an id as id:17")
+      .argument("<amount>", "such as 50.00")
+      .requiredOption(...REFERENCE)
+      .option("--reason <text>", "the customer sees it"),
+    enter,
+  );
+}
+
+async function list({ desk, output }: Context, { state, kind, customer, limit }: Filter): Promise<void> {
+  const userId = customer === undefined ? undefined : await userIdOf(desk, customer);
+  const filter = { ...(state !== "all" && { state }), ...(kind && { kind }), ...(userId && { userId }) };
+  const items = await desk.list(
+    (commands, cursor) => commands.call("GET /api/admin/payments", { query: { ...filter, ...(cursor && { cursor }) } }),
+    limit,
+  );
+  output.answer({ items }, items.length === 0 ? "No payments found." : paymentsWords(desk, items));
+}
+
+async function confirm({ desk, output }: Context, id: number, { reference, amount }: { reference: string; amount?: string }): Promise<void> {
+  const body = { reference, ...(amount !== undefined && { amount: readAmount(amount, desk.decimals) }) };
+  const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments/:id/confirm", { params: { id }, body }, key));
+  output.answer(done, bookedWords(desk, done));
+}
+
+async function fail({ desk, output }: Context, id: number, { reason }: { reason: string }): Promise<void> {
+  const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body: { reason } }, key));
+  output.answer(done, bookedWords(desk, done));
+}
+
+async function enter(
+  { desk, output }: Context,
+  kind: Payment["kind"],
+  name: string,
+  typed: string,
+  { reference, reason }: { reference: string; reason?: string },
+): Promise<void> {
+  const amount = readAmount(typed, desk.decimals);
+  const body = { userId: await userIdOf(desk, name), kind, amount, reference, ...(reason && { reason }) };
+  const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments", { body }, key));
+  output.answer(done, bookedWords(desk, done));
+}
+
+function bookedWords(desk: Desk, { payment, balance }: { payment: Payment; balance: number }): string {
+  return `${paymentsWords(desk, [payment])}\nBalance: ${desk.money(balance)}.`;
+}
+
+function paymentsWords(desk: Desk, payments: readonly Payment[]): string {
+  const rows = payments.map(({ id, requestedAt, userId, kind, amount, state, reference, reason, breach }) => [
+    String(id),
+    requestedAt,
+    `id:${userId}`,
+    kind,
+    desk.money(amount),
+    state,
+    reference ?? "",
+    breach === undefined ? (reason ?? "") : `PAY BACK: ${breach}`,
+  ]);
+  return table([["payment", "requested", "customer", "kind", "amount", "state", "reference", "note"], ...rows]);
+}

@@ -1,0 +1,45 @@
+import { useState } from "preact/hooks";
+import { account, commands, intentions, notices, rules } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { formatTime } from "../../format/time.ts";
+import { problemText } from "../../strings.ts";
+import { money } from "../../strings/money.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+
+const words = money.allowance;
+
+/** Shows nothing in a book without an allowance. */
+export function Allowance() {
+  return rules.value?.payments === "none" && rules.value.allowance ? <Claim /> : null;
+}
+
+function Claim() {
+  const { value: offer, reload } = useAnswer(() => commands.call("GET /api/allowance", { query: {} }), [account.money.value]);
+  const [isBusy, setBusy] = useState(false);
+  const claim = async (): Promise<void> => {
+    setBusy(true);
+    const decision = await intentions.carryOut("allowance", (key) => commands.call("POST /api/allowance", { body: {} }, key));
+    setBusy(false);
+    reload();
+    if (decision.type !== "accepted") return notices.show("plain", problemText(decision.problem));
+    account.apply(decision.value);
+    notices.show("good", words.claimed(formatMoney(decision.value.amount)));
+  };
+  if (!offer) return null;
+  const { amount, everyDays, missing, dueAt } = offer;
+  return (
+    <div class="stack" data-testid="allowance">
+      <p class="hint">
+        {words.rule(formatMoney(amount), everyDays)} {dueAt && words.next(formatTime(dueAt))}
+      </p>
+      {dueAt === null && missing > 0 && (
+        <p>
+          <BusyButton type="button" class="button" isBusy={isBusy} onClick={() => void claim()}>
+            {words.claim(formatMoney(missing))}
+          </BusyButton>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,76 @@
+import { useSignal } from "@preact/signals";
+import type { Payment } from "@quorumbook/client";
+import { moveMoney, notices, paymentChanges } from "../../client.ts";
+import { formatMoney, parseMoney } from "../../format/money.ts";
+import { money } from "../../strings/money.ts";
+import { badAmountText, problemText, strings } from "../../strings.ts";
+import { BusyButton } from "../controls/busy-button.tsx";
+import { payLink } from "./own-payments.tsx";
+
+/** Pays in or out. In a book with a cashier that is a request, and a deposit goes on to the place where it is paid. */
+export function MoveMoney() {
+  const text = useSignal("");
+  const trouble = useSignal("");
+  const busy = useSignal(false);
+
+  const move = async (direction: "deposit" | "withdraw"): Promise<void> => {
+    const amount = parseMoney(text.value);
+    if (amount === null) {
+      trouble.value = badAmountText();
+      return;
+    }
+    busy.value = true;
+    const moved = await moveMoney(direction, amount);
+    busy.value = false;
+    trouble.value = "code" in moved ? problemText(moved) : "";
+    if ("code" in moved) return;
+    text.value = "";
+    if (moved.payment !== undefined) return followRequest(moved.payment);
+    const confirmation = direction === "deposit" ? strings.account.deposited : strings.account.withdrawn;
+    notices.show("good", confirmation(formatMoney(amount)));
+  };
+
+  return (
+    <form
+      class="inline-form"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        void move("deposit");
+      }}
+    >
+      <label>
+        <span>{strings.account.amount}</span>
+        <input
+          inputMode="decimal"
+          autocomplete="off"
+          placeholder={formatMoney(0)}
+          value={text.value}
+          aria-invalid={trouble.value !== ""}
+          aria-describedby="move-money-note"
+          onInput={(event) => {
+            text.value = event.currentTarget.value;
+            trouble.value = "";
+          }}
+        />
+      </label>
+      <BusyButton type="submit" class="button primary" isBusy={busy.value}>
+        {strings.account.deposit}
+      </BusyButton>
+      <BusyButton type="button" class="button" isBusy={busy.value} onClick={() => void move("withdraw")}>
+        {strings.account.withdraw}
+      </BusyButton>
+      <p id="move-money-note" class="trouble" role="alert">
+        {trouble.value}
+      </p>
+    </form>
+  );
+}
+
+function followRequest(payment: Payment): void {
+  const isDeposit = payment.kind === "deposit";
+  const link = isDeposit ? payLink(payment) : undefined;
+  paymentChanges.value++;
+  if (link !== undefined) location.assign(link);
+  else notices.show("plain", money.payments[isDeposit ? "depositWaits" : "withdrawalWaits"](formatMoney(payment.amount)));
+}

@@ -1,0 +1,82 @@
+import type { Payment } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { readPages } from "../../api/read-pages.ts";
+import { commands, notices, paymentChanges, refreshes, rules } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { formatTimeExact } from "../../format/time.ts";
+import { site } from "../../site.ts";
+import { problemText, strings } from "../../strings.ts";
+import { money } from "../../strings/money.ts";
+import { Table } from "../controls/table.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
+
+const PAGE_SIZE = 10;
+const words = money.payments;
+
+/** The customer's payments, newest first. Shows nothing while there is none. */
+export function OwnPayments() {
+  const [wanted, setWanted] = useState(1);
+  const readPage = (cursor: string | null) =>
+    commands.call("GET /api/payments", { query: { limit: PAGE_SIZE, ...(cursor && { cursor }) } });
+  const { value: page } = useAnswer(() => readPages(readPage, wanted), [wanted, paymentChanges.value, refreshes.value]);
+  if (!page || page.items.length === 0) return null;
+  const { columns } = strings.account;
+  const payText = page.items.some(waitsForMoney) && !rules.value?.payUrl && site.value?.payText;
+  return (
+    <section class="card panel">
+      <h2>{words.title}</h2>
+      {payText && <p class="note">{payText}</p>}
+      <Table
+        testId="payments"
+        rows={page.items}
+        keyOf={({ id }) => id}
+        columns={[
+          { name: columns.cause, kind: "title", cell: ({ kind, id }) => `${words.kinds[kind]} ${words.number(id)}` },
+          { name: columns.at, cell: ({ requestedAt }) => formatTimeExact(requestedAt) },
+          { name: columns.amount, kind: "number", cell: ({ amount }) => formatMoney(amount) },
+          { name: words.title, kind: "actions", cell: (payment) => <State payment={payment} /> },
+        ]}
+      />
+      {page.nextCursor !== null && (
+        <button type="button" class="button wide" onClick={() => setWanted(page.items.length * 2)}>
+          {strings.loadMore}
+        </button>
+      )}
+    </section>
+  );
+}
+
+/** Where the customer pays a requested deposit, if the book names a place. */
+export function payLink({ id }: Payment): string | undefined {
+  return rules.peek()?.payUrl?.replaceAll("{id}", String(id));
+}
+
+function waitsForMoney({ kind, state }: Payment): boolean {
+  return kind === "deposit" && state === "requested";
+}
+
+function State({ payment }: { payment: Payment }) {
+  const { id, state, reason } = payment;
+  const link = payLink(payment);
+  const cancel = async (): Promise<void> => {
+    const answer = await commands.call("POST /api/payments/:id/cancel", { params: { id }, body: {} });
+    if (!answer.ok) notices.show("plain", problemText(answer.problem));
+    paymentChanges.value++;
+  };
+  return (
+    <span class="button-row">
+      <span class="badge">{words.states[state]}</span>
+      {state === "failed" && <span class="hint">{reason}</span>}
+      {waitsForMoney(payment) && link && (
+        <a class="button small" href={link} target="_self">
+          {words.pay}
+        </a>
+      )}
+      {waitsForMoney(payment) && (
+        <button type="button" class="button small" onClick={() => void cancel()}>
+          {words.cancel}
+        </button>
+      )}
+    </span>
+  );
+}

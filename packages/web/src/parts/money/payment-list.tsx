@@ -1,0 +1,103 @@
+import type { Payment } from "@quorumbook/client";
+import { commands, paymentChanges, refreshes } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
+import { formatTimeExact } from "../../format/time.ts";
+import { cashier as words } from "../../strings/cashier.ts";
+import { strings } from "../../strings/staff.ts";
+import { Field } from "../controls/field.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { CustomerLink, userName } from "../staff/links.tsx";
+import { PagedTable } from "../staff/paged.tsx";
+import { useThrottled } from "../staff/use-throttled.ts";
+
+const READ_EVERY_MS = 1_000;
+const { columns } = words;
+
+/** Payments as a cashier sees them, each with what can still be done to it. */
+export function PaymentList(props: {
+  filter: { readonly state?: "requested"; readonly userId?: string };
+  testId: string;
+  empty?: string;
+}) {
+  const { filter } = props;
+  return (
+    <PagedTable<Payment>
+      {...props}
+      read={(cursor) =>
+        commands.call("GET /api/admin/payments", { query: { ...filter, limit: 20, ...(cursor && { cursor }) } })
+      }
+      inputs={[useThrottled(paymentChanges.value, READ_EVERY_MS), refreshes.value, filter.userId]}
+      keyOf={({ id }) => id}
+      columns={[
+        { name: columns.payment, kind: "title", cell: nameOf },
+        { name: columns.customer, cell: ({ userId }) => <CustomerLink userId={userId} /> },
+        { name: columns.time, cell: ({ requestedAt }) => formatTimeExact(requestedAt) },
+        { name: columns.state, kind: "wide", cell: (payment) => <State {...payment} /> },
+        { name: columns.amount, kind: "number", cell: ({ amount }) => formatMoney(amount) },
+        { name: columns.actions, kind: "actions", cell: (payment) => <Actions payment={payment} /> },
+      ]}
+    />
+  );
+}
+
+function nameOf({ kind, id }: Payment): string {
+  return `${words.kinds[kind]} ${id}`;
+}
+
+function State({ state, reference, reason, breach }: Payment) {
+  return (
+    <>
+      {[words.states[state], reference, reason].filter(Boolean).join(" · ")}
+      {breach && <strong class="loss"> {words.payBack[breach]}</strong>}
+    </>
+  );
+}
+
+function Actions({ payment }: { payment: Payment }) {
+  const { id, kind, state, amount, userId } = payment;
+  if (kind === "chargeback") return null;
+  const subject = `${nameOf(payment)} of ${userName(userId)}, ${formatMoney(amount)}`;
+  const onDone = (): void => void paymentChanges.value++;
+  const fail = state === "requested" ? words.fail : words.returned;
+  return (
+    <span class="button-row">
+      {(kind === "deposit" ? state !== "confirmed" : state === "requested") && (
+        <ActionButton
+          text={words.confirm}
+          title={subject}
+          action={words.confirm}
+          hint={words.confirmHints[kind]}
+          reason="none"
+          send={(entered) => confirm(payment, entered)}
+          onDone={onDone}
+        >
+          <Field name="reference" label={columns.reference} hint={words.referenceHint} required />
+          {kind === "deposit" && (
+            <Field name="amount" label={columns.amount} inputMode="decimal" initial={editableMoney(amount)} required />
+          )}
+        </ActionButton>
+      )}
+      {(state === "requested" || (kind === "withdrawal" && state === "confirmed")) && (
+        <ActionButton
+          text={fail}
+          title={subject}
+          action={fail}
+          hint={words.failHint}
+          isDangerous
+          send={({ reason, key }) =>
+            commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body: { reason } }, key)
+          }
+          onDone={onDone}
+        />
+      )}
+    </span>
+  );
+}
+
+function confirm({ id, kind, amount: asked }: Payment, { form, key }: ActionInput) {
+  const amount = kind === "deposit" ? parseMoney(formText(form, "amount")) : asked;
+  if (amount === null) return strings.notMoney(columns.amount);
+  const body = { reference: formText(form, "reference").trim(), amount };
+  return commands.call("POST /api/admin/payments/:id/confirm", { params: { id }, body }, key);
+}

@@ -1,0 +1,78 @@
+import type { Rules } from "@quorumbook/client";
+import { commands, http, rules as knownRules } from "../../client.ts";
+import { formText } from "../../format/form-text.ts";
+import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
+import { cashier } from "../../strings/cashier.ts";
+import { strings } from "../../strings/staff.ts";
+import { Choice } from "../controls/choice.tsx";
+import { Facts } from "../controls/facts.tsx";
+import { Checkbox, Field } from "../controls/field.tsx";
+import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { Panel } from "../staff/panel.tsx";
+
+const words = cashier.rules;
+const DAYS_MAX = 365;
+
+/** Who moves money, and what a club has: the table and the allowance. */
+export function PaymentRules() {
+  const rules = knownRules.value;
+  if (!rules) return null;
+  const { payments = "self", verifiedOnly = false, table = false, allowance } = rules;
+  return (
+    <Panel
+      title={words.title}
+      tools={
+        <ActionButton
+          title={words.change}
+          action={strings.save}
+          hint={words.hint}
+          send={(entered) => sendRules(rules, entered)}
+          onDone={(changed) => (knownRules.value = changed)}
+        >
+          <Choice name="payments" label={words.payments} choices={words.modes} initial={payments} />
+          <Checkbox name="verifiedOnly" label={words.verifiedOnly} initial={verifiedOnly} />
+          <Checkbox name="table" label={words.table} initial={table} />
+          <Field
+            name="allowance"
+            label={words.allowance}
+            hint={words.allowanceHint}
+            inputMode="decimal"
+            initial={allowance ? editableMoney(allowance.amount) : ""}
+          />
+          <Field name="days" label={words.everyDays} inputMode="numeric" initial={String(allowance?.everyDays ?? 7)} />
+        </ActionButton>
+      }
+    >
+      <Facts
+        testId="payment-rules"
+        facts={[
+          [words.payments, words.modes[payments]],
+          [words.verifiedOnly, verifiedOnly ? words.yes : words.no],
+          [words.table, table ? words.yes : words.no],
+          [words.allowance, allowance ? words.allowanceOf(formatMoney(allowance.amount), allowance.everyDays) : words.none],
+        ]}
+      />
+    </Panel>
+  );
+}
+
+async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
+  const typed = formText(form, "allowance").trim();
+  const [amount, everyDays] = [parseMoney(typed), Number(formText(form, "days"))];
+  if (typed !== "" && amount === null) return strings.notMoney(words.allowance);
+  if (amount !== null && !(Number.isInteger(everyDays) && everyDays >= 1 && everyDays <= DAYS_MAX)) return words.badDays;
+  const payments = formText(form, "payments") as keyof typeof words.modes;
+  const allowance = amount === null ? null : { amount, everyDays };
+  const table = form.has("table");
+  // These two may need a second admin, so they are sent only when they change.
+  const guarded = {
+    ...(payments !== (before.payments ?? "self") && { payments }),
+    ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),
+  };
+  // The table shows names, and auth-server gives them only while its site allows that.
+  if (table !== (before.table ?? false)) {
+    const site = await http.request("PUT", "/api/auth/site", { body: { showNames: table } });
+    if (!site.ok) return site;
+  }
+  return await commands.setRules({ ...guarded, table, verifiedOnly: form.has("verifiedOnly"), reason }, key);
+}

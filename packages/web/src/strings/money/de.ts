@@ -1,0 +1,34 @@
+// German, translated by a model.
+import type { en } from "./en.ts";
+
+export const de: typeof en = {
+  payments: {
+    title: "Zahlungen",
+    kinds: { deposit: "Einzahlung", withdrawal: "Auszahlung", chargeback: "Rückbuchung" },
+    states: { requested: "Wartet", confirmed: "Erledigt", failed: "Fehlgeschlagen", cancelled: "Storniert" },
+    number: (id) => `Nr. ${id}`,
+    depositWaits: (amount) => `Ihre Einzahlung von ${amount} zählt, sobald das Geld eingegangen ist.`,
+    withdrawalWaits: (amount) => `Ihre Auszahlung von ${amount} wartet auf die Überweisung.`,
+    pay: "Jetzt bezahlen",
+    cancel: "Stornieren",
+  },
+  rows: { chargeback: "Rückbuchung", returned: "Auszahlung zurück", allowance: "Spielgeld aufgefüllt" },
+  allowance: {
+    rule: (amount, days) =>
+      `Einmal ${days === 1 ? "am Tag" : `in ${days} Tagen`} können Sie Ihr Spielgeld auf ${amount} auffüllen. Offene Wetten zählen mit.`,
+    claim: (amount) => `${amount} gutschreiben`,
+    claimed: (amount) => `${amount} gutgeschrieben.`,
+    next: (time) => `Das geht wieder ab ${time}.`,
+  },
+  table: {
+    title: "Tabelle",
+    period: "Zeitraum",
+    periods: { week: "Diese Woche", month: "Dieser Monat", all: "Gesamt" },
+    columns: { rank: "Platz", member: "Mitglied", bets: "Wetten", staked: "Einsatz", result: "Ergebnis" },
+    you: "Sie",
+    member: (id) => `Mitglied ${id}`,
+    nobody: "In diesem Zeitraum wurde keine Wette entschieden.",
+    howTitle: "So wird gezählt",
+    how: "Das Ergebnis ist die Auszahlung entschiedener Wetten abzüglich ihrer Einsätze. Geschenke und stornierte Wetten zählen nicht. Gleiche Ergebnisse teilen sich einen Platz. Die Woche endet am Sonntag um Mitternacht UTC.",
+  },
+};

@@ -1,0 +1,34 @@
+// Spanish, translated by a model.
+import type { en } from "./en.ts";
+
+export const es: typeof en = {
+  payments: {
+    title: "Pagos",
+    kinds: { deposit: "Depósito", withdrawal: "Retirada", chargeback: "Contracargo" },
+    states: { requested: "Pendiente", confirmed: "Completado", failed: "Fallido", cancelled: "Cancelado" },
+    number: (id) => `n.º ${id}`,
+    depositWaits: (amount) => `Tu depósito de ${amount} contará cuando llegue el dinero.`,
+    withdrawalWaits: (amount) => `Tu retirada de ${amount} está pendiente de pago.`,
+    pay: "Pagar ahora",
+    cancel: "Cancelar",
+  },
+  rows: { chargeback: "Contracargo", returned: "Retirada devuelta", allowance: "Recarga" },
+  allowance: {
+    rule: (amount, days) =>
+      `Una vez ${days === 1 ? "al día" : `cada ${days} días`} puedes recargar tu dinero ficticio hasta ${amount}. Las apuestas abiertas cuentan.`,
+    claim: (amount) => `Añadir ${amount}`,
+    claimed: (amount) => `Se han añadido ${amount}.`,
+    next: (time) => `Podrás repetirlo a partir de: ${time}.`,
+  },
+  table: {
+    title: "Clasificación",
+    period: "Periodo",
+    periods: { week: "Esta semana", month: "Este mes", all: "Total" },
+    columns: { rank: "Puesto", member: "Miembro", bets: "Apuestas", staked: "Apostado", result: "Resultado" },
+    you: "Tú",
+    member: (id) => `Miembro ${id}`,
+    nobody: "No se ha resuelto ninguna apuesta en este periodo.",
+    howTitle: "Cómo se cuenta",
+    how: "El resultado es lo que pagaron las apuestas resueltas, menos lo apostado. No cuentan los regalos ni las apuestas anuladas. Los resultados iguales comparten puesto. La semana termina el domingo a medianoche UTC.",
+  },
+};

@@ -1,0 +1,69 @@
+import { commands, paymentChanges, refreshes } from "../client.ts";
+import { formText } from "../format/form-text.ts";
+import { formatMoney, parseMoney } from "../format/money.ts";
+import { Choice } from "../parts/controls/choice.tsx";
+import { Field } from "../parts/controls/field.tsx";
+import { useAnswer } from "../parts/controls/use-answer.ts";
+import { PaymentList } from "../parts/money/payment-list.tsx";
+import { PaymentRules } from "../parts/money/payment-rules.tsx";
+import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
+import { Figures, Panel, Screen } from "../parts/staff/panel.tsx";
+import { useThrottled } from "../parts/staff/use-throttled.ts";
+import { cashier as words } from "../strings/cashier.ts";
+import { strings } from "../strings/staff.ts";
+
+const FIGURES = ["requested", "held", "deposits", "withdrawals", "chargebacks"] as const;
+const READ_EVERY_MS = 1_000;
+
+/** What waits for a cashier, what was paid, and the rules of payments. */
+export function CashierPage() {
+  const changes = useThrottled(paymentChanges.value, READ_EVERY_MS);
+  const { value: book } = useAnswer(() => commands.book(), [changes, refreshes.value]);
+  return (
+    <Screen
+      title={words.title}
+      tools={
+        <ActionButton
+          title={words.enter}
+          action={words.enter}
+          hint={words.enterHint}
+          reason="optional"
+          send={enter}
+          onDone={() => paymentChanges.value++}
+        >
+          <Field name="user" label={words.userName} required />
+          <Choice name="kind" label={words.kind} choices={words.kinds} initial="deposit" />
+          <Field name="amount" label={words.columns.amount} inputMode="decimal" required />
+          <Field name="reference" label={words.columns.reference} hint={words.referenceHint} required />
+        </ActionButton>
+      }
+    >
+      <div class="panel">
+        <Figures
+          testId="payment-figures"
+          figures={FIGURES.map((name) => [words.figures[name], book ? formatMoney(book[name] ?? 0) : "…"])}
+        />
+      </div>
+      <Panel title={words.waiting}>
+        <PaymentList testId="waiting-payments" filter={{ state: "requested" }} empty={words.nothingWaits} />
+      </Panel>
+      <Panel title={words.all}>
+        <PaymentList testId="all-payments" filter={{}} />
+      </Panel>
+      <PaymentRules />
+    </Screen>
+  );
+}
+
+async function enter({ form, reason, key }: ActionInput) {
+  const amount = parseMoney(formText(form, "amount"));
+  if (amount === null) return strings.notMoney(words.columns.amount);
+  const name = formText(form, "user").trim();
+  const user = await commands.userNamed(name);
+  if (!user.ok) return user;
+  if (user.value === null) return words.noSuchUser(name);
+  const kind = formText(form, "kind") as keyof typeof words.kinds;
+  const reference = formText(form, "reference").trim();
+  const body = { userId: user.value.id, kind, amount, reference, ...(reason && { reason }) };
+  return await commands.call("POST /api/admin/payments", { body }, key);
+}

@@ -41,7 +41,11 @@ export class Book {
    */
   async ask(path: string, body?: object): Promise<Decision> {
     const response = await fetch(new URL(`/api/admin/payments${path}`, this.#url), {
-      headers: { authorization: `Bearer ${this.#key}`, "book-id": this.id, "content-type": "application/json" },
+      headers: {
+        authorization: `Bearer ${this.#key}`,
+        "book-id": this.id,
+        "content-type": "application/json",
+      },
       signal: AbortSignal.timeout(ANSWER_MS),
       ...(body !== undefined && { method: "POST", body: JSON.stringify(body) }),
     });

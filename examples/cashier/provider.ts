@@ -5,7 +5,12 @@ const ANSWER_MS = 10_000;
 
 /** What the provider's webhooks say. They may come late, twice and in any order. */
 export interface ProviderEvent {
-  readonly type: "deposit.arrived" | "deposit.failed" | "deposit.chargedBack" | "payout.sent" | "payout.failed";
+  readonly type:
+    | "deposit.arrived"
+    | "deposit.failed"
+    | "deposit.chargedBack"
+    | "payout.sent"
+    | "payout.failed";
   readonly data: {
     /** The provider's own id of this movement of money. */
     readonly reference: string;

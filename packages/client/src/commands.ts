@@ -262,7 +262,11 @@ export class Commands extends MarketCommands {
     result: string | Verdict,
     reason: string,
     key: string,
-    options: { readonly previewHash?: string; readonly voided?: boolean } = {},
+    options: {
+      readonly previewHash?: string;
+      readonly voided?: boolean;
+      readonly publicReason?: string;
+    } = {},
   ): Promise<Answer<Settlement>> {
     return this.#http.post(`/api/games/${id}/resettle`, {
       body: { ...verdictOf(result), reason, ...options },

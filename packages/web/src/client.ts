@@ -193,7 +193,10 @@ export const watching = {
 };
 
 /** Deposits or withdraws. @returns the problem, or null */
-export async function moveMoney(direction: "deposit" | "withdraw", amount: number): Promise<MoneyMoved | Problem> {
+export async function moveMoney(
+  direction: "deposit" | "withdraw",
+  amount: number,
+): Promise<MoneyMoved | Problem> {
   const user = session.user.peek();
   const decision = await intentions.carryOut(`${direction} ${amount}`, (key) =>
     commands[direction](amount, key),

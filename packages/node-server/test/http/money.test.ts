@@ -1,247 +1,257 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import {
-  AuditPage,
-  BalanceAnswer,
-  BookAnswer,
-  BookedAnswer,
-  LimitsAnswer,
-  StatementPage,
-  TransactionsPage,
-} from "../../src/contract/answers.ts";
-import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
+// Payments, the club's routes, limits of markets and reasons, as they are on the wire.
+import type { RulesChange } from "@quorumbook/betting-core";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { ROUTE_LIST } from "../../src/features/route-list.ts";
+import type { Route } from "../../src/contract/route.ts";
+import { leastValueOf } from "../support/least-value.ts";
+import { HOUR, MatchDay } from "../support/match-day.ts";
+import { expectProblem, freshKey, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
 
-let node: TestNode;
+const reason = "A test";
+const ann = () => ({ as: "ann", key: freshKey() });
 
-beforeAll(async () => {
-  node = await startMemoryNode();
-});
-afterAll(() => node.close());
+async function open(rules: object, options: MemoryNodeOptions = {}) {
+  const node = await startMemoryNode({ ...options, rules: rules as RulesChange });
+  onTestFinished(() => node.close());
+  return { node, day: new MatchDay(node) };
+}
 
-const admin = { as: "admin" };
+describe("with a cashier", () => {
+  it("a deposit waits, and its reference moves money once", async () => {
+    const { node, day } = await open({ payments: "cashier" }, { payUrl: "https://pay.example/{id}" });
+    expect((await node.get("/api/rules")).body).toMatchObject({
+      payments: "cashier",
+      payUrl: "https://pay.example/{id}",
+    });
+    const asked = await node.post("/api/deposits", { amount: 500 }, ann());
+    const payment = {
+      id: 1,
+      userId: "ann",
+      kind: "deposit",
+      amount: 500,
+      state: "requested",
+      reference: null,
+      decidedAt: null,
+      reason: null,
+    };
+    expect([asked.status, asked.body]).toMatchObject([202, { payment, balance: 10_000 }]);
+    expectProblem(await node.get("/api/payments/1", { as: "bob" }), 404, "payment_not_found");
+    expectProblem(await node.post("/api/payments/1/cancel", {}, { as: "bob" }), 404, "payment_not_found");
 
-describe("an account", () => {
-  it("is opened by the first request of its user, with the welcome balance", async () => {
-    const answer = await node.get("/api/balance", { as: "newcomer" });
-    expect(answer.status).toBe(200);
-    conforms(BalanceAnswer, answer.body);
-    expect(answer.body).toMatchObject({ userId: "newcomer", balance: 10_000, openStake: 0 });
-    const again = await node.get("/api/balance", { as: "newcomer" });
-    expect(again.body).toEqual(answer.body);
-  });
-
-  it("is opened once, however many requests come at the same time", async () => {
-    const before = node.log.status().lastIndex;
-    await Promise.all(Array.from({ length: 20 }, () => node.get("/api/bets", { as: "crowd" })));
-    expect(node.log.status().lastIndex).toBe(before + 1);
-  });
-
-  it("refuses the request safely if the outcome of opening it is unknown", async () => {
-    for (const applied of [false, true]) {
-      node.log.failNext({ code: "outcome_unknown", applied });
-      const answer = await node.post("/api/deposits", { amount: 1 }, { as: `unlucky ${applied}` });
-      expectProblem(answer, 503, "no_leader");
-      expect((await node.get("/api/balance", { as: `unlucky ${applied}` })).body["balance"]).toBe(10_000);
-    }
-  });
-
-  it("is not opened by a request that is refused before the book", async () => {
-    const before = node.digest();
-    expectProblem(await node.post("/api/deposits", { amount: 0 }, { as: "clumsy" }), 400, "invalid_request");
-    expectProblem(await node.get("/api/admin/book", { as: "clumsy" }), 403, "forbidden");
-    expectProblem(await node.get("/api/bets/x", { as: "clumsy" }), 404, "not_found");
-    expect(node.digest()).toBe(before);
-  });
-
-  it("needs a token", async () => {
-    for (const url of ["/api/balance", "/api/bets", "/api/bets/1", "/api/transactions", "/api/limits"]) {
-      const answer = await node.get(url);
-      expectProblem(answer, 401, "unauthenticated");
-      expect(answer.headers["www-authenticate"]).toContain("Bearer");
-      for (const authorization of [
-        "Bearer",
-        "Bearer x.y.z",
-        "Basic YTpi",
-        `Token ${await node.token("ann")}`,
-      ]) {
-        expectProblem(await node.get(url, { headers: { authorization } }), 401, "unauthenticated");
-      }
-    }
-  });
-});
-
-describe("deposits and withdrawals", () => {
-  it("change the balance and name their entry", async () => {
-    const deposit = await node.post("/api/deposits", { amount: 2_500 }, { as: "saver" });
-    expect(deposit.status, deposit.text).toBe(201);
-    conforms(BookedAnswer, deposit.body);
-    expect(deposit.body).toMatchObject({ balance: 12_500, index: deposit.commandIndex });
-    const withdrawal = await node.post("/api/withdrawals", { amount: 12_000 }, { as: "saver" });
-    expect(withdrawal.status).toBe(201);
-    expect(withdrawal.body).toMatchObject({ balance: 500 });
-    expect(withdrawal.body["seq"]).toBeGreaterThan(deposit.body.seq);
-    const poor = await node.post("/api/withdrawals", { amount: 501 }, { as: "saver" });
-    expectProblem(poor, 422, "insufficient_balance");
-    expect(poor.body["balance"]).toBe(500);
-    expect(poor.commandIndex).toBeGreaterThan(0);
-    expect(poor.bookIndex).toBeGreaterThanOrEqual(poor.commandIndex ?? Number.NaN);
-  });
-
-  it("happen once per key, and a retry returns the first answer", async () => {
-    const key = freshKey();
-    const first = await node.post("/api/deposits", { amount: 100 }, { as: "twice", key });
-    await node.post("/api/deposits", { amount: 7 }, { as: "twice" });
-    const repeat = await node.post("/api/deposits", { amount: 100 }, { as: "twice", key });
-    expect(repeat.status).toBe(201);
-    expect(repeat.body).toEqual(first.body);
-    expect(repeat.commandIndex).toBe(first.commandIndex);
-    expect((await node.get("/api/balance", { as: "twice" })).body["balance"]).toBe(10_107);
+    const confirm = (body: object) => node.post("/api/admin/payments/1/confirm", body, { as: "admin" });
+    const first = await confirm({ reference: "psp-1", amount: 450 });
+    expect(first.body).toMatchObject({ payment: { state: "confirmed", amount: 450 }, balance: 10_450 });
+    expect((await confirm({ reference: "psp-1", amount: 450 })).body).toEqual(first.body);
+    expect((await confirm({ reference: "psp-2" })).body).toMatchObject({
+      status: 409,
+      code: "payment_closed",
+      state: "confirmed",
+    });
+    const entered = { userId: "ann", kind: "chargeback", amount: 450, reference: "psp-1" };
+    expect((await day.admin("POST", "/api/admin/payments", entered)).body).toMatchObject({
+      code: "reference_used",
+      paymentId: 1,
+    });
     expectProblem(
-      await node.post("/api/deposits", { amount: 101 }, { as: "twice", key }),
-      409,
-      "idempotency_conflict",
+      await day.admin("POST", "/api/admin/payments", { ...entered, userId: "nobody", reference: "psp-3" }),
+      404,
+      "not_found",
     );
-    expectProblem(
-      await node.post("/api/withdrawals", { amount: 100 }, { as: "twice", key }),
-      409,
-      "idempotency_conflict",
+    expect((await day.admin("POST", "/api/admin/payments", { ...entered, reference: "psp-3" })).status).toBe(
+      201,
     );
-    expect((await node.post("/api/deposits", { amount: 100 }, { as: "other", key })).status).toBe(201);
+    expect((await day.admin("GET", "/api/admin/book")).body).toMatchObject({
+      deposits: 450,
+      chargebacks: 450,
+      held: 0,
+    });
   });
 
-  it("need a key of the right form", async () => {
-    const before = node.digest();
-    for (const url of ["/api/deposits", "/api/withdrawals"]) {
-      const call = { as: "admin", body: { amount: 1 } };
-      expectProblem(await node.call("POST", url, call), 400, "idempotency_key_required");
-      for (const key of ["short", "x".repeat(65), "with space", "slash/slash", 'quote"""""']) {
-        expectProblem(await node.call("POST", url, { ...call, key }), 400, "invalid_request");
-      }
-    }
-    expect(node.digest()).toBe(before);
+  it("the list of waiting payments is a queue, and a customer may not have too many", async () => {
+    const { node, day } = await open({ payments: "cashier" });
+    for (let count = 0; count < 10; count++) await node.post("/api/deposits", { amount: 1 }, ann());
+    expectProblem(await node.post("/api/deposits", { amount: 1 }, ann()), 422, "too_many_payments");
+    await node.post("/api/payments/5/cancel", undefined, { as: "ann" });
+    const page = await day.admin("GET", "/api/admin/payments?state=requested&limit=2&cursor=3");
+    expect(page.body).toMatchObject({ items: [{ id: 4 }, { id: 6 }], nextCursor: "6" });
+    expect((await node.get("/api/payments?limit=1", { as: "ann" })).body).toMatchObject({
+      items: [{ id: 10 }],
+    });
   });
 
-  it("appear in the ledger, newest first", async () => {
-    await node.post("/api/deposits", { amount: 5 }, { as: "clerk" });
-    await node.post("/api/withdrawals", { amount: 3 }, { as: "clerk" });
-    const page = await node.get("/api/transactions", { as: "clerk" });
-    conforms(TransactionsPage, page.body);
-    expect(page.body.items.map(({ cause, amount, balance }) => [cause, amount, balance])).toEqual([
-      ["withdrawal", -3, 10_002],
-      ["deposit", 5, 10_005],
-      ["welcome", 10_000, 10_000],
+  it("a repeat finds its first answer after the rule has changed", async () => {
+    const { node, day } = await open({});
+    const [before, after] = [ann(), ann()];
+    const moved = await node.post("/api/deposits", { amount: 7 }, before);
+    await day.admin("PUT", "/api/admin/rules", { payments: "cashier", reason });
+    const requested = await node.post("/api/deposits", { amount: 7 }, after);
+    expect((await node.post("/api/deposits", { amount: 7 }, before)).body).toEqual(moved.body);
+    await day.admin("PUT", "/api/admin/rules", { payments: "self", reason });
+    expect((await node.post("/api/deposits", { amount: 7 }, after)).body).toEqual(requested.body);
+    expectProblem(await node.post("/api/deposits", { amount: 8 }, after), 409, "idempotency_conflict");
+  });
+
+  it("a second person for the bankroll also guards payments and their rules, but no other rule", async () => {
+    const { day } = await open({}, { secondPerson: ["bankroll"] });
+    const entered = { userId: "admin", kind: "deposit", amount: 1, reference: "r" };
+    expectProblem(await day.admin("POST", "/api/admin/payments", entered), 403, "second_person_required");
+    for (const change of [{ payments: "self" }, { allowance: null }])
+      expectProblem(
+        await day.admin("PUT", "/api/admin/rules", { ...change, reason }),
+        403,
+        "second_person_required",
+      );
+    expect((await day.admin("PUT", "/api/admin/rules", { table: true, reason })).status).toBe(200);
+  });
+});
+
+it.each(["cashier", "none"])("under %s no route gives a customer money", async (payments) => {
+  const { node, day } = await open({ payments });
+  await day.open();
+  const routes = ROUTE_LIST.flatMap((each) => Object.entries<Route>(each)).filter(
+    ([name]) => !name.startsWith("GET"),
+  );
+  expect(routes.length).toBeGreaterThan(40);
+  for (const [name, { body }] of [...routes, ...routes]) {
+    const [method = "", path = ""] = name.split(" ");
+    const url = path.replace("users/:id", "users/ann").replace(/:\w+/, "1");
+    await node.call(method, url, { ...ann(), body: body && leastValueOf(body) });
+    const { items } = (await node.get("/api/transactions", { as: "ann" })).body as {
+      items: { cause: string; amount: number }[];
+    };
+    expect([name, items.filter(({ amount }) => amount > 0).map(({ cause }) => cause)]).toEqual([
+      name,
+      ["welcome"],
     ]);
-    const first = await node.get("/api/transactions?limit=1", { as: "clerk" });
-    conforms(TransactionsPage, first.body);
-    const next = await node.get(`/api/transactions?limit=1&cursor=${first.body.nextCursor}`, {
-      as: "clerk",
-    });
-    expect(next.body["items"]).toEqual([page.body.items[1]]);
-  });
+  }
+  const deposit = await node.post("/api/deposits", { amount: 1 }, ann());
+  expect([deposit.status, deposit.body["code"]]).toEqual(
+    payments === "none" ? [403, "payments_off"] : [202, undefined],
+  );
 });
 
-describe("limits", () => {
-  const none = { deposit: {}, stake: {}, loss: {} };
+it("a club has a table, an allowance, and results by week and by day", async () => {
+  const { node, day } = await open({ payments: "none", allowance: { amount: 10_000, everyDays: 7 } });
+  const { path, result } = await day.open();
+  await day.bet("ann", result, "opt2");
+  await day.bet("bob", result);
+  await day.pass(HOUR);
+  await day.admin("POST", `${path}/facts`, { facts: { state: "final", score: [1, 0] } });
+  const today = day.time().slice(0, 10);
 
-  it("are empty at first, and replaced as a whole", async () => {
-    expect((await node.get("/api/limits", { as: "careful" })).body).toEqual(none);
-    const put = await node.call("PUT", "/api/limits", {
-      as: "careful",
-      body: { ...none, deposit: { day: 100 } },
-    });
-    expect(put.status, put.text).toBe(200);
-    conforms(LimitsAnswer, put.body);
-    expect(put.body).toEqual({ ...none, deposit: { day: 100 } });
-    expect((await node.get("/api/limits", { as: "careful" })).body).toEqual(put.body);
-    const over = await node.post("/api/deposits", { amount: 101 }, { as: "careful" });
-    expectProblem(over, 403, "limit_reached");
-    expect(over.body).toMatchObject({ limit: "deposit", window: "day", remaining: 100 });
-    expect(over.commandIndex).toBeGreaterThan(0);
+  expectProblem(await node.get("/api/table", { as: "ann" }), 404, "not_found");
+  await day.admin("PUT", "/api/admin/rules", { table: true, reason });
+  const own = { rank: 2, userId: "ann", result: -1_000, staked: 1_000, bets: 1 };
+  expect((await node.get(`/api/table?from=${today}&limit=1`, { as: "ann" })).body).toEqual({
+    items: [{ rank: 1, userId: "bob", result: 950, staked: 1_000, bets: 1 }],
+    nextCursor: "1",
+    own,
   });
+  expect((await node.get(`/api/table?to=${today}`, { as: "ann" })).body).toMatchObject({
+    items: [],
+    own: { rank: null },
+  });
+  expectProblem(await node.get("/api/table?from=2027-02-30", { as: "ann" }), 400, "invalid_request");
 
-  it("are loosened after a day only", async () => {
-    await node.call("PUT", "/api/limits", { as: "eager", body: { ...none, stake: { week: 100 } } });
-    const loose = await node.call("PUT", "/api/limits", { as: "eager", body: none });
-    conforms(LimitsAnswer, loose.body);
-    expect(loose.body).toMatchObject({
-      stake: { week: 100 },
-      pending: { ...none, at: "2026-11-23T12:00:00.000Z" },
-    });
+  const { items: weeks } = (await node.get("/api/results?weeks=2", { as: "ann" })).body as {
+    items: [{ week: string }];
+  };
+  expect(weeks).toMatchObject([{ result: -1_000, bets: 1 }, { bets: 0 }]);
+  expect(new Date(weeks[0].week).getUTCDay()).toBe(1);
+  expect((await day.admin("GET", "/api/admin/results")).body).toMatchObject({
+    result: 50,
+    items: [{ day: today, matches: [{ name: "Arsenal – Chelsea", result: 50, bets: 2 }] }],
   });
+  expectProblem(
+    await day.admin("GET", "/api/admin/results?from=2027-01-01&to=2027-04-03"),
+    400,
+    "invalid_request",
+  );
 
-  it("may exclude the user, who then may still withdraw", async () => {
-    const body = { ...none, excludedUntil: "2026-12-24T00:00:00Z" };
-    const put = await node.call("PUT", "/api/limits", { as: "done", body });
-    expect(put.body).toMatchObject({ excludedUntil: "2026-12-24T00:00:00.000Z" });
-    const deposit = await node.post("/api/deposits", { amount: 1 }, { as: "done" });
-    expectProblem(deposit, 403, "excluded");
-    expect(deposit.body["excludedUntil"]).toBe("2026-12-24T00:00:00.000Z");
-    expect((await node.post("/api/withdrawals", { amount: 1 }, { as: "done" })).status).toBe(201);
+  expect((await node.post("/api/allowance", undefined, { as: "ann" })).body).toMatchObject({
+    amount: 1_000,
+    balance: 10_000,
   });
-
-  it.each([
-    {},
-    { deposit: {}, stake: {} },
-    { ...none, deposit: { day: 0 } },
-    { ...none, deposit: { year: 5 } },
-    { ...none, excludedUntil: "soon" },
-    { ...none, excludedUntil: 5 },
-    { ...none, more: 1 },
-    { ...none, loss: null },
-  ])("are refused if invalid: %j", async (body) => {
-    const before = node.digest();
-    expectProblem(await node.call("PUT", "/api/limits", { as: "admin", body }), 400, "invalid_request");
-    expect(node.digest()).toBe(before);
-  });
+  expectProblem(await node.post("/api/allowance", undefined, { as: "ann" }), 409, "allowance_not_due");
+  await day.admin("PUT", "/api/admin/rules", { allowance: null, reason });
+  expectProblem(await node.post("/api/allowance", undefined, { as: "ann" }), 404, "not_found");
 });
 
-describe("the house's money", () => {
-  it("always adds up, for admins to see", async () => {
-    const answer = await node.get("/api/admin/book", admin);
-    conforms(BookAnswer, answer.body);
-    const { balances, escrow, house, openingBankroll, deposits, withdrawals } = answer.body;
-    expect(balances + escrow + house).toBe(openingBankroll + deposits - withdrawals);
-    expect(answer.body.index).toBe(answer.bookIndex);
-    expectProblem(await node.get("/api/admin/book", { as: "op", role: "operator" }), 403, "forbidden");
-    expectProblem(await node.get("/api/admin/book"), 401, "unauthenticated");
+it("in play a sale waits, and a bet that is refused after waiting stays listed", async () => {
+  const { node, day } = await open({});
+  const { path, result } = await day.open({ inPlay: true, delayMs: 5_000 });
+  await day.bet("ann", result);
+  await day.pass(HOUR);
+  const { body: quote } = await node.get("/api/bets/1/cash-out", { as: "ann" });
+  expect(quote).toMatchObject({ delayMs: 5_000 });
+  const sale = { price: quote["price"] };
+  expectProblem(await node.post("/api/bets/1/cash-out", sale, ann()), 422, "no_cash_out");
+  const asked = ann();
+  const sell = () => node.post("/api/bets/1/cash-out", { ...sale, wait: true }, asked);
+  expect(await sell()).toMatchObject({ status: 202, body: { waiting: { betId: 1 } } });
+  await day.pass(5_000);
+  expect(await sell()).toMatchObject({
+    status: 200,
+    body: { bet: { status: "cashedOut", payout: sale.price } },
   });
 
-  it("has a statement with the balance after each movement", async () => {
-    await node.openGame();
-    const { body } = await node.get("/api/admin/statement?limit=3", admin);
-    conforms(StatementPage, body);
-    expect(body.items[0]).toMatchObject({ cause: "margin", amount: -5_000 });
-    const book = await node.get("/api/admin/book", admin);
-    expect(body.items[0]?.house).toBe(book.body["house"]);
-    const [newest, older] = body.items;
-    expect((newest?.house ?? 0) - (newest?.amount ?? 0)).toBe(older?.house);
-    expectProblem(await node.get("/api/admin/statement", { as: "clumsy" }), 403, "forbidden");
+  for (let count = 0; count < 20; count++) await day.bet("ann", result, "opt1", 100);
+  expectProblem(await day.bet("ann", result, "opt1", 100), 422, "too_many_waiting");
+  await day.admin("POST", `${path}/suspend`, {});
+  await day.pass(5_000);
+  const { body } = await node.get("/api/bets/refused", { as: "ann" });
+  expect((body["items"] as object[])[19]).toMatchObject({
+    gameId: result,
+    stake: 100,
+    odds: 1.95,
+    code: "betting_closed",
   });
+  expect((await day.admin("GET", "/api/admin/users/ann/bets/refused")).body).toEqual(body);
+});
 
-  it("grows by what an admin adds, with a reason", async () => {
-    const before = (await node.get("/api/admin/book", admin)).body;
-    const answer = await node.post("/api/admin/bankroll", { amount: 500, reason: "more games" }, admin);
-    expect(answer.status, answer.text).toBe(200);
-    conforms(BookAnswer, answer.body);
-    expect(answer.body.house).toBe((before["house"] as number) + 500);
-    expect(answer.body.openingBankroll).toBe((before["openingBankroll"] as number) + 500);
-    expectProblem(await node.post("/api/admin/bankroll", { amount: 500 }, admin), 400, "invalid_request");
-    expectProblem(
-      await node.post("/api/admin/bankroll", { amount: 5, reason: "r" }, { as: "ann" }),
-      403,
-      "forbidden",
-    );
+it("a correction has a dry run or a preview, and only its public reason reaches the customer", async () => {
+  const { node, day } = await open({});
+  const { path, result, total } = await day.open();
+  const span = { from: day.time(-HOUR), reason: "Secret", publicReason: "After the goal" };
+  await day.bet("ann", total);
+  await day.bet("ann", result);
+  const dryRun = await day.admin("POST", `/api/games/${total}/void-bets?dryRun=true`, span);
+  expect(dryRun.body).toEqual({ voided: 1, refunded: 1_000, betIds: [1], excess: 0 });
+  expect((await day.admin("POST", `/api/games/${total}/void-bets`, span)).body).toEqual({
+    voided: 1,
+    refunded: 1_000,
   });
+  await day.pass(HOUR);
+  await day.admin("POST", `${path}/facts`, { facts: { state: "final", score: [1, 0] } });
+  const facts = { state: "final", score: [1, 1] };
+  expect((await day.admin("POST", `${path}/facts/preview`, { facts })).body).toMatchObject({
+    takenBack: 1_950,
+    takenFrom: 1,
+  });
+  await day.admin("POST", `${path}/facts`, { facts, reason: "Secret", publicReason: "It ended 1–1" });
+  const bets = await node.get("/api/bets", { as: "ann" });
+  expect(bets.body["items"]).toMatchObject([
+    { corrections: [{ amount: -1_950, reason: "It ended 1–1" }] },
+    { corrections: [{ amount: 1_000, reason: "After the goal" }] },
+  ]);
+  expect(bets.text).not.toContain("Secret");
+});
 
-  it("is accounted for in the audit log", async () => {
-    const id = await node.openGame();
-    await node.post(`/api/games/${id}/suspend`, { reason: "injury" }, admin);
-    const page = await node.get("/api/admin/audit?limit=2", admin);
-    conforms(AuditPage, page.body);
-    expect(page.body.items).toMatchObject([
-      { actor: "admin", action: "suspendGame", gameId: id, reason: "injury" },
-      { actor: "admin", action: "createGame", gameId: id },
-    ]);
-    expectProblem(await node.get("/api/admin/audit", { as: "ann" }), 403, "forbidden");
-    expectProblem(await node.get("/api/admin/audit?limit=900", admin), 400, "invalid_request");
+it("a trader moves the limit of a match, but not below a margin", async () => {
+  const { day } = await open({ verifiedOnly: true });
+  const { path, result, total } = await day.open();
+  expectProblem(await day.bet("ann", total), 403, "not_verified");
+  expectProblem(
+    await day.admin("PUT", `${path}/limit`, { marginMax: 49_999, reason }),
+    400,
+    "invalid_request",
+  );
+  expect((await day.admin("PUT", `${path}/limit`, { marginMax: 60_000, reason })).body).toEqual({
+    marginMax: 60_000,
+    gameIds: [result, total],
+  });
+  expect((await day.admin("GET", `/api/admin/games/${total}/exposure`)).body).toMatchObject({
+    margin: 5_000,
+    marginMax: 60_000,
   });
 });

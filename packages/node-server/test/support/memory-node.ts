@@ -59,10 +59,11 @@ export interface TestNode {
   close(): Promise<void>;
 }
 
-interface MemoryNodeOptions {
+export interface MemoryNodeOptions {
   readonly rateLimit?: number;
   readonly secondPerson?: readonly GuardedAction[];
   readonly bankroll?: number;
+  readonly payUrl?: string;
   /** The keys of programs, as auth-server reports them. */
   readonly keys?: readonly object[];
   /** Default: {@link ROUND_RULES}. `{}` gives those of a new book. */
@@ -125,6 +126,7 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     bankroll: options.bankroll ?? 100_000_000,
     rules: options.rules ?? ROUND_RULES,
     rateLimit: options.rateLimit ?? 0,
+    payUrl: options.payUrl,
     uws: carrier() === "uws" ? loadUws() : undefined,
     clusterId: "memory",
     receiptKey: receiptKeyFor("memory", "hush"),

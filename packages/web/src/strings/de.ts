@@ -390,8 +390,6 @@ export const de: typeof strings = {
     fixed: "Die Animation zeigt ein Ergebnis, das schon feststeht.",
   },
   problems: {
-    not_verified: "Der Betreiber muss zuerst Ihre Identität prüfen.",
-    too_many_waiting: "Zu viele Ihrer Wetten warten. Versuchen Sie es gleich noch einmal.",
     payments_off: "Hier wird mit Spielgeld gewettet. Ein- und Auszahlungen gibt es nicht.",
     too_many_payments: "Zu viele Ihrer Zahlungen warten. Stornieren Sie eine, oder versuchen Sie es später.",
     payment_closed: "Über diese Zahlung ist schon entschieden.",

@@ -394,8 +394,6 @@ export const es: typeof strings = {
     fixed: "La animación muestra un resultado ya decidido.",
   },
   problems: {
-    not_verified: "El operador debe verificar antes tu identidad.",
-    too_many_waiting: "Tienes demasiadas apuestas en espera. Inténtalo en un momento.",
     payments_off: "Aquí se juega con dinero ficticio. No hay depósitos ni retiradas.",
     too_many_payments: "Tienes demasiados pagos pendientes. Cancela uno o inténtalo más tarde.",
     payment_closed: "Este pago ya está resuelto.",

@@ -394,8 +394,6 @@ export const it: typeof strings = {
     fixed: "L'animazione mostra un risultato già deciso.",
   },
   problems: {
-    not_verified: "Il gestore deve prima verificare la tua identità.",
-    too_many_waiting: "Hai troppe scommesse in attesa. Riprova tra un attimo.",
     payments_off: "Qui si gioca con denaro virtuale. Non ci sono depositi né prelievi.",
     too_many_payments: "Hai troppi pagamenti in attesa. Annullane uno o riprova più tardi.",
     payment_closed: "Questo pagamento è già stato deciso.",

@@ -3,8 +3,6 @@
 export const problems = {
   /** By the code of the refusal. */
   problems: {
-    not_verified: "The operator must verify your identity first.",
-    too_many_waiting: "Too many of your bets wait. Try again in a moment.",
     payments_off: "This book has play money. Nothing can be paid in or out.",
     too_many_payments: "Too many of your payments wait. Cancel one, or try again later.",
     payment_closed: "This payment is already decided.",

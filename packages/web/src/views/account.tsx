@@ -50,7 +50,9 @@ function Figures() {
   }, [money]);
   // Play money cannot be withdrawn at all.
   const canWithdraw = rules.value?.payments !== "none";
-  const names = canWithdraw ? (["balance", "withdrawable", "openStake"] as const) : (["balance", "openStake"] as const);
+  const names = canWithdraw
+    ? (["balance", "withdrawable", "openStake"] as const)
+    : (["balance", "openStake"] as const);
   const figures = { ...money, withdrawable: read?.withdrawable ?? read?.balance };
   return (
     <>

@@ -86,11 +86,15 @@ function BetSummary({ betId }: { betId: number }) {
 }
 
 function PaymentSummary({ id }: { id: number }) {
-  const { value: payment } = useAnswer(() => commands.call("GET /api/admin/payments/:id", { params: { id }, query: {} }), []);
+  const { value: payment } = useAnswer(
+    () => commands.call("GET /api/admin/payments/:id", { params: { id }, query: {} }),
+    [],
+  );
   if (!payment) return null;
   return (
     <p>
-      {cashier.kinds[payment.kind]} {id} · <CustomerLink userId={payment.userId} /> · {formatMoney(payment.amount)}
+      {cashier.kinds[payment.kind]} {id} · <CustomerLink userId={payment.userId} /> ·{" "}
+      {formatMoney(payment.amount)}
     </p>
   );
 }

@@ -1,14 +1,13 @@
 import { commands, paymentChanges, refreshes } from "../client.ts";
 import { formText } from "../format/form-text.ts";
 import { formatMoney, parseMoney } from "../format/money.ts";
-import { Choice } from "../parts/controls/choice.tsx";
-import { Field } from "../parts/controls/field.tsx";
+import { Choice, Field } from "../parts/controls/field.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { PaymentList } from "../parts/money/payment-list.tsx";
 import { PaymentRules } from "../parts/money/payment-rules.tsx";
 import { ActionButton, type ActionInput } from "../parts/staff/action-dialog.tsx";
 import { Figures, Panel, Screen } from "../parts/staff/panel.tsx";
-import { useThrottled } from "../parts/staff/use-throttled.ts";
+import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { cashier as words } from "../strings/cashier.ts";
 import { strings } from "../strings/staff.ts";
 

@@ -9,7 +9,7 @@ import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { Crest } from "../parts/look/crest.tsx";
 import { Allowance } from "../parts/money/allowance.tsx";
-import { useThrottled } from "../parts/staff/use-throttled.ts";
+import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { UserNames } from "../stores/user-names.ts";
 import { problemText, strings } from "../strings.ts";
 import { money } from "../strings/money.ts";
@@ -73,7 +73,7 @@ export function TablePage() {
 }
 
 async function readStandings(period: Period, wanted: number): Promise<Answer<Standings>> {
-  const from = firstDayOf(period, serverClock.now());
+  const from = firstDayOf(period, serverClock.now.peek());
   let own: Standing | undefined;
   const read = await readPages(async (cursor) => {
     const query = { ...(from && { from }), ...(cursor && { cursor }) };
@@ -81,7 +81,9 @@ async function readStandings(period: Period, wanted: number): Promise<Answer<Sta
     if (page.ok) ({ own } = page.value);
     return page;
   }, wanted);
-  return read.ok ? { ...read, value: { rows: read.value.items, own, hasMore: !!read.value.nextCursor } } : read;
+  return read.ok
+    ? { ...read, value: { rows: read.value.items, own, hasMore: !!read.value.nextCursor } }
+    : read;
 }
 
 function League({ rows, own }: Standings) {

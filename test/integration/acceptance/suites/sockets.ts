@@ -108,6 +108,7 @@ export const messages: Readonly<Record<string, Form>> = {
   ),
   multipleSettled: object({ type: text(), index: form.index, multiple: form.multiple }, replay),
   betSettled: object({ type: text(), index: form.index, bet: form.bet }, replay),
+  paymentChanged: object({ type: text(), index: form.index, payment: form.payment }, replay),
   balanceChanged: object(
     {
       type: text(),

@@ -69,7 +69,13 @@ const betFields = {
   placedAt: time,
   index,
 };
-const betExtras = { grade, deduction: count, replaces: id, replacedBy: id };
+const betExtras = {
+  grade,
+  deduction: count,
+  replaces: id,
+  replacedBy: id,
+  corrections: list(object({ at: time, amount: money, reason: orNull(text()) })),
+};
 export const bet = object(betFields, betExtras);
 export const betDetail = object({ ...betFields, question: text(), label: text(), gameStatus }, betExtras);
 export const betGame = object({ id, version: count, outcomes: list(outcome) });
@@ -109,6 +115,18 @@ export const balance = object({
   seq: count,
 });
 export const booked = object({ balance: money, seq: count, index });
+export const payment = object({
+  id,
+  userId: text(),
+  kind: oneOf("deposit", "withdrawal", "chargeback"),
+  amount: integer(1),
+  state: oneOf("requested", "confirmed", "failed", "cancelled"),
+  reference: orNull(text()),
+  requestedAt: time,
+  decidedAt: orNull(time),
+  reason: orNull(text()),
+});
+
 export const transaction = object(
   {
     seq: count,
@@ -118,7 +136,7 @@ export const transaction = object(
     amount: money,
     balance: money,
   },
-  { gameId: id, multipleId: id, betId: id },
+  { gameId: id, multipleId: id, betId: id, paymentId: id, allowance: oneOf(true) },
 );
 
 const windows = object({}, { day: integer(1), week: integer(1), month: integer(1) });
@@ -144,6 +162,9 @@ export const book = object({
   openGames: count,
   debts: count,
   customerFunds: count,
+  held: count,
+  requested: count,
+  chargebacks: count,
   multiples: object({
     fund: money,
     reserved: count,

@@ -2,6 +2,23 @@
 
 /** What game nodes answer, as `METHOD path`. */
 export const NODE_ROUTES = [
+  "GET /api/bets/refused",
+  "GET /api/admin/users/{id}/bets/refused",
+  "PUT /api/games/{id}/limit",
+  "PUT /api/fixtures/{id}/limit",
+  "GET /api/payments",
+  "GET /api/payments/{id}",
+  "POST /api/payments/{id}/cancel",
+  "GET /api/admin/payments",
+  "GET /api/admin/payments/{id}",
+  "POST /api/admin/payments",
+  "POST /api/admin/payments/{id}/confirm",
+  "POST /api/admin/payments/{id}/fail",
+  "GET /api/results",
+  "GET /api/admin/results",
+  "GET /api/table",
+  "GET /api/allowance",
+  "POST /api/allowance",
   "GET /api/games",
   "POST /api/games",
   "GET /api/games/{id}",
@@ -156,6 +173,10 @@ export const ROUTES_ELSEWHERE: Readonly<Record<string, string>> = {
 
 /** Codes of game nodes that the tour does not meet, and where they are. */
 export const CODES_ELSEWHERE: Readonly<Record<string, string>> = {
+  not_verified: "node-server's http/money.test.ts",
+  too_many_waiting: "node-server's http/money.test.ts",
+  too_many_payments: "node-server's http/money.test.ts",
+  allowance_not_due: "node-server's http/money.test.ts",
   second_factor_required: "auth-server's http/second-factor.test.ts",
   invitation_required: "auth-server's http/invitations.test.ts",
   second_person_required: "node-server's security/second-person.test.ts",

@@ -5,7 +5,15 @@ import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
 import { Refused } from "../online/api.ts";
-import { confirm, type Context, type OnDesk, type PreviewOptions, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
+import {
+  confirm,
+  type Context,
+  type OnDesk,
+  type PreviewOptions,
+  PUBLIC_REASON,
+  withApproval,
+  withPreview,
+} from "./desk-command.ts";
 import type { Desk } from "./desk.ts";
 import { readAmount, readOdds, readTime } from "./typed-values.ts";
 import { betsWords } from "./words.ts";
@@ -157,16 +165,30 @@ async function setTerms(
   output.answer(terms, table(termsRows(desk, terms)));
 }
 
-async function verify({ desk, output }: Context, name: string, { undo, reason }: { undo?: true; reason: string }): Promise<void> {
+async function verify(
+  { desk, output }: Context,
+  name: string,
+  { undo, reason }: { undo?: true; reason: string },
+): Promise<void> {
   const id = await userIdOf(desk, name);
-  const terms = await desk.ask((commands, key) => commands.setCustomerTerms(id, { verified: !undo }, reason, key));
+  const terms = await desk.ask((commands, key) =>
+    commands.setCustomerTerms(id, { verified: !undo }, reason, key),
+  );
   output.answer(terms, table(termsRows(desk, terms)));
 }
 
 async function listRefused({ desk, output }: Context, name: string): Promise<void> {
   const params = { id: await userIdOf(desk, name) };
-  const { items } = await desk.ask((commands) => commands.call("GET /api/admin/users/:id/bets/refused", { params, query: {} }));
-  const rows = items.map(({ at, question, label, stake, code }) => [at, question, label, desk.money(stake), code]);
+  const { items } = await desk.ask((commands) =>
+    commands.call("GET /api/admin/users/:id/bets/refused", { params, query: {} }),
+  );
+  const rows = items.map(({ at, question, label, stake, code }) => [
+    at,
+    question,
+    label,
+    desk.money(stake),
+    code,
+  ]);
   output.answer({ items }, table([["time", "market", "outcome", "stake", "refusal"], ...rows]));
 }
 
@@ -208,7 +230,12 @@ async function voidBet(
   id: number,
   { odds, reason, publicReason, force }: BetCorrection,
 ): Promise<void> {
-  const correction = { reason, ...(publicReason && { publicReason }), ...(odds !== undefined && { odds }), ...(force && { force }) };
+  const correction = {
+    reason,
+    ...(publicReason && { publicReason }),
+    ...(odds !== undefined && { odds }),
+    ...(force && { force }),
+  };
   const bet = await desk.ask((commands, key) => commands.correctBet(id, correction, key));
   output.answer(bet, betsWords(desk, [bet]));
 }

@@ -1,6 +1,6 @@
 // `quorumbook game …`: what a trader does to one game or market.
 import type { Command } from "commander";
-import type { BetsToVoid, Game, NewTimes, WithdrawalPreview } from "@quorumbook/client";
+import type { Answer, BetsToVoid, Game, NewTimes, WithdrawalPreview } from "@quorumbook/client";
 import { readCount } from "../lib/readers.ts";
 import { type Context, type OnDesk, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
 import type { Request } from "./desk.ts";
@@ -38,9 +38,13 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
   for (const [action, description] of STATUS_CHANGES) {
     const change = command(action, description).option(...REASON);
     onDesk(
-      action === "void" ? withApproval(change) : change,
-      (context, id: number, options: { reason?: string }) =>
-        showGame(context, (commands) => commands.changeStatus(id, action, options.reason ?? "")),
+      action === "void" ? withApproval(change).option(...PUBLIC_REASON) : change,
+      (context, id: number, { reason, publicReason }: { reason?: string; publicReason?: string }) => {
+        const body = { ...(reason && { reason }), ...(publicReason && { publicReason }) };
+        return showGame(context, (commands, key) =>
+          commands.call(`POST /api/games/:id/${action}`, { params: { id }, body }, key),
+        );
+      },
     );
   }
   onDesk(
@@ -71,6 +75,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
       .argument("[winners...]", "outcomes such as opt1")
       .option("--push", "return all stakes")
       .option("--grades <grades...>", "one for each outcome: won, lost, void, halfWon, halfLost or 1/2")
+      .option(...PUBLIC_REASON)
       .option("--reason <text>", "required for a correction"),
     settleGame,
   );
@@ -86,6 +91,7 @@ export function gameCommands(program: Command, onDesk: OnDesk): void {
         readDeduction,
       )
       .requiredOption(...REASON)
+      .option(...PUBLIC_REASON)
       .option(...FORCE),
     withdraw,
   );
@@ -149,17 +155,30 @@ async function withdraw(
   outcome: string,
   {
     reason,
+    publicReason,
     force = false,
     deduction,
     dryRun,
-  }: { reason: string; force?: boolean; deduction?: number | "rule4"; dryRun?: true },
+  }: { reason: string; publicReason?: string; force?: boolean; deduction?: number | "rule4"; dryRun?: true },
 ): Promise<void> {
   const { desk, output } = context;
+  const body = {
+    outcome,
+    reason,
+    ...(publicReason && { publicReason }),
+    ...(force && { force }),
+    ...(deduction !== undefined && { deduction }),
+  };
   if (!dryRun)
-    return showGame(context, (commands, key) =>
-      commands.withdrawOutcome(id, outcome, reason, force, key, deduction),
+    return showGame(
+      context,
+      async (commands, key) =>
+        (await commands.call(
+          "POST /api/games/:id/withdraw",
+          { params: { id }, query: {}, body },
+          key,
+        )) as Answer<Game>,
     );
-  const body = { outcome, reason, ...(deduction !== undefined && { deduction }) };
   const preview = (await desk.ask((commands) =>
     commands.call("POST /api/games/:id/withdraw", { params: { id }, query: { dryRun: "true" }, body }),
   )) as WithdrawalPreview;
@@ -171,11 +190,21 @@ async function voidBets(
   id: number,
   { from, until, reason, publicReason, force, dryRun }: BetsToVoid & { dryRun?: true },
 ): Promise<void> {
-  const bets = { from, reason, ...(publicReason && { publicReason }), ...(until && { until }), ...(force && { force }) };
+  const bets = {
+    from,
+    reason,
+    ...(publicReason && { publicReason }),
+    ...(until && { until }),
+    ...(force && { force }),
+  };
   if (dryRun) {
     const query = { dryRun: "true" } as const;
-    const preview = await desk.ask((commands) => commands.call("POST /api/games/:id/void-bets", { params: { id }, query, body: bets }));
-    const needsForce = preview.excess ? ` The market could then lose ${desk.money(preview.excess)} beyond its limit, which needs --force.` : "";
+    const preview = await desk.ask((commands) =>
+      commands.call("POST /api/games/:id/void-bets", { params: { id }, query, body: bets }),
+    );
+    const needsForce = preview.excess
+      ? ` The market could then lose ${desk.money(preview.excess)} beyond its limit, which needs --force.`
+      : "";
     const words = `Bets to void: ${preview.betIds?.join(", ") || "none"}. To refund: ${desk.money(preview.refunded)}.${needsForce}`;
     return output.answer(preview, `${words}\nDry run: nothing was changed.`);
   }
@@ -183,7 +212,12 @@ async function voidBets(
   output.answer(done, `Bets voided: ${done.voided}. Refunded: ${desk.money(done.refunded)}.`);
 }
 
-async function setLimit({ desk, output }: Context, id: number, amount: string, { match, reason }: { match?: true; reason: string }): Promise<void> {
+async function setLimit(
+  { desk, output }: Context,
+  id: number,
+  amount: string,
+  { match, reason }: { match?: true; reason: string },
+): Promise<void> {
   const body = { marginMax: readAmount(amount, desk.decimals), reason };
   const fixtureId = match && (await desk.ask((commands) => commands.game(id))).fixtureId;
   const done = await desk.ask((commands, key) =>

@@ -12,6 +12,7 @@ import { readDecimal } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { readCount } from "../lib/readers.ts";
 import {
+  PUBLIC_REASON,
   confirm,
   type Context,
   type OnDesk,
@@ -94,6 +95,7 @@ export function liveCommands(program: Command, onDesk: OnDesk): void {
         readDeduction,
       )
       .requiredOption("--reason <text>", "kept in the audit log")
+      .option(...PUBLIC_REASON)
       .option("--force", "even if the house can then lose more than its limit"),
     withdraw,
   );
@@ -252,15 +254,17 @@ async function withdraw(
   runner: string,
   options: PreviewOptions & {
     readonly reason: string;
+    readonly publicReason?: string;
     readonly deduction?: number | "rule4";
     readonly force?: true;
   },
 ): Promise<void> {
   const fixture = await findFixture(desk, ref);
-  const { reason, deduction, force } = options;
+  const { reason, publicReason, deduction, force } = options;
   const position = positionOf(fixture, runner);
   const body = {
     participant: position + 1,
+    ...(publicReason && { publicReason }),
     reason,
     ...(deduction !== undefined && { deduction }),
     ...(force && { force }),

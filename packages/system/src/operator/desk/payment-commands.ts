@@ -10,7 +10,10 @@ import { readAmount } from "./typed-values.ts";
 
 const KINDS = ["deposit", "withdrawal", "chargeback"] as const;
 const ID = ["<payment>", "its number", readCount] as const;
-const REFERENCE = ["--reference <text>", "the bank's or provider's id of the transfer; it moves money once"] as const;
+const REFERENCE = [
+  "--reference <text>",
+  "the bank's or provider's id of the transfer; it moves money once",
+] as const;
 
 interface Filter {
   readonly state: Payment["state"] | "all";
@@ -20,12 +23,18 @@ interface Filter {
 }
 
 export function paymentCommands(program: Command, onDesk: OnDesk): void {
-  const payment = program.command("payment").description("list, confirm, fail or enter deposits and withdrawals");
+  const payment = program
+    .command("payment")
+    .description("list, confirm, fail or enter deposits and withdrawals");
   onDesk(
     payment
       .command("list", { isDefault: true })
       .description("list the payments that wait, oldest first, or others")
-      .addOption(new Option("--state <state>").choices(["requested", "confirmed", "failed", "cancelled", "all"]).default("requested"))
+      .addOption(
+        new Option("--state <state>")
+          .choices(["requested", "confirmed", "failed", "cancelled", "all"])
+          .default("requested"),
+      )
       .addOption(new Option("--kind <kind>").choices(KINDS))
       .option("--customer <name>", "the user name, or an id as id:17")
       .option("--limit <count>", "how many", readCount, 50),
@@ -36,7 +45,10 @@ export function paymentCommands(program: Command, onDesk: OnDesk): void {
       .description("the money has arrived, or has left")
       .argument(...ID)
       .requiredOption(...REFERENCE)
-      .option("--amount <amount>", "what really arrived, such as 45.00, if a deposit differs from its request"),
+      .option(
+        "--amount <amount>",
+        "what really arrived, such as 45.00, if a deposit differs from its request",
+      ),
     confirm,
   );
   onDesk(
@@ -62,20 +74,29 @@ async function list({ desk, output }: Context, { state, kind, customer, limit }:
   const userId = customer === undefined ? undefined : await userIdOf(desk, customer);
   const filter = { ...(state !== "all" && { state }), ...(kind && { kind }), ...(userId && { userId }) };
   const items = await desk.list(
-    (commands, cursor) => commands.call("GET /api/admin/payments", { query: { ...filter, ...(cursor && { cursor }) } }),
+    (commands, cursor) =>
+      commands.call("GET /api/admin/payments", { query: { ...filter, ...(cursor && { cursor }) } }),
     limit,
   );
   output.answer({ items }, items.length === 0 ? "No payments found." : paymentsWords(desk, items));
 }
 
-async function confirm({ desk, output }: Context, id: number, { reference, amount }: { reference: string; amount?: string }): Promise<void> {
+async function confirm(
+  { desk, output }: Context,
+  id: number,
+  { reference, amount }: { reference: string; amount?: string },
+): Promise<void> {
   const body = { reference, ...(amount !== undefined && { amount: readAmount(amount, desk.decimals) }) };
-  const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments/:id/confirm", { params: { id }, body }, key));
+  const done = await desk.ask((commands, key) =>
+    commands.call("POST /api/admin/payments/:id/confirm", { params: { id }, body }, key),
+  );
   output.answer(done, bookedWords(desk, done));
 }
 
 async function fail({ desk, output }: Context, id: number, { reason }: { reason: string }): Promise<void> {
-  const done = await desk.ask((commands, key) => commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body: { reason } }, key));
+  const done = await desk.ask((commands, key) =>
+    commands.call("POST /api/admin/payments/:id/fail", { params: { id }, body: { reason } }, key),
+  );
   output.answer(done, bookedWords(desk, done));
 }
 
@@ -107,5 +128,8 @@ function paymentsWords(desk: Desk, payments: readonly Payment[]): string {
     reference ?? "",
     breach === undefined ? (reason ?? "") : `PAY BACK: ${breach}`,
   ]);
-  return table([["payment", "requested", "customer", "kind", "amount", "state", "reference", "note"], ...rows]);
+  return table([
+    ["payment", "requested", "customer", "kind", "amount", "state", "reference", "note"],
+    ...rows,
+  ]);
 }

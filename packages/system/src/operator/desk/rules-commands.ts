@@ -15,7 +15,7 @@ export function rulesCommands(program: Command, onDesk: OnDesk): void {
   );
   onDesk(
     withApproval(rules.command("set"))
-      .description("replace welcome, shareBp, pricing or multiples, each as a whole")
+      .description("replace the rules that the JSON names, such as welcome, pricing, payments or table")
       .argument("<json>", `amounts in minor units, such as '{"welcome": {"amount": 500}}'`, readObject)
       .requiredOption("--reason <text>", "kept in the audit log"),
     setRules,

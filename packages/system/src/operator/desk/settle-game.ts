@@ -8,6 +8,7 @@ interface Options extends PreviewOptions {
   readonly push?: true;
   readonly grades?: readonly string[];
   readonly reason?: string;
+  readonly publicReason?: string;
 }
 
 export async function settleGame(
@@ -18,7 +19,7 @@ export async function settleGame(
 ): Promise<void> {
   const verdict = verdictOf(winners, options);
   const { status, question } = await desk.ask((commands) => commands.game(id));
-  const { reason = "" } = options;
+  const { reason = "", publicReason } = options;
   const isCorrection = status === "settled" || status === "voided";
   if (isCorrection && reason === "")
     throw new CommandError(`game ${id} is ${status}. To correct that, add --reason`);
@@ -30,7 +31,11 @@ export async function settleGame(
   if (!(await confirm(output, options, { json: preview, words }))) return;
   const settled = await desk.ask((commands, key) =>
     isCorrection
-      ? commands.resettle(id, verdict, reason, key, { previewHash, voided: status === "voided" })
+      ? commands.resettle(id, verdict, reason, key, {
+          previewHash,
+          voided: status === "voided",
+          ...(publicReason && { publicReason }),
+        })
       : commands.settle(id, verdict, previewHash, key),
   );
   output.answer(settled, formatGames(desk, [settled.game]));

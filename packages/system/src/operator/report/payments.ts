@@ -15,15 +15,26 @@ export function paymentsOf(book: Book): PaymentView[] {
 
 /** The ledger has a withdrawal from its request on, and a chargeback as a negative deposit. Reports keep both apart. */
 export function changeOf({ kind, steps }: PaymentView, place: number): PaymentChange {
-  const waiting = (step: PaymentView["steps"][number] | undefined): number => (step?.state === "requested" ? step.amount : 0);
+  const waiting = (step: PaymentView["steps"][number] | undefined): number =>
+    step?.state === "requested" ? step.amount : 0;
   const more = waiting(steps[place]) - waiting(steps[place - 1]);
   const chargebacks = kind === "chargeback" ? (steps[place]?.amount ?? 0) : 0;
   const held = kind === "withdrawal" ? more : 0;
-  return { requested: kind === "deposit" ? more : 0, held, chargebacks, deposits: chargebacks, withdrawals: 0 - held };
+  return {
+    requested: kind === "deposit" ? more : 0,
+    held,
+    chargebacks,
+    deposits: chargebacks,
+    withdrawals: 0 - held,
+  };
 }
 
 /** One row for each payment as it stood at that index. It belongs to the day of its last change until then. */
-export function paymentRows(book: Book, { index, from = "", to = "9999" }: ReportQuery, dayOf: (at: number) => string) {
+export function paymentRows(
+  book: Book,
+  { index, from = "", to = "9999" }: ReportQuery,
+  dayOf: (at: number) => string,
+) {
   return paymentsOf(book).flatMap(({ id, userId, kind, steps: all, reference, requestedAt, breach }) => {
     const steps = all.filter((step) => step.index <= index);
     const last = steps.at(-1);

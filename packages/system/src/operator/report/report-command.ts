@@ -18,12 +18,28 @@ import { backupOf } from "../online/backup-of.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
 import { PAYMENT_FIGURES, paymentRows } from "./payments.ts";
-import { ACCOUNT_FIGURES, BETTING_FIGURES, dayReader, GROUPINGS, type ReportQuery, sumLedger } from "./sum-ledger.ts";
+import {
+  ACCOUNT_FIGURES,
+  BETTING_FIGURES,
+  dayReader,
+  GROUPINGS,
+  type ReportQuery,
+  sumLedger,
+} from "./sum-ledger.ts";
 
 /** For the snapshot, and for each file of the archive. */
 const WAIT_MS = 600_000;
 
-const PAYMENT_LABELS = ["payment", "reference", "customer", "kind", "state", "requestedAt", "decidedAt", "breach"] as const;
+const PAYMENT_LABELS = [
+  "payment",
+  "reference",
+  "customer",
+  "kind",
+  "state",
+  "requestedAt",
+  "decidedAt",
+  "breach",
+] as const;
 
 interface Options extends Omit<ReportQuery, "index"> {
   readonly index?: number;

@@ -22,7 +22,10 @@ export const ACCOUNT_FIGURES = [
   "debts",
 ] as const;
 
-type Figures = Record<"bets" | (typeof BETTING_FIGURES | typeof ACCOUNT_FIGURES | typeof PAYMENT_FIGURES)[number], number>;
+type Figures = Record<
+  "bets" | (typeof BETTING_FIGURES | typeof ACCOUNT_FIGURES | typeof PAYMENT_FIGURES)[number],
+  number
+>;
 
 export interface ReportQuery {
   readonly by: (typeof GROUPINGS)[number];
@@ -90,7 +93,8 @@ export function sumLedger(book: Book, query: ReportQuery): ReportRow[] {
       const row = rowOf({ key: by === "day" ? day : payment.userId });
       const change = changeOf(payment, place);
       // The first two are levels, as funds are.
-      for (const name of day >= from ? Object.keys(change) : ["requested", "held"]) row[name as keyof PaymentChange] += change[name as keyof PaymentChange];
+      for (const name of day >= from ? Object.keys(change) : ["requested", "held"])
+        row[name as keyof PaymentChange] += change[name as keyof PaymentChange];
     }
   }
   // What the rows do not explain of a balance comes from rows that were forgotten.

@@ -15,11 +15,16 @@ export function Allowance() {
 }
 
 function Claim() {
-  const { value: offer, reload } = useAnswer(() => commands.call("GET /api/allowance", { query: {} }), [account.money.value]);
+  const { value: offer, reload } = useAnswer(
+    () => commands.call("GET /api/allowance", { query: {} }),
+    [account.money.value],
+  );
   const [isBusy, setBusy] = useState(false);
   const claim = async (): Promise<void> => {
     setBusy(true);
-    const decision = await intentions.carryOut("allowance", (key) => commands.call("POST /api/allowance", { body: {} }, key));
+    const decision = await intentions.carryOut("allowance", (key) =>
+      commands.call("POST /api/allowance", { body: {} }, key),
+    );
     setBusy(false);
     reload();
     if (decision.type !== "accepted") return notices.show("plain", problemText(decision.problem));

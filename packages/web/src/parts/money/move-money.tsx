@@ -72,5 +72,9 @@ function followRequest(payment: Payment): void {
   const link = isDeposit ? payLink(payment) : undefined;
   paymentChanges.value++;
   if (link !== undefined) location.assign(link);
-  else notices.show("plain", money.payments[isDeposit ? "depositWaits" : "withdrawalWaits"](formatMoney(payment.amount)));
+  else
+    notices.show(
+      "plain",
+      money.payments[isDeposit ? "depositWaits" : "withdrawalWaits"](formatMoney(payment.amount)),
+    );
 }

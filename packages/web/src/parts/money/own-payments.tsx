@@ -4,7 +4,7 @@ import { readPages } from "../../api/read-pages.ts";
 import { commands, notices, paymentChanges, refreshes, rules } from "../../client.ts";
 import { formatMoney } from "../../format/money.ts";
 import { formatTimeExact } from "../../format/time.ts";
-import { site } from "../../site.ts";
+
 import { problemText, strings } from "../../strings.ts";
 import { money } from "../../strings/money.ts";
 import { Table } from "../controls/table.tsx";
@@ -18,10 +18,14 @@ export function OwnPayments() {
   const [wanted, setWanted] = useState(1);
   const readPage = (cursor: string | null) =>
     commands.call("GET /api/payments", { query: { limit: PAGE_SIZE, ...(cursor && { cursor }) } });
-  const { value: page } = useAnswer(() => readPages(readPage, wanted), [wanted, paymentChanges.value, refreshes.value]);
+  const { value: page } = useAnswer(
+    () => readPages(readPage, wanted),
+    [wanted, paymentChanges.value, refreshes.value],
+  );
+  const { value: site } = useAnswer(() => commands.doors.site(), []);
   if (!page || page.items.length === 0) return null;
   const { columns } = strings.account;
-  const payText = page.items.some(waitsForMoney) && !rules.value?.payUrl && site.value?.payText;
+  const payText = page.items.some(waitsForMoney) && !rules.value?.payUrl && site?.payText;
   return (
     <section class="card panel">
       <h2>{words.title}</h2>
@@ -31,7 +35,11 @@ export function OwnPayments() {
         rows={page.items}
         keyOf={({ id }) => id}
         columns={[
-          { name: columns.cause, kind: "title", cell: ({ kind, id }) => `${words.kinds[kind]} ${words.number(id)}` },
+          {
+            name: columns.cause,
+            kind: "title",
+            cell: ({ kind, id }) => `${words.kinds[kind]} ${words.number(id)}`,
+          },
           { name: columns.at, cell: ({ requestedAt }) => formatTimeExact(requestedAt) },
           { name: columns.amount, kind: "number", cell: ({ amount }) => formatMoney(amount) },
           { name: words.title, kind: "actions", cell: (payment) => <State payment={payment} /> },

@@ -9,7 +9,7 @@ import { Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { CustomerLink, userName } from "../staff/links.tsx";
 import { PagedTable } from "../staff/paged.tsx";
-import { useThrottled } from "../staff/use-throttled.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
 
 const READ_EVERY_MS = 1_000;
 const { columns } = words;
@@ -25,7 +25,9 @@ export function PaymentList(props: {
     <PagedTable<Payment>
       {...props}
       read={(cursor) =>
-        commands.call("GET /api/admin/payments", { query: { ...filter, limit: 20, ...(cursor && { cursor }) } })
+        commands.call("GET /api/admin/payments", {
+          query: { ...filter, limit: 20, ...(cursor && { cursor }) },
+        })
       }
       inputs={[useThrottled(paymentChanges.value, READ_EVERY_MS), refreshes.value, filter.userId]}
       keyOf={({ id }) => id}
@@ -74,7 +76,13 @@ function Actions({ payment }: { payment: Payment }) {
         >
           <Field name="reference" label={columns.reference} hint={words.referenceHint} required />
           {kind === "deposit" && (
-            <Field name="amount" label={columns.amount} inputMode="decimal" initial={editableMoney(amount)} required />
+            <Field
+              name="amount"
+              label={columns.amount}
+              inputMode="decimal"
+              initial={editableMoney(amount)}
+              required
+            />
           )}
         </ActionButton>
       )}

@@ -4,9 +4,8 @@ import { formText } from "../../format/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
-import { Choice } from "../controls/choice.tsx";
 import { Facts } from "../controls/facts.tsx";
-import { Checkbox, Field } from "../controls/field.tsx";
+import { Checkbox, Choice, Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 
@@ -39,7 +38,12 @@ export function PaymentRules() {
             inputMode="decimal"
             initial={allowance ? editableMoney(allowance.amount) : ""}
           />
-          <Field name="days" label={words.everyDays} inputMode="numeric" initial={String(allowance?.everyDays ?? 7)} />
+          <Field
+            name="days"
+            label={words.everyDays}
+            inputMode="numeric"
+            initial={String(allowance?.everyDays ?? 7)}
+          />
         </ActionButton>
       }
     >
@@ -49,7 +53,10 @@ export function PaymentRules() {
           [words.payments, words.modes[payments]],
           [words.verifiedOnly, verifiedOnly ? words.yes : words.no],
           [words.table, table ? words.yes : words.no],
-          [words.allowance, allowance ? words.allowanceOf(formatMoney(allowance.amount), allowance.everyDays) : words.none],
+          [
+            words.allowance,
+            allowance ? words.allowanceOf(formatMoney(allowance.amount), allowance.everyDays) : words.none,
+          ],
         ]}
       />
     </Panel>
@@ -60,7 +67,8 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
   const typed = formText(form, "allowance").trim();
   const [amount, everyDays] = [parseMoney(typed), Number(formText(form, "days"))];
   if (typed !== "" && amount === null) return strings.notMoney(words.allowance);
-  if (amount !== null && !(Number.isInteger(everyDays) && everyDays >= 1 && everyDays <= DAYS_MAX)) return words.badDays;
+  if (amount !== null && !(Number.isInteger(everyDays) && everyDays >= 1 && everyDays <= DAYS_MAX))
+    return words.badDays;
   const payments = formText(form, "payments") as keyof typeof words.modes;
   const allowance = amount === null ? null : { amount, everyDays };
   const table = form.has("table");

@@ -3,7 +3,15 @@ import { cashier as words } from "../../strings/cashier.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 
 /** Whether the operator has checked who a customer is. It shows nothing in a book that does not ask for that. */
-export function Verified({ userId, isVerified, onChange }: { userId: string; isVerified: boolean; onChange: () => void }) {
+export function Verified({
+  userId,
+  isVerified,
+  onChange,
+}: {
+  userId: string;
+  isVerified: boolean;
+  onChange: () => void;
+}) {
   if (rules.value?.verifiedOnly !== true) return null;
   const action = isVerified ? words.unverify : words.verify;
   return (

@@ -1,0 +1,99 @@
+// The routes and messages of docs/payments.md. The tour's book keeps its rules for everything else.
+
+import { expect } from "vitest";
+import { messages } from "../suites/sockets.ts";
+import { expectRefusal } from "../support/http.ts";
+import { newKey } from "../support/people.ts";
+import { expectForm } from "../support/shape.ts";
+import { Socket } from "../support/socket.ts";
+import type { Stop } from "./stop.ts";
+
+const reason = "tour";
+
+interface Booked {
+  readonly payment: { readonly id: number; readonly userId: string; readonly state: string };
+  readonly balance: number;
+}
+
+export async function tourMoney({
+  admin,
+  bettor,
+  name,
+  node,
+  bettorToken,
+  adminToken,
+  logBook,
+}: Stop): Promise<void> {
+  await using own = await Socket.open(node.wsPort);
+  await using cashier = await Socket.open(node.wsPort);
+  await own.ask({ type: "authenticate", token: bettorToken }, "authenticated");
+  await cashier.ask({ type: "authenticate", token: adminToken }, "authenticated");
+  const setRules = async (rules: object) =>
+    expect((await admin.put("/api/admin/rules", { ...rules, reason })).status).toBe(200);
+  const deposit = () => bettor.post<Booked>("/api/deposits", { amount: 100 }, { key: newKey() });
+  try {
+    await setRules({ payments: "cashier" });
+    const asked = await deposit();
+    expect(asked.status).toBe(202);
+    const { id, userId } = asked.body.payment;
+    expect((await bettor.get(`/api/payments/${id}`)).body).toEqual(asked.body.payment);
+    expect((await bettor.get("/api/payments")).body).toMatchObject({ items: [{ id }] });
+    expect((await admin.get(`/api/admin/payments?state=requested&userId=${userId}`)).body).toMatchObject({
+      items: [{ id }],
+    });
+    expect((await admin.get(`/api/admin/payments/${id}`)).body).toEqual(asked.body.payment);
+    expect((await bettor.post<Booked>(`/api/payments/${id}/cancel`, {})).body.payment.state).toBe(
+      "cancelled",
+    );
+    const confirmed = await admin.post<Booked>(`/api/admin/payments/${id}/confirm`, { reference: name });
+    expect(confirmed.body.balance).toBe(asked.body.balance + 100);
+    expectRefusal(await admin.post(`/api/admin/payments/${id}/fail`, { reason }), 409, "payment_closed");
+    expectRefusal(await bettor.get("/api/payments/999999"), 404, "payment_not_found");
+    const chargeback = { userId, kind: "chargeback", amount: 100, reference: name };
+    expectRefusal(await admin.post("/api/admin/payments", chargeback), 409, "reference_used");
+    expect(
+      (await admin.post("/api/admin/payments", { ...chargeback, reference: `${name}-back` })).status,
+    ).toBe(201);
+    const second = (await deposit()).body.payment.id;
+    expect((await admin.post(`/api/admin/payments/${second}/fail`, { reason })).status).toBe(200);
+    for (const socket of [own, cashier]) {
+      await socket.settle();
+      const changes = socket.all("paymentChanged");
+      expect(changes).toHaveLength(6);
+      for (const message of changes) expectForm(message, messages[message.type]!);
+    }
+    logBook.heard.add("paymentChanged");
+
+    await setRules({ payments: "none", table: true, allowance: { amount: 1, everyDays: 1 } });
+    expectRefusal(await deposit(), 403, "payments_off");
+    expect((await bettor.get("/api/allowance")).body).toEqual({
+      amount: 1,
+      everyDays: 1,
+      missing: 0,
+      dueAt: null,
+    });
+    expect((await bettor.post("/api/allowance", {})).body).toMatchObject({ amount: 0 });
+    expect((await bettor.get("/api/table")).body).toMatchObject({ own: { userId } });
+    for (const path of ["/api/results", "/api/bets/refused"])
+      expect((await bettor.get(path)).body).toHaveProperty("items");
+    for (const path of ["/api/admin/results", `/api/admin/users/${userId}/bets/refused`])
+      expect((await admin.get(path)).body).toHaveProperty("items");
+  } finally {
+    await setRules({ payments: "self", table: false, allowance: null });
+  }
+  const markets = [{ type: "bothScore", pricing: { odds: [1.9, 1.9] } }];
+  const fixture = {
+    ref: `${name}-limit`,
+    competition: "Tour of limits",
+    participants: [`${name} A`, `${name} B`],
+    startsAt: "2099-01-01T15:00:00Z",
+    markets,
+  };
+  const imported = await admin.post<{ items: [{ fixtureId: number; gameIds: [number] }] }>("/api/fixtures", {
+    fixtures: [fixture],
+  });
+  const [{ fixtureId, gameIds }] = imported.body.items;
+  for (const path of [`/api/fixtures/${fixtureId}/limit`, `/api/games/${gameIds[0]}/limit`])
+    expect((await admin.put(path, { marginMax: 9_000, reason })).body).toEqual({ marginMax: 9_000, gameIds });
+  await admin.post(`/api/games/${gameIds[0]}/void`, {});
+}

@@ -1,5 +1,4 @@
 // Payments, the club's routes, limits of markets and reasons, as they are on the wire.
-import type { RulesChange } from "@quorumbook/betting-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import type { Route } from "../../src/contract/route.ts";
@@ -11,7 +10,7 @@ const reason = "A test";
 const ann = () => ({ as: "ann", key: freshKey() });
 
 async function open(rules: object, options: MemoryNodeOptions = {}) {
-  const node = await startMemoryNode({ ...options, rules: rules as RulesChange });
+  const node = await startMemoryNode({ ...options, rules });
   onTestFinished(() => node.close());
   return { node, day: new MatchDay(node) };
 }

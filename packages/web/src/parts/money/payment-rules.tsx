@@ -1,5 +1,5 @@
 import type { Rules } from "@quorumbook/client";
-import { commands, http, rules as knownRules } from "../../client.ts";
+import { commands, rules as knownRules } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
 import { cashier } from "../../strings/cashier.ts";
@@ -79,7 +79,7 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
   };
   // The table shows names, and auth-server gives them only while its site allows that.
   if (table !== (before.table ?? false)) {
-    const site = await http.request("PUT", "/api/auth/site", { body: { showNames: table } });
+    const site = await commands.doors.changeSite({ showNames: table });
     if (!site.ok) return site;
   }
   return await commands.setRules({ ...guarded, table, verifiedOnly: form.has("verifiedOnly"), reason }, key);

@@ -6,6 +6,7 @@ import { makeBettors, openGames } from "./load/bettors.ts";
 import { loadOverHttp } from "./load/http-load.ts";
 
 const ROUND_MS = 3_000;
+const WARM_BETS = 15_000;
 
 export function benchDoor(rounds = 3): Promise<Row[]> {
   return withDoor(async ({ cluster, door }) => {
@@ -31,6 +32,8 @@ export function benchDoor(rounds = 3): Promise<Row[]> {
         doorUs: (cpuUsOf([door]) - doorUs) / bets,
       };
     };
+    // The code is compiled after a number of bets, however long a busy machine needs for them.
+    for (let bets = 0; bets < WARM_BETS; ) bets += ((await measure([door.port])).perSecond * ROUND_MS) / 1_000;
     const runs = [];
     for (let round = 0; round <= rounds; round++)
       runs.push({

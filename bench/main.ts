@@ -28,6 +28,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   http: async (options) => (await import("./http.ts")).benchHttp(options),
   learners: async () => (await import("./learners.ts")).benchLearners(),
   live: async ({ rounds }) => (await import("./live.ts")).benchLive(rounds),
+  lists: async () => (await import("./lists.ts")).benchLists(),
   markets: async ({ rounds }) => (await import("./markets.ts")).benchMarkets(rounds),
   memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
   multiples: async () => (await import("./multiples.ts")).benchMultiples(),

@@ -194,6 +194,37 @@ export class RaftStore<Command, Result> {
    *   error; in all cases the command is never appended
    */
   submitWith(command: Command, submitter: Submitter<Result>, options: WaitOptions = {}): void {
+    this.#node.submit(this.#encode(command), options.timeoutMs ?? this.#timeoutMs, submitter);
+  }
+
+  /**
+   * Like `submit` for each command of a list, with one promise and one time-out. It is no transaction: each command is
+   * applied or fails by itself.
+   *
+   * @returns for each command, in the order of the list, its result or the error with which `submit` would reject
+   * @throws the errors of `submitWith` if a command is invalid; then none is appended
+   */
+  submitAll(commands: readonly Command[], options: WaitOptions = {}): Promise<(SubmitResult<Result> | RaftError)[]> {
+    return new Promise((resolve) => {
+      const encoded = commands.map((command) => this.#encode(command));
+      const results: (SubmitResult<Result> | RaftError)[] = [];
+      let left = encoded.length;
+      const settle = (place: number, result: SubmitResult<Result> | RaftError): void => {
+        results[place] = result;
+        if (--left === 0) resolve(results);
+      };
+      if (left === 0) resolve(results);
+      for (const [place, data] of encoded.entries()) {
+        const submitter: Submitter<Result> = {
+          applied: ({ index, term, at }, result) => settle(place, { index, term, at, result }),
+          failed: (error) => settle(place, error),
+        };
+        this.#node.submit(data, options.timeoutMs ?? this.#timeoutMs, submitter);
+      }
+    });
+  }
+
+  #encode(command: Command): Uint8Array {
     const data = this.#codec.encode(command);
     if (data.length > this.#commandBytesMax) {
       throw new RangeError(
@@ -201,7 +232,7 @@ export class RaftStore<Command, Result> {
       );
     }
     if (this.#codec.checked !== true) assertReadable(this.#codec, data);
-    this.#node.submit(data, options.timeoutMs ?? this.#timeoutMs, submitter);
+    return data;
   }
 
   /**

@@ -68,6 +68,18 @@ test("a command above the in-flight limit is refused as too large, not as retrya
   expect((await only.submit("x".repeat(9_700))).result).toBe(1);
 });
 
+test("each command of a list gets its result or its error, and an invalid one stops the whole list", async () => {
+  const only = await open({ inFlightBytesMax: 10_000 });
+  await expect(only.submitAll(["one", "x".repeat(9_800)])).rejects.toThrow(RangeError);
+  const large = "x".repeat(6_000);
+  expect(await only.submitAll([large, large, "small"])).toMatchObject([
+    { result: 1 },
+    { code: "RAFT_OVERLOADED", retry: "safe" },
+    { result: 2 },
+  ]);
+  expect(await only.submitAll([])).toEqual([]);
+});
+
 test("a snapshot failure is attributed to the machine, and the node continues", async () => {
   class Unwritable extends Counter {
     override snapshot(): never {

@@ -19,15 +19,19 @@ export function eachOwnBet(
 ): void {
   const { accounts, archive, bets, ledger, order } = state;
   const oldest = Math.max(bets.posting.get(from), archive.floor.ledger + 1);
-  const { cause, previous, reference } = ledger;
+  const { previous, stakes } = ledger;
   let left = 0;
   for (const game of games.keys()) left += order.countOf(game);
   let row = accounts.lastPosting.get(account);
-  for (; row >= oldest && left-- > 0; row = previous.get(row)) {
-    if (cause.get(row) !== CAUSE.stake) continue;
-    const bet = reference.get(row);
+  while (row >= oldest && left-- > 0) {
+    if (!stakes.has(row)) {
+      row = previous.get(row);
+      continue;
+    }
+    const bet = stakes.upTo(row);
     const game = bets.game.get(bet);
     if (games.has(game)) visit(bet, game);
+    row = bets.previous.get(bet);
   }
   if (row >= oldest)
     for (const game of games.keys())

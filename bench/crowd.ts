@@ -10,7 +10,6 @@ import { cpuUsOf } from "./lib/cpu-time.ts";
 import { type Row, rowOf } from "./lib/report.ts";
 import { freshKey } from "./load/bettors.ts";
 
-const PAGES = 5_000;
 const [MATCHES, MARKETS, SHOWN] = [40, 10, 13];
 const [WARM_MS, MEASURE_MS] = [3_000, 6_000];
 
@@ -19,17 +18,20 @@ interface Cost {
   readonly bytesPerSecond: number;
 }
 
-export async function benchCrowd(): Promise<Row[]> {
-  const { cores, bytesPerSecond, suspensionsMs } = await withDoor(measureOurs);
-  const bare = await measureBare();
+export async function benchCrowd(count = 5_000): Promise<Row[]> {
+  const { cores, bytesPerSecond, suspensionsMs } = await withDoor((system) => measureOurs(system, count));
+  const bare = await measureBare(count);
   return [
     rowOf("crowd.bytes_per_s", "bytes/s", [bytesPerSecond], [bare.bytesPerSecond]),
-    rowOf("crowd.pages_per_core", "pages", [PAGES / cores], [PAGES / bare.cores]),
+    rowOf("crowd.pages_per_core", "pages", [count / cores], [count / bare.cores]),
     rowOf("crowd.suspension_ms", "ms", suspensionsMs),
   ];
 }
 
-async function measureOurs({ cluster, door }: BehindDoor): Promise<Cost & { suspensionsMs: number[] }> {
+async function measureOurs(
+  { cluster, door }: BehindDoor,
+  count: number,
+): Promise<Cost & { suspensionsMs: number[] }> {
   const { leader } = await cluster.roles();
   await openMatches(leader);
   const stop = new AbortController();
@@ -38,7 +40,7 @@ async function measureOurs({ cluster, door }: BehindDoor): Promise<Cost & { susp
   const pages = new Pages();
   try {
     const without = await costOf(servers, pages);
-    await pages.open(door.port, PAGES, (page) => {
+    await pages.open(door.port, count, (page) => {
       // All show the first match, which is the one that gets suspended.
       const matches = Array.from({ length: SHOWN }, (_, at) =>
         at === 0 ? 0 : at + (page % (MATCHES - SHOWN)),
@@ -69,14 +71,14 @@ async function measureOurs({ cluster, door }: BehindDoor): Promise<Cost & { susp
   }
 }
 
-async function measureBare(): Promise<Cost> {
+async function measureBare(count: number): Promise<Cost> {
   const start = (options: BareOptions) =>
     startChild(join(import.meta.dirname, "crowd/bare-server.ts"), { options });
   const server = start({ shown: SHOWN });
   const proxy = start({ shown: SHOWN, to: Number(await server.ready) });
   const pages = new Pages();
   try {
-    await pages.open(Number(await proxy.ready), PAGES, () => "{}");
+    await pages.open(Number(await proxy.ready), count, () => "{}");
     return await costOf([server.process, proxy.process], pages);
   } finally {
     await Promise.all([server.kill(), proxy.kill()]);
@@ -91,7 +93,7 @@ async function costOf(servers: Parameters<typeof cpuUsOf>[0], pages: Pages): Pro
   const seconds = (performance.now() - began) / 1_000;
   return {
     cores: (cpuUsOf(servers) - us) / 1e6 / seconds,
-    bytesPerSecond: (pages.bytes - bytes) / seconds / PAGES,
+    bytesPerSecond: (pages.bytes - bytes) / seconds / pages.count,
   };
 }
 

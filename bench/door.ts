@@ -33,7 +33,8 @@ export function benchDoor(rounds = 3): Promise<Row[]> {
       };
     };
     // The code is compiled after a number of bets, however long a busy machine needs for them.
-    for (let bets = 0; bets < WARM_BETS; ) bets += ((await measure([door.port])).perSecond * ROUND_MS) / 1_000;
+    for (let bets = 0; bets < WARM_BETS; )
+      bets += ((await measure([door.port])).perSecond * ROUND_MS) / 1_000;
     const runs = [];
     for (let round = 0; round <= rounds; round++)
       runs.push({

@@ -26,7 +26,9 @@ export async function benchLists(): Promise<Row[]> {
   const codec = { encode: (bytes: Uint8Array) => bytes, decode: (bytes: Uint8Array) => bytes, checked: true };
   const common = { clusterId: "bench", members, machine, codec, electionTimeoutMs: 5_000 };
   const stores = await Promise.all(
-    Object.keys(members).map((nodeId) => RaftStore.open({ ...common, nodeId, dataDir: join(folder, nodeId) })),
+    Object.keys(members).map((nodeId) =>
+      RaftStore.open({ ...common, nodeId, dataDir: join(folder, nodeId) }),
+    ),
   );
   try {
     await stores[0]?.submit(COMMAND, PATIENT);

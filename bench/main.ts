@@ -13,6 +13,8 @@ interface Options extends YearsOptions {
   /** The cases and parts of `http` to run. */
   readonly only?: readonly string[];
   readonly rounds?: number;
+  /** The size of the crowd. */
+  readonly pages?: number;
 }
 
 /** Loaded lazily. */
@@ -20,7 +22,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   auth: async () => (await import("./auth.ts")).benchAuth(),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),
   core: async () => (await import("./core.ts")).benchCore(),
-  crowd: async () => (await import("./crowd.ts")).benchCrowd(),
+  crowd: async ({ pages }) => (await import("./crowd.ts")).benchCrowd(pages),
   curves: async () => (await import("./curves.ts")).benchCurves(),
   door: async ({ rounds }) => (await import("./door.ts")).benchDoor(rounds),
   embedded: async () => (await import("./embedded.ts")).benchEmbedded(),
@@ -62,6 +64,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
   npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail, visitors)
+  npm run bench -- crowd --pages N      default: 5000
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
   npm run bench -- http --rounds N      the number of rounds (also for door, live, markets and years)
@@ -89,6 +92,7 @@ await runCommand("bench", async () => {
   const options: Options = {
     ...count("bets", values.bets),
     ...count("minutes", values.minutes),
+    ...count("pages", values.pages),
     ...count("rounds", values.rounds),
     ...count("betsADay", values["bets-a-day"], "bets-a-day"),
     ...(values.years !== undefined && { years: yearsIn(values.years) }),
@@ -125,6 +129,7 @@ function parse(argv: readonly string[]) {
         minutes: { type: "string" },
         only: { type: "string" },
         rounds: { type: "string" },
+        pages: { type: "string" },
       },
       allowPositionals: true,
     });
@@ -133,7 +138,7 @@ function parse(argv: readonly string[]) {
   }
 }
 
-function count<Name extends "bets" | "betsADay" | "minutes" | "rounds">(
+function count<Name extends "bets" | "betsADay" | "minutes" | "pages" | "rounds">(
   name: Name,
   text: string | undefined,
   option: string = name,

@@ -12,6 +12,10 @@ export class Pages {
   readonly #sockets: Socket[] = [];
   #awaited: { readonly text: string; readonly lacking: Set<number>; readonly done: () => void } | undefined;
 
+  get count(): number {
+    return this.#sockets.length;
+  }
+
   /** @param messageOf the first message of a page, of less than 126 bytes */
   async open(port: number, count: number, messageOf: (page: number) => string): Promise<void> {
     await forEach(

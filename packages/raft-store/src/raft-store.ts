@@ -204,7 +204,10 @@ export class RaftStore<Command, Result> {
    * @returns for each command, in the order of the list, its result or the error with which `submit` would reject
    * @throws the errors of `submitWith` if a command is invalid; then none is appended
    */
-  submitAll(commands: readonly Command[], options: WaitOptions = {}): Promise<(SubmitResult<Result> | RaftError)[]> {
+  submitAll(
+    commands: readonly Command[],
+    options: WaitOptions = {},
+  ): Promise<(SubmitResult<Result> | RaftError)[]> {
     return new Promise((resolve) => {
       const encoded = commands.map((command) => this.#encode(command));
       const results: (SubmitResult<Result> | RaftError)[] = [];

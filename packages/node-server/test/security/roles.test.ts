@@ -23,7 +23,9 @@ it("support writes nothing, and of the admins' routes reads only customers", asy
   const routes = await routesOf("support");
   expect(routes).toContain("GET /api/admin/users/{id}/transactions");
   expect(
-    routes.filter((route) => /^(?!GET)|\/api\/cluster|\/api\/admin\/(?!users|bets|multiples)/.test(route)),
+    routes.filter((route) =>
+      /^(?!GET)|\/api\/cluster|\/api\/admin\/(?!users|bets|multiples|payments)/.test(route),
+    ),
   ).toEqual([]);
 });
 

@@ -150,6 +150,7 @@ export function gameRoutes(app: App, services: Services): void {
       const loads = machine.book.version >= 3 && machine.book.multiples.loads(id);
       return {
         margin,
+        ...(game.pricing.marginMax !== undefined && { marginMax: game.pricing.marginMax }),
         worstCase,
         outcomes: outcomes.map(({ key, staked, liability, result }, at) => ({
           key,

@@ -27,7 +27,8 @@ beforeAll(async () => {
   await socket.closed;
   const { text } = await node.get("/metrics");
   for (const line of text.split("\n")) {
-    const found = /^([a-z_0-9]+)(?:\{(.*)\})? /.exec(line);
+    // Without a backup, its figure has a name but no values.
+    const found = /^(?:# TYPE (?=quorumbook_backup_))?([a-z_0-9]+)(?:\{(.*)\})? /.exec(line);
     if (found === null) continue;
     const [, name = "", labels = ""] = found;
     const known = told.get(name) ?? new Set();
@@ -39,8 +40,9 @@ afterAll(() => node.close());
 
 /** Labels that Prometheus adds. */
 const ADDED = new Set(["job", "instance"]);
-/** Figures that need another member, or a disk: node-server's integration tests have both. */
+/** Figures that need another member, a disk or a backup. */
 const NOT_IN_MEMORY = new Set([
+  "quorumbook_backup_age_seconds",
   "quorumbook_raft_persist_seconds_bucket",
   "quorumbook_raft_leader_changes_total",
 ]);

@@ -21,23 +21,21 @@ export async function benchLive(pairs = 5): Promise<Row[]> {
       for (const id of ids)
         await ask(leader, "PUT", `/api/fixtures/${id}/live`, { phase, minute: 10, score: [0, 0] });
     };
-    const cores = async (): Promise<number[]> => {
+    const cores = async (ms: number): Promise<number[]> => {
       const before = cluster.nodes.map((node) => cpuUsOf([node]));
-      await sleep(2 * ROUND_MS);
-      return cluster.nodes.map(
-        (node, at) => (cpuUsOf([node]) - (before[at] as number)) / (2 * ROUND_MS * 1_000),
-      );
+      await sleep(ms);
+      return cluster.nodes.map((node, at) => (cpuUsOf([node]) - (before[at] as number)) / (ms * 1_000));
     };
-    const idle = await cores();
-    await inPhase("firstHalf");
-    await rate(2 * ROUND_MS);
-    const added = (await cores()).map((used, at) => used - (idle[at] as number));
     const during = (phase: string) => () => inPhase(phase).then(() => rate(ROUND_MS));
+    const idle = await cores(ROUND_MS);
+    await during("firstHalf")();
+    const rows = await compare("live", "in_play", pairs, during("firstHalf"), during("break"));
+    const added = (await cores(2 * ROUND_MS)).map((used, at) => used - (idle[at] as number));
     const ofLeader = cluster.nodes.indexOf(leader);
     return [
       rowOf("live.cores.leader", "cores", [added[ofLeader] as number]),
       rowOf("live.cores.follower", "cores", added.toSpliced(ofLeader, 1)),
-      ...(await compare("live", "in_play", pairs, during("firstHalf"), during("break"))),
+      ...rows,
     ];
   } finally {
     await cluster.stop();

@@ -166,7 +166,9 @@ export const importing = {
 export const addMatch = {
   title: "Add a match",
   confirm: "Add the match",
-  hint: "Name the match and its start. The model derives the other markets from these prices, best with a total.",
+  added: "The match is added, with all the usual markets.",
+  duplicate: "These sides already meet within a day of this start. Press again to add the match anyway.",
+  hint: "The model derives all markets of a football match from these prices. With the total, they are more exact.",
   fields: {
     home: "Home side",
     away: "Away side",

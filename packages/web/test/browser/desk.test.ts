@@ -90,7 +90,7 @@ test("pasted rows become matches after a preview that names what is wrong", asyn
   await dialog.getByLabel("Paste rows").fill(table.replace("3,75", "maybe"));
   await dialog.getByRole("row", { name: /Bremen.*row 4.*maybe/is }).waitFor();
   await dialog.getByLabel("Paste rows").fill(table);
-  await dialog.getByRole("row", { name: /Kiel.*3 prices/ }).waitFor();
+  await dialog.getByRole("row", { name: /Kiel.*Left out.*87.5 %/ }).waitFor();
   await dialog.getByRole("row", { name: /Freiburg.*sure win/ }).waitFor();
   await expectAccessible();
   expect((await call<Listed<Fixture>>("GET", `/api/fixtures?${CURRENT}`)).items).toEqual([]);

@@ -1,39 +1,43 @@
-import { useMemo, useState } from "preact/hooks";
-import { notices } from "../../client.ts";
+import type { Answer, FixtureToImport, ImportItem } from "@quorumbook/client";
+import { useState } from "preact/hooks";
+import { commands, notices } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
-import { strings } from "../../strings/staff.ts";
+import { parseOdds } from "../../format/typed-figures.ts";
+import { problemText, strings } from "../../strings/staff.ts";
 import { Checkbox, Field } from "../controls/field.tsx";
 import { formTime, TimeInput } from "../controls/time-input.tsx";
-import { ActionDialog } from "../staff/action-dialog.tsx";
-import { Pending } from "../staff/trouble.tsx";
-import { countsOf, FileReport } from "./file-report.tsx";
-import { applyPreview, sentence, useFilePreview } from "./use-file-preview.ts";
+import { ActionDialog, type ActionInput } from "../staff/action-dialog.tsx";
 
 const words = strings.addMatch;
 
-/** One match by a form. It is a sheet of one row, so it gets the checks, the model and the preview of a file. */
+/** One match by a form. Its prices become a model, which opens all the usual markets. */
 export function AddMatchDialog({ onDone, onClose }: { onDone: () => void; onClose: () => void }) {
-  const [sheet, setSheet] = useState<string | null>(null);
-  const input = useMemo(
-    () => (sheet === null ? null : ({ kind: "import", content: sheet } as const)),
-    [sheet],
-  );
-  const { value: preview, problem } = useFilePreview(input);
+  const [warnedOf, setWarnedOf] = useState("");
+  const send = async ({ form, key }: ActionInput): Promise<Answer<unknown> | string> => {
+    // The same input has the same key, and so the same ref: a repeat adds no second match.
+    const fixture = fixtureOf(form, `desk-${key}`.slice(0, 40));
+    if (typeof fixture === "string") return fixture;
+    const match = JSON.stringify([fixture.participants, fixture.startsAt]);
+    const preview = await commands.importFixtures([fixture], { dryRun: true });
+    if (!preview.ok) return preview;
+    const [item] = preview.value.items;
+    if (item?.result === "created" && item.warnings?.includes("duplicate") && warnedOf !== match) {
+      setWarnedOf(match);
+      return words.duplicate;
+    }
+    const answer = refusalOf(item) ?? (await commands.importFixtures([fixture]));
+    return (typeof answer === "object" && answer.ok && refusalOf(answer.value.items[0])) || answer;
+  };
   return (
     <ActionDialog
       title={words.title}
       action={words.confirm}
+      hint={words.hint}
       reason="none"
       isWide
-      disabled={!preview || countsOf(preview).changed === 0}
-      send={async () => {
-        const answer = preview && (await applyPreview(preview, {}));
-        const refusal = answer?.ok && countsOf(answer.value).refused > 0 && answer.value.rows[0]?.remarks[0];
-        return refusal ? sentence(refusal.text) : (answer ?? words.hint);
-      }}
-      onInput={(form) => setSheet(sheetOf(form))}
-      onDone={({ summary }) => {
-        notices.show("good", sentence(summary));
+      send={send}
+      onDone={() => {
+        notices.show("good", words.added);
         onDone();
       }}
       onClose={onClose}
@@ -46,26 +50,45 @@ export function AddMatchDialog({ onDone, onClose }: { onDone: () => void; onClos
       </div>
       <div class="form-pair">
         {(["homeOdds", "drawOdds", "awayOdds", "over25", "under25"] as const).map((name) => (
-          <Field key={name} name={name} label={words.fields[name]} inputMode="decimal" />
+          <Field
+            key={name}
+            name={name}
+            label={words.fields[name]}
+            inputMode="decimal"
+            required={name.endsWith("Odds")}
+          />
         ))}
       </div>
       <Checkbox name="inPlay" label={strings.desk.takesBetsInPlay} initial />
-      {input && (preview ? <FileReport report={preview} /> : <Pending problem={problem} />)}
-      {!input && <p class="quiet">{words.hint}</p>}
     </ActionDialog>
   );
 }
 
-/** @returns null until the form names a match */
-function sheetOf(form: FormData): string | null {
-  const typed = Object.keys(words.fields).map((name) => [name, formText(form, name).trim()] as const);
-  const cells = {
-    ...Object.fromEntries(typed),
+function refusalOf(item: ImportItem | undefined): string | undefined {
+  return item?.result === "refused" ? problemText({ ...item, status: 400, facts: item }) : undefined;
+}
+
+/** @returns the match, or a sentence that says what is wrong */
+function fixtureOf(form: FormData, ref: string): FixtureToImport | string {
+  const text = (name: keyof typeof words.fields) => formText(form, name).trim();
+  const result = (["homeOdds", "drawOdds", "awayOdds"] as const).flatMap(
+    (name) => parseOdds(text(name)) ?? [],
+  );
+  const total = (["over25", "under25"] as const).flatMap((name) => parseOdds(text(name)) ?? []);
+  const hasTotal = text("over25") + text("under25") !== "";
+  if (result.length < 3 || (hasTotal && total.length < 2)) return strings.notOdds;
+  return {
+    ref,
+    competition: text("competition"),
+    participants: [text("home"), text("away")],
+    startsAt: "",
     ...formTime(form, "startsAt"),
-    inPlay: String(form.has("inPlay")),
+    inPlay: form.has("inPlay"),
+    model: {
+      from: [
+        { type: "1x2", odds: result },
+        ...(hasTotal ? [{ type: "total", line: 2.5, odds: total } as const] : []),
+      ],
+    },
   };
-  if (cells.startsAt === undefined || typed.slice(0, 3).some(([, text]) => text === "")) return null;
-  const filled = Object.entries<string>(cells).filter(([, text]) => text !== "");
-  const quoted = filled.map(([, text]) => `"${text.replaceAll('"', '""')}"`);
-  return `${filled.map(([name]) => name).join(";")}\n${quoted.join(";")}\n`;
 }

@@ -15,7 +15,7 @@ import { recomputedRun } from "./state/history/tree.ts";
 import { pricesOf, strategyOf } from "./state/payouts/market-prices.ts";
 import { liabilityOf, payoutUnder, promiseOf } from "./state/payouts/payout-rule.ts";
 import { slackOn, worstCaseOf } from "./state/payouts/risk.ts";
-import { heldStakes, isWithdrawn, keptOf } from "./state/payouts/standing.ts";
+import { heldStakes, isWithdrawn, cashOutGainOf } from "./state/payouts/standing.ts";
 import { type ComingRow, comingRows } from "./state/settlements/coming-rows.ts";
 import { paidUnder } from "./state/settlements/game-settlement.ts";
 import { ownBetsOn } from "./state/settlements/own-bets.ts";
@@ -93,8 +93,8 @@ export function checkBook(book: Book): void {
     }
     escrow += heldStakes(game) + game.text.pricing.margin;
     invariant(
-      keptOf(game) + game.text.pricing.margin >= 0,
-      () => `cash-outs of game ${id} would cost ${-keptOf(game)} if its stakes went back`,
+      cashOutGainOf(game) + game.text.pricing.margin >= 0,
+      () => `cash-outs of game ${id} would cost ${-cashOutGainOf(game)} if its stakes went back`,
     );
     exposure += worstCaseOf(game);
     openGames++;
@@ -108,13 +108,13 @@ export function checkBook(book: Book): void {
   same(counters.escrow, escrow, "escrow");
   same(counters.exposure, exposure, "exposure");
   same(counters.openGames, openGames, "open games");
-  const kept = partsHex(state);
+  const stored = partsHex(state);
   rehash(state);
   const found = partsHex(state);
-  for (const part of Object.keys(kept) as (keyof typeof kept)[]) {
+  for (const part of Object.keys(stored) as (keyof typeof stored)[]) {
     invariant(
-      kept[part] === found[part],
-      () => `digest of ${part}: kept ${kept[part]}, found ${found[part]}`,
+      stored[part] === found[part],
+      () => `digest of ${part}: kept ${stored[part]}, found ${found[part]}`,
     );
   }
 }
@@ -209,7 +209,7 @@ function checkFixtures(state: BookState): void {
       newest === id || (newest > id && isOver(fixture)),
       `the ref ${fixture.ref} names ${newest}, not ${id}`,
     );
-    for (const game of fixture.gameIds.filter((each) => !state.games.rests(each))) {
+    for (const game of fixture.gameIds.filter((each) => !state.games.isArchived(each))) {
       const { desk, text, status, result } = state.games.get(game) as MarketRecord;
       same(desk.fixture, id, `fixture of game ${text.id}`);
       if (result !== null) continue;
@@ -288,11 +288,11 @@ function checkPaid(state: BookState): void {
             `balance after ledger row ${previous}`,
           );
       }
-      const brought = end === undefined ? settlement.sums?.of(state, settlement, account) : undefined;
-      if (brought === undefined) continue;
-      same(brought.gain, gain, `what settlement ${settlement.base} brings to account ${account}`);
-      same(brought.released, released, `what it releases of account ${account}`);
-      same(brought.newest, newest, `the newest bet of account ${account} that it gives a row`);
+      const totals = end === undefined ? settlement.sums?.of(state, settlement, account) : undefined;
+      if (totals === undefined) continue;
+      same(totals.gain, gain, `what settlement ${settlement.base} brings to account ${account}`);
+      same(totals.released, released, `what it releases of account ${account}`);
+      same(totals.newest, newest, `the newest bet of account ${account} that it gives a row`);
     }
   }
   for (let row = archive.floor.ledger + 1; row <= ledger.count; row++) {
@@ -393,11 +393,11 @@ function checkGame(state: BookState, game: GameRecord, sums: BetSums): void {
   checkDeadHeats(state, game, sums);
   checkBettorSums(state, game);
   checkSlack(state, game);
-  const kept = pricesOf(game);
+  const stored = pricesOf(game);
   const fresh = pricesOf(copyGame(game, game.generation));
   for (const position of sums.staked.keys()) {
-    same(kept.odds[position], fresh.odds[position], `odds of outcome ${position} of game ${id}`);
-    same(kept.caps[position], fresh.caps[position], `cap of outcome ${position} of game ${id}`);
+    same(stored.odds[position], fresh.odds[position], `odds of outcome ${position} of game ${id}`);
+    same(stored.caps[position], fresh.caps[position], `cap of outcome ${position} of game ${id}`);
   }
 }
 
@@ -456,6 +456,6 @@ function checkSlack(state: BookState, game: GameRecord): void {
   }
 }
 
-export function same(kept: number | undefined, found: number | undefined, what: string): void {
-  invariant(kept === found, () => `${what}: kept ${kept}, found ${found}`);
+export function same(stored: number | undefined, found: number | undefined, what: string): void {
+  invariant(stored === found, () => `${what}: kept ${stored}, found ${found}`);
 }

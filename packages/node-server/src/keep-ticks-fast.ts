@@ -2,9 +2,9 @@
 // `process.nextTick` alive, as during a restore, forgets their shape. V8 then makes each later record the slow way.
 import { executionAsyncResource } from "node:async_hooks";
 
-const kept = new Set<object>();
+const held = new Set<object>();
 
 /** Keeps one such record alive for good. Call it at the start of the process. */
 export function keepTicksFast(): void {
-  process.nextTick(() => kept.add(executionAsyncResource()));
+  process.nextTick(() => held.add(executionAsyncResource()));
 }

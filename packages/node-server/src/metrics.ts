@@ -2,7 +2,7 @@
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from "prom-client";
 import type { Archivist } from "./archive/archivist.ts";
 import { addFeedGauges } from "./features/feeds/metrics.ts";
-import { keptBy } from "./metrics/kept-by.ts";
+import { getOrMake } from "./metrics/get-or-make.ts";
 import { TimeHistogram, type TimeTally } from "./metrics/time-histogram.ts";
 import type { AppliedEntry, BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import { bookAheadMs } from "./replication/book/book-time.ts";
@@ -67,9 +67,9 @@ export function createMetrics(measured: Measured): Metrics {
       return registry.metrics();
     },
     onResponse: (method, route, status, seconds) => {
-      const ofRoute = keptBy(tallies, route, () => new Map());
-      const ofMethod = keptBy(ofRoute, method, () => new Map());
-      keptBy(ofMethod, status, () => requests.tally({ method, route, status })).observe(seconds);
+      const ofRoute = getOrMake(tallies, route, () => new Map());
+      const ofMethod = getOrMake(ofRoute, method, () => new Map());
+      getOrMake(ofMethod, status, () => requests.tally({ method, route, status })).observe(seconds);
     },
     onSocketClosing: (code) => closings.inc({ code }),
   };
@@ -212,9 +212,9 @@ function watchCommands(registry: Registry, { machine, gateway }: Measured): void
   machine.listen({
     onApplied: ({ command, applied: { outcome }, tookMs }: AppliedEntry) => {
       apply.observe(tookMs / 1000);
-      const ofType = keptBy(counts, command.type, () => new Map());
+      const ofType = getOrMake(counts, command.type, () => new Map());
       const label = outcome.status === "rejected" ? outcome.rejection.code : outcome.status;
-      keptBy(ofType, label, () => ({ count: 0 })).count += 1;
+      getOrMake(ofType, label, () => ({ count: 0 })).count += 1;
     },
     onRestored: () => undefined,
   });
@@ -230,5 +230,5 @@ function watchCommands(registry: Registry, { machine, gateway }: Measured): void
     ["outcome_unknown", commit.tally({ outcome: "outcome_unknown" })],
   ]);
   gateway.onSettled = (seconds, outcome) =>
-    keptBy(tallies, outcome, () => commit.tally({ outcome })).observe(seconds);
+    getOrMake(tallies, outcome, () => commit.tally({ outcome })).observe(seconds);
 }

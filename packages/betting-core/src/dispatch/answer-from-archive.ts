@@ -94,7 +94,8 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
       return undefined;
     case "changeFixture": {
       const { fixtureId } = command;
-      const isLive = (id: number): boolean => !state.games.rests(id) && state.games.get(id)?.result === null;
+      const isLive = (id: number): boolean =>
+        !state.games.isArchived(id) && state.games.get(id)?.result === null;
       const hasLiveMarket = state.fixtures.get(fixtureId)?.gameIds.some(isLive) === true;
       return hasLiveMarket ? undefined : accepted(command, { fixtureId, changed: false });
     }

@@ -18,7 +18,7 @@ import type { Applied, Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import { encodeCommandLeaf } from "../state/history/leaf.ts";
 import { appendCommandLeaf } from "../state/history/tree.ts";
-import { DAY, HOUR, KEPT, type Lifetime } from "../state/requests/requests-table.ts";
+import { DAY, HOUR, PERMANENT, type Lifetime } from "../state/requests/requests-table.ts";
 import { writeDueRows } from "../state/settlements/write-rows.ts";
 import { encodeCommand } from "./command-codec.ts";
 import type { KeyLifetime } from "./declaration.ts";
@@ -31,7 +31,7 @@ import { versionNeeded } from "./version-needed.ts";
 import { waitingOutcome } from "./waiting.ts";
 
 const NO_EVENTS: readonly BookEvent[] = [];
-const LIFETIMES: Readonly<Record<KeyLifetime, Lifetime>> = { hour: HOUR, day: DAY, permanent: KEPT };
+const LIFETIMES: Readonly<Record<KeyLifetime, Lifetime>> = { hour: HOUR, day: DAY, permanent: PERMANENT };
 const ARCHIVED: Rejection = { code: "archived" };
 
 /** Applies one command. Read the events of a bet before the next command: see {@link AcceptedBet}. */
@@ -110,7 +110,7 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
   const isReady = command instanceof NumberedBet && command.account > 0;
   const bet = isReady ? command : numberedOf(state, plainBetOf(state, command));
   if (bet.account > state.accounts.count) return refused(state, invalid("account", "does not exist"));
-  if (state.games.rests(bet.gameId)) return refused(state, ARCHIVED);
+  if (state.games.isArchived(bet.gameId)) return refused(state, ARCHIVED);
   if (bet.hasKey) {
     const slot = requests.find(bet.low, bet.high, bet.fingerprint, at);
     if (slot !== 0) return replayOf(state, requests.recordOf(slot), plainBetOf(state, bet));

@@ -16,7 +16,7 @@ export function needsArchive(state: BookState, command: Command, request: Reques
     return true;
   // `gamesAtRest` would read a file for a bet.
   return subjectsOf(command).some((subject) =>
-    "betId" in subject ? archive.isAway(subject.betId) : gamesAtRest(state, subject).length > 0,
+    "betId" in subject ? archive.isArchived(subject.betId) : gamesAtRest(state, subject).length > 0,
   );
 }
 
@@ -34,8 +34,8 @@ export function isPayment(command: Command): boolean {
 
 /** Reads a file only for a bet. */
 export function gamesAtRest({ archive, bets, fixtures, games }: BookState, subject: Subject): number[] {
-  if ("betId" in subject) return archive.isAway(subject.betId) ? [bets.game.get(subject.betId)] : [];
-  if ("gameId" in subject) return games.rests(subject.gameId) ? [subject.gameId] : [];
+  if ("betId" in subject) return archive.isArchived(subject.betId) ? [bets.game.get(subject.betId)] : [];
+  if ("gameId" in subject) return games.isArchived(subject.gameId) ? [subject.gameId] : [];
   const fixture = "ref" in subject ? fixtures.find(subject.ref) : fixtures.get(subject.fixtureId);
-  return (fixture?.gameIds ?? []).filter((id) => games.rests(id));
+  return (fixture?.gameIds ?? []).filter((id) => games.isArchived(id));
 }

@@ -28,7 +28,7 @@ export interface Goal {
 
 const MINUTE_MAX = 999;
 /** Basketball has hundreds of points, and every change sends the fixture to all viewers. */
-const GOALS_KEPT = 100;
+const GOALS_MAX = 100;
 
 /** Why a match cannot stand like this. */
 export function liveFault({ phase, minute, score, halfTime }: LiveScore): FieldFault | undefined {
@@ -57,5 +57,5 @@ export function goalsAfter(goals: readonly Goal[], before: Score, { score, minut
       if (last >= 0) after.splice(last, 1);
     }
   }
-  return after.slice(-GOALS_KEPT);
+  return after.slice(-GOALS_MAX);
 }

@@ -28,20 +28,20 @@ export const cpmm: PricingStrategy = {
 
   price(market, odds, caps, from, to) {
     const { tick, commissionBp } = market.text.pricing;
-    const kept = BASIS_POINTS - commissionBp;
+    const bettorShare = BASIS_POINTS - commissionBp;
     const room = roomOf(market);
     const reserves = reservesOf(market);
     for (let position = from; position < to; position++) {
       const own = reserves[position] as number;
       const smallest = gainOf(reserves, position, SMALLEST_STAKE);
-      const shown = oddsOnTick(rateOf(smallest, kept, SMALLEST_STAKE), tick);
+      const shown = oddsOnTick(rateOf(smallest, bettorShare, SMALLEST_STAKE), tick);
       const slack = caps[position] as number;
       odds[position] = shown;
       // No stake wins more than the reserve, so beyond that many stakes the odds are below 1 + tick.
-      const most = shown === 0 ? 0 : Math.min(room, Math.floor((own * kept) / tick));
+      const most = shown === 0 ? 0 : Math.min(room, Math.floor((own * bettorShare) / tick));
       caps[position] = largestStake(most, (stake) => {
         const gain = gainOf(reserves, position, stake);
-        return rateOf(gain, kept, stake) >= tick && profitOf(gain, kept, stake) <= slack;
+        return rateOf(gain, bettorShare, stake) >= tick && profitOf(gain, bettorShare, stake) <= slack;
       });
     }
   },
@@ -98,12 +98,12 @@ function gainOf(reserves: readonly number[], position: number, stake: number): n
 }
 
 /** Profit per unit of stake in ten-thousandths, less the commission. */
-function rateOf(gain: number, kept: number, stake: number): number {
-  return Math.min(ODDS_MAX, mulDiv(gain, kept, BASIS_POINTS * stake));
+function rateOf(gain: number, bettorShare: number, stake: number): number {
+  return Math.min(ODDS_MAX, mulDiv(gain, bettorShare, BASIS_POINTS * stake));
 }
 
 /** Profit in minor units, less the commission, at the longest odds at most. */
-function profitOf(gain: number, kept: number, stake: number): number {
-  const profit = mulDiv(gain, kept, BASIS_POINTS * ODDS_SCALE);
+function profitOf(gain: number, bettorShare: number, stake: number): number {
+  const profit = mulDiv(gain, bettorShare, BASIS_POINTS * ODDS_SCALE);
   return Math.min(profit, payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(ODDS_MAX)) - stake);
 }

@@ -36,13 +36,16 @@ export const lmsr: PricingStrategy = {
     const depth = depthOf(pricing, market.staked.length);
     for (let position = from; position < to; position++) {
       const against = weightRatioOf(market, position, depth);
-      const shown = oddsOnTick(wholeRate(gainOf(depth, against, SMALLEST_STAKE) * keptOf(pricing)), tick);
+      const shown = oddsOnTick(
+        wholeRate(gainOf(depth, against, SMALLEST_STAKE) * bettorShareOf(pricing)),
+        tick,
+      );
       const slack = caps[position] as number;
       odds[position] = shown;
       // No stake wins more than this, so beyond that many stakes the odds are below 1 + tick.
-      const most = (gainOf(depth, against, Number.POSITIVE_INFINITY) * keptOf(pricing)) / tick;
+      const most = (gainOf(depth, against, Number.POSITIVE_INFINITY) * bettorShareOf(pricing)) / tick;
       caps[position] = largestStake(shown === 0 ? 0 : Math.min(room, Math.floor(most) + 1), (stake) => {
-        const gain = gainOf(depth, against, stake) * keptOf(pricing);
+        const gain = gainOf(depth, against, stake) * bettorShareOf(pricing);
         return wholeRate(gain / stake) >= tick && profitOf(gain, stake) <= slack;
       });
     }
@@ -51,7 +54,7 @@ export const lmsr: PricingStrategy = {
   oddsFor(market, position, stake, shown) {
     const { pricing } = market.text;
     const depth = depthOf(pricing, market.staked.length);
-    const gain = gainOf(depth, weightRatioOf(market, position, depth), stake) * keptOf(pricing);
+    const gain = gainOf(depth, weightRatioOf(market, position, depth), stake) * bettorShareOf(pricing);
     return Math.min(shown, oddsOnTick(wholeRate(gain / stake), pricing.tick));
   },
 };
@@ -81,7 +84,7 @@ function gainOf(depth: number, against: number, stake: number): number {
 }
 
 /** Share of a profit that is the bettor's, in ten-thousandths: so it also turns a profit into a rate of odds. */
-function keptOf({ commissionBp }: Pricing): number {
+function bettorShareOf({ commissionBp }: Pricing): number {
   return BASIS_POINTS - commissionBp;
 }
 

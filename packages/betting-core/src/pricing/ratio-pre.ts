@@ -15,12 +15,12 @@ export const ratioPre: PricingStrategy = {
   price(market, odds, caps, from, to) {
     const { staked, totalStaked } = market;
     const { virtual, totalVirtual, pricing } = market.text;
-    const kept = BASIS_POINTS - pricing.commissionBp;
+    const bettorShare = BASIS_POINTS - pricing.commissionBp;
     const room = roomOf(market);
     const all = totalVirtual + totalStaked;
     for (let position = from; position < to; position++) {
       const own = (virtual[position] as number) + (staked[position] as number);
-      const shown = oddsOnTick(Math.floor(((all - own) * kept) / own), pricing.tick);
+      const shown = oddsOnTick(Math.floor(((all - own) * bettorShare) / own), pricing.tick);
       odds[position] = shown;
       caps[position] =
         shown === 0 ? 0 : Math.min(room, capOf(caps[position] as number, trusted<Odds>(shown)));

@@ -99,8 +99,8 @@ export function safeMarginOf(pricing: Pricing, opening: readonly number[]): numb
  * margin > others · c(2 − c)/(1 − c). Exact for two bets on two outcomes, a good guide for more.
  */
 function pairMarginOf({ commissionBp }: Pricing, opening: readonly number[]): number {
-  const kept = BASIS_POINTS - commissionBp;
-  return mulDiv(othersOf(opening), commissionBp * (BASIS_POINTS + kept), kept * BASIS_POINTS);
+  const bettorShare = BASIS_POINTS - commissionBp;
+  return mulDiv(othersOf(opening), commissionBp * (BASIS_POINTS + bettorShare), bettorShare * BASIS_POINTS);
 }
 
 /** Opening stakes on all but the outcome that opens with most. */
@@ -114,8 +114,8 @@ function othersOf(opening: readonly number[]): number {
  * the margin k·ln a that such a leg needs, against the others' stakes: measured to be safe, not proved.
  */
 function safeRatioAfter(commissionBp: number): number {
-  const kept = (BASIS_POINTS - commissionBp) / BASIS_POINTS;
-  const wins = (lnOfA: number): boolean => kept * log1p(kept * lnOfA) > 1 - exp(-lnOfA);
+  const bettorShare = (BASIS_POINTS - commissionBp) / BASIS_POINTS;
+  const wins = (lnOfA: number): boolean => bettorShare * log1p(bettorShare * lnOfA) > 1 - exp(-lnOfA);
   // At no commission every walk wins, however short.
   if (commissionBp === 0) return 0;
   let high = 1 / 1024;
@@ -129,7 +129,7 @@ function safeRatioAfter(commissionBp: number): number {
     if (wins(middle)) high = middle;
     else low = middle;
   }
-  return (kept * low) / 2;
+  return (bettorShare * low) / 2;
 }
 
 /** How many sizes of the last leg are tried. */

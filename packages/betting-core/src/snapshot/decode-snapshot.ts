@@ -134,8 +134,8 @@ function begin(state: BookState, header: SnapshotHeader, version: number): void 
   state.games.count = header.rows.games;
   state.bets.count = header.rows.bets;
   state.ledger.count = header.rows.ledger;
-  const { kept, day, hour } = state.requests;
-  for (const [position, rows] of [kept, day, hour].entries()) {
+  const { permanent, day, hour } = state.requests;
+  for (const [position, rows] of [permanent, day, hour].entries()) {
     [rows.first, rows.next] = header.requests[position] ?? [0, 0];
   }
 }

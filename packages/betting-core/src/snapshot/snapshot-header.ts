@@ -50,7 +50,7 @@ export function headerOf(state: BookState): SnapshotHeader {
     ...(settlements.isEmpty ? {} : { settledUpTo: settlements.since }),
     requests: [
       // Up to format 9, the requests of bets are rows of this table too.
-      [requests.kept.first, state.version === 1 ? requests.keptCount : requests.kept.next],
+      [requests.permanent.first, state.version === 1 ? requests.permanentCount : requests.permanent.next],
       [requests.day.first, requests.day.next],
       [requests.hour.first, requests.hour.next],
     ],

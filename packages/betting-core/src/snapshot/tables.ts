@@ -39,7 +39,7 @@ export function tablesOf(state: BookState): readonly Table[] {
       columns: Object.values(ledger.columns).map(stored),
       pages: pagesUpTo(ledger.count - ledger.stakes.count, floor.ledger - floor.bets),
     },
-    requestTable(requests.kept),
+    requestTable(requests.permanent),
     requestTable(requests.day),
     requestTable(requests.hour),
     {

@@ -32,7 +32,7 @@ export function version9Tables(state: BookState): Version9Tables {
   const [accounts, , , , ...others] = tablesOf(state) as [Table, ...Table[]];
   const old = new RequestRows(state.hasher, false);
   return {
-    tables: [accounts, betsTable(state), ledgerTable(state), keptTable(state, old), ...others],
+    tables: [accounts, betsTable(state), ledgerTable(state), permanentKeysTable(state, old), ...others],
     finish: () => spread(state, old),
   };
 }
@@ -104,8 +104,8 @@ function ledgerTable({ bets, ledger }: BookState): Table {
 }
 
 /** @param old where restored rows wait until all of their columns are there */
-function keptTable({ bets, requests }: BookState, old: RequestRows): Table {
-  const { kept, keptCount } = requests;
+function permanentKeysTable({ bets, requests }: BookState, old: RequestRows): Table {
+  const { permanent, permanentCount } = requests;
   const column = (
     make: ColumnFactory,
     ofBet: (bet: number) => number,
@@ -113,8 +113,8 @@ function keptTable({ bets, requests }: BookState, old: RequestRows): Table {
     into: OldColumn,
   ) => {
     const freeze = (): Read => {
-      const [own, references] = [frozen(others), frozen(kept.reference)];
-      const { next } = kept;
+      const [own, references] = [frozen(others), frozen(permanent.reference)];
+      const { next } = permanent;
       let bet = 0;
       let other = 0;
       // Merges both kinds of requests in the order of their ledger rows.
@@ -128,29 +128,29 @@ function keptTable({ bets, requests }: BookState, old: RequestRows): Table {
         return ofBet(bet);
       };
     };
-    return split(make, keptCount, freeze, (row, value) => into.set(row, value));
+    return split(make, permanentCount, freeze, (row, value) => into.set(row, value));
   };
   return {
     columns: [
-      column(hash, (bet) => bets.requestOf(bet).low, kept.hash0, old.hash0),
-      column(hash, (bet) => bets.requestOf(bet).high, kept.hash1, old.hash1),
-      column(hash, (bet) => bets.requestOf(bet).fingerprint, kept.fingerprint, old.fingerprint),
-      column(integer, (bet) => bet, kept.reference, old.reference),
-      column(byte, () => PLACE_BET, kept.kind, old.kind),
+      column(hash, (bet) => bets.requestOf(bet).low, permanent.hash0, old.hash0),
+      column(hash, (bet) => bets.requestOf(bet).high, permanent.hash1, old.hash1),
+      column(hash, (bet) => bets.requestOf(bet).fingerprint, permanent.fingerprint, old.fingerprint),
+      column(integer, (bet) => bet, permanent.reference, old.reference),
+      column(byte, () => PLACE_BET, permanent.kind, old.kind),
     ],
-    pages: keptCount === 0 ? [] : pagesUpTo(Math.max(1, keptCount - 1)),
+    pages: permanentCount === 0 ? [] : pagesUpTo(Math.max(1, permanentCount - 1)),
   };
 }
 
-/** Moves restored request records into the rows of their bets, or into the table of kept requests. */
-function spread({ bets, requests: { kept } }: BookState, old: RequestRows): void {
-  const count = kept.next;
-  kept.next = 0;
+/** Moves restored request records into the rows of their bets, or into the table of permanent requests. */
+function spread({ bets, requests: { permanent } }: BookState, old: RequestRows): void {
+  const count = permanent.next;
+  permanent.next = 0;
   for (let row = 0; row < count; row++) {
     const [low, high, fingerprint] = [old.hash0.get(row), old.hash1.get(row), old.fingerprint.get(row)];
     const [kind, reference] = [old.kind.get(row), old.reference.get(row)];
     if (kind === PLACE_BET) bets.setRequest(reference, { low, high, fingerprint });
-    else kept.append(low, high, fingerprint, kind, reference, 0, 0, 0);
+    else permanent.append(low, high, fingerprint, kind, reference, 0, 0, 0);
   }
 }
 

@@ -70,7 +70,7 @@ function lived(seed: number, afterEach?: (desk: ArchivingDesk) => void) {
 test.each([1, 2, 3])("final rows leave memory, open ones stay, and all can be read (seed %i)", (seed) => {
   const { desk, notes, expected } = lived(seed);
   expect(expected.map((_, place) => notes.get(place + 1))).toEqual(expected);
-  const away = expected.filter((_, place) => notes.isAway(place + 1));
+  const away = expected.filter((_, place) => notes.isArchived(place + 1));
   expect(away.length).toBeGreaterThan(expected.length / 2);
   expect(away.filter(({ endedAt = desk.now }) => endedAt + 30 * DAY > desk.now)).toEqual([]);
   expect([...notes.entries()]).toHaveLength(expected.length - away.length);
@@ -106,16 +106,16 @@ test("no row leaves before it is final, however young the rows that the archive 
   desk.policy = { rows: 1, ageMs: 1 };
   const id = notesOf(desk.book).add({ text: "a", at: desk.now, endedAt: desk.now });
   desk.age(29);
-  expect(notesOf(desk.book).isAway(id)).toBe(false);
+  expect(notesOf(desk.book).isArchived(id)).toBe(false);
   desk.age(2);
-  expect(notesOf(desk.book).isAway(id)).toBe(true);
+  expect(notesOf(desk.book).isArchived(id)).toBe(true);
 });
 
 test("a forgotten row is named as forgotten, and an open one outlives its time", () => {
   const { desk, notes, expected } = lived(5);
   desk.age(400);
   desk.accept("forgetArchive", { before: desk.now - 380 * DAY, reason: "old" });
-  const first = expected.findIndex((_, place) => notes.isAway(place + 1)) + 1;
+  const first = expected.findIndex((_, place) => notes.isArchived(place + 1)) + 1;
   expect(() => notes.get(first)).toThrow(expect.objectContaining({ code: "ARCHIVE_FORGOTTEN" }));
   expect(notes.get(50)).toEqual(expected[49]);
 });

@@ -177,12 +177,12 @@ it("the naive model agrees with every answer and all held money, also from snaps
       desk.tick(desk.now + random.pick([0, 0, 0, 0, 0, 0, 1, 1, 10, 40]) * (DAY_MS / 4));
       while (desk.storeNext());
       const sent = randomCommand(random, naive.payments.length);
-      let isAway = false;
-      desk.onEntry = (_command, applied) => (isAway ||= answerOf(applied) === "archived");
+      let isArchived = false;
+      desk.onEntry = (_command, applied) => (isArchived ||= answerOf(applied) === "archived");
       const answer = answerOf(desk.apply(sent));
       deepStrictEqual([seed, step, answer], [seed, step, naive.apply(sent, desk.now)]);
       compare(desk.book, naive);
-      seen.add(`${sent.type} ${answer}${isAway ? " from the archive" : ""}`);
+      seen.add(`${sent.type} ${answer}${isArchived ? " from the archive" : ""}`);
       if (step % 75 === 0)
         compare(await restoreBook(desk.book.snapshot().encode(), { archive: desk.files }), naive);
     }

@@ -45,7 +45,7 @@ test("final multiples leave memory, and are still read, listed and proved", asyn
 
 test("a season's multiple keeps no old match in memory, and that pick keeps its grade through a correction", () => {
   const desk = agedDesk();
-  expect(stateOf.get(desk.book)?.games.rests(1)).toBe(true);
+  expect(stateOf.get(desk.book)?.games.isArchived(1)).toBe(true);
   expect(
     desk.answer(
       "placeMultiple",

@@ -394,7 +394,7 @@ describe("house money", () => {
   });
 
   test("a book whose ledger or keys fill half their rows takes no more bets and deposits, but pays out", () => {
-    const fillKeys = (state: BookState) => void (state.requests.kept.next = REQUEST_ROWS / 2);
+    const fillKeys = (state: BookState) => void (state.requests.permanent.next = REQUEST_ROWS / 2);
     for (const [book, fill] of [
       [version1Book(), (state: BookState) => void (state.ledger.count = ROWS_MAX / 2)],
       [version1Book(), fillKeys],

@@ -3,7 +3,7 @@ import { amount, type CommandOf, gameId } from "@quorumbook/betting-core";
 import { invalidField } from "../contract/invalid-field.ts";
 import type { BetRequest } from "../contract/requests.ts";
 import type { Asker } from "../services.ts";
-import { wireOdds } from "./pricing-terms.ts";
+import { wireOdds } from "./wire-pricing.ts";
 
 /** @throws ProblemError `invalid_request` for odds of more than four decimals, or `minOdds` with another policy */
 export function betCommand(request: BetRequest, asker: Asker): CommandOf<"placeBet"> {

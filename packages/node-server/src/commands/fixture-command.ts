@@ -14,7 +14,7 @@ import { invalidField } from "../contract/invalid-field.ts";
 import type { Facts, FixtureRequest, LiveBody, Model } from "../contract/market-requests.ts";
 import { ProblemError } from "../contract/problem-codes.ts";
 import { wireTime } from "../contract/wire-time.ts";
-import { wireLine, wireOdds, wirePricing } from "./pricing-terms.ts";
+import { wireLine, wireOdds, wirePricing } from "./wire-pricing.ts";
 
 /** The minute of a phase in which no clock runs, unless the request has one. */
 const MINUTES: Partial<Record<LiveBody["phase"], number>> = { halfTime: 45, ended: 90, playing: 0, break: 0 };
@@ -51,7 +51,7 @@ export function fixtureCommand(
  * @throws ProblemError `invalid_request` or `no_fit`
  */
 export function wireModel(
-  { from, expectedGoals, ...terms }: Model,
+  { from, expectedGoals, ...others }: Model,
   path: string,
   needsMarkets: boolean,
 ): { readonly model: ModelRequest; readonly standardMarkets?: readonly MarketKind[] } {
@@ -61,7 +61,7 @@ export function wireModel(
     odds: odds.map((each, position) => wireOdds(each, `${path}/from/${at}/odds/${position}`)),
   }));
   const model = fixtureModel({
-    ...terms,
+    ...others,
     ...(sources && { from: sources }),
     ...(expectedGoals && { expectedGoals: pair(expectedGoals) }),
   });

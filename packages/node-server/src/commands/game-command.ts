@@ -11,7 +11,7 @@ import { invalidField } from "../contract/invalid-field.ts";
 import { type GameRequest, VIRTUAL_STAKES_MAX } from "../contract/requests.ts";
 import { wireTime } from "../contract/wire-time.ts";
 import type { Asker } from "../services.ts";
-import { wireLine, wirePricing } from "./pricing-terms.ts";
+import { wireLine, wirePricing } from "./wire-pricing.ts";
 
 /**
  * From version 2 on the book fills in the default pricing. So a repeat is the same command after the rules have changed.

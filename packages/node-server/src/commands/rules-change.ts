@@ -3,7 +3,7 @@ import { minorUnits, type RulesChange, rulesFault } from "@quorumbook/betting-co
 import { ConfigError } from "@quorumbook/server-kit";
 import { NewRules } from "../contract/market-requests.ts";
 import { compileGuard } from "../contract/validation.ts";
-import { wirePricing } from "./pricing-terms.ts";
+import { wirePricing } from "./wire-pricing.ts";
 
 export function rulesChange({
   currency,

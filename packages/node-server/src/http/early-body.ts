@@ -9,7 +9,7 @@ export function keepBody(request: IncomingMessage, body: Buffer): void {
 }
 
 /** @returns undefined where the body is still to come */
-export function keptBody(request: IncomingMessage): Readable | undefined {
+export function earlyBody(request: IncomingMessage): Readable | undefined {
   const body = bodies.get(request);
   return body === undefined ? undefined : Readable.from([body]);
 }

@@ -6,7 +6,7 @@ import type { Services } from "../services.ts";
 import { compressed, type Encoding, encodingFor } from "./compress.ts";
 
 /** Characters of all kept answers. Beyond that, an answer is made for its request alone. */
-const KEPT_LENGTH_MAX = 8 << 20;
+const CACHED_LENGTH_MAX = 8 << 20;
 /** What an entry costs besides its texts. */
 const ENTRY_LENGTH = 512;
 
@@ -65,7 +65,7 @@ export class SharedAnswers {
     const text = JSON.stringify(made);
     const answer = { text, etag: `"${hash("sha1", text, "base64url")}"`, packed: {} };
     this.#length += url.length + text.length + ENTRY_LENGTH;
-    if (this.#length <= KEPT_LENGTH_MAX) this.#answers.set(url, answer);
+    if (this.#length <= CACHED_LENGTH_MAX) this.#answers.set(url, answer);
     return answer;
   }
 }

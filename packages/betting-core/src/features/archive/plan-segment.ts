@@ -52,7 +52,7 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
     Math.min(rows, history.count - floor.leaves),
     (place) => history.betsBeforeOf(floor.leaves + place + 1) < bets,
   );
-  const { kept } = requests;
+  const { permanent } = requests;
   const extent: Extent = {
     number: floor.number + 1,
     at,
@@ -61,7 +61,9 @@ export function planSegment(state: BookState, before: number, rows: number): Seg
     bets,
     leaves: floor.leaves + leaves,
     audit: floor.audit + audited,
-    keys: floor.keys + countWhile(kept.size, (place) => kept.reference.get(kept.rowAt(place)) <= end),
+    keys:
+      floor.keys +
+      countWhile(permanent.size, (place) => permanent.reference.get(permanent.rowAt(place)) <= end),
     accounts: countWhile(accounts.count, (place) => accounts.opening.get(place + 1) <= end),
     games: games.length,
     ...(records.length > 0 && {

@@ -25,7 +25,7 @@ export function* recallCommands(
   gameId: GameId,
 ): Generator<RecallGame | undefined, void, undefined> {
   const { bets, files, games } = state;
-  if (!games.rests(gameId)) return;
+  if (!games.isArchived(gameId)) return;
   let part = 0;
   const command = (content: RecallPart, last = false): RecallGame => {
     return { type: "recallGame", actor: SYSTEM, gameId, part: part++, last, ...content };
@@ -85,7 +85,7 @@ export const recallGame: Declaration<RecallGame, Changed, false> = {
     const { gameId, part, last, text = "", bets = "" } = command;
     const { arriving, recalling } = state.archive;
     const earlier = recalling.get(gameId) ?? [];
-    if (!state.games.rests(gameId) || part !== earlier.length) return 0;
+    if (!state.games.isArchived(gameId) || part !== earlier.length) return 0;
     const game = arriving.get(gameId) ?? new ArrivingGame(state, gameId);
     game.take({ text, bets });
     if (!last) {

@@ -71,15 +71,15 @@ export function restingTextOf(state: BookState, game: GameRecord): string {
 }
 
 /** The records of the payments that leave with a segment, in the order of their keys. */
-export function keysOf({ archive, requests: { kept } }: BookState, { keys }: Extent): KeyRecord[] {
+export function keysOf({ archive, requests: { permanent } }: BookState, { keys }: Extent): KeyRecord[] {
   const records = Array.from({ length: keys - archive.floor.keys }, (_, place): KeyRecord => {
-    const row = kept.rowAt(place);
+    const row = permanent.rowAt(place);
     return {
-      low: kept.hash0.get(row),
-      high: kept.hash1.get(row),
-      fingerprint: kept.fingerprint.get(row),
-      kind: kept.kind.get(row),
-      reference: kept.reference.get(row),
+      low: permanent.hash0.get(row),
+      high: permanent.hash1.get(row),
+      fingerprint: permanent.fingerprint.get(row),
+      kind: permanent.kind.get(row),
+      reference: permanent.reference.get(row),
     };
   });
   return records.sort((one, other) => shortKeyOf(one) - shortKeyOf(other));

@@ -76,7 +76,7 @@ function dropRows(state: BookState, segment: Segment, games: readonly GameRecord
   dropGames(state, [...hashes.keys()]);
   const keys = keysOf(state, segment);
   archive.keys.add(segment.number, Float64Array.from(keys, shortKeyOf));
-  requests.dropKept(keys.length);
+  requests.dropPermanent(keys.length);
   ledger.dropUpTo(segment.ledger);
   state.bets.dropUpTo(segment.bets);
   history.dropUpTo(segment.leaves);

@@ -62,7 +62,7 @@ function rowsOfAccount(
   to: number,
 ): BetRows {
   const { archive, bets, games } = state;
-  if (game !== undefined && !games.rests(game.text.id))
+  if (game !== undefined && !games.isArchived(game.text.id))
     return rowsInMemory(state, account, () => [game.text.id]);
   if (status === BET.open)
     return rowsInMemory(state, account, () =>

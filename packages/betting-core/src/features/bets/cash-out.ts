@@ -13,7 +13,7 @@ import { addHedge } from "../../state/payouts/change-sums.ts";
 import { growMargin } from "../../state/payouts/margin.ts";
 import { statusUnder } from "../../state/payouts/payout-rule.ts";
 import { worstCaseOf } from "../../state/payouts/risk.ts";
-import { keptOf } from "../../state/payouts/standing.ts";
+import { cashOutGainOf } from "../../state/payouts/standing.ts";
 import { countResult, matchOf } from "../../state/results/count-result.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { booked, type Booked } from "../../state/views/answers.ts";
@@ -83,7 +83,7 @@ export function sell(state: BookState, betId: BetId, { price, stakes }: Hedge): 
   });
   counters.escrow -= price;
   // If all stakes go back, the house still bears what the sales have gained.
-  growMargin(state, game, Math.max(worstCaseOf(game), 0 - keptOf(game)));
+  growMargin(state, game, Math.max(worstCaseOf(game), 0 - cashOutGainOf(game)));
   state.exposeGame(game);
   const account = state.ownerOf(betId);
   const seq = state.post(account, CAUSE.payout, betId, price, -stake);

@@ -12,7 +12,7 @@ import type { BookState } from "../../state/book-state.ts";
 import { reachOf } from "../../state/payouts/margin.ts";
 import { oddsFor, positionsLeft, priceOf, strategyOf } from "../../state/payouts/market-prices.ts";
 import { liabilityOf } from "../../state/payouts/payout-rule.ts";
-import { keptOf } from "../../state/payouts/standing.ts";
+import { cashOutGainOf } from "../../state/payouts/standing.ts";
 import { copyGame, type GameRecord, isDecided, placesIn } from "../../state/tables/game-record.ts";
 
 /** Bets on all other outcomes that pay what the bet does. */
@@ -53,7 +53,7 @@ export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge 
   stakes[last] = (stakes[last] as number) + cut;
   price -= cut;
   // The risk test does not cover refunds. If all stakes go back, the margin must cover the gains of all cash-outs.
-  return reach + keptOf(game) + stake - price < 0 ? undefined : { price, stakes };
+  return reach + cashOutGainOf(game) + stake - price < 0 ? undefined : { price, stakes };
 }
 
 /** The smallest stake that gives this payout; undefined if the cap pays less. */

@@ -15,8 +15,8 @@ import type { BookState } from "../../state/book-state.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
 
-const KEPT_MAX = 20;
-const KEPT_MS = 7 * DAY_MS;
+const REFUSALS_MAX = 20;
+const LIFETIME_MS = 7 * DAY_MS;
 
 export interface RefusedBet {
   readonly at: UnixMillis;
@@ -40,7 +40,7 @@ export function noteRefused(state: BookState, account: number, bet: Omit<Refused
   if (state.version < 3) return;
   const { gameId, position, stake, odds, code, legs } = bet;
   const refused = { at: state.at, gameId, position, stake, odds, code, ...present("legs", legs) };
-  state.refusedBets.put(account, [refused, ...recent(state, account, state.at)].slice(0, KEPT_MAX));
+  state.refusedBets.put(account, [refused, ...recent(state, account, state.at)].slice(0, REFUSALS_MAX));
 }
 
 export function refusedBetsOf(state: BookState, user: UserId, at: number): RefusedBetView[] {
@@ -51,5 +51,5 @@ export function refusedBetsOf(state: BookState, user: UserId, at: number): Refus
 }
 
 function recent({ refusedBets }: BookState, account: number, now: number): RefusedBet[] {
-  return (refusedBets.get(account) ?? []).filter(({ at }) => at > now - KEPT_MS);
+  return (refusedBets.get(account) ?? []).filter(({ at }) => at > now - LIFETIME_MS);
 }

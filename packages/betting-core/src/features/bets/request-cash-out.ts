@@ -7,7 +7,7 @@ import { present } from "../../base/present.ts";
 import { type GameId, trusted } from "../../base/units.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { KEPT } from "../../state/requests/requests-table.ts";
+import { PERMANENT } from "../../state/requests/requests-table.ts";
 import type { WaitingSale } from "../../state/tables/waiting-table.ts";
 import { betViewAsPlaced, gameOfBet } from "../../state/views/bet-view.ts";
 import type { WaitingSaleView } from "../../views.ts";
@@ -64,7 +64,7 @@ export function decideWaitingSale(state: BookState, record: WaitingSale): void {
   const { gameId, betId, key } = record;
   const actor = state.accounts.nameOf(record.account);
   const hedge = stoppedSince(state, gameId, record.index) ?? acceptedOffer(state, { ...record, actor }, true);
-  recordDecision(state, record, "code" in hedge ? hedge : sell(state, betId, hedge), KEPT);
+  recordDecision(state, record, "code" in hedge ? hedge : sell(state, betId, hedge), PERMANENT);
   if ("code" in hedge)
     state.events.push({
       type: "betRefused",

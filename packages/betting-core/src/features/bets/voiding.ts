@@ -9,11 +9,11 @@ import { overridden } from "../games/overridden.ts";
 import {
   gradeUnder,
   liabilityOf,
-  paidUnderTerms,
+  paidByRule,
   payoutUnder,
   promiseOf,
   statusUnder,
-  termsUnder,
+  payoutRuleOf,
 } from "../../state/payouts/payout-rule.ts";
 import { settlementOf } from "../../state/settlements/game-settlement.ts";
 import { paidFor } from "../../markets/grade.ts";
@@ -169,9 +169,9 @@ function placeReplacement(state: BookState, game: GameRecord, voided: number, od
   const { bet, balance, seq } = new AcceptedBet(state, id);
   state.events.push({ type: "betPlaced", userId, bet, balance, seq });
   if (game.result === null) return;
-  const terms = termsUnder(game, game.result, position);
-  const paid = paidUnderTerms(state, terms, id);
-  state.post(account, closingCause(terms), id, paid, 0 - stake);
+  const rule = payoutRuleOf(game, game.result, position);
+  const paid = paidByRule(state, rule, id);
+  state.post(account, closingCause(rule), id, paid, 0 - stake);
   state.counters.escrow -= stake;
   state.counters.house += stake - paid;
   countLate(state, game, id, 1);

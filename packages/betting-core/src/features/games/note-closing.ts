@@ -18,7 +18,7 @@ export function hashBeforeClosing(state: BookState): void {
   if (historySize(state) - state.history.hashed <= BACKLOG_MAX) return;
   const { draws, games } = state;
   for (const id of draws.open) {
-    if (!games.rests(id) && games.get(id)?.result === null) {
+    if (!games.isArchived(id) && games.get(id)?.result === null) {
       hashHistory(state, LEAVES_PER_ENTRY);
       return;
     }

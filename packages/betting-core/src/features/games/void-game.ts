@@ -6,7 +6,7 @@ import type { GameId } from "../../base/units.ts";
 import type { Envelope, Explained } from "../../base/values.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
-import { keptOf, standingStakes } from "../../state/payouts/standing.ts";
+import { cashOutGainOf, standingStakes } from "../../state/payouts/standing.ts";
 import { retireGame } from "../../state/settlements/game-settlement.ts";
 import { explainRulings } from "../../state/settlements/rulings.ts";
 import { settleBets } from "../../state/settlements/settle-bets.ts";
@@ -31,7 +31,7 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
   audited: true,
   houseCause: ({ games }, row) => {
     const game = games.get(row.gameId ?? 0) as GameRecord;
-    return gameMovement("margin", row, game.text.pricing.margin + keptOf(game));
+    return gameMovement("margin", row, game.text.pricing.margin + cashOutGainOf(game));
   },
   subjects: ({ gameId }) => [{ gameId }],
 

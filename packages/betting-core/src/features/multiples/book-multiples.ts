@@ -85,7 +85,7 @@ export class BookMultiples {
 
   /** Whether the multiple is final and has left memory. A command about it gets `bet_not_found`, because it reads no file. */
   isArchived(id: number): boolean {
-    return this.#state.multiples.isAway(id);
+    return this.#state.multiples.isArchived(id);
   }
 
   #viewOf(id: number, record: MultipleRecord): MultipleView {

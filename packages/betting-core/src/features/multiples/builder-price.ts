@@ -84,7 +84,7 @@ function sourceOf(
   fixture: FixtureRecord,
   at: number,
 ): { readonly source?: ModelSource; readonly markets: readonly GameRecord[] } {
-  const games = fixture.gameIds.filter((id) => !state.games.rests(id)).map((id) => state.games.get(id)!);
+  const games = fixture.gameIds.filter((id) => !state.games.isArchived(id)).map((id) => state.games.get(id)!);
   if (fixture.model !== undefined) {
     return {
       source: fixture.model,

@@ -6,17 +6,9 @@ import { limitOf } from "../../state/payouts/margin.ts";
 import { multipleRulesOf } from "../house/multiple-rules.ts";
 import { hasOneWinner } from "./combinable.ts";
 import type { Anchor, Claim } from "./multiple-record.ts";
-import {
-  type Fraction,
-  type Leg,
-  linesOf,
-  type MultipleTerms,
-  oddsFactor,
-  paidOn,
-  returnOf,
-} from "./payout.ts";
+import { type Fraction, type Leg, linesOf, type StakedLegs, oddsFactor, paidOn, returnOf } from "./payout.ts";
 
-type Shape = Omit<MultipleTerms, "stake">;
+type Shape = Omit<StakedLegs, "stake">;
 
 /** A multiple at known odds, for any stake. */
 export class Risk {
@@ -127,8 +119,8 @@ export class Risk {
 }
 
 /** Adds a multiple's loads to its picks, or takes back those of a waiting one with a sign of −1. */
-export function countLoads({ games, multipleGames }: BookState, terms: MultipleTerms, sign: 1 | -1): void {
-  for (const { game, position, load } of loadsOf(terms)) {
+export function countLoads({ games, multipleGames }: BookState, multiple: StakedLegs, sign: 1 | -1): void {
+  for (const { game, position, load } of loadsOf(multiple)) {
     const { loads, queued } = multipleGames.get(game) ?? {
       loads: games.get(game)!.staked.map(() => 0),
       queued: null,
@@ -138,9 +130,9 @@ export function countLoads({ games, multipleGames }: BookState, terms: MultipleT
 }
 
 /** For each pick: what the lines with its leg would win as single bets on that leg. */
-export function loadsOf(terms: MultipleTerms): { game: number; position: number; load: number }[] {
-  return terms.parts.flat().flatMap((leg) => {
-    const load = paidOn(terms.stake, loadPerStake(terms, leg));
+export function loadsOf(multiple: StakedLegs): { game: number; position: number; load: number }[] {
+  return multiple.parts.flat().flatMap((leg) => {
+    const load = paidOn(multiple.stake, loadPerStake(multiple, leg));
     return leg.picks.map(({ game, position }) => ({ game, position, load }));
   });
 }

@@ -7,7 +7,7 @@ import { loadsOf } from "./cap.ts";
 import { gradedParts } from "./grade-picks.ts";
 import { picksOf } from "./multiple-record.ts";
 import { MultiplesIndex } from "./multiples-index.ts";
-import { type MultipleTerms, standingOf } from "./payout.ts";
+import { type StakedLegs, standingOf } from "./payout.ts";
 import { followsResults } from "./visit-multiples.ts";
 
 export function checkMultiples(state: BookState): void {
@@ -45,8 +45,8 @@ function checkMoney(state: BookState): void {
     gains.set(id, (gains.get(id) ?? 0) + ledger.amountOf(row));
   }
   const loads = new Map<string, number>();
-  const addLoads = (terms: MultipleTerms): void => {
-    for (const { game, position, load } of loadsOf(terms)) {
+  const addLoads = (multiple: StakedLegs): void => {
+    for (const { game, position, load } of loadsOf(multiple)) {
       loads.set(`${game} ${position}`, (loads.get(`${game} ${position}`) ?? 0) + load);
     }
   };
@@ -73,7 +73,7 @@ function sorted<Value>(map: ReadonlyMap<number, Value>, show: (value: Value) => 
   return [...map].sort(([one], [other]) => one - other).map(([key, value]) => [key, show(value)]);
 }
 
-function equal(kept: unknown, found: unknown, what: string): void {
-  const [one, other] = [JSON.stringify(kept), JSON.stringify(found)];
+function equal(stored: unknown, found: unknown, what: string): void {
+  const [one, other] = [JSON.stringify(stored), JSON.stringify(found)];
   invariant(one === other, () => `${what}: kept ${one}, found ${other}`);
 }

@@ -1,7 +1,7 @@
 // A multiple as the book works with it. multiple-row.ts has its stored form.
 
 import type { BetStatus } from "../../views.ts";
-import type { GradedPick, MultipleTerms } from "./payout.ts";
+import type { GradedPick, StakedLegs } from "./payout.ts";
 
 /** The leg in whose game a multiple of one line is reserved. */
 export interface Anchor {
@@ -11,7 +11,7 @@ export interface Anchor {
 }
 
 /** What a multiple asks of the fund. A waiting multiple has it too. */
-export interface Claim extends MultipleTerms {
+export interface Claim extends StakedLegs {
   readonly account: number;
   readonly cost: number;
   readonly potentialPayout: number;
@@ -56,7 +56,7 @@ export function isFinal({ status, changedAt }: MultipleRecord, at: number): bool
 }
 
 /** All picks, those of places last. */
-export function picksOf({ parts }: Pick<MultipleTerms, "parts">): GradedPick[] {
+export function picksOf({ parts }: Pick<StakedLegs, "parts">): GradedPick[] {
   const all: GradedPick[] = [];
   for (const part of parts) for (const { picks } of part) for (const pick of picks) all.push(pick);
   return all;

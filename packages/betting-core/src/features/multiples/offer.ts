@@ -241,7 +241,7 @@ function gameIdsOf({ picks, place }: Slip["legs"][number]): GameId[] {
 }
 
 function heldGame({ games }: BookState, id: number): GameRecord | undefined {
-  return games.rests(id) ? undefined : games.get(id);
+  return games.isArchived(id) ? undefined : games.get(id);
 }
 
 function oddsIn(game: GameRecord | undefined, outcome: string): number {

@@ -28,7 +28,7 @@ export interface Leg {
 }
 
 /** What was agreed. */
-export interface MultipleTerms {
+export interface StakedLegs {
   /** For each line. */
   readonly stake: number;
   /** The sizes of the lines, ascending. */
@@ -82,7 +82,7 @@ export function potentialPayoutOf(
   return paidOn(stake, returnOf(folds, factors));
 }
 
-export function standingOf({ stake, folds, parts }: MultipleTerms): Standing {
+export function standingOf({ stake, folds, parts }: StakedLegs): Standing {
   let isAllVoid = true;
   let canPay = false;
   for (const part of parts) {

@@ -17,10 +17,10 @@ export function isPaymentCommand(command: { readonly type: string }): command is
 }
 
 export function needsOldPayment({ payments, references }: BookState, command: PaymentCommand): boolean {
-  if (command.type !== "enterPayment" && payments.isAway(command.paymentId)) return true;
+  if (command.type !== "enterPayment" && payments.isArchived(command.paymentId)) return true;
   return (
     (command.type === "confirmPayment" || command.type === "enterPayment") &&
-    payments.isAway(references.find(command.reference))
+    payments.isArchived(references.find(command.reference))
   );
 }
 

@@ -147,7 +147,7 @@ export function confirmedOrRefused(
     return { code: "payment_not_found", paymentId: command.paymentId };
   const paymentId = references.find(command.reference);
   if (paymentId !== 0) {
-    const isForgotten = payments.isAway(paymentId) && payments.segmentOf(paymentId) <= archive.forgotten;
+    const isForgotten = payments.isArchived(paymentId) && payments.segmentOf(paymentId) <= archive.forgotten;
     return !isForgotten && isRepeat(state, command, paymentId)
       ? paymentId
       : { code: "reference_used", paymentId };

@@ -87,7 +87,7 @@ export class ArchiveTable {
   }
 
   /** Whether the bet's row is in files only. */
-  isAway(bet: number): boolean {
+  isArchived(bet: number): boolean {
     return bet <= this.floor.bets && bet > 0 && this.kept.find(bet) === undefined;
   }
 

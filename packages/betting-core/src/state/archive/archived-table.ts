@@ -81,20 +81,20 @@ export class ArchivedTable<Row extends object> implements StoredTable {
   }
 
   /** Whether the row is in a file only. */
-  isAway(id: number): boolean {
+  isArchived(id: number): boolean {
     return id >= 1 && id <= this.#swept && !this.#behind.has(id);
   }
 
   /** The row from memory or from its file. @throws ArchiveError if that file is missing or forgotten */
   get(id: number): Row | undefined {
-    if (!this.isAway(id)) return this.inMemory(id);
+    if (!this.isArchived(id)) return this.inMemory(id);
     const { segment, runs } = this.#left[this.#leftWith.get(id) - 1] as LeftRows;
     return JSON.parse(this.#files.record(this.declaration.tag, segment, placeIn(runs, id))) as Row;
   }
 
   /** The number of the segment that has the row, or 0 if it is in memory. */
   segmentOf(id: number): number {
-    return this.isAway(id) ? (this.#left[this.#leftWith.get(id) - 1] as LeftRows).segment : 0;
+    return this.isArchived(id) ? (this.#left[this.#leftWith.get(id) - 1] as LeftRows).segment : 0;
   }
 
   /** The rows in memory, in ascending order. */

@@ -128,12 +128,12 @@ export function recomputedRun(state: BookState, run: number): HashWords {
   return subtree(state, (run - 1) * RUN_LEAVES, RUN_LEAVES, false);
 }
 
-function subtree(state: BookState, start: number, count: number, mayUseKept = true): HashWords {
+function subtree(state: BookState, start: number, count: number, mayUseStored = true): HashWords {
   if (count === 1) return state.history.tailHash(start) ?? leafHash(state, start);
   const left = splitOf(count);
-  if (mayUseKept && left * 2 === count && count >= RUN_LEAVES) {
-    const kept = state.history.keptRoot(start, count);
-    if (kept !== undefined) return kept;
+  if (mayUseStored && left * 2 === count && count >= RUN_LEAVES) {
+    const stored = state.history.storedRoot(start, count);
+    if (stored !== undefined) return stored;
   }
   const root = new Int32Array(HASH_WORDS);
   hashPair(NODE_PREFIX, subtree(state, start, left), subtree(state, start + left, count - left), root);

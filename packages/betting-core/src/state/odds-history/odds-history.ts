@@ -21,7 +21,7 @@ interface Moment {
 
 export function oddsHistory(state: BookState, game: GameRecord, since: number): OddsPoint[] {
   const { quotes, text } = game;
-  if (quotes === null && state.games.rests(text.id))
+  if (quotes === null && state.games.isArchived(text.id))
     return state.files.chart(text.id).filter(({ index }) => index >= since);
   if (quotes === null && state.order.countOf(text.id) <= REPLAYED_BETS_MAX)
     return replayed(state, game, since);

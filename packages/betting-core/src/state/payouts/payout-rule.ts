@@ -75,7 +75,7 @@ export function statusUnder(game: GameRecord, fate: BetFate | null, position: nu
 }
 
 /** How the bets on one outcome are paid. */
-export type Terms = {
+export type PayoutRule = {
   /** Code of their status. */
   readonly status: number;
 } & (
@@ -87,7 +87,7 @@ export type Terms = {
 );
 
 /** Looked up once for many bets. */
-export function termsUnder(game: GameRecord, fate: BetFate | null, position: number): Terms {
+export function payoutRuleOf(game: GameRecord, fate: BetFate | null, position: number): PayoutRule {
   const status = statusUnder(game, fate, position);
   if (fate === null || status === BET.open) return { status, pays: "nothing" };
   if (fate.type === "cashOut") return { status, pays: "price", rate: fate.price };
@@ -102,11 +102,11 @@ export function termsUnder(game: GameRecord, fate: BetFate | null, position: num
     : { status, pays: "graded", grade, game };
 }
 
-/** What a bet gets under such terms, stake included; 0 if it is open or lost. */
-export function paidUnderTerms(state: BookState, terms: Terms, bet: number): number {
+/** What a bet gets under this rule, stake included; 0 if it is open or lost. */
+export function paidByRule(state: BookState, rule: PayoutRule, bet: number): number {
   const stake = state.bets.stake.get(bet);
   const odds = state.bets.odds.get(bet);
-  switch (terms.pays) {
+  switch (rule.pays) {
     case "nothing":
       return 0;
     case "stake":
@@ -114,20 +114,20 @@ export function paidUnderTerms(state: BookState, terms: Terms, bet: number): num
     case "agreed":
       return agreedPayout(stake, odds);
     case "graded":
-      return paidFor(terms.grade, stake, liabilityOf(state, terms.game, bet));
+      return paidFor(rule.grade, stake, liabilityOf(state, rule.game, bet));
     case "share":
       // The stake is part of what was backed, so the product is at most pool · scale: below 2^53.
-      return Math.floor((stake * terms.rate) / ODDS_SCALE);
+      return Math.floor((stake * rule.rate) / ODDS_SCALE);
     case "price":
-      return terms.rate;
+      return rule.rate;
     default:
-      return terms satisfies never;
+      return rule satisfies never;
   }
 }
 
 /** What a bet with this fate gets, stake included; 0 if it is open or lost. */
 export function payoutUnder(state: BookState, game: GameRecord, fate: BetFate | null, bet: number): number {
-  return paidUnderTerms(state, termsUnder(game, fate, state.bets.outcome.get(bet)), bet);
+  return paidByRule(state, payoutRuleOf(game, fate, state.bets.outcome.get(bet)), bet);
 }
 
 /** Whether a result returns all stakes. A pool does so if no bet is on a winner. */

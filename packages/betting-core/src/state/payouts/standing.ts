@@ -29,7 +29,7 @@ export function heldStakes({ totalStaked, cashedOut }: GameRecord): number {
 }
 
 /** Stakes of sold bets less their prices: the house's result if all other stakes go back. */
-export function keptOf({ cashedOut }: GameRecord): number {
+export function cashOutGainOf({ cashedOut }: GameRecord): number {
   return stakesOf(cashedOut) - (cashedOut?.promised ?? 0);
 }
 

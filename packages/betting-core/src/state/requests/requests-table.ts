@@ -13,12 +13,12 @@ import { DEAD, RequestRows } from "./request-rows.ts";
 /** An accepted bet: kept as long as its row is in memory. */
 const BET = 0;
 /** An accepted command with its own ledger row: kept until the archive takes it over. */
-export const KEPT = 1;
+export const PERMANENT = 1;
 /** Accepted otherwise: a day of log time. */
 export const DAY = 2;
 /** Refused, or a feed's prices: an hour of log time. */
 export const HOUR = 3;
-export type Lifetime = typeof KEPT | typeof DAY | typeof HOUR;
+export type Lifetime = typeof PERMANENT | typeof DAY | typeof HOUR;
 
 /** Where a record is: row · 4 + lifetime. 0 for none, as bets are counted from 1. */
 export type Slot = number;
@@ -43,7 +43,7 @@ export interface RequestRecord {
 }
 
 export class RequestsTable implements Match {
-  readonly kept: RequestRows;
+  readonly permanent: RequestRows;
   readonly day: RequestRows;
   readonly hour: RequestRows;
   readonly digest = new DigestSum();
@@ -64,15 +64,15 @@ export class RequestsTable implements Match {
     this.#archive = archive;
     this.#scatter = scatter;
     this.#bets = bets;
-    this.kept = new RequestRows(hasher, false);
+    this.permanent = new RequestRows(hasher, false);
     this.day = new RequestRows(hasher, true);
     this.hour = new RequestRows(hasher, true);
-    this.#byLifetime = [this.kept, this.kept, this.day, this.hour];
+    this.#byLifetime = [this.permanent, this.permanent, this.day, this.hour];
   }
 
   /** How many keys are kept permanently. */
-  get keptCount(): number {
-    return this.#bets.keyed + this.kept.size;
+  get permanentCount(): number {
+    return this.#bets.keyed + this.permanent.size;
   }
 
   /** Makes this the current request. @returns its record, or 0 if there is none or it has expired */
@@ -84,7 +84,7 @@ export class RequestsTable implements Match {
     const slot = this.#index.find(this.#scattered, this);
     this.#found = slot;
     const lifetime = slot & 3;
-    if (slot === 0 || lifetime === BET || lifetime === KEPT) return slot;
+    if (slot === 0 || lifetime === BET || lifetime === PERMANENT) return slot;
     const { at: times, result } = this.#byLifetime[lifetime] as RequestRows;
     if (result.get(rowOf(slot)) === RESULT.waiting) return slot;
     return at < times.get(rowOf(slot)) + (LIFETIME_MS[lifetime] as number) ? slot : 0;
@@ -140,10 +140,10 @@ export class RequestsTable implements Match {
   }
 
   /** Drops the oldest records of payments, which the archive has taken over. */
-  dropKept(count: number): void {
+  dropPermanent(count: number): void {
     for (let left = count; left > 0; left--) {
-      this.#forget(this.kept.first * 4 + KEPT);
-      this.kept.dropFirst();
+      this.#forget(this.permanent.first * 4 + PERMANENT);
+      this.permanent.dropFirst();
     }
   }
 
@@ -193,7 +193,7 @@ export class RequestsTable implements Match {
   /** Makes restored rows findable. */
   reindex({ kept, recalled }: ArchiveTable): void {
     const bets = this.#bets;
-    const count = bets.keyed + kept.count + this.kept.size + this.day.size + this.hour.size;
+    const count = bets.keyed + kept.count + this.permanent.size + this.day.size + this.hour.size;
     this.#index = HashIndex.of(count, (take) => {
       const takeBet = this.#keysTo(take);
       for (const game of kept.games()) {
@@ -241,7 +241,7 @@ export class RequestsTable implements Match {
   }
 
   #eachLive(visit: (rows: RequestRows, row: number, lifetime: Lifetime) => void): void {
-    for (const lifetime of [KEPT, DAY, HOUR] as const) {
+    for (const lifetime of [PERMANENT, DAY, HOUR] as const) {
       const rows = this.#byLifetime[lifetime] as RequestRows;
       for (let row = rows.first; row !== rows.next; row = rows.rowAfter(row)) {
         if (rows.kind.get(row) !== DEAD) visit(rows, row, lifetime);

@@ -34,7 +34,7 @@ const CELLS = 5;
 /** A sheet is copied when it first changes after a snapshot, so it is small. */
 const SHEET_CELLS = 128 * CELLS;
 /** A request may span 13 weeks, which begin up to six days before that. */
-const DAYS_KEPT = 14 * 7;
+const SEPARATE_DAYS = 14 * 7;
 /** This day has the sums of all days that are not kept apart any more. */
 const EARLIER = 0;
 /** A new day merges this many old ones at most, so that no entry takes long. */
@@ -54,8 +54,8 @@ export class ResultsTable extends RecordTable<Sheet> {
    */
   add(asked: number, account: number, match: number, change: ResultSums, keepsDays: boolean): void {
     const isKnown = this.#days.has(asked);
-    if (!isKnown && !keepsDays) this.#mergeUpTo(Math.max(asked, this.#newestDay) - DAYS_KEPT);
-    const day = isKnown || asked > this.#newestDay - DAYS_KEPT ? asked : EARLIER;
+    if (!isKnown && !keepsDays) this.#mergeUpTo(Math.max(asked, this.#newestDay) - SEPARATE_DAYS);
+    const day = isKnown || asked > this.#newestDay - SEPARATE_DAYS ? asked : EARLIER;
     this.#add(day, "accounts", account, change);
     if (day !== EARLIER) this.#add(day, "matches", match, change);
   }

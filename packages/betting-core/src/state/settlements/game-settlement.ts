@@ -46,7 +46,7 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
   if (isRefunded(game, result)) return standingStakes(game);
   const { id } = game.text;
   // A game at rest knows what its own result paid.
-  if (state.games.rests(id))
+  if (state.games.isArchived(id))
     return sameResult(game.result, result) ? state.files.game(id).paid : paidByBets(state, game, result);
   if (strategyOf(game).pool)
     return state.large.hasSums(game)

@@ -6,7 +6,7 @@ import type { GameSums } from "../large-games/bettor-sums.ts";
 import type { BookState } from "../book-state.ts";
 import { ownBetsOn } from "./own-bets.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
-import { type Brought, NOTHING_BROUGHT, type SettlementSums } from "./settlement-sums.ts";
+import { type AccountTotals, NO_TOTALS, type SettlementSums } from "./settlement-sums.ts";
 import { covers, type Effect, type Settlement } from "./settlement.ts";
 
 export class ReadySums implements SettlementSums {
@@ -27,7 +27,7 @@ export class ReadySums implements SettlementSums {
   }
 
   /** O(outcomes), plus the search for the account's newest bet that the settlement closes. */
-  of(state: BookState, settlement: PendingSettlement, account: number): Brought {
+  of(state: BookState, settlement: PendingSettlement, account: number): AccountTotals {
     let gain = 0;
     let released = 0;
     for (const [position, effect] of settlement.effects.entries()) {
@@ -38,7 +38,7 @@ export class ReadySums implements SettlementSums {
       else if (effect.after.pays === "agreed") gain += this.#sums.agreedOn(account, position);
     }
     // No stake is 0.
-    if (released === 0) return NOTHING_BROUGHT;
+    if (released === 0) return NO_TOTALS;
     return { gain, released, newest: newestClosed(state, settlement, account, this.#sums.newestOf(account)) };
   }
 

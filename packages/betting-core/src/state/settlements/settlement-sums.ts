@@ -4,7 +4,7 @@ import type { BookState } from "../book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 
 /** The sums of one account. */
-export interface Brought {
+export interface AccountTotals {
   readonly gain: number;
   /** How much leaves its open stake. */
   readonly released: number;
@@ -12,11 +12,11 @@ export interface Brought {
   readonly newest: number;
 }
 
-export const NOTHING_BROUGHT: Brought = { gain: 0, released: 0, newest: 0 };
+export const NO_TOTALS: AccountTotals = { gain: 0, released: 0, newest: 0 };
 
 export interface SettlementSums {
   /** Of an account that was not credited. Undefined while not all bets are in the sums. */
-  of(state: BookState, settlement: PendingSettlement, account: number): Brought | undefined;
+  of(state: BookState, settlement: PendingSettlement, account: number): AccountTotals | undefined;
   /** Adds up to `betsMax` more bets to the sums. */
   sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void;
   /** Takes a processed bet out of the sums. */

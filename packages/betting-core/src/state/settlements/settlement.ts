@@ -2,7 +2,7 @@
 // Everything that follows for a bet or an account is a function of this.
 
 import type { BalanceCause } from "../../events.ts";
-import { paidUnderTerms, type Terms, termsUnder } from "../payouts/payout-rule.ts";
+import { paidByRule, type PayoutRule, payoutRuleOf } from "../payouts/payout-rule.ts";
 import { isWithdrawn } from "../payouts/standing.ts";
 import type { BookState } from "../book-state.ts";
 import { BET, CAUSE } from "../../base/codes.ts";
@@ -67,8 +67,8 @@ export function placeOfRow(settlement: Settlement, row: number): number {
 
 /** What a settlement does to the bets on one outcome. */
 export interface Effect {
-  readonly before: Terms;
-  readonly after: Terms;
+  readonly before: PayoutRule;
+  readonly after: PayoutRule;
   /** Of the row that closes a bet. */
   readonly cause: number;
 }
@@ -79,12 +79,12 @@ export function effectsOf(state: BookState, { game: id, before, after }: Settlem
   return game.staked.map((_, position) => {
     if (after.type === "withdrawn" ? after.outcome !== position : isWithdrawn(game, position))
       return undefined;
-    const now = termsUnder(game, after, position);
-    return { before: termsUnder(game, before, position), after: now, cause: closingCause(now) };
+    const now = payoutRuleOf(game, after, position);
+    return { before: payoutRuleOf(game, before, position), after: now, cause: closingCause(now) };
   });
 }
 
-export function closingCause({ status, pays }: Terms): number {
+export function closingCause({ status, pays }: PayoutRule): number {
   if (status === BET.won) return CAUSE.payout;
   return pays === "nothing" ? CAUSE.settled : CAUSE.refund;
 }
@@ -95,15 +95,15 @@ export function covers(
   { game, index }: Settlement,
   bet: number,
 ): boolean {
-  if (departures.count === 0 && !games.rests(game)) return true;
+  if (departures.count === 0 && !games.isArchived(game)) return true;
   return bets.index.get(bet) <= index && !(departures.has(bet) && departures.of(bet).index < index);
 }
 
 /** The sum of a bet's rows; undefined if it gets none. */
 export function gainOf(state: BookState, { before, after }: Effect, bet: number): number | undefined {
-  const given = paidUnderTerms(state, after, bet);
+  const given = paidByRule(state, after, bet);
   if (before.status === BET.open) return given;
-  const taken = paidUnderTerms(state, before, bet);
+  const taken = paidByRule(state, before, bet);
   if (given === 0 && taken === 0) return undefined;
   return given === taken && before.status === after.status ? undefined : given - taken;
 }
@@ -126,9 +126,9 @@ export function owedRows(
   if (effect === undefined || !covers(state, settlement, bet)) return [];
   const stake = bets.stake.get(bet);
   const { before, after, cause } = effect;
-  const given = paidUnderTerms(state, after, bet);
+  const given = paidByRule(state, after, bet);
   if (settlement.before === null) return [{ row, bet, cause, gain: given, released: stake }];
-  const taken = paidUnderTerms(state, before, bet);
+  const taken = paidByRule(state, before, bet);
   if (given === taken && before.status === after.status) return [];
   const rows: OwedRow[] = [];
   if (taken !== 0) rows.push({ row, bet, cause: CAUSE.adjustment, gain: 0 - taken, released: 0 });

@@ -3,7 +3,7 @@
 
 import type { BookState } from "../book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
-import { type Brought, NOTHING_BROUGHT, type SettlementSums } from "./settlement-sums.ts";
+import { type AccountTotals, NO_TOTALS, type SettlementSums } from "./settlement-sums.ts";
 import { covers, gainOf } from "./settlement.ts";
 
 const [GAIN, RELEASED, NEWEST, FIELDS] = [0, 1, 2, 3];
@@ -21,13 +21,13 @@ export class SweptSums implements SettlementSums {
   }
 
   /** O(1). */
-  of({ order }: BookState, { game, done }: PendingSettlement, account: number): Brought | undefined {
+  of({ order }: BookState, { game, done }: PendingSettlement, account: number): AccountTotals | undefined {
     if (this.#from > done + 1) return undefined;
     const [gain = 0, released = 0, newest = 0] = this.#sums.subarray(
       account * FIELDS,
       (account + 1) * FIELDS,
     );
-    return newest < order.betAt(game, done + 1) ? NOTHING_BROUGHT : { gain, released, newest };
+    return newest < order.betAt(game, done + 1) ? NO_TOTALS : { gain, released, newest };
   }
 
   /** Goes from the newest bet back to the processed ones. */

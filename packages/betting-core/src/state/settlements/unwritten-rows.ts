@@ -3,7 +3,7 @@
 import type { BookState } from "../book-state.ts";
 import { eachOwnBet } from "./own-bets.ts";
 import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.ts";
-import type { Brought } from "./settlement-sums.ts";
+import type { AccountTotals } from "./settlement-sums.ts";
 import { covers, firstRowOf, gainOf, type OwedRow, owedRows } from "./settlement.ts";
 
 /** Marks an account that no pending settlement affects. */
@@ -59,9 +59,9 @@ function owedBySettlement(
   state: BookState,
   account: number,
   waiting: readonly PendingSettlement[],
-): readonly Brought[] {
+): readonly AccountTotals[] {
   const walks: Walk[] = [];
-  const brought = waiting.map((settlement): Brought => {
+  const totals = waiting.map((settlement): AccountTotals => {
     const ready = settlement.sums?.of(state, settlement, account);
     if (ready !== undefined) return ready;
     const { game, done } = settlement;
@@ -71,11 +71,11 @@ function owedBySettlement(
     return walk;
   });
   if (walks.length > 0) walkBack(state, account, walks);
-  return brought;
+  return totals;
 }
 
 /** The running sums of one settlement during the walk along an account's ledger. */
-interface Walk extends Brought {
+interface Walk extends AccountTotals {
   readonly settlement: PendingSettlement;
   readonly from: number;
   gain: number;

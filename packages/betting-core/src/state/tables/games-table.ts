@@ -30,13 +30,13 @@ export class GamesTable {
   generation = 0;
   /** When games are to be closed. */
   readonly closing: Deadlines = new Deadlines((id) => {
-    if (this.rests(id)) return NONE;
+    if (this.isArchived(id)) return NONE;
     const { status, text } = this.get(id) as GameRecord;
     return status === "open" || status === "suspended" ? text.closesAt : NONE;
   });
   /** When the prices of open games run out. */
   readonly expiring: Deadlines = new Deadlines((id) => {
-    if (this.rests(id)) return NONE;
+    if (this.isArchived(id)) return NONE;
     const { status, desk } = this.get(id) as GameRecord;
     return status === "open" && desk !== null ? desk.validUntil : NONE;
   });
@@ -67,7 +67,7 @@ export class GamesTable {
   }
 
   /** Whether the game exists, and is in the archive. */
-  rests(id: number): boolean {
+  isArchived(id: number): boolean {
     return (
       this.held.length < this.count && id >= 1 && id <= this.count && this.#records.get(id) === undefined
     );

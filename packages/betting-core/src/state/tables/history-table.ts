@@ -152,7 +152,7 @@ export class HistoryTable {
   }
 
   /** Root of a whole subtree, where it is kept: `leaves` is 256 times a power of two, and divides `start`. */
-  keptRoot(start: number, leaves: number): HashWords | undefined {
+  storedRoot(start: number, leaves: number): HashWords | undefined {
     if (start + leaves > this.#runCount * RUN_LEAVES) return undefined;
     let level = 0;
     for (let size = RUN_LEAVES; size < leaves; size *= 2) level++;

@@ -1,6 +1,6 @@
 // A bet as queries show it.
 
-import { deductionOf, gradeUnder, paidUnderTerms, statusUnder, termsUnder } from "../payouts/payout-rule.ts";
+import { deductionOf, gradeUnder, paidByRule, statusUnder, payoutRuleOf } from "../payouts/payout-rule.ts";
 import { isWithdrawn } from "../payouts/standing.ts";
 import { payoutOf } from "../../base/money.ts";
 import type { BookState } from "../book-state.ts";
@@ -75,9 +75,9 @@ export function betViewUnder(state: BookState, bet: number, fate: BetFate | null
   const placed = betViewAsPlaced(state, bet);
   if (fate === null) return placed;
   const position = state.bets.outcome.get(bet);
-  const terms = termsUnder(gameOfBet(state, bet), fate, position);
-  const status = BET_STATUSES[terms.status] as BetStatus;
-  const payout = trusted<MinorUnits>(paidUnderTerms(state, terms, bet));
+  const rule = payoutRuleOf(gameOfBet(state, bet), fate, position);
+  const status = BET_STATUSES[rule.status] as BetStatus;
+  const payout = trusted<MinorUnits>(paidByRule(state, rule, bet));
   if (state.version === 1 || fate.type === "cashOut")
     return withDeduction(state, { ...placed, status, payout });
   const grade = status === "void" ? status : gradeUnder(fate, position);

@@ -3,7 +3,13 @@
 import { trusted } from "../../base/units.ts";
 import type { BetView, CorrectionView, TakenBackView } from "../../views.ts";
 import type { BookState } from "../book-state.ts";
-import { paidUnderTerms, payoutUnder, statusUnder, type Terms, termsUnder } from "../payouts/payout-rule.ts";
+import {
+  paidByRule,
+  payoutUnder,
+  statusUnder,
+  type PayoutRule,
+  payoutRuleOf,
+} from "../payouts/payout-rule.ts";
 import { isWithdrawn, stands } from "../payouts/standing.ts";
 import type { GameRecord, Ruled } from "../tables/game-record.ts";
 import type { Decision } from "../tables/game-result.ts";
@@ -50,14 +56,14 @@ export function takenBackBy(
   const owners = new Set<number>();
   let takenBack = 0;
   for (const { game, decision = null } of corrected) {
-    const terms = game.staked.map(
+    const rules = game.staked.map(
       (_, position) =>
-        [termsUnder(game, game.result, position), termsUnder(game, decision, position)] as const,
+        [payoutRuleOf(game, game.result, position), payoutRuleOf(game, decision, position)] as const,
     );
     state.bets.eachOfGame(game.lastBet, (bet, position) => {
-      const [before, after] = terms[position] as readonly [Terms, Terms];
+      const [before, after] = rules[position] as readonly [PayoutRule, PayoutRule];
       if (before.pays === "nothing" || !stands(state, game, bet)) return;
-      const less = paidUnderTerms(state, before, bet) - paidUnderTerms(state, after, bet);
+      const less = paidByRule(state, before, bet) - paidByRule(state, after, bet);
       if (less <= 0) return;
       takenBack += less;
       owners.add(state.ownerOf(bet));

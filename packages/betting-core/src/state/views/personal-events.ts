@@ -89,8 +89,8 @@ function ownBets(
   const held = new Set<number>();
   let from = Number.POSITIVE_INFINITY;
   for (const game of new Set(settlements.map((each) => each.game))) {
-    found.set(game, state.games.rests(game) ? ownBetsAtRest(state, account, game) : []);
-    if (state.games.rests(game)) continue;
+    found.set(game, state.games.isArchived(game) ? ownBetsAtRest(state, account, game) : []);
+    if (state.games.isArchived(game)) continue;
     held.add(game);
     from = Math.min(from, state.order.firstOf(game));
   }

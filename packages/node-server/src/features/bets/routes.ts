@@ -2,7 +2,7 @@
 
 import { betId, gameId, minorUnits } from "@quorumbook/betting-core";
 import { betCommand } from "../../commands/bet-command.ts";
-import { wireOdds } from "../../commands/pricing-terms.ts";
+import { wireOdds } from "../../commands/wire-pricing.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer } from "../../http/paging.ts";

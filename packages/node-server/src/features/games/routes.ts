@@ -2,7 +2,7 @@
 
 import { type AcceptedOutcome, gameId, logIndex } from "@quorumbook/betting-core";
 import { gameCommand, otherSpellings } from "../../commands/game-command.ts";
-import { wirePrices } from "../../commands/pricing-terms.ts";
+import { wirePrices } from "../../commands/wire-pricing.ts";
 import { verdict } from "../../commands/verdict.ts";
 import { priceToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";

@@ -1,6 +1,6 @@
 // PUT /api/prices: a feed's prices for many games. Each is its own log entry, and they share one write to disk.
 import { gameId } from "@quorumbook/betting-core";
-import { wirePrices } from "../../commands/pricing-terms.ts";
+import { wirePrices } from "../../commands/wire-pricing.ts";
 import type { PricesItem } from "../../contract/market-answers.ts";
 import type { GamePrices } from "../../contract/market-requests.ts";
 import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";

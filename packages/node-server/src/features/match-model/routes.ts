@@ -11,7 +11,7 @@ import {
   type Score,
   sourceFault,
 } from "@quorumbook/betting-core";
-import { wireLine, wirePrices } from "../../commands/pricing-terms.ts";
+import { wireLine, wirePrices } from "../../commands/wire-pricing.ts";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { priceToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";

@@ -12,7 +12,7 @@ import {
   type UserId,
 } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
-import { wireOdds } from "../../commands/pricing-terms.ts";
+import { wireOdds } from "../../commands/wire-pricing.ts";
 import { oddsToWire } from "../../contract/odds.ts";
 import { type ProblemCode, ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";

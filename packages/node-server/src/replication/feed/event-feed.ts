@@ -20,8 +20,8 @@ import type {
   PaymentChanged,
   UserId,
 } from "@quorumbook/betting-core";
-import { KeptPersonal } from "./kept-personal.ts";
-import { KeptPublic } from "./kept-public.ts";
+import { RecentPersonal } from "./recent-personal.ts";
+import { RecentPublic } from "./recent-public.ts";
 
 export type PublicEvent =
   | OddsChanged
@@ -105,8 +105,8 @@ export function personalItemsOf(
 }
 
 export class EventFeed {
-  readonly #public: KeptPublic;
-  readonly #personal: KeptPersonal;
+  readonly #public: RecentPublic;
+  readonly #personal: RecentPersonal;
   readonly #settlementsMax: number;
   #settlements: SettlementItem[] = [];
   /** Settlements at or below this index may be missing. */
@@ -114,8 +114,8 @@ export class EventFeed {
   #lastPublicIndex = 0;
 
   constructor({ publicMax, personalMax, settlementsMax }: FeedLimits = DEFAULT_LIMITS) {
-    this.#public = new KeptPublic(publicMax);
-    this.#personal = new KeptPersonal(personalMax);
+    this.#public = new RecentPublic(publicMax);
+    this.#personal = new RecentPersonal(personalMax);
     this.#settlementsMax = settlementsMax;
   }
 

@@ -193,16 +193,16 @@ export class Outbox {
       return false;
     });
     for (const flight of this.#flights.values()) {
-      let kept = 0;
+      let remaining = 0;
       for (const waiting of flight.waiting) {
         if (!waiting.told && waiting.deadline > now) {
-          kept += 1;
+          remaining += 1;
         } else if (!waiting.told) {
           waiting.told = true;
           waiting.failed(failureOf(flight));
         }
       }
-      if (kept === 0) this.#end(flight);
+      if (remaining === 0) this.#end(flight);
       // Expired commands that cannot be in the stream are left out of the next attempt.
       else if (flight.message === undefined) flight.waiting = flight.waiting.filter(({ told }) => !told);
     }

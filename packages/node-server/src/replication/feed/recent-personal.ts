@@ -3,7 +3,7 @@ import type { Book, UserId } from "@quorumbook/betting-core";
 import type { PersonalItem } from "./event-feed.ts";
 import { PersonalRows } from "./personal-rows.ts";
 
-export class KeptPersonal {
+export class RecentPersonal {
   #older: PersonalRows;
   #newer: PersonalRows;
   /** Items at or below this index may be missing. */

@@ -1,7 +1,7 @@
 // The newest public items, oldest first. New odds of a game replace its previous ones.
 import type { PublicItem } from "./event-feed.ts";
 
-export class KeptPublic {
+export class RecentPublic {
   readonly #max: number;
   /** With gaps where odds have changed again. */
   #items: (PublicItem | undefined)[] = [];
@@ -38,10 +38,10 @@ export class KeptPublic {
     const items = this.#items.filter((item) => item !== undefined);
     const dropped = Math.max(0, items.length - Math.floor(this.#max / 2));
     this.#floor = items[dropped - 1]?.index ?? this.#floor;
-    const kept = items.slice(dropped);
-    this.#items = kept;
+    const remaining = items.slice(dropped);
+    this.#items = remaining;
     this.#oddsAt.clear();
-    for (const [at, { event }] of kept.entries()) {
+    for (const [at, { event }] of remaining.entries()) {
       if (event.type === "oddsChanged") this.#oddsAt.set(event.gameId, at);
     }
   }

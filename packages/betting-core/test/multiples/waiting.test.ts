@@ -94,6 +94,21 @@ test("nothing that its owner or the house's treasurer does meanwhile refuses it"
   expect(desk.answer("placeMultiple", order)).toBe("accepted");
 });
 
+test("it is refused if a correction has taken the money that it held", () => {
+  const desk = deskInPlay();
+  desk.accept("putFixture", numberedMatch(4, MARKETS, { startsAt: START, inPlay: true, delayMs: 0 }));
+  desk.place(10, 1, 1_000);
+  desk.accept("recordFacts", { fixtureId: 4, facts: { state: "final", score: [1, 0] } });
+  desk.accept("withdraw", { actor: "alice", amount: GIFT });
+  const order = treble(desk);
+  expect(desk.answer("placeMultiple", order)).toBe("waiting");
+  desk.accept("resettleGame", { gameId: 10, winner: "opt2", reason });
+  desk.tick(START + 5_000);
+  checkBook(desk.book);
+  expect(desk.refusal("placeMultiple", order)).toEqual({ code: "insufficient_balance", balance: -1_000 });
+  expect(desk.book.multiples.totals()).toMatchObject({ open: 0, reserved: 0 });
+});
+
 test("an account has at most 20 that wait", () => {
   const desk = deskInPlay();
   const answers = Array.from({ length: 21 }, (_, at) =>

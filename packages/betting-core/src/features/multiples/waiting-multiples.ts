@@ -7,6 +7,7 @@ import { trusted, type UnixMillis } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { DAY } from "../../state/requests/requests-table.ts";
 import type { Waiting } from "../../state/tables/waiting-table.ts";
+import { tooLittleToStake } from "../accounts/spendable.ts";
 import { noteRefused } from "../bets/refused-bets.ts";
 import { recordDecision, waitingFrom } from "../bets/waiting-requests.ts";
 import { acceptMultiple } from "./accept-multiple.ts";
@@ -37,7 +38,7 @@ export function holdMultiple(state: BookState, command: PlaceMultiple, claim: Cl
   state.events.push({ type: "multipleWaiting", userId, ...present("key", key), decideAt: waiting.decideAt });
 }
 
-/** Only a stop or the odds can refuse it. Each leg gets the lower of its odds now and on arrival. */
+/** Nothing that its owner does meanwhile can refuse it. Each leg gets the lower of its odds now and on arrival. */
 export function decideWaitingMultiple(state: BookState, record: WaitingMultiple): void {
   const { slip, claim, key } = record;
   const { account, stake, folds, anchor } = claim;
@@ -45,6 +46,8 @@ export function decideWaitingMultiple(state: BookState, record: WaitingMultiple)
   const offer = new Offer(state, slip, state.at);
   const refusal = offer.stop(record.index) ?? offer.notOffered() ?? offer.changedOdds(slip);
   if (refusal !== undefined) return refuse(state, record, refusal);
+  // Only a correction or a chargeback can have taken the cost that was held.
+  if (state.balanceOf(account) < claim.cost) return refuse(state, record, tooLittleToStake(state, account));
   const parts = offer.parts.map((legs, part) =>
     legs.map(({ odds, picks }, leg) => ({ odds: Math.min(odds, claim.parts[part]![leg]!.odds), picks })),
   );

@@ -1,4 +1,5 @@
-// Search by words, without regard to order, case and accents. For reads only: it uses the runtime's Unicode tables.
+// Search by words, without regard to order, case and accents. It uses the runtime's Unicode tables, so `apply` may
+// fold only characters that all versions of these treat alike.
 
 /** Letters that Unicode does not split into a base letter and an accent. */
 const PLAIN_LETTERS: Readonly<Record<string, string>> = {

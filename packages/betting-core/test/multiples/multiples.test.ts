@@ -145,6 +145,20 @@ test("legs that depend on each other are not combinable", () => {
   expect(codeWith(again("return", 25))).toBeUndefined();
 });
 
+test.each([
+  ["Bayern München", "BAYERN MÜNCHEN", "not_combinable"],
+  ["Atlético", "Atletico", "not_combinable"],
+  ["Bodø–Glimt", "Bodo-Glimt", "not_combinable"],
+  ["Málaga", "Ma\u0301laga", "not_combinable"],
+  ["Шахтар", "ШАХТАР", "not_combinable"],
+  ["Шахтар", "Динамо", undefined],
+])("a match of %s and one of %s against the same side are %s", (one, other, code) => {
+  const desk = fundedDesk(0);
+  for (const [at, home] of [one, other].entries())
+    desk.accept("putFixture", numberedMatch(at + 1, undefined, { participants: [home, "Away"] }));
+  expect(preview(desk, orderOf(desk, 100, double())).code).toBe(code);
+});
+
 test("a builder follows the prices of its match, and a price from other prices is refused", () => {
   const desk = fundedDesk(0);
   const markets = [

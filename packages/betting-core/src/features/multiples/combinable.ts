@@ -2,6 +2,7 @@
 
 import { lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
 import { sportOf } from "../../markets/sport.ts";
+import { fold } from "../../markets/word-search.ts";
 import { isModelled } from "../../match-model/chances.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isReported } from "../../state/tables/fixture-life.ts";
@@ -46,7 +47,7 @@ export function whyNotCombinable(
     if (other.id === fixture.id) return "An earlier leg is of the same fixture. Put its picks into one leg.";
     const shared = sharedNames(fixture, other);
     if (shared === 0) continue;
-    const hasSameNames = shared === fixture.participants.length && shared === other.participants.length;
+    const hasSameNames = shared === namesOf(fixture).size && shared === namesOf(other).size;
     if (hasSameNames && Math.abs(fixture.startsAt - other.startsAt) <= SAME_MATCH_MS) {
       return "An earlier leg is of a fixture with the same participants within 24 hours.";
     }
@@ -94,6 +95,9 @@ function isOutright(game: GameRecord): boolean {
   return kindOf(game).type === "outright";
 }
 
+/** Latin, Greek and Cyrillic letters, accents and dashes. Every version of Unicode that an engine may have folds them alike. */
+const FOLDABLE = /[ -\u024f\u0386-\u03ce\u0400-\u04ff\u1e00-\u1eff\u2010-\u2019]+|[\u0300-\u036f]+/g;
+
 /** Fixtures are never changed in place, so each one's names are folded once. */
 const foldedNames = new WeakMap<FixtureRecord, ReadonlySet<string>>();
 
@@ -107,8 +111,7 @@ function sharedNames(one: FixtureRecord, other: FixtureRecord): number {
 function namesOf(fixture: FixtureRecord): ReadonlySet<string> {
   let names = foldedNames.get(fixture);
   if (names === undefined) {
-    // Only ASCII letters are folded, because the tables of Unicode differ between versions of the engine.
-    names = new Set(fixture.participants.map((name) => name.replace(/[A-Z]+/g, (run) => run.toLowerCase())));
+    names = new Set(fixture.participants.map((name) => name.replace(FOLDABLE, fold)));
     foldedNames.set(fixture, names);
   }
   return names;

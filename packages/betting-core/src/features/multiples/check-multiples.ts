@@ -15,7 +15,7 @@ export function checkMultiples(state: BookState): void {
   checkMoney(state);
   const queued = new Set(state.multiplesIndex.queue);
   for (const [id, multiple] of state.multiples.allHeld()) {
-    if (!followsResults(multiple, state.at)) continue;
+    if (!followsResults(state.multiples.inMemory(id)!, state.at)) continue;
     const { status, payout } = standingOf(multiple);
     equal([multiple.status, multiple.payout], [status, payout], `status and payout of multiple ${id}`);
     if (picksOf(multiple).some(({ game }) => queued.has(game))) continue;

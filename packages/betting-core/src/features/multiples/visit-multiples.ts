@@ -1,12 +1,13 @@
 // Part of a tick: brings the multiples of queued games up to date. A visit can be repeated, so a corrected result needs
 // no code of its own.
 
+import { BET } from "../../base/codes.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { isWithdrawn } from "../../state/payouts/standing.ts";
 import { type Change, changeMultiple } from "./change-multiple.ts";
 import { gradedParts } from "./grade-picks.ts";
-import { isFinal, type MultipleRecord, picksOf } from "./multiple-record.ts";
-import { rowOf } from "./multiple-row.ts";
+import { FINAL_AFTER_MS, type MultipleRecord, picksOf } from "./multiple-record.ts";
+import { HEAD, type MultipleRow, recordOf, rowOf } from "./multiple-row.ts";
 import { standingOf } from "./payout.ts";
 
 /** Either takes about 10 ms. */
@@ -28,9 +29,10 @@ export function visitMultiples(state: BookState): void {
     let place = first;
     for (; place < list.length; place++) {
       const id = list[place]!;
-      const multiple = multiples.held(id);
+      const row = multiples.inMemory(id);
       // Skipped multiples do not count, so a tick does the same whether or not final ones have left memory.
-      if (multiple === undefined || !followsResults(multiple, state.at)) continue;
+      if (row === undefined || !followsResults(row, state.at)) continue;
+      const multiple = recordOf(row);
       picksLeft -= picksOf(multiple).length;
       if (--visitsLeft < 0 || picksLeft < 0) break;
       paid += visit(state, id, multiple);
@@ -46,8 +48,11 @@ export function visitMultiples(state: BookState): void {
   state.emitBook();
 }
 
-export function followsResults(multiple: MultipleRecord, at: number): boolean {
-  return multiple.status !== "cashedOut" && !multiple.isVoidedByHand && !isFinal(multiple, at);
+/** Whether it is neither sold, voided by an admin, nor final. It unpacks no row, because one tick may skip a whole season's. */
+export function followsResults({ numbers }: MultipleRow, at: number): boolean {
+  const status = numbers[HEAD.status];
+  if (status === BET.cashedOut || numbers[HEAD.isVoidedByHand] === 1) return false;
+  return status === BET.open || at < numbers[HEAD.changedAt]! + FINAL_AFTER_MS;
 }
 
 /** @returns what the owner gains */

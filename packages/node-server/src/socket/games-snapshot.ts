@@ -12,12 +12,12 @@ export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], inde
   // Games created from now on arrive as `gameCreated`.
   const newest = book.totals().games;
   const items = typeof games === "string" ? gamesUpTo(book, newest, games) : gamesById(book, games);
-  return oneMessage(jsonPieces({ type: "snapshot", index }, "games", items));
+  return oneMessage(jsonPieces({ type: "snapshot", index }, { games: items }));
 }
 
 /** The `games` message, which gives a page the markets that it has begun to show. */
 export function wholeGames(book: Book, ids: readonly number[], index: number): LongAnswer {
-  return oneMessage(jsonPieces({ type: "games", index }, "games", gamesById(book, ids)));
+  return oneMessage(jsonPieces({ type: "games", index }, { games: gamesById(book, ids) }));
 }
 
 function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {

@@ -38,22 +38,25 @@ export function manyMessages<Item>(items: readonly Item[], encode: (item: Item) 
   };
 }
 
-/** The JSON of `{ ...head, [name]: items }`, in pieces. `head` must have a field. */
+/** The JSON of `{ ...head, ...lists }`, in pieces. `head` must have a field. */
 export function* jsonPieces(
   head: object,
-  name: string,
-  items: Iterable<object | typeof PAUSE>,
+  lists: Readonly<Record<string, Iterable<object | typeof PAUSE>>>,
 ): Generator<string> {
-  yield `${JSON.stringify(head).slice(0, -1)},"${name}":[`;
-  let separator = "";
-  for (const item of items) {
-    if (item === PAUSE) yield PAUSE;
-    else {
-      yield separator + JSON.stringify(item);
-      separator = ",";
+  let before = JSON.stringify(head).slice(0, -1);
+  for (const [name, items] of Object.entries(lists)) {
+    yield `${before},"${name}":[`;
+    before = "]";
+    let separator = "";
+    for (const item of items) {
+      if (item === PAUSE) yield PAUSE;
+      else {
+        yield separator + JSON.stringify(item);
+        separator = ",";
+      }
     }
   }
-  yield "]}";
+  yield `${before}}`;
 }
 
 function nextPart(source: Iterator<string>): { texts: string[]; isLast: boolean } {

@@ -85,9 +85,8 @@ export class PersonalStream {
     const multiples = multiplesSnapshot(book, userId);
     return oneMessage(
       jsonPieces(
-        { type: "personalSnapshot", index, balance, openStake, seq, waiting, ...multiples },
-        "openBets",
-        openBets,
+        { type: "personalSnapshot", index, balance, openStake, seq, waiting },
+        { ...multiples, openBets },
       ),
     );
   }

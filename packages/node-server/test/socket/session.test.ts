@@ -1,9 +1,11 @@
 // One session over a connection that a test holds: what is left of it once it has closed, and how much it may be sent.
+import type { Command } from "@quorumbook/betting-core";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { unauthenticated } from "../../src/security/identity.ts";
 import { Session } from "../../src/socket/session.ts";
 import type { FragmentPosition, SocketConnection } from "../../src/socket/socket-server.ts";
-import { startMemoryNode, type TestNode } from "../support/memory-node.ts";
+import { MatchDay } from "../support/match-day.ts";
+import { freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 /** Says that it has closed in the very call that closes it, as uWebSockets.js does. */
 class Connection implements SocketConnection {
@@ -95,6 +97,31 @@ describe("a closed connection leaves nothing behind", () => {
     await expect.poll(() => connection.closedWith).toBe(1013);
     expect([subscriptions.ofUser("admin").size, subscriptions.admins.size]).toEqual([0, 0]);
   });
+});
+
+it("a customer with many long multiples gets them as he reads them", async () => {
+  const day = new MatchDay(node);
+  await day.admin("POST", "/api/admin/multiples/fund", { amount: 1_000_000, reason: "A test" });
+  const markets = [{ type: "1x2", pricing: { odds: [1.05, 12, 30] } }];
+  const legs = [];
+  while (legs.length < 20) {
+    const { result } = await day.open({ participants: [freshKey(), freshKey()], markets });
+    legs.push({ picks: [{ gameId: result, outcome: "opt1" }], odds: 10_500 });
+  }
+  const multiple = { type: "placeMultiple", actor: "ann", stake: 10, accept: "exact", legs };
+  await Promise.all(Array.from({ length: 400 }, () => node.log.submit(multiple as unknown as Command)));
+  say({ type: "authenticate", token: await node.token("ann") });
+  await expect.poll(() => connection.sent).toContain("authenticated");
+  session.startPersonalOver();
+  expect(session.unreadBytes).toBeLessThan(1 << 18);
+  let read = 0;
+  const readAll = (): string[] => {
+    read += connection.bufferedBytes;
+    connection.bufferedBytes = 0;
+    return connection.sent;
+  };
+  await expect.poll(readAll, { timeout: 20_000 }).toContain("personalSnapshot");
+  expect(read).toBeGreaterThan(1 << 20);
 });
 
 it("a client of a large book gets its games and its own bets as it reads them", async () => {

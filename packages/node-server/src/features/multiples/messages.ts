@@ -21,8 +21,8 @@ export function multipleText(index: number, event: MultipleEvent, book: Book): s
   return JSON.stringify({ type, index, requestId, multiple });
 }
 
-/** What a personal snapshot says about multiples. */
-export function multiplesSnapshot(book: Book, userId: UserId): object {
+/** The lists of multiples in a personal snapshot. They can take megabytes. */
+export function multiplesSnapshot(book: Book, userId: UserId): Record<string, readonly object[]> {
   if (book.version < 3) return {};
   const waiting = book.multiples
     .waiting(userId)

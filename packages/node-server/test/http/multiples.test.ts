@@ -80,6 +80,19 @@ describe("a multiple", () => {
     expectProblem(await place({ stake: 100, legs, builders }), 400, "invalid_request");
   });
 
+  it("counts each builder for the rate limit", async () => {
+    const strict = await startMemoryNode({ rateLimit: 0.05 });
+    const ask = (path: string, as: string, count: number) => {
+      const legs = Array.from({ length: count }, () => ({ picks: [pick(1), pick(2)], odds: 2 }));
+      return strict.post(path, { stake: 100, legs }, { as, key: freshKey() });
+    };
+    for (const path of ["/api/multiples", "/api/multiples/preview"]) {
+      expectProblem(await ask(path, `ann-${path.length}`, 5), 404, "game_not_found");
+      expectProblem(await ask(path, `bob-${path.length}`, 16), 429, "rate_limited");
+    }
+    await strict.close();
+  });
+
   it("waits in play, and a repeat then gets the decision", async () => {
     const { legs } = await twoMatches({ startsAt: day.time(-1_000), inPlay: true, delayMs: 5_000 });
     const key = freshKey();

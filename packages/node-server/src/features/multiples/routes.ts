@@ -45,17 +45,23 @@ export function multipleRoutes(app: App, services: Services): void {
       throw refused({ code: "bet_closed", betStatus: find(id, owner).status });
   };
 
+  /** Each builder takes as long to price as a cash-out. @param paid how many the route itself has counted */
+  const countBuilders = ({ legs }: Slip, actor: UserId, paid = 0): void => {
+    const builders = legs.filter(({ picks }) => picks.length > 1).length;
+    for (let count = paid; count < builders; count++) rates.takeExpensive("cashOut", actor);
+  };
+
   serve(app, services, MULTIPLE_ROUTES, {
     async "POST /api/multiples"({ body }, { actor, submit, reply }) {
       const slip = { ...slipOf(body), stake: amount(body.stake) };
-      if (slip.legs.some(({ picks }) => picks.length > 1)) rates.takeExpensive("cashOut", actor);
+      countBuilders(slip, actor);
       const builders = machine.book.multiples.priceBuilders(slip, logTime(services));
       const outcome = await submit("placeMultiple", {
         ...slip,
         legs: slip.legs as SlipLeg[],
         accept: body.accept ?? "exact",
         ...(builders.length > 0 && { builders }),
-      });
+      }).catch(aboutTheFund);
       if (outcome.status === "waiting") {
         reply.code(202).header("retry-after", secondsToDecision(outcome.waiting, services.log.now()));
         return { waiting: { decideAt: timeToWire(outcome.waiting.decideAt) } };
@@ -68,7 +74,9 @@ export function multipleRoutes(app: App, services: Services): void {
       };
     },
     "POST /api/multiples/preview"({ body }, { actor }) {
-      const preview = orThrow(machine.book.multiples.preview(actor, slipOf(body), logTime(services)));
+      const slip = slipOf(body);
+      countBuilders(slip, actor, 1);
+      const preview = orThrow(machine.book.multiples.preview(actor, slip, logTime(services)));
       return { ...preview, legs: legsAnswer(preview.legs, oddsToWire) };
     },
     "GET /api/multiples": ({ query: { status, ...page } }, { actor }) =>
@@ -143,6 +151,9 @@ function aboutTheFund(error: unknown): never {
   const details: Partial<Record<ProblemCode, string>> = {
     margin_exceeded: `The fund would then have ${String(facts["excess"])} less than it reserves for open multiples.`,
     house_underfunded: `The house has only ${String(facts["house"])} free. Add to the bankroll first.`,
+    ...(facts["cap"] === 0 && {
+      stake_above_cap: "No stake is taken on this multiple now: the house's fund for multiples, or a limit, leaves no room.",
+    }),
   };
   throw new ProblemError({ ...error.refusal, detail: details[code] ?? error.refusal.detail });
 }

@@ -152,7 +152,8 @@ function aboutTheFund(error: unknown): never {
     margin_exceeded: `The fund would then have ${String(facts["excess"])} less than it reserves for open multiples.`,
     house_underfunded: `The house has only ${String(facts["house"])} free. Add to the bankroll first.`,
     ...(facts["cap"] === 0 && {
-      stake_above_cap: "No stake is taken on this multiple now: the house's fund for multiples, or a limit, leaves no room.",
+      stake_above_cap:
+        "No stake is taken on this multiple now: the house's fund for multiples, or a limit, leaves no room.",
     }),
   };
   throw new ProblemError({ ...error.refusal, detail: details[code] ?? error.refusal.detail });

@@ -17,7 +17,7 @@ export class FixedColumn<Page extends Values = Values> implements Column {
     this.#make = make;
   }
 
-  /** 0 if it was never set. */
+  /** Returns a row's value, or 0 if it was never set. */
   get(row: number): number {
     const page = this.#pages[pageOf(row)];
     return page === undefined ? 0 : (page[row & PAGE_MASK] as number);
@@ -40,7 +40,7 @@ export class FixedColumn<Page extends Values = Values> implements Column {
     return this.#pages[pageOf(row)] as Page;
   }
 
-  /** The same for writing. */
+  /** Works like `readable`, but first copies the page if a snapshot shares it. */
   writable(row: number): Page {
     const page = pageOf(row);
     if (this.#shared[page] !== false) this.#own(page);

@@ -1,5 +1,4 @@
-// Finds rows by a 32-bit hash, with open addressing in shards. Derived from the rows and never stored. Users must not
-// be able to choose the hashes: see scatter.ts.
+// An index from 32-bit hashes to row numbers.
 
 /**
  * Each shard grows by itself, so that no insertion stops the book for long. More shards would be slower: a typed array
@@ -8,7 +7,7 @@
 const SHARD_BITS = 8;
 const SHARDS = 1 << SHARD_BITS;
 const SHARD_HOMES_MIN = 8;
-/** Spare places after the last home. A run that fills them makes the shard grow. */
+/** A shard has this many spare places after its last home. A run that fills them makes the shard grow. */
 const SPILL_MAX = 64;
 
 /**
@@ -17,7 +16,7 @@ const SPILL_MAX = 64;
  */
 const GROWTH = 5 / 4;
 const USED_MAX = 0.86;
-/** So many values are prefetched at once. */
+/** A bulk change prefetches the places of this many values at once. */
 const BULK = 64;
 
 /**
@@ -40,6 +39,18 @@ export interface Match {
 /** Gives each value with its hash to `take`. */
 export type Listing = (take: (hash: number, value: number) => void) => void;
 
+/**
+ * Finds a value, such as a row number, by a 32-bit hash. It takes about ten bytes a value, and stores no keys. Hashes
+ * can collide, so `find` asks the caller's `Match` to compare the real key.
+ *
+ * The upper bits of a hash choose a shard, and the lower bits choose a home in it: the place where a search begins. A
+ * value whose home is taken stands in a later place. Places in use that follow each other form a run.
+ *
+ * - A shard is sorted by hash, and no empty place lies between a value and its home.
+ * - Searches do not wrap around. The last place of a shard is always empty, and ends them.
+ * - A value is 1 … 2^42 − 1, because 0 marks an empty place.
+ * - The index is derived from the rows and never stored. Users must not choose the hashes: see scatter.ts.
+ */
 export class HashIndex {
   readonly #shards: (Uint32Array | undefined)[] = Array.from({ length: SHARDS });
   readonly #used = new Uint32Array(SHARDS);
@@ -106,7 +117,7 @@ export class HashIndex {
       read ^=
         (places[home] as number) ^ (places[home + LINE_WORDS] ?? 0) ^ (places[home + 2 * LINE_WORDS] ?? 0);
     }
-    // It is stored so that the engine keeps the reads.
+    // The value is stored so that the engine does not optimize the reads away.
     this.ahead = read;
   }
 

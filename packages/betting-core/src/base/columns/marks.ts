@@ -6,10 +6,10 @@ const PAGE_MASK = (1 << PAGE_BITS) - 1;
 const PAGE_WORDS = 1 << (PAGE_BITS - 5);
 
 interface Page {
-  /** Marked in all pages before. */
+  /** How many numbers are marked in all earlier pages. */
   readonly before: number;
   readonly bits: Uint32Array;
-  /** Marked in the words of this page before each one. */
+  /** For each word, how many numbers are marked in the earlier words of this page. */
   readonly counts: Uint16Array;
 }
 
@@ -17,11 +17,11 @@ export class Marks {
   /** How many are marked. */
   count = 0;
   readonly #pages: (Page | undefined)[] = [];
-  /** Words in use. Numbers beyond them are not marked. */
+  /** How many words are in use. Numbers beyond them are not marked. */
   #words = 0;
   #lastBits = new Uint32Array(0);
 
-  /** @param number greater than all that are marked */
+  /** Marks a number. @param number must be greater than all that are marked */
   add(number: number): void {
     for (; this.#words * 32 <= number; this.#words++) this.#begin();
     const bits = this.#lastBits;

@@ -1,7 +1,7 @@
 // Shared geometry of all columns. Values lie in pages, so that growing copies nothing and a snapshot costs one
 // reference a page.
 
-/** 4096 values: 32 KiB of doubles, so that one page fits one snapshot chunk and one copy-on-write is cheap. */
+/** A page has 4096 values, or 32 KiB of doubles. So it fits one snapshot chunk, and is cheap to copy. */
 const ROWS = 4096;
 export const PAGE_ROWS: number = ROWS;
 export const PAGE_MASK: number = ROWS - 1;

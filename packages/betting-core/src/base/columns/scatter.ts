@@ -1,7 +1,7 @@
 // Mixes the hashes that all replicas share with a secret of this process. Otherwise a bettor could craft many keys that
 // collide in an index, and slow down every node.
 
-/** The default, for books with trusted input. */
+/** A book uses this secret if it is given none. That is safe only with trusted input. */
 const KNOWN = Uint32Array.of(0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344);
 
 export class Scatter {

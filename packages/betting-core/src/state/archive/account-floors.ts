@@ -11,11 +11,11 @@ export class AccountFloors {
   readonly records = new FixedColumn(Float64Array);
   /** The account's newest archived row; 0 for none. */
   readonly row = this.records.field(FLOOR_FIELDS, 0);
-  /** The next two are as they were after that row. */
+  /** `balance` and `locked` have the values that they had after that row. */
   readonly balance = this.records.field(FLOOR_FIELDS, 1);
   /** How much of the welcome gift must still be staked. For a gift that only results free, it is minus the gift. */
   readonly locked = this.records.field(FLOOR_FIELDS, 2);
-  /** The next three are from the row of the welcome. */
+  /** The next three fields are copied from the ledger row of the welcome gift. */
   readonly gift = this.records.field(FLOOR_FIELDS, 3);
   readonly openedAt = this.records.field(FLOOR_FIELDS, 4);
   readonly openedIndex = this.records.field(FLOOR_FIELDS, 5);

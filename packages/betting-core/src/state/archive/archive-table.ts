@@ -16,7 +16,7 @@ import { StaleKeys } from "./stale-keys.ts";
 /** A game that came back into memory. */
 export interface Recalled {
   readonly at: number;
-  /** Its newest bet that came back. The keys of these bets stay in the archive. */
+  /** The game's newest bet at the time of the recall. The keys of the bets up to this one stay in the archive. */
   readonly lastBet: number;
 }
 
@@ -26,18 +26,31 @@ export interface RecallPart {
   readonly bets?: string;
 }
 
+/**
+ * The replicated state of the archive: its segments, and what memory must still know of the rows in them.
+ *
+ * A segment is stored once a majority has reported the same hash for its file. Then all replicas drop its rows in the
+ * same entry, whether they have the file or not.
+ *
+ * - Segments are only appended. The newest is the floor: ledger rows, bets and leaves up to its counts are archived.
+ * - `apply` reads no file. What it needs stays here: each account's last archived balance, a short hash of each
+ *   permanent key, and the kept bets.
+ * - A kept bet is archived, but its game is still in memory. A game in memory has all its bets in memory.
+ * - An archived game leaves its place and a hash in `resting`. A recall must bring back rows with that hash.
+ * - `arriving` and `staleKeys` only spread work over several entries. No snapshot or digest has them.
+ */
 export class ArchiveTable {
-  /** Oldest first. */
+  /** The stored segments, oldest first. */
   readonly segments: Segment[] = [];
   /** The newest segment. Rows up to its counts are archived. */
   floor: Segment = NO_SEGMENT;
   forgotten = 0;
-  /** By node: the hash of its file of the next segment. */
+  /** Maps each node that has written the next segment to the hash of its file. */
   readonly reports = new Map<string, string>();
-  /** By game. */
+  /** Maps each game that was recalled to when it came back. */
   readonly recalled = new Map<number, Recalled>();
   readonly recalling = new Map<number, readonly RecallPart[]>();
-  /** The work that those parts have done so far. */
+  /** Large games are rebuilt here while the parts in `recalling` arrive. */
   readonly arriving = new Map<number, ArrivingGame>();
   readonly kept: KeptBets;
   readonly staleKeys = new StaleKeys();
@@ -55,7 +68,7 @@ export class ArchiveTable {
     this.resting = new RestingPlaces(hasher);
   }
 
-  /** 0 while nothing is archived or reported. Kept bets count in the digest of the bets. */
+  /** The digest is 0 while nothing is archived or reported. Kept bets count in the digest of the bets. */
   get digest(): DigestSum {
     const sum = this.#segmentsDigest
       .plus(this.accounts.digest)
@@ -70,7 +83,7 @@ export class ArchiveTable {
     return sum;
   }
 
-  /** @param number 0 for the place before the first */
+  /** Returns a segment. @param number counted from 1; 0 gives the empty `NO_SEGMENT` */
   segment(number: number): Segment {
     return this.segments[number - 1] ?? NO_SEGMENT;
   }

@@ -9,9 +9,9 @@ import type { TransactionView } from "../../views.ts";
 
 /** A stretch of the book that is in a file. The counts include all earlier segments. */
 export interface Segment {
-  /** The first one has 1. */
+  /** Segments are numbered from 1. */
   readonly number: number;
-  /** The name that a majority gave to its file. */
+  /** The hash of the segment's file, as a majority reported it. */
   readonly hash: string;
   /** No row of it is newer than this log time, and no later ledger row is older. */
   readonly at: number;
@@ -19,13 +19,13 @@ export interface Segment {
   readonly index: number;
   readonly ledger: number;
   readonly bets: number;
-  /** Leaves of the history that are not bets. */
+  /** How many leaves of the history are archived, not counting those of bets. */
   readonly leaves: number;
   readonly audit: number;
-  /** Idempotency records of deposits, withdrawals and cash-outs. */
+  /** How many permanent keys are archived: those of deposits, withdrawals and cash-outs. */
   readonly keys: number;
   readonly accounts: number;
-  /** Games that came to rest in this segment alone. */
+  /** How many games were archived with this segment. This count does not include earlier segments. */
   readonly games: number;
   /** The rows of other tables in this segment alone, such as multiples: each table's tag, and how many. */
   readonly records?: readonly (readonly [tag: number, rows: number])[];
@@ -53,7 +53,7 @@ export interface ArchivePolicy {
 /** A segment that is due. */
 export interface SegmentDraft {
   readonly number: number;
-  /** Equal for drafts with the same content. */
+  /** Drafts with the same content have the same plan. */
   readonly plan: string;
   /**
    * The content of the file, equal on all replicas. Commands may be applied between two steps. A step that gives
@@ -77,15 +77,19 @@ export type Subject =
  * `answer`; if that has none, `recall` the games and repeat the command.
  */
 export interface Archive {
-  /** Oldest first, with the forgotten ones. */
+  /** All segments, oldest first, including the forgotten ones. */
   readonly segments: readonly Segment[];
   /** How many of the oldest segments were deleted by `forgetArchive`. */
   readonly forgotten: number;
-  /** Undefined if none is due, and at version 1. O(games in memory). */
+  /**
+   * Returns the segment that is due, or undefined if none is or the book has version 1. It takes O(games in memory).
+   */
   next(policy?: ArchivePolicy): SegmentDraft | undefined;
-  /** The answer to a command that `apply` refused with `archived`. Undefined only for a correction. */
+  /**
+   * Answers a command that `apply` refused with `archived`. It returns undefined if the games must be recalled first.
+   */
   answer(command: Command): Applied | undefined;
-  /** The same, in steps of a few milliseconds. The search for a bet's key can take many. */
+  /** Works like `answer`, in steps of a few milliseconds. The search for a bet's key can take many steps. */
   answerInSteps(command: Command): Generator<undefined, Applied | undefined>;
   /** How many standing bets the games of `gamesAtRest` have. */
   betsAtRest(subject: Subject): number;

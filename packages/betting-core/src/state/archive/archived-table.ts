@@ -1,11 +1,11 @@
 // A table that grows with time, and whose old rows leave memory with the archive.
 //
 // Rows are numbered from 1 in the order in which they are added, and are hashed and stored as JSON. A row may change
-// until it has ended and is final. The next segment then takes it, and memory keeps only that segment's number. A row that
-// stays open, such as a bet on a whole season, holds back no other.
+// until it has ended and is final. The next segment then takes it, and memory keeps only that segment's number. A row
+// that stays open, such as a bet on a whole season, holds back no other.
 //
-// `apply` must read no file, so it uses `inMemory`. A row that is away is final, which is all that a command needs to
-// know of it. Queries use `get`.
+// `apply` must read no file, so it uses `inMemory`. An archived row is final, which is all that a command needs to know
+// of it. Queries use `get`.
 
 import { IntegerColumn } from "../../base/columns/integer-column.ts";
 import { ObjectColumn } from "../../base/columns/object-column.ts";
@@ -22,7 +22,7 @@ export interface ArchivedTableDeclaration<Row> extends TableDeclaration {
   createdAt(row: Row): number;
   /** The log time of its last change, or undefined while it is open. */
   endedAt(row: Row): number | undefined;
-  /** So long after its end, no command may change a row any more. */
+  /** Once this much time has passed since a row ended, no command may change it. */
   readonly finalAfterMs: number;
   /** Feeds a row to the hasher, where that is faster than hashing its JSON. */
   hash?(hasher: Hasher, row: Row): void;
@@ -115,7 +115,7 @@ export class ArchivedTable<Row extends object> implements StoredTable {
     return ids;
   }
 
-  /** @param ids as `idsToLeave` gave them */
+  /** Drops the rows that a segment has taken. @param ids as `idsToLeave` gave them */
   leave(state: BookState, segment: number, ids: readonly number[]): void {
     for (const id of ids) {
       const row = this.#rows.get(id) as Row;

@@ -7,7 +7,7 @@ import type { RequestHash } from "../requests/hash-request.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import { rowToSearchFrom } from "./search-by-date.ts";
 
-/** Each row may be in another block, so this is a few milliseconds of reading. */
+/** Each row may be in another block, so this many rows take a few milliseconds to read. */
 const ROWS_PER_STEP = 16;
 
 /** Yields between its steps. @returns the bet, or 0 */

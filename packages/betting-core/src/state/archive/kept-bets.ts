@@ -17,7 +17,9 @@ const [ACCOUNT_WORD, GAME_WORD] = [0, 1];
 class GameBets {
   words = new Int32Array(0);
   count = 0;
-  /** By place: the place of the account's bet before, or -1. It covers the first bets only until `chain` is called. */
+  /**
+   * Each bet has here the place of its account's previous bet, or -1. Bets added since the last `chain` are missing.
+   */
   readonly earlier: number[] = [];
   readonly newest = new Map<number, number>();
   /** The sum of the hashes of its bets. */
@@ -61,9 +63,9 @@ export class KeptBets implements Match {
   /** How many bets of one game an entry handles. A game with more is large. Only tests change it. */
   betsAtOnce = 8_192;
   readonly #games = new Map<number, GameBets>();
-  /** From a bet to its game. */
+  /** Finds the game of a bet, unless that game is large. */
   readonly #index = new HashIndex();
-  /** These are searched one by one. They are not in the index, so they can come and go in one entry. */
+  /** Large games are searched one by one. Their bets are not in the index, so one entry can add or drop them all. */
   readonly #large = new Set<GameBets>();
   readonly #hasher: Hasher;
   #sought = 0;
@@ -98,7 +100,7 @@ export class KeptBets implements Match {
     if (bets > 0) this.#betsOf(game).reserve(bets);
   }
 
-  /** Takes over a large game from another table. */
+  /** Takes over the bets of a large recalled game, which were collected in another book. */
   adopt(game: number, other: KeptBets): void {
     const bets = other.#betsOf(game);
     this.#games.set(game, bets);

@@ -24,7 +24,7 @@ export class OldKeys {
   readonly runs: KeyRun[] = [];
   readonly digest = new DigestSum();
 
-  /** @param keys sorted */
+  /** Adds the keys of a segment. @param keys in ascending order */
   add(segment: number, keys: Float64Array): void {
     if (keys.length === 0) return;
     this.#sum(keys);
@@ -48,7 +48,7 @@ export class OldKeys {
     for (const { keys } of this.runs) this.#sum(keys);
   }
 
-  /** Keys are hashes already. */
+  /** Adds keys to the digest as they are, because they are hashes already. */
   #sum(keys: Float64Array): void {
     const { digest } = this;
     const words = new Int32Array(keys.buffer);

@@ -1,4 +1,4 @@
-// A game at rest: its record, the bets that left it, and what its result paid.
+// An archived game: its record, the bets that left it, and what its result paid.
 
 import { gameOfStored, type StoredGame, storedGame } from "./snapshot-rows.ts";
 import type { DepartureRecord } from "../tables/departures-table.ts";
@@ -7,10 +7,10 @@ import type { GameRecord } from "../tables/game-record.ts";
 export interface RestingGame {
   readonly game: GameRecord;
   readonly paid: number;
-  /** Oldest first. */
+  /** The game's departures, oldest first. */
   readonly departures: readonly DepartureRecord[];
   readonly byBet: ReadonlyMap<number, DepartureRecord>;
-  /** From a bet to the one that it replaces. */
+  /** Maps each replacement to the bet that it replaces. */
   readonly byReplacement: ReadonlyMap<number, number>;
 }
 
@@ -37,7 +37,7 @@ export function decodeRestingGame(text: string): RestingGame {
   };
 }
 
-/** With sorted fields: their order in memory depends on which program made the record. */
+/** Writes JSON with sorted fields, because their order in memory depends on which program made the record. */
 function canonicalJson(value: unknown): string {
   return JSON.stringify(value, (_name, field: unknown) =>
     typeof field === "object" && field !== null && !Array.isArray(field)

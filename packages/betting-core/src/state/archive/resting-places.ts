@@ -1,4 +1,4 @@
-// What memory keeps of a game at rest: where it is, and a hash that checks what a recall brings back. 16 bytes a game.
+// Memory has 16 bytes for each archived game: where it is, and a hash that checks what a recall brings back.
 
 import { FixedColumn } from "../../base/columns/fixed-column.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
@@ -8,9 +8,9 @@ import { TAG } from "../../base/tags.ts";
 export const PLACE_WORDS = 4;
 
 export interface RestingPlace {
-  /** 0 for a game in memory. */
+  /** The game's segment, or 0 if the game is in memory. */
   readonly segment: number;
-  /** Among the games of that segment; the first has 0. */
+  /** The game's place among the games of that segment, counted from 0. */
   readonly place: number;
   /** The sum of the hashes of its text and its bets. */
   readonly low: number;
@@ -22,7 +22,7 @@ export const IN_MEMORY: RestingPlace = { segment: 0, place: 0, low: 0, high: 0 }
 export class RestingPlaces {
   readonly words = new FixedColumn(Int32Array);
   readonly digest = new DigestSum();
-  /** How many games rest. */
+  /** How many games are archived. */
   count = 0;
   readonly #hasher: Hasher;
 

@@ -17,10 +17,13 @@ export const BLOCK_ROWS = {
 export type Part = keyof typeof BLOCK_ROWS;
 export const PARTS = Object.keys(BLOCK_ROWS) as readonly Part[];
 
-/** Each segment lists the newest ledger row of one account in so many, in turn. A search by date starts there. */
+/**
+ * Each segment lists the newest ledger row of every 32nd account, and the accounts take turns. A search by date starts
+ * from such a row.
+ */
 export const NEWEST_EVERY = 32;
 
-/** A segment before its file has a name. */
+/** A segment before the hash of its file is known. */
 export type Extent = Omit<Segment, "hash">;
 
 /** Stands before the first segment. */
@@ -64,7 +67,10 @@ export function firstRecordBlockOf(tag: number, segment: Extent, before: Extent)
   return first;
 }
 
-/** A ledger row, also of a stake. It has amount and game, so that a statement needs no other row. Empty if `account` is 0. */
+/**
+ * A ledger row as a file stores it, stakes included. It has amount and game, so that a statement needs no other row. An
+ * unwritten row has the account 0.
+ */
 export type Posting = Readonly<
   Record<
     "account" | "game" | "cause" | "reference" | "previous" | "index" | "at" | "balance" | "amount",
@@ -99,10 +105,10 @@ export function readPosting(from: DataView, at: number): Posting {
   };
 }
 
-/** The number of earlier bets as a double, then the eight words of the hash. */
+/** A leaf is stored as the number of earlier bets, in a double, and then the eight words of its hash. */
 export const LEAF_BYTES = 40;
 
-/** The idempotency record of a payment. A segment has them in the order of `shortKeyOf`. */
+/** The idempotency record of a permanent key. A segment has them in the order of `shortKeyOf`. */
 export type KeyRecord = Readonly<Record<"low" | "high" | "fingerprint" | "kind" | "reference", number>>;
 
 export const KEY_BYTES = 24;

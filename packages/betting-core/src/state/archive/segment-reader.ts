@@ -31,7 +31,7 @@ const BET_BYTES = 64;
 
 interface Block {
   readonly view: DataView;
-  /** Of a part with texts, split on demand. */
+  /** A block of JSON texts is split into them when the first one is read. */
   lines?: readonly string[];
   games?: (RestingGame | undefined)[];
 }
@@ -42,7 +42,7 @@ export class SegmentReader {
   source: ArchiveFiles | undefined;
 
   readonly #archive: ArchiveTable;
-  /** Oldest first. */
+  /** The cached blocks, in the order in which they were loaded. */
   readonly #cache = new Map<number, Block>();
   #cachedBytes = 0;
   /** The place in its block of the row that was looked up last. */
@@ -87,7 +87,7 @@ export class SegmentReader {
     return view.getFloat64(this.#at * 8, true);
   }
 
-  /** The record of a payment, if this segment has it. */
+  /** Returns the record of a permanent key, if this segment has it. */
   key(segment: Segment, low: number, high: number): KeyRecord | undefined {
     const count = rowsOf("keys", segment, this.#archive.segment(segment.number - 1));
     const recordAt = (place: number): KeyRecord =>

@@ -5,7 +5,7 @@ import { countWhile } from "../../base/numbers/count-while.ts";
 import type { RequestsTable } from "../requests/requests-table.ts";
 import { KEPT_WORDS, numberIn } from "./kept-bets.ts";
 
-/** More than a segment has bets, so that the sweep keeps up. */
+/** One sweep removes more keys than a segment has bets, so that the sweep keeps up. */
 const SWEPT_KEYS_MAX = 32_768;
 
 export class StaleKeys {

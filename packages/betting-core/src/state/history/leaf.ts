@@ -33,7 +33,7 @@ export const SALT_BYTES = 16;
 export const KIND = { command: 0, bet: 1, multiple: 2 } as const;
 const USER_MAX = 128;
 
-/** The terms of a bet, as its leaf states them. */
+/** A bet as its leaf states it. */
 export interface BetStatement {
   readonly betId: BetId;
   readonly userId: UserId;

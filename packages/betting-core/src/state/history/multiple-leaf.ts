@@ -26,18 +26,18 @@ import { KIND, LEAF_VERSION, readLeaf } from "./leaf.ts";
 import type { MultipleRecord } from "../../features/multiples/multiple-record.ts";
 import type { SlipLeg } from "../../features/multiples/slip.ts";
 
-/** The terms of a multiple, as its leaf states them. */
+/** A multiple as its leaf states it. */
 export interface MultipleStatement {
   /** The log index and time of the acceptance. */
   readonly index: LogIndex;
   readonly placedAt: UnixMillis;
   readonly id: number;
   readonly userId: UserId;
-  /** For each line. */
+  /** The stake of each line. */
   readonly stake: MinorUnits;
   readonly folds: readonly number[];
   readonly potentialPayout: MinorUnits;
-  /** With the agreed odds. */
+  /** Each leg has the odds that were agreed. */
   readonly legs: readonly SlipLeg[];
 }
 

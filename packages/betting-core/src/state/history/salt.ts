@@ -6,12 +6,15 @@ import { HASH_BYTES, sha256 } from "../../base/hash/sha256.ts";
 import type { HistoryTable } from "../tables/history-table.ts";
 import { SALT_BYTES, withSalt } from "./leaf.ts";
 
-/** The secret, then the place in eight bytes. The fixed length and the shortened hash rule out length extension. */
+/**
+ * A salt is hashed from the secret and the leaf's place in eight bytes. The fixed length and the shortened hash rule
+ * out length extension.
+ */
 const input = new Uint8Array(HASH_BYTES + 8);
 const inputView = new DataView(input.buffer);
 let secretInInput: string | undefined;
 
-/** The leaf in the version that its place has. Salts are derived when needed, so a bet stores nothing for them. */
+/** Salts the leaf if the history was salted before its place. Salts are derived when needed, so a bet stores none. */
 export function leafAt({ salt }: HistoryTable, place: number, unsalted: Uint8Array): Uint8Array {
   if (salt === undefined || place < salt.from) return unsalted;
   if (salt.secret !== secretInInput) {

@@ -21,7 +21,7 @@ import { leafAt } from "./salt.ts";
 /** First byte of what is hashed for a leaf. */
 const LEAF_PREFIX = 0;
 
-/** Leaves so far: commands that changed the book. */
+/** Counts the leaves of the history. */
 export function historySize({ bets, history }: BookState): number {
   return bets.count + history.count;
 }
@@ -35,7 +35,7 @@ export function hashHistory(state: BookState, leavesMax: number): number {
   return size - end;
 }
 
-/** MTH(D[0:size]); of no leaves at all, the hash of nothing. */
+/** Returns MTH(D[0:size]) of RFC 6962. The root of an empty tree is the hash of no bytes. */
 export function historyRoot(state: BookState, size: number): HashWords {
   invariant(size <= historySize(state), () => `the history has fewer than ${size} leaves`);
   return size === 0 ? wordsOf(sha256(new Uint8Array(0))) : subtree(state, 0, size);

@@ -76,7 +76,7 @@ export function verifyConsistency(smaller: TreeHead, larger: TreeHead, path: rea
   return last === 0 && same(before, wordsOf(root)) && same(after, wordsOf(larger.root));
 }
 
-/** A tree of 2^53 leaves has paths of 53; an attacker's may be longer. */
+/** A tree of 2^53 leaves has paths of 53 hashes. A much longer path is refused before it is hashed. */
 const PATH_MAX = 64;
 
 function isPath(path: readonly Uint8Array[]): boolean {

@@ -1,5 +1,6 @@
-// Stakes and agreed payouts by account and outcome, so that a result need not read an account's bets. Kept only for
-// large games at fixed odds whose bettors have many bets each. Derived from the bets: not part of snapshots or digest.
+// Sums stakes and agreed payouts by account and outcome, so that a result need not read an account's bets. Only large
+// games at fixed odds have these sums, and only if their bettors have many bets each. They are derived from the bets,
+// so no snapshot or digest has them.
 
 import { strategyOf } from "../payouts/market-prices.ts";
 import { payoutOf } from "../../base/money.ts";
@@ -22,11 +23,11 @@ export interface BettorSumsLimits {
 
 const LIMITS: BettorSumsLimits = {
   betsMin: 65_536,
-  // Four bytes a bet, or eight with headroom. With three outcomes a bettor needs 14 bets on average.
+  // This allows four bytes a bet, or eight with spare room. With three outcomes a bettor needs 14 bets on average.
   numbersPerBetMax: 0.5,
-  // One stretch of the order of bets.
+  // This is `STRIDE` of bet-order.ts, so one batch reads one cached stretch of bets.
   betsPerStep: 32,
-  // Some twenty microseconds: all are in when the game has grown by an eighth.
+  // A step takes some twenty microseconds. The sums are complete when the game has grown by an eighth.
   sweptPerStep: 256,
 };
 
@@ -35,12 +36,12 @@ const ACCOUNTS_MIN = 64;
 
 interface Watched {
   sums: GameSums | undefined;
-  /** The number of bets at which sums are tried again. */
+  /** Sums that took too much memory are tried again when the game has this many bets. */
   again: number;
 }
 
 export class BettorSums {
-  /** Only tests change it. */
+  /** Only tests change these limits. */
   limits: BettorSumsLimits = LIMITS;
   readonly #bets: BetsTable;
   readonly #order: BetOrder;
@@ -124,10 +125,10 @@ export class BettorSums {
 
 /** The sums of one game, by account. */
 export class GameSums {
-  /** The sums cover the places `from` to `to`, inclusive. */
+  /** The sums cover the game's bets from the place `from` to the place `to`, both included. */
   from: number;
   to: number;
-  /** The bets in these places. */
+  /** These are the ids of the bets in the places `from` and `to`. */
   firstBet: number = Number.POSITIVE_INFINITY;
   lastBet: number;
   /** An account's row: its newest bet, then for each outcome its stakes, and what they are paid if that outcome wins. */
@@ -136,8 +137,8 @@ export class GameSums {
   readonly #rowOf = new Map<number, number>();
 
   /**
-   * @param bets   those in the places up to this one are old, and taken in backwards
-   * @param newest the bet in that place
+   * @param bets how many bets the game has now. They are added later, newest first
+   * @param newest the id of the newest of them
    */
   constructor(outcomes: number, bets: number, newest: number) {
     this.from = bets + 1;
@@ -147,7 +148,7 @@ export class GameSums {
     this.#rows = new Float64Array(ACCOUNTS_MIN * this.#width);
   }
 
-  /** How many numbers it holds. */
+  /** How many numbers the rows in use take. */
   get numbers(): number {
     return this.#rowOf.size * this.#width;
   }

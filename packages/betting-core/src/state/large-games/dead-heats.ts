@@ -7,8 +7,8 @@ import type { GameRecord } from "../tables/game-record.ts";
 
 export class DeadHeats {
   /**
-   * By game and outcome: the remainders for 2 … outcomes winners, then for half lost and half won. Plain arrays,
-   * because a small typed array takes twice the cache lines.
+   * Each outcome of a game has a sum of remainders for 2 … outcomes winners, then one for half lost and one for half
+   * won. They are plain arrays, because a small typed array takes twice the cache lines.
    */
   readonly #games = new ObjectColumn<number[]>();
 

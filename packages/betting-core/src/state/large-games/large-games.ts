@@ -1,5 +1,4 @@
-// A question about a small game reads its bets. A large game keeps sums and samples instead, so that no answer takes
-// longer as it grows. They are derived from the bets: not part of snapshots or digest.
+// The sums and samples that only large games have.
 
 import { strategyOf } from "../payouts/market-prices.ts";
 import { promiseOf } from "../payouts/payout-rule.ts";
@@ -12,12 +11,26 @@ import { DeadHeats } from "./dead-heats.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import { StakeResidues } from "./stake-residues.ts";
 
+/**
+ * A question about a small game reads its bets. A large game has sums and samples instead, so that no answer takes
+ * longer as the game grows.
+ *
+ * Each payout is rounded down by itself, so a total cannot be computed from the stakes alone. `residues` and
+ * `deadHeats` count the remainders that make the total exact. `samples` has the points of the odds chart.
+ *
+ * - A game gets them in the entry in which it reaches a size of `from`. That entry reads its bets once.
+ * - `add` must follow every bet, and `remove` must precede every void or cash-out of a single bet.
+ * - An amount from the sums equals the amount from the bets, so no money depends on whether a game has them.
+ * - They are derived from the bets: no snapshot or digest has them, and a restore builds them again.
+ */
 export class LargeGames {
-  /** From so many bets on, a game has samples and sums. Making them takes 1 and 10 ms. Only tests change it. */
+  /**
+   * A game has samples and sums from these numbers of bets on. Making them takes 1 and 10 ms. Only tests change this.
+   */
   from = { samples: 1_024, sums: 65_536 };
-  /** Of games that are priced as a pool. */
+  /** Large pools count their stakes by remainder here. */
   readonly residues = new StakeResidues();
-  /** Of games at fixed odds. */
+  /** Large games at fixed odds sum the remainders of their payouts here. */
   readonly deadHeats = new DeadHeats();
   readonly samples = new OddsSamples();
   readonly #state: BookState;
@@ -30,7 +43,7 @@ export class LargeGames {
     return this.#state.order.countOf(text.id) >= this.from.sums;
   }
 
-  /** Takes in the newest bet of a game, which counts it already. */
+  /** Takes in the newest bet of a game. The game's record must count that bet already. */
   add(game: GameRecord, bet: number, position: number, stake: number, promise: number): void {
     const { samples, sums } = this.from;
     const place = this.#state.order.add(game.text.id, bet);
@@ -42,7 +55,7 @@ export class LargeGames {
     if (place === samples || place === sums) this.#catchUp(game, place);
   }
 
-  /** Takes a bet out of the sums before it leaves its game. It keeps its place. */
+  /** Takes a bet out of the sums before it leaves its game. The bet keeps its place in the game's order. */
   remove(game: GameRecord, bet: number): void {
     if (!this.hasSums(game)) return;
     const { bets, bettorSums } = this.#state;
@@ -51,7 +64,7 @@ export class LargeGames {
     bettorSums.remove(game, bet);
   }
 
-  /** Reads the bets of restored games in one pass. Their order must be known. */
+  /** Builds the sums and samples of restored games in one pass over their bets. `BetOrder` must be restored first. */
   restore(games: readonly GameRecord[]): void {
     const { archive, bets } = this.#state;
     const readers = new Map<number, RowVisitor>();
@@ -66,7 +79,10 @@ export class LargeGames {
       bets.eachYoung(bets.count, (bet, words, at) => readers.get(gameIn(words, at))?.(bet, words, at));
   }
 
-  /** Takes all bets of a game, oldest first. Their order must be known. Undefined if the game is small. */
+  /**
+   * Returns a visitor that builds a game's sums and samples, or undefined if the game is small. Give it all bets of the
+   * game, oldest first. `BetOrder` must have them already.
+   */
   readerOf(game: GameRecord): RowVisitor | undefined {
     return this.#readerOf(
       game,
@@ -75,7 +91,7 @@ export class LargeGames {
     );
   }
 
-  /** Takes over a game with a result from another table. */
+  /** Takes over the sums and samples of a recalled game, which were built in another book. */
   adopt(game: number, other: LargeGames): void {
     this.residues.adopt(game, other.residues);
     this.deadHeats.adopt(game, other.deadHeats);
@@ -95,7 +111,7 @@ export class LargeGames {
     }
   }
 
-  /** Takes the bets of the game, oldest first. Undefined if it needs neither. */
+  /** Returns a visitor for the game's bets, oldest first, or undefined if neither samples nor sums are to be made. */
   #readerOf(game: GameRecord, makesSamples: boolean, makesSums: boolean): RowVisitor | undefined {
     const { bettorSums, departures } = this.#state;
     const replay = makesSamples && game.quotes === null ? new OddsReplay(this.#state, game) : undefined;

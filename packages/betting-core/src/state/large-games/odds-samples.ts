@@ -1,19 +1,19 @@
-// The odds of a large game after every so many bets, so that its chart needs no look at them.
+// Samples the odds of a large game at regular steps, so that its chart need not replay the bets.
 
 import { pricesOf } from "../payouts/market-prices.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import { rowsIn } from "../odds-history/rows-in.ts";
 
-/** Bets between two samples, initially. Under a byte a bet with three outcomes. */
+/** At first, this many bets lie between two samples. That takes under a byte a bet with three outcomes. */
 const STRIDE_MIN = 64;
-/** At so many samples every second one goes, and the stride doubles. */
+/** When a game has this many samples, every second one is dropped and the stride doubles. */
 const SAMPLES_MAX = 256;
 
 export class OddsSamples {
-  /** By game: the bet and the odds after it, of one sample after another. */
+  /** Each game has one flat list of samples. A sample is a bet's id and then the odds after that bet. */
   readonly #games = new Map<number, { rows: number[]; stride: number }>();
 
-  /** @param place of the bet that the game has just taken, 1 for its first */
+  /** @param place the place of the game's newest bet, 1 for its first */
   take(game: GameRecord, bet: number, place: number): void {
     if (place % STRIDE_MIN === 0 && game.quotes === null) this.#sample(game, bet, place);
   }

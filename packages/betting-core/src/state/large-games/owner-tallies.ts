@@ -13,12 +13,12 @@ const TALLIES_MAX = 16;
 
 interface Tally {
   readonly refunded: boolean;
-  /** Departures and withdrawals when the count began. A new one restarts the count. */
+  /** How many departures and withdrawals the game had when the count began. A new one restarts the count. */
   readonly voided: number;
-  /** A bit for each account that was met. */
+  /** Each account that is counted already has its bit set here. */
   seen: Uint8Array;
   users: number;
-  /** All bets of the game up to this one are counted, and those from `next` (exclusive) up to `newest`. */
+  /** All bets up to `counted` are counted. The current pass goes back from `newest`, and reads `next` next. */
   counted: number;
   newest: number;
   next: number;
@@ -30,8 +30,8 @@ export class OwnerTallies {
   /**
    * Continues the count of the users that this decision pays.
    *
-   * @param betsMax bets to look at, at most
-   * @returns how many they are, or undefined while there are bets left to look at
+   * @param betsMax how many bets this call may read
+   * @returns the number of users, or undefined while bets are left to read
    */
   count(state: BookState, game: GameRecord, decision: Decision, betsMax: number): number | undefined {
     const tally = this.#tallyOf(state, game, decision);
@@ -73,7 +73,7 @@ function pays(game: GameRecord, decision: Decision, position: number): boolean {
   return statusUnder(game, decision, position) !== BET.lost || gradeUnder(decision, position) !== "lost";
 }
 
-/** @param isPaid by position */
+/** Counts the owner of the tally's next bet. @param isPaid whether the decision pays each outcome, by position */
 function take({ accounts, bets, departures }: BookState, isPaid: readonly boolean[], tally: Tally): void {
   const bet = tally.next;
   const position = bets.outcome.get(bet);
@@ -84,7 +84,7 @@ function take({ accounts, bets, departures }: BookState, isPaid: readonly boolea
   const account = bets.account.get(bet);
   const place = account >>> 3;
   if (place >= tally.seen.length) {
-    // Accounts are opened all the time: room for half as many again.
+    // Accounts are opened all the time, so the set gets room for half as many again.
     const larger = new Uint8Array((accounts.count >>> 3) + (accounts.count >>> 4) + 1);
     larger.set(tally.seen);
     tally.seen = larger;

@@ -32,9 +32,9 @@ export class StakeResidues {
   }
 
   /**
-   * Sum of floor(stake · factor / modulus) over the stakes on an outcome. O(modulus).
+   * Returns the sum of floor(stake · factor / modulus) over the stakes on an outcome, in O(modulus).
    *
-   * @param staked sum of the stakes; times the factor below 2^53 times the modulus
+   * @param staked the sum of those stakes. staked · factor / modulus must be below 2^53
    */
   sumOfShares(game: number, position: number, staked: number, factor: number, modulus: number): number {
     const counts = this.#games.get(game)?.[position];
@@ -45,7 +45,7 @@ export class StakeResidues {
       const count = counts[rest] as number;
       if (count === 0) continue;
       rests += rest * count;
-      // A rest is no larger than some stake, so that the product is no larger than that of the stake.
+      // A remainder is no larger than its stake, so this product is as exact as the one that pays the stake.
       shares += Math.floor((rest * factor) / modulus) * count;
     }
     return ((staked - rests) / modulus) * factor + shares;

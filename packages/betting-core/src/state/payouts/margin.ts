@@ -36,7 +36,7 @@ export function marginFor(state: BookState, game: GameRecord, loss: number): Min
   return trusted(margin);
 }
 
-/** Escrows more of the house's money, if the game can now lose more than its margin. `bookChanged` is the caller's. */
+/** Escrows more of the house's money, if the game can now lose more than its margin. The caller emits `bookChanged`. */
 export function growMargin(state: BookState, game: GameRecord, loss: number): void {
   const { counters } = state;
   const { id, pricing } = game.text;

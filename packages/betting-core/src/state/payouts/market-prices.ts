@@ -19,7 +19,7 @@ export function pricesOf(game: GameRecord): Prices {
   return game.prices;
 }
 
-/** The same, but with lower caps while the house lacks the money that the game's margin could grow by. */
+/** Works like `pricesOf`, but lowers the caps while the house lacks the money that the game's margin could grow by. */
 export function pricesNow(state: BookState, game: GameRecord): Prices {
   const reach = reachOf(state, game);
   return reach === limitOf(game) ? pricesOf(game) : priced(game, strategyOf(game), reach);

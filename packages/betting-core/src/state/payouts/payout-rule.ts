@@ -76,17 +76,17 @@ export function statusUnder(game: GameRecord, fate: BetFate | null, position: nu
 
 /** How the bets on one outcome are paid. */
 export type PayoutRule = {
-  /** Code of their status. */
+  /** The code of the status that these bets get. */
   readonly status: number;
 } & (
   | { readonly pays: "nothing" | "stake" | "agreed" }
   /** `rate` is a pool's dividend in ten-thousandths, or the price of a cash-out. */
   | { readonly pays: "share" | "price"; readonly rate: number }
-  /** Halves, parts and deductions: each bet is rounded by itself. */
+  /** With halves, parts and deductions, each bet's payout is rounded by itself. */
   | { readonly pays: "graded"; readonly grade: Grade; readonly game: GameRecord }
 );
 
-/** Looked up once for many bets. */
+/** Returns how the bets on an outcome are paid under a fate. Callers look it up once for many bets. */
 export function payoutRuleOf(game: GameRecord, fate: BetFate | null, position: number): PayoutRule {
   const status = statusUnder(game, fate, position);
   if (fate === null || status === BET.open) return { status, pays: "nothing" };

@@ -27,7 +27,7 @@ export function worstCaseOf(game: GameRecord): number {
   return greatest > totalStaked ? greatest - totalStaked : 0;
 }
 
-/** The slack of an outcome, if the game may lose so much. */
+/** Returns how much more an outcome may promise, if the game may lose `bearable`. */
 export function slackOn(game: GameRecord, position: number, bearable: number): number {
   const { totalStaked, liabilities } = game;
   const slack = slackOf(totalStaked, bearable, liabilities[position] as number);

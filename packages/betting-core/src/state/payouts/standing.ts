@@ -28,7 +28,7 @@ export function heldStakes({ totalStaked, cashedOut }: GameRecord): number {
   return totalStaked - (cashedOut?.promised ?? 0);
 }
 
-/** Stakes of sold bets less their prices: the house's result if all other stakes go back. */
+/** Returns the stakes of sold bets less their prices. The house gains that much if all other stakes go back. */
 export function cashOutGainOf({ cashedOut }: GameRecord): number {
   return stakesOf(cashedOut) - (cashedOut?.promised ?? 0);
 }

@@ -28,7 +28,7 @@ export function sumPayouts(
     grades.flatMap((grade) => WEIGHTS[grade] ?? [0].concat(partOf(grade) ?? [])),
   );
   const sums = new Float64Array(grades.length);
-  // The pass goes back in time, and meets these two lists from their ends.
+  // Bets are visited newest first, so the sorted lists of departures and withdrawals are read backwards.
   const gone = Float64Array.from(departures.ofGame(game.text.id), ({ bet }) => bet).sort();
   const { withdrawn } = game;
   let goneLeft = gone.length;

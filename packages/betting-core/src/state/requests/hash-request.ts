@@ -7,7 +7,7 @@ import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
 import { outcomePosition } from "../../base/units.ts";
 
-/** Signed integers of 32 bits. */
+/** All three fields are signed integers of 32 bits. */
 export interface RequestHash {
   readonly low: number;
   readonly high: number;

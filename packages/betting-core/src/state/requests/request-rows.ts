@@ -13,21 +13,23 @@ const ROW_MASK = REQUEST_ROWS - 1;
 /** The `kind` of a row that was replaced by a newer record. */
 export const DEAD = 255;
 
-/** 15 to 17 bytes a row; 20 to 34 where the row itself must know its log index, time and result. */
+/**
+ * A permanent row takes 15 to 17 bytes. One that expires takes 20 to 34, because it stores log index, time and result.
+ */
 export class RequestRows {
   readonly hash0 = new FixedColumn(Int32Array);
   readonly hash1 = new FixedColumn(Int32Array);
-  /** Of the key and the command's body: tells a repeat from a misuse of the key, and from another key. */
+  /** This hash of the key and the command's body tells a repeat from another request with the same key. */
   readonly fingerprint = new FixedColumn(Int32Array);
-  /** Ledger row or game, or whether anything changed: what the answer is rebuilt from. */
+  /** The answer is rebuilt from this number: a ledger row, an id, or whether anything changed. */
   readonly reference = new IntegerColumn();
   /** Type of the command. */
   readonly kind = new FixedColumn(Uint8Array);
-  /** The next three are for rows that expire. Kept rows get them from their ledger row. */
+  /** Only rows that expire have the next three columns. A permanent row finds these values in its ledger row. */
   readonly result = new FixedColumn(Uint8Array);
   readonly index = new IntegerColumn();
   readonly at = new IntegerColumn();
-  /** Oldest row, and the one after the newest. */
+  /** `first` is the oldest row, and `next` is the row after the newest. */
   first = 0;
   next = 0;
 
@@ -92,7 +94,7 @@ export class RequestRows {
     if ((this.first & PAGE_MASK) === 0) for (const column of this.columns()) column.dropPage(pageOf(row));
   }
 
-  /** @param place 0 for the oldest */
+  /** Returns the row at a place of the queue. @param place 0 for the oldest row */
   rowAt(place: number): number {
     return (this.first + place) & ROW_MASK;
   }

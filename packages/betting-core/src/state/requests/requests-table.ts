@@ -1,5 +1,4 @@
-// Idempotency records: which keys were used, for what, and how to find the first outcome again. An answer is never
-// stored; it is rebuilt from the bet, ledger row or game that the record refers to. The record of a bet is in its row.
+// Idempotency records: which keys were used, for what, and how to find the first outcome again.
 
 import { PLACE_BET, RESULT } from "../../base/codes.ts";
 import { HashIndex, type Match } from "../../base/columns/hash-index.ts";
@@ -10,25 +9,25 @@ import type { ArchiveTable } from "../archive/archive-table.ts";
 import { type BetsTable, requestIn, type RowVisitor } from "../tables/bets-table.ts";
 import { DEAD, RequestRows } from "./request-rows.ts";
 
-/** An accepted bet: kept as long as its row is in memory. */
+/** The key of an accepted bet is in the index as long as the bet's row is in memory. */
 const BET = 0;
-/** An accepted command with its own ledger row: kept until the archive takes it over. */
+/** The key of an accepted command with its own ledger row never expires. The archive takes it over with that row. */
 export const PERMANENT = 1;
-/** Accepted otherwise: a day of log time. */
+/** The key of another accepted command lasts a day of log time. */
 export const DAY = 2;
-/** Refused, or a feed's prices: an hour of log time. */
+/** The key of a refused command, or of a feed's prices, lasts an hour of log time. */
 export const HOUR = 3;
 export type Lifetime = typeof PERMANENT | typeof DAY | typeof HOUR;
 
-/** Where a record is: row · 4 + lifetime. 0 for none, as bets are counted from 1. */
+/** A slot says where a record is: row · 4 + lifetime. Bets are counted from 1, so 0 can mean "no record". */
 export type Slot = number;
 
 const HOUR_MS = 3_600_000;
-/** Indexed by lifetime. */
+/** How long a key lasts, indexed by its lifetime. */
 const LIFETIME_MS = [0, Number.POSITIVE_INFINITY, 24 * HOUR_MS, HOUR_MS] as const;
 /** A tick is worth a log entry only when records are this long past their time: one entry drops many. */
 const OVERDUE_MS = 60_000;
-/** Most records that one tick drops, so that it takes a few milliseconds; the next tick goes on. */
+/** One tick drops at most this many records, which takes a few milliseconds. The next tick continues. */
 const DROPPED_PER_TICK_MAX = 20_000;
 
 /** What is known of an earlier request. */
@@ -42,6 +41,18 @@ export interface RequestRecord {
   readonly index: number;
 }
 
+/**
+ * Remembers the key of each request, so that a repeat gets the first answer and changes nothing.
+ *
+ * No answer is stored. A record has the request's hash and a reference, from which the answer is rebuilt. The record of
+ * an accepted bet is in the bet's row. All others are in three queues, one for each lifetime.
+ *
+ * - `find` makes a request the current one. `record` and `recordBet` store that request, so they must follow it.
+ * - A key has at most one live record. A record that is replaced stays in its queue as `DEAD`.
+ * - Each queue is in the order of log time, so expired records are always at its front.
+ * - `find` ignores an expired record before a tick drops it, unless its request still waits for a decision.
+ * - The digest has the live rows of the queues. The index is private to the process, and a restore rebuilds it.
+ */
 export class RequestsTable implements Match {
   readonly permanent: RequestRows;
   readonly day: RequestRows;
@@ -70,7 +81,7 @@ export class RequestsTable implements Match {
     this.#byLifetime = [this.permanent, this.permanent, this.day, this.hour];
   }
 
-  /** How many keys are kept permanently. */
+  /** How many keys never expire, including those of bets. */
   get permanentCount(): number {
     return this.#bets.keyed + this.permanent.size;
   }
@@ -139,7 +150,7 @@ export class RequestsTable implements Match {
     this.#index.inBulk("remove", (take) => list(this.#keysTo(take)));
   }
 
-  /** Drops the oldest records of payments, which the archive has taken over. */
+  /** Drops the oldest permanent keys, which the archive has taken over. */
   dropPermanent(count: number): void {
     for (let left = count; left > 0; left--) {
       this.#forget(this.permanent.first * 4 + PERMANENT);
@@ -212,7 +223,7 @@ export class RequestsTable implements Match {
     this.#eachLive((rows, row) => this.digest.add(rows.hashOf(row)));
   }
 
-  /** Passes on the index hash and the slot of each bet that has a key. */
+  /** Returns a visitor of bets that gives `take` the index hash and the slot of each bet with a key. */
   #keysTo(take: (hash: number, slot: Slot) => void): RowVisitor {
     return (bet, words, at) => {
       const request = requestIn(words, at);
@@ -250,7 +261,7 @@ export class RequestsTable implements Match {
   }
 }
 
-/** Slots have 42 bits. */
+/** Divides, because a slot has 42 bits and a shift takes only 32. */
 function rowOf(slot: Slot): number {
   return Math.floor(slot / 4);
 }

@@ -10,9 +10,9 @@ import { accountNow, rowsOf } from "./unwritten-rows.ts";
 export interface ComingRow {
   readonly owed: OwedRow;
   readonly settlement: Settlement;
-  /** The account's row before it, written or not. */
+  /** The number of the account's previous row, which may be written or only reserved. */
   readonly previous: number;
-  /** After the row. */
+  /** The account's balance after this row. */
   readonly balance: number;
 }
 
@@ -49,7 +49,7 @@ export function* comingRows(
   if (held !== undefined) yield { ...held, previous: limits.previous };
 }
 
-/** The account's balance after the settlement, and its last row before the unprocessed ones. */
+/** Returns the account's balance after the settlement, and its last row before those that are still unwritten. */
 function limitsOf(
   state: BookState,
   account: number,

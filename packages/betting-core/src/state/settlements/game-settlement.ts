@@ -1,4 +1,4 @@
-// What settling a game pays, and what is done once a game is over.
+// Computes what a result pays, and moves the money when a game gets that result.
 
 import type { Hasher } from "../../base/hash/hasher.ts";
 import type { Grade } from "../../markets/grade.ts";
@@ -34,7 +34,10 @@ export function settlementOf(state: BookState, game: GameRecord, decision: GameR
   };
 }
 
-/** How much more than its margin a result costs. A correction can do that, if bets were voided under the old result. */
+/**
+ * Returns by how much the house's loss exceeds the game's limit. Only a correction can do that, if bets were voided
+ * under the old result.
+ */
 export function lossBeyondMargin(game: GameRecord, bookResult: number): number {
   return Math.max(0, -bookResult - limitOf(game));
 }
@@ -45,7 +48,7 @@ export function paidUnder(state: BookState, game: GameRecord, result: Ruling | n
   if (result.type === "withdrawn") return standingOn(game, result.outcome);
   if (isRefunded(game, result)) return standingStakes(game);
   const { id } = game.text;
-  // A game at rest knows what its own result paid.
+  // An archived game stores what its own result paid, so its bets need not be read.
   if (state.games.isArchived(id))
     return sameResult(game.result, result) ? state.files.game(id).paid : paidByBets(state, game, result);
   if (strategyOf(game).pool)
@@ -66,7 +69,7 @@ function paidByBets(state: BookState, game: GameRecord, result: GameResult): num
   return paid;
 }
 
-/** What a grade pays on an outcome, in O(1). Undefined if only the bets tell, as for parts such as 2/3. */
+/** Returns what a grade pays on an outcome, in O(1). It is undefined if the bets must be read, as for a part of 2/3. */
 function paidBySums(
   { large }: BookState,
   game: GameRecord,
@@ -89,7 +92,7 @@ function paidBySums(
 /** What a pool pays to all stakes on those outcomes. */
 function sharesOf({ large: { residues } }: BookState, game: GameRecord, winners: readonly number[]): number {
   const { id, pricing } = game.text;
-  // Dividends are on the tick, which divides the scale.
+  // A dividend is a multiple of the tick, and the tick divides the scale. So both divisions below are exact.
   const { tick } = pricing;
   let paid = 0;
   for (const winner of winners) {
@@ -99,7 +102,7 @@ function sharesOf({ large: { residues } }: BookState, game: GameRecord, winners:
   return paid;
 }
 
-/** Changes when a bet joins the game or leaves it, and only then: sixteen hexadecimal digits. */
+/** Returns sixteen hexadecimal digits for a game and a decision. They change when a bet joins the game or leaves it. */
 export function previewHashOf(state: BookState, game: GameRecord, decision: Decision): string {
   const hasher = state.hasher.start(TAG.preview).word(game.text.id);
   if (decision.type === "winner") hasher.word(decision.winner);
@@ -120,9 +123,10 @@ export function stalePreview(asked: string | undefined, previewHash: string): Re
 }
 
 /**
- * Gives a game its result, or another one, and moves the money. Audit log and `bookChanged` are the caller's.
+ * Gives a game its first or a corrected result, and moves the money. The caller writes the audit row and emits
+ * `bookChanged`.
  *
- * @param gain what all bettors get more than they had
+ * @param gain how much the balances of all bettors grow together
  */
 export function giveResult(
   state: BookState,

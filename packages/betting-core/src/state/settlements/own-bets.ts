@@ -1,14 +1,14 @@
-// An account's bets on games in memory. It reads no file. The search follows the account's ledger, but no further than
-// the games have bets: then it is cheaper to read those.
+// Finds an account's bets on games in memory, without reading a file. The search walks back along the account's ledger.
+// After as many rows as the games have bets, it reads the games' bets instead, which is then cheaper.
 
 import type { BookState } from "../book-state.ts";
 import { CAUSE } from "../../base/codes.ts";
 
 /**
- * Visits the account's bets on these games, newest first for each game. It allocates nothing for a young bet, because a
- * user may have a hundred thousand.
+ * Visits the account's bets on these games, newest first for each game. It allocates nothing for a bet that is not
+ * archived, because a user may have a hundred thousand.
  *
- * @param from older bets may be left out
+ * @param from the oldest bet that the caller needs; older ones may be left out
  */
 export function eachOwnBet(
   state: BookState,
@@ -63,7 +63,7 @@ export function* ownBetsOn(
   if (from <= archive.floor.bets) yield* archive.kept.ofAccount(game, account).filter((bet) => bet >= from);
 }
 
-/** The account's young bets on a game from the bet `from` up to a ledger row, newest first. */
+/** Lists the account's unarchived bets on a game, newest first, from the bet `from` up to the ledger row `row`. */
 function alongGame(
   { archive, bets, games }: BookState,
   account: number,

@@ -18,7 +18,7 @@ import {
   type Settlement,
 } from "./settlement.ts";
 
-/** As a snapshot has it. */
+/** A snapshot stores this much of a pending settlement. The restore derives the rest. */
 export interface StoredSettlement extends Settlement {
   /** How many of the game's bets are processed, oldest first. */
   readonly done: number;
@@ -26,11 +26,11 @@ export interface StoredSettlement extends Settlement {
 
 export interface PendingSettlement extends Settlement {
   done: number;
-  /** What it does to bets, by position. */
+  /** What the settlement does to the bets on each outcome, by position. */
   readonly effects: readonly (Effect | undefined)[];
-  /** The summary row of each account that was credited early: see write-rows.ts. Derived from the ledger. */
+  /** Maps each account that was credited early to its summary row: see write-rows.ts. It is derived from the ledger. */
   readonly credited: Map<number, number>;
-  /** Sums by account, for a large game. */
+  /** A large game's settlement has what it owes summed by account. Others have undefined. */
   sums: SettlementSums | undefined;
 }
 
@@ -47,20 +47,20 @@ export interface Owed {
 export interface AccountNow {
   readonly balance: number;
   readonly openStake: number;
-  /** Its newest ledger row, written or reserved. */
+  /** The account's newest ledger row, written or reserved. */
   readonly seq: number;
-  /** Oldest settlement first. */
+  /** What each pending settlement owes to the account, oldest settlement first. */
   readonly owed: readonly Owed[];
-  /** Its newest written row when `owed` was computed. */
+  /** The account's newest written row at the time when `owed` was computed. */
   readonly written: number;
 }
 
 /** What the pace needs to know about the current entry. */
 export interface Step {
   readonly isTick: boolean;
-  /** Whether it settled something. */
+  /** Whether the entry added a settlement. */
   readonly settles: boolean;
-  /** Log time since the last entry that wrote, or since the first settlement that is pending. */
+  /** The log time that has passed since an entry last wrote rows, or since the oldest settlement was added. */
   readonly elapsedMs: number;
 }
 
@@ -71,12 +71,14 @@ export interface Step {
 const BETS_AT_ONCE = 256;
 /** Bets processed for each millisecond of log time: about 5 % of a core. */
 const BETS_PER_MS = 128;
-/** The most for one entry: about 2 ms of work. */
+/** One entry processes at most this many bets, which is about 2 ms of work. */
 const BETS_PER_ENTRY_MAX = 4_096;
 
 /** Smaller games need no sums, which take memory for every account of the book. */
 const SWEPT_BETS_MIN = 65_536;
-/** About 0.3 ms. It is small because a replica that catches up applies many entries in one turn. */
+/**
+ * One entry adds this many bets to the sums, in about 0.3 ms. A replica that catches up applies many entries in a row.
+ */
 const SWEPT_BETS_PER_ENTRY = 4_096;
 
 /** How many bets the entry processes. All replicas must use the same rule. */
@@ -85,18 +87,30 @@ function paceOf({ settles, isTick, elapsedMs }: Step): number {
   return Math.min(BETS_PER_ENTRY_MAX, Math.max(least, BETS_PER_MS * elapsedMs));
 }
 
+/**
+ * The queue of settlements whose ledger rows are reserved but not all written.
+ *
+ * A result must not take longer for a million bets than for ten. So its entry only reserves rows and joins this queue.
+ * Later entries write the rows (write-rows.ts), and readers add what is still owed (unwritten-rows.ts).
+ *
+ * - The list is in the order of the reserved rows. Only the first settlement is processed, oldest bet first.
+ * - The pace depends only on the log, so every replica has written the same rows after the same entry.
+ * - `counters.owed` is the sum of the gains that are not yet in an account's stored balance.
+ * - `credit` must run before anything else posts to an account, or its rows would be out of order.
+ * - Snapshot and digest have each `StoredSettlement` and `since`. Effects, sums and caches are derived.
+ */
 export class PendingSettlements {
   readonly list: PendingSettlement[] = [];
-  /** A cache of accounts while settlements are pending. Writing rows does not change their totals. */
+  /** Caches each account's totals while settlements are pending. Writing owed rows does not change these totals. */
   readonly known = new Map<number, AccountNow>();
   /** Where the last page of a statement ended. The next page continues from there, unless an entry came between. */
   lastPage: { readonly place: string; readonly statement: Statement } | undefined;
-  /** Which games are swept, and how fast. Only tests change it. */
+  /** Says from which size a game's settlement is summed by account, and how fast. Only tests change it. */
   sweeps: { readonly betsMin: number; readonly betsPerEntry: number } = {
     betsMin: SWEPT_BETS_MIN,
     betsPerEntry: SWEPT_BETS_PER_ENTRY,
   };
-  /** Only tests change it. */
+  /** Says how many bets an entry processes. Only tests change it. */
   pace: (step: Step) => number = paceOf;
   /** Log time when bets were last processed; 0 while nothing is pending. */
   #since = 0;
@@ -138,7 +152,7 @@ export class PendingSettlements {
     this.#since = 0;
   }
 
-  /** Whether this is a summary row. */
+  /** Whether `credit` wrote this row early, with the account's whole gain from one settlement. */
   isSummaryRow(account: number, row: number): boolean {
     return this.ofRow(row)?.credited.get(account) === row;
   }
@@ -163,8 +177,10 @@ export class PendingSettlements {
   }
 
   /**
-   * @param state its games and ledger
-   * @param since 0 if the snapshot does not say
+   * Rebuilds the queue from a snapshot.
+   *
+   * @param state must have its games and ledger restored already
+   * @param since 0 if the snapshot does not store it
    */
   restore(state: BookState, list: readonly StoredSettlement[], since: number): void {
     const { ledger } = state;
@@ -188,7 +204,7 @@ export class PendingSettlements {
         if (number >= 0x1_0000_0000) hasher.word(Math.floor(number / 0x1_0000_0000));
       }
     }
-    // Snapshots up to version 8 do not have it.
+    // Snapshots up to format 8 do not store `since`, so 0 must not change the hash.
     if (this.#since > 0) hasher.integer(this.#since);
     return hasher.finish();
   }

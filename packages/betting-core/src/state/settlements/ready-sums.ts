@@ -1,4 +1,4 @@
-// What a settlement pays to each account, from sums that were kept while bets came in. Settlements of one game can
+// Reads what a settlement pays to each account from sums that grew while the bets came in. Settlements of one game can
 // share the sums, because each closes other outcomes.
 
 import { InvariantError } from "../../base/errors.ts";
@@ -12,7 +12,10 @@ import { covers, type Effect, type Settlement } from "./settlement.ts";
 export class ReadySums implements SettlementSums {
   readonly #sums: GameSums;
 
-  /** Undefined if the game has no sums, as in a resettlement, or if each payout is rounded by itself, as in a dead heat. */
+  /**
+   * Returns undefined if the game has no sums, as in a resettlement, or if each payout is rounded by itself, as in a
+   * dead heat.
+   */
   static for(
     { bettorSums }: BookState,
     { game }: Settlement,
@@ -26,7 +29,7 @@ export class ReadySums implements SettlementSums {
     this.#sums = sums;
   }
 
-  /** O(outcomes), plus the search for the account's newest bet that the settlement closes. */
+  /** Takes O(outcomes), plus the search for the account's newest bet that the settlement closes. */
   of(state: BookState, settlement: PendingSettlement, account: number): AccountTotals {
     let gain = 0;
     let released = 0;
@@ -37,13 +40,13 @@ export class ReadySums implements SettlementSums {
       if (effect.after.pays === "stake") gain += stake;
       else if (effect.after.pays === "agreed") gain += this.#sums.agreedOn(account, position);
     }
-    // No stake is 0.
+    // Stakes are positive, so 0 means that the settlement closes no bet of this account.
     if (released === 0) return NO_TOTALS;
     return { gain, released, newest: newestClosed(state, settlement, account, this.#sums.newestOf(account)) };
   }
 
   sweep(): void {
-    // All bets are in.
+    // There is nothing to do: these sums already include every bet.
   }
 
   turn({ bets, bettorSums }: BookState, { effects }: PendingSettlement, _place: number, bet: number): void {

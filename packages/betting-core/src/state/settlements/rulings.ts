@@ -1,10 +1,11 @@
-// A game remembers what was ruled about its bets. So each bet can tell its corrections without a look at the ledger.
+// A game stores its results, corrections and withdrawals. So a bet's corrections can be shown without reading the
+// ledger.
 
 import type { BookState } from "../book-state.ts";
 import type { Ruled } from "../tables/game-record.ts";
 import type { Ruling } from "../tables/game-result.ts";
 
-/** Beyond this many, the two oldest corrections of the result become one. */
+/** When a game has more corrections than this, its two oldest are merged into one. */
 const CORRECTIONS_MAX = 16;
 
 export function noteRuling(

@@ -3,19 +3,19 @@
 import type { BookState } from "../book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 
-/** The sums of one account. */
+/** What one settlement still owes to one account. */
 export interface AccountTotals {
   readonly gain: number;
-  /** How much leaves its open stake. */
+  /** How much leaves the account's open stake. */
   readonly released: number;
-  /** Its newest bet that gets a row; 0 for none: then the settlement owes it nothing. */
+  /** The account's newest bet that gets a row. If it is 0, the settlement owes the account nothing. */
   readonly newest: number;
 }
 
 export const NO_TOTALS: AccountTotals = { gain: 0, released: 0, newest: 0 };
 
 export interface SettlementSums {
-  /** Of an account that was not credited. Undefined while not all bets are in the sums. */
+  /** Returns the totals of an account that was not credited early, or undefined while the sums lack some bets. */
   of(state: BookState, settlement: PendingSettlement, account: number): AccountTotals | undefined;
   /** Adds up to `betsMax` more bets to the sums. */
   sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void;

@@ -15,10 +15,10 @@ export interface Settlement {
   /** Log index and time of the entry. */
   readonly index: LogIndex;
   readonly at: UnixMillis;
-  /** Null if the bets were open until then. */
+  /** The result that this one replaces, or null if the bets were open until then. */
   readonly before: Ruling | null;
   readonly after: Ruling;
-  /** Rows from base + 1 on are reserved, in the order of the game's bets. */
+  /** The settlement has reserved the ledger rows from base + 1 on, in the order of the game's bets. */
   readonly base: number;
   readonly bets: number;
 }
@@ -34,7 +34,7 @@ export interface OwedRow {
   readonly released: number;
 }
 
-/** Why balances change. */
+/** Returns the cause that the balance events of this settlement name. */
 export function balanceCauseOf({ before, after }: Settlement): BalanceCause {
   if (before !== null) return "adjustment";
   return after.type === "winner" || after.type === "shared" || after.type === "graded"
@@ -52,9 +52,9 @@ export function lastRowOf(settlement: Settlement): number {
 }
 
 /**
- * First of the rows reserved for a bet.
+ * Returns the first of the rows that are reserved for a bet.
  *
- * @param place among the bets of its game, 1 for the oldest
+ * @param place the bet's place among the bets of its game, 1 for the oldest
  */
 export function firstRowOf(settlement: Settlement, place: number): number {
   return settlement.base + (place - 1) * rowsPerBet(settlement) + 1;
@@ -69,11 +69,14 @@ export function placeOfRow(settlement: Settlement, row: number): number {
 export interface Effect {
   readonly before: PayoutRule;
   readonly after: PayoutRule;
-  /** Of the row that closes a bet. */
+  /** The cause of the ledger row that closes such a bet. */
   readonly cause: number;
 }
 
-/** By position; undefined if it does nothing to the bets. Stays true whatever happens later. O(outcomes). */
+/**
+ * Returns the effect on each outcome, or undefined where the settlement leaves the bets alone. Later commands do not
+ * change the answer. It takes O(outcomes).
+ */
 export function effectsOf(state: BookState, { game: id, before, after }: Settlement): (Effect | undefined)[] {
   const game = state.games.get(id) as GameRecord;
   return game.staked.map((_, position) => {
@@ -109,10 +112,10 @@ export function gainOf(state: BookState, { before, after }: Effect, bet: number)
 }
 
 /**
- * The rows of a bet, in order. Reserved rows that are not needed stay empty.
+ * Returns the ledger rows that the settlement owes for a bet, in order. Reserved rows that it does not need stay empty.
  *
- * @param effects of the settlement
- * @param row     first of those reserved for the bet
+ * @param effects what `effectsOf` gives for the settlement
+ * @param row the first row that is reserved for the bet
  */
 export function owedRows(
   state: BookState,

@@ -9,18 +9,18 @@ import { covers, gainOf } from "./settlement.ts";
 const [GAIN, RELEASED, NEWEST, FIELDS] = [0, 1, 2, 3];
 
 export class SweptSums implements SettlementSums {
-  /** By account, side by side: its gain, its released stakes, and its newest bet that gets a row (0 for none). */
+  /** Each account has three numbers here: its gain, its released stakes, and its newest bet that gets a row (or 0). */
   readonly #sums: Float64Array;
   /** The unprocessed bets from this place on are in the sums. */
   #from: number;
 
-  /** @param accounts how many there are: those that are opened later have no bet in it */
+  /** @param accounts how many exist now. An account that is opened later has no bet in this settlement */
   constructor(accounts: number, bets: number) {
     this.#sums = new Float64Array((accounts + 1) * FIELDS);
     this.#from = bets + 1;
   }
 
-  /** O(1). */
+  /** Takes O(1). */
   of({ order }: BookState, { game, done }: PendingSettlement, account: number): AccountTotals | undefined {
     if (this.#from > done + 1) return undefined;
     const [gain = 0, released = 0, newest = 0] = this.#sums.subarray(
@@ -30,7 +30,7 @@ export class SweptSums implements SettlementSums {
     return newest < order.betAt(game, done + 1) ? NO_TOTALS : { gain, released, newest };
   }
 
-  /** Goes from the newest bet back to the processed ones. */
+  /** Adds bets from the newest backwards, until it meets those that are processed already. */
   sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void {
     const end = Math.max(settlement.done + 1, this.#from - betsMax);
     while (this.#from > end) {

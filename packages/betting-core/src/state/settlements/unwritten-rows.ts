@@ -9,7 +9,7 @@ import { covers, firstRowOf, gainOf, type OwedRow, owedRows } from "./settlement
 /** Marks an account that no pending settlement affects. */
 const NOTHING: readonly Owed[] = [];
 
-/** The account with all that it is owed. The first call walks its ledger, unless the settlements have sums. */
+/** Returns the account with all that it is owed. The first call walks its ledger, unless the settlements have sums. */
 export function accountNow(state: BookState, account: number): AccountNow {
   const { accounts, settlements } = state;
   const written = accounts.lastPosting.get(account);
@@ -20,7 +20,7 @@ export function accountNow(state: BookState, account: number): AccountNow {
   return now;
 }
 
-/** What is owed to the account now, one a settlement, oldest first. */
+/** Returns what each pending settlement owes to the account now, oldest settlement first. */
 export function owedTo(state: BookState, account: number): readonly Owed[] {
   const now = accountNow(state, account);
   const written = state.accounts.lastPosting.get(account);

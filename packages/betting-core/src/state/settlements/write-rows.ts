@@ -50,7 +50,7 @@ function prefetch(state: BookState, { game, done, sums }: PendingSettlement, end
   state.ahead = state.accounts.touch(owners, count) + (sums?.touch?.(owners, count) ?? 0);
 }
 
-/** Adds the next slice of bets to the sums of the oldest settlement. */
+/** Adds the next slice of bets to the sums of the oldest settlement, if its game is large. */
 function sweepNextSlice(state: BookState): void {
   const { list, sweeps } = state.settlements;
   const [first] = list;

@@ -20,15 +20,18 @@ export interface LimitsRecord {
 
 const FIELDS = 4;
 
-/** 32 bytes a row, the name, and its place in the index of names. */
+/** An account takes 32 bytes, plus its name and its place in the index of names. */
 export class AccountsTable {
   /** Holds the next four fields side by side, so that a bet costs one cache miss. */
   readonly records = new FixedColumn(Float64Array);
   readonly balance = this.records.field(FIELDS, 0);
   readonly openStake = this.records.field(FIELDS, 1);
-  /** Newest ledger row that is written: the account's `seq`, unless a settlement owes it more. */
+  /**
+   * The account's newest written ledger row. It is the account's `seq`, unless a pending settlement owes it a newer
+   * row.
+   */
   readonly lastPosting = this.records.field(FIELDS, 2);
-  /** Ledger row of the welcome: its time and log index are those of the opening. */
+  /** The ledger row of the welcome gift. Its time and log index are those of the account's opening. */
   readonly opening = this.records.field(FIELDS, 3);
   readonly names = new ObjectColumn<UserId>();
   readonly limits = new ObjectColumn<LimitsRecord>();
@@ -36,11 +39,11 @@ export class AccountsTable {
   readonly texts = new DigestSum();
   /** The digest of balances and open stakes: a weighted sum, which is cheap to update. */
   readonly weighed = new DigestSum();
-  /** Hashes of the rows, which the digest of version 1 has in the place of `weighed`. */
+  /** A book of version 1 has these hashes of the rows in its digest instead of `weighed`. Later versions drop them. */
   hashed: DigestSum | undefined = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
-  /** Sum of what balances are below 0. Follows from the rows. */
+  /** The sum of all balances below 0, as a positive amount. It is derived from the rows. */
   debts = 0;
 
   readonly #hasher: Hasher;
@@ -77,7 +80,7 @@ export class AccountsTable {
     return this.names.get(row) as UserId;
   }
 
-  /** A new empty account. */
+  /** Adds an empty account. @returns its row */
   open(id: UserId): number {
     const row = ++this.count;
     this.names.set(row, id);
@@ -88,7 +91,7 @@ export class AccountsTable {
     return row;
   }
 
-  /** Makes the name findable: part of opening, and of restoring. */
+  /** Makes the name findable. Both opening and restoring an account call this. */
   index(row: number, id: UserId): void {
     this.#index.insert(id, row);
   }
@@ -107,7 +110,7 @@ export class AccountsTable {
     this.hashed?.add(this.#hash(row));
   }
 
-  /** Like `update`, with differences. @returns the new balance */
+  /** Works like `update`, but takes the changes of balance and open stake. @returns the new balance */
   move(row: number, amount: number, openStake: number, posting: number): number {
     const page = this.records.readable(row * FIELDS);
     const at = (row * FIELDS) & PAGE_MASK;
@@ -136,7 +139,7 @@ export class AccountsTable {
     }
   }
 
-  /** Both amounts are differences. */
+  /** Adds the changes of an account's balance and open stake to the digest. */
   #weigh(row: number, balance: number, openStake: number): void {
     const { weighed } = this;
     const weight = Math.imul(row, 0x9e3779b1) | 1;

@@ -3,7 +3,7 @@
 
 import type { BetsTable } from "./bets-table.ts";
 
-/** Bets between two milestones. This costs a quarter of a byte a bet. */
+/** A milestone is stored every 2^5 bets of a game. This costs a quarter of a byte a bet. */
 const STRIDE_BITS = 5;
 export const STRIDE: number = 1 << STRIDE_BITS;
 
@@ -17,11 +17,11 @@ interface Places {
 export class BetOrder {
   readonly #bets: BetsTable;
   readonly #games: (Places | undefined)[] = [];
-  /** The cached stretch of bets: its game, number and length. */
+  /** One stretch of a game's bets is cached in `#held`. These fields are its game, its number and its length. */
   #game = 0;
   #stretch = 0;
   #length = 0;
-  /** Where in it a bet was found last. */
+  /** `placeOf` last found a bet at this place of the cached stretch. */
   #at = 0;
   readonly #held = new Float64Array(STRIDE);
 
@@ -42,7 +42,7 @@ export class BetOrder {
     return ++places.bets;
   }
 
-  /** Takes over a game from another table. */
+  /** Takes over the order of a recalled game, which was built in another book. */
   adopt(game: number, other: BetOrder): void {
     while (this.#games.length < game) this.#games.push(undefined);
     this.#games[game] = other.#games[game];

@@ -1,10 +1,4 @@
-// Bets, one row of 64 bytes each. The row is also the ledger row of the stake and the record of the request. It never
-// changes: a bet's status follows from its game's result.
-//
-//   word 0 account   1 game   2 odds   3 stake   4 balance after   5 log time   6 ledger row   7 the account's row before
-//   8 the game's bet before   9 log index   10 to 12 hash of the request
-//   13 upper bytes of 6, 7, 8 and 9   14 upper bits of 4, with its sign
-//   15 upper byte of 3, outcome, a bit for whether 10 to 12 are there, upper 15 bits of 5
+// The table of bets and the layout of a bet's row.
 
 import type { KeptBets } from "../archive/kept-bets.ts";
 import { BET_WORDS, BetRows, placeInPage } from "../../base/columns/bet-rows.ts";
@@ -30,10 +24,26 @@ export interface Field {
 
 /** A field that a restore can set. */
 export interface RestoredField extends Field {
-  /** The field must still be 0. Used to restore snapshots up to format 9. */
+  /** Sets the field, which must still be 0. Only the restore of snapshots up to format 9 calls it. */
   set(row: number, value: number): void;
 }
 
+/**
+ * Stores each bet as one row of sixteen 32-bit words. The row is also the ledger row of the stake and the idempotency
+ * record of the request, so a bet is written only once.
+ *
+ * - A bet's id is its row number. Rows are only appended and never change, so a snapshot shares their pages.
+ * - A row has no status or payout. They follow from the game's result and from the departures table.
+ * - Each row links to the account's previous ledger row and to the game's previous bet.
+ * - Bets before `first` are archived. Reading one finds it among the kept bets, or else reads a file.
+ *
+ * The words of a row:
+ * - 0 account, 1 game, 2 odds, 3 stake, 4 balance after the stake, 5 log time, 6 ledger row
+ * - 7 the account's previous ledger row, 8 the game's previous bet, 9 log index, 10 to 12 the request's hash
+ * - 13 the upper bytes of words 6, 7, 8 and 9
+ * - 14 the upper bits of word 4, with its sign
+ * - 15 the upper byte of word 3, the outcome, a bit that is set if the bet has a key, the upper 15 bits of word 5
+ */
 export class BetsTable {
   readonly rows = new BetRows();
   readonly account = new BetField(this, 0);
@@ -45,9 +55,9 @@ export class BetsTable {
   readonly at = new BetField(this, 5, 15, 17, 15);
   /** Ledger row of the stake. */
   readonly posting = new BetField(this, 6, 13, 0, 8);
-  /** The account's ledger row before. */
+  /** The account's previous ledger row. */
   readonly previous = new BetField(this, 7, 13, 8, 8);
-  /** Earlier bet on the same game, 0 for none: newest first without scanning others. */
+  /** The previous bet on the same game, or 0. This chain lists a game's bets without reading any others. */
   readonly previousOfGame = new BetField(this, 8, 13, 16, 8);
   readonly index = new BetField(this, 9, 13, 24, 8);
   readonly outcome: RestoredField = {
@@ -65,7 +75,7 @@ export class BetsTable {
   count = 0;
   /** Bets before this one are not in `rows`: they are kept or in files. */
   first = 0;
-  /** How many came with a key. Only version 1 reads it. */
+  /** How many bets came with a key. Version 1 counts them among its permanent keys. */
   keyed = 0;
 
   readonly #hasher: Hasher;
@@ -81,7 +91,7 @@ export class BetsTable {
     this.parts = new BetParts(hasher);
   }
 
-  /** @param request undefined if it has no key */
+  /** Appends the row of a bet. @param request undefined if the bet has no key @returns the bet's id */
   append(
     account: number,
     game: number,
@@ -150,7 +160,7 @@ export class BetsTable {
     }
   }
 
-  /** Visits the bets in `rows` up to that one, oldest first. */
+  /** Visits the bets that are not archived yet, oldest first, up to the bet `last`. */
   eachYoung(last: number, visit: RowVisitor): void {
     for (let bet = Math.max(1, this.first); bet <= last; ) {
       const words = this.wordsOf(bet);
@@ -159,7 +169,7 @@ export class BetsTable {
     }
   }
 
-  /** The words that have the bet's row, from `placeOf` on. */
+  /** Returns an array that holds the bet's row. `placeOf` says where in it the row begins. */
   wordsOf(bet: number): Int32Array {
     if (bet >= this.first) return this.rows.pageWith(bet);
     if (bet !== this.#oldBet) {
@@ -173,7 +183,7 @@ export class BetsTable {
     return bet >= this.first ? placeInPage(bet) : 0;
   }
 
-  /** The caller takes care of the digest. */
+  /** Frees the rows up to this bet. The caller takes their hashes out of the digest. */
   dropUpTo(bet: number): void {
     dropPages([this.rows], this.first, bet + 1);
     this.startAfter(bet);
@@ -189,12 +199,12 @@ export class BetsTable {
     return (this.#word(bet, 15) & KEYED) !== 0;
   }
 
-  /** The bet must have a key. */
+  /** Returns the hash of the bet's request. The bet must have a key. */
   requestOf(bet: number): RequestHash {
     return { low: this.#word(bet, 10), high: this.#word(bet, 11), fingerprint: this.#word(bet, 12) };
   }
 
-  /** Finds out which ledger rows are stakes, and how many requests there are. */
+  /** Marks the ledger rows of restored bets as stakes, and counts the bets that have a key. */
   reindex({ stakes }: LedgerTable): void {
     this.eachYoung(this.count, (_bet, words, at) => {
       stakes.add(((words[at + 13] as number) & 0xff) * UPPER + ((words[at + 6] as number) >>> 0));
@@ -213,7 +223,7 @@ export class BetsTable {
     this.eachYoung(this.count, add);
   }
 
-  /** @param words has the row from `at` on */
+  /** Hashes a bet's row. @param words holds the row from `at` on */
   hashOf(bet: number, words: Int32Array, at: number): Hasher {
     return this.#hasher.row(TAG.betRow, bet, words, at, BET_WORDS);
   }

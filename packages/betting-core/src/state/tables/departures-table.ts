@@ -8,24 +8,24 @@ import { TAG } from "../../base/tags.ts";
 export interface DepartureRecord {
   readonly bet: number;
   readonly game: number;
-  /** Log index and time of the entry by which it left. */
+  /** The log index and time of the entry that voided or sold the bet. */
   readonly index: number;
   readonly at: number;
-  /** Whether the game's margin was overridden by it. */
+  /** Whether an admin forced the void although the game could then lose more than its margin. */
   readonly forced: boolean;
-  /** Absent for a void bet, which is in none of the game's sums. */
+  /** A sold bet has this. A void bet has not, and is in none of the game's sums. */
   readonly cashOut?: CashOutRecord;
-  /** It was voided after the result. */
+  /** This is set if the bet was voided after the result. */
   readonly late?: true;
-  /** The bet that took its stake again at other odds. */
+  /** If the stake was placed again at other odds, this is the new bet. */
   readonly replacedBy?: number;
-  /** From version 3 on, a replacement counts at the time of this bet: the first one, which the customer made. */
+  /** From version 3 on, a replacement counts at the time of the bet that the customer made. This is that bet. */
   readonly original?: number;
   /** What the customer is told about the void. */
   readonly reason?: string;
 }
 
-/** What a bet was cashed out for; see bets/hedge.ts. */
+/** What a bet was cashed out for; see features/bets/hedge.ts. */
 export interface CashOutRecord {
   readonly price: number;
   /** The stakes of the hedge, by position. */
@@ -41,7 +41,7 @@ export interface RestingGames {
 export class DeparturesTable {
   readonly digest = new DigestSum();
 
-  /** Oldest first, as are the lists by game. */
+  /** This map and the lists of `#byGame` have the oldest departure first. */
   readonly #byBet = new Map<number, DepartureRecord>();
   readonly #byGame = new Map<number, DepartureRecord[]>();
   readonly #byReplacement = new Map<number, number>();
@@ -53,12 +53,12 @@ export class DeparturesTable {
     this.#resting = resting;
   }
 
-  /** How many are in memory. */
+  /** How many departures are in memory. */
   get count(): number {
     return this.#byBet.size;
   }
 
-  /** Those in memory. */
+  /** Returns the departures that are in memory. */
   all(): DepartureRecord[] {
     return [...this.#byBet.values()];
   }
@@ -90,7 +90,7 @@ export class DeparturesTable {
     return records.size > 0 && records.has(bet);
   }
 
-  /** The bet must have left its game. */
+  /** Returns the departure of a bet, which must have one. */
   of(bet: number): DepartureRecord {
     return (this.#resting.ofBet(bet)?.byBet ?? this.#byBet).get(bet) as DepartureRecord;
   }
@@ -101,13 +101,16 @@ export class DeparturesTable {
     return replaced.size === 0 ? undefined : replaced.get(bet);
   }
 
-  /** The bet at whose time this one counts: itself, unless it is a correction of version 3. */
+  /**
+   * Returns the bet that the customer made, if this one replaced it in a book of version 3. Otherwise it returns this
+   * one.
+   */
   originalOf(bet: number): number {
     const replaced = this.replaced(bet);
     return replaced === undefined ? bet : (this.of(replaced).original ?? bet);
   }
 
-  /** The newest bet that counts at the time of this one. */
+  /** Follows the replacements of version 3 from this bet to the newest one. */
   successorOf(bet: number): number {
     let newest = bet;
     while (this.has(newest) && this.of(newest).original !== undefined)
@@ -115,7 +118,7 @@ export class DeparturesTable {
     return newest;
   }
 
-  /** Oldest first. */
+  /** Returns the departures of a game, oldest first. */
   ofGame(game: number): readonly DepartureRecord[] {
     return this.#byGame.get(game) ?? this.#resting.ofGame(game)?.departures ?? [];
   }

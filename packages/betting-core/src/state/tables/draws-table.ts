@@ -5,13 +5,13 @@ import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
 
-/** Replaced as a whole, never changed in place. Binary values are in hexadecimal digits. */
+/** A draw's record is replaced as a whole, never changed in place. Its binary values are in hexadecimal digits. */
 export interface DrawRecord {
   readonly game: number;
   /** SHA-256 of each party's seed. */
   readonly commitments: readonly string[];
   readonly revealBy: number;
-  /** Null until it is revealed. */
+  /** Each party's seed is null until it is revealed. */
   readonly seeds: readonly (string | null)[];
   /** The history when betting ended, null until then. */
   readonly closing: { readonly size: number; readonly root: string } | null;
@@ -21,7 +21,7 @@ export class DrawsTable {
   /** Rows are games; most have none. */
   readonly records = new ObjectColumn<DrawRecord>();
   readonly digest = new DigestSum();
-  /** Games whose betting has not ended. One that was voided stays until somebody looks. */
+  /** These are the draws whose betting has not ended. A voided one stays until the set is next walked. */
   readonly open = new Set<number>();
 
   readonly #commitments = new Set<string>();
@@ -55,7 +55,7 @@ export class DrawsTable {
     for (const commitment of record.commitments) this.#commitments.add(commitment);
   }
 
-  /** @param games how many there are */
+  /** @param games how many games the book has */
   rehash(games: number): void {
     this.digest.reset();
     for (let game = 1; game <= games; game++) {
@@ -69,7 +69,7 @@ export class DrawsTable {
   }
 }
 
-/** Fields in a fixed order: the same text on every replica, and in snapshots. */
+/** Writes the fields in a fixed order, so the text is the same on every replica and in snapshots. */
 export function drawText({ game, commitments, revealBy, seeds, closing }: DrawRecord): string {
   return JSON.stringify({ game, commitments, revealBy, seeds, closing });
 }

@@ -16,7 +16,7 @@ export function isReported({ live, facts }: FixtureRecord): boolean {
   return live !== undefined || (facts !== null && facts.state !== "postponed");
 }
 
-/** In a book of version 2, only the start counts. */
+/** Whether play has begun. In a book of version 2, only the fixture's start time counts. */
 export function hasBegun(fixture: FixtureRecord, at: number, version: number): boolean {
   return at >= fixture.startsAt || (version >= 3 && isReported(fixture));
 }
@@ -37,7 +37,7 @@ export function isStaleDue(fixture: FixtureRecord | undefined, at: number): bool
   return fixture?.staleAt !== undefined && at >= fixture.staleAt;
 }
 
-/** Facts count before the live score. */
+/** Returns the half-time score of the facts, or else that of the live score. */
 export function halfTimeOf({ facts, live }: FixtureRecord): Score | undefined {
   return facts?.halfTime ?? live?.halfTime;
 }

@@ -51,7 +51,7 @@ export interface FixtureRecord {
 export interface LiveRecord extends LiveScore {
   /** When the match was first reported in this state. */
   readonly at: UnixMillis;
-  /** From then on no market opens before the next live score. */
+  /** When the live score runs out. From then on, no market opens until the next live score arrives. */
   readonly validUntil?: number;
   /** When the score last changed. */
   readonly scoredAt?: number;
@@ -59,7 +59,7 @@ export interface LiveRecord extends LiveScore {
 
 /** A participant that was withdrawn. */
 export interface NonRunner {
-  /** Its position, from 1. */
+  /** The participant's position, counted from 1. */
   readonly participant: number;
   /** The percent taken off the winnings of earlier bets; absent for 0. */
   readonly deduction?: number;
@@ -72,8 +72,8 @@ const POSTPONED_MS = 48 * 3_600_000;
 const RECENT = 256;
 
 /**
- * A copy with these fields, in which `undefined` removes a field. The digest has the record as JSON, and a field that
- * stayed as `undefined` would keep a place that it loses in a snapshot.
+ * Returns a copy with these fields, where `undefined` removes a field. The digest hashes the record as JSON, so the
+ * order of fields matters. A field that stayed as `undefined` would keep its place here, and lose it in a snapshot.
  */
 export function amended(
   fixture: FixtureRecord,

@@ -7,10 +7,10 @@ import type { MarketKind } from "../../markets/market-kind.ts";
 import type { GameStatus } from "../../views.ts";
 import { type GameResult, resultNumber, type Ruling } from "./game-result.ts";
 
-/** No time given: times are never negative. */
+/** This stands for a time that is not set. Real times are never negative. */
 export const NONE = -1;
 
-/** What bets do not change. New times and new quoted odds replace it as a whole. */
+/** The part of a game that bets do not change. A new time, quoted price or margin replaces it as a whole. */
 export interface GameText {
   readonly id: number;
   readonly question: string;
@@ -30,7 +30,7 @@ export interface GameText {
 export interface CashedOut {
   /** Stakes of sold bets and hedges, by position. */
   readonly staked: readonly number[];
-  /** What they pay, whatever happens: part of each outcome's liability. */
+  /** The sum that sold bets and their hedges pay on every result. It is part of each outcome's liability. */
   readonly promised: number;
 }
 
@@ -40,30 +40,30 @@ export interface Withdrawal {
   /** Log index and time of the entry. */
   readonly index: number;
   readonly at: number;
-  /** Whether the game's margin was overridden by it. */
+  /** Whether an admin forced the withdrawal although the game could then lose more than its margin. */
   readonly forced: boolean;
   /** Percent taken off the winnings of earlier bets; absent for 0. */
   readonly deduction?: number;
 }
 
-/** One time that the bets of a game got a result or another one, or lost their outcome. Kept from version 3 on. */
+/** One result, correction or withdrawal that decided bets of a game. Books store these from version 3 on. */
 export interface Ruled {
   /** The log index and time of the entry. */
   readonly index: number;
   readonly at: number;
-  /** It is null if the bets were open until then. */
+  /** The result that was replaced, or null if the bets were open until then. */
   readonly before: Ruling | null;
   readonly after: Ruling;
   /** What customers are told about it. */
   readonly reason?: string;
 }
 
-/** Who stopped a game, weakest first. The same or a stronger side opens it again. */
+/** Says who stopped a game, weakest first. Only the same or a stronger side can open it again. */
 export const STOP = { none: 0, clock: 1, fixture: 2, hand: 3 } as const;
 
-/** What markets, quoted games and games with a type have on top. Replaced as a whole. */
+/** The extra state of a fixture's market, a quoted game or a game with a market type. It is replaced as a whole. */
 export interface Desk {
-  /** 0 for none. */
+  /** The id of the game's fixture, or 0 if it has none. */
   readonly fixture: number;
   readonly kind: MarketKind | null;
   /** How many outcomes win. */
@@ -74,11 +74,13 @@ export interface Desk {
   readonly stoppedIndex: number;
   /** Whether its result comes from the fixture's facts, so that other facts may change it. */
   readonly byFacts: boolean;
-  /** 0 unless the game is quoted. */
+  /** The version of the quoted prices, or 0 if the game is not quoted. */
   readonly priceVersion: number;
   /** When its prices run out, or `NONE`. */
   readonly validUntil: number;
-  /** Its prices are from before a goal or a like event. Only markets of version 3 have this field and the next three. */
+  /**
+   * The prices are older than a goal or a similar event. Only markets of version 3 have this field and the next three.
+   */
   readonly stale?: boolean;
   /** The outcomes that the score has decided, as a set of bits. */
   readonly decided?: number;
@@ -92,9 +94,9 @@ export interface Desk {
 
 /** The history of a quoted game's odds. Replaced as a whole. */
 export interface QuoteHistory {
-  /** Log index, time and odds of one point after another. */
+  /** A flat list of points. Each point is a log index, a time, and the odds of every outcome. */
   readonly points: readonly number[];
-  /** Every so many changes make a point. */
+  /** One change in this many becomes a point. */
   readonly stride: number;
   readonly changes: number;
   /** Log index and time of the last change. */
@@ -102,42 +104,58 @@ export interface QuoteHistory {
   readonly at: number;
 }
 
-/** By position. */
+/** The odds and cap of each outcome, by position. */
 export interface Prices {
-  /** Ten-thousandths on the tick, 0 if not offered. */
+  /** Odds are in ten-thousandths, on the tick. An outcome that is not offered has 0. */
   readonly odds: readonly number[];
-  /** As if the game were open; views show 0 if it is not. */
+  /** Caps are computed as if the game were open. Views show 0 if it is not. */
   readonly caps: readonly number[];
 }
 
-/** The changing state of a game. After a snapshot, the next change copies it first (see games-table.ts). */
+/**
+ * The state of one game: its text, its status and result, and the sums of its bets by outcome.
+ *
+ * Prices, the risk test and most results need only these sums, so their cost does not grow with the bets. An outcome is
+ * named by its position in the arrays.
+ *
+ * - Only `GamesTable` may change a record (`addBet`, `change`, `amend`), because it updates the digest.
+ * - A running snapshot may share the record, so a change may copy it. Use the record that the change returns.
+ * - The three arrays of sums change in place. Every other object in it is replaced as a whole.
+ * - `totalStaked` is the sum of `staked`. Sold bets stay in the sums with their hedges; void bets leave them.
+ * - `generation`, `prices`, `worstCase` and `unhashed` are derived. No snapshot stores them.
+ */
 export interface GameRecord {
   text: GameText;
-  /** Snapshot generation in which this copy was made: an older one may be read by a snapshot. */
+  /** The snapshot generation in which this copy was made. A snapshot may still read a record of an older one. */
   readonly generation: number;
   status: GameStatus;
   /** The reason of a suspension, if one was given. */
   reason: string | null;
   version: number;
-  /** Null until it is settled or voided. */
+  /** The result is null until the game is settled or voided. */
   result: GameResult | null;
   closedAt: number;
   settledAt: number;
   staked: number[];
-  /** By position: the agreed payouts after deductions, or a pool's stakes. */
+  /** Each outcome has the sum of its agreed payouts after deductions. In a pool it has the sum of its stakes. */
   liabilities: number[];
-  /** Bets by position. */
+  /** How many bets each outcome has. */
   betCounts: number[];
   totalStaked: number;
   /** The part of the sums above that was cashed out; null if none was. */
   cashedOut: CashedOut | null;
   /** Outcomes that cannot win any more, oldest withdrawal first. Replaced as a whole. */
   withdrawn: readonly Withdrawal[];
-  /** Oldest first; empty in a game without bets or multiples. Replaced as a whole. */
+  /**
+   * The game's results, corrections and withdrawals, oldest first. A game without bets or multiples has none. The list
+   * is replaced as a whole.
+   */
   rulings: readonly Ruled[];
   /** The cache of `pricesOf`. Replaced as a whole, because events share its arrays. */
   prices: Prices | null;
-  /** max(0, greatest liability − total staked): part of the book's exposure until settled or voided. */
+  /**
+   * The most that the house can lose on the game as it stands. It is part of the exposure until the game has a result.
+   */
   worstCase: number;
   lastBet: number;
   /** A bit for each outcome whose hash is missing from the digest since a bet changed it; see games-table.ts. */
@@ -232,7 +250,7 @@ export function copyGame(game: GameRecord, generation: number): GameRecord {
   };
 }
 
-/** Odds, caps and virtual stakes follow from the rest and are left out. */
+/** Hashes a game's status and result. Odds, caps and virtual stakes follow from other fields, and are left out. */
 export function hashGame(hasher: Hasher, game: GameRecord): Hasher {
   const { values } = hasher;
   values[0] = game.text.id;
@@ -281,7 +299,7 @@ export function hashRulings(hasher: Hasher, { text, rulings }: GameRecord): Hash
   return hasher.finish();
 }
 
-/** Old points of its odds count by their number only, so that a price costs O(outcomes). */
+/** Hashes the desk. Of the odds history it takes only the length, so that a new price costs O(outcomes). */
 export function hashDesk(hasher: Hasher, { text, quotes }: GameRecord, desk: Desk): Hasher {
   const { fixture, kind, places, stop, stoppedIndex, byFacts, priceVersion, validUntil } = desk;
   hasher.start(TAG.gameDesk).word(text.id).word(fixture).word(places).word(stop).integer(stoppedIndex);

@@ -1,4 +1,4 @@
-// The result of a game. games/payout-rule.ts says what it pays.
+// The result of a game. state/payouts/payout-rule.ts says what it pays.
 
 import { Hasher } from "../../base/hash/hasher.ts";
 import { type Grade, statusOfGrade } from "../../markets/grade.ts";
@@ -7,13 +7,13 @@ import { TAG } from "../../base/tags.ts";
 
 /** What settles a game. Replaced as a whole, never changed in place. */
 export type Decision =
-  /** One outcome has won, by position. */
+  /** One outcome has won. `winner` is its position. */
   | { readonly type: "winner"; readonly winner: number }
-  /** Several have: a dead heat. Ascending positions, two at least. */
+  /** Two or more outcomes have won in a dead heat. Their positions are in ascending order. */
   | { readonly type: "shared"; readonly winners: readonly number[] }
-  /** None has, and all stakes go back. */
+  /** No outcome has won, and all stakes go back. */
   | { readonly type: "push" }
-  /** Grades that none of the above can say: halves, several places. Withdrawn outcomes are `void`. */
+  /** Each outcome has its own grade, as halves and several places need. Withdrawn outcomes are `void`. */
   | { readonly type: "graded"; readonly grades: readonly Grade[] };
 
 export type GameResult =
@@ -61,7 +61,7 @@ export function winnersOf(result: BetFate | null): readonly number[] {
   return result?.type === "shared" ? result.winners : [];
 }
 
-/** A ruling as one number, for hashes: only two lists of grades can have the same. At most 2^41. */
+/** Turns a ruling into a number of at most 2^41, for hashes. Only two lists of grades can collide. */
 export function resultNumber(result: Ruling | null): number {
   if (result === null) return 0;
   if (result.type === "withdrawn") return CODE.withdrawn * 64 + result.outcome + 1;

@@ -24,7 +24,7 @@ import {
 export class GamesTable {
   /** Newest row; rows are 1 … count. */
   count = 0;
-  /** The games in memory, in ascending order. The others rest in the archive. */
+  /** The ids of the games in memory, in ascending order. All other games are archived. */
   held: number[] = [];
   /** Grows with each snapshot: a record of an older generation is copied before it is changed. */
   generation = 0;
@@ -61,7 +61,7 @@ export class GamesTable {
     return this.#sum;
   }
 
-  /** For reading. Undefined if there is no such game. */
+  /** Returns a game for reading, or undefined if there is none. For an archived game it reads a file. */
   get(id: number): GameRecord | undefined {
     return id >= 1 && id <= this.count ? (this.#records.get(id) ?? this.#files.game(id).game) : undefined;
   }
@@ -112,7 +112,7 @@ export class GamesTable {
     });
   }
 
-  /** Changes what needs no event, and keeps the version. */
+  /** Changes a game without raising its version, for changes that need no event. */
   amend(id: number, change: (game: GameRecord) => void): GameRecord {
     const game = this.#writable(this.#records.get(id) as GameRecord);
     const { text, result, withdrawn } = game;
@@ -188,7 +188,7 @@ export class GamesTable {
     this.expiring.watch(id);
   }
 
-  /** Hashes of all that may change of a game. */
+  /** Visits the hashes of all parts of a game except its text. */
   #hashes(game: GameRecord, visit: (hash: Hasher) => void): void {
     const hasher = this.#hasher;
     visit(hashGame(hasher, game));

@@ -25,17 +25,28 @@ export const NODE_PREFIX = 1;
 const left = new Int32Array(HASH_WORDS);
 const right = new Int32Array(HASH_WORDS);
 
-/** Takes a quarter of a byte for a bet, and about 34 bytes for another command. */
+/**
+ * The history is a Merkle tree with one leaf for each bet, and for each other command that is recorded as a leaf.
+ * Receipts are proofs in this tree; tree.ts computes roots and paths.
+ *
+ * A bet's leaf is made from its row when needed, and takes a quarter of a byte here. Each other command has a row in
+ * this table, of about 34 bytes: its leaf's hash, and how many bets came before it.
+ *
+ * - Leaves are in the order of the log, and are only appended. So a root never changes once it was given out.
+ * - The leaf of row r has the place `betsBefore` + r − 1. Bets fill the places in between.
+ * - `apply` does not hash the tree. Replicas do that at their own pace, so `runs` is not in the digest.
+ * - Old rows leave with their segment. The roots of the runs stay in memory.
+ */
 export class HistoryTable {
-  /** The number of earlier bets. With the row's number it gives the leaf index. */
+  /** How many bets came before the row's command. With the row's number it gives the leaf's place. */
   readonly betsBefore = new IntegerColumn();
   readonly hash = new HashColumn();
-  /** Roots of whole runs, in order: how far the hashing has come. Not part of the digest, for it may lag. */
+  /** The roots of the complete runs that are hashed so far. The digest leaves them out, because hashing may lag. */
   readonly runs = new HashColumn();
   readonly digest = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
-  /** Leaves from the place `from` on have a secret part that is made from this. Never shown. */
+  /** Leaves from the place `from` on are salted with a value derived from this secret. The secret is never shown. */
   salt: { readonly secret: string; readonly from: number } | undefined;
 
   /** Level 0 is `runs`; each next one has the roots of twice as many leaves. Follows from the runs. */
@@ -61,7 +72,7 @@ export class HistoryTable {
     return this.#runCount;
   }
 
-  /** Leaves whose hashes are in the tree. */
+  /** How many leaves are hashed into the tree. */
   get hashed(): number {
     return this.#runCount * RUN_LEAVES + this.#tail.length;
   }
@@ -87,7 +98,7 @@ export class HistoryTable {
     return this.betsBeforeOf(row) + row - 1;
   }
 
-  /** Rows whose leaves come before that place. */
+  /** Counts the rows whose leaves come before that place. */
   rowsBefore(place: number): number {
     return this.#countRows(
       ({ bets, leaves }) => bets + leaves <= place,
@@ -95,7 +106,7 @@ export class HistoryTable {
     );
   }
 
-  /** Rows that were there before that bet. */
+  /** Counts the rows that were added before that bet. */
   rowsBeforeBet(bet: number): number {
     return this.#countRows(
       ({ bets }) => bets <= bet,
@@ -104,8 +115,8 @@ export class HistoryTable {
   }
 
   /**
-   * The rows of a segment all come before its last bet. So the search reads no segment that passes as a whole, which may
-   * be missing or forgotten.
+   * Counts the leading rows that pass a test. It skips each segment that passes as a whole without reading its file,
+   * which may be missing or forgotten.
    */
   #countRows(passesWhole: (segment: Segment) => boolean, passes: (row: number) => boolean): number {
     const archive = this.#archive;
@@ -116,7 +127,7 @@ export class HistoryTable {
     return leaves + countWhile(this.count - leaves, (place) => passes(leaves + place + 1));
   }
 
-  /** Call it before the archive's floor rises. */
+  /** Frees the rows up to `last`. Call it before the archive's floor rises. */
   dropUpTo(last: number): void {
     const first = this.#archive.floor.leaves + 1;
     for (let row = first; row <= last; row++) this.digest.remove(this.#hashRow(row));
@@ -140,18 +151,20 @@ export class HistoryTable {
     this.#addRun(root);
   }
 
-  /** After the columns were filled from a snapshot. */
+  /** Rebuilds the upper levels after a snapshot has filled the columns. */
   restore(count: number, runCount: number): void {
     this.count = count;
     for (let run = 1; run <= runCount; run++) this.#addRun(this.runs.get(run, right));
   }
 
-  /** Hash of a leaf in the run that is not whole, undefined for all others. */
+  /** Returns the hash of a leaf in the incomplete last run, and undefined for all other leaves. */
   tailHash(place: number): HashWords | undefined {
     return this.#tail[place - this.#runCount * RUN_LEAVES];
   }
 
-  /** Root of a whole subtree, where it is kept: `leaves` is 256 times a power of two, and divides `start`. */
+  /**
+   * Returns the root of a complete subtree if it is stored. `leaves` is 256 times a power of two, and divides `start`.
+   */
   storedRoot(start: number, leaves: number): HashWords | undefined {
     if (start + leaves > this.#runCount * RUN_LEAVES) return undefined;
     let level = 0;

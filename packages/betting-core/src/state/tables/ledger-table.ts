@@ -1,6 +1,4 @@
-// The ledger: one row for each movement of a user's money and for each settled bet. A row's number is its sequence.
-// Stakes are read from the rows of their bets; all other rows are stored here. A settlement reserves rows and writes
-// them later; those that it does not need stay empty.
+// The ledger, in which a row's number is the `seq` that customers see.
 
 import { CAUSE, multipleCauseOf, refersToPayment } from "../../base/codes.ts";
 import { FixedColumn } from "../../base/columns/fixed-column.ts";
@@ -20,7 +18,18 @@ export type LedgerFields = Readonly<
   Record<"account" | "cause" | "reference" | "balance" | "previous" | "at" | "index", Field>
 >;
 
-/** 15 bytes a row at best, 45 at worst, and none for a stake. A row that was written is never changed. */
+/**
+ * The ledger has one row for each movement of a user's money and for each settled bet. A row takes 15 to 45 bytes.
+ *
+ * A stake takes none: its row is the bet's row. `stakes` marks those rows, and the columns store all others without
+ * gaps. The fields of this class hide that, and read a file for an archived row.
+ *
+ * - A row stores the balance after it. Its amount is the difference to the account's previous row.
+ * - The rows of an account form a chain through `previous`, with falling row numbers.
+ * - A settlement reserves rows and writes them later. An unwritten row has the account 0, and some stay so.
+ * - A written row never changes, except that `writeBefore` relinks `previous`. So the digest omits that field.
+ * - Rows up to the archive's floor are in files. `apply` must not read their fields.
+ */
 export class LedgerTable implements LedgerFields {
   /** The rows other than stakes, without gaps. */
   readonly columns = {
@@ -34,18 +43,18 @@ export class LedgerTable implements LedgerFields {
   };
   /** Which rows are stakes, in the order of their bets. */
   readonly stakes = new Marks();
-  /** 0 if the row is not written. */
+  /** The row's account is 0 if the row is not written. */
   readonly account: Field;
   readonly cause: Field;
-  /** The bet that moved the money, or was lost; 0 for deposits and the like. */
+  /** The bet, multiple or payment that the row is about, depending on its cause. A plain deposit has 0. */
   readonly reference: Field;
   /** The account's balance after the row. */
   readonly balance: Field;
-  /** Earlier row of the same account, 0 for none. */
+  /** The previous row of the same account, or 0. */
   readonly previous: Field;
   readonly at: Field;
   readonly index: Field;
-  /** Without stakes, which count in the digest of the bets. */
+  /** The digest leaves out stakes, which count in the digest of the bets. */
   readonly digest = new DigestSum();
   /** Newest row; rows are 1 … count. */
   count = 0;
@@ -161,7 +170,7 @@ export class LedgerTable implements LedgerFields {
     return this.balance.get(row) - this.balanceAfter(this.account.get(row), this.previous.get(row));
   }
 
-  /** Undefined if the row is not written. */
+  /** Returns the row with its amount and game, or undefined if it is not written. */
   postingOf(row: number): Posting | undefined {
     if (!this.has(row)) return undefined;
     if (row <= this.#archive.floor.ledger) return this.#files.posting(row);
@@ -176,9 +185,9 @@ export class LedgerTable implements LedgerFields {
     return { account, game, cause, reference, previous, index, at, balance, amount };
   }
 
-  // The next three need no file where `apply` calls them.
+  // `apply` may call the next three methods: for the rows that it asks about, they read no file.
 
-  /** @param row of this account; 0 for the time before its first */
+  /** Returns the account's balance after a row. @param row a row of this account, or 0 for the time before its first */
   balanceAfter(account: number, row: number): number {
     const { accounts, floor } = this.#archive;
     if (row <= floor.ledger)
@@ -187,7 +196,7 @@ export class LedgerTable implements LedgerFields {
     return this.stakes.has(row) ? this.#bets.balance.get(before) : this.columns.balance.get(row - before);
   }
 
-  /** False for row 0. */
+  /** Whether the row was written after that log time. It is false for row 0. */
   isNewerThan(row: number, at: number): boolean {
     const { floor } = this.#archive;
     return row > 0 && (row > floor.ledger || floor.at > at) && this.at.get(row) > at;
@@ -198,7 +207,7 @@ export class LedgerTable implements LedgerFields {
     return (row > floor.ledger || index <= floor.index) && this.index.get(row) === index;
   }
 
-  /** Call it before the archive's floor rises. */
+  /** Frees the rows up to `last`. Call it before the archive's floor rises. */
   dropUpTo(last: number): void {
     const { ledger, bets } = this.#archive.floor;
     if (last === ledger) return;

@@ -13,7 +13,7 @@ import { NONE } from "./game-record.ts";
 
 /** What every waiting request has. */
 export interface Waiting extends RequestHash {
-  /** The log index of the entry that brought it. It names the record. */
+  /** The log index of the entry with the request. It is also the record's id. */
   readonly index: number;
   readonly decideAt: UnixMillis;
   readonly account: number;

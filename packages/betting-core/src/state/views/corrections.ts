@@ -14,7 +14,7 @@ import { isWithdrawn, stands } from "../payouts/standing.ts";
 import type { GameRecord, Ruled } from "../tables/game-record.ts";
 import type { Decision } from "../tables/game-result.ts";
 
-/** @param upTo the log index of the last entry that counts */
+/** Adds a bet's corrections to its view. @param upTo the log index of the last entry that counts */
 export function withCorrections(state: BookState, view: BetView, upTo = Number.POSITIVE_INFINITY): BetView {
   if (state.version < 3 || view.status === "open" || view.status === "cashedOut") return view;
   const { id: bet, stake } = view;

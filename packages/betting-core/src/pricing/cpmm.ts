@@ -37,7 +37,7 @@ export const cpmm: PricingStrategy = {
       const shown = oddsOnTick(rateOf(smallest, bettorShare, SMALLEST_STAKE), tick);
       const slack = caps[position] as number;
       odds[position] = shown;
-      // No stake wins more than the reserve, so beyond that many stakes the odds are below 1 + tick.
+      // No stake wins more than the reserve. So a stake above this bound would get odds below 1 + tick.
       const most = shown === 0 ? 0 : Math.min(room, Math.floor((own * bettorShare) / tick));
       caps[position] = largestStake(most, (stake) => {
         const gain = gainOf(reserves, position, stake);
@@ -87,7 +87,8 @@ function isWhole(reserves: readonly number[], opening: readonly number[], added:
 
 /** The profit that a stake takes out of its outcome's reserve, in ten-thousandths of minor units. */
 function gainOf(reserves: readonly number[], position: number, stake: number): number {
-  // At most 9e11 · 1e4. Each other reserve grows by the stake, and this one shrinks in proportion, rounded up.
+  // This product is at most 9e11 · 1e4. Each other reserve grows by the stake, and this one shrinks in proportion,
+  // rounded up.
   const before = (reserves[position] as number) * ODDS_SCALE;
   let left = before;
   for (let other = 0; other < reserves.length; other++) {
@@ -102,7 +103,7 @@ function rateOf(gain: number, bettorShare: number, stake: number): number {
   return Math.min(ODDS_MAX, mulDiv(gain, bettorShare, BASIS_POINTS * stake));
 }
 
-/** Profit in minor units, less the commission, at the longest odds at most. */
+/** Returns the profit in minor units, less the commission. It is never more than the longest odds would pay. */
 function profitOf(gain: number, bettorShare: number, stake: number): number {
   const profit = mulDiv(gain, bettorShare, BASIS_POINTS * ODDS_SCALE);
   return Math.min(profit, payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(ODDS_MAX)) - stake);

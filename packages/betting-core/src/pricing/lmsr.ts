@@ -1,9 +1,9 @@
-// Hanson's logarithmic market scoring rule: the cost of all promised payouts L is C(L) = b · ln Σ w·e^(L/b), and a
-// bet pays what its stake raises C by. Prices depend on what is promised alone and not on the way there, so no set of
-// bets wins for sure; the house loses b · ln(1 / least chance) at most, which the virtual stake states.
+// Hanson's logarithmic market scoring rule. The cost of all promised payouts L is C(L) = b · ln Σ w·e^(L/b), and a bet
+// gets the payout that raises C by its stake. Prices depend only on what is promised, not on the order of the bets. So
+// no set of bets wins for sure, and the house loses at most b · ln(1 / least chance), which is the virtual stake.
 //
-// With r = Σ over the others of w'/w · e^((L' − L)/b), the profit of a stake s is b · ln(1 + r·(1 − e^(−s/b))): a sum
-// of positive terms, in which nothing cancels.
+// With r = Σ over the other outcomes of w'/w · e^((L' − L)/b), the profit of a stake s is b · ln(1 + r·(1 − e^(−s/b))).
+// Only positive numbers are added there, so no precision is lost.
 
 import { payoutOf } from "../base/money.ts";
 import { exp, expm1, ln, log1p, SAFELY_BELOW } from "../base/numbers/elementary.ts";
@@ -42,7 +42,7 @@ export const lmsr: PricingStrategy = {
       );
       const slack = caps[position] as number;
       odds[position] = shown;
-      // No stake wins more than this, so beyond that many stakes the odds are below 1 + tick.
+      // The profit of any stake has an upper bound. So a stake above `most` would get odds below 1 + tick.
       const most = (gainOf(depth, against, Number.POSITIVE_INFINITY) * bettorShareOf(pricing)) / tick;
       caps[position] = largestStake(shown === 0 ? 0 : Math.min(room, Math.floor(most) + 1), (stake) => {
         const gain = gainOf(depth, against, stake) * bettorShareOf(pricing);
@@ -59,13 +59,15 @@ export const lmsr: PricingStrategy = {
   },
 };
 
-/** b, in whole minor units: the virtual stake is what the least likely outcome can cost. */
+/**
+ * Returns b of the formula, in whole minor units. The least likely outcome can then cost the house the virtual stake.
+ */
 function depthOf({ virtualStake, prior }: Pricing, outcomes: number): number {
   const against = prior === undefined ? outcomes : BASIS_POINTS / Math.min(...prior);
   return Math.max(1, Math.floor((virtualStake / ln(against)) * SAFELY_BELOW));
 }
 
-/** r: the others' weight against the outcome's own. */
+/** Returns r of the formula: the weight of all other outcomes, divided by that of this one. */
 function weightRatioOf({ text, liabilities }: Market, position: number, depth: number): number {
   const own = liabilities[position] as number;
   const weight = text.virtual[position] as number;
@@ -83,7 +85,7 @@ function gainOf(depth: number, against: number, stake: number): number {
   return depth * log1p(against * -expm1(-stake / depth));
 }
 
-/** Share of a profit that is the bettor's, in ten-thousandths: so it also turns a profit into a rate of odds. */
+/** Returns the bettor's share of a profit. It is in ten-thousandths, so it also scales a profit to the unit of odds. */
 function bettorShareOf({ commissionBp }: Pricing): number {
   return BASIS_POINTS - commissionBp;
 }
@@ -93,7 +95,7 @@ function wholeRate(rate: number): number {
   return Math.floor(Math.min(ODDS_MAX, rate * SAFELY_BELOW));
 }
 
-/** Profit in minor units, at the longest odds at most. @param gain in ten-thousandths of minor units */
+/** Returns the profit in minor units, capped by the longest odds. @param gain in ten-thousandths of minor units */
 function profitOf(gain: number, stake: number): number {
   const most = payoutOf(trusted<MinorUnits>(stake), trusted<Odds>(ODDS_MAX)) - stake;
   return Math.min(most, Math.floor((gain / ODDS_SCALE) * SAFELY_BELOW));

@@ -5,8 +5,8 @@ import type { Pricing } from "../base/values.ts";
 import type { Market, PricingFault } from "./strategy.ts";
 
 /**
- * Bound of all stakes on a game, virtual ones included: 9e11 · 1e4 is the largest product of the odds formulas and
- * stays below 2^53.
+ * All stakes on a game, virtual ones included, stay below this bound. The largest product in the odds formulas is then
+ * 9e11 · 1e4, which is below 2^53.
  */
 export const POOL_MAX = 900_000_000_000;
 
@@ -56,7 +56,7 @@ export function sharedFaultOf({
 /** The virtual stakes of all outcomes together, split by the prior. */
 export function splitByPrior({ virtualStake, prior }: Pricing, outcomes: number): number[] {
   if (prior === undefined) return Array.from({ length: outcomes }, () => virtualStake);
-  // At most 9e11 · 1e4: exact. An outcome of no chance still holds 1, so that no ratio divides by zero.
+  // The product is at most 9e11 · 1e4, so it is exact. An outcome without a chance gets 1, so no ratio divides by zero.
   return prior.map((chance) => Math.max(1, Math.floor((virtualStake * outcomes * chance) / BASIS_POINTS)));
 }
 

@@ -21,7 +21,7 @@ export const ratioPost: PricingStrategy = {
     const all = totalVirtual + totalStaked;
     for (let position = from; position < to; position++) {
       const own = (virtual[position] as number) + (staked[position] as number);
-      // Others' stakes less the commission, at most 9e15: what the profit per unit of stake is a share of.
+      // `prize` is the stakes on the other outcomes less the commission, at most 9e15. This outcome's stakes share it.
       const prize = (all - own) * (BASIS_POINTS - commissionBp);
       const shown = oddsOnTick(Math.floor(prize / (own + SMALLEST_STAKE)), tick);
       odds[position] = shown;
@@ -52,7 +52,7 @@ function capByFormula(slack: number, own: number, prize: number): number {
   const room = slack + 1;
   const beyond = prize - room * ODDS_SCALE;
   if (room * ODDS_SCALE >= prize) return AMOUNT_MAX;
-  // stake · (prize − room · scale) < room · own · scale
+  // The cap is the largest stake with stake · (prize − room · scale) < room · own · scale.
   if (((room * ODDS_SCALE) / beyond) * own > 2 * AMOUNT_MAX) return AMOUNT_MAX;
   return Math.min(AMOUNT_MAX, mulDivCeil(room * ODDS_SCALE, own, beyond) - 1);
 }

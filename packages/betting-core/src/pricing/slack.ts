@@ -1,4 +1,4 @@
-// The slack of an outcome is the one test of the house's risk. `risk.ts` has the argument.
+// The slack of an outcome is the one test of the house's risk. state/payouts/risk.ts says why it is enough.
 
 /** What the house may still lose on the outcome before its margin is used up. */
 export function slackOf(totalStaked: number, margin: number, liability: number): number {

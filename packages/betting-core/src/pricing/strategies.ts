@@ -9,7 +9,7 @@ import { ratioPre } from "./ratio-pre.ts";
 import type { PricingStrategy } from "./strategy.ts";
 import { tote } from "./tote.ts";
 
-/** A switch and no table: the default costs one comparison of an interned text. */
+/** This is a switch, not a table, so that the default strategy costs one comparison of an interned text. */
 export function strategyNamed(name: PricingStrategyName): PricingStrategy {
   switch (name) {
     case "ratio/pre":

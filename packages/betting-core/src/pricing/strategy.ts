@@ -1,5 +1,5 @@
-// Pricing is a strategy chosen per game; risk is not (see risk.ts). A strategy knows stakes, promised payouts and
-// odds, and nothing of margins, balances or users. Its state is the game's own sums: none of them keeps anything.
+// Each game chooses a pricing strategy, but all share one test of risk (see state/payouts/risk.ts). A strategy sees
+// stakes, promised payouts and odds, and no margins, balances or users. It has no state but the game's own sums.
 
 import type { Pricing, PricingStrategyName } from "../base/values.ts";
 
@@ -35,17 +35,18 @@ export interface PricingStrategy {
   /** What each outcome opens with, by position. */
   open(pricing: Pricing, outcomes: number): number[];
   /**
-   * Prices outcomes from one position up to another: one call a bet, and the loop inside knows whose formula it runs.
+   * Prices the outcomes from the position `from` up to, but without, `to`. One call takes many outcomes, so that the
+   * loop runs inside the strategy.
    *
-   * @param odds filled with what the smallest stake, one minor unit, gets: in ten-thousandths on the tick; 0 if not offered
-   * @param caps comes with the slack of each outcome, and leaves with the largest stake that is taken: whose profit,
-   *   before it is rounded down to the tick, is within the slack, and that the strategy has odds for
+   * @param odds receives what a stake of one minor unit gets, in ten-thousandths on the tick; 0 if it is not offered
+   * @param caps holds each outcome's slack before the call, and its cap after it. The cap is the largest stake that has
+   * odds, and whose profit, before rounding to the tick, is within the slack
    */
   price(market: Market, odds: number[], caps: number[], from: number, to: number): void;
   /**
-   * Odds that a stake as a whole gets, in ten-thousandths on the tick: those shown, or less where the stake moves the
-   * price. Hardly ever more for a larger stake (cpmm: by
-   * rounding, one part in ten thousand of a minor unit an outcome). 0 if the strategy has none for such a stake.
+   * Returns the odds of a whole stake, in ten-thousandths on the tick, or 0 if the strategy has none for it. They are
+   * the shown odds, or less where the stake moves the price. A larger stake gets no better odds, except by the rounding
+   * of cpmm: a ten-thousandth of a minor unit for each outcome.
    *
    * @param shown the outcome's odds as `price` gave them, not 0
    */

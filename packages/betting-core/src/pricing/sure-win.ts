@@ -28,19 +28,21 @@ export interface SureWin {
 /** Bets on one outcome, as a part of a sure win. */
 export interface SureWinLeg {
   readonly outcome: OutcomeKey;
-  /** Bets that make up the leg, one after another, alike in size. */
+  /** The leg is this many bets of equal size, one after another. */
   readonly times: number;
-  /** In all. */
+  /** The sum of the leg's stakes. */
   readonly staked: MinorUnits;
-  /** In all, if the outcome wins. */
+  /** The sum of the leg's payouts, if the outcome wins. */
   readonly payout: MinorUnits;
 }
 
-/** Terms under which bettors can win for certain. */
+/** Says why a pricing lets bettors win for certain. */
 export interface UnsafePricing {
   /** The widest margin that is not known to be unsafe, the other parameters being what they are. */
   readonly marginMax: MinorUnits;
-  /** Undefined if rounding to the tick eats up what small bets would win. */
+  /**
+   * The example is undefined if the search found none, as when rounding to the tick takes what small bets would win.
+   */
   readonly example: SureWin | undefined;
 }
 
@@ -80,7 +82,8 @@ export function explainUnsafePricing(
 export function safeMarginOf(pricing: Pricing, opening: readonly number[]): number {
   switch (pricing.strategy) {
     case "ratio/pre":
-      // Longer walks need less than a pair of bets does: by search, 0.58 of it at low commission. Half is safe there.
+      // A longer series of bets wins at a smaller margin than a pair does. A search found 0.58 of it at low commission,
+      // so half is safe there.
       return Math.floor(pairMarginOf(pricing, opening) / 2);
     case "ratio/post":
       return Math.floor(othersOf(opening) * safeRatioAfter(pricing.commissionBp));
@@ -95,8 +98,9 @@ export function safeMarginOf(pricing: Pricing, opening: readonly number[]): numb
 }
 
 /**
- * A whole stake is filled at the odds before it: a bet on one outcome, then bets on the others, win for sure once
- * margin > others · c(2 − c)/(1 − c). Exact for two bets on two outcomes, a good guide for more.
+ * Returns the margin above which two bets win for sure under ratio/pre, where a whole stake gets the odds before it.
+ * With the commission c, that is `othersOf` · c(2 − c)/(1 − c). It is exact for two outcomes, and a good guide for
+ * more.
  */
 function pairMarginOf({ commissionBp }: Pricing, opening: readonly number[]): number {
   const bettorShare = BASIS_POINTS - commissionBp;
@@ -109,14 +113,16 @@ function othersOf(opening: readonly number[]): number {
 }
 
 /**
- * A stake pays for its own move, so that only many small bets walk round: the last of them is worth its price once
- * k·ln(1 + k·ln a) > 1 − 1/a, where a is what the first leg multiplies its outcome's stakes by and k = 1 − c. Half of
- * the margin k·ln a that such a leg needs, against the others' stakes: measured to be safe, not proved.
+ * Returns the safe margin of ratio/post, as a share of the other outcomes' opening stakes.
+ *
+ * There a stake pays for the move that it causes, so only many small bets on one outcome after another can win. Let k =
+ * 1 − commission, and let the first leg multiply its outcome's stakes by a. The last bet then gains once k·ln(1 + k·ln
+ * a) > 1 − 1/a. Such a leg needs the margin k·ln a. Half of that was measured to be safe; it is not proved.
  */
 function safeRatioAfter(commissionBp: number): number {
   const bettorShare = (BASIS_POINTS - commissionBp) / BASIS_POINTS;
   const wins = (lnOfA: number): boolean => bettorShare * log1p(bettorShare * lnOfA) > 1 - exp(-lnOfA);
-  // At no commission every walk wins, however short.
+  // Without a commission, even the shortest series of such bets wins.
   if (commissionBp === 0) return 0;
   let high = 1 / 1024;
   while (!wins(high)) {
@@ -134,16 +140,17 @@ function safeRatioAfter(commissionBp: number): number {
 
 /** How many sizes of the last leg are tried. */
 const SIZES = 16;
-/** Legs at the cap, round the outcomes, that are tried before that one. */
+/** At most this many legs at the cap, on one outcome after another, come before that last leg. */
 const LEADS_MAX = 9;
-/** Bets that make up a leg where it is split. */
+/** A leg that is split consists of this many bets. */
 const SLICES = 128;
 /** Splitting is slow, so it is tried only up to this many outcomes. */
 const SPLIT_OUTCOMES_MAX = 3;
 
 /**
- * Tries walks of one form: bets at the cap round the outcomes, a last one of any size, then on each outcome what makes
- * the payouts alike. Not every sure win is of this form, but the search of the tests finds few others.
+ * Tries series of bets of one form, called walks. A walk bets the cap on one outcome after another, then a last leg of
+ * any size, and then tops up each outcome until all pay the same. Not every sure win has this form, but the search of
+ * the tests finds few others.
  */
 function findSureWin(empty: PaperMarket): SureWin | undefined {
   for (let lead = 0; lead <= LEADS_MAX; lead++) {
@@ -164,8 +171,10 @@ function bestWalk(empty: PaperMarket, lead: number, slices: number): SureWin | u
 }
 
 /**
- * @param lead bets at the cap before the last leg
- * @param size of that leg: so many sixteenths of the cap, or, split, a step of three halves on the opening stake
+ * Tries one walk.
+ *
+ * @param lead how many bets at the cap come before the last leg
+ * @param size the size of that leg in sixteenths of the cap, or for a split leg the step of `splitStake`
  */
 function walk(market: PaperMarket, lead: number, size: number, slices: number): SureWin | undefined {
   const outcomes = market.odds.length;
@@ -194,7 +203,10 @@ function walk(market: PaperMarket, lead: number, size: number, slices: number): 
   return { bets: legs, staked: trusted<MinorUnits>(staked), profit: trusted<MinorUnits>(profit) };
 }
 
-/** From 1/25 to 17 times the virtual stake. Uses only multiplication, so all machines agree. */
+/**
+ * Returns 1/25 to 17 times the virtual stake, half as much again with each size. It only multiplies, so all machines
+ * agree.
+ */
 function splitStake({ virtualStake }: Pricing, size: number): number {
   let stake = virtualStake / 25;
   for (let step = 1; step < size; step++) stake *= 1.5;
@@ -206,7 +218,7 @@ function stakeThatPays(market: PaperMarket, position: number, payout: number, ti
   const cap = market.caps[position] as number;
   if (times === 1) {
     const odds = market.odds[position] as number;
-    // Where a stake moves its own odds this falls short, and the walk is not a win.
+    // If a stake moves its own odds, this stake is too small, and the walk then finds no win.
     return odds === 0 ? 0 : Math.min(cap, Math.ceil((payout * ODDS_SCALE) / odds));
   }
   let short = 0;

@@ -45,7 +45,7 @@ export function dividendOf(
   const own = staked[winner] as number;
   if (own === 0) return 0;
   const { commissionBp, tick } = text.pricing;
-  // At most 9e11 · 1e4, then at most 9e11 · 1e4 again.
+  // This product and the one in `gained` are at most 9e11 · 1e4, so both are exact.
   const net = Math.floor((totalStaked * (BASIS_POINTS - commissionBp)) / BASIS_POINTS);
   let backed = 0;
   let sharers = 0;

@@ -14,14 +14,14 @@ type Row =
   | readonly ["report", string, string]
   | readonly ["recalled", number, Recalled]
   | readonly ["part", number, RecallPart]
-  /** First and last segment, and the number of keys. The keys follow in their own section. */
+  /** A run of old keys has its first and last segment, and its number of keys. The keys follow in their own section. */
   | readonly ["keys", number, number, number]
-  /** A leaf of the history's last run. Its row may be archived, so it cannot be hashed again. */
+  /** This is the hash of a leaf in the history's last run. Its row may be archived, so it cannot be hashed again. */
   | readonly ["leaf", readonly number[]];
 
 export interface FrozenArchive {
   readonly rows: readonly Row[];
-  /** Sections with their payloads. They come after the rows. */
+  /** Yields the binary sections with their payloads. A snapshot has them after the rows. */
   chunks(): Generator<readonly [number, Uint8Array]>;
 }
 
@@ -59,7 +59,7 @@ function* cut(
 
 /** Puts back what {@link freezeArchive} took. */
 export class ArchiveRestore {
-  /** Add them to the tree after its runs. */
+  /** The leaf hashes of the history's last run. The caller adds them to the tree once its runs are restored. */
   readonly tail: Int32Array[] = [];
   readonly #state: BookState;
   #run = 0;

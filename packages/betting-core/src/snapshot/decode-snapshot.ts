@@ -87,7 +87,7 @@ export async function readSnapshot(
   return state;
 }
 
-/** @returns how many accounts have their names by now */
+/** Restores one row of a list. @returns how many accounts have their names by now */
 function restoreRow(state: BookState, section: number, text: string, accounts: number): number {
   switch (section) {
     case SECTION.names: {

@@ -46,7 +46,7 @@ export function takeSnapshot(state: BookState): BookSnapshot {
   const auditFloor = state.audit.floor;
   const waiting = [...state.waiting.all()];
   const lists: FrozenList[] = [
-    // It comes first, because it says where the other lists begin.
+    // The archive comes first, because it says at which row the other lists begin.
     {
       section: SECTION.archive,
       count: archive.rows.length,
@@ -142,7 +142,7 @@ function* cut(batch: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/** Half a chunk: most batches then fit one. */
+/** A batch ends after half a chunk, so that most batches fit into one. */
 const BATCH_BYTES = PAYLOAD_BYTES_MAX >>> 1;
 
 function withoutTrailingZeros(bytes: Uint8Array): Uint8Array {

@@ -66,7 +66,7 @@ export async function* decodeChunks(
 ): AsyncGenerator<Chunk> {
   let number = 0;
   let pending: Uint8Array[] = [];
-  /** Until so many more bytes have come, the pending ones need no look. */
+  /** The pending bytes are not parsed again until this many more have come. */
   let lacking = 0;
   for await (const next of source) {
     lacking -= next.length;

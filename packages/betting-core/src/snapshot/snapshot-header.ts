@@ -22,9 +22,9 @@ export interface SnapshotHeader {
     readonly voids: number;
   };
   readonly settlements: readonly StoredSettlement[];
-  /** Log time of the last write of settlement rows. Absent if none are pending, and before format 9. */
+  /** The log time at which settlement rows were last written. It is absent if none are pending, and before format 9. */
   readonly settledUpTo?: number;
-  /** First row and the one after the last: kept, a day, an hour. */
+  /** Each queue of keys has its first row and the row after its last. The order is: permanent, a day, an hour. */
   readonly requests: readonly (readonly [number, number])[];
   readonly rules?: Rules;
   readonly salt?: HistoryTable["salt"];
@@ -65,7 +65,7 @@ export const SECTION = {
   header: 1,
   /** Table, column and page (a byte, a byte, four bytes), then the page's bytes. */
   page: 2,
-  /** Lists of JSON texts, a whole list to a run of chunks. */
+  /** The next four sections are lists of texts. One list may take several chunks. */
   names: 3,
   games: 4,
   limits: 5,
@@ -74,10 +74,10 @@ export const SECTION = {
   end: 7,
   draws: 8,
   voids: 9,
-  // 10 and 11 belong to record tables.
+  // Declared tables have the sections 10 and 11, and others above 15: see the fields of `BookState`.
   waiting: 12,
   archive: 13,
-  /** The next two are bytes: see archive-rows.ts. */
+  /** The next two sections are binary: see archive-rows.ts. */
   oldKeys: 14,
   keptBets: 15,
 } as const;

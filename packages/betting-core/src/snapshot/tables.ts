@@ -9,7 +9,9 @@ import type { BookState } from "../state/book-state.ts";
 
 /** A column as a snapshot has it. */
 export interface StoredColumn {
-  /** The current pages. Read them in ascending order; each is valid until the next. */
+  /**
+   * Returns a reader of the pages as they are now. Read them in ascending order; each is valid until the next is read.
+   */
   freeze(): (page: number) => Uint8Array | undefined;
   restorePage(page: number, bytes: Uint8Array): void;
 }

@@ -14,7 +14,7 @@ import { pagesUpTo, type StoredColumn, type Table, tablesOf } from "./tables.ts"
 
 type OldColumn = FixedColumn | IntegerColumn;
 type ColumnFactory = () => OldColumn;
-/** The value of a row, or undefined if it was never written; rows are asked for in ascending order. */
+/** Returns the value of a row, or undefined if it was never written. Callers ask for rows in ascending order. */
 type Read = (row: number) => number | undefined;
 
 const integer: ColumnFactory = () => new IntegerColumn();
@@ -85,7 +85,7 @@ function ledgerTable({ bets, ledger }: BookState): Table {
     return split(make, count + 1, freeze, (row, value) => {
       const before = stakes.upTo(row);
       if (!stakes.has(row)) columns[name].set(row - before, value);
-      // The cause of a stake, and its bet, are known.
+      // A stake stores neither cause nor reference: both follow from its bet.
       else if (name !== "cause" && name !== "reference") bets[name].set(before, value);
     });
   };
@@ -174,7 +174,7 @@ function split(
           const value = read(row);
           if (value !== undefined) column.set(row, value);
         }
-        // How a page is packed depends on the one before alone.
+        // How a page is packed depends only on the page before, so that one can be freed now.
         if (page > 0) column.dropPage(page - 1);
         return bytesOf(column.page(page));
       };

@@ -35,13 +35,13 @@ export class ArrivingGame {
     this.#id = id;
   }
 
-  /** How many empty parts it takes to build a game with so many bets. */
+  /** How many empty parts a recall needs to build a game with this many bets. */
   static stepsFor({ archive }: BookState, bets: number): number {
     const { betsAtOnce } = archive.kept;
     return bets <= betsAtOnce ? 0 : 2 * Math.ceil(bets / betsAtOnce);
   }
 
-  /** An empty part builds a slice. */
+  /** Takes the next part of the recall. An empty part builds one slice of a large game. */
   take({ text = "", bets = "" }: RecallPart): void {
     this.#text += text;
     if (bets !== "") this.#takeBets(rowsIn(bets));
@@ -49,7 +49,7 @@ export class ArrivingGame {
       this.#build().steps.next();
   }
 
-  /** Whether the parts so far have the hash that the book kept. */
+  /** Whether the parts so far have the hash that the book stored when it archived the game. */
   get isIntact(): boolean {
     const sum = textHashOf(this.#state, this.#text).plus(this.#betsHash);
     const { low, high } = this.#state.archive.resting.of(this.#id);
@@ -105,7 +105,9 @@ export class ArrivingGame {
     return this.#building;
   }
 
-  /** Two passes over the bets, oldest first: one keeps them, and one makes the sums of a large game. */
+  /**
+   * Reads the bets twice, oldest first. One pass adds them to the kept bets, and one makes the sums of a large game.
+   */
   *#addBets({ archive: { kept }, large, order }: BookState, game: GameRecord): Generator<undefined> {
     const id = this.#id;
     kept.reserve(id, this.#bets);

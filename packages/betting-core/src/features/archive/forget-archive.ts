@@ -15,7 +15,7 @@ const AGE_MS_MIN = 365 * DAY_MS;
 /** Gives up the segments of the archive that end before that time, for good. */
 export interface ForgetArchive extends Envelope {
   readonly type: "forgetArchive";
-  /** At least 365 days ago. */
+  /** This time must be at least 365 days ago. */
   readonly before: UnixMillis;
   readonly reason: string;
 }
@@ -35,7 +35,7 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
     const { type, actor, before, reason } = command;
     const { archive, order } = state;
     if (before > state.at - AGE_MS_MIN) return invalid("before", "must be at least 365 days ago");
-    // A game that is still in memory needs its bets when it comes to rest.
+    // A game in memory needs the files of its kept bets once it is archived itself, so those segments must stay.
     let oldestKept = Number.POSITIVE_INFINITY;
     for (const game of archive.kept.games()) oldestKept = Math.min(oldestKept, order.firstOf(game));
     const count = countWhile(archive.segments.length, (place) => {

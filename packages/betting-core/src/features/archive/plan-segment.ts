@@ -11,23 +11,28 @@ import { gamesOfWaiting } from "../../state/tables/waiting-table.ts";
 
 /** The entry that stores a segment reads each of its rows, so a larger one would stop the book for too long. */
 export const SEGMENT_ROWS_MAX = 16_384;
-/** Ledger rows that take as long as one row of the audit log or of a declared table, and as one game. */
+/**
+ * These weigh the quotas of a segment. A row of the audit log or of a declared table takes as long to store as 8 ledger
+ * rows, and a game as long as 128.
+ */
 const ROWS_PER_AUDIT = 8;
 const ROWS_PER_GAME = 128;
 
 export interface SegmentPlan {
   readonly extent: Extent;
-  /** The games that come to rest, in ascending order. */
+  /** The games that are archived with this segment, in ascending order. */
   readonly games: readonly GameRecord[];
   /** The rows of declared tables that leave. A table without any is not listed. */
   readonly records: readonly { readonly table: ArchivedTable<object>; readonly ids: readonly number[] }[];
-  /** Changes with the content. */
+  /** A hash of the plan, which changes with the segment's content. */
   readonly name: string;
 }
 
 /**
+ * Plans the next segment.
+ *
  * @param before only rows older than this log time are taken
- * @param rows   ledger rows of a full segment; the other tables have quotas in proportion
+ * @param rows the ledger rows of a full segment; the other tables have quotas in proportion
  * @returns undefined unless one of the quotas is full
  */
 export function planSegment(state: BookState, before: number, rows: number): SegmentPlan | undefined {
@@ -82,7 +87,7 @@ function ledgerEnd(
   before: number,
   rows: number,
 ): { readonly end: number; readonly at: number; readonly index: number } {
-  // A settlement leaves the rows empty that it does not need.
+  // Finds the newest written row up to this one. A settlement leaves the rows empty that it does not need.
   const written = (upTo: number): number => {
     let row = upTo;
     while (row > floor.ledger && !ledger.has(row)) row--;
@@ -97,7 +102,7 @@ function ledgerEnd(
     ? floor.ledger + countWhile(most - floor.ledger, (place) => isOld(floor.ledger + place + 1))
     : most;
   const last = written(end);
-  // If older rows may follow, the segment ends at the time of its own last row.
+  // If more rows from before `before` may follow, the segment ends at the time of its own last row.
   const hasAllOldRows = isCut || (end === ledger.count && end < floor.ledger + rows);
   return {
     end,
@@ -106,7 +111,7 @@ function ledgerEnd(
   };
 }
 
-/** @param rows the list ends once its games have twice as many bets */
+/** Lists the games that can be archived now. @param rows the list ends once its games have twice as many bets */
 function gamesToRest(
   state: BookState,
   lastBet: number,

@@ -1,6 +1,6 @@
-// Brings a game at rest back into memory through the log, so that it can be corrected like any other. Its text comes
-// first, then its bets, newest first. The book takes them only if they have the hash that it kept. A large game
-// ends with empty parts, in which the book builds its tables.
+// Brings an archived game back into memory through the log, so that it can be corrected like any other. Its text comes
+// first, then its bets, newest first. The book takes them only if they have the hash that it stored. A large game ends
+// with empty parts, in which the book builds its tables.
 
 import { fieldsOf, flag, gameId, number, optional, text } from "../../base/bytes/layout.ts";
 import { toBase64 } from "../../base/hash/base64.ts";
@@ -14,10 +14,10 @@ import type { BookState } from "../../state/book-state.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
 import { ArrivingGame } from "./arriving-game.ts";
 
-/** Both make an entry of about 100 KB. */
+/** A part has this many bets or letters. Either makes an entry of about 100 KB. */
 const PART_BETS = 1_024;
 const PART_LETTERS = 98_304;
-/** Each bet may be in another block, so this is a few milliseconds of reading. */
+/** Each bet may be in another block, so this many bets take a few milliseconds to read. */
 const BETS_PER_STEP = 64;
 
 export function* recallCommands(
@@ -44,7 +44,7 @@ export function* recallCommands(
       if (++count % BETS_PER_STEP === 0) yield undefined;
     }
     all += count;
-    // Nodes may overlap, so they must all make the same parts. Those of version 2 make no empty ones.
+    // Several nodes may recall a game at once, so all must make the same parts. Version 2 has no empty ones.
     if (state.version >= 3) emptyParts = ArrivingGame.stepsFor(state, all);
     const content = { bets: toBase64(new Uint8Array(rows.buffer, 0, count * KEPT_WORDS * 4)) };
     yield command(content, bet === 0 && emptyParts === 0);
@@ -56,14 +56,17 @@ export function* recallCommands(
 export interface RecallGame extends Envelope {
   readonly type: "recallGame";
   readonly gameId: GameId;
-  /** The first one has 0. */
+  /** Parts are numbered from 0. */
   readonly part: number;
   readonly last: boolean;
   readonly text?: string;
   readonly bets?: string;
 }
 
-/** `changed` says whether the game is back. A part that is not the next one does nothing, so nodes may overlap. */
+/**
+ * `changed` says whether the game is back. A part that is not the next one does nothing, so several nodes may recall
+ * the same game at once.
+ */
 export const recallGame: Declaration<RecallGame, Changed, false> = {
   type: "recallGame",
   since: 2,

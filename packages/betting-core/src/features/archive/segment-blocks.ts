@@ -26,7 +26,7 @@ import { paidUnder } from "../../state/settlements/game-settlement.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import type { SegmentPlan } from "./plan-segment.ts";
 
-/** About two milliseconds of work. */
+/** Hashing this many leaves takes about two milliseconds. */
 const LEAVES_PER_STEP = 512;
 
 /** Makes one block of `count` rows. `first` counts within the segment, from 0. */
@@ -61,7 +61,7 @@ export function* segmentBlocks(
   }
 }
 
-/** The tree must have taken in so many leaves before the segment's rows leave memory. */
+/** Returns how many leaves the tree must have hashed before the segment's rows leave memory. */
 export function leavesToHash({ history }: BookState, { bets }: Extent): number {
   return bets + history.rowsBeforeBet(bets);
 }
@@ -70,7 +70,7 @@ export function restingTextOf(state: BookState, game: GameRecord): string {
   return encodeRestingGame(game, paidUnder(state, game, game.result), state.departures.ofGame(game.text.id));
 }
 
-/** The records of the payments that leave with a segment, in the order of their keys. */
+/** Returns the records of the permanent keys that leave with a segment, in the order of their hashes. */
 export function keysOf({ archive, requests: { permanent } }: BookState, { keys }: Extent): KeyRecord[] {
   const records = Array.from({ length: keys - archive.floor.keys }, (_, place): KeyRecord => {
     const row = permanent.rowAt(place);
@@ -89,7 +89,7 @@ function makersOf(state: BookState, { extent, games }: SegmentPlan): Record<Part
   const { archive, audit, bets, history, ledger } = state;
   const { floor } = archive;
   const turn = extent.number % NEWEST_EVERY;
-  /** Filled while the ledger's blocks are made. */
+  /** The ledger's blocks fill this map with the newest row of each account that the segment lists. */
   const newest = new Map<number, number>();
   let keys: KeyRecord[] | undefined;
   return {

@@ -26,7 +26,7 @@ export interface StoreSegment extends Envelope {
   readonly before: UnixMillis;
   readonly rows: number;
   readonly plan: string;
-  /** Equal for equal files. */
+  /** The hash of the node's file. Equal files have equal hashes. */
   readonly hash: string;
   readonly node: string;
   /** The rows leave memory when more than half of these have reported the same hash. */
@@ -84,7 +84,8 @@ function dropRows(state: BookState, segment: Segment, games: readonly GameRecord
   state.limitUsage.dropUpTo(segment.ledger);
   archive.add(segment);
   archive.reports.clear();
-  // A node that died during a recall leaves parts behind. One that is alive starts again.
+  // A node that died during a recall leaves parts behind, so all parts are dropped. A live node starts its recall
+  // again.
   archive.recalling.clear();
   archive.arriving.clear();
 }
@@ -130,7 +131,10 @@ function raiseAccountFloors(state: BookState, segment: Segment): void {
   }
 }
 
-/** Bets of games that come to rest leave, and count in the game's hash. The segment's other bets are kept. */
+/**
+ * Drops the bets of the games that are archived now, and adds them to each game's hash. The segment's other bets are
+ * kept.
+ */
 function moveBets(
   { archive, bets, games, requests }: BookState,
   segment: Segment,
@@ -152,7 +156,7 @@ function moveBets(
       forget(bet, words, at);
     }),
   );
-  // Bettors ask for their open bets at any time.
+  // Bettors can ask for their open bets at any time, so the lists by account are built now.
   for (const id of kept.games()) if (games.get(id)?.result === null) kept.prepare(id);
 }
 

@@ -38,7 +38,7 @@ function isFrom(least: number, value: number, most: number): boolean {
   return value >= least && value <= most;
 }
 
-/** @param bet one that {@link fitsInNumbers} */
+/** Encodes a numbered bet. @param bet must pass {@link fitsInNumbers} */
 export function encodeBet(bet: NumberedBet): Uint8Array {
   const { key } = bet;
   const bytes = key === undefined ? fromPool(KEY_AT) : endingWith(key);
@@ -58,7 +58,7 @@ export function encodeBet(bet: NumberedBet): Uint8Array {
   return bytes;
 }
 
-/** Room for a bet, followed by its key. */
+/** Allocates the bytes of a bet, and writes the key at their end. */
 function endingWith(key: string): Uint8Array {
   if (key.length <= 0x7f) {
     const bytes = fromPool(KEY_AT + 1 + key.length);

@@ -15,9 +15,9 @@ import { NO_ITEMS, pageOf } from "../../state/views/paging.ts";
 interface BetRows {
   readonly newest: number;
   previous(row: number): number;
-  /** 0 if the row has none. */
+  /** Returns the bet of a row, or 0 if the row has none. */
   betAt(row: number): number;
-  /** A cursor of somebody else's list must not lead into this one. */
+  /** Whether a cursor belongs to this list. One from another user's list must not lead into that user's rows. */
   has(row: number): boolean;
 }
 
@@ -84,7 +84,7 @@ function ledgerRows(state: BookState, account: number, after: number, to: number
   };
 }
 
-/** The account's young rows, then the stakes of its kept bets on these games. */
+/** Lists the account's unarchived ledger rows, and then the stakes of its kept bets on these games. */
 function rowsInMemory(state: BookState, account: number, gamesOf: () => readonly number[]): BetRows {
   const { archive, bets } = state;
   const floor = archive.floor.ledger;

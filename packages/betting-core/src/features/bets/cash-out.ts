@@ -30,7 +30,7 @@ export interface CashOut extends Envelope {
   readonly betId: BetId;
   /** The price that the bettor saw. */
   readonly price: MinorUnits;
-  /** As with odds: this price and no other, also a higher one, or any. */
+  /** This works as it does for odds: the seller takes exactly this price, also a higher one, or any. */
   readonly accept: AcceptPolicy;
 }
 
@@ -68,7 +68,7 @@ export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): H
   return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.price) };
 }
 
-/** @returns the ledger row of the price */
+/** Sells the bet for the hedge's price. @returns the ledger row of that payment */
 export function sell(state: BookState, betId: BetId, { price, stakes }: Hedge): number {
   const { bets, games, departures, counters } = state;
   const id = bets.game.get(betId);
@@ -82,7 +82,7 @@ export function sell(state: BookState, betId: BetId, { price, stakes }: Hedge): 
     record.betCounts[own] = (record.betCounts[own] as number) - 1;
   });
   counters.escrow -= price;
-  // If all stakes go back, the house still bears what the sales have gained.
+  // If all stakes go back, the house still loses what sellers have gained. So the margin must cover that too.
   growMargin(state, game, Math.max(worstCaseOf(game), 0 - cashOutGainOf(game)));
   state.exposeGame(game);
   const account = state.ownerOf(betId);

@@ -24,7 +24,12 @@ export interface BetTaken {
   readonly promise: number;
 }
 
-/** @param isHeld whether the bet passed the tests of its account when it arrived. Its owner cannot undo that later */
+/**
+ * Decides a bet at that time.
+ *
+ * @param isHeld whether the bet has waited with its stake held. It passed the tests of exclusion and limits when it
+ * arrived, and they are not repeated
+ */
 export function decideBet(
   state: BookState,
   bet: NumberedBet,

@@ -17,13 +17,16 @@ import { copyGame, type GameRecord, isDecided, placesIn } from "../../state/tabl
 
 /** Bets on all other outcomes that pay what the bet does. */
 export interface Hedge {
-  /** What is left of the payout: at least 1. */
+  /** The payout less the stakes of the hedge. It is at least 1. */
   readonly price: number;
-  /** By position; 0 on the bet's own outcome and on those that were withdrawn. */
+  /** The stake on each outcome, by position. It is 0 on the bet's own outcome and on withdrawn ones. */
   readonly stakes: readonly number[];
 }
 
-/** Undefined in a pool, with several places, on a decided outcome, if a hedge bet would be refused, or if the price would be 0. */
+/**
+ * Returns the hedge of a bet. It has none in a pool, with several places, on a decided outcome, if a hedge bet would be
+ * refused, or if the price would be 0.
+ */
 export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge | undefined {
   const { bets } = state;
   const strategy = strategyOf(game);
@@ -46,7 +49,7 @@ export function hedgeOf(state: BookState, game: GameRecord, bet: number): Hedge 
     market.liabilities[position] = (market.liabilities[position] as number) + payout;
     market.totalStaked += needed;
   }
-  // If stakes go back, a bet that was kept gains nothing. So the gain of a sale is cut by the chance of that.
+  // If stakes go back, an unsold bet gains nothing. So the gain of a sale is cut by the chance of that.
   const { pushBp = 0 } = game.text.pricing;
   const cut = mulDivCeil(Math.max(0, price - stake), pushBp, BASIS_POINTS);
   const last = stakes.findLastIndex((needed) => needed > 0);

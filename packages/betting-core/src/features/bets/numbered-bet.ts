@@ -15,10 +15,10 @@ import {
   trusted,
 } from "../../base/units.ts";
 
-/** Where the key begins in the bytes of a bet; see codec/bet-codec.ts. */
+/** Where the key begins in the bytes of a bet; see bet-codec.ts. */
 export const KEY_AT = 37;
 
-/** Valid on every replica of the book that made it, at any later entry. */
+/** A numbered bet is valid on every replica of the book that made it, at any later entry. */
 export class NumberedBet {
   readonly type = "placeBet";
   /** Row of the account; 0 if the user has none yet. */
@@ -28,12 +28,12 @@ export class NumberedBet {
   readonly position: number;
   readonly stake: MinorUnits;
   readonly odds: Odds;
-  /** 0 exact, 1 better, 2 any. */
+  /** Which odds the bettor accepts: 0 exactly these, 1 also better ones, 2 any from `minOdds` on. */
   readonly accept: number;
-  /** 0 for none. */
+  /** The lowest odds that the bettor accepts, or 0 if the command names none. */
   readonly minOdds: number;
   readonly hasKey: boolean;
-  /** See `hashBet`; all 0 if there is no key. */
+  /** The next three fields are the request's hash, as `hashBet` makes it. They are 0 if there is no key. */
   readonly low: number;
   readonly high: number;
   readonly fingerprint: number;

@@ -20,13 +20,13 @@ const LIFETIME_MS = 7 * DAY_MS;
 
 export interface RefusedBet {
   readonly at: UnixMillis;
-  /** For a multiple, the next two are those of its first pick. */
+  /** For a multiple, `gameId` and `position` are those of its first pick. */
   readonly gameId: GameId;
   readonly position: number;
   readonly stake: MinorUnits;
   readonly odds: Odds;
   readonly code: RejectionCode;
-  /** Only a multiple has it. */
+  /** The number of legs, if the bet was a multiple. */
   readonly legs?: number;
 }
 

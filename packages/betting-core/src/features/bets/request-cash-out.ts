@@ -1,4 +1,4 @@
-// A sale that may wait. In play it waits as a bet does, and a tick then sells at the price of that moment.
+// Sells a bet, also in play. There the sale waits as a bet does, and a tick then sells at the price of that moment.
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
 import { fieldsOf, oneOf, whole } from "../../base/bytes/layout.ts";
@@ -16,7 +16,7 @@ import { acceptedOffer, type CashOut, priceChangedAgain, sell, type Sold, soldAn
 import { delayOf } from "./waiting-bets.ts";
 import { recordDecision, stoppedSince, waitingFrom } from "./waiting-requests.ts";
 
-/** Like `cashOut`, but where bets wait it waits too, instead of being refused. */
+/** Works like `cashOut`, but waits where bets wait, instead of being refused. */
 export interface RequestCashOut extends Omit<CashOut, "type"> {
   readonly type: "requestCashOut";
 }

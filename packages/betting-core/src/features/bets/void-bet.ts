@@ -84,7 +84,7 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
     refusal(state, { betId, odds }, code) {
       if (code !== "margin_exceeded") return undefined;
       const game = gameOfBet(state, betId);
-      // Version 1 tests the outcomes, also once there is a result.
+      // Version 1 tests the worst outcome even if the game has a result.
       const tested = state.version === 1 ? { ...game, result: null } : game;
       return { code, excess: trusted(excessOfVoiding(state, { game: tested, bets: [betId], odds })) };
     },

@@ -75,7 +75,7 @@ export const voidBets: Declaration<VoidBets, BetsVoided> = {
 type Span = Pick<VoidBets, "gameId" | "from" | "until">;
 
 export interface VoidBetsPreview {
-  /** Oldest first. */
+  /** The bets that would be voided, oldest first. */
   readonly betIds: readonly BetId[];
   readonly refunded: MinorUnits;
   /** By how much the game could then lose more than it may. Above 0 the command needs `force`. */
@@ -104,7 +104,7 @@ function planVoids(state: BookState, span: Span): Voiding | Rejection {
     : { game, bets };
 }
 
-/** The standing bets of that time, oldest first. The search stops at the first one too many. */
+/** Lists the standing bets of that time, oldest first. It stops once it has more than a command may void. */
 function betsToVoid(state: BookState, game: GameRecord, { gameId, from, until }: Span): number[] {
   const { bets, departures, order } = state;
   const placedBefore = (time: number): number =>

@@ -1,5 +1,5 @@
-// What voiding bets would cost, and how it is done. The other stakes stood against these bets, so without them the game
-// may cost the house more than its margin.
+// Voids bets, and says beforehand what that would cost. A voided stake stops covering other bets, so a void can make
+// the game cost the house more than its margin.
 
 import { freeMoneyOf, growMargin, limitOf, reachOf } from "../../state/payouts/margin.ts";
 import { strategyOf } from "../../state/payouts/market-prices.ts";
@@ -46,7 +46,10 @@ export function closedToVoids(state: BookState, game: GameRecord): Rejection | u
   return isFinal ? { code: "wrong_status", gameStatus: game.status } : undefined;
 }
 
-/** Seeds are shown once a drawn game is closed: whoever has the last one knows the result, and could void the winning bet. */
+/**
+ * Refuses a void once a drawn game is closed. Whoever has the last seed then knows the result, and could void the
+ * winning bet.
+ */
 export function beingDrawn({ draws }: BookState, { text, closedAt }: GameRecord): Rejection | undefined {
   return closedAt !== NONE && draws.get(text.id) !== undefined ? { code: "drawn_game" } : undefined;
 }
@@ -100,7 +103,7 @@ export function voidAll(
   if (excess > 0 && !force) return { code: "margin_exceeded", excess: trusted(excess) };
 
   const beyondMargin = excess === 0 ? 0 : excessOfVoiding(state, voiding, reachOf(state, game));
-  // This comes first, because a refund can bring a debt to light and so lower the free money that was just counted.
+  // The margin grows first. A refund can turn up a customer's debt, which lowers the free money that was just counted.
   if (game.result === null) growMargin(state, game, worstCaseOf(gameAfter(state, voiding)));
   const { house } = counters;
   const late = game.result === null ? undefined : (true as const);

@@ -24,7 +24,7 @@ export function delayOf({ fixtures, version }: BookState, game: GameRecord, at: 
   return fixture === undefined ? 0 : delayIn(fixture, at, version);
 }
 
-/** Keeps a bet that has passed all tests. It is in no sum of its game. From version 3 on it holds its stake. */
+/** Lets a bet wait that has passed all tests. It is in no sum of its game yet. From version 3 on it holds its stake. */
 export function holdBet(
   state: BookState,
   account: number,

@@ -18,7 +18,7 @@ import { holdOn, isOutOfDate, type LiveStatus, reopenGame, stopGame } from "./st
 export interface SuspendGame extends Envelope, FromFeed {
   readonly type: "suspendGame";
   readonly gameId: GameId;
-  /** Shown publicly while the game is suspended. */
+  /** Everybody sees this reason while the game is suspended. */
   readonly reason?: string;
 }
 
@@ -71,7 +71,7 @@ export const resumeGame: Declaration<ResumeGame, GameChanged> = {
 export const closeGame: Declaration<CloseGame, GameChanged> = { type: "closeGame", ...SHARED };
 
 /**
- * A game that already has the status is not an error.
+ * Changes the status. It is no error if the game has that status already.
  *
  * @param by the `STOP` of the side that asks
  * @returns a refusal, 1 if the status changed, or 0
@@ -104,7 +104,7 @@ export function changeStatus(state: BookState, command: StatusCommand, by: numbe
 function resume(state: BookState, game: GameRecord, keepsPrices: boolean): Rejection | boolean {
   const fixture = state.fixtures.of(game);
   const isStale = isOutOfDate(state, game);
-  // Prices that have only outlived their own `validMs` are no refusal. The market then waits for the next ones.
+  // Prices that have only outlived their own `validMs` do not refuse the command. The market then waits for new ones.
   const isOvertaken = game.desk?.stale === true || isStaleDue(fixture, state.at);
   if (fixture !== undefined && (isSilent(fixture, state.at) || (!keepsPrices && isOvertaken)))
     return { code: "prices_out_of_date" };

@@ -37,7 +37,7 @@ import { hasPassed } from "./stops.ts";
 export interface NewGame
   extends Pick<GameText, "question" | "category" | "labels" | "pricing" | "startsAt" | "closesAt"> {
   readonly kind: MarketKind | null;
-  /** 0 for none. */
+  /** The id of the game's fixture, or 0 if it has none. */
   readonly fixture: number;
 }
 
@@ -49,15 +49,15 @@ export interface CreateGame extends Envelope {
   /** Labels of 2–32 outcomes, each 1–200 characters of text. */
   readonly outcomes: readonly string[];
   readonly startsAt?: UnixMillis;
-  /** From then on no bets; the leader's next tick closes the game. */
+  /** The game takes no bets from this time on, and the leader's next tick closes it. */
   readonly closesAt?: UnixMillis;
   /** At version 2 the rules fill in what it leaves out, and `odds` make the game `quoted`. */
   readonly pricing: Partial<Pricing>;
-  /** Only `outright`: other types need a fixture. */
+  /** The type can only be `outright`, because the others need a fixture. */
   readonly marketType?: MarketType;
   /** The places of an outright, in quarters like all lines: 12 for three. */
   readonly line?: number;
-  /** Virtual games only: the result is drawn, not chosen. Absent: an admin settles it. */
+  /** A virtual game can have its result drawn. Without this field, an admin settles the game. */
   readonly draw?: Draw;
 }
 
@@ -101,7 +101,7 @@ export function underfunded(state: BookState, games: readonly Pick<CreateGame, "
   return { code: "house_underfunded", house: freeMoneyOf(state), margin: trusted(margin) };
 }
 
-/** Adds the game and escrows its margin. Audit log and `bookChanged` are the caller's. */
+/** Adds the game and escrows its margin. The caller writes the audit row and emits `bookChanged`. */
 export function openGame(state: BookState, planned: NewGame): GameRecord {
   const { games, counters } = state;
   const { question, category, labels, pricing, startsAt, closesAt, kind, fixture } = planned;
@@ -161,7 +161,8 @@ function planGame(state: BookState, command: CreateGame): NewGame | FieldFault {
   if (hasPassed(closesAt, state.at)) return invalid("closesAt", "has passed");
   const drawn = draw === undefined ? undefined : faultOf(state, draw, command);
   if (drawn !== undefined) return drawn;
-  // A draw has the chances of the prior, which quoted odds lack. With equal chances every long price would gain.
+  // A draw takes its chances from the prior, which quoted games lack. With equal chances, bets at long odds would
+  // profit.
   if (draw !== undefined && pricing.strategy === "quoted" && state.version >= 3)
     return invalid("pricing.odds", "cannot go with a draw; give the chances as prior");
   if (state.games.count >= ROWS_MAX) return invalid("gameId", "the book is full");

@@ -12,7 +12,7 @@ import { hasPassed, holdOn, reopenGame, stopGame } from "./stops.ts";
 
 /** A command that a feed may send. */
 export interface FromFeed {
-  /** The key of a program has sent it. A fixture that a person has taken over refuses it. */
+  /** An API key sent the command. A fixture that a person has taken over refuses such commands. */
   readonly byKey?: boolean;
 }
 
@@ -21,9 +21,9 @@ export function takenOver(fixture: FixtureRecord | undefined, { byKey }: FromFee
 }
 
 /**
- * Stores the fixture, and lets the markets that it had follow. The caller sends `fixtureChanged`.
+ * Stores the fixture, and brings its existing markets in line with it. The caller emits `fixtureChanged`.
  *
- * @param outdates whether the prices of a market go out of date
+ * @param outdates whether the change makes a market's prices go out of date
  */
 export function storeFixture(
   state: BookState,
@@ -80,7 +80,7 @@ export function decidedIn({ fixtures, version }: BookState, game: GameRecord): n
     : decidedOutcomes(kind, standing, game.staked.length);
 }
 
-/** Declares the prices of a market current again. The model still replaces its own. */
+/** Declares the prices of a market current again. If the model prices the market, it still replaces them later. */
 export function keepPrices(state: BookState, { text, desk }: GameRecord): GameRecord {
   const isExpired = hasPassed((desk as Desk).validUntil, state.at);
   const game = state.games.change(text.id, (record) =>

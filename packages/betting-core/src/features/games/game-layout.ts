@@ -74,7 +74,7 @@ export const gameLayout: Layout<Game> = twoParts<Game, Omit<Game, "marketType" |
     pricing: firstPricing,
     draw: drawOrNone,
   }),
-  // The pricing comes again as it was asked, because its first place cannot say what was left out.
+  // The second part repeats the pricing as it was asked, because the first part cannot say which fields were left out.
   fieldsOf({
     marketType: optional(oneOf(MARKET_TYPES, { since: 3, values: ["winner"] })),
     line: optional(signed),

@@ -72,7 +72,7 @@ function mismatchOf(
     : undefined;
 }
 
-/** For example: allows bettors a sure win (margin above 1026): 5260 on opt1, then 4190 on opt2 win 806. */
+/** Writes a text such as "allows bettors a sure win (margin above 1026): 5260 on opt1, then 4190 on opt2 win 806". */
 function unsafeText({ marginMax, example }: UnsafePricing): string {
   const known = `allows bettors a sure win (margin above ${marginMax})`;
   if (example === undefined) return known;

@@ -5,9 +5,9 @@ import { bytesOf } from "../../base/hash/sha256.ts";
 import { hashHistory, historyRoot, historySize } from "../../state/history/tree.ts";
 import type { BookState } from "../../state/book-state.ts";
 
-/** About ten milliseconds of hashing. */
+/** Hashing this many leaves takes about ten milliseconds. */
 const BACKLOG_MAX = 4_096;
-/** What one entry hashes of a longer backlog. */
+/** While the backlog is longer, each entry hashes this many leaves. */
 const LEAVES_PER_ENTRY = 64;
 
 /**
@@ -26,7 +26,7 @@ export function hashBeforeClosing(state: BookState): void {
   }
 }
 
-/** Hashes the leaves that are still open: see {@link hashBeforeClosing}. */
+/** Stores the history's root in the game's draw. It first hashes the backlog: see {@link hashBeforeClosing}. */
 export function noteClosing(state: BookState, gameId: number): void {
   const draw = state.draws.get(gameId);
   if (draw === undefined) return;

@@ -4,7 +4,7 @@ import type { Draw } from "../../base/values.ts";
 import type { BookState } from "../../state/book-state.ts";
 import type { CreateGame } from "./create-game.ts";
 
-/** The house and at least one other party, or the house could choose the result. */
+/** A draw needs the house and at least one other party. Otherwise the house could choose the result. */
 const PARTIES_MIN = 2;
 const PARTIES_MAX = 4;
 const COMMITMENT = /^[0-9a-f]{64}$/;

@@ -20,7 +20,10 @@ export interface RescheduleGame extends Envelope {
   readonly type: "rescheduleGame";
   readonly gameId: GameId;
   readonly startsAt?: UnixMillis;
-  /** Default: the new `startsAt`, or none. From version 3 on, a market without either gets the times of its fixture. */
+  /**
+   * The default is the new `startsAt`, if any. From version 3 on, a market without either gets the times of its
+   * fixture.
+   */
   readonly closesAt?: UnixMillis;
   readonly reason: string;
 }

@@ -28,7 +28,7 @@ export type ResettleGame = Envelope &
     readonly reason: string;
     /** Also settles a game that was voided. */
     readonly voided?: boolean;
-    /** As given by `previewResult`; resettles only while it still holds. */
+    /** The hash that `previewResult` gave. The command is refused if the preview is out of date. */
     readonly previewHash?: string;
   };
 

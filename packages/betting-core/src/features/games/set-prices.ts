@@ -28,7 +28,7 @@ const VALID_MS_MAX = 86_400_000;
 export interface SetPrices extends Envelope, FromFeed {
   readonly type: "setPrices";
   readonly gameId: GameId;
-  /** One for each outcome, 0 if it is not offered. */
+  /** The list has odds for each outcome, or 0 where it is not offered. */
   readonly odds: readonly number[];
   /** Without new prices in that time the game is suspended. */
   readonly validMs?: number;
@@ -102,9 +102,9 @@ export function applyPrices(
     if (isNews) record.version++;
   });
   if (isNews) state.events.push(oddsChanged(state, priced));
-  // A market of a raised book learns of the half-time score with its first prices.
+  // In a book that was raised during a match, a market first follows the half-time score when it gets new prices.
   if (marks.decided !== undefined) followFixture(state, priced);
-  // The audit log has the model, from which its prices follow.
+  // The model's prices get no audit row. The audit log has the model, and they follow from it.
   const isByHand = validMs === undefined && (desk.byModel !== true || actor !== SYSTEM);
   if (changed && isByHand && takePriceAuditRow(state, priced, actor)) {
     state.note("setPrices", {
@@ -174,7 +174,8 @@ function refusalOf(state: BookState, game: GameRecord, command: SetPrices): Reje
   const fixture = state.fixtures.of(game);
   // The tick that raises the version may still be on its way.
   const priceVersion = desk.priceVersion + (isStaleDue(fixture, state.at) ? 1 : 0);
-  // A trader who confirms the model's odds, or ends the model, raises no version. The leader's prices may be on their way.
+  // The model's prices may be on their way when a trader confirms the odds or ends the model. That raises no version,
+  // so they are refused here.
   const isTooLate =
     command.actor === SYSTEM && desk.byModel !== undefined && (!desk.byModel || fixture?.model === undefined);
   return (command.ifPriceVersion ?? priceVersion) === priceVersion && !isTooLate

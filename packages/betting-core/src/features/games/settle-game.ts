@@ -23,7 +23,7 @@ export type SettleGame = Envelope &
   Verdict & {
     readonly type: "settleGame";
     readonly gameId: GameId;
-    /** As given by `settlePreview`; settles only while it still holds. */
+    /** The hash that `settlePreview` gave. The command is refused if the preview is out of date. */
     readonly previewHash?: string;
   };
 

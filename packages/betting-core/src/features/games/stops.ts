@@ -1,5 +1,5 @@
-// Stops and opens games. A stop ends where it was made: a market remembers the strongest `STOP` since it was last open, and
-// only the same or a stronger side opens it.
+// Stops and opens games. A market remembers the strongest `STOP` since it was last open, and only the same or a
+// stronger side can open it again.
 
 import { present } from "../../base/present.ts";
 import { trusted } from "../../base/units.ts";
@@ -31,7 +31,10 @@ const DECIDED: Hold = { status: "suspended", reason: "The score has decided this
 /** The statuses of a game without a result. */
 export type LiveStatus = keyof typeof EVENTS;
 
-/** A closed game stays closed, but remembers a stronger stop. @returns whether anything changed */
+/**
+ * Suspends or closes a game. A closed game stays closed, but remembers a stronger stop. @returns whether anything
+ * changed
+ */
 export function stopGame(
   state: BookState,
   game: GameRecord,
@@ -51,7 +54,8 @@ export function stopGame(
 }
 
 /**
- * Lifts a stop, unless a stronger side made it. A market that its fixture holds back keeps a stop of the clock.
+ * Lifts a stop, unless a stronger side made it. If its fixture still holds the market back, the stop becomes one of the
+ * clock.
  *
  * @returns whether anything changed
  */
@@ -100,7 +104,10 @@ export function isOutOfDate({ fixtures, version, at }: BookState, game: GameReco
   return stale || hasPassed(validUntil, at) || isSilent(fixture, at) || isStaleDue(fixture, at);
 }
 
-/** The status for bets and cash-outs. The tick that stops a game may still be on its way; its time has passed all the same. */
+/**
+ * Returns the status that counts for bets and cash-outs. A deadline counts once it has passed, even before the tick
+ * that stops the game.
+ */
 export function statusAt({ fixtures }: BookState, game: GameRecord, at: number): GameStatus {
   const { status, desk } = game;
   if (status !== "open") return status;

@@ -76,8 +76,10 @@ export function deductionFault(percent: number): Rejection | undefined {
 }
 
 /**
+ * Works out a withdrawal without changing the book.
+ *
  * @param deduction in percent
- * @param spent     house money that the margins of other games take first
+ * @param spent house money that the margins of other games take first
  */
 export function planWithdrawal(
   state: BookState,

@@ -4,7 +4,7 @@ import { pricesOf } from "../payouts/market-prices.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import { rowsIn } from "../odds-history/rows-in.ts";
 
-/** At first, this many bets lie between two samples. That takes under a byte a bet with three outcomes. */
+/** The stride between two samples starts at this many bets. That takes under a byte a bet with three outcomes. */
 const STRIDE_MIN = 64;
 /** When a game has this many samples, every second one is dropped and the stride doubles. */
 const SAMPLES_MAX = 256;

@@ -11,7 +11,9 @@ import { OddsReplay } from "./odds-replay.ts";
 import { rowsIn } from "./rows-in.ts";
 
 const POINTS_MAX = 1000;
-/** A game with more bets shows its samples; a smaller one is played again, so that each bet can be a point. */
+/**
+ * The chart of a game with more bets comes from its samples. A smaller game is replayed, so each bet can be a point.
+ */
 const REPLAYED_BETS_MAX = 4_096;
 
 interface Moment {

@@ -13,7 +13,7 @@ export class OddsReplay {
   /** The game as far as it was played. Deductions are left out: no odds depend on them. */
   readonly game: GameRecord;
   readonly #state: BookState;
-  /** Those still to be played, newest first. */
+  /** The moves that are still to be played, newest first. */
   readonly #moves: Move[];
 
   constructor(state: BookState, { text, withdrawn }: GameRecord) {

@@ -6,7 +6,7 @@ import { rowsIn } from "./rows-in.ts";
 
 const POINTS_MAX = 200;
 
-/** @param game a record that may be changed */
+/** Sets the odds and adds them to the history. @param game a record that `GamesTable` has made writable */
 export function quote({ index, at }: BookState, game: GameRecord, odds: readonly number[]): void {
   const { text, quotes } = game;
   game.text = { ...text, pricing: { ...text.pricing, odds }, virtual: odds };

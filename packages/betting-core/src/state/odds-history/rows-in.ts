@@ -1,4 +1,4 @@
-// Points of odds are kept in flat lists, which take a fraction of the memory of objects.
+// Points of odds are stored in flat lists, which take a fraction of the memory of objects.
 
 /** Cuts a flat list into rows. */
 export function rowsIn(numbers: readonly number[], width: number): number[][] {

@@ -7,7 +7,7 @@ import type { OwedRow } from "../settlements/settlement.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 import type { ResultSums } from "./results-table.ts";
 
-/** In the place of a fixture's id: games without a fixture, and multiples. */
+/** These two stand in for a fixture's id: one for all games without a fixture, and one for all multiples. */
 export const NO_MATCH = 0;
 export const ALL_MULTIPLES = -1;
 
@@ -24,7 +24,7 @@ export function decidedAtOf({ rulings }: GameRecord): number | undefined {
   return rulings.find(({ before, after }) => before === null && after.type !== "withdrawn")?.at;
 }
 
-/** @param change signed differences */
+/** Adds a change to the sums of the day of `decidedAt`. @param change signed differences */
 export function countResult(
   state: BookState,
   decidedAt: number,
@@ -53,7 +53,7 @@ export function resultChangeOf(
     : { result, staked: more * bets.stake.get(bet), bets: more, sold: 0 };
 }
 
-/** 1 for the status of a bet that was won or lost, else 0. */
+/** Returns 1 for the status of a bet that was won or lost, and 0 for any other. */
 export function countOf(status: number): number {
   return status === BET.won || status === BET.lost ? 1 : 0;
 }

@@ -26,16 +26,19 @@ interface Sheet {
 
 interface Sheets {
   readonly rows: number[];
-  /** By key: row × `SHEET_CELLS` + the place of its first cell. */
+  /** Maps each holder's key to its first cell, as row × `SHEET_CELLS` + the place in that sheet. */
   readonly places: Map<number, number>;
 }
 
 const CELLS = 5;
 /** A sheet is copied when it first changes after a snapshot, so it is small. */
 const SHEET_CELLS = 128 * CELLS;
-/** A request may span 13 weeks, which begin up to six days before that. */
+/**
+ * This many recent days have their own sums. A request may span 13 weeks, and its first week may begin six days
+ * earlier.
+ */
 const SEPARATE_DAYS = 14 * 7;
-/** This day has the sums of all days that are not kept apart any more. */
+/** The sums of all older days are merged into this day. */
 const EARLIER = 0;
 /** A new day merges this many old ones at most, so that no entry takes long. */
 const MERGED_AT_ONCE = 2;
@@ -43,7 +46,7 @@ const MERGED_AT_ONCE = 2;
 export class ResultsTable extends RecordTable<Sheet> {
   readonly #days = new Map<number, Readonly<Record<Holder, Sheets>>>();
   #newestDay = EARLIER;
-  /** By row: the `#generation` in which the sheet was made or copied. A snapshot may still read an older one. */
+  /** Each row has the `#generation` in which its sheet was made or copied. A snapshot may still read an older one. */
   readonly #copiedIn: number[] = [];
   #generation = 1;
 

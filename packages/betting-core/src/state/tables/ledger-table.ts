@@ -46,7 +46,7 @@ export class LedgerTable implements LedgerFields {
   /** The row's account is 0 if the row is not written. */
   readonly account: Field;
   readonly cause: Field;
-  /** The bet, multiple or payment that the row is about, depending on its cause. A plain deposit has 0. */
+  /** By its cause, a row refers to a bet, a multiple, a payment or the rule of a gift. Other rows have 0. */
   readonly reference: Field;
   /** The account's balance after the row. */
   readonly balance: Field;

@@ -151,7 +151,7 @@ export function previewResult(
   };
 }
 
-/** @returns true when the preview is ready, or if there is nothing to preview */
+/** Does a slice of a preview's work. @returns true when the preview is ready, or if there is nothing to preview */
 export function prepareSettlePreview(
   state: BookState,
   game: GameRecord,

@@ -10,17 +10,20 @@ export const NO_ITEMS: Page<never> = { items: [], nextCursor: null };
 
 export const PAGE_LIMIT_DEFAULT = 50;
 export const PAGE_LIMIT_MAX = 200;
-/** The most rows that one page reads, which takes a few milliseconds. If a filter skips that many, the page ends early. */
+/**
+ * One page reads at most this many rows, which takes a few milliseconds. If a filter skips that many, the page ends
+ * early.
+ */
 export const ROWS_PER_PAGE_MAX = 10_000;
-/** The same for blocks of the archive that are not cached. */
+/** A page also ends early after it has read this many blocks from the archive's files. */
 export const BLOCKS_PER_PAGE_MAX = 256;
 
 /**
- * A list ends where the archive is forgotten.
+ * Reads one page of a list, newest row first. The list ends where the archive is forgotten.
  *
- * @param newest   first row to look at when there is no cursor; 0 for none
- * @param previous the next older row, 0 at the end
- * @param view     what to show of a row, or undefined to leave it out
+ * @param newest the first row to read when there is no cursor; 0 for none
+ * @param previous gives the next older row, or 0 at the end
+ * @param view gives what to show of a row, or undefined to leave it out
  * @throws RangeError for a limit outside of 1 … 200 or a cursor that is no row number
  */
 export function pageOf<Item>(

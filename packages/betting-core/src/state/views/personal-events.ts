@@ -19,11 +19,13 @@ import { betViewUnder } from "./bet-view.ts";
 import { withCorrections } from "./corrections.ts";
 
 /**
+ * Makes one user's events of some settlements. It reads the user's ledger since the games' first bets, or the games'
+ * bets if those are fewer.
+ *
  * @param settlements oldest first
- * @param betsMax    of the user in all of them
- * @returns one list a settlement: each bet of the user that it settled, oldest first, then the balance after the whole
- * entry; empty where the user had none; undefined if the user's bets are more than `betsMax`. It reads the
- * user's ledger since the games' first bets, or the games' bets if those are fewer.
+ * @param betsMax how many bets the user may have in all of them; with more the result is undefined
+ * @returns a list for each settlement: the user's bets that it settled, oldest first, and then the balance after the
+ * whole entry. The list is empty if it settled no bet of the user
  */
 export function settledFor(
   state: BookState,
@@ -40,7 +42,7 @@ export function settledFor(
   const history = new BalanceHistory(state, account);
   const events: (BetSettled | BalanceChanged)[][] = [];
   let toldIndex = 0;
-  // From the newest on: the history goes backwards.
+  // The newest settlement comes first, because `BalanceHistory` can only go backwards.
   for (let at = settlements.length - 1; at >= 0; at--) {
     const settlement = settlements[at] as Settlement;
     const list: (BetSettled | BalanceChanged)[] = [];
@@ -73,7 +75,7 @@ export function settledFor(
   return events.reverse();
 }
 
-/** Memory knows the place of a bet in its game, unless the game is at rest. */
+/** `place` is the bet's place in its game. It is set only for an archived game, because `BetOrder` has all others. */
 interface OwnBet {
   readonly bet: number;
   readonly place?: number;
@@ -110,7 +112,7 @@ function ownBetsAtRest(state: BookState, account: number, game: number): OwnBet[
 /** An account's balance and open stake after the last rows of its settlements, from the newest backwards. */
 class BalanceHistory {
   readonly #state: BookState;
-  /** What is still to be written, oldest first. */
+  /** What pending settlements still owe to the account, oldest first. */
   readonly #owed: Owed[];
   readonly #account: number;
   #row: number;
@@ -131,7 +133,7 @@ class BalanceHistory {
     }
   }
 
-  /** For a summary row: the open stake that its unwritten rows release. */
+  /** Returns the stakes that a summary row has released for rows that are not written yet. Any other row gives 0. */
   #releasedBy(row: number): number {
     const settlement = this.#state.settlements.ofRow(row);
     if (settlement?.credited.get(this.#account) !== row) return 0;
@@ -141,7 +143,11 @@ class BalanceHistory {
     return released;
   }
 
-  /** @param seq the account's last row of a settlement, not newer than the one asked for before */
+  /**
+   * Returns the account as it was after a row.
+   *
+   * @param seq the account's last row of a settlement. It must not be newer than in the previous call
+   */
   goBackTo(seq: number): { readonly balance: number; readonly openStake: number } {
     for (
       let newest = this.#owed.at(-1);

@@ -19,13 +19,13 @@ import {
 export const ARCHIVE_FOLDER = "archive";
 /** Files are written, checked and sent in pieces of this size. */
 export const PIECE_BYTES: number = 256 << 10;
-/** An index takes about 25 KB. */
+/** This many indexes are cached. Each takes about 25 KB. */
 const INDEXES_MAX = 512;
 const UNFINISHED = ".unfinished";
 
 export class ArchiveFolder implements ArchiveFiles {
   readonly path: string;
-  /** By hash, oldest first. */
+  /** The cached indexes by their segment's hash, oldest first. */
   readonly #indexes = new Map<string, SegmentIndex>();
 
   /** The folder is made with the first file. */
@@ -37,7 +37,7 @@ export class ArchiveFolder implements ArchiveFiles {
     return join(this.path, fileNameOf(segment));
   }
 
-  /** Synchronous, because a query shows the book at one log index. */
+  /** Reads and checks one block. It is synchronous, because a query shows the book at one log index. */
   read(segment: SegmentName, block: number): Uint8Array {
     try {
       return withFile(this.pathOf(segment), (file) => {
@@ -61,7 +61,7 @@ export class ArchiveFolder implements ArchiveFiles {
     }
   }
 
-  /** Unchecked, and shorter where the file ends. */
+  /** Reads a range of a file without checking it. The result is shorter if the file ends first. */
   async bytes(segment: SegmentName, offset: number, length: number): Promise<Uint8Array> {
     const file = await open(this.pathOf(segment));
     try {

@@ -15,14 +15,14 @@ import type { NodeFiles } from "./node-files.ts";
 import type { PeerFiles } from "./peer-files.ts";
 import { fileNameOf, numberInName, type SegmentName } from "./segment-file.ts";
 
-/** The book is read for so long in one turn. Then requests get as much time. */
+/** The archivist reads the book for this long in one turn. Then requests get as much time. */
 const SLICE_MS = 4;
-/** 16 MB/s at most for files that no request waits for. */
+/** Files that no request waits for are fetched at 16 MB/s at most. */
 const BYTES_PER_MS = 16_000;
 const COMMIT_WAIT_MS = 4_000;
 const SHARE_WAIT_MS = 2_000;
 const SHARE_PAUSE_MS = 50;
-/** Some 6 MB. */
+/** One check reads this many files, which is some 6 MB. */
 const CHECKED_FILES = 4;
 
 export interface ArchivistPace {
@@ -42,7 +42,7 @@ export interface ArchivistOptions {
   readonly book: () => Book;
   readonly files: NodeFiles;
   readonly peers: PeerFiles;
-  /** Undefined: this node writes no segments. */
+  /** Without a policy, this node writes no segments. */
   readonly policy?: ArchivePolicy | undefined;
   readonly pace?: Partial<ArchivistPace> | undefined;
   readonly onWarning: (message: string) => void;
@@ -53,15 +53,15 @@ export class Archivist {
   readonly #pace: ArchivistPace;
   readonly #stopping = new AbortController();
   #loops: Promise<unknown> = Promise.resolve();
-  /** Times are monotonic milliseconds. */
+  /** The segment that is due, and since when. All times in this class are monotonic milliseconds. */
   #due: { readonly number: number; readonly since: number } | undefined;
   #reported: { readonly plan: string; readonly at: number } | undefined;
-  /** By segment: when its fetch failed. */
+  /** Maps each segment whose fetch failed to the time of the failure. */
   readonly #failed = new Map<number, number>();
-  /** Kept, because it is asked for every second and there may be many thousands of segments. */
+  /** The list is cached, because it is asked for every second and there may be many thousands of segments. */
   #missing: { readonly asOf: string; readonly segments: readonly Segment[] } | undefined;
   #checkedAt = performance.now();
-  /** Random, so that a node that restarts often still checks all files. */
+  /** Checks start at a random file, so that a node that restarts often still checks them all. */
   #checked = Math.floor(Math.random() * 1e6);
 
   constructor(options: ArchivistOptions) {
@@ -126,7 +126,7 @@ export class Archivist {
     await this.#requireRoom();
     const hash = await files.folder.write(draft.number, this.#paced(draft));
     files.add({ number: draft.number, hash });
-    // Others were quicker. This file is then the same as theirs, or is cut short and gets deleted.
+    // Other nodes have stored the segment meanwhile. This file equals theirs, or is cut short and will be deleted.
     if (book().archive.segments.length >= draft.number) return true;
     if (!(await this.#share({ number: draft.number, hash }))) return false;
     // On NATS, a node that has stopped stays in the list for a day.
@@ -193,7 +193,10 @@ export class Archivist {
     return true;
   }
 
-  /** Files of later segments stay: a report of them may be in the log. */
+  /**
+   * Deletes the files of forgotten segments, and those with another hash than the book's. Files of segments that are
+   * not stored yet stay, because a report of them may be in the log.
+   */
   async #deleteUnnamed(): Promise<void> {
     const { files, book } = this.#options;
     const { segments, forgotten } = book().archive;

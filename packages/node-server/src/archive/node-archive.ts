@@ -10,7 +10,7 @@ import { type Holder, shortOfCopies, stillToCopy } from "./short-of-copies.ts";
 export interface ArchiveSettings {
   /** Its parent must exist. */
   readonly folder: string;
-  /** Undefined: this node writes no segments, but reads and fetches those that the book has. */
+  /** Without a policy, this node writes no segments. It still reads and fetches those that the book has. */
   readonly policy: ArchivePolicy | undefined;
   readonly pace?: Partial<ArchivistPace>;
 }

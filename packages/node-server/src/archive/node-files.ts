@@ -4,14 +4,17 @@ import { ArchiveError, type ArchiveFiles, type Segment } from "@quorumbook/betti
 import type { ArchiveFolder } from "./archive-folder.ts";
 import { fileNameOf, type SegmentName } from "./segment-file.ts";
 
-/** The book caches a block once it has read it, so these only have to last until the query is repeated. */
+/**
+ * This many borrowed blocks are held. The book caches a block once it has read it, so each must only last until the
+ * query is repeated.
+ */
 const BORROWED_MAX = 256;
 
 export class NodeFiles implements ArchiveFiles {
   readonly folder: ArchiveFolder;
   /** Segments that queries have missed. They are fetched first. */
   readonly wanted = new Set<number>();
-  /** Grows whenever `has` may answer otherwise. */
+  /** This counter grows whenever an answer of `has` may have changed. */
   changes = 0;
   readonly #onDamage: (message: string) => void;
   #names = new Set<string>();
@@ -34,7 +37,8 @@ export class NodeFiles implements ArchiveFiles {
   /** Looks at the folder again, because operators may add and delete files. */
   async scan(): Promise<void> {
     const changedAt = (await stat(this.folder.path).catch(() => undefined))?.mtimeMs ?? Number.NaN;
-    // Listing years of files is slow. One scan is not enough: a change right after it may keep the folder's time.
+    // Listing years of files is slow, so an unchanged folder is skipped. It takes two scans to be sure: a change right
+    // after the first may leave the folder's time as it was.
     if (this.#changedAt[0] === changedAt && this.#changedAt[1] === changedAt) return;
     const known = new Set(this.#names);
     const found = await this.folder.list();
@@ -84,7 +88,7 @@ export class NodeFiles implements ArchiveFiles {
     this.#onDamage(`${error.message}. It will be fetched from other members.`);
   }
 
-  /** @param bytes checked already */
+  /** Holds a block that another member sent. @param bytes must be checked already */
   lend(segment: SegmentName, block: number, bytes: Uint8Array): void {
     if (this.#borrowed.size === BORROWED_MAX)
       this.#borrowed.delete(this.#borrowed.keys().next().value as string);

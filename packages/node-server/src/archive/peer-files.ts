@@ -8,7 +8,7 @@ import { fileNameOf, SegmentIndex, type SegmentName, type Stretch } from "./segm
 const ANSWER_WAIT_MS = 2_000;
 
 type Question =
-  /** Answered with one byte for each segment: 1 if the member has a sound file. */
+  /** The answer has one byte for each segment: 1 if the member has a sound file. */
   | { readonly ask: "files" }
   | { readonly ask: "index"; readonly segment: SegmentName }
   | {
@@ -40,7 +40,9 @@ export class PeerFiles {
     this.#files = files;
   }
 
-  /** One byte for each segment; undefined if the member does not answer. */
+  /**
+   * Asks which files a member has. The answer has one byte for each segment, and is undefined if the member is silent.
+   */
   filesOf(member: string): Promise<Uint8Array | undefined> {
     return this.#ask(member, { ask: "files" });
   }
@@ -129,7 +131,11 @@ export class PeerFiles {
     });
   }
 
-  /** @param sources a member that fails moves to their end, so that a silent one is waited for only once */
+  /**
+   * Asks one member after another.
+   *
+   * @param sources the members to ask. One that fails moves to the end, so that a silent member is waited for only once
+   */
   async #fromAny<Found>(
     segment: Segment,
     sources: string[],
@@ -143,7 +149,7 @@ export class PeerFiles {
     throw new ArchiveError("ARCHIVE_UNAVAILABLE", segment.number, 0, "is on no member that answers");
   }
 
-  /** Followers first: the leader has the most to do. */
+  /** Lists the members to ask. Followers come first, because the leader has the most to do. */
   #sources(): string[] {
     const { nodeId, leader, members } = this.#log.status();
     return members

@@ -17,10 +17,10 @@ export const TRAILER_BYTES = 16;
 /** What names a file. */
 export type SegmentName = Pick<Segment, "number" | "hash">;
 
-/** A node looks for each of its thousands of files whenever one changes. */
+/** Names are cached, because a node looks for each of its thousands of files whenever one changes. */
 const fileNames = new WeakMap<SegmentName, string>();
 
-/** Such as `00000007-9f2c44d1a0b87e63.segment`. */
+/** Returns a name such as `00000007-9f2c44d1a0b87e63.segment`. */
 export function fileNameOf(segment: SegmentName): string {
   let name = fileNames.get(segment);
   if (name === undefined) {
@@ -70,7 +70,7 @@ export class SegmentIndex {
   /** Where each block begins, and where the last one ends. */
   readonly #offsets: Float64Array;
 
-  /** Undefined if the bytes are not this segment's index. */
+  /** Checks an index against the segment's hash. It returns undefined if they do not match. */
   static of(segment: SegmentName, bytes: Uint8Array): SegmentIndex | undefined {
     return hash("sha256", bytes) === segment.hash ? new SegmentIndex(Buffer.from(bytes)) : undefined;
   }

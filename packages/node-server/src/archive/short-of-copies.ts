@@ -7,7 +7,10 @@ export interface Holder {
   readonly files: Uint8Array | undefined;
 }
 
-/** The segments, counted from 0, of which `leaving` takes a copy away while no majority of the other voters has one. */
+/**
+ * Lists the segments, counted from 0, that would lose a copy with `leaving` while no majority of the other voters has
+ * one.
+ */
 export function shortOfCopies(members: readonly Holder[], leaving: string, segments: number[]): number[] {
   const staying = members.filter(({ voter, nodeId }) => voter && nodeId !== leaving);
   const member = members.find(({ nodeId }) => nodeId === leaving);

@@ -34,7 +34,7 @@ interface FastPathHead {
   readonly identity: Identity;
   readonly key: string;
   readonly requestId: string;
-  /** Covers everything that the request waits for. */
+  /** This deadline covers everything that the request waits for. */
   readonly deadline: Deadline;
 }
 

@@ -1,5 +1,6 @@
 // Serves the pages that name the markets they show. A page gets their prices as one message an interval, joined from
-// parts that were encoded once. All else about these markets goes at once. Each page's messages keep the order of the log.
+// parts that were encoded once. Other news of these markets is sent at once. Each page's messages keep the order of the
+// log.
 import type { OddsChanged } from "@quorumbook/betting-core";
 import { priceToWire } from "../contract/odds.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
@@ -9,9 +10,9 @@ import { Pace } from "./pace.ts";
 
 /** A message costs a system call at the node and two at the entry point, so this decides how many pages a core serves. */
 export const SHOWN_INTERVAL_MS = 1_000;
-/** Markets in full change as often as they do for other subscribers. */
+/** A market that a page shows in full is sent as often as subscribers get it: see conflation.ts. */
 const IN_FULL_INTERVAL_MS = 52;
-/** Pages that are served before bets and heartbeats get their turn. That takes a few milliseconds. */
+/** This many pages are served in one turn, which takes a few milliseconds. Then bets and heartbeats get theirs. */
 const PAGES_PER_TURN = 128;
 
 export interface Page {
@@ -20,16 +21,16 @@ export interface Page {
 
 export interface Shown {
   readonly games: readonly number[];
-  /** These come as `oddsChanged`, with caps and stakes. */
+  /** The page gets these games as `oddsChanged`, with caps and stakes, instead of in `prices`. */
   readonly inFull: readonly number[];
 }
 
 /** An item of the public stream. Each of its two forms is encoded for the first page that needs it. */
 class Change {
-  /** Counts all changes, in the order of the log. */
+  /** Changes are numbered in the order of the log. */
   readonly number: number;
   readonly item: PublicItem;
-  /** Set if it is a change of odds. */
+  /** The market whose odds changed, or undefined for any other change. */
   readonly priceOf: Market | undefined;
   #text: string | undefined;
   #part: string | undefined;
@@ -44,7 +45,7 @@ class Change {
     return (this.#text ??= publicText(this.item));
   }
 
-  /** Its part of a `prices` message. */
+  /** The change as one entry of a `prices` message. */
   get part(): string {
     const { gameId, version, odds } = this.item.event as OddsChanged;
     return (this.#part ??= JSON.stringify([gameId, version, ...odds.map((each) => priceToWire(each))]));
@@ -55,7 +56,7 @@ interface Market {
   readonly id: number;
   readonly viewers: Set<Viewer>;
   readonly inFull: Set<Viewer>;
-  /** The newest one. */
+  /** The market's newest change of odds. */
   price: Change | undefined;
 }
 
@@ -64,14 +65,14 @@ interface Viewer {
   readonly markets: readonly Market[];
   /** The page has all changes up to this number. */
   servedUpTo: number;
-  /** Changes other than prices that are not for everybody. */
+  /** Pending changes of the page's own markets, other than prices and those that every page gets. */
   own: Change[];
 }
 
 export class Audience {
   readonly #onError: (error: unknown) => void;
   readonly #viewers = new Map<Page, Viewer>();
-  /** Those that somebody shows. */
+  /** The markets that at least one page shows, by id. */
   readonly #markets = new Map<number, Market>();
   #changes = 0;
   /** Changes for everybody that some pages still lack, oldest first. */
@@ -79,7 +80,7 @@ export class Audience {
   readonly #urgent = new Set<Viewer>();
   /** The pages that the current round has not reached. */
   #round: Viewer[] = [];
-  /** The newest change when that round began. */
+  /** The number of the newest change when the current round began. */
   #roundUpTo = 0;
   readonly #movedInFull = new Set<Market>();
   readonly #rounds: Pace;
@@ -120,7 +121,7 @@ export class Audience {
     }
   }
 
-  /** @param about the markets whose pages need it at once */
+  /** Takes an item of the public stream. @param about the markets whose pages need it at once */
   add(item: PublicItem, about: readonly number[]): void {
     if (item.event.type === "oddsChanged") {
       this.#addPrice(item, item.event.gameId);
@@ -200,7 +201,7 @@ export class Audience {
     });
   }
 
-  /** The round always gets some of the turn, so that busy slips cannot stop it. */
+  /** Urgent pages come first. The round always gets an eighth of the turn, so that busy bet slips cannot stop it. */
   #serveSome(): void {
     let left = PAGES_PER_TURN;
     for (const viewer of this.#urgent) {
@@ -239,7 +240,10 @@ function isBrief(change: Change | undefined, viewer: Viewer): boolean {
   return change?.priceOf?.inFull.has(viewer) === false;
 }
 
-/** Lists of fixtures and of games without one need these, whatever markets they show. A withdrawal changes open bets. */
+/**
+ * Whether every page needs the item, whatever markets it shows. Lists show fixtures and games without a fixture, and a
+ * withdrawal changes open bets.
+ */
 export function isForEverybody({ event, isStandalone }: PublicItem): boolean {
   return event.type === "fixtureChanged" || event.type === "outcomeWithdrawn" || isStandalone === true;
 }

@@ -13,7 +13,7 @@ import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";
 import type { SessionContext } from "./session.ts";
 
-/** Bets of one connection that wait for their commit. */
+/** At most this many bets of one connection may wait for their commit. */
 const WAITING_MAX = 1_024;
 
 const TOO_MANY: Refusal = {
@@ -39,7 +39,7 @@ export class BetDesk {
     this.#context = context;
   }
 
-  /** Never throws: the client always gets an answer. */
+  /** Places a bet. It never throws, so the client always gets an answer. */
   async place(message: PlaceBetMessage): Promise<void> {
     const { requestId } = message;
     const { services, now, onError } = this.#context;

@@ -32,13 +32,13 @@ import { SettlementNews } from "./settlement-news.ts";
 import { Subscriptions } from "./subscriptions.ts";
 import { TurnQueue } from "./turn-queue.ts";
 
-/** The least interval of `bookChanged`. */
+/** `bookChanged` is sent at most once in this time. */
 const BOOK_INTERVAL_MS = 200;
-/** The least interval of `betsTaken`. */
+/** `betsTaken` is sent at most once in this time. */
 const BETS_INTERVAL_MS = 200;
 /** How often the cluster is checked. A change of leader is sent at once. */
 const CLUSTER_INTERVAL_MS = 1_000;
-/** After a restart, only so many of the log's last entries make events. The feed would not hold many more. */
+/** After a restart, only this many of the log's last entries make events. The feed would not hold many more. */
 const REPLAYED_MAX = 100_000;
 
 export class Broadcaster implements MachineListener {
@@ -46,7 +46,7 @@ export class Broadcaster implements MachineListener {
   readonly subscriptions = new Subscriptions<Session>();
   readonly audience: Audience;
   readonly sessions = new Set<Session>();
-  /** Shared by the long answers of all sessions. */
+  /** The long answers of all sessions take turns in this queue. */
   readonly turns = new TurnQueue();
   readonly #services: Services;
   readonly #clock: ConflationClock;
@@ -103,7 +103,7 @@ export class Broadcaster implements MachineListener {
       return;
     }
     try {
-      // A bet makes its events each time they are read.
+      // An accepted bet builds its events at each read of `events`, so they are read only once.
       this.#broadcastEntry(entry, entry.applied.events);
     } catch (error) {
       this.#disconnectAll(error);

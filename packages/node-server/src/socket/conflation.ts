@@ -2,24 +2,24 @@
 // out of order.
 import type { PublicItem } from "../replication/feed/event-feed.ts";
 
-/** Keeps to 20 messages a second, even with inexact timers. */
+/** This interval allows at most 20 messages a second, even with inexact timers. */
 const INTERVAL_MS = 52;
 
 export interface ConflationClock {
-  /** Milliseconds, monotonic. */
+  /** Returns the time of a monotonic clock, in milliseconds. */
   now(): number;
   /** Calls back once, after at least that many milliseconds. Returns a function that cancels it. */
   after(ms: number, then: () => void): () => void;
 }
 
 /**
- * Holds back changes of odds, the newest of each game, and lets everything else through at once, after what was
- * held back: so the stream stays in the order of the log, and a client may resume from the last index it got.
+ * Holds back the newest change of odds of each game. Any other item is sent at once, after what was held back. So the
+ * stream stays in the order of the log, and a client may resume from the last index that it got.
  */
 export class Conflation {
   readonly #send: (items: readonly PublicItem[]) => void;
   readonly #clock: ConflationClock;
-  /** By game; in order of index, since a newer change takes its place at the end. */
+  /** The held change of each game. A newer one moves to the end, so the map is in the order of the log. */
   readonly #held = new Map<number, PublicItem>();
   #lastSentAt = Number.NEGATIVE_INFINITY;
   #cancel: (() => void) | undefined;
@@ -37,7 +37,7 @@ export class Conflation {
       this.#sendWhenDue();
       return;
     }
-    // What is held goes out early, in front of an item that must not wait: the next change waits from here.
+    // This item must not wait, so the held odds are sent early, ahead of it. The interval starts again from here.
     if (this.#held.size > 0) this.#sendHeld();
     this.#send([item]);
   }

@@ -2,7 +2,7 @@
 import type { Session } from "./session.ts";
 
 const PING_AFTER_MS = 25_000;
-/** A little longer than two unanswered pings. */
+/** A connection is cut after this much silence, which is a little longer than two unanswered pings. */
 const IDLE_MS_MAX = 60_000;
 const LOOK_EVERY_MS = 5_000;
 

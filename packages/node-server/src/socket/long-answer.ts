@@ -1,7 +1,7 @@
 // Snapshots and replays can have any size, so they are encoded and sent one part at a time.
 import type { SocketConnection } from "./socket-server.ts";
 
-/** Characters in one part: about a millisecond of work. */
+/** A part has this many characters, which take about a millisecond to encode. */
 export const PART_LENGTH = 65_536;
 
 /** A piece that ends its part early. A source yields it after a long search that found little. */

@@ -121,7 +121,9 @@ export function betConfirmedText({ index, requestId, balance, seq, game, bet }: 
   return JSON.stringify({ type: "betConfirmed", index, requestId, balance, seq, game, bet: betAnswer(bet) });
 }
 
-/** The game around a bet: right after it where that is known, else as it is now. */
+/**
+ * Returns the game that a confirmation shows: with its odds right after the bet if they are known, else as it is now.
+ */
 export function betGame(id: GameId, book: Book, odds?: PersonalItem["odds"]): BetGameAnswer | null {
   const game = book.game(id);
   if (game === undefined) return null;
@@ -141,7 +143,7 @@ export function errorText(code: string, detail: string, requestId?: string): str
   return JSON.stringify({ type: "error", code, detail, ...(requestId === undefined ? {} : { requestId }) });
 }
 
-/** @param index the entry that decided, where the book was asked */
+/** Encodes the refusal of a bet. @param index the entry that refused it, if the bet reached the book */
 export function betRejectedText(requestId: string | undefined, refusal: Refusal, index?: number): string {
   const { code, detail, facts, retryAfter } = refusal;
   return JSON.stringify({
@@ -165,8 +167,10 @@ export function clusterChangedText({ leader, term, nodes }: ClusterAnswer): stri
 }
 
 /**
- * @param left  how many more there were since the last message
- * @param ended which bets, also of earlier messages, were voided or sold since, each by itself
+ * Encodes the newest bets for a watcher.
+ *
+ * @param left how many bets since the last message had no room in this one
+ * @param ended the bets that were voided or sold singly since then, including those of earlier messages
  */
 export function betsTakenText(
   index: number,

@@ -12,14 +12,14 @@ const WINDOW_BYTES = 2 * PART_LENGTH;
 const POLL_MS = 20;
 /** The time a client has to make room for the next part. */
 const STALL_MS_MAX = 10_000;
-/** The time a slow client has to reach the close frame, which gives the reason. */
+/** A slow client has this long to read up to the close frame, which gives the reason. */
 const LINGER_MS = 10_000;
 const TRY_AGAIN_LATER = 1013;
 
 type Item = string | Uint8Array | LongAnswer;
 
 interface OutboxOptions {
-  /** Pays for long answers. They pause while it is used up. */
+  /** The client's CPU budget. Long answers pause while it is empty. */
   readonly budget: WorkBudget;
   readonly turns: TurnQueue;
   readonly onError: (error: unknown) => void;
@@ -29,10 +29,13 @@ interface OutboxOptions {
 export class Outbox {
   readonly #connection: SocketConnection;
   readonly #options: OutboxOptions;
-  /** Empty, or an unfinished long answer and everything that waits behind it. */
+  /** The queue is empty, or has an unfinished long answer and everything that waits behind it. */
   #queue: Item[] = [];
   #queuedBytes = 0;
-  /** Counted in polls, so that a pause of the node is not blamed on the client. */
+  /**
+   * How long the client has left no room. It is counted in polls, so that a pause of the node is not blamed on the
+   * client.
+   */
   #stalledMs = 0;
   #closed = false;
 

@@ -1,4 +1,4 @@
-// One user's bets and money on one connection: from its token on, until the token ends.
+// Sends one user's bets and balance on one connection, from the sign-in until the token ends.
 import type { UserId } from "@quorumbook/betting-core";
 import { multiplesSnapshot } from "../features/multiples/messages.ts";
 import type { Identity } from "../security/identity.ts";

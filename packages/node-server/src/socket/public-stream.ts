@@ -1,4 +1,4 @@
-// The games that one connection follows: a snapshot or what was missed, and from there on every message.
+// Sends the games that one connection follows: first a snapshot or what the client missed, then every message.
 import type { ShowMessage, SubscribeMessage } from "../contract/socket-messages.ts";
 import type { PublicItem } from "../replication/feed/event-feed.ts";
 import { isForEverybody, type Shown } from "./audience.ts";
@@ -17,7 +17,7 @@ export class PublicStream {
   /** At most one of these two is set. */
   #following: Games | undefined;
   #shown: Shown | undefined;
-  /** If not, snapshots are empty: they only signal that the client must read its lists again. */
+  /** If this is false, snapshots are empty. They then only signal that the client must read its lists again. */
   #wantsSnapshot = true;
   /** Events up to this index are in the client's snapshot or replay. */
   floor = 0;
@@ -45,8 +45,8 @@ export class PublicStream {
   }
 
   /**
-   * Replaces the subscription, or the markets that the page shows. Markets that are new to it come whole. `from` counts
-   * only when the page begins.
+   * Replaces the subscription, or the markets that the page shows. The page gets the whole state of each market that is
+   * new to it. `from` counts only in its first `show`.
    */
   show({ games, inFull = [], from }: ShowMessage): void {
     const { services, broadcaster } = this.#context;

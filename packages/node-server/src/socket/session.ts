@@ -19,24 +19,24 @@ import { PublicStream } from "./public-stream.ts";
 import { Watch } from "./watch.ts";
 import type { ConnectionListener, SocketConnection } from "./socket-server.ts";
 
-/** Larger messages are answered with an error: no message of ours comes near. */
+/** A larger message is answered with an error. No message of the protocol comes near this size. */
 const MESSAGE_BYTES_MAX = 16_384;
 /** This many bad messages close the connection. */
 const STRIKES_MAX = 10;
-/** Messages that wait while a token is verified. */
+/** At most this many messages may wait while a token is verified. */
 const QUEUE_MAX = 1_024;
 const POLICY_VIOLATION = 1008;
 const INTERNAL_FAILURE = 1011;
 
 export interface SessionContext {
-  /** The client's address, which limits are counted by. */
+  /** The client's address. Rate limits are counted for each address. */
   readonly address: string;
   readonly services: Services;
   readonly broadcaster: Broadcaster;
   /** Milliseconds since 1970. */
   readonly now: () => number;
   readonly onError: (error: unknown) => void;
-  /** The node closes a connection, with that code. */
+  /** Called with the close code when the node closes a connection. */
   readonly onClosing?: (code: number) => void;
 }
 
@@ -51,7 +51,7 @@ export class Session implements ConnectionListener {
   readonly watch: Watch;
   /** Charges the connection's limit on subscribing and authenticating. Throws if it is used up. */
   readonly #chargeRequest: () => void;
-  /** While a token is verified, what came after it waits: messages take effect in the order they were sent. */
+  /** Messages wait here while a token is verified, so that they take effect in the order in which they were sent. */
   #queue: ClientMessage[] | undefined;
   #strikes = 0;
   /** When the client last sent something, in monotonic milliseconds. See keep-alive.ts. */
@@ -100,7 +100,8 @@ export class Session implements ConnectionListener {
     if (!this.#outbox.isOpen) return;
     try {
       if (this.#personal.identity !== undefined || this.#queue !== undefined) this.#onText(text, bytes);
-      // Past its address's budget, a stranger still gets a few messages a second: a neighbour may be the cause.
+      // A client that is not signed in still gets a few messages a second when its address's budget is used up. Another
+      // client at that address may be the cause.
       else if (!this.#budget.isUsedUp() || this.#isWithinLimit())
         this.#budget.charge(() => this.#onText(text, bytes));
     } catch (error) {
@@ -255,7 +256,7 @@ export class Session implements ConnectionListener {
     this.#personal.startOver();
   }
 
-  /** Too much happened to the user at once: the client gets the new state. */
+  /** Sends a personal snapshot, because the user has too many events for single messages. */
   startPersonalOver(): void {
     this.#personal.startOver();
   }

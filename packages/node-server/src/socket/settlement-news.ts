@@ -4,7 +4,7 @@ import type { BalanceChanged, BetSettled, BetsSettled } from "@quorumbook/bettin
 import { personalItemsOf, type PersonalItem } from "../replication/feed/event-feed.ts";
 import type { ConflationClock } from "./conflation.ts";
 
-/** The longest slice, in milliseconds. Only a user with thousands of bets exceeds it. */
+/** A slice ends after this many milliseconds. Only a user with thousands of bets makes it longer. */
 const SLICE_MS = 4;
 /** The pause between slices. */
 const PAUSE_MS = 4;
@@ -18,7 +18,7 @@ export interface SettledEntry {
 export interface NewsSource {
   /** Whether the user is connected here. */
   isHere(userId: string): boolean;
-  /** Undefined if the user has too many bets for single messages. */
+  /** Returns the user's events, or undefined if the user has too many bets for single messages. */
   settledFor(userId: string, settlement: SettledEntry): readonly (BetSettled | BalanceChanged)[] | undefined;
   tell(item: PersonalItem): void;
   /** Sends a snapshot instead of single events. */
@@ -32,7 +32,7 @@ interface Waiting {
   readonly users: readonly string[];
   /** The position of the next user. */
   next: number;
-  /** Users who already have it. */
+  /** The users who have already got their part. */
   readonly served: Set<string>;
 }
 
@@ -100,7 +100,7 @@ export class SettlementNews {
     const settled = this.#source.settledFor(userId, settlement);
     if (settled === undefined) {
       this.#source.startOver(userId);
-      // The new state has everything that waits.
+      // The snapshot includes all settlements that still wait.
       for (const waiting of this.#waiting) waiting.served.add(userId);
     } else for (const item of personalItemsOf(settlement, settled)) this.#source.tell(item);
   }

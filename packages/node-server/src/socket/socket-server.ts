@@ -22,11 +22,11 @@ export interface SocketConnection {
 /** Events of a connection, delivered one at a time in order of arrival. */
 export interface ConnectionListener {
   onText(text: string, bytes: number): void;
-  /** A binary message: there are none in this interface. */
+  /** Called for a binary message, which the protocol does not use. */
   onBinary(): void;
-  /** Anything arrived, a pong too. */
+  /** Called when anything arrives, even a pong. */
   onAlive(): void;
-  /** The last call. */
+  /** Called when the connection has ended. No other call follows. */
   onClose(): void;
 }
 
@@ -50,7 +50,7 @@ export interface HandshakeAnswer {
 /** Why the server refuses: it is stopping, or the path is wrong. */
 export type NoSocket = "stopping" | "elsewhere";
 
-/** Asked before each upgrade. */
+/** The server asks this gate before each upgrade. */
 export interface SocketGate {
   /** @returns a function to call once when the connection ends, or the refusal */
   admit(handshake: Handshake): (() => void) | HandshakeAnswer;
@@ -62,12 +62,17 @@ export interface SocketGate {
  * It checks UTF-8, answers pings, and ends a connection after a message above {@link FRAME_BYTES_MAX}.
  */
 export interface SocketServer {
-  /** To be called once, before the first connection. */
+  /** Sets who accepts connections. Call it once, before the first connection. */
   onConnection(listen: AcceptConnection): void;
   readonly connections: number;
-  /** Refuses new connections and closes all with that code; returns when all are gone, or cut after a while. */
+  /**
+   * Refuses new connections and closes all others with that code. It resolves when all have ended, or were cut after a
+   * wait.
+   */
   close(code: number, reason: string): Promise<void>;
 }
 
-/** Above the 16 KiB that sessions answer with an error, so that they get to see and count such messages. */
+/**
+ * This is above the 16 KiB that sessions accept, so that they see larger messages and can answer them with an error.
+ */
 export const FRAME_BYTES_MAX = 1_048_576;

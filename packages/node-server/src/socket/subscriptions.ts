@@ -13,7 +13,7 @@ export class Subscriptions<Session> {
   readonly #betWatchers = new Set<Session>();
   readonly #clusterWatchers = new Set<Session>();
 
-  /** Follow all games, or those; replaces what the session followed before. */
+  /** Lets a session follow all games or the listed ones, in place of what it followed before. */
   follow(session: Session, games: "all" | readonly number[]): void {
     this.unfollow(session);
     if (games === "all") {

@@ -18,7 +18,9 @@ export function limitUnreadBytes(readers: Iterable<Reader>, bytesMax: number): v
 }
 
 /**
- * @param factor on the limit; 0 switches it off
+ * Checks the limit once a second.
+ *
+ * @param factor multiplies the limit; 0 switches it off
  * @returns a function that stops the checks
  */
 export function startUnreadLimit(readers: Iterable<Reader>, factor: number): () => void {

@@ -109,7 +109,7 @@ export class UwsSocketServer implements SocketServer {
 
   async close(code: number, reason: string): Promise<void> {
     this.#isClosing = true;
-    // The library treats each as closed at once, and sends the close frame itself.
+    // The library treats each connection as closed at once, and sends the close frame itself.
     for (const connection of this.#connections) connection.close(code, reason);
   }
 }
@@ -175,7 +175,7 @@ class UwsConnection implements SocketConnection {
     this.drained();
   }
 
-  /** Something has left the buffer. */
+  /** Called when the client has read from the buffer. It completes a `close` once the buffer is empty. */
   drained(): void {
     if (this.#ending === undefined || !this.#isOpen || this.#ws.getBufferedAmount() > 0) return;
     const end = this.#ending;

@@ -7,9 +7,9 @@ import { betsTakenText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";
 
-/** Bets in one message: more than a person reads between two of them. */
+/** One message has at most this many bets, which is more than a person can read before the next. */
 const BETS_MAX = 20;
-/** Ended bets in one message. Older ones are dropped. */
+/** One message has at most this many ended bets. Older ones are dropped. */
 const ENDED_MAX = 40;
 
 const MAY_WATCH = {
@@ -24,7 +24,7 @@ export class Watch {
   #taken: BetView[] = [];
   /** Bets since the last message that had no room in it. */
   #left = 0;
-  /** What became of bets since the last message. */
+  /** The bets that were voided or sold since the last message. */
   #ended: Pick<BetView, "id" | "status">[] = [];
 
   constructor(outbox: Outbox, personal: PersonalStream) {
@@ -73,9 +73,7 @@ export class Watch {
     if (this.#ended.length > ENDED_MAX) this.#ended.shift();
   }
 
-  /**
-   * Sends the bets since the last message. While the token is expired, new bets are dropped and ended ones are kept.
-   */
+  /** Sends the bets since the last message. While the token is expired, new bets are dropped and ended ones wait. */
   tellBets(index: number): void {
     const [taken, left] = [this.#taken, this.#left];
     this.#taken = [];

@@ -76,7 +76,7 @@ export class WsSocketServer implements SocketServer {
     ws.on("ping", () => listener.onAlive());
     ws.on("pong", () => listener.onAlive());
     ws.on("close", () => listener.onClose());
-    // A broken frame or a reset: `ws` closes the connection itself, and "close" follows.
+    // After a broken frame or a reset, `ws` closes the connection itself, and "close" follows.
     ws.on("error", () => ws.terminate());
   }
 

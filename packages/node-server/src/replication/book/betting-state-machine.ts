@@ -16,14 +16,14 @@ import {
 } from "@quorumbook/betting-core";
 import { applyNamingFailure } from "./apply-naming-failure.ts";
 
-/** What a log holds: commands, and bets in numbers. */
+/** A log holds commands and numbered bets. */
 export type LoggedCommand = Command | NumberedBet;
 
 /** Committed commands as the log hands them over. */
 export interface LogRun {
   /** The index of the first command; the others follow without gaps. */
   readonly index: number;
-  /** Stamped by the leader, in milliseconds. */
+  /** The time that the leader stamped on the commands, in milliseconds. */
   readonly at: number;
   /** The version of the book. Default 1. */
   readonly version?: number;
@@ -56,7 +56,7 @@ export interface DigestPoint {
 /** Every node notes its digest at each multiple of this index, so that busy nodes can be compared. */
 const DIGEST_EVERY = 1_000;
 
-/** Random per process, so that bettors cannot craft keys or names that collide in the book's tables. */
+/** Each process draws its own secret, so that bettors cannot craft keys or names that collide in the book's tables. */
 const SECRET = getRandomValues(new Uint32Array(4));
 
 /**
@@ -89,7 +89,10 @@ export class BettingStateMachine {
     return this.#book.index > 0;
   }
 
-  /** At the newest multiple of 1000 that the log has passed; at 0 where this node has not seen one passed. */
+  /**
+   * The digest at the newest multiple of 1000 that the log has passed. Its index is 0 until this node has seen one
+   * pass.
+   */
   get lastDigest(): DigestPoint {
     return this.#digest;
   }
@@ -146,20 +149,23 @@ export class BettingStateMachine {
     };
   }
 
-  /** As bytes for the log: a bet in numbers, where the book takes them. */
+  /** Encodes a command for the log. A bet becomes a numbered bet, if the book takes those. */
   encode(command: LoggedCommand): Uint8Array {
     const isInWords = command.type === "placeBet" && "actor" in command;
     return encodeCommand(isInWords ? this.#book.numbered(command) : command);
   }
 
-  /** Of the book as it is now; the log compares it with the leader's. Cheap: the book keeps it up to date. */
+  /**
+   * Returns the book's digest, which the log compares with the leader's. It is cheap, because the book keeps it up to
+   * date.
+   */
   digest(): string {
     return this.#book.digest();
   }
 
   /**
-   * The log has entries of its own (a leader's first) that never reach the book. So the digest at a multiple of
-   * 1000 is taken when the first command behind it arrives, before that is applied: the same on every node.
+   * Notes the digest at a multiple of 1000. That entry may be one of the log's own, which never reach the book. So
+   * every node takes the digest just before it applies the first command after that index.
    */
   #noteDigest(next: number): void {
     const passed = lastPointBefore(next);

@@ -33,7 +33,7 @@ export class CommandGateway {
   readonly #machine: BettingStateMachine;
   readonly #archive: ArchiveAccess;
   readonly #opening = new Map<UserId, Promise<void>>();
-  /** Called with each command's wait in seconds, and how it ended. */
+  /** Called with each command's wait in seconds, and with how it ended. */
   onSettled: (seconds: number, outcome: "applied" | LogErrorCode) => void = () => undefined;
   /** Called with the wait of each applied command, in milliseconds. */
   onCommitted: (ms: number) => void = () => undefined;
@@ -94,7 +94,8 @@ export class CommandGateway {
     if (recallsLeft === 0) throw new ProblemError(rejectionProblem(outcome.rejection));
     const answer = (await this.#archive.answerOrRecall(command, deadline)) as Applied<Type> | undefined;
     if (answer === undefined) return await this.submit(command, deadline, recallsLeft - 1);
-    // The book may have moved on, and no two commands are decided by one entry.
+    // The answer was made later, from the archive. It takes the index of the entry that refused the command, because a
+    // newer index belongs to another command.
     return answer.replayed ? answer : { ...answer, commandIndex: applied.commandIndex };
   }
 

@@ -12,13 +12,13 @@ import {
 import { BOOK_VERSIONS } from "./book-versions.ts";
 import { LogError, type ReplicatedLog } from "../log/replicated-log.ts";
 
-/** How late a game is closed or a waiting bet decided, at most. Bets are refused from `closesAt` in any case. */
+/** A game is closed or a waiting bet decided at most this late. Bets are refused from `closesAt` on in any case. */
 const TICK_MS = 200;
 /** The pause between ticks while work remains. It leaves about half of the time to requests. */
 const NEXT_TICK_MS = 20;
 /** A tick that is not committed in this time is tried again. */
 const COMMIT_WAIT_MS = 4_000;
-/** Fixtures that the model prices in one turn. Each keeps requests waiting for about two milliseconds. */
+/** The model prices this many fixtures in one turn. Each keeps requests waiting for about two milliseconds. */
 const PRICED_PER_TURN = 4;
 
 export interface Duties {
@@ -26,11 +26,11 @@ export interface Duties {
   /** The book at this moment. */
   readonly book: () => Book;
   readonly logVersion: () => number;
-  /** Of a new book. */
+  /** The rules that a new book opens with. */
   readonly rules: RulesChange;
   /** House money of a new book, in minor units. */
   readonly bankroll: number;
-  /** The part of it that starts in the fund of multiples. */
+  /** The part of the bankroll that starts in the fund of multiples. */
   readonly fund?: number;
   /** Called when a tick fails. The next one tries again. */
   readonly onDelay: (error: LogError) => void;

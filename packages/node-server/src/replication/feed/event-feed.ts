@@ -46,7 +46,7 @@ export interface PublicItem {
   readonly game?: GameView;
   /** With `fixtureChanged`: the fixture right after the entry. */
   readonly fixture?: FixtureView;
-  /** Set unless the game belongs to a fixture. Changes of odds never have it. */
+  /** This is true for a game without a fixture. Changes of odds never have the field. */
   readonly isStandalone?: boolean;
 }
 
@@ -67,14 +67,17 @@ export interface SettlementItem {
   readonly event: BetsSettled;
 }
 
-/** Only the newest odds of each game count, so this usually covers hours. About 300 bytes each, 30 MB in all. */
+/**
+ * The feed holds this many public items, of about 300 bytes each. Only a game's newest odds count, so they usually
+ * cover hours.
+ */
 const PUBLIC_MAX = 100_000;
 /**
- * For all users together: 15 to 30 s at 5 000 bets a second. That is 30 MB with three outcomes a game, and 140 MB with
- * 32.
+ * The feed holds this many personal items for all users together, which is 15 to 30 s at 5 000 bets a second. They take
+ * 30 MB with three outcomes a game, and 140 MB with 32.
  */
 const PERSONAL_MAX = 150_000;
-/** Settlements kept, some 300 bytes each. A user who comes back asks the book for its part in all that were missed. */
+/** The feed holds this many settlements, of some 300 bytes each. The book computes a returning user's part in them. */
 const SETTLEMENTS_MAX = 10_000;
 
 /**
@@ -133,7 +136,7 @@ export class EventFeed {
     this.#personal.push(item);
   }
 
-  /** Before the personal items of the same entry. */
+  /** Adds a settlement. Call it before the personal items of the same entry are added. */
   addSettlement(item: SettlementItem): void {
     this.#settlements.push(item);
     if (this.#settlements.length <= this.#settlementsMax) return;
@@ -150,18 +153,18 @@ export class EventFeed {
   }
 
   /**
-   * Public events of a higher index, oldest first, a game's changes of odds merged into the newest; undefined where some
-   * of them are not held.
+   * Returns the public events after that index, oldest first, with only the newest change of each game's odds. It
+   * returns undefined if the feed has dropped some of them.
    */
   publicSince(index: number): readonly PublicItem[] | undefined {
     return this.#public.above(index);
   }
 
   /**
-   * The user's events of a higher index, oldest first; undefined where some of them may not be held, or where
-   * settlements make too many of them.
+   * Returns the user's events after that index, oldest first. It returns undefined if the feed may have dropped some,
+   * or if settlements make too many.
    *
-   * @param book asked for the user's bets, and its part in settlements
+   * @param book supplies the user's bets, and the user's part in settlements
    */
   personalSince(
     userId: UserId,

@@ -19,10 +19,13 @@ const OPEN_STAKE = 2;
 const SEQ = 3;
 const VERSION = 4;
 const ODDS = 5;
-/** In place of the open stake: the entry had several bets, and the balance has a row of its own. */
+/**
+ * A row has this for its open stake if the bet's change of balance is not merged into it, as in an entry with several
+ * bets.
+ */
 const NO_BALANCE = -1;
 const NUMBERS_MAX = ODDS + 3 * OUTCOMES_MAX;
-/** Of a game of three outcomes. */
+/** A bet on a game with three outcomes takes this many numbers. */
 const NUMBERS_USUAL = ODDS + 3 * 3;
 
 export class PersonalRows {
@@ -30,12 +33,12 @@ export class PersonalRows {
   /** A row is an item, or a bet with its change of balance. */
   #length = 0;
   readonly #indexes: Float64Array;
-  /** The hash of each row's user, so that hardly any row of others is looked at. */
+  /** The hash of each row's user. A search compares these, and so reads hardly any row of other users. */
   readonly #owners: Int32Array;
-  /** Where the numbers of each row begin, and those of the next one will. */
+  /** Where the numbers of each row begin. One more entry says where those of the next row will. */
   readonly #starts: Int32Array;
   #numbers: Float64Array;
-  /** For a bet, its key. For any other row, the item. */
+  /** A bet's row has its key here, and any other row has its whole item. */
   #others: (PersonalItem | string | undefined)[] = [];
 
   constructor(max: number) {
@@ -50,7 +53,7 @@ export class PersonalRows {
     return this.#length === this.#max;
   }
 
-  /** Undefined where there is no row. */
+  /** The log index of the newest row, or undefined if there is none. */
   get lastIndex(): number | undefined {
     return this.#length === 0 ? undefined : this.#indexes[this.#length - 1];
   }
@@ -115,7 +118,7 @@ export class PersonalRows {
     return rows.reverse().flatMap((row) => this.#itemsAt(row, userId, book));
   }
 
-  /** Empty if the row belongs to another user with the same hash. */
+  /** Rebuilds the items of a row. It returns none if the row belongs to another user with the same hash. */
   #itemsAt(row: number, userId: UserId, book: Pick<Book, "betAsPlaced">): PersonalItem[] {
     const other = this.#others[row];
     if (typeof other === "object") return other.event.userId === userId ? [other] : [];

@@ -3,7 +3,7 @@ import type { PublicItem } from "./event-feed.ts";
 
 export class RecentPublic {
   readonly #max: number;
-  /** With gaps where odds have changed again. */
+  /** The list has a gap wherever newer odds have replaced an item. */
   #items: (PublicItem | undefined)[] = [];
   /** Where the newest odds of each game are. */
   readonly #oddsAt = new Map<number, number>();

@@ -1,9 +1,9 @@
 // Limits how many commands wait for the log, with slow start and back-off as in TCP (RFC 5681, section 3.1). A command
 // that is refused here has a known outcome; one that times out does not.
 
-/** The initial limit. Even a slow log answers this many in seconds. */
+/** The limit starts here. Even a slow log answers this many commands within seconds. */
 export const WAITING_AT_FIRST = 1_000;
-/** The highest limit. It bounds waiting time; memory is only 200 bytes a command. */
+/** The limit never grows above this. It bounds the waiting time; a command takes only 200 bytes of memory. */
 export const WAITING_MAX = 10_000;
 /** A slower answer, in milliseconds, means that too many commands wait. */
 export const SLOW_MS = 500;
@@ -27,12 +27,12 @@ export class Admission {
     return true;
   }
 
-  /** @param waitedMs from `enter` to the answer, or until the answer was given up */
+  /** Frees a command's place. @param waitedMs the time from `enter` until the answer came or was given up */
   leave(waitedMs: number): void {
     this.#waiting -= 1;
     if (waitedMs > SLOW_MS) this.#limit = Math.max(WAITING_AT_FIRST, this.#limit - BACK_OFF);
     else if (this.#limit < WAITING_MAX) this.#limit += 1;
-    // What was learnt under load does not hold for a burst after a pause.
+    // A limit that grew under steady load is too high for a burst after a pause, so it starts again.
     if (this.#waiting === 0) this.#limit = WAITING_AT_FIRST;
   }
 }

@@ -3,10 +3,13 @@ import type { Backup } from "./log-administration.ts";
 import { LogError, type ReplicatedLog } from "./replicated-log.ts";
 
 const BARRIER_WAIT_MS = 2_000;
-/** The first try can join a snapshot that began before the wanted index. */
+/** The first try can join a snapshot that began before the wanted index, so a second may be needed. */
 const SNAPSHOTS_MAX = 2;
 
-/** The index of everything acknowledged. Without a leader it is this node's own: a backup matters most then. */
+/**
+ * Returns an index that covers all acknowledged commands. Without a leader it returns this node's own, because a backup
+ * matters most then.
+ */
 export async function newestIndex(log: ReplicatedLog): Promise<number> {
   try {
     return await log.barrier(BARRIER_WAIT_MS);

@@ -3,7 +3,7 @@
 import type { ReplicatedLog } from "./replicated-log.ts";
 
 const HOUR_MS = 3_600_000;
-/** Fewer are applied in a tenth of a second. */
+/** With fewer new entries no snapshot is taken, because a restart applies them in a tenth of a second. */
 const ENTRIES_MIN = 10_000;
 
 /** Takes a snapshot once a day, first in the second hour after the start. @returns how to stop */
@@ -19,7 +19,7 @@ export function startDailySnapshots(
       onWarning(`cannot take the daily snapshot, and will try again tomorrow: ${(error as Error).message}`);
     });
   };
-  // Random, so that nodes that start together do not write at the same time.
+  // The first delay is random, so that nodes that start together do not write at the same time.
   let timer = setTimeout(take, (1 + Math.random()) * HOUR_MS);
   return () => clearTimeout(timer);
 }

@@ -10,7 +10,7 @@ export class Deadline {
   #beganAt = performance.now();
   readonly #ms: number;
 
-  /** @param ms from now on */
+  /** @param ms how long from now the request may wait in all */
   constructor(ms: number = REQUEST_WAIT_MS) {
     this.#ms = ms;
   }

@@ -1,7 +1,7 @@
 // What an operator may ask of the log, from any node.
 
 export type MemberChange =
-  /** Receives the log from now on, without a vote. `address` is host:port of its Raft transport. */
+  /** The node receives the log from now on, without a vote. `address` is host:port of its Raft transport. */
   | { readonly type: "add-learner"; readonly nodeId: string; readonly address: string }
   /** Gives a learner its vote. */
   | { readonly type: "promote"; readonly nodeId: string }
@@ -24,7 +24,7 @@ export interface CommittedEntry {
   readonly at: number;
   /** The book's version from this entry on, if the entry says it. */
   readonly version?: number | undefined;
-  /** Missing for the log's own entries. */
+  /** The log's own entries have no command. */
   readonly command?: Uint8Array | undefined;
 }
 
@@ -61,6 +61,6 @@ export interface LogAdministration {
    */
   takeSnapshot(): Promise<number>;
 
-  /** Undefined where there is no snapshot yet. */
+  /** Opens this node's latest snapshot, or returns undefined if it has none. */
   backup(): Promise<Backup | undefined>;
 }

@@ -40,7 +40,7 @@ export class MemoryLog implements ReplicatedLog {
     this.#now = now;
   }
 
-  /** While it is set, read barriers and readiness checks fail. */
+  /** While this is set, read barriers and readiness checks fail with it. */
   barrierFault: LogErrorCode | undefined;
 
   /** The next submit, or change of the cluster, ends this way. */
@@ -120,7 +120,7 @@ export class MemoryLog implements ReplicatedLog {
     return this.#index;
   }
 
-  /** The digest stands for the book. */
+  /** This log has no real snapshot, so its backup contains only the book's digest. */
   async backup(): Promise<Backup | undefined> {
     const snapshot = this.#snapshot;
     if (snapshot === undefined) return undefined;

@@ -5,7 +5,7 @@ import { openRaftLog, type RaftLogOptions } from "./raft-log.ts";
 import type { ReplicatedLog } from "./replicated-log.ts";
 
 export interface LogOptions extends RaftLogOptions {
-  /** Undefined: raft-store. */
+  /** Without these settings, the log runs on raft-store. */
   readonly nats: NatsSettings | undefined;
 }
 

@@ -27,7 +27,7 @@ export interface RaftLogOptions {
   readonly nodeId: string;
   readonly clusterId: string;
   readonly clusterSecret: string | undefined;
-  /** Accepted from peers as well, while the secret is being changed. */
+  /** Peers may use this secret as well, while the secret is being changed. */
   readonly clusterSecretOther?: string | undefined;
   /** Certificate and key of this node, and the authority of its peers', in PEM. */
   readonly raftTls?: TlsCredentials | undefined;
@@ -36,16 +36,16 @@ export interface RaftLogOptions {
   readonly peers: ReadonlyMap<string, string>;
   /** Where the other members reach this node, if not where it listens. */
   readonly advertise?: string | undefined;
-  /** This node is to join a cluster that runs: `peers` are its members now, and this node. */
+  /** Whether this node joins a running cluster. `peers` then lists its present members and this node. */
   readonly join: boolean;
-  /** What an operator should read. */
+  /** Called with each warning that an operator should read. */
   readonly onWarning: (message: string) => void;
   readonly answer?: AnswerPeer | undefined;
 }
 
 /**
- * What a failure of the store means for whoever waits. Where the store itself has failed, a command may have
- * reached the other nodes before: that is unknown here, and the node is about to end.
+ * Maps each failure of the store to what a waiting request is told. If the store itself has failed, the command may
+ * already have reached other nodes. Its outcome is then unknown, and this node is about to stop.
  */
 const LOG_ERRORS: Record<RaftErrorCode, LogErrorCode> = {
   RAFT_NO_LEADER: "no_leader",
@@ -71,12 +71,12 @@ const LOG_ERRORS: Record<RaftErrorCode, LogErrorCode> = {
 };
 
 /**
- * By how much log time may be off the middle one of the members' clocks: more than clocks that are kept right ever
- * differ, and less than matters to a game's closing time.
+ * Log time may differ by this much from the median of the members' clocks. Synchronised clocks differ less, and a
+ * game's closing time can bear that much.
  */
 const CLOCK_SKEW_MS_MAX = 1_000;
 
-/** Room for a snapshot of the book beside the one before, and for the log meanwhile. */
+/** The disk needs this much room for a new snapshot next to the old one, and for the log that grows meanwhile. */
 const LOW_SPACE_BYTES = 64 << 20;
 
 /**
@@ -96,7 +96,7 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     lowSpaceBytes: LOW_SPACE_BYTES,
     clockSkewMsMax: CLOCK_SKEW_MS_MAX,
     machineVersions: BOOK_VERSIONS,
-    // The release of version 1 can return until the operator raises the book.
+    // A release that knows only version 1 can still open this data until the operator raises the book.
     newFormatsFromVersion: 2,
     advertise: options.advertise,
     machine,
@@ -110,14 +110,14 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
   return new RaftLog(store, onWarning);
 }
 
-/** Older than an election ever takes. */
+/** An election takes less time than this. */
 const OUTAGE_MS_MAX = 3_000;
 
 export class RaftLog implements ReplicatedLog {
   readonly outageMsMax = OUTAGE_MS_MAX;
   readonly #store: RaftStore<LoggedCommand, Applied>;
   readonly #listeners = new Set<(event: LogEvent) => void>();
-  /** Told again to whoever comes to listen later: nobody may miss the end. */
+  /** The fatal event is stored, so that a listener that subscribes later still gets it. */
   #fatal: LogEvent | undefined;
 
   constructor(store: RaftStore<LoggedCommand, Applied>, onWarning: (message: string) => void) {
@@ -233,7 +233,7 @@ export class RaftLog implements ReplicatedLog {
     try {
       await this.#store.appliedAtLeast(index, { timeoutMs });
     } catch (error) {
-      // Whatever kept the replica from getting there in time: it is behind.
+      // Whatever the cause was, the replica has not reached the index in time.
       throw error instanceof RaftError
         ? new LogError("replica_behind", error.message, { cause: error })
         : error;

@@ -4,16 +4,16 @@ import { LogError, type ReplicatedLog } from "./replicated-log.ts";
 
 export type Readiness =
   | "ready"
-  /** Has not applied yet what was committed when it started, or the book is not open. */
+  /** The node has not yet applied what was committed when it started, or the book is not open. */
   | "starting"
-  /** Refuses new requests. */
+  /** The node refuses new requests. */
   | "stopping"
-  /** Knows no leader that a majority follows. */
+  /** The node knows no leader that a majority follows. */
   | "cut-off"
-  /** Has a leader, and does not keep up with it. */
+  /** The node has a leader, and does not keep up with it. */
   | "behind";
 
-/** How often a read point is asked for in the time that the log may be without a leader. */
+/** The node asks for this many read points within `outageMsMax`. */
 const ASKED_IN_AN_OUTAGE = 6;
 const ANSWER_MS_MAX = 1_000;
 
@@ -26,7 +26,7 @@ export interface ReadinessOptions {
 
 export class ReadinessWatch {
   readonly #options: ReadinessOptions;
-  /** When the newest read point that this node has reached was asked for; ms, monotonic. */
+  /** When this node asked for the newest read point that it has reached, on the monotonic clock, in milliseconds. */
   #currentAt = Number.NEGATIVE_INFINITY;
   #reported: Readiness = "starting";
   #timer: NodeJS.Timeout | undefined;

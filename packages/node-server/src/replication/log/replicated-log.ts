@@ -98,20 +98,22 @@ export type LogEvent =
   | { readonly type: "fatal"; readonly error: Error };
 
 /**
- * For callers: commands are applied in one order on every node, each by the {@link BettingStateMachine} that the
- * log was opened with. For implementers: `apply` is called synchronously, in log order, once an entry; a promise
- * of `submit` settles only after that on this node.
+ * The log that orders all commands. Every node applies them in that order, with the {@link BettingStateMachine} that
+ * the log was opened with.
+ *
+ * An implementation calls `apply` synchronously, in log order, once for each entry. The promise of `submit` settles
+ * only after this node has applied the entry.
  */
 export interface ReplicatedLog extends LogAdministration {
   /** How long an election may take after the leader fails, in milliseconds. Nodes stay ready during that time. */
   readonly outageMsMax: number;
 
   /**
-   * Appends the command; from any node.
+   * Appends the command. Any node may call it.
    *
    * @returns once it is durable on a majority and applied on this node
-   * @throws LogError `outcome_unknown` only where it may have been appended; any other code means that it was not
-   *         and will not be
+   * @throws LogError `outcome_unknown` only where it may have been appended; any other code means that it was not and
+   * will not be
    */
   submit(command: Command, timeoutMs: number): Promise<Committed>;
 
@@ -133,8 +135,7 @@ export interface ReplicatedLog extends LogAdministration {
   status(): LogStatus;
 
   /**
-   * The time that the log would stamp at this moment, in milliseconds since 1970. Not the clock of this machine, where
-   * the log knows better.
+   * Returns the time that the log would stamp now, in milliseconds since 1970. It can differ from this machine's clock.
    */
   now(): number;
 
@@ -155,7 +156,10 @@ export interface ReplicatedLog extends LogAdministration {
   ask?(member: string, question: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
   /** Where the nodes have no connections to each other, they exchange the archive's files here. */
   readonly sharedFiles?: SharedFiles;
-  /** Like `barrier`, where that is costly, but only proves that this node is in touch and not far behind. */
+  /**
+   * A cheaper check than `barrier`, for logs where that is costly. It only proves that this node is in touch and not
+   * far behind.
+   */
   keepsUp?(timeoutMs: number): Promise<void>;
   /** Uses these PEM texts for new connections between members. Throws and keeps the old ones if they are unusable. */
   reloadTls?(files: { readonly key: string; readonly cert: string; readonly ca: string }): void;

@@ -4,7 +4,7 @@
 export interface BatchHead {
   /** The node that sent it. */
   readonly nodeId: string;
-  /** Random per process. Sequence numbers restart with each session. */
+  /** Each process draws a random session. Sequence numbers restart with each session. */
   readonly session: string;
   /** Counts the session's batches, from 1. */
   readonly seq: number;
@@ -57,7 +57,10 @@ const LENGTH_BYTES = 4;
 /** Overhead per command, in bytes. */
 export const COMMAND_OVERHEAD_BYTES = LENGTH_BYTES;
 
-/** `QBL`, the format (1 byte), the head as JSON, the commands; head and commands each behind their length (u32, LE). */
+/**
+ * Writes `QBL`, one byte for the format, the head as JSON, and the commands. The head and each command follow their
+ * length (u32, little-endian).
+ */
 export function encodeBatch({ head, commands }: Batch): Uint8Array {
   const json = Buffer.from(JSON.stringify(head), "utf8");
   let bytes = PREFIX_BYTES + LENGTH_BYTES + json.length;

@@ -22,12 +22,12 @@ const READ_BYTES = 1 << 20;
 
 interface ReadSnapshot {
   readonly state: ReplicaState;
-  /** The book. It is known to be whole only after its end. */
+  /** The bytes of the book. Their checksum is verified only after the last part. */
   readonly parts: AsyncGenerator<Buffer, void, void>;
 }
 
 export interface OpenSnapshot {
-  /** The file as it is. Like `read`, it may be called again. */
+  /** Reads the file unchanged. Like `read`, it may be called again. */
   bytes(): AsyncIterable<Uint8Array>;
   read(): Promise<ReadSnapshot>;
   close(): Promise<void>;
@@ -54,7 +54,7 @@ export class DataFolder {
     return new DataFolder(path);
   }
 
-  /** The stream that this folder's data are from; undefined of a new one. @throws DataDamaged */
+  /** Returns the stream that this folder's data are from, or undefined for a new folder. @throws DataDamaged */
   async identity(): Promise<StreamIdentity | undefined> {
     const file = join(this.#path, IDENTITY);
     const text = await readIfThere(file);
@@ -117,9 +117,9 @@ export class DataFolder {
   }
 
   /**
-   * Gives the book of the latest snapshot to `restore`, checked to its last byte.
+   * Gives the book of the latest snapshot to `restore`, and checks it to its last byte.
    *
-   * @returns what belongs to that book; undefined where there is no snapshot
+   * @returns the replica's state at that snapshot, or undefined if there is no snapshot
    * @throws DataDamaged
    */
   async restore(

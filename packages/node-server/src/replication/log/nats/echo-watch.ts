@@ -1,15 +1,18 @@
-// Whether what this node puts into the stream comes back to it. A server that is cut off from the others, or behind
-// them, still answers pings and says that there is nothing new.
+// Watches whether the messages that this node puts into the stream come back to it. A server that is cut off from the
+// others, or behind them, still answers pings and says that there is nothing new.
 
 /** A stored message comes back within this time, unless the reader's server is behind. */
 const READER_MS_MAX = 3_000;
-/** Longer than an election of the servers, during which another server would not help. */
+/**
+ * The node changes its server after this long. NATS elects a leader in less time, and no other server would help
+ * meanwhile.
+ */
 const SERVER_MS_MAX = 10_000;
 
 export class EchoWatch {
   /** When the wait for a sent message began, in milliseconds. */
   #sentSince: number | undefined;
-  /** Since when that is known to be in the stream, or a new reader looks for it. */
+  /** When NATS acknowledged the message, or when the reader was last replaced. */
   #storedSince: number | undefined;
 
   sent(nowMs: number): void {

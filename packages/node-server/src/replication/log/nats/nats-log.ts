@@ -1,5 +1,5 @@
-// The log on NATS JetStream, for installations that run it already: a stream of three replicas has the order and the
-// durability, each game node reads it from its own place on. See the package's README.
+// The log on NATS JetStream, for installations that run it already. A stream with three replicas orders and stores the
+// commands, and each game node reads it from its own position. See docs/nats.md.
 import { randomBytes } from "node:crypto";
 import { type Command, encodeCommand } from "@quorumbook/betting-core";
 import type { BettingStateMachine } from "../../book/betting-state-machine.ts";
@@ -112,7 +112,7 @@ export class NatsLog implements ReplicatedLog {
   #lastSent = 0;
   /** When this node last knew that it had the whole stream, on the monotonic clock. */
   #inTouchAt = Number.NEGATIVE_INFINITY;
-  /** Nodes that were seen to have another book. */
+  /** The nodes whose digest has differed from this node's. Each causes one warning. */
   readonly #differing = new Set<string>();
   #bytesSinceSnapshot = 0;
   #digestReported = 0;
@@ -368,7 +368,7 @@ export class NatsLog implements ReplicatedLog {
     }
   }
 
-  /** @param next the message that the stream continues with */
+  /** Loads the snapshot from the object store. @param next the first message that the stream still has */
   async #startFromSharedSnapshot({ objects }: BookStream, next = 1): Promise<void> {
     const { signal } = this.#stopping;
     await this.#snapshotting?.catch(() => undefined);
@@ -480,7 +480,7 @@ export class NatsLog implements ReplicatedLog {
     if (rosterChanged) this.#emit({ type: "changed" });
     this.#bytesSinceSnapshot += message.data.length;
     if (this.#bytesSinceSnapshot < SNAPSHOT_EVERY_BYTES || this.#snapshotting !== undefined) return;
-    // Without a snapshot the next start only takes longer. Try again after the same interval.
+    // A failed snapshot only makes the next start slower. The next try comes after the same number of bytes.
     this.#snapshotOnce(this.status().role === "leader").catch((error: unknown) => {
       this.#options.onWarning(`no snapshot could be written: ${String(error)}`);
     });

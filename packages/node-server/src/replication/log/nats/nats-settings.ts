@@ -3,9 +3,9 @@
 export interface NatsSettings {
   /** host:port of some or all of them; the client learns of the others. */
   readonly servers: readonly string[];
-  /** For a new stream. */
+  /** How many replicas a new stream gets. */
   readonly replicas: number;
-  /** Undefined: not encrypted. A client certificate authenticates the node. */
+  /** Without this, the connection is not encrypted. A client certificate authenticates the node. */
   readonly tls: { readonly ca?: string; readonly cert?: string; readonly key?: string } | undefined;
   readonly user: string | undefined;
   readonly password: string | undefined;

@@ -32,7 +32,7 @@ export class BookObjects {
   async *get(name: string): AsyncGenerator<Uint8Array> {
     const found = await (await this.#opened()).get(name);
     if (found === null) throw new Error(`the object store has no ${name}`);
-    // Reading fails too, and the readers check every byte themselves.
+    // This error can be ignored: reading fails too, and the callers check every byte themselves.
     found.error.catch(() => undefined);
     const reader = found.data.getReader();
     try {

@@ -17,7 +17,7 @@ export type Sent =
 
 export interface OutboxOptions {
   readonly session: string;
-  /** Puts a message into the stream; whatever it takes, it ends within `timeoutMs`. Never rejects. */
+  /** Puts a message into the stream. It always ends within `timeoutMs`, and never rejects. */
   readonly send: (seq: number, message: Uint8Array, timeoutMs: number) => Promise<Sent>;
   /** The head of the next batch, without the fields that the outbox sets. */
   readonly describe: () => Omit<BatchHead, "session" | "seq" | "floor">;
@@ -25,7 +25,7 @@ export interface OutboxOptions {
   readonly appliedIndex: () => number;
 }
 
-/** Messages that may be under way at once: one is written while the next is on its way and a third gathers. */
+/** This many messages may be under way at once, so that the next ones travel while the servers write the first. */
 const IN_FLIGHT_MAX = 4;
 /** The longest message. NATS allows 1 MiB by default. */
 const BATCH_BYTES_MAX = 256 << 10;
@@ -37,21 +37,24 @@ const PAUSE_MS = 50;
 const SWEEP_MS = 25;
 
 interface Waiting {
-  /** Undefined for a barrier, which only needs a batch to travel in. */
+  /** A barrier has no command. It only needs a batch to travel in. */
   readonly command: Uint8Array | undefined;
   readonly deadline: number;
   readonly committed: (done: Committed | undefined) => void;
   readonly failed: (error: LogError) => void;
-  /** It has timed out. Its command keeps its place in a message that may be in the stream. */
+  /** The caller has been told of a time-out. Its command keeps its place in a message that may be in the stream. */
   told: boolean;
 }
 
 interface Flight {
   readonly seq: number;
   waiting: Waiting[];
-  /** The senders of each message that was sent, by its number of commands. That number only falls. */
+  /**
+   * A retry leaves out expired commands, so a batch can have several versions. This maps the number of commands in each
+   * to its callers.
+   */
   readonly sent: Map<number, readonly Waiting[]>;
-  /** Fixed once it may be in the stream: one number must never name two messages. */
+  /** The message is fixed once it may be in the stream, because one number must never name two messages. */
   message: Uint8Array | undefined;
   /** How the last attempt ended. */
   last: Sent | undefined;
@@ -78,7 +81,7 @@ export class Outbox {
     return this.#sentAt;
   }
 
-  /** Sends the command with what else comes now. Rejects with a `LogError`. */
+  /** Sends the command in one batch with the others of this turn. Rejects with a `LogError`. */
   submit(command: Uint8Array, timeoutMs: number): Promise<Committed> {
     return this.#wait(command, timeoutMs) as Promise<Committed>;
   }
@@ -94,7 +97,7 @@ export class Outbox {
     return new Promise((committed, failed) => {
       const deadline = performance.now() + timeoutMs;
       this.#gathered.push({ command, deadline, committed, failed, told: false });
-      // At the end of the turn: requests that were read together travel together.
+      // Sending waits for the end of the turn, so that requests that were read together travel together.
       this.#pumping ??= setImmediate(() => this.#pump());
     });
   }
@@ -104,7 +107,7 @@ export class Outbox {
     const flight = this.#flights.get(seq);
     if (flight === undefined) return;
     const sent = flight.sent.get(results.length);
-    // A result belongs to the command in its place, also where its sender has left.
+    // Results are in the order of the commands that were sent, including those whose callers have timed out.
     sent?.forEach(({ committed }, at) => committed(results[at]));
     for (const { command, committed, failed } of flight.waiting) {
       if (command === undefined) committed(undefined);
@@ -160,7 +163,7 @@ export class Outbox {
   async #sendUntilApplied(flight: Flight): Promise<void> {
     while (!flight.over) {
       const message = flight.message ?? this.#encode(flight);
-      // From here on, until it is known to be refused, it may be in the stream.
+      // The message may be in the stream from here on, until it is known to be refused.
       flight.message = message;
       const wasUnknown = flight.last === "unknown";
       this.#sentAt = performance.now();

@@ -9,7 +9,7 @@ export interface Sign {
   readonly leaving?: true;
 }
 
-/** With the time of its arrival, on the monotonic clock. */
+/** A sign of life with the time of its arrival, on the monotonic clock. */
 export type HeardSign = Sign & { readonly at: number };
 
 export class Presence {
@@ -33,7 +33,7 @@ export class Presence {
   }
 }
 
-/** Undefined if another program uses the subject. */
+/** Parses a sign of life. It returns undefined for a message of another program on the same subject. */
 function signIn(bytes: Uint8Array): Sign | undefined {
   try {
     const sign = JSON.parse(Buffer.from(bytes).toString()) as Sign;

@@ -5,7 +5,7 @@ import type { Sent } from "./outbox.ts";
 const MESSAGE_TOO_LARGE = 10_054;
 const STREAM_SEALED = 10_109;
 const STORE_FAILED = 10_077;
-/** What the stream's own settings do not allow is refused by every server alike. */
+/** These refusals follow from the stream's own settings, so every server gives them alike. */
 const STREAM_FULL = /^maximum (?:bytes|messages) exceeded$/;
 
 /**

@@ -8,7 +8,10 @@ interface AppliedBatch {
   readonly commands: readonly Uint8Array[];
 }
 
-/** About a minute at 1 000 bets a second. After a longer outage of its place, the backup continues with a snapshot. */
+/**
+ * This holds about a minute of 1 000 bets a second. If the backup's place is out of reach for longer, the backup
+ * continues with a snapshot.
+ */
 const BYTES_MAX = 16 << 20;
 /** What a command costs in memory besides its bytes. */
 const OVERHEAD_BYTES = 128;
@@ -26,7 +29,7 @@ export class RecentCommands {
     for (const old of this.#batches.splice(0, this.#batches.length >> 2)) this.#bytes -= sizeOf(old);
   }
 
-  /** Undefined if the command after `index` is not here. */
+  /** Returns about `bytesMax` of the commands after `index`, or undefined if the first of them is not here. */
   after(index: number, bytesMax: number): CommittedEntry[] | undefined {
     const start = this.#batches.findLastIndex(({ first }) => first <= index + 1);
     if (start < 0) return undefined;

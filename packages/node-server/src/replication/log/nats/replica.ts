@@ -14,7 +14,7 @@ import { RecentCommands } from "./recent-commands.ts";
 export interface ReplicaState {
   /** Sequence, in the stream, of the last message that was taken. */
   readonly position: number;
-  /** The `at` of that message, to recognise it. Older snapshots lack it. */
+  /** The `at` of that message, by which a restarted node recognises it. Older snapshots lack it. */
   readonly stamp?: number | undefined;
   /** Commands taken so far: the log index of the last one. */
   readonly index: number;
@@ -36,7 +36,7 @@ export interface StreamMessage {
 
 /** The result of a message. */
 export interface Taken {
-  /** Undefined for a foreign message. */
+  /** The head is undefined for a message that no game node wrote. */
   readonly head: BatchHead | undefined;
   /** Each command's result and index; undefined for a duplicate batch. */
   readonly results: readonly { readonly index: number; readonly applied: Applied }[] | undefined;
@@ -61,7 +61,10 @@ interface Compared extends DigestPoint {
   readonly said: Map<string, string>;
 }
 
-/** Digests kept, one per thousand entries. Other nodes report digests that are some batches old. */
+/**
+ * The replica remembers this many digests, one for each thousand entries, because other nodes report theirs some
+ * batches late.
+ */
 const DIGESTS_MAX = 16;
 /** This many nodes must agree on another book. A single one may itself be wrong. */
 const AGAINST_MIN = 2;
@@ -86,7 +89,7 @@ export class Replica {
   #version: number;
   readonly recent = new RecentCommands();
 
-  /** @param state what belongs to the book that the machine has */
+  /** @param state the state that was stored with the book that the machine has */
   constructor(machine: BettingStateMachine, state: ReplicaState = EMPTY) {
     this.#machine = machine;
     this.#sessions = new Sessions(state.sessions);
@@ -215,7 +218,7 @@ function commandAt(index: number, bytes: Uint8Array): Command {
   }
 }
 
-/** Undefined for a foreign message. It stays in the stream, and every node skips it. */
+/** Decodes a batch. It returns undefined for a message that no game node wrote; every node skips that. */
 function read(data: Uint8Array): ReturnType<typeof decodeBatch> | undefined {
   try {
     return decodeBatch(data);

@@ -7,12 +7,12 @@ export interface Heard {
   readonly nodeId: string;
   /** When its last batch came, on the roster's clock. */
   readonly at: number;
-  /** It has announced its shutdown. */
+  /** The node has announced its shutdown. */
   readonly left: boolean;
-  /** It does not have the whole book yet, and cannot lead. */
+  /** The node does not have the whole book yet, and cannot lead. */
   readonly catchingUp?: true;
   readonly appliedIndex: number;
-  /** See `BatchHead`. */
+  /** The newest version of the book that the node's program can run. */
   readonly knows?: number;
 }
 
@@ -21,7 +21,7 @@ export interface RosterRow {
   readonly leader: string | undefined;
   readonly term: number;
   readonly members: readonly Heard[];
-  /** Older snapshots have the log's time in its place. */
+  /** The roster's clock. Older snapshots lack it, and the log's time is taken instead. */
   readonly clock?: number;
 }
 
@@ -37,8 +37,8 @@ export class Roster {
   #leader: string | undefined;
   #term: number;
   /**
-   * In milliseconds. Log time stands still while the servers' clocks are behind it, possibly for hours. This clock
-   * keeps running.
+   * The roster's own clock, in milliseconds. Log time stands still while the servers' clocks are behind it, possibly
+   * for hours. This clock keeps running.
    */
   #clock: number;
 
@@ -83,7 +83,7 @@ export class Roster {
       ...(catchingUp === true && { catchingUp }),
       ...(knows !== undefined && { knows }),
     };
-    // An idle leader writes nothing, so the sender vouches for it.
+    // An idle leader writes nothing to the stream, so the sender reports when it last heard from it.
     const followed = follows && this.#members.get(follows.nodeId);
     if (follows && followed)
       this.#members.set(followed.nodeId, {
@@ -111,7 +111,7 @@ export class Roster {
     return this.isHere(member) && member.catchingUp !== true;
   }
 
-  /** @param sinceMs how long ago the last message came */
+  /** Whether a member is alive. @param sinceMs how long ago the stream's last message came */
   isHere({ at, left }: Heard, sinceMs = 0): boolean {
     return !left && this.#clock + sinceMs - at < AWAY_MS;
   }

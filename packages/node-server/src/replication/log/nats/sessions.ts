@@ -15,13 +15,13 @@ export interface SessionRow {
 }
 
 /**
- * The most recent sessions that are kept. A batch is retried for seconds, and a thousand processes do not start in that
- * time.
+ * Only this many recent sessions are remembered. A batch is retried for seconds, and a thousand processes do not start
+ * in that time.
  */
 const SESSIONS_MAX = 1_000;
 
 export class Sessions {
-  /** Least recently active first. */
+  /** The least recently active session comes first. */
   readonly #sessions = new Map<string, Seen>();
 
   constructor(rows: readonly SessionRow[] = []) {
@@ -31,7 +31,7 @@ export class Sessions {
   /**
    * Notes a batch.
    *
-   * @returns whether it is new: neither seen before, nor one that its sender had given up before a later one
+   * @returns whether it is new. It is not if it was seen before, or if its sender had given it up before a later batch
    */
   note(session: string, seq: number, floor: number): boolean {
     const seen = this.#sessions.get(session) ?? { floor: 0, seqs: new Set() };

@@ -7,13 +7,14 @@ import type { BookObjects } from "./object-store.ts";
 
 export const ARCHIVE_PREFIX = "archive/";
 
-/** The bucket may outlive a stream, so names have the history. */
+/** The bucket may outlive a stream, so the name of each snapshot includes the stream's history. */
 function prefixOf(history: string): string {
   return `snapshot/${history}/`;
 }
 
 /**
- * Sends this node's snapshot, reads it back, and deletes older ones. So the newest one there is never before a cut.
+ * Sends this node's snapshot, reads it back, and deletes older ones. The stream is cut only after that, so the stored
+ * snapshot always covers the cut.
  *
  * @returns its position in the stream; undefined if the node has no snapshot
  */

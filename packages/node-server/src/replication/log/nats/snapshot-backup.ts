@@ -19,7 +19,7 @@ export async function backupOf(
     return { ...head, data: encodeBackup({ ...head, data: parts }) };
   };
   try {
-    // The first pass finds the length, and damage before an answer has begun.
+    // A first pass finds the length, and finds any damage before the answer begins.
     let bytes = 0;
     for await (const chunk of (await encode()).data) bytes += chunk.length;
     const { index, at, data: chunks } = await encode();

@@ -32,7 +32,7 @@ import { StreamUnusable } from "./stream-unusable.ts";
 import { randomBytes } from "node:crypto";
 import { BookObjects } from "./object-store.ts";
 
-/** Older ones may leave a hole in the stream where an account is at its quota (nats-server's pull request 5056). */
+/** Older servers may leave a hole in the stream when an account is at its quota (nats-server's pull request 5056). */
 const SERVER_VERSION_MIN = "2.10.11";
 /** The servers' window for duplicates. A node repeats a message for some seconds at most. */
 const DUPLICATE_WINDOW_MS = 20_000;
@@ -40,7 +40,7 @@ const DUPLICATE_WINDOW_MS = 20_000;
 const PING_EVERY_MS = 2_000;
 const CONNECT_MS = 2_000;
 const RECONNECT_WAIT_MS = 100;
-/** Between tries to find the stream, or to read on. */
+/** The pause between two tries to find the stream, or to continue reading it. */
 const TRY_EVERY_MS = 250;
 /** The interval of the delivering server's heartbeats. */
 const DELIVERY_HEARTBEAT_MS = 1_000;
@@ -52,7 +52,7 @@ const SHORT_MS_MAX = 20_000;
 const SERVER_MS_MAX = 10_000;
 /** The time limit of a JetStream API request. */
 const ANSWER_MS_MAX = 2_000;
-/** Messages that are on their way to this node at once. */
+/** The servers send this many messages ahead to this node. */
 const DELIVER_AT_ONCE = 256;
 /** A consumer whose reader is gone is forgotten by the servers after so long. */
 const CONSUMER_IDLE_MS = 30_000;
@@ -86,15 +86,18 @@ export class BookStream {
   readonly objects: BookObjects;
   /** Whether the book begins with a snapshot in the object store. */
   readonly isRestored: boolean;
-  /** Streams of release 0.1.0 forbid it, and the servers do not let that be changed. */
+  /**
+   * Whether old messages may be deleted. Streams of release 0.1.0 forbid it, and the servers do not let that be
+   * changed.
+   */
   readonly canBeCut: boolean;
   #maySign = true;
   #connected = true;
   #closing = false;
   #reader: ConsumerMessages | undefined;
-  /** Since when the stream ends before what this node has taken, on the monotonic clock. */
+  /** When this node first saw the stream end before its own position, on the monotonic clock. */
   #shortSince: number | undefined;
-  /** This machine's clock minus the one that stamps, in milliseconds. */
+  /** This machine's clock minus that of the server that stamps messages, in milliseconds. */
   #clockOffsetMs = 0;
 
   private constructor(
@@ -117,7 +120,7 @@ export class BookStream {
     this.objects = objects;
     connection.subscribe(signsSubject(subject), {
       callback: (error, message) => {
-        // Permissions from before this subject existed leave it out. The node then writes its signs into the stream.
+        // Older permissions do not include this subject. The node then writes its signs of life into the stream.
         if (error === null) options.onSign(message.data);
         else this.#maySign = false;
       },
@@ -184,7 +187,7 @@ export class BookStream {
       : Date.now();
   }
 
-  /** As `OutboxOptions.send` says. */
+  /** Puts a message into the stream: see `OutboxOptions.send`. */
   async send(id: string, message: Uint8Array, timeoutMs: number): Promise<Sent> {
     if (!this.#connected) {
       // The client would buffer it, and send it at some unknown later time.
@@ -269,7 +272,7 @@ export class BookStream {
       },
     });
     this.#reader = reader;
-    // Runs in parallel, because a stream without a leader does not answer.
+    // This check is not awaited, because a stream without a leader does not answer.
     this.#requireSame(position).catch(fail);
     // A new reader is faster than the client's own recovery.
     const watch = setInterval(() => {
@@ -409,7 +412,7 @@ function wrongStreamError(name: string, expected: string, found: string): Stream
   );
 }
 
-/** @returns why it could not be made now, such as servers that are not up yet */
+/** Creates the stream. @returns undefined, or why that failed, such as servers that are not up yet */
 async function tryCreateStream(
   manager: JetStreamManager,
   objects: BookObjects,

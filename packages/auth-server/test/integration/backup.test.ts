@@ -21,7 +21,7 @@ const storeIn = (name: string, url?: string) => ({
   databaseUrl: url === undefined ? undefined : new URL(url),
 });
 type Store = ReturnType<typeof storeIn>;
-const USER = 1_700_000;
+const USER = 1_700_000_000_000;
 
 /** More rows of one user than a page has, and a login. */
 async function filled(store: Store): Promise<Store> {
@@ -48,6 +48,16 @@ async function filled(store: Store): Promise<Store> {
   await queries
     .insertInto("passkey_challenges")
     .values({ challenge: "c", user_id: USER, expires_at: 1 })
+    .execute();
+  await queries.insertInto("identities").values({ identity_hash: "i", user_id: USER }).execute();
+  await queries.insertInto("site").values({ field: "name", content: '"Grün-Weiß ⚽🏆"' }).execute();
+  await queries
+    .insertInto("invitations")
+    .values({ code_hash: "i", uses: 5, uses_left: 2, created_at: USER, expires_at: USER + 9 })
+    .execute();
+  await queries
+    .insertInto("tickets")
+    .values({ token_hash: "t", purpose: "reset", user_id: USER, content: "", expires_at: USER })
     .execute();
   await database.close();
   await readKeys(keyFolderOf(store.dataDir));
@@ -77,9 +87,9 @@ test.skipIf(!isInstalled)(
     expect((await restoreAccounts(copyAccounts(second), third))?.userIds).toEqual(
       new Set([`${USER}`, `${USER + 1}`]),
     );
-    for (const table of ["users", "recovery_codes"])
+    for (const table of ["users", "recovery_codes", "identities", "site", "invitations"])
       expect(await rowsOf(third, table)).toEqual(await rowsOf(first, table));
-    expect(await rowsOf(third, "passkey_challenges")).toEqual([]);
+    for (const table of ["passkey_challenges", "tickets"]) expect(await rowsOf(third, table)).toEqual([]);
     const [before, after] = await Promise.all(
       [first, third].map(({ dataDir }) => readKeys(keyFolderOf(dataDir))),
     );

@@ -2,7 +2,7 @@
 //
 //   books/ID.age                                   the cluster's id and the receipt key
 //   ID/snapshots/INDEX-TIME-FORGOTTEN.age          a backup file, as `quorumbook backup` writes it
-//   ID/log/HOUR/LAST-FIRST.age                     committed entries (entries-codec.ts)
+//   ID/log/HOUR/LAST-FIRST-TIME.age                committed entries (entries-codec.ts); TIME is that of the last
 //   ID/accounts/TIME.age                           auth-server's copy
 //   archive/NAME.age                               the archive's files, which all books share
 //
@@ -29,6 +29,14 @@ export interface StoredEntries {
   readonly name: string;
   readonly first: number;
   readonly last: number;
+  /** The time of the last entry. */
+  readonly at: number;
+}
+
+/** An entry's index and time. */
+export interface Position {
+  readonly index: number;
+  readonly at: number;
 }
 
 export interface StoredAccounts {
@@ -64,8 +72,8 @@ export class BookCopy {
     return `${this.id}/snapshots/${digits(index)}-${at}-${forgotten}.age`;
   }
 
-  entriesName(first: number, last: { readonly index: number; readonly at: number }): string {
-    return `${this.id}/log/${hourOf(last.at)}/${digits(last.index)}-${first}.age`;
+  entriesName(first: number, last: Position): string {
+    return `${this.id}/log/${hourOf(last.at)}/${digits(last.index)}-${first}-${last.at}.age`;
   }
 
   accountsName(at: number): string {
@@ -86,26 +94,20 @@ export class BookCopy {
   }
 
   /** The objects with entries after this one. Two leaders may have written overlapping ones. */
-  async *entriesAfter({
-    index,
-    at,
-  }: {
-    readonly index: number;
-    readonly at: number;
-  }): AsyncGenerator<StoredEntries> {
-    for await (const [name, last = 0, first = 0] of this.#numbers(
+  async *entriesAfter({ index, at }: Position): AsyncGenerator<StoredEntries> {
+    for await (const [name, last = 0, first = 0, lastAt = 0] of this.#numbers(
       "log",
-      /^[\dT-]{13}\/(\d{16})-(\d+)\.age$/,
+      /^[\dT-]{13}\/(\d{16})-(\d+)-(\d+)\.age$/,
       `${hourOf(at)}/${digits(index)}`,
     ))
-      if (last > index) yield { name, first, last };
+      if (last > index) yield { name, first, last, at: lastAt };
   }
 
   /** The last entry up to which the objects continue a snapshot without a hole. */
-  async endAfter(snapshot: { readonly index: number; readonly at: number }): Promise<number> {
-    let end = snapshot.index;
-    for await (const { first, last } of this.entriesAfter(snapshot))
-      if (first <= end + 1) end = Math.max(end, last);
+  async endAfter(snapshot: Position): Promise<Position> {
+    let end = snapshot;
+    for await (const { first, last, at } of this.entriesAfter(snapshot))
+      if (first <= end.index + 1 && last > end.index) end = { index: last, at };
     return end;
   }
 

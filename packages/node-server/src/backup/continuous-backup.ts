@@ -19,18 +19,22 @@ const ROUND_MS = 1_000;
 const ACCOUNTS_MS = 30_000;
 const NEW_CUSTOMER_MS = 5_000;
 const PRUNE_MS = 3_600_000;
+/** The leader looks this often at what the place really has, because somebody may have deleted objects. */
+const RENEW_MS = 3_600_000;
+/** A try at a large object costs much work before it fails. So the pause after it doubles, up to this. */
+const RETRY_MS_MAX = 30_000;
 /** A copy of a snapshot or the accounts is followed by a pause of so many times its duration. */
 const REST_FACTOR = 10;
 /** How long a stopping leader tries to send its last entries. */
 const LAST_ROUND_MS = 2_000;
 
 type Part = "book" | "accounts" | "archive";
-type Job = Part | "snapshot" | "pruning";
+type Job = Part | "snapshot" | "pruning" | "renewal";
 
 export class ContinuousBackup {
   readonly #options: ContinuousBackupOptions;
   readonly #stopping = new AbortController();
-  #shipment: { readonly term: number; readonly begun: Promise<Shipment> } | undefined;
+  #shipment: { readonly term: number; readonly since: number; readonly begun: Promise<Shipment> } | undefined;
   /** When each part was last complete. Times are monotonic milliseconds. */
   readonly #completeAt: Record<Part, number>;
   /** Until when a job rests. */
@@ -60,6 +64,7 @@ export class ContinuousBackup {
     void this.#repeat("snapshot", (shipment) => this.#sendSnapshot(shipment));
     void this.#repeat("accounts", (shipment) => this.#sendAccounts(shipment));
     void this.#repeat("pruning", (shipment) => this.#prune(shipment));
+    void this.#repeat("renewal", (shipment) => this.#renew(shipment));
   }
 
   async stop(): Promise<void> {
@@ -70,12 +75,14 @@ export class ContinuousBackup {
 
   async #repeat(job: Job, work: (shipment: Shipment) => Promise<void>): Promise<void> {
     const { signal } = this.#stopping;
+    let roundMs = ROUND_MS;
     while (!signal.aborted) {
       const began = performance.now();
       try {
         const shipment = await this.#currentShipment();
         if (shipment !== undefined) await work(shipment);
         this.#failures.delete(job);
+        roundMs = ROUND_MS;
       } catch (error) {
         const { message, cause } = error as Error;
         const failure =
@@ -85,8 +92,9 @@ export class ContinuousBackup {
         if (!signal.aborted && ![...this.#failures.values()].includes(failure))
           this.#options.onWarning(`the backup fails, and is tried again: ${failure}`);
         this.#failures.set(job, failure);
+        if (job !== "book") roundMs = Math.min(RETRY_MS_MAX, 2 * roundMs);
       }
-      await sleep(Math.max(0, began + ROUND_MS - performance.now()), undefined, { signal }).catch(
+      await sleep(Math.max(0, began + roundMs - performance.now()), undefined, { signal }).catch(
         () => undefined,
       );
     }
@@ -100,12 +108,21 @@ export class ContinuousBackup {
     if (role !== "leader" || !ready || id === undefined) return (this.#shipment = undefined);
     if (this.#shipment?.term === term) return this.#shipment.begun;
     const begun = Shipment.begin(new BookCopy(place, id), this.#options);
-    this.#shipment = { term, begun };
+    this.#shipment = { term, since: performance.now(), begun };
     this.#customers = -1;
     begun.catch(() => {
       if (this.#shipment?.begun === begun) this.#shipment = undefined;
     });
     return begun;
+  }
+
+  /** The old shipment goes on until the new one has read the place. */
+  async #renew({ copy }: Shipment): Promise<void> {
+    const old = this.#shipment;
+    if (old === undefined || performance.now() < old.since + RENEW_MS) return;
+    const begun = Shipment.begin(copy, this.#options);
+    await begun;
+    if (this.#shipment === old) this.#shipment = { term: old.term, since: performance.now(), begun };
   }
 
   async #complete(part: Part, send: () => Promise<boolean>): Promise<void> {

@@ -4,7 +4,7 @@ import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core"
 import { encrypt } from "@quorumbook/server-kit";
 import type { NodeFiles } from "../archive/node-files.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
-import { ARCHIVE_PREFIX, archiveName, type BookCopy, NO_SNAPSHOT } from "./book-copy.ts";
+import { ARCHIVE_PREFIX, archiveName, type BookCopy, NO_SNAPSHOT, type Position } from "./book-copy.ts";
 import { encodeEntries } from "./entries-codec.ts";
 import type { Secrets } from "./secrets.ts";
 
@@ -27,6 +27,8 @@ const FILES_AT_ONCE = 4;
 export class Shipment {
   readonly copy: BookCopy;
   readonly #from: Shipped;
+  /** Where the place ended when this shipment began. */
+  readonly #found: Position;
   /** The last entry in the place. */
   #end: number;
   /** The entries in the place continue from this index without a hole. A restore needs a snapshot from there on. */
@@ -41,31 +43,31 @@ export class Shipment {
     copy: BookCopy,
     from: Shipped,
     snapshotIndex: number,
-    end: number,
+    end: Position,
     archived: readonly string[],
   ) {
     this.copy = copy;
     this.#from = from;
     this.#start = snapshotIndex;
     this.#snapshotIndex = snapshotIndex;
-    this.#end = end;
+    this.#found = end;
+    this.#end = end.index;
     this.#archived = new Set(archived.map((name) => ARCHIVE_PREFIX + name));
     this.#segmentsSeen = from.book().archive.segments.length;
   }
 
   static async begin(copy: BookCopy, from: Shipped): Promise<Shipment> {
-    const keys = from.secrets.keys();
     const [snapshots, archived] = await Promise.all([
       copy.snapshots(),
       Array.fromAsync(copy.place.list(ARCHIVE_PREFIX)),
-      keys && copy.place.put(copy.keysName, keys),
+      sendKeys(copy, from.secrets),
     ]);
     const snapshot = snapshots.at(-1) ?? NO_SNAPSHOT;
     const end = await copy.endAfter(snapshot);
     // A leader has everything that was ever committed. So this is a node's folder or a stream that was put back by hand.
-    if (end > from.log.status().lastIndex)
+    if (end.index > from.log.status().lastIndex)
       throw new Error(
-        `it has entries up to ${end}, which this book lacks. Restore from it, or choose another place`,
+        `it has entries up to ${end.index}, which this book lacks. Restore from it, or choose another place`,
       );
     return new Shipment(copy, from, snapshot.index, end, archived);
   }
@@ -81,12 +83,12 @@ export class Shipment {
     const { commitIndex } = log.status();
     while (this.#end < commitIndex) {
       const after = this.#end;
-      const entries = await log.committedAfter?.(after, ENTRIES_BYTES);
+      const entries = (await this.#hasForked())
+        ? undefined
+        : await log.committedAfter?.(after, ENTRIES_BYTES);
       if (entries === undefined) {
-        // The place was out of reach for longer than the log is kept.
-        const { snapshotIndex } = log.status();
-        this.#start = this.#end = snapshotIndex > this.#end ? snapshotIndex : await log.takeSnapshot();
-        continue;
+        if (await this.#skipToSnapshot()) continue;
+        return false;
       }
       const last = entries.at(-1);
       if (last === undefined) return false;
@@ -134,6 +136,35 @@ export class Shipment {
     }
   }
 
+  /**
+   * Whether the place ends with another entry than this book has there. A book that was put back by hand writes those
+   * indexes again, at a later time. Its entries must not continue the place's, or a restore would mix two histories.
+   */
+  async #hasForked(): Promise<boolean> {
+    const { index, at } = this.#found;
+    if (index === 0 || index !== this.#end) return false;
+    const [own] = (await this.#from.log.committedAfter?.(index - 1, 1)) ?? [];
+    return own !== undefined && own.at > at;
+  }
+
+  /**
+   * Gives up the entries before a snapshot, usually because the place was out of reach for longer than the log is kept.
+   *
+   * @returns whether there is a snapshot after the place's end
+   */
+  async #skipToSnapshot(): Promise<boolean> {
+    const { log, secrets } = this.#from;
+    let index = log.status().snapshotIndex;
+    if (index <= this.#end) {
+      // This fails while the place is dead, which must not cost the node one snapshot after another.
+      await sendKeys(this.copy, secrets);
+      index = await log.takeSnapshot();
+    }
+    if (index <= this.#end) return false;
+    this.#start = this.#end = index;
+    return true;
+  }
+
   /** An entry that moves rows into a file should not arrive before that file. It does not wait for a file that is lacking. */
   async #sendNewFiles(): Promise<void> {
     const fresh = this.#from.book().archive.segments.slice(this.#segmentsSeen);
@@ -166,6 +197,11 @@ export class Shipment {
     await Promise.all(Array.from({ length: FILES_AT_ONCE }, send));
     return isWhole;
   }
+}
+
+async function sendKeys(copy: BookCopy, secrets: Secrets): Promise<void> {
+  const keys = secrets.keys();
+  if (keys !== undefined) await copy.place.put(copy.keysName, keys);
 }
 
 async function* paced(data: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -3,11 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import { createBook } from "@quorumbook/betting-core";
 import { createBackupKey, decrypt } from "@quorumbook/server-kit";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { readBackupSettings } from "../../src/backup/backup-settings.ts";
 import { archiveName, BookCopy, NO_SNAPSHOT } from "../../src/backup/book-copy.ts";
+import { ContinuousBackup } from "../../src/backup/continuous-backup.ts";
 import { decodeEntries } from "../../src/backup/entries-codec.ts";
 import { FolderPlace } from "../../src/backup/places/folder-place.ts";
 import { prune } from "../../src/backup/prune.ts";
@@ -26,10 +28,12 @@ async function newCopy() {
 
 /** A log with one entry an hour, which keeps only those after its snapshot. */
 function source() {
-  const status = { commitIndex: 0, lastIndex: 100, snapshotIndex: 0 };
+  const status = { commitIndex: 0, lastIndex: 100, snapshotIndex: 0, role: "leader", ready: true, term: 1 };
   const entry = (index: number) => ({ index, at: index * HOUR, version: 3, command: Buffer.of(index) });
   const log = {
     status: () => status,
+    now: () => 0,
+    takeSnapshot: async () => (status.snapshotIndex = status.commitIndex),
     committedAfter: async (index: number) => (index < status.snapshotIndex ? undefined : [entry(index + 1)]),
     backup: async () => ({
       index: status.snapshotIndex,
@@ -48,6 +52,7 @@ function source() {
   return {
     status,
     entry,
+    log,
     from: { log: log as never, book: () => book, files: undefined, secrets, publicKeys },
   };
 }
@@ -57,7 +62,7 @@ test("a new leader continues where the last one ended, and foreign files do not 
   const { status, entry, from } = source();
   status.commitIndex = 2;
   expect(await (await Shipment.begin(copy, from)).sendEntries()).toBe(true);
-  for (const name of ["._0000000000000009-3.age", "Thumbs.db"])
+  for (const name of ["._0000000000000009-3-0.age", "Thumbs.db"])
     await writeFile(join(folder, copy.id, "log/1970-01-01T02", name), "");
   status.commitIndex = 3;
   await (await Shipment.begin(copy, from)).sendEntries();
@@ -76,7 +81,7 @@ test("after an outage that outlasts the log, the copy is complete only with a ne
   expect(await shipment.sendEntries()).toBe(false);
   await shipment.sendSnapshot();
   expect(await shipment.sendEntries()).toBe(true);
-  expect(await copy.endAfter((await copy.snapshots())[0]!)).toBe(52);
+  expect(await copy.endAfter((await copy.snapshots())[0]!)).toMatchObject({ index: 52 });
 });
 
 test("a book that is behind its own copy writes no entries over it", async () => {
@@ -84,6 +89,65 @@ test("a book that is behind its own copy writes no entries over it", async () =>
   await copy.place.put(copy.entriesName(1, { index: 101, at: 0 }), bytes());
   await expect(Shipment.begin(copy, source().from)).rejects.toThrow("which this book lacks");
 });
+
+test("a book that was put back and has overtaken its copy does not continue the other history", async () => {
+  const { copy } = await newCopy();
+  const { status, from } = source();
+  await copy.place.put(copy.entriesName(1, { index: 5, at: 4 * HOUR }), bytes());
+  status.commitIndex = 7;
+  const shipment = await Shipment.begin(copy, from);
+  expect(await shipment.sendEntries()).toBe(false);
+  await shipment.sendSnapshot();
+  status.commitIndex = 8;
+  expect(await shipment.sendEntries()).toBe(true);
+  expect(await copy.snapshots()).toMatchObject([{ index: 7 }]);
+  expect(await Array.fromAsync(copy.entriesAfter(NO_SNAPSHOT), ({ first }) => first)).toEqual([1, 8]);
+});
+
+test("a dead place makes the node take no snapshot", async () => {
+  const { copy } = await newCopy();
+  const { status, log, from } = source();
+  const shipment = await Shipment.begin(copy, from);
+  vi.spyOn(copy.place, "put").mockRejectedValue(new Error("refused"));
+  log.committedAfter = async () => undefined;
+  status.commitIndex = 9;
+  await expect(shipment.sendEntries()).rejects.toThrow("refused");
+  expect(status.snapshotIndex).toBe(0);
+});
+
+function run(copy: BookCopy, from: ReturnType<typeof source>["from"]) {
+  const options = { place: copy.place, keepMs: HOUR, bookId: () => copy.id, onWarning: () => undefined };
+  const backup = new ContinuousBackup({ ...from, ...options });
+  onTestFinished(() => backup.stop());
+  backup.start();
+}
+
+test("accounts that cannot be stored are not fetched again every second", async () => {
+  const { copy } = await newCopy();
+  const { from } = source();
+  const accounts = vi.spyOn(from.secrets, "accounts").mockRejectedValue(new Error("refused"));
+  run(copy, from);
+  await sleep(2_500);
+  await expect.poll(() => accounts.mock.calls.length, { timeout: 10_000 }).toBeGreaterThan(0);
+  expect(accounts.mock.calls.length).toBeLessThan(3);
+}, 20_000);
+
+test("a leader fills a place again that somebody has emptied", async () => {
+  const { copy } = await newCopy();
+  const { status, from } = source();
+  vi.spyOn(from.secrets, "accounts").mockResolvedValue(undefined);
+  status.commitIndex = 1;
+  run(copy, from);
+  const names = [copy.keysName, copy.entriesName(1, { index: 1, at: HOUR })].toSorted();
+  const stored = () => Array.fromAsync(copy.place.list(""));
+  await expect.poll(stored, { timeout: 10_000 }).toEqual(names);
+  await sleep(200);
+  await copy.place.remove(names);
+  const now = performance.now.bind(performance);
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + HOUR);
+  onTestFinished(() => clock.mockRestore());
+  await expect.poll(stored, { timeout: 10_000 }).toEqual(names);
+}, 30_000);
 
 test("pruning keeps what a restore to any time in the window needs", async () => {
   const { copy } = await newCopy();

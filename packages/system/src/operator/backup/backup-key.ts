@@ -4,6 +4,7 @@ import type { Command } from "commander";
 import { createBackupKey, decrypt } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
 import { exitCodes } from "../../lib/exit-codes.ts";
+import { exitCodeOf } from "../lib/exit-code-of.ts";
 import type { Shell } from "../shell.ts";
 
 export function backupKeyCommand(program: Command, shell: Shell): void {
@@ -63,6 +64,6 @@ export async function openerOf(file: string): Promise<Opener> {
 }
 
 /** Whether the error shows that an object is unusable, and not that the place is out of reach. */
-export function isDamage(error: unknown): error is CommandError {
-  return error instanceof CommandError && error.exitCode === exitCodes.damaged;
+export function isDamage(error: unknown): error is Error {
+  return exitCodeOf(error) === exitCodes.damaged;
 }

@@ -24,7 +24,7 @@ export interface Target {
   readonly time?: number;
   /** The accounts are the newest copy up to this time. */
   readonly accountsTime?: number;
-  /** Whether to stop at a hole in the entries instead of failing. */
+  /** Whether to go on without what is damaged: the entries after a hole, the accounts or the receipt key. */
   readonly acceptGaps?: true;
 }
 
@@ -47,7 +47,7 @@ export class ContinuousCopy {
   }
 
   async stateAt(target: Target): Promise<Restorable> {
-    const keys = (await json(this.#read(this.#copy.keysName))) as BookKeys;
+    const keys = await this.#keys(target);
     const replay = await this.#base(target);
     await copyArchive(replay.book, this.#files, this.#archive, this.#progress);
     await this.#follow(replay, target);
@@ -55,9 +55,14 @@ export class ContinuousCopy {
       throw new CommandError("the backup does not reach back so far, or has no book yet");
     if (target.index !== undefined && replay.index < target.index)
       throw new CommandError(`the backup ends at entry ${replay.index}, before ${target.index}`);
-    const names = { clusterId: keys.clusterId, nodeId: "backup" };
+    const names = { clusterId: keys?.clusterId ?? this.#copy.id, nodeId: "backup" };
     const { index, at, book } = replay;
     const accounts = await this.accountsAt(target.accountsTime);
+    if (accounts === undefined && (await this.#copy.accounts()).length > 0) {
+      const when =
+        target.accountsTime === undefined ? "" : ` up to ${new Date(target.accountsTime).toISOString()}`;
+      this.#giveUp(`there is no usable copy of the accounts${when}`, "go on without accounts", target);
+    }
     return {
       ...names,
       index,
@@ -83,6 +88,17 @@ export class ContinuousCopy {
       }
     }
     return undefined;
+  }
+
+  async #keys(target: Target): Promise<BookKeys | undefined> {
+    try {
+      return (await json(this.#read(this.#copy.keysName))) as BookKeys;
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+      // This is the first object that is read, so the cause is most often a wrong key.
+      this.#giveUp(`${error.message}. Check the key`, "go on without the receipt key", target);
+      return undefined;
+    }
   }
 
   async #base({
@@ -133,13 +149,18 @@ export class ContinuousCopy {
     if (damage !== undefined && replay.index < index) this.#endAtHole(replay, damage, target);
   }
 
-  #endAtHole({ index, at }: Replay, why: string, { acceptGaps }: Target): void {
+  #endAtHole({ index, at }: Replay, why: string, target: Target): void {
     if (index === 0)
       throw new CommandError(`the backup has no usable snapshot for that entry: ${why}`, exitCodes.damaged);
     const words = `${why}. The book is whole up to entry ${index} of ${new Date(at).toISOString()}`;
+    this.#giveUp(words, "give up what came later", target);
+  }
+
+  /** @throws CommandError unless the operator has accepted losses */
+  #giveUp(why: string, what: string, { acceptGaps }: Target): void {
     if (acceptGaps !== true)
-      throw new CommandError(`${words}. To give up what came later, add --accept-gaps`, exitCodes.damaged);
-    this.#progress(words);
+      throw new CommandError(`${why}. To ${what}, add --accept-gaps`, exitCodes.damaged);
+    this.#progress(why);
   }
 
   /** Gives the entries of each object, or why it is damaged. */

@@ -33,7 +33,7 @@ export function withSource(command: Command, shell: Shell, argument: string): Co
     )
     .option("--accounts-time <time>", "take the accounts of this time (default: the newest)", readInstant)
     .option("--book <id>", "the Book-Id, if the address has several books")
-    .option("--accept-gaps", "go on although files of the archive or later entries are missing or damaged");
+    .option("--accept-gaps", "go on although parts of the backup are missing or damaged");
 }
 
 export function isContinuous(source: string): boolean {

@@ -106,7 +106,7 @@ export async function followRecovery(home: string, outer: Readonly<Record<string
       accept: "any",
     });
   const { id: betId } = (await bet()).body["bet"] as { id: number };
-  const receipt = (await call(`/api/bets/${betId}/receipt`, ann)).body;
+  const receipt = (await call(`/api/bets/${betId}/receipt?consistency=linearizable`, ann)).body;
   const lateBalance = (await call("/api/deposits", late, { amount: 4_200 })).body["balance"];
   const publishedKey = (await call("/api/receipt-key")).body;
   const bookId = game.headers.get("book-id");

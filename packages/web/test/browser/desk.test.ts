@@ -106,7 +106,9 @@ test("pasted rows become matches after a preview that names what is wrong", asyn
 });
 
 test("the sheet shows matches that others import, by day and by name", async () => {
-  await importMatches(call, [matchOf("Arsenal", "Chelsea", { startsAt: inHours(-30), inPlay: true })]);
+  await importMatches(call, [
+    matchOf("Arsenal", "Chelsea", { startsAt: inHours(-30), closesAt: inHours(2), inPlay: true }),
+  ]);
   const sides = async () =>
     (await page.getByTestId("sheet").locator("th a").allTextContents()).map((name) => name.split(" ")[0]);
   await press("To settle 2");

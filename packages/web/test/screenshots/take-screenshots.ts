@@ -67,6 +67,13 @@ async function takeGuestPictures(
   };
   await page.getByRole("banner").getByRole("button", { name: "Join" }).click();
   await page.getByTestId("balance").getByText(/\d/).waitFor();
+  await toCome.last().click();
+  await press("10");
+  await placeButton(page).click();
+  await press("Open bets 1");
+  await slip.getByRole("button", { name: /^Cash out \d/ }).click();
+  await slip.getByRole("button", { name: /^Confirm/ }).click();
+  await slip.getByRole("button", { name: "Open bets 0" }).waitFor();
   await pickThree(1);
   await placeButton(page).click();
   await slip.getByText("Accumulator placed").waitFor();
@@ -74,7 +81,12 @@ async function takeGuestPictures(
   let path = "";
   await betInPlay(page, async () => {
     path = (await match.getByRole("link").getAttribute("href")) ?? "";
-    await match.locator(".outcome:enabled").first().click();
+    // A long shot has no cash-out to show.
+    const prices = (await match.locator(".outcome:enabled .odds").allTextContents()).map(Number);
+    await match
+      .locator(".outcome:enabled")
+      .nth(prices.indexOf(Math.min(...prices)))
+      .click();
   });
 
   await pickThree(0);
@@ -96,7 +108,7 @@ async function takeGuestPictures(
   await take(page, "bets-desktop");
 
   await page.setViewportSize(PHONE.viewport);
-  await page.getByRole("link", { name: "Matches" }).click();
+  await page.getByRole("link", { name: "Matches", exact: true }).click();
   await page.locator(".entry").first().waitFor();
   await take(page, "matches-phone");
 }

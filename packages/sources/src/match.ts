@@ -22,6 +22,8 @@ export interface Start {
   readonly isExact: boolean;
   /** True if the source gives no time of day. `at` is then midnight. */
   readonly isWholeDay: boolean;
+  /** When its day begins. A fixture that was imported without a time of day starts then. */
+  readonly midnight?: number | undefined;
 }
 
 export interface Market {
@@ -58,6 +60,8 @@ export interface Fault {
   readonly about: "match" | "start" | "terms" | "market" | "result";
   readonly place: string;
   readonly text: string;
+  /** The code of its remark. Default: `unreadable`. */
+  readonly code?: "extra_time";
 }
 
 export interface Match {

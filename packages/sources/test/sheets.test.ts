@@ -57,6 +57,7 @@ describe("a sheet gives the same matches", () => {
       "with a column of row numbers",
       CLEAN.replaceAll(/.+/g, (line) => `${line.startsWith("date") ? "" : 7},${line}`),
     ],
+    ["in Windows-1252", Buffer.from(CLEAN, "latin1")],
     ["with decomposed accents", CLEAN.normalize("NFD")],
     [
       "under other titles",
@@ -160,7 +161,13 @@ test.each<[string, string | Uint8Array]>([
   ["a service's error: API key is missing", '{"message": "API key is missing"}'],
   ["a web page", "<!doctype html><p>Not found"],
   ["not valid JSON", '{"matches": ['],
-  ["line 2 is not UTF-8", Buffer.from(CLEAN, "latin1")],
+  // Спартак in Windows-1251, Wisła in Windows-1250, Köln from an old Mac, and UTF-8 mixed with Windows-1252.
+  ...["\xD1\xEF\xE0\xF0\xF2\xE0\xEA", "Wis\xB3a", "K\x9Aln", "M\xC3\xA0laga \xF6"].map(
+    (name): [string, Uint8Array] => [
+      "line 2 is not UTF-8",
+      Buffer.from(CLEAN.replace("Köln", name), "latin1"),
+    ],
+  ),
   ["row 2: a quoted cell", CLEAN.replace("1. FC", '"1. FC')],
   ["a zip archive, but not an .xlsx workbook", zipSync({ "a.csv": strToU8(CLEAN) })],
   ["the workbook is damaged", workbook([["home", "away"]]).slice(0, 200)],
@@ -172,6 +179,13 @@ test.each<[string, string | Uint8Array]>([
   ["more than 50 000 rows", `home,away\n${"A,B\n".repeat(50_100)}`],
 ])("refuses a file with: %s", async (message, file) => {
   await expect(read(file)).rejects.toThrow(message);
+});
+
+test("the preview shows a word of a sheet that is read as Windows-1252", async () => {
+  const file = Buffer.from(CLEAN.replace("South", "King\x92s Lynn"), "latin1");
+  const { notes, matches } = await readSourceFile(file, LONDON);
+  expect(notes[0]).toContain("Windows-1252. If Köln is misspelt");
+  expect(matches[0]?.participants[1]).toBe("King’s Lynn");
 });
 
 test("odds may be decimal, fractional or American", () => {

@@ -118,6 +118,42 @@ test("it leaves a match alone that a person has taken over", async () => {
   expect([fixture.state, fixture.live]).toEqual(["scheduled", undefined]);
 });
 
+test("a trader's start stays through new odds and a restart, until the source moves its own", async () => {
+  await using book = await following("football-data");
+  const priced = (homeWin: number, utcDate = START) =>
+    footballData("TIMED", "0-0", { utcDate, odds: { homeWin, draw: 3.6, awayWin: 4.1 } });
+  const { ref, competition, participants } = await book.answers(priced(1.9));
+  const [byHand, moved] = [2, 3].map((hours) => new Date(BEGIN + hours * HOUR).toISOString());
+  await book.commands.importFixtures([{ ref, competition, participants, startsAt: byHand! }]);
+  expect((await book.answers(priced(1.8))).startsAt).toBe(byHand);
+  expect(book.waiting()).toEqual([`a person has set the start, which the source has at ${START}`]);
+  book.restart();
+  expect((await book.answers(priced(1.7))).startsAt).toBe(byHand);
+  expect((await book.answers(priced(1.7, moved))).startsAt).toBe(moved);
+  expect(book.waiting()).toEqual([]);
+});
+
+test("prices from results do not replace a trader's model", async () => {
+  await using book = await following("football-data");
+  const { id } = await book.answers(footballData("TIMED"));
+  await book.node.call("PUT", `/api/fixtures/${id}/model`, {
+    as: "admin",
+    key: "a-traders-model",
+    body: { expectedGoals: [3, 1] },
+  });
+  book.restart();
+  expect((await book.answers(footballData("TIMED"))).model).toMatchObject({ expectedGoals: [3, 1] });
+});
+
+test("it leaves another match alone that has the same number", async () => {
+  await using book = await following("football-data");
+  const startsAt = new Date(BEGIN + DAY).toISOString();
+  const other = { ref: "7", competition: "Club", participants: ["Hill", "Lake"], startsAt };
+  await book.commands.importFixtures([other]);
+  expect(await book.answers(footballData("TIMED"))).toMatchObject(other);
+  expect(book.waiting()).toEqual([expect.stringContaining("the ref 7 has")]);
+});
+
 test("basketball follows the line, keeps a trader's price, and takes no old prices", async () => {
   await using book = await following("odds-api");
   const event = {
@@ -169,6 +205,12 @@ test("basketball follows the line, keeps a trader's price, and takes no old pric
     "200.5 open 1.9",
     "210.5 suspended 1.9",
   ]);
+  book.restart();
+  expect((await shown(odds(5, 1.45, 200.5)))[0]).toBe("winner open 1.4");
+  expect(book.waiting()).toEqual(["a person has set the prices of winner"]);
+  await book.commands.setPrices(1, { odds: [1.45, 2.5] });
+  await shown(odds(5, 1.45, 200.5));
+  expect((await shown(odds(6, 1.5, 200.5)))[0]).toBe("winner open 1.5");
   const over = [
     {
       ...event,

@@ -233,3 +233,25 @@ test("two admins correct several results with one file", async () => {
   );
   expect(second).toMatchObject({ error: undefined, out: expect.stringContaining("2 settled") });
 });
+
+test("a result finds a match that had no time of day, and one that was moved after an import", async () => {
+  await using book = await bookOnAClock();
+  const season = (...matches: object[]) => [
+    saved(JSON.stringify({ name: "League", matches })),
+    "--zone",
+    "Europe/London",
+  ];
+  const north = { team1: "North", team2: "South", date: "2026-11-28" };
+  const east = { team1: "East", team2: "West", date: "2026-11-28", time: "15:00" };
+  await book.run(["import", ...season(north, east)]);
+  book.advance(10 * DAY);
+  const score = { ft: [1, 0], ht: [0, 0] };
+  const played = season({ ...north, time: "17:30", score }, { ...east, date: "2026-11-30", score });
+  expect(String((await book.run(["scores", ...played])).error)).toMatch(
+    /date_differs: the file has 2026-11-30, .* import this file first/,
+  );
+  expect((await book.fixture({ q: "North" })).state).toBe("final");
+  expect((await book.run(["import", ...played])).out).toContain("0 created, 1 changed");
+  expect((await book.run(["scores", ...played])).error).toBeUndefined();
+  expect((await book.fixture({ q: "East" })).state).toBe("final");
+});

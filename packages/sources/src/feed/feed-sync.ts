@@ -59,7 +59,7 @@ export class FeedSync {
     const withoutId = matches.filter(({ ref }) => ref === undefined);
     const toCome = withoutId.filter(({ result }) => result === undefined);
     const pairing = new Pairing(fixtures).byRef(matches).bySidesAndDay(withoutId, "same").renamed(withoutId);
-    pairing.bySidesAndDay(withoutId, "swapped").moved(toCome, now);
+    pairing.bySidesAndDay(withoutId, "swapped").moved(toCome, now).playedOnAnotherDay(listing);
     const history = service.hasOdds ? undefined : new History(listing, fixtures);
     const rules = await ask(() => commands.rules());
     const context: FeedContext = { commands, listing, rules, now, history, inPlay, hasOdds: service.hasOdds };
@@ -114,12 +114,9 @@ export class FeedSync {
     const followed = known === undefined ? new FollowedMatch(commands) : this.#followerOf(known);
     const isWanted = known !== undefined || this.#isSoon(match, now);
     if (!isWanted || start === undefined || known?.control === "hand") return { fixture: known, finding: {} };
-    if (!followed.isCurrent(match)) {
-      return {
-        fixture: known,
-        finding: { waiting: this.waiting.find(({ ref }) => ref === known?.ref)?.reason },
-      };
-    }
+    const waited = this.waiting.find(({ ref }) => ref === known?.ref)?.reason;
+    if (!followed.isCurrent(match)) return { fixture: known, finding: { waiting: waited } };
+    followed.hand.begin(waited);
     const isCalledOff = result?.state === "postponed" || result?.state === "abandoned";
     const isSwapped = known !== undefined && likenessOf(match, known) === "swapped";
     const imports = !isCalledOff && !isSwapped && known?.state !== "final";
@@ -160,7 +157,8 @@ export class FeedSync {
         match.ref === undefined || refs.has(match.ref)
           ? undefined
           : await findFixture(this.#commands, match.ref);
-      if (fixture !== undefined) fixtures.push(fixture);
+      // Numbers repeat from source to source, so the ref may belong to somebody else's match.
+      if (fixture !== undefined && likenessOf(match, fixture) !== "other") fixtures.push(fixture);
     }
     return fixtures;
   }

@@ -6,6 +6,7 @@ import { factsOf } from "../sync/facts.ts";
 import { LIVE_VERSION } from "../sync/offer.ts";
 import { isSameDay, likenessOf } from "../sync/pairing.ts";
 import { resultInWords } from "../sync/preview.ts";
+import { HandChanges } from "./hand-changes.ts";
 
 /** Bettors read these reasons. The feed resumes only a suspension that has one of them. */
 export const STOPS = {
@@ -35,8 +36,7 @@ const PHASE_ORDER = ["firstHalf", "halfTime", "secondHalf", "ended"];
 export class FollowedMatch {
   /** The last import that the book took, so that an unchanged source does not undo a person's change. */
   imported: string | undefined;
-  /** The prices that it last sent for each quoted market. */
-  readonly quoted = new Map<string, string>();
+  readonly hand = new HandChanges();
   readonly #commands: Commands;
   #updatedAt = -Infinity;
   /** What the source has been saying since when. */
@@ -115,9 +115,10 @@ export class FollowedMatch {
   async followMarkets(games: readonly Game[], isOffered: (game: Game) => boolean): Promise<void> {
     for (const game of games) {
       const isOwnStop = game.status === "suspended" && game.reason === STOPS.unpriced;
-      if (game.status === "open" && !isOffered(game))
-        await this.#commands.changeStatus(game.id, "suspend", STOPS.unpriced);
-      if (isOwnStop && isOffered(game)) await this.#commands.changeStatus(game.id, "resume", "");
+      const change = (to: "suspend" | "resume", reason: string) =>
+        ask(() => this.#commands.changeStatus(game.id, to, reason)).catch(refusalIn);
+      if (game.status === "open" && !isOffered(game)) await change("suspend", STOPS.unpriced);
+      if (isOwnStop && isOffered(game)) await change("resume", "");
     }
   }
 

@@ -1,5 +1,5 @@
 // Finds out by its content what a file is, and gives it to the right reader.
-import { decodeText, InputError } from "@quorumbook/server-kit/text";
+import { InputError } from "@quorumbook/server-kit/text";
 import { isApiFootball, readApiFootball } from "../formats/api-football.ts";
 import { isEspn, readEspn } from "../formats/espn.ts";
 import { isFootballDataOrg, readFootballDataOrg } from "../formats/football-data-org.ts";
@@ -9,6 +9,7 @@ import { isOpenfootball, readOpenfootball } from "../formats/openfootball.ts";
 import { isOpenLigaDb, readOpenLigaDb } from "../formats/openligadb.ts";
 import type { Listing, Sport } from "../match.ts";
 import type { TimeOptions } from "../text/starts.ts";
+import { textOfFile } from "./file-text.ts";
 import { gridOfObjects, gridOfText, gridOfWorkbook } from "./grid.ts";
 import { checkRows, checkSize } from "./limits.ts";
 import { readSheet } from "./sheet.ts";
@@ -35,8 +36,6 @@ const JSON_READERS: readonly (readonly [
   [isApiFootball, readApiFootball],
   [isEspn, readEspn],
 ];
-/** Copies from these two sources come in Windows-1252 too. Their languages leave no doubt about its letters. */
-const WESTERN_SOURCES = /^Div,Date,|"matchID"/;
 
 /**
  * Reads fixtures, odds and results from a file as its source publishes it, or from pasted rows.
@@ -59,7 +58,12 @@ export async function readSourceFile(file: Uint8Array | string, options: FileOpt
 async function readListing(file: Uint8Array | string, options: FileOptions): Promise<Listing> {
   const isZip = typeof file !== "string" && [0x50, 0x4b, 3, 4].every((byte, at) => file[at] === byte);
   if (isZip) return readSheet(await gridOfWorkbook(file), options);
-  const text = textOf(file);
+  const { text, notes } = textOfFile(file);
+  const listing = await readText(text, options);
+  return { ...listing, notes: [...notes, ...listing.notes] };
+}
+
+async function readText(text: string, options: FileOptions): Promise<Listing> {
   if (text.trim() === "") throw new InputError("the file is empty");
   if (/^\s*BEGIN:VCALENDAR/i.test(text)) {
     checkRows(text.split(/^BEGIN:VEVENT/im).length - 1);
@@ -72,16 +76,6 @@ async function readListing(file: Uint8Array | string, options: FileOptions): Pro
   } catch (error) {
     // The parser of JSON has the better message for such a file.
     if (error instanceof InputError && /\.json$/i.test(options.name ?? "")) return readJson(text, options);
-    throw error;
-  }
-}
-
-function textOf(file: Uint8Array | string): string {
-  try {
-    return decodeText(file);
-  } catch (error) {
-    const western = typeof file === "string" ? "" : new TextDecoder("windows-1252").decode(file);
-    if (WESTERN_SOURCES.test(western.slice(0, 200))) return decodeText(western);
     throw error;
   }
 }

@@ -3,7 +3,16 @@ import { InputError } from "@quorumbook/server-kit/text";
 import type { Listing, Match } from "../match.ts";
 import { refOfId } from "../text/names.ts";
 import { exactStart } from "../text/starts.ts";
-import { eachMatch, listAt, sidesScoreAt, textAt, unusableResult, valueAt, winnerOf } from "./json.ts";
+import {
+  eachMatch,
+  listAt,
+  sidesScoreAt,
+  textAt,
+  unusableResult,
+  valueAt,
+  winnerOf,
+  withoutRegularTime,
+} from "./json.ts";
 
 export function isApiFootball(json: unknown): boolean {
   return textAt(json, "get") === "fixtures" || valueAt(json, "response.0.teams") !== undefined;
@@ -34,7 +43,7 @@ function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults"
     return unusableResult(place, "the match was abandoned or awarded");
   if (!["FT", "AET", "PEN"].includes(status)) return {};
   const score = sidesScoreAt(match, "score.fulltime");
-  if (score === undefined) return unusableResult(place, "the source does not give the score of regular time");
+  if (score === undefined) return withoutRegularTime(place);
   const scoreAfterOvertime = status === "FT" ? undefined : sidesScoreAt(match, "goals");
   const isLevel = winnerOf(scoreAfterOvertime ?? score) === undefined;
   const winner = isLevel ? winnerOf(sidesScoreAt(match, "score.penalty")) : undefined;

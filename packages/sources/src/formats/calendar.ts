@@ -6,7 +6,7 @@ import { refOfId } from "../text/names.ts";
 import { readScore } from "../text/results.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
 import { readZone } from "../text/zones.ts";
-import { eachMatch, unusableResult } from "./json.ts";
+import { eachMatch, withoutRegularTime } from "./json.ts";
 
 /** Tags in square brackets, flags and other pictures. */
 const DECORATION = /\[[^\]]*\]|[\p{Extended_Pictographic}\p{Regional_Indicator}\u{E0020}-\u{E007F}]|\uFE0F/gu;
@@ -30,7 +30,7 @@ export function readCalendar(text: string, options: TimeOptions): Listing {
     const id = textOf(event, "uid");
     const match = { ref: id === "" ? undefined : refOfId(id), participants, start: startOf(event, starts) };
     if (textOf(event, "status") === "CANCELLED") return { ...match, result: { state: "abandoned" } };
-    if (EXTRA_TIME.test(title)) return { ...match, ...unusableResult(place, "the score counts extra time") };
+    if (EXTRA_TIME.test(title)) return { ...match, ...withoutRegularTime(place) };
     return { ...match, result: score && { state: "final", score } };
   });
   const { notes, question } = starts.findings;

@@ -4,7 +4,7 @@ import type { Listing, Market, Match } from "../match.ts";
 import { refOfId } from "../text/names.ts";
 import { fromAmerican } from "../text/odds.ts";
 import { exactStart } from "../text/starts.ts";
-import { eachMatch, listAt, numberAt, scoreAt, textAt, unusableResult, valueAt } from "./json.ts";
+import { eachMatch, listAt, numberAt, scoreAt, textAt, valueAt, withoutRegularTime } from "./json.ts";
 
 /** The `uid` of a league begins with its sport. */
 const FOOTBALL = "s:600~";
@@ -50,5 +50,5 @@ function stateOf(event: unknown, sides: readonly unknown[], place: string): Pick
   if (valueAt(event, "status.type.completed") !== true) return {};
   const score = scoreAt(sides, "0.score", "1.score");
   if (status === "STATUS_FULL_TIME" && score !== undefined) return { result: { state: "final", score } };
-  return unusableResult(place, "the source does not give the score of regular time");
+  return withoutRegularTime(place);
 }

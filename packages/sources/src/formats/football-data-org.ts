@@ -11,6 +11,7 @@ import {
   textAt,
   unusableResult,
   valueAt,
+  withoutRegularTime,
 } from "./json.ts";
 
 const WINNERS: Readonly<Record<string, 1 | 2>> = { HOME_TEAM: 1, AWAY_TEAM: 2 };
@@ -70,8 +71,7 @@ function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" |
       if (!isRegular) return { live: { phase: "ended", score, halfTime } };
       return { live: liveOf(status === "PAUSED", score, halfTime, numberAt(match, "minute")) };
     case "FINISHED": {
-      if (score === undefined)
-        return unusableResult(place, "the source does not give the score of regular time");
+      if (score === undefined) return withoutRegularTime(place);
       if (isRegular) return { result: { state: "final", score, halfTime } };
       const extra = sidesScoreAt(match, "score.extraTime");
       const scoreAfterOvertime = extra && ([score[0] + extra[0], score[1] + extra[1]] as const);

@@ -59,6 +59,12 @@ export function unusableResult(place: string, text: string): Pick<Match, "faults
   return { faults: [{ about: "result", place, text }] };
 }
 
+/** The fields of a match that has a result, but not the one that markets count. */
+export function withoutRegularTime(place: string): Pick<Match, "faults"> {
+  const text = "the source does not give the score of regular time";
+  return { faults: [{ about: "result", place, text, code: "extra_time" }] };
+}
+
 /** Reads each item by itself, so that a bad one stops no other. */
 export function eachMatch<Item>(
   items: readonly Item[],

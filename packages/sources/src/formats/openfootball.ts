@@ -1,7 +1,16 @@
 // openfootball's JSON. It has no ids, and the times of leagues have no zone.
 import type { Listing, Match } from "../match.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
-import { eachMatch, listAt, scoreAt, textAt, unusableResult, valueAt, winnerOf } from "./json.ts";
+import {
+  eachMatch,
+  listAt,
+  scoreAt,
+  textAt,
+  unusableResult,
+  valueAt,
+  winnerOf,
+  withoutRegularTime,
+} from "./json.ts";
 
 export function isOpenfootball(json: unknown): boolean {
   return itemsOf(json).some((match) => valueAt(match, "team1") !== undefined);
@@ -38,7 +47,7 @@ function stateOf(match: unknown, place: string): Pick<Match, "result" | "faults"
   );
   const score = ft ?? scoreAt(match, "score.0", "score.1");
   if (score === undefined) {
-    if (et ?? p) return unusableResult(place, "the source does not give the score of regular time");
+    if (et ?? p) return withoutRegularTime(place);
     return status === "postponed" ? { result: { state: "postponed" } } : {};
   }
   // The source leaves out the half-time score of a match without goals.

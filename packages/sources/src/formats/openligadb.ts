@@ -2,7 +2,17 @@
 import type { Listing, Match } from "../match.ts";
 import { refOfId } from "../text/names.ts";
 import { exactStart } from "../text/starts.ts";
-import { eachMatch, listAt, numberAt, scoreAt, stampAt, textAt, unusableResult, valueAt } from "./json.ts";
+import {
+  eachMatch,
+  listAt,
+  numberAt,
+  scoreAt,
+  stampAt,
+  textAt,
+  unusableResult,
+  valueAt,
+  withoutRegularTime,
+} from "./json.ts";
 
 const HALF_TIME = 1;
 const FINAL = 2;
@@ -41,7 +51,7 @@ function stateOf(match: unknown, place: string): Pick<Match, "live" | "result" |
     return score && isLeague ? { live: { phase: "playing", score } } : {};
   if (score === undefined) return unusableResult(place, "the match is finished, but has no final score");
   if (results.some((one) => (numberAt(one, "resultTypeID") ?? 0) > FINAL) && !isLeague) {
-    return unusableResult(place, "the source does not say reliably what regular time ended at");
+    return withoutRegularTime(place);
   }
   const result = { state: "final", score, halfTime: scoreOf(HALF_TIME) } as const;
   return { result, counts: isLeague ? undefined : "perhapsExtraTime" };

@@ -3,7 +3,13 @@ import type { FixtureToImport, Rules } from "@quorumbook/client";
 import type { Listing, Match, Start } from "../match.ts";
 import { madeRef } from "../text/names.ts";
 import { type Fixture, hasBegun, wireTime } from "./book.ts";
-import { fullTimeMarkets, type History, type Model, openingOdds } from "./modelled-markets.ts";
+import {
+  fullTimeMarkets,
+  type History,
+  type Model,
+  openingOdds,
+  OVERROUND_FROM_RESULTS_BP,
+} from "./modelled-markets.ts";
 import { isSameDay, likenessOf } from "./pairing.ts";
 import { refusal, refusalOfFault, type Remark } from "./preview.ts";
 import { implausible, marketInWords, roundedOdds, stakeMaxOf } from "./quoted-markets.ts";
@@ -128,8 +134,9 @@ function modelFromResults(match: Match, start: Start, known: Fixture | undefined
   const { history, listing, rules } = context;
   const isFootball = (match.sport ?? "football") === "football" && match.participants.length === 2;
   // Prices from odds, or from a trader, are better.
-  const isPriced =
-    known !== undefined && known.gameIds.length > 0 && known.model?.expectedGoals === undefined;
+  const isFromResults =
+    known?.model?.expectedGoals !== undefined && known.model.overroundBp === OVERROUND_FROM_RESULTS_BP;
+  const isPriced = known !== undefined && known.gameIds.length > 0 && !isFromResults;
   if (!isFootball || isPriced || rules.version < LIVE_VERSION) return undefined;
   return history?.modelOf(
     match.competition ?? listing.competition ?? NO_COMPETITION,

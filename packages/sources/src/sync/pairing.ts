@@ -1,9 +1,11 @@
 // Which fixture of the book is this match? An id decides. Without one, sides and date do.
-import type { Match, Start } from "../match.ts";
+import type { Listing, Match, Start } from "../match.ts";
 import { nameKey } from "../text/names.ts";
-import { type Fixture, hasBegun } from "./book.ts";
+import { type Fixture, hasBegun, isOver } from "./book.ts";
 
 const HOUR_MS = 3_600_000;
+/** A league moves matches within their round, such as from Saturday to Friday or Monday. */
+export const ROUND_MS = 4 * 24 * HOUR_MS;
 
 /** How the names of a match relate to those of a fixture. `oneDiffers` may be a new spelling, or another match. */
 export type Likeness = "same" | "swapped" | "oneDiffers" | "other";
@@ -19,6 +21,7 @@ export function likenessOf(match: Match, fixture: Fixture): Likeness {
 
 /** Whether the fixture starts on the day of this start. Sides can meet on two days in a row, so it is strict. */
 export function isSameDay(start: Start, fixture: Fixture): boolean {
+  if (start.midnight === Date.parse(fixture.startsAt)) return true;
   return distanceOf(start, fixture) <= (start.isExact ? 12 : 20) * HOUR_MS;
 }
 
@@ -86,6 +89,20 @@ export class Pairing {
     );
   }
 
+  /**
+   * A publisher has a result for sides whose fixture is a few days away, and still has none. So the match was moved
+   * and played before the book heard of it. Further away, it is another meeting of these sides.
+   */
+  playedOnAnotherDay({ matches, origin, competition: usual }: Listing): this {
+    const played = matches.filter(({ ref, result }) => ref === undefined && result?.state === "final");
+    return this.#nearestFirst(origin === "published" ? played : [], (match, fixture) => {
+      const { start, competition = usual } = match;
+      const isNear = start !== undefined && distanceOf(start, fixture) <= ROUND_MS;
+      const isSame = likenessOf(match, fixture) === "same" && isSameCompetition({ competition }, fixture);
+      return isNear && isSame && !isOver(fixture) && fixture.live === undefined;
+    });
+  }
+
   #nearestFirst(matches: readonly Match[], fits: (match: Match, fixture: Fixture) => boolean): this {
     const offers = matches
       .filter((match) => !this.#pairs.has(match))
@@ -110,6 +127,6 @@ export class Pairing {
   }
 }
 
-function isSameCompetition({ competition }: Match, fixture: Fixture): boolean {
+function isSameCompetition({ competition }: Pick<Match, "competition">, fixture: Fixture): boolean {
   return competition === undefined || nameKey(competition) === nameKey(fixture.competition);
 }

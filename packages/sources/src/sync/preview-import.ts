@@ -111,9 +111,11 @@ function stepsOf(context: OfferContext, fixtures: readonly Fixture[]): Step[] {
   );
   const withoutId = usable.filter(({ ref }) => ref === undefined);
   // The sides may meet again, so a match that was played does not move a later one.
-  const toCome = withoutId.filter(({ result, start }) => result === undefined && (start?.at ?? 0) > now);
+  const toCome = withoutId.filter(
+    ({ result, start }) => (result?.state ?? "final") === "final" && (start?.at ?? 0) > now,
+  );
   const pairing = new Pairing(fixtures).byRef(usable).bySidesAndDay(withoutId, "same").moved(toCome, now);
-  if (listing.origin === "published") pairing.renamed(withoutId);
+  if (listing.origin === "published") pairing.renamed(withoutId).playedOnAnotherDay(listing);
   return listing.matches.map((match) => stepOf(match, pairing.fixtureOf(match), context));
 }
 

@@ -3,7 +3,7 @@ import type { Commands, Facts, FactsPreview, FactsRecorded, Problem } from "@quo
 import type { Listing, Match } from "../match.ts";
 import { ask, type Fixture, findFixture, listFixtures, refusalIn, wireTime } from "./book.ts";
 import { type FactsOptions, factsOf } from "./facts.ts";
-import { isSameDay, likenessOf, Pairing } from "./pairing.ts";
+import { isSameDay, likenessOf, Pairing, ROUND_MS } from "./pairing.ts";
 import {
   nameOf,
   type Preview,
@@ -65,14 +65,15 @@ export async function previewResults(
   };
 }
 
-async function pair(commands: Commands, { matches, origin }: Listing): Promise<Pairing> {
+async function pair(commands: Commands, listing: Listing): Promise<Pairing> {
+  const { matches, origin } = listing;
   // A publisher's ids are unknown to a book that got its fixtures from another source.
   const bySides = matches.filter(
     ({ ref, faults = [] }) =>
       (ref === undefined || origin === "published") && !faults.some(({ about }) => about === "start"),
   );
   const starts = bySides.map(({ start }) => start?.at ?? Date.now() - UNDATED_DAYS * DAY_MS);
-  const from = wireTime(starts.reduce((least, at) => Math.min(least, at), Date.now()) - 2 * DAY_MS);
+  const from = wireTime(starts.reduce((least, at) => Math.min(least, at), Date.now()) - DAY_MS - ROUND_MS);
   const fixtures = bySides.length === 0 ? [] : await listFixtures(commands, { from });
   const listed = new Set(fixtures.map(({ ref }) => ref));
   for (const { ref, result } of matches) {
@@ -82,7 +83,8 @@ async function pair(commands: Commands, { matches, origin }: Listing): Promise<P
   return new Pairing(fixtures)
     .byRef(matches)
     .bySidesAndDay(bySides, "same")
-    .bySidesAndDay(bySides, "swapped", "oneDiffers");
+    .bySidesAndDay(bySides, "swapped", "oneDiffers")
+    .playedOnAnotherDay(listing);
 }
 
 async function stepOf(
@@ -130,6 +132,11 @@ async function stepOf(
         },
       ]
     : [];
+  // Only an id proves that a result of another day belongs to this fixture.
+  if (match.ref === undefined && remarks[0] !== undefined)
+    return only(
+      refusal("date_differs", `${remarks[0].text}. If the match was moved, import this file first`),
+    );
   try {
     const preview = await ask(() => commands.previewFacts(fixture.id, made.facts));
     const isSame = preview.markets.every(({ change }) => change === "same" || change === "open");

@@ -57,8 +57,8 @@ export function refusal(code: string, text: string, place?: string): Remark {
   return { code, text, isRefusal: true, place };
 }
 
-export function refusalOfFault({ place, text }: Fault): Remark {
-  return refusal("unreadable", text, place);
+export function refusalOfFault({ place, text, code }: Fault): Remark {
+  return refusal(code ?? "unreadable", text, place);
 }
 
 export function isRefused({ remarks }: PreviewRow): boolean {

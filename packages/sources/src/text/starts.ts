@@ -58,7 +58,9 @@ export class StartReader {
     const at = momentOf(date.midnight + time.ms, zone ?? (() => 0));
     if (at === undefined) throw new InputError(`"${text}" does not exist: the clocks skip that hour`);
     const day = new Date(date.midnight).toISOString().slice(0, 10);
-    return { at, day, isExact: zone !== undefined && date.rest !== "", isWholeDay: date.rest === "" };
+    const isWholeDay = date.rest === "";
+    const midnight = isWholeDay ? at : momentOf(date.midnight, zone ?? (() => 0));
+    return { at, day, isExact: zone !== undefined && !isWholeDay, isWholeDay, midnight };
   }
 
   /** What the starts that were read need a person to know, or to answer. */

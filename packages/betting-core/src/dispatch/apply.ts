@@ -121,7 +121,7 @@ function applyBet(state: BookState, command: PlaceBet | NumberedBet): Applied {
   const crowded = delayMs > 0 ? tooManyWaiting(state, bet.account) : undefined;
   if (crowded !== undefined) return refuseBet(state, bet, crowded);
   const account = bet.account === 0 ? openAccountFor(state, plainBetOf(state, bet).actor) : bet.account;
-  if (delayMs > 0) return holdBet(state, account, bet, delayMs);
+  if (delayMs > 0) return holdBet(state, account, bet, taken, delayMs);
   return new AcceptedBet(state, placeBet(state, account, bet, taken));
 }
 

@@ -30,6 +30,7 @@ export class NaiveBook {
     market: NaiveMarket;
     decideAt: number;
     stops: number;
+    reserved: bigint;
   }[] = [];
   #bankroll: bigint;
   #now = 0;
@@ -74,6 +75,10 @@ export class NaiveBook {
       this.#bankroll +
       sum(this.markets.map((market) => (market.grades === undefined ? -market.margin : market.kept())))
     );
+  }
+
+  #free(): bigint {
+    return this.house() - this.debts() - sum(this.#waiting.map(({ reserved }) => reserved));
   }
 
   debts(): bigint {
@@ -122,9 +127,9 @@ export class NaiveBook {
 
   #putFixture({ markets, delayMs = 0 }: CommandOf<"putFixture">): string {
     const opened = markets.map(
-      (kind) => new NaiveMarket(kind, this.#fixtures.length + 1, () => this.house() - this.debts()),
+      (kind) => new NaiveMarket(kind, this.#fixtures.length + 1, () => this.#free()),
     );
-    if (sum(opened.map(({ margin }) => margin)) > this.house() - this.debts()) return "house_underfunded";
+    if (sum(opened.map(({ margin }) => margin)) > this.#free()) return "house_underfunded";
     this.#fixtures.push({ delayMs });
     this.markets.push(...opened);
     return ACCEPTED;
@@ -190,11 +195,12 @@ export class NaiveBook {
     if (!{ exact: odds === BigInt(slip.odds), better: odds >= slip.odds, any: true }[slip.accept])
       return "odds_changed";
     if ((stake * odds) / 10_000n === stake) return "stake_too_small";
-    if (stake > stakeMax || stake > (market.cap(position) * BigInt(shareBp)) / 10_000n)
+    const shared = market.cap(position, 0n, hasWaited ? market.marginMax : market.reach);
+    if (stake > stakeMax || stake > market.cap(position) || stake > (shared * BigInt(shareBp)) / 10_000n)
       return "stake_above_cap";
     if (stake > this.balance(slip.actor) - (hasWaited ? 0n : this.#held(slip.actor)))
       return "insufficient_balance";
-    if (delayMs > 0) return this.#wait(slip, market, delayMs);
+    if (delayMs > 0) return this.#wait(slip, market, delayMs, (stake * odds) / 10_000n - stake);
     market.bets = [
       ...market.bets,
       { id: ++this.#bets, user: slip.actor, position, stake, odds, placedAt: this.#now, deduction: 0n },
@@ -204,20 +210,22 @@ export class NaiveBook {
     return ACCEPTED;
   }
 
-  #wait(slip: CommandOf<"placeBet" | "requestCashOut">, market: NaiveMarket, delayMs: number): string {
+  #wait(slip: CommandOf<"placeBet" | "requestCashOut">, market: NaiveMarket, delayMs: number, risk: bigint): string {
     if (this.#waiting.filter((each) => each.slip.actor === slip.actor).length === 20)
       return "too_many_waiting";
-    this.#waiting.push({ slip, market, decideAt: this.#now + delayMs, stops: market.stops });
+    const reserved = min(risk, market.reach - market.margin);
+    this.#waiting.push({ slip, market, decideAt: this.#now + delayMs, stops: market.stops, reserved });
     return "waiting";
   }
 
   #tick(): string {
-    for (const { slip, market, decideAt, stops } of this.#waiting) {
-      if (decideAt > this.#now || stops !== market.stops) continue;
+    for (const due of this.#waiting.filter(({ decideAt }) => decideAt <= this.#now)) {
+      const { slip, market, stops } = due;
+      this.#waiting = this.#waiting.filter((each) => each !== due);
+      if (stops !== market.stops) continue;
       if (slip.type === "placeBet") this.#place(slip, market, 0, true);
       else this.#cashOut(slip, market, 0);
     }
-    this.#waiting = this.#waiting.filter(({ decideAt }) => decideAt > this.#now);
     return ACCEPTED;
   }
 
@@ -227,7 +235,7 @@ export class NaiveBook {
     if (market.status !== "open") return "betting_closed";
     const soldFor = market.cashOutPrice(bet);
     if (soldFor === undefined || (delayMs > 0 && sale.type === "cashOut")) return "no_cash_out";
-    if (delayMs > 0 && sale.type === "requestCashOut") return this.#wait(sale, market, delayMs);
+    if (delayMs > 0 && sale.type === "requestCashOut") return this.#wait(sale, market, delayMs, market.paid(bet, "won")!);
     market.bets = market.bets.with(market.bets.indexOf(bet), { ...bet, soldFor });
     market.growMargin();
     return ACCEPTED;

@@ -145,9 +145,9 @@ export class NaiveMarket {
     return positions.some((position) => this.slack(position, bets) < min(0n, this.slack(position)));
   }
 
-  cap(position: number, moreStakes = 0n): bigint {
+  cap(position: number, moreStakes = 0n, reach = this.reach): bigint {
     const odds = BigInt(this.odds[position]!);
-    const slack = this.slack(position) + moreStakes;
+    const slack = this.slack(position, this.bets, reach) + moreStakes;
     return odds === 0n || slack < 0n ? 0n : divideUp((slack + 1n) * 10_000n, odds - 10_000n) - 1n;
   }
 

@@ -61,7 +61,10 @@ export function decideBet(
   if (!takes(bet, odds)) {
     return { code: "odds_changed", currentOdds: odds === 0 ? null : odds, version: game.version };
   }
-  const cap = capFor(state, account, wholeCap);
+  // A held bet takes its share of what the game's limit allows, because its owner can lower the house's free money.
+  const cap = isHeld
+    ? Math.min(wholeCap, capFor(state, account, priceOf(game, strategy, position).cap))
+    : capFor(state, account, wholeCap);
   if (odds === 0) return { code: "stake_above_cap", cap: trusted<MinorUnits>(cap) };
   const payout = payoutOf(stake, odds);
   if (payout <= stake || stake < stakeMinOf(state, game)) return tooSmall(state, game, stake);

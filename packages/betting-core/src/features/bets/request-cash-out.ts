@@ -8,6 +8,8 @@ import { type GameId, trusted } from "../../base/units.ts";
 import type { Declaration } from "../../dispatch/declaration.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { PERMANENT } from "../../state/requests/requests-table.ts";
+import { reserveFor } from "../../state/payouts/margin.ts";
+import { liabilityOf } from "../../state/payouts/payout-rule.ts";
 import type { WaitingSale } from "../../state/tables/waiting-table.ts";
 import { betViewAsPlaced, gameOfBet } from "../../state/views/bet-view.ts";
 import type { WaitingSaleView } from "../../views.ts";
@@ -43,7 +45,9 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
     const crowded = tooManyWaiting(state, account);
     if (crowded !== undefined) return crowded;
     const gameId = trusted<GameId>(game.text.id);
-    const record = { type, ...waitingFrom(state, command, account, delayMs), gameId, betId, price, accept };
+    // Each bet of the hedge promises the payout.
+    const reserve = reserveFor(state, game, liabilityOf(state, game, betId));
+    const record = { type, ...waitingFrom(state, command, account, delayMs), ...reserve, gameId, betId, price, accept };
     state.waiting.add(record);
     const waiting = waitingSaleView(state, record);
     state.events.push({

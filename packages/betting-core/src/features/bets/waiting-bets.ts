@@ -7,12 +7,13 @@ import type { Book } from "../../book.ts";
 import type { BookEvent } from "../../events.ts";
 import type { Applied } from "../../outcomes.ts";
 import type { BookState } from "../../state/book-state.ts";
+import { reserveFor } from "../../state/payouts/margin.ts";
 import { HOUR } from "../../state/requests/requests-table.ts";
 import { delayIn } from "../../state/tables/fixture-life.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import type { WaitingBet } from "../../state/tables/waiting-table.ts";
 import type { WaitingBetView } from "../../views.ts";
-import { decideBet } from "./decide-bet.ts";
+import { type BetTaken, decideBet } from "./decide-bet.ts";
 import { commandOf, type NumberedBet, numberedOf } from "./numbered-bet.ts";
 import { AcceptedBet, placeBet } from "./place-bet.ts";
 import { noteRefused } from "./refused-bets.ts";
@@ -29,6 +30,7 @@ export function holdBet(
   state: BookState,
   account: number,
   bet: NumberedBet,
+  { game, promise }: BetTaken,
   delayMs: number,
 ): Applied<"placeBet"> {
   const { index, at } = state;
@@ -44,6 +46,7 @@ export function holdBet(
     high,
     fingerprint,
     ...(state.version >= 3 && { held: stake }),
+    ...reserveFor(state, game, promise - stake),
   };
   state.waiting.add(record);
   if (bet.hasKey) state.requests.record(HOUR, PLACE_BET, 0, RESULT.waiting, index, at);

@@ -6,9 +6,13 @@ import type { Pricing } from "../../base/values.ts";
 import type { BookState } from "../book-state.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 
-/** The house money that may back new risks. From version 2 on, what customers owe does not count, nor what the fund of multiples lacks. */
-export function freeMoneyOf({ version, counters, accounts, multiplesFund }: BookState): MinorUnits {
-  return trusted(counters.house - (version === 1 ? 0 : accounts.debts) + Math.min(0, multiplesFund.amount));
+/**
+ * The house money that may back new risks. From version 2 on, what customers owe does not count. Neither does what the
+ * fund of multiples lacks, or what waiting bets and sales have set aside.
+ */
+export function freeMoneyOf({ version, counters, accounts, multiplesFund, waiting }: BookState): MinorUnits {
+  const debts = version === 1 ? 0 : accounts.debts;
+  return trusted(counters.house - debts + Math.min(0, multiplesFund.amount) - waiting.reserved);
 }
 
 /** The most that the house may ever lose on the game. People call it the game's limit. */
@@ -26,6 +30,15 @@ export function reachOf(state: BookState, game: GameRecord, spent = 0): number {
   return marginMax === undefined
     ? margin
     : Math.min(marginMax, margin + Math.max(0, freeMoneyOf(state) - spent));
+}
+
+/**
+ * What a waiting request that adds this risk sets aside. Otherwise its owner could watch the match, and then have it
+ * refused by using up the house's free money in other games.
+ */
+export function reserveFor(state: BookState, game: GameRecord, risk: number): { readonly reserved?: number } {
+  const reserved = Math.min(risk, reachOf(state, game) - game.text.pricing.margin);
+  return reserved > 0 ? { reserved } : {};
 }
 
 /** The margin after it has been doubled until it covers that loss, or as far as it can go. */

@@ -20,6 +20,8 @@ export interface Waiting extends RequestHash {
   readonly key: string | undefined;
   /** The money that nothing else can spend meanwhile. Bets that arrived before version 3 hold none. */
   readonly held?: number;
+  /** The house's money that is set aside meanwhile, because the game's margin may have to grow. */
+  readonly reserved?: number;
 }
 
 export interface WaitingBet extends Waiting, Omit<NumberedBet, "type" | "source" | "hasKey"> {
@@ -51,6 +53,7 @@ export class WaitingTable {
   readonly #byAccount = new Map<number, { readonly records: Set<WaitingRecord>; held: number }>();
   readonly #deadlines = new Deadlines((index) => this.#records.get(index)?.decideAt ?? NONE);
   readonly #hasher: Hasher;
+  #reserved = 0;
 
   constructor(hasher: Hasher) {
     this.#hasher = hasher;
@@ -73,6 +76,11 @@ export class WaitingTable {
     return this.#records.size === 0 ? 0 : (this.#byAccount.get(account)?.held ?? 0);
   }
 
+  /** The house's money that all waiting requests have set aside. */
+  get reserved(): number {
+    return this.#reserved;
+  }
+
   hasDue(at: number): boolean {
     return this.#deadlines.due(at) !== 0;
   }
@@ -84,19 +92,20 @@ export class WaitingTable {
     own.records.add(record);
     own.held += record.held ?? 0;
     this.#byAccount.set(record.account, own);
+    this.#reserved += record.reserved ?? 0;
     this.digest.add(this.#hash(record));
   }
 
-  /** Removes and returns the oldest records whose time has come. */
-  takeDue(at: number, countMax: number): WaitingRecord[] {
-    const due: WaitingRecord[] = [];
+  /** Removes the oldest records whose time has come, one at a time. So none can spend what a later one has set aside. */
+  *takeDue(at: number, countMax: number): Iterable<WaitingRecord> {
+    let left = countMax;
     for (const record of this.all()) {
-      if (due.length === countMax || !this.hasDue(at)) break;
+      if (left === 0 || !this.hasDue(at)) break;
       if (record.decideAt > at) continue;
       this.#remove(record);
-      due.push(record);
+      left--;
+      yield record;
     }
-    return due;
   }
 
   rehash(): void {
@@ -107,6 +116,7 @@ export class WaitingTable {
   #remove(record: WaitingRecord): void {
     this.#records.delete(record.index);
     this.digest.remove(this.#hash(record));
+    this.#reserved -= record.reserved ?? 0;
     const own = this.#byAccount.get(record.account);
     if (own === undefined) return;
     own.records.delete(record);

@@ -5,11 +5,13 @@
 // exists, by the duality of linear programs.
 
 import { ODDS_SCALE } from "../base/units.ts";
+import { isArbitrage } from "./arbitrage.ts";
 import type { Standing } from "./decided-outcomes.ts";
 import { type Facts, isAbove, type Score } from "./facts.ts";
 import { gradeMarket } from "./grade-market.ts";
 import { paidFor } from "./grade.ts";
-import { lineOf, type MarketKind, QUARTERS } from "./market-kind.ts";
+import { lineOf, type MarketKind, placesOf, QUARTERS } from "./market-kind.ts";
+import type { Sport } from "./sport.ts";
 
 /** A market with its odds in ten-thousandths; 0 is not offered. */
 export interface Offer {
@@ -26,19 +28,40 @@ const EPSILON = 1e-9;
 /** Half of this stake, and of its payout, is a whole number. */
 const STAKE = 2 * ODDS_SCALE;
 
-/** It compares the markets that one score grades: regular time with its first half, overtime, and sets. */
-export function allowsSureWin(offers: readonly Offer[], standing: Standing = { score: [0, 0] }): boolean {
-  const graded = offers.filter(({ kind }) => kind.type !== "outright" && kind.type !== "winner");
+/**
+ * It compares the markets that one score grades: regular time with its first half, overtime, and sets. Who wins in the
+ * end follows from each of these, unless it is a draw. In tennis it follows only from the sets.
+ */
+export function allowsSureWin(
+  offers: readonly Offer[],
+  standing: Standing = { score: [0, 0] },
+  sport: Sport = "football",
+): boolean {
+  const isOnWinner = ({ kind }: Offer): boolean => kind.type === "outright" || kind.type === "winner";
+  const graded = offers.filter((offer) => !isOnWinner(offer));
+  const onWinner = offers.filter(isOnWinner);
+  if (onWinner.some(({ odds }) => odds.length > 2)) return winsAtEveryOrder(onWinner);
+  const bySets = onWinner.map(({ odds }): Offer => ({ kind: { type: "winner" }, odds }));
+  const byScore = sport === "tennis" ? [] : bySets;
   const of = (period: MarketKind["period"]): Offer[] =>
     graded
       .filter(({ kind }) => kind.period === period)
       .map(({ kind: { type, line = 0 }, odds }) => ({ kind: { type, line }, odds }));
   const regular = graded.filter(({ kind }) => (kind.period ?? "firstHalf") === "firstHalf");
   return (
-    winsAtEveryEnding(regular, standing) ||
-    winsAtEveryEnding(of("withOvertime"), standing) ||
-    winsAtEveryEnding(of("sets"), { score: [0, 0] })
+    winsAtEveryEnding([...regular, ...byScore], standing) ||
+    winsAtEveryEnding([...of("withOvertime"), ...byScore], standing) ||
+    winsAtEveryEnding([...of("sets"), ...bySets], { score: [0, 0] })
   );
+}
+
+/** A bet on a runner also wins in a market that pays more places, so each market can borrow the longer odds of those. */
+function winsAtEveryOrder(offers: readonly Offer[]): boolean {
+  return offers.some(({ kind, odds }) => {
+    const wider = offers.filter((other) => placesOf(other.kind) >= placesOf(kind));
+    const best = odds.map((_, runner) => Math.max(...wider.map((other) => other.odds[runner] ?? 0)));
+    return isArbitrage(best, placesOf(kind));
+  });
 }
 
 function winsAtEveryEnding(offers: readonly Offer[], standing: Standing): boolean {
@@ -72,7 +95,12 @@ function endingsOf(offers: readonly Offer[], { score: floor, halfTime: known }: 
         endings.set(key, { state: "final", score, halfTime });
     }
   }
-  return [...endings.values()];
+  const hasWinner = offers.some(({ kind }) => kind.type === "winner");
+  return [...endings.values()].flatMap((ending) =>
+    hasWinner && ending.score?.[0] === ending.score?.[1]
+      ? [{ ...ending, winner: 1 }, { ...ending, winner: 2 }]
+      : [ending],
+  );
 }
 
 /** Scores that give these markets the same grades get the same number. */

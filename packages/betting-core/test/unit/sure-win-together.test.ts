@@ -1,0 +1,34 @@
+// Sure wins that need a market on who wins in the end, or on the places of a race.
+
+import { expect, it } from "vitest";
+import type { MarketKind } from "../../src/index.ts";
+import { allowsSureWin, type Offer } from "../../src/markets/sure-win-together.ts";
+import { prices } from "../contract/desk.ts";
+
+const offer = (kind: MarketKind, ...odds: number[]): Offer => ({ kind, odds: prices(...odds) });
+const winner = offer({ type: "winner" }, 2.5, 1.5);
+
+it("a winner is compared with an outright, and with the scores that it follows from", () => {
+  expect(allowsSureWin([winner, offer({ type: "outright" }, 1.5, 2.5)])).toBe(true);
+  expect(allowsSureWin([winner, offer({ type: "outright" }, 2.4, 1.55)])).toBe(false);
+  expect(allowsSureWin([winner, offer({ type: "doubleChance" }, 1.2, 1.3, 2.2)])).toBe(true);
+  const spread = offer({ type: "handicap", line: -2, period: "withOvertime" }, 1.5, 2.5);
+  expect(allowsSureWin([winner, spread], undefined, "basketball")).toBe(true);
+});
+
+it("either side can go through after a draw", () => {
+  expect(allowsSureWin([winner, offer({ type: "1x2" }, 3.5, 3.2, 2.1)])).toBe(false);
+});
+
+it("in tennis the sets say who wins, and the games do not", () => {
+  const games: MarketKind = { type: "handicap", line: -2 };
+  expect(allowsSureWin([winner, offer(games, 1.5, 2.5)], undefined, "tennis")).toBe(false);
+  expect(allowsSureWin([winner, offer({ ...games, period: "sets" }, 1.5, 2.5)], undefined, "tennis")).toBe(true);
+});
+
+it("a runner's odds for a place can stand in for his odds to win", () => {
+  const toWin = offer({ type: "outright" }, 2.9, 2.9, 2.9);
+  const toPlace = (last: number): Offer => offer({ type: "outright", line: 8 }, 1.1, 1.1, last);
+  expect(allowsSureWin([toWin, toPlace(4)])).toBe(true);
+  expect(allowsSureWin([toWin, toPlace(1.5)])).toBe(false);
+});

@@ -122,7 +122,10 @@ it("corrects a score only with a reason, and makes the report from before again"
     { turnover: 8000, result: -5800, customerFunds: 15_800 },
   ]);
   expect(String((await attempt("score m-1 1-2")).error)).toContain("add --reason");
-  expect(await run("score m-1 1-2 --reason Swapped")).toContain("1 resettled, 1 same");
+  expect(await run("score m-1 1-2 --reason Swapped --public-reason Misread")).toContain(
+    "1 resettled, 1 same",
+  );
+  expect(JSON.stringify(await run("customer bets bettor-1 --json"))).toContain('"reason":"Misread"');
   expect(await run("customer statement bettor-1 --limit 1")).toMatch(/adjustment +-2.00 +156.00/);
   const out = join(folder, "report.csv");
   await run(`report --by match --index ${index} --locale de --out ${out}`);
@@ -176,6 +179,7 @@ it("runs a match live by its model, and a race with gaps in its card numbers", a
   await run(`import ${saved("live.json", [JSON.stringify({ fixtures: [match, card] })])} --no-model`);
   await run("model l --handicap -0.5/1.95/1.95 --total 2.5/1.9/1.95 --pause 0");
   expect((await run("model l --overround 5 --json")).model).toMatchObject({ overroundBp: 500, pauseMs: 0 });
+  expect(String((await attempt("live l 1-0")).error)).toContain("give its --minute");
   await run("live l 0-0");
   await run("live l 1-0 --minute 20");
   await run("live l --phase halfTime");

@@ -20,3 +20,4 @@ export {
 export { type ImportOptions, previewImport } from "./sync/preview-import.ts";
 export { previewResults } from "./sync/preview-results.ts";
 export { readOrder, readScore, readState, resultOf } from "./text/results.ts";
+export { cardNumbersOf } from "./sync/card-numbers.ts";

@@ -98,7 +98,10 @@ function endingsOf(offers: readonly Offer[], { score: floor, halfTime: known }: 
   const hasWinner = offers.some(({ kind }) => kind.type === "winner");
   return [...endings.values()].flatMap((ending) =>
     hasWinner && ending.score?.[0] === ending.score?.[1]
-      ? [{ ...ending, winner: 1 }, { ...ending, winner: 2 }]
+      ? [
+          { ...ending, winner: 1 },
+          { ...ending, winner: 2 },
+        ]
       : [ending],
   );
 }

@@ -210,7 +210,12 @@ export class NaiveBook {
     return ACCEPTED;
   }
 
-  #wait(slip: CommandOf<"placeBet" | "requestCashOut">, market: NaiveMarket, delayMs: number, risk: bigint): string {
+  #wait(
+    slip: CommandOf<"placeBet" | "requestCashOut">,
+    market: NaiveMarket,
+    delayMs: number,
+    risk: bigint,
+  ): string {
     if (this.#waiting.filter((each) => each.slip.actor === slip.actor).length === 20)
       return "too_many_waiting";
     const reserved = min(risk, market.reach - market.margin);
@@ -235,7 +240,8 @@ export class NaiveBook {
     if (market.status !== "open") return "betting_closed";
     const soldFor = market.cashOutPrice(bet);
     if (soldFor === undefined || (delayMs > 0 && sale.type === "cashOut")) return "no_cash_out";
-    if (delayMs > 0 && sale.type === "requestCashOut") return this.#wait(sale, market, delayMs, market.paid(bet, "won")!);
+    if (delayMs > 0 && sale.type === "requestCashOut")
+      return this.#wait(sale, market, delayMs, market.paid(bet, "won")!);
     market.bets = market.bets.with(market.bets.indexOf(bet), { ...bet, soldFor });
     market.growMargin();
     return ACCEPTED;

@@ -46,7 +46,11 @@ it("a waiting bet counts against the limits, and no later limit or exclusion ref
 
 /** The house has 1 000.00 of free money. Games 1 and 2 are in play, and game 3 is not. */
 function poorHouse(): Desk {
-  const total = (line: number) => ({ type: "total", line, pricing: { odds: prices(1.1, 6), margin: 100, marginMax: 200_000 } });
+  const total = (line: number) => ({
+    type: "total",
+    line,
+    pricing: { odds: prices(1.1, 6), margin: 100, marginMax: 200_000 },
+  });
   const desk = deskWith(match([total(2), total(6)], { inPlay: true, delayMs: DELAY_MS }), {
     openingBankroll: 100_300,
     rules: { welcome: { amount: 0, stakeFirst: false } },
@@ -61,17 +65,20 @@ function useUpTheHouse(desk: Desk): void {
   expect(desk.answer("placeBet", desk.slip(3, 2, 400))).toBe("stake_above_cap");
 }
 
-it.each([10_000, 5_000])("using up the house's money elsewhere refuses no waiting bet, at a share of %i", (shareBp) => {
-  const desk = poorHouse();
-  desk.accept("setTerms", { userId: "alice", shareBp, reason: "A test" });
-  desk.now = KICK_OFF;
-  const slips = [1, 2].map((game) => desk.slip(game, 2, 3_000, { key: `game ${game}` }));
-  for (const slip of slips) expect(desk.answer("placeBet", slip)).toBe("waiting");
-  useUpTheHouse(desk);
-  desk.tick(KICK_OFF + DELAY_MS);
-  for (const slip of slips) expect(desk.answer("placeBet", slip)).toBe("accepted");
-  expect(desk.book.totals().house).toBeGreaterThanOrEqual(0);
-});
+it.each([10_000, 5_000])(
+  "using up the house's money elsewhere refuses no waiting bet, at a share of %i",
+  (shareBp) => {
+    const desk = poorHouse();
+    desk.accept("setTerms", { userId: "alice", shareBp, reason: "A test" });
+    desk.now = KICK_OFF;
+    const slips = [1, 2].map((game) => desk.slip(game, 2, 3_000, { key: `game ${game}` }));
+    for (const slip of slips) expect(desk.answer("placeBet", slip)).toBe("waiting");
+    useUpTheHouse(desk);
+    desk.tick(KICK_OFF + DELAY_MS);
+    for (const slip of slips) expect(desk.answer("placeBet", slip)).toBe("accepted");
+    expect(desk.book.totals().house).toBeGreaterThanOrEqual(0);
+  },
+);
 
 it("using up the house's money elsewhere refuses no waiting sale", () => {
   const desk = poorHouse();
@@ -82,7 +89,9 @@ it("using up the house's money elsewhere refuses no waiting sale", () => {
   desk.tick(KICK_OFF + DELAY_MS);
   desk.answer("placeBet", desk.slip(1, 2, 40, { accept: "any" }));
   desk.tick(desk.now + DELAY_MS);
-  expect(desk.answer("requestCashOut", { actor: "alice", betId: 1, price: 1, accept: "any" })).toBe("waiting");
+  expect(desk.answer("requestCashOut", { actor: "alice", betId: 1, price: 1, accept: "any" })).toBe(
+    "waiting",
+  );
   useUpTheHouse(desk);
   desk.tick(desk.now + DELAY_MS);
   expect(desk.bet(1).status).toBe("cashedOut");

@@ -23,7 +23,9 @@ it("either side can go through after a draw", () => {
 it("in tennis the sets say who wins, and the games do not", () => {
   const games: MarketKind = { type: "handicap", line: -2 };
   expect(allowsSureWin([winner, offer(games, 1.5, 2.5)], undefined, "tennis")).toBe(false);
-  expect(allowsSureWin([winner, offer({ ...games, period: "sets" }, 1.5, 2.5)], undefined, "tennis")).toBe(true);
+  expect(allowsSureWin([winner, offer({ ...games, period: "sets" }, 1.5, 2.5)], undefined, "tennis")).toBe(
+    true,
+  );
 });
 
 it("a runner's odds for a place can stand in for his odds to win", () => {

@@ -6,6 +6,7 @@ import { ask, type Fixture, wireTime } from "./book.ts";
 import { LIVE_VERSION } from "./offer.ts";
 import { isSameDay } from "./pairing.ts";
 import { refusal, type Remark, resultInWords } from "./preview.ts";
+import { cardNumbersOf } from "./card-numbers.ts";
 
 export interface FactsOptions {
   /** The book's version. */
@@ -58,8 +59,9 @@ export async function factsOf(
 }
 
 /** From 1; 0 if there is none. */
-function positionOf(runner: string, { participants, numbers }: Fixture): number {
-  const cards = numbers ?? participants.map((_, at) => at + 1);
+function positionOf(runner: string, fixture: Fixture): number {
+  const { participants } = fixture;
+  const cards = cardNumbersOf(fixture);
   if (/^\d+$/.test(runner) && cards.includes(Number(runner))) return cards.indexOf(Number(runner)) + 1;
   const spellings = (name: string) => [name, name.replace(/^\d+[.)] /, "")].map(nameKey);
   return participants.findIndex((name) => spellings(name).includes(nameKey(runner))) + 1;

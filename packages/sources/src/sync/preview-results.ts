@@ -5,6 +5,7 @@ import { ask, type Fixture, findFixture, listFixtures, refusalIn, wireTime } fro
 import { type FactsOptions, factsOf } from "./facts.ts";
 import { isSameDay, likenessOf, Pairing, ROUND_MS } from "./pairing.ts";
 import {
+  type ApplyOptions,
   nameOf,
   type Preview,
   type PreviewRow,
@@ -54,10 +55,10 @@ export async function previewResults(
   };
   return {
     ...reportOf(steps),
-    async apply({ reason, onProgress } = {}) {
+    async apply({ onProgress, ...reasons } = {}) {
       const done: Step<FactsRecorded>[] = [];
       for (const { row, item } of steps) {
-        done.push(item === undefined ? { row } : await record(commands, row, item, reason));
+        done.push(item === undefined ? { row } : await record(commands, row, item, reasons));
         onProgress?.(done.length, steps.length);
       }
       return reportOf(done);
@@ -170,10 +171,14 @@ async function record(
   commands: Commands,
   row: PreviewRow,
   previewed: PreviewedFacts,
-  reason: string | undefined,
+  { reason, publicReason }: ApplyOptions,
 ) {
   const { fixture, facts, previewHash } = previewed;
-  const confirmation = { previewHash, ...(reason ? { reason } : {}) };
+  const confirmation = {
+    previewHash,
+    ...(reason ? { reason } : {}),
+    ...(publicReason ? { publicReason } : {}),
+  };
   try {
     const item = await ask((key) => commands.recordFacts(fixture.id, facts, confirmation, key));
     return { row: { ...row, ...sumsOf(item) }, item };

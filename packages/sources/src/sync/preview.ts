@@ -45,6 +45,8 @@ export interface Report<Item = unknown> {
 export interface ApplyOptions {
   /** Required to correct a result. */
   readonly reason?: string | undefined;
+  /** What the customers see on the bets that a corrected result changes. */
+  readonly publicReason?: string | undefined;
   readonly onProgress?: ((done: number, total: number) => void) | undefined;
 }
 

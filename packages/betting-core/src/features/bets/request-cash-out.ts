@@ -47,7 +47,15 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
     const gameId = trusted<GameId>(game.text.id);
     // Each bet of the hedge promises the payout.
     const reserve = reserveFor(state, game, liabilityOf(state, game, betId));
-    const record = { type, ...waitingFrom(state, command, account, delayMs), ...reserve, gameId, betId, price, accept };
+    const record = {
+      type,
+      ...waitingFrom(state, command, account, delayMs),
+      ...reserve,
+      gameId,
+      betId,
+      price,
+      accept,
+    };
     state.waiting.add(record);
     const waiting = waitingSaleView(state, record);
     state.events.push({

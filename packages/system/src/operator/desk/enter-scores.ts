@@ -12,7 +12,11 @@ import { confirm, type Context, type PreviewOptions } from "./desk-command.ts";
 import { formatPreview, printable, refusalInWords } from "./format-report.ts";
 import { type FileFlags, withBookErrors, withListing } from "./input-file.ts";
 
-type Options = PreviewOptions & { readonly reason?: string; readonly regularTime?: true };
+type Options = PreviewOptions & {
+  readonly reason?: string;
+  readonly publicReason?: string;
+  readonly regularTime?: true;
+};
 type Typed = Partial<Pick<Result, "state" | "halfTime" | "order" | "sets" | "winner">> & {
   readonly overtime?: Score;
 };
@@ -55,7 +59,7 @@ async function settle({ desk, output }: Context, listing: Listing, options: Opti
     const onProgress = (done: number, total: number): void => {
       if (done % PROGRESS_EVERY === 0) output.progress(`${done} of ${total} matches done`);
     };
-    report = await preview.apply({ reason: options.reason, onProgress });
+    report = await preview.apply({ reason: options.reason, publicReason: options.publicReason, onProgress });
     output.answer(report, report.summary.replace("Results:", "Results recorded:"));
   }
   const refusals = report.rows.flatMap(({ place, ref, name, remarks }) =>

@@ -3,7 +3,7 @@ import { type Command, Option } from "commander";
 import type { Fixture, FixtureFilter } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Shell } from "../shell.ts";
-import { type Context, onDeskOf, withApproval, withPreview } from "./desk-command.ts";
+import { type Context, onDeskOf, PUBLIC_REASON, withApproval, withPreview } from "./desk-command.ts";
 import { enterScore, enterScores } from "./enter-scores.ts";
 import { findFixture } from "./find-fixture.ts";
 import { importFixtures } from "./import-fixtures.ts";
@@ -93,7 +93,8 @@ export function fixtureCommands(program: Command, shell: Shell): void {
         readOrder,
       )
       .option("--state <state>", "abandoned or postponed", readState)
-      .option("--reason <text>", "required to correct a result"),
+      .option("--reason <text>", "required to correct a result")
+      .option(...PUBLIC_REASON),
     enterScore,
   );
   onDesk(
@@ -105,6 +106,7 @@ export function fixtureCommands(program: Command, shell: Shell): void {
         "take cup scores of a source that does not mark extra time as those of 90 minutes",
       )
       .option("--reason <text>", "required to correct a result")
+      .option(...PUBLIC_REASON)
       .addHelpText("after", SCORES_EXAMPLE),
     enterScores,
   );

@@ -9,6 +9,7 @@ import type {
   WithdrawalPreview,
 } from "@quorumbook/client";
 import { readDecimal } from "@quorumbook/server-kit";
+import { cardNumbersOf } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
 import { readCount } from "../lib/readers.ts";
 import {
@@ -159,6 +160,16 @@ function nextLive(
 ): NewLiveScore {
   const score = typed ?? live?.score;
   if (score === undefined) throw new CommandError("give the score, such as 0-0");
+  // The model would price the match as if that score had stood at kick-off.
+  if (
+    live === undefined &&
+    sport === "football" &&
+    score.join() !== "0,0" &&
+    (options.minute ?? options.phase) === undefined
+  )
+    throw new CommandError(
+      "this is the first live score of the match, so give its --minute, and --phase after the first half",
+    );
   const phase = options.phase ?? live?.phase ?? (sport === "football" ? "firstHalf" : "playing");
   const isRunning = phase === live?.phase && ["firstHalf", "secondHalf", "playing"].includes(phase);
   const ranOn = isRunning
@@ -281,7 +292,9 @@ async function withdraw(
 }
 
 /** From 0. A number is that of the card, which may have gaps. */
-function positionOf({ participants, numbers = [1, 2] }: Fixture, runner: string): number {
+function positionOf(fixture: Fixture, runner: string): number {
+  const { participants } = fixture;
+  const numbers = cardNumbersOf(fixture);
   const isNamed = (name: string): boolean =>
     name.localeCompare(runner.trim(), "en", { sensitivity: "base" }) === 0;
   const position = /^\d+$/.test(runner) ? numbers.indexOf(Number(runner)) : participants.findIndex(isNamed);

@@ -164,7 +164,8 @@ function webHash() {
     add(join(root, "packages/web", name));
   }
   // The page also bundles these packages.
-  for (const name of ["betting-core", "client"]) add(join(root, "packages", name, "src"));
+  for (const name of ["betting-core", "client", "server-kit", "sources"])
+    add(join(root, "packages", name, "src"));
   return hash.digest("hex");
 }
 

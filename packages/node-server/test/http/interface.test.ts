@@ -24,6 +24,9 @@ interface RouteCase {
   readonly url: string;
   readonly access: "anyone" | "user" | "operator" | "admin";
   readonly body?: object;
+  /** The path as OpenAPI writes it. */
+  readonly described: string;
+  readonly writes: boolean;
 }
 
 /** These bodies need more than their schema can say. A body must get as far as the log. */
@@ -52,6 +55,8 @@ const ROUTES: readonly RouteCase[] = ROUTE_LIST.flatMap((routes) => Object.entri
       method,
       url,
       access: route.access,
+      described: pattern.replaceAll(/:(\w+)/g, "{$1}"),
+      writes: "key" in route,
       ...(route.body && { body: BODIES[name] ?? (leastValueOf(route.body) as object) }),
     };
   },
@@ -91,7 +96,7 @@ describe("every route", () => {
 
   it.each(ROUTES.filter(({ body }) => body !== undefined))(
     "refuses invalid bodies: $method $url",
-    async ({ method, url, body }) => {
+    async ({ method, url, body, writes }) => {
       const before = node.digest();
       const call = (more: object) => node.call(method, url, { as: "admin", key: freshKey(), ...more });
       expectProblem(await call({ body: { ...body, colour: "blue" } }), 400, "invalid_request");
@@ -105,8 +110,7 @@ describe("every route", () => {
       expectProblem(await typed("application/x-www-form-urlencoded"), 415, "unsupported_media_type");
       expectProblem(await typed("nonsense"), 415, "unsupported_media_type");
       // A preview writes nothing and reads no key.
-      if (!url.endsWith("/preview"))
-        expectProblem(await call({ body, key: "bad key" }), 400, "invalid_request");
+      if (writes) expectProblem(await call({ body, key: "bad key" }), 400, "invalid_request");
       expect(node.digest()).toBe(before);
     },
   );
@@ -148,7 +152,7 @@ describe("every route", () => {
     },
   );
 
-  it.each(ROUTES.filter(({ method, url }) => method === "GET" || url.endsWith("/preview")))(
+  it.each(ROUTES.filter(({ writes }) => !writes))(
     "reads linearizably where asked to, and says no_leader where that cannot be: $method $url",
     async ({ method, url, body }) => {
       const call = { as: "admin", ...(body === undefined ? {} : { body }) };
@@ -163,7 +167,7 @@ describe("every route", () => {
     },
   );
 
-  it.each(ROUTES.filter(({ method, url }) => method !== "GET" && !url.includes("preview")))(
+  it.each(ROUTES.filter(({ writes }) => writes))(
     "tells a safe failure of the log from an unknown outcome: $method $url",
     async ({ method, url, body }) => {
       const before = node.digest();
@@ -185,7 +189,7 @@ describe("every route", () => {
     const described = Object.entries(paths).flatMap(([path, methods]) =>
       Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
     );
-    const known = ROUTES.map(({ method, url }) => `${method} ${url.replace(/\/(1|node1)\b/, "/{id}")}`);
+    const known = ROUTES.map(({ method, described: path }) => `${method} ${path}`);
     expect(described.sort()).toEqual(known.sort());
     const page = await node.get("/api/docs");
     expect(page.headers["content-type"]).toContain("text/html");
@@ -217,8 +221,8 @@ describe("every route", () => {
   it("is refused as the description says, and in no other way", async () => {
     const { body } = await node.get("/api/openapi.json");
     const paths = body["paths"] as Record<string, Record<string, { responses: Record<string, unknown> }>>;
-    for (const { method, url, access } of ROUTES) {
-      const described = paths[url.replace(/\/(1|node1)\b/, "/{id}")]?.[method.toLowerCase()]?.responses ?? {};
+    for (const { method, url, access, described: path } of ROUTES) {
+      const described = paths[path]?.[method.toLowerCase()]?.responses ?? {};
       const without = await node.call(method, url);
       expect(Object.keys(described), `${method} ${url}`).toContain(String(without.status));
       expect(Object.hasOwn(described, "401"), `${method} ${url}`).toBe(access !== "anyone");
@@ -285,7 +289,7 @@ describe("every answer", () => {
     const broken = vi.spyOn(node.node.services.machine.book, "games").mockImplementation(() => {
       throw new Error("secret detail at /home/book");
     });
-    const answer = await node.get("/api/games");
+    const answer = await node.get("/api/games?q=broken");
     broken.mockRestore();
     expectProblem(answer, 500, "internal_error");
     expect(answer.text).not.toContain("secret");

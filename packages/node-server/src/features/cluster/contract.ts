@@ -92,6 +92,7 @@ export const CLUSTER_ROUTES = {
   "GET /api/cluster/backup/accounts": {
     summary:
       "The accounts and signing keys, encrypted to the operator's backup key; 204 if there is no such key",
+    query: ReadQuery,
     answer: null,
     access: "operator",
     scopes: [],
@@ -99,6 +100,7 @@ export const CLUSTER_ROUTES = {
   },
   "GET /api/cluster/backup/keys": {
     summary: "The receipt key, encrypted to the operator's backup key; 204 if there is no such key",
+    query: ReadQuery,
     answer: null,
     access: "operator",
     scopes: [],

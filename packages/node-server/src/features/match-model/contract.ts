@@ -2,6 +2,7 @@
 
 import { Type } from "typebox";
 import { Score } from "../../contract/market-requests.ts";
+import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Line, MarketType, Odds, OddsOrNull, Period } from "../../contract/scalars.ts";
 
@@ -10,6 +11,7 @@ const kindFields = { type: MarketType, line: Type.Optional(Line), period: Type.O
 export const MATCH_MODEL_ROUTES = {
   "POST /api/admin/model": {
     summary: "Prices the markets of a football match from two of them",
+    query: ReadQuery,
     body: closed({
       from: Type.Array(closed({ ...kindFields, odds: Type.Array(Odds, { minItems: 2, maxItems: 3 }) }), {
         minItems: 1,

@@ -42,6 +42,7 @@ export const MULTIPLE_ROUTES = {
   },
   "POST /api/multiples/preview": {
     summary: "The current odds, lines and cap of a slip",
+    query: ReadQuery,
     body: SlipBody,
     answer: MultiplePreviewAnswer,
     access: "user",

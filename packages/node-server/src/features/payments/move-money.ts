@@ -33,6 +33,9 @@ export async function moveMoney(
       code === "idempotency_conflict" ||
       (code === "payments_off" && machine.book.rules().payments !== "none");
     if (!mayBeOther || machine.version < 3) throw error;
-    return await other();
+    return await other().catch((second: unknown) => {
+      // The other way is closed too, so the first refusal was the true one.
+      throw second instanceof ProblemError && second.refusal.code === "payments_off" ? error : second;
+    });
   }
 }

@@ -25,9 +25,9 @@ export interface OddsChanged {
   readonly caps: readonly MinorUnits[];
   readonly staked: readonly MinorUnits[];
   readonly totalStaked: MinorUnits;
-  /** Of a quoted game. */
+  /** Only a quoted game has a version of its prices. */
   readonly priceVersion?: number;
-  /** Of a market that its fixture's model prices, or has priced. */
+  /** Who sets the prices. Only a market that its fixture's model prices, or has priced, has this field. */
   readonly pricedBy?: "model" | "hand";
   readonly pricesOutOfDate?: true;
   /** The positions of the outcomes that the score has decided, if there are any. */
@@ -68,7 +68,7 @@ export interface BetPlaced {
   readonly bet: BetView;
   readonly balance: MinorUnits;
   readonly seq: Sequence;
-  /** Of a bet that waited: the key of its request. */
+  /** If the bet has waited, this is the key of its request. */
   readonly key?: string;
 }
 
@@ -149,7 +149,7 @@ export interface BookChanged {
   readonly house: MinorUnits;
   readonly escrow: MinorUnits;
   readonly exposure: MinorUnits;
-  /** At version 2. */
+  /** What customers owe to the house. Books have this field from version 2 on. */
   readonly debts?: MinorUnits;
 }
 

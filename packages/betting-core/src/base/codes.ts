@@ -85,7 +85,7 @@ export const PLACE_BET = 5;
 
 export const POLICIES: readonly AcceptPolicy[] = ["exact", "better", "any"];
 
-/** 0 stands for "accepted". */
+/** The results of requests, in the order of their codes. So 0 stands for "accepted". */
 export const REQUEST_RESULTS = [
   "accepted",
   "idempotency_conflict",

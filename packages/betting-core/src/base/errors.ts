@@ -47,7 +47,7 @@ export class InvariantError extends Error {
   }
 }
 
-/** On in production: a wrong book is worse than none. */
+/** Throws unless the condition holds. It stays on in production, because a wrong book is worse than none. */
 export function invariant(holds: boolean, message: string | (() => string)): asserts holds {
   if (!holds) throw new InvariantError(typeof message === "string" ? message : message());
 }

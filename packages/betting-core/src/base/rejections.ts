@@ -15,7 +15,7 @@ export type LimitWindow = "day" | "week" | "month";
 
 /** Why a command was refused, by precedence. */
 export type Rejection = Reason & {
-  /** Of a multiple: the first leg that fails, from 0. */
+  /** If a multiple is refused, this is its first leg that fails, counted from 0. */
   readonly leg?: number;
 };
 
@@ -37,7 +37,7 @@ type Reason =
       readonly code: "odds_changed";
       readonly currentOdds: Odds | null;
       readonly version: number;
-      /** Of a multiple: all legs with their current odds. */
+      /** For a multiple, this has all legs with their current odds. */
       readonly legs?: readonly SlipLeg<Odds | null>[];
     }
   /** The leg cannot be part of this multiple. `message` says why, as a sentence. */

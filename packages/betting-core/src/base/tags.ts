@@ -26,7 +26,7 @@ export const TAG = {
   gameWithdrawn: 24,
   betRow: 25,
   gameDesk: 26,
-  // 27 and 28 belong to record tables.
+  // Declared tables have the tags 27 and 28, and others above 36: see the fields of `BookState`.
   waitingBet: 29,
   rules: 30,
   salt: 31,

@@ -35,7 +35,7 @@ export const BASIS_POINTS = 10_000;
 export const SYSTEM: UserId = trusted<UserId>("system");
 
 const USER_ID_LENGTH_MAX = 128;
-/** Row numbers are kept in 32 bits: four thousand million games and ledger rows. */
+/** Row numbers have 32 bits where this bound applies: for games, and for the ledger of version 1. */
 export const ROWS_MAX = 0xffff_fffe;
 
 /**

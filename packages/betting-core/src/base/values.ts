@@ -34,7 +34,7 @@ export interface Pricing {
   readonly commissionBp: number;
   /** The most that the house loses on this game whatever happens (M), escrowed at creation. May be 0. */
   readonly margin: MinorUnits;
-  /** Of a quoted game: how far `margin` may grow when bets need more. Without it the margin never grows. */
+  /** How far a quoted game's `margin` may grow when bets need more. Without it the margin never grows. */
   readonly marginMax?: MinorUnits;
   /** Odds are multiples of this many ten-thousandths: 100 shows two decimals. Divides 10_000. */
   readonly tick: number;
@@ -60,7 +60,7 @@ export interface Rules {
   readonly pricing: Pricing;
   /** The least stake in games whose pricing names none. */
   readonly stakeMin?: MinorUnits;
-  /** From version 3 on. */
+  /** A book can have rules for multiples from version 3 on. */
   readonly multiples?: MultipleRules;
   /** Who moves money: customers by themselves (the default), a cashier, or nobody. */
   readonly payments?: "self" | "cashier" | "none";
@@ -89,7 +89,7 @@ export interface Allowance {
 
 /** Rules to replace, each as a whole. What `pricing` and `multiples` leave out is as in a new book. */
 export type RulesChange = Partial<Omit<Rules, "pricing" | "multiples" | "allowance">> & {
-  /** Null ends it. */
+  /** Null ends the allowance. */
   readonly allowance?: Allowance | null;
   readonly pricing?: Partial<Pricing>;
   readonly multiples?: Partial<MultipleRules>;
@@ -113,7 +113,7 @@ export interface Limits {
   readonly stake: LimitWindows;
   /** Stakes less payouts and refunds. An open bet counts as lost until it is settled. */
   readonly loss: LimitWindows;
-  /** Until then neither bets nor deposits. */
+  /** Until this time the user can neither bet nor deposit. */
   readonly excludedUntil?: UnixMillis;
 }
 

@@ -44,7 +44,7 @@ export function* answerFromArchive(
     const slot = requests.find(request.low, request.high, request.fingerprint, at);
     const record = slot === 0 ? yield* archivedRecord(state, command, request) : requests.recordOf(slot);
     if (record !== undefined) return replayOf(state, record, command);
-    // The key has the same short hash as an old one.
+    // The archive has no record of this key, but an old key has the same short hash.
     if (isPayment(command) && state.archive.keys.find(shortKeyOf(request)) !== undefined)
       return answer(rejected({ code: "idempotency_conflict" }));
   }
@@ -107,7 +107,7 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
   }
 }
 
-/** The command would be accepted only if its game were in memory by now. */
+/** Passes on a refusal. Anything else means that the game is in memory by now, so the command must be sent again. */
 function refusedOrAgain(decided: Rejection | object): Outcome | undefined {
   return "code" in decided ? rejected(decided) : undefined;
 }
@@ -164,7 +164,7 @@ function* archivedRecord(
   const { archive, files } = state;
   const run = isPayment(command) ? archive.keys.find(shortKeyOf(request)) : undefined;
   if (run === undefined) return undefined;
-  // Newest first, because the oldest may be forgotten.
+  // The newest segment is searched first, because the oldest may be forgotten.
   for (let number = run.to; number >= run.from; number--) {
     const record = files.key(archive.segment(number), request.low, request.high);
     if (record !== undefined) return { ...record, expires: false, result: 0, index: 0 };

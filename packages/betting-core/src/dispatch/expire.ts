@@ -17,7 +17,10 @@ import { type GameRecord, STOP } from "../state/tables/game-record.ts";
 import type { Declaration } from "./declaration.ts";
 import { decideWaiting } from "./waiting.ts";
 
-/** The rest waits for the next tick. Bets are refused from the deadline on in any case. */
+/**
+ * One tick stops at most this many games, and the rest wait for the next. Bets are refused from the deadline on in any
+ * case.
+ */
 const STOPS_PER_TICK_MAX = 512;
 
 /** The leader's tick: does what log time has made due, such as closing games and deciding waiting bets. */

@@ -32,7 +32,7 @@ export function isPayment(command: Command): boolean {
   return command.type !== "placeBet" && keyLifetimeOf(command) === "permanent";
 }
 
-/** Reads a file only for a bet. */
+/** Lists the archived games of a subject. It reads a file only if the subject is a bet. */
 export function gamesAtRest({ archive, bets, fixtures, games }: BookState, subject: Subject): number[] {
   if ("betId" in subject) return archive.isArchived(subject.betId) ? [bets.game.get(subject.betId)] : [];
   if ("gameId" in subject) return games.isArchived(subject.gameId) ? [subject.gameId] : [];

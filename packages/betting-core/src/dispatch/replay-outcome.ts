@@ -14,7 +14,7 @@ import { accepted, COMMAND, declarationOf } from "./declared.ts";
 import { refusalAgain } from "./refusal-again.ts";
 import { waitingOutcome } from "./waiting.ts";
 
-/** @param record that of the current request */
+/** Answers a request whose key is known. @param record the earlier record of that key */
 export function replayOf(state: BookState, record: RequestRecord, command: Command): Applied {
   const { kind, reference, expires, result } = record;
   const sameBody = kind === COMMAND[command.type] && record.fingerprint === state.requests.fingerprint;

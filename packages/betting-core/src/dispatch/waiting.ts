@@ -9,7 +9,7 @@ import type { WaitingRecord } from "../state/tables/waiting-table.ts";
 
 const DECIDED_PER_TICK_MAX = 256;
 
-/** @param index of the entry that brought a request that still waits */
+/** Makes the answer to a request that still waits. @param index the log index of the entry with that request */
 export function waitingOutcome(state: BookState, index: number): Extract<Outcome, { status: "waiting" }> {
   const record = state.waiting.get(index) as WaitingRecord;
   if (record.type === undefined)

@@ -10,7 +10,7 @@ export interface Standing {
   readonly halfTime?: Score;
 }
 
-/** A set of bits, in which the first outcome has the lowest. */
+/** Returns the decided outcomes as a set of bits, in which the first outcome has the lowest bit. */
 export function decidedOutcomes(kind: MarketKind, standing: Standing, outcomes: number): number {
   let decided = 0;
   for (let position = 0; position < outcomes; position++) {

@@ -1,6 +1,6 @@
 // What a late withdrawal takes off the winnings of earlier bets.
 
-/** In percent, for one withdrawal and for the sum of several. */
+/** Neither one withdrawal nor the sum of several takes off more than this percent. */
 export const DEDUCTION_MAX = 90;
 const STEP = 5;
 

@@ -102,7 +102,10 @@ function oneWinner(outcomes: number, position: number): Grade[] {
   return grades;
 }
 
-/** The model grades thousands of scores a match, and `Array.from` takes several times as long. */
+/**
+ * Gives all outcomes one grade. It uses a loop, because the model grades thousands of scores a match and `Array.from`
+ * takes several times as long.
+ */
 function all(outcomes: number, grade: Grade): Grade[] {
   const grades: Grade[] = [];
   for (let left = outcomes; left > 0; left--) grades.push(grade);

@@ -27,7 +27,10 @@ export interface Goal {
 }
 
 const MINUTE_MAX = 999;
-/** Basketball has hundreds of points, and every change sends the fixture to all viewers. */
+/**
+ * Only this many goals are listed. Basketball has hundreds of points, and every change sends the fixture to all
+ * viewers.
+ */
 const GOALS_MAX = 100;
 
 /** Why a match cannot stand like this. */

@@ -31,7 +31,7 @@ export class BookArchive implements Archive {
 
   next({ ageMs = WINDOW_MS.month, rows = SEGMENT_ROWS_MAX }: ArchivePolicy = {}): SegmentDraft | undefined {
     const state = this.#state;
-    // Whole days, so that replicas that look at different moments make the same plan.
+    // The time is rounded to whole days, so that replicas that look at different moments make the same plan.
     const step = Math.max(1, Math.min(DAY_MS, ageMs));
     const before = trusted<UnixMillis>(Math.floor((state.at - ageMs) / step) * step);
     const plan = state.version === 1 || before <= 0 ? undefined : planSegment(state, before, rows);

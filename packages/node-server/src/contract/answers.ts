@@ -285,7 +285,7 @@ export const ExposureAnswer = closed({
   ),
 });
 
-/** The terms that the game was opened with. */
+/** The pricing that the game was opened with. */
 export const TermsAnswer = closed({
   strategy: Strategy,
   virtualStake: Count,

@@ -5,7 +5,7 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import type { Services } from "../services.ts";
 import { compressed, type Encoding, encodingFor } from "./compress.ts";
 
-/** Characters of all kept answers. Beyond that, an answer is made for its request alone. */
+/** All cached answers together have at most this many characters. Beyond that, an answer is made for its request alone. */
 const CACHED_LENGTH_MAX = 8 << 20;
 /** What an entry costs besides its texts. */
 const ENTRY_LENGTH = 512;

@@ -35,7 +35,7 @@ const SOCKET_REFILL_PER_SECOND = 20;
 /** A page subscribes when it opens and at each navigation. */
 const CONNECTION_BURST = 60;
 const CONNECTION_REFILL_PER_SECOND = 5;
-/** Buckets kept; a full bucket is the same as none, so the oldest are dropped. */
+/** At most this many buckets are stored. A full bucket is the same as none, so the oldest are dropped. */
 const BUCKETS_MAX = 50_000;
 
 /** The CPU time that one address may use, over REST and WebSocket together. */

@@ -1,4 +1,4 @@
-// Why a game's terms are unsafe, in figures, for the admin who opened it.
+// Why a game's pricing is unsafe, in figures, for the admin who opened it.
 import {
   explainUnsafePricing,
   type GameView,
@@ -9,7 +9,7 @@ import type { ExposureAnswer } from "../contract/answers.ts";
 
 type ArbitrageAnswer = NonNullable<ExposureAnswer["arbitrage"]>;
 
-// Cached, because the search takes milliseconds. Terms never change, but outcomes can be withdrawn.
+// Answers are cached, because the search takes milliseconds. The pricing stays, but outcomes can be withdrawn.
 const known = new WeakMap<Pricing, { readonly gone: number; readonly answer: ArbitrageAnswer | undefined }>();
 
 /** @returns undefined where bettors are not known to have a sure win */

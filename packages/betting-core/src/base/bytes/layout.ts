@@ -20,7 +20,7 @@ export const LABEL_MAX = 400;
 export const REASON_MAX = 2000;
 export const WORD_MAX = 200;
 export const KEY_MAX = 64;
-/** Longer than any list that the book takes: the book gives the refusal. */
+/** This is longer than any list that the book takes, so that the book and not the reader gives the refusal. */
 const LIST_MAX = 0xffff;
 
 /** A whole number. The reader refuses one outside the range. */

@@ -3,15 +3,16 @@
 // against someone who wants a collision.
 
 /**
- * Either put numbers into `values` and call `numbers`, which is the fast way, or `start`, feed, and `finish`. Then
- * read `low` and `high`. One object is used again and again: it never allocates.
+ * There are two ways to hash. The fast one puts numbers into `values` and calls `numbers`. The other calls `start`,
+ * then `word`, `integer` or `text` for each value, and `finish`. The result is then in `low` and `high`. One object
+ * serves for all hashes, so hashing never allocates.
  */
 export class Hasher {
   low = 0;
   high = 0;
   /**
-   * The fields of a row, to be set one by one and hashed in one go: stores into a typed array are never boxed, as
-   * arguments of dozens of calls would be.
+   * Callers set the fields of a row here, and hash them in one call. V8 boxes no number that is stored into a typed
+   * array, as it would the arguments of many calls.
    */
   readonly values = new Float64Array(VALUES_MAX);
   readonly #words = new Int32Array(this.values.buffer);
@@ -75,7 +76,9 @@ export class Hasher {
     return this.word(value | 0).word(Math.floor(value / 0x1_0000_0000));
   }
 
-  /** Length, then four characters a word where they are Latin-1, as keys and most ids are; else two. */
+  /**
+   * Hashes the length and then the characters: four in a word if they are Latin-1, as keys and most ids are, else two.
+   */
   text(value: string): this {
     const length = value.length;
     this.word(length);

@@ -49,7 +49,7 @@ export const deposit: Declaration<Deposit, Booked, false> = {
   refusal: (state, { actor, amount }, code) => moneyRefusalAgain(state, actor, amount, code),
 };
 
-/** @param own how much of the account's requested deposits is this one */
+/** Says why a deposit is refused, if it is. @param own how much of the account's requested deposits is this very one */
 export function depositRefusal(
   state: BookState,
   account: number,

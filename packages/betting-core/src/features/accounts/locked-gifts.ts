@@ -10,9 +10,9 @@ import { isAffected } from "../../state/settlements/unwritten-rows.ts";
 
 /** The `reference` of a welcome's ledger row says what frees its gift. With 0 the gift is free. */
 const GIFT = {
-  /** Before version 3: every stake, when it is placed. */
+  /** Before version 3, every stake frees as much of the gift when it is placed. */
   stakeFirst: 1,
-  /** The stakes of bets that were won or lost. Sold, void and open bets have risked nothing yet. */
+  /** From version 3 on, only the stakes of won and lost bets free it. Sold, void and open bets have risked nothing. */
   riskFirst: 2,
 } as const;
 
@@ -29,7 +29,7 @@ export function lockedAtWelcome({ ledger }: BookState, row: number): number {
   return rule === GIFT.stakeFirst ? ledger.balance.get(row) : 0;
 }
 
-/** An answer that took more ledger rows than this is kept. */
+/** An answer that took more ledger rows than this is cached. */
 const LOOKS_MAX = 32;
 
 /** What was locked after one of an account's ledger rows. */
@@ -39,7 +39,7 @@ interface Known {
 }
 
 export class LockedGifts {
-  /** By account. */
+  /** The cached answer of each account. */
   readonly #known = new Map<number, Known>();
 
   /** Amortized O(1). */
@@ -63,7 +63,7 @@ export class LockedGifts {
   }
 }
 
-/** After the account's last archived row, or else after its welcome. */
+/** Returns what was locked after the account's last archived row, or else after its welcome. */
 function oldestKnown(state: BookState, account: number): Known {
   const { accounts, archive } = state;
   const archived = archive.accounts.row.get(account);

@@ -5,7 +5,7 @@ import { type MinorUnits, trusted } from "../../base/units.ts";
 import type { BookState } from "../../state/book-state.ts";
 import { balanceOrWelcome } from "./open-account.ts";
 
-/** More would let one account delay the decisions of all others, because they share one queue. */
+/** An account may have this many waiting requests. More would let it delay all others, because they share one queue. */
 export const WAITING_MAX = 20;
 
 /** @param account 0 for the one that the current command would open */

@@ -6,13 +6,15 @@ import type { PendingSettlement } from "../../state/settlements/pending-settleme
 import { placeOfRow } from "../../state/settlements/settlement.ts";
 import { accountNow } from "../../state/settlements/unwritten-rows.ts";
 
-/** Valid until the next entry. */
+/** A statement is valid only until the next entry is applied. */
 export class Statement {
-  /** Written or not; 0 for none. */
+  /** The account's newest row, written or reserved; 0 if it has none. */
   readonly newest: number;
   readonly #state: BookState;
   readonly #account: number;
-  /** Rows of a settlement, from the first that was asked for on. */
+  /**
+   * Each pending settlement's rows for this account, as a walk that continues from the first row that was asked for.
+   */
   readonly #running = new Map<PendingSettlement, Generator<ComingRow>>();
   readonly #found = new Map<number, ComingRow>();
 

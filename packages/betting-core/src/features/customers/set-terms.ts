@@ -10,7 +10,10 @@ import { isIntegerIn } from "../../pricing/parameters.ts";
 import type { AuditFacts } from "../../views.ts";
 import type { CustomerTerms } from "./terms.ts";
 
-/** Replaces a customer's terms. Without `verified` it keeps that, and with nothing but `verified` it keeps the others. */
+/**
+ * Replaces a customer's terms. A command without `verified` leaves that as it is, and one with nothing but `verified`
+ * leaves the others.
+ */
 export interface SetTerms extends Envelope, CustomerTerms {
   readonly type: "setTerms";
   readonly userId: UserId;

@@ -52,7 +52,7 @@ function openFactorOf(state: BookState, { odds, picks }: Leg, at: number): Fract
   for (const [other, price] of current.entries()) {
     if (other !== position) left = Math.max(0, left - mulDivCeil(odds, ODDS_SCALE, price));
   }
-  // If stakes go back, a leg that was kept gains nothing. So the gain of a sale is cut by the chance of that.
+  // If stakes go back, an unsold leg gains nothing. So the gain of a sale is cut by the chance of that.
   const cut = mulDivCeil(Math.max(0, left - ODDS_SCALE), game.text.pricing.pushBp ?? 0, BASIS_POINTS);
   return oddsFactor(left - cut);
 }

@@ -136,7 +136,7 @@ function raiseAccountFloors(state: BookState, segment: Segment): void {
  * kept.
  */
 function moveBets(
-  { archive, bets, games, requests }: BookState,
+  { archive, bets, games, order, requests }: BookState,
   segment: Segment,
   hashes: ReadonlyMap<number, DigestSum>,
 ): void {
@@ -148,8 +148,9 @@ function moveBets(
   }
   requests.forgetBets((forget) =>
     bets.eachYoung(segment.bets, (bet, words, at) => {
-      const sum = hashes.get(gameIn(words, at));
-      if (sum === undefined) return kept.add(bet, words, at);
+      const game = gameIn(words, at);
+      const sum = hashes.get(game);
+      if (sum === undefined) return kept.add(bet, words, at, order.countOf(game));
       const hash = bets.hashOf(bet, words, at);
       sum.add(hash);
       bets.digest.remove(hash);

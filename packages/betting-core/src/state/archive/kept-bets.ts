@@ -44,8 +44,9 @@ class GameBets {
   }
 
   /** @returns where the new row begins */
-  grow(): number {
-    if (this.count * KEPT_WORDS === this.words.length) this.reserve(this.count + (this.count >>> 1) + 4);
+  grow(expected: number): number {
+    if (this.count * KEPT_WORDS === this.words.length)
+      this.reserve(Math.max(expected, this.count + (this.count >>> 1) + 4));
     return this.count++ * KEPT_WORDS;
   }
 
@@ -75,15 +76,19 @@ export class KeptBets implements Match {
     this.#hasher = hasher;
   }
 
-  /** Keeps a bet, which must be newer than the others of its game. */
-  add(bet: number, words: Int32Array, at: number): void {
+  /**
+   * Keeps a bet, which must be newer than the others of its game.
+   *
+   * @param expected how many bets the game has. With room for all, no later entry has to copy the rows of a large game.
+   */
+  add(bet: number, words: Int32Array, at: number, expected = 0): void {
     const game = words[at + GAME_WORD] as number;
     const bets = this.#betsOf(game);
     if (bets.count >= this.betsAtOnce && !this.#large.has(bets)) {
       this.#unindex(game);
       this.#large.add(bets);
     }
-    const to = bets.grow();
+    const to = bets.grow(expected);
     writeKept(bets.words, to, bet, words, at);
     bets.hash.add(this.#hasher.row(TAG.betRow, bet, words, at, ROW_WORDS));
     if (!this.#large.has(bets)) this.#index.insert(scattered(bet), game);

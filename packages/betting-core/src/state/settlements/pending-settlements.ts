@@ -30,7 +30,7 @@ export interface PendingSettlement extends Settlement {
   readonly effects: readonly (Effect | undefined)[];
   /** Maps each account that was credited early to its summary row: see write-rows.ts. It is derived from the ledger. */
   readonly credited: Map<number, number>;
-  /** A large game's settlement has what it owes summed by account. Others have undefined. */
+  /** Sums by account, for a large game, and for any game while many settlements are pending. */
   sums: SettlementSums | undefined;
 }
 
@@ -74,8 +74,10 @@ const BETS_PER_MS = 128;
 /** One entry processes at most this many bets, which is about 2 ms of work. */
 const BETS_PER_ENTRY_MAX = 4_096;
 
-/** Smaller games need no sums, which take memory for every account of the book. */
+/** The sums of a game with so many bets take memory for every account of the book. */
 const SWEPT_BETS_MIN = 65_536;
+/** With so many pending settlements, a walk along a customer's ledger misses the CPU's cache at every bet. */
+const BACKLOG_MIN = 64;
 /**
  * One entry adds this many bets to the sums, in about 0.3 ms. A replica that catches up applies many entries in a row.
  */
@@ -110,6 +112,10 @@ export class PendingSettlements {
     betsMin: SWEPT_BETS_MIN,
     betsPerEntry: SWEPT_BETS_PER_ENTRY,
   };
+  /** From so many pending settlements on, small games are swept too. Only tests change it. */
+  backlogMin: number = BACKLOG_MIN;
+  /** The sweep of small games has passed so many settlements of the list. */
+  swept = 0;
   /** Says how many bets an entry processes. Only tests change it. */
   pace: (step: Step) => number = paceOf;
   /** Log time when bets were last processed; 0 while nothing is pending. */
@@ -146,6 +152,7 @@ export class PendingSettlements {
   /** Removes the oldest settlement once it is written. */
   finishFirst(): void {
     this.list.shift();
+    this.swept = Math.max(0, this.swept - 1);
     if (!this.isEmpty) return;
     this.known.clear();
     this.lastPage = undefined;

@@ -45,8 +45,9 @@ export class ReadySums implements SettlementSums {
     return { gain, released, newest: newestClosed(state, settlement, account, this.#sums.newestOf(account)) };
   }
 
-  sweep(): void {
-    // There is nothing to do: these sums already include every bet.
+  /** These sums already include every bet. */
+  sweep(): number {
+    return 0;
   }
 
   turn({ bets, bettorSums }: BookState, { effects }: PendingSettlement, _place: number, bet: number): void {

@@ -10,6 +10,8 @@ export interface AccountTotals {
   readonly released: number;
   /** The account's newest bet that gets a row. If it is 0, the settlement owes the account nothing. */
   readonly newest: number;
+  /** The place of that bet in its game, if the sums know it. */
+  readonly place?: number;
 }
 
 export const NO_TOTALS: AccountTotals = { gain: 0, released: 0, newest: 0 };
@@ -17,8 +19,8 @@ export const NO_TOTALS: AccountTotals = { gain: 0, released: 0, newest: 0 };
 export interface SettlementSums {
   /** Returns the totals of an account that was not credited early, or undefined while the sums lack some bets. */
   of(state: BookState, settlement: PendingSettlement, account: number): AccountTotals | undefined;
-  /** Adds up to `betsMax` more bets to the sums. */
-  sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void;
+  /** Adds up to `betsMax` more bets to the sums. @returns how many it added */
+  sweep(state: BookState, settlement: PendingSettlement, betsMax: number): number;
   /** Takes a processed bet out of the sums. */
   turn(state: BookState, settlement: PendingSettlement, place: number, bet: number, account: number): void;
   /** Prefetches the sums of accounts. @returns a number without meaning */

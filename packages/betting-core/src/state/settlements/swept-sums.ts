@@ -1,65 +1,89 @@
 // Sums a settlement by account in one pass over the game's bets. That costs a tenth of walking each user's ledger.
-// Derived from the bets: not part of snapshots or digest.
+// The sums are derived from the bets: they are not part of snapshots or the digest.
 
 import type { BookState } from "../book-state.ts";
 import type { PendingSettlement } from "./pending-settlements.ts";
 import { type AccountTotals, NO_TOTALS, type SettlementSums } from "./settlement-sums.ts";
 import { covers, gainOf } from "./settlement.ts";
 
-const [GAIN, RELEASED, NEWEST, FIELDS] = [0, 1, 2, 3];
+const [GAIN, RELEASED, NEWEST, PLACE, FIELDS] = [0, 1, 2, 3, 4];
 
 export class SweptSums implements SettlementSums {
-  /** Each account has three numbers here: its gain, its released stakes, and its newest bet that gets a row (or 0). */
+  /** A slot has an account's gain, its released stakes, and its newest bet that gets a row, with that bet's place. */
   readonly #sums: Float64Array;
+  /** A small game gives slots only to its bettors, and slot 0 stays empty. In a large game, the slot is the account. */
+  readonly #slots: Map<number, number> | undefined;
   /** The unprocessed bets from this place on are in the sums. */
   #from: number;
 
-  /** @param accounts how many exist now. An account that is opened later has no bet in this settlement */
-  constructor(accounts: number, bets: number) {
-    this.#sums = new Float64Array((accounts + 1) * FIELDS);
+  /** @param accounts how many there are: those that are opened later have no bet in it */
+  constructor(accounts: number, bets: number, isLarge: boolean) {
+    this.#sums = new Float64Array(((isLarge ? accounts : Math.min(accounts, bets)) + 1) * FIELDS);
+    this.#slots = isLarge ? undefined : new Map();
     this.#from = bets + 1;
   }
 
-  /** Takes O(1). */
-  of({ order }: BookState, { game, done }: PendingSettlement, account: number): AccountTotals | undefined {
+  /** O(1). */
+  of(_state: BookState, { done }: PendingSettlement, account: number): AccountTotals | undefined {
     if (this.#from > done + 1) return undefined;
-    const [gain = 0, released = 0, newest = 0] = this.#sums.subarray(
-      account * FIELDS,
-      (account + 1) * FIELDS,
-    );
-    return newest < order.betAt(game, done + 1) ? NO_TOTALS : { gain, released, newest };
+    const sums = this.#sums;
+    const at = this.#slotOf(account) * FIELDS;
+    const place = sums[at + PLACE] ?? 0;
+    if (place <= done) return NO_TOTALS;
+    return {
+      gain: sums[at + GAIN] as number,
+      released: sums[at + RELEASED] as number,
+      newest: sums[at + NEWEST] as number,
+      place,
+    };
   }
 
-  /** Adds bets from the newest backwards, until it meets those that are processed already. */
-  sweep(state: BookState, settlement: PendingSettlement, betsMax: number): void {
-    const end = Math.max(settlement.done + 1, this.#from - betsMax);
-    while (this.#from > end) {
+  /** Goes from the newest bet back to the processed ones. */
+  sweep(state: BookState, settlement: PendingSettlement, betsMax: number): number {
+    const count = Math.max(0, Math.min(betsMax, this.#from - settlement.done - 1));
+    for (let left = count; left > 0; left--) {
       const bet = state.order.betAt(settlement.game, --this.#from);
-      this.#count(state, settlement, bet, state.ownerOf(bet), 1);
+      this.#count(state, settlement, this.#from, bet, state.ownerOf(bet), 1);
     }
+    return count;
   }
 
   turn(state: BookState, settlement: PendingSettlement, place: number, bet: number, account: number): void {
-    if (place >= this.#from) this.#count(state, settlement, bet, account, -1);
+    if (place >= this.#from) this.#count(state, settlement, place, bet, account, -1);
   }
 
   touch(accounts: Uint32Array, count: number): number {
+    if (this.#slots !== undefined) return 0;
     let read = 0;
     for (let at = 0; at < count; at++) read += this.#sums[(accounts[at] as number) * FIELDS + RELEASED] ?? 0;
     return read;
   }
 
-  #count(state: BookState, settlement: PendingSettlement, bet: number, account: number, sign: 1 | -1): void {
+  #slotOf(account: number): number {
+    return this.#slots === undefined ? account : (this.#slots.get(account) ?? 0);
+  }
+
+  #count(
+    state: BookState,
+    settlement: PendingSettlement,
+    place: number,
+    bet: number,
+    account: number,
+    sign: 1 | -1,
+  ): void {
     const { bets } = state;
     const { before, effects } = settlement;
     const effect = effects[bets.outcome.get(bet)];
     if (effect === undefined || !covers(state, settlement, bet)) return;
     const gain = gainOf(state, effect, bet);
     if (gain === undefined) return;
+    if (this.#slots?.has(account) === false) this.#slots.set(account, this.#slots.size + 1);
     const sums = this.#sums;
-    const at = account * FIELDS;
+    const at = this.#slotOf(account) * FIELDS;
     sums[at + GAIN] = (sums[at + GAIN] as number) + sign * gain;
     if (before === null) sums[at + RELEASED] = (sums[at + RELEASED] as number) + sign * bets.stake.get(bet);
-    sums[at + NEWEST] = Math.max(sums[at + NEWEST] as number, bet);
+    if (place < (sums[at + PLACE] as number)) return;
+    sums[at + NEWEST] = bet;
+    sums[at + PLACE] = place;
   }
 }

@@ -42,9 +42,9 @@ function readAccount(state: BookState, account: number, written: number): Accoun
   const waiting = settlements.after(written).filter(({ credited }) => !credited.has(account));
   if (waiting.length === 0) return { balance, openStake, seq, owed: NOTHING, written };
   const owed: Owed[] = [];
-  for (const [at, { gain, released, newest }] of owedBySettlement(state, account, waiting).entries()) {
+  for (const [at, { gain, released, newest, place }] of owedBySettlement(state, account, waiting).entries()) {
     const settlement = waiting[at] as PendingSettlement;
-    const last = newest === 0 ? undefined : rowsOf(state, settlement, newest).at(-1);
+    const last = newest === 0 ? undefined : rowsOf(state, settlement, newest, place).at(-1);
     if (last === undefined) continue;
     owed.push({ settlement, gain, released, last });
     balance += gain;
@@ -107,7 +107,6 @@ function walkBack(state: BookState, account: number, walks: readonly Walk[]): vo
 }
 
 /** The rows of a bet in a settlement, in order. */
-export function rowsOf(state: BookState, settlement: PendingSettlement, bet: number): OwedRow[] {
-  const place = state.order.placeOf(settlement.game, bet);
+export function rowsOf(state: BookState, settlement: PendingSettlement, bet: number, place: number = state.order.placeOf(settlement.game, bet)): OwedRow[] {
   return owedRows(state, settlement, settlement.effects, bet, firstRowOf(settlement, place));
 }

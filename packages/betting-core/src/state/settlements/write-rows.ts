@@ -39,6 +39,7 @@ export function writeDueRows(state: BookState, count: number): void {
     }
     if (first.done === first.bets) settlements.finishFirst();
   }
+  sweepBacklog(state);
 }
 
 const owners = new Uint32Array(STRIDE);
@@ -55,8 +56,22 @@ function sweepNextSlice(state: BookState): void {
   const { list, sweeps } = state.settlements;
   const [first] = list;
   if (first === undefined || first.bets < sweeps.betsMin) return;
-  first.sums ??= new SweptSums(state.accounts.count, first.bets);
+  first.sums ??= new SweptSums(state.accounts.count, first.bets, true);
   first.sums.sweep(state, first, sweeps.betsPerEntry);
+}
+
+/** Sums the next small games of a long list, so that the next bet of a customer need not read all his bets on them. */
+function sweepBacklog(state: BookState): void {
+  const { settlements, accounts } = state;
+  const { list, sweeps } = settlements;
+  if (list.length < settlements.backlogMin) return;
+  for (let left = sweeps.betsPerEntry; settlements.swept < list.length; settlements.swept++) {
+    const next = list[settlements.swept] as PendingSettlement;
+    if (next.bets >= sweeps.betsMin) continue;
+    next.sums ??= new SweptSums(accounts.count, next.bets, false);
+    left -= next.sums.sweep(state, next, left);
+    if (left === 0) return;
+  }
 }
 
 /**

@@ -127,7 +127,8 @@ export function paced(book: Book, entry: number, tick: number = entry): Book {
   const state = stateOf.get(book);
   if (state === undefined) throw new Error("not a book of this library");
   state.settlements.pace = ({ isTick }) => (isTick ? tick : entry);
-  state.settlements.sweeps = { betsMin: 2, betsPerEntry: 2 };
+  state.settlements.sweeps = { betsMin: 4, betsPerEntry: 2 };
+  state.settlements.backlogMin = 2;
   const { games, large } = state;
   if (large.from.sums !== 2) {
     for (const id of games.held) large.drop(id);

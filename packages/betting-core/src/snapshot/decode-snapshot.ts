@@ -150,7 +150,6 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
   }
   history.restore(header.rows.history, header.rows.runs);
   for (const leaf of tail) history.addHashed(leaf);
-  state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
   const held = games.held.map((id) => games.get(id) as GameRecord);
   const place = (bet: number, words: Int32Array, at: number): void => void order.add(gameIn(words, at), bet);
   for (const game of kept.games()) {
@@ -163,6 +162,7 @@ function finish(state: BookState, header: SnapshotHeader, tail: readonly Int32Ar
     kept.count + bets.count - floor.bets
   )
     throw new CodecError("CODEC_MALFORMED", "a bet belongs to an unknown game");
+  state.settlements.restore(state, header.settlements, header.settledUpTo ?? 0);
   state.large.restore(held);
   state.requests.reindex(archive);
   state.multiplesIndex.fill();

@@ -1,6 +1,6 @@
 // Work and memory that must not grow with what came before.
 
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { CodecError, restoreBook, unixMillis, userId, verifySnapshot } from "../../src/index.ts";
 import { encodeChunk, PAYLOAD_BYTES_MAX } from "../../src/snapshot/snapshot-chunk.ts";
 import { stateOf } from "../../src/state/state-of.ts";
@@ -57,6 +57,42 @@ test("a statement has the same pages before and after the rows of many settlemen
   expect(pages()).toEqual(before);
   while (desk.book.tickDue(unixMillis(desk.now))) desk.tick(desk.now);
   expect(pages()).toEqual(before);
+});
+
+/** Alice has 20 bets on each of 100 markets, and Bob has one bet. The results are in, and the first rows are written. */
+function behindWithPaying(backlogMin?: number): Desk {
+  const desk = deskWith();
+  const { settlements } = stateOf.get(desk.book)!;
+  settlements.pace = ({ isTick }) => (isTick ? 7 : 0);
+  if (backlogMin !== undefined) settlements.backlogMin = backlogMin;
+  const markets = Array.from({ length: 25 }, (_, at) => market("total", [1.9, 1.9], at / 4 + 0.5));
+  for (let id = 1; id <= 4; id++) desk.accept("putFixture", match(markets, { ref: `match-${id}` }));
+  for (let bet = 0; bet < 2_000; bet++) desk.place(1 + (bet % 100), 1 + (bet % 3 === 0 ? 1 : 0), 4);
+  desk.accept("placeBet", { ...desk.slip(100, 1, 10), actor: "bob" });
+  desk.now = KICK_OFF;
+  for (let fixtureId = 1; fixtureId <= 4; fixtureId++)
+    desk.accept("recordFacts", { fixtureId, facts: { state: "final", score: [2, 1] } });
+  desk.tick(desk.now);
+  return desk;
+}
+
+test("while many markets are being paid, a customer with many bets is credited without reading them", () => {
+  const [summed, plain] = [behindWithPaying(), behindWithPaying(Number.POSITIVE_INFINITY)];
+  const read = vi.spyOn(stateOf.get(summed.book)!.bets.odds, "get");
+  for (const desk of [summed, plain]) desk.accept("deposit", { actor: "alice", amount: 5 });
+  expect(read.mock.calls.length).toBeLessThan(400);
+  expect(summed.book.account(userId("alice"))).toEqual(plain.book.account(userId("alice")));
+  expect(summed.book.digest()).toBe(plain.book.digest());
+});
+
+test("a customer with one bet meets only its settlement, also after a restore", async () => {
+  const { book } = behindWithPaying();
+  const expected = behindWithPaying(Number.POSITIVE_INFINITY).book.account(userId("bob"));
+  for (const each of [book, await restoreBook(book.snapshot().encode())]) {
+    const asked = vi.spyOn(stateOf.get(each)!.settlements.list[50]!.credited, "has");
+    expect(each.account(userId("bob"))).toEqual(expected);
+    expect(asked).not.toHaveBeenCalled();
+  }
 });
 
 test("prices without validMs have a budget of audit rows, and a trader who steps in gets one", () => {

@@ -115,7 +115,7 @@ export class RateLimiter {
     this.#workOf(address).charge(TOKEN_CHECK_MS, this.#now());
   }
 
-  /** @throws ProblemError `rate_limited` if the address has used up its CPU time */
+  /** @throws ProblemError `rate_limited` if the address, or a user as "user ID", has used up its CPU time */
   requireBudget(address: string): void {
     if (this.#factor === 0) return;
     const wait = this.#workOf(address).secondsToWait(this.#now());

@@ -144,6 +144,21 @@ it("a client of a large book gets its games and its own bets as it reads them", 
   expect(read).toBeGreaterThan(1 << 20);
 });
 
+it("a customer whose reads have used up his work budget can still write, and others can read", async () => {
+  const usage = { user: 0, system: 0 };
+  const cpu = vi.spyOn(process, "threadCpuUsage").mockReturnValue(usage);
+  vi.spyOn(node.node.services.machine.book.multiples, "list").mockImplementationOnce(() => {
+    usage.user += 600e6;
+    return { items: [], nextCursor: null };
+  });
+  expect((await node.get("/api/multiples?status=won", { as: "eve" })).status).toBe(200);
+  cpu.mockRestore();
+  expect((await node.get("/api/results", { as: "eve" })).body["code"]).toBe("rate_limited");
+  expect((await node.post("/api/deposits", { amount: 100 }, { as: "eve" })).status).toBeLessThan(300);
+  expect((await node.get("/api/results", { as: "ann" })).status).toBe(200);
+  expect((await node.get("/api/games")).status).toBe(200);
+});
+
 it("REST and WebSocket share the work budget of an address", async () => {
   const from = (address: string) => ({ headers: { "x-forwarded-for": address } });
   const { book } = node.node.services.machine;

@@ -3,7 +3,7 @@
 
 import { BET, CAUSE, multipleCauseOf } from "../../base/codes.ts";
 import { ownBetsOn } from "../../state/settlements/own-bets.ts";
-import { isAffected } from "../../state/settlements/unwritten-rows.ts";
+import { settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
 import { betStatusOf } from "../../state/views/bet-view.ts";
 import type { LimitKind, LimitWindow } from "../../base/rejections.ts";
 import type { BookState } from "../../state/book-state.ts";
@@ -114,14 +114,15 @@ export class LimitUsage {
   /** Looks once at the account's bets in each pending settlement that has voids. Their rows may not be written yet. */
   #reviewPending(usage: Usage, account: number): void {
     const state = this.#state;
-    for (const settlement of this.#settlements.list) {
-      const { base, game, effects } = settlement;
-      if (base <= usage.reviewed) continue;
-      usage.reviewed = base;
+    const { reviewed } = usage;
+    usage.reviewed = this.#settlements.list.at(-1)?.base ?? reviewed;
+    if (usage.reviewed === reviewed) return;
+    for (const { base, game, effects } of settlementsAffecting(state, account)) {
+      if (base <= reviewed) continue;
       const hasVoids = effects.some(
         (effect) => effect?.before.status === BET.void || effect?.after.status === BET.void,
       );
-      if (!hasVoids || !isAffected(state, account, settlement)) continue;
+      if (!hasVoids) continue;
       const newest = this.#accounts.lastPosting.get(account);
       for (const bet of ownBetsOn(state, account, game, state.order.firstOf(game), newest))
         this.#reviewBet(usage, bet);

@@ -6,7 +6,7 @@ import { CAUSE } from "../../base/codes.ts";
 import { resultChangeOf } from "../../state/results/count-result.ts";
 import { ownBetsOn } from "../../state/settlements/own-bets.ts";
 import { owedRows } from "../../state/settlements/settlement.ts";
-import { isAffected } from "../../state/settlements/unwritten-rows.ts";
+import { settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
 
 /** The `reference` of a welcome's ledger row says what frees its gift. With 0 the gift is free. */
 const GIFT = {
@@ -74,26 +74,23 @@ function oldestKnown(state: BookState, account: number): Known {
 
 /** The gift less the stakes of the account's bets that were won or lost, also by a settlement that is still pending. */
 function unrisked(state: BookState, account: number, gift: number): number {
-  const { accounts, order, results, settlements } = state;
+  const { accounts, order, results } = state;
   let locked = gift;
   for (const day of results.days()) {
     const sums = results.ofAccount(day, account);
     if (sums !== undefined) locked -= sums.staked - sums.sold;
   }
-  for (const settlement of settlements.list) {
-    // A first result only frees more.
-    if (locked <= 0 && settlements.list.every(({ before }) => before === null)) break;
-    if (!isAffected(state, account, settlement)) continue;
-    const { game, done, effects } = settlement;
-    for (const bet of ownBetsOn(
-      state,
-      account,
-      game,
-      order.betAt(game, done + 1),
-      accounts.lastPosting.get(account),
-    ))
+  const pending = settlementsAffecting(state, account);
+  const corrections = pending.filter(({ before }) => before !== null);
+  for (const settlement of [...corrections, ...pending.filter(({ before }) => before === null)]) {
+    const { game, before, done, effects } = settlement;
+    const from = order.betAt(game, done + 1);
+    for (const bet of ownBetsOn(state, account, game, from, accounts.lastPosting.get(account))) {
+      // A first result only frees more, and all corrections are counted by now.
+      if (locked <= 0 && before === null) return 0;
       locked -=
         resultChangeOf(state, settlement, bet, owedRows(state, settlement, effects, bet, 0))?.staked ?? 0;
+    }
   }
   return Math.max(0, locked);
 }

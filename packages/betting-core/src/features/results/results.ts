@@ -84,9 +84,7 @@ function ofUser(state: BookState, account: number, from: number, to: number, day
   const add = (day: number, change: Tally | undefined): void =>
     change && addTo(sums[Math.floor((day - from) / daysEach)] as Sum, change);
   for (let day = from; day < to; day++) add(day, state.results.ofAccount(day, account));
-  eachUnwritten(state, from, to, (day, owner, _match, change) =>
-    add(day, owner === account ? change : undefined),
-  );
+  eachUnwritten(state, from, to, (day, _account, _match, change) => add(day, change), account);
   return sums;
 }
 
@@ -123,15 +121,17 @@ function houseDay({ fixtures }: BookState, day: number, sums: ReadonlyMap<number
   };
 }
 
-/** Visits what pending settlements will still add to the sums of those days. */
-function eachUnwritten(state: BookState, from: number, to: number, visit: Unwritten): void {
+/** Visits what pending settlements will still add to the sums of those days, for one owner or for all. */
+function eachUnwritten(state: BookState, from: number, to: number, visit: Unwritten, owner?: number): void {
   let left = UNWRITTEN_BETS_MAX;
   for (const settlement of state.settlements.list) {
+    if (left === 0) return;
     const game = state.games.get(settlement.game) as GameRecord;
     const day = dayOf(decidedAtOf(game) ?? Number.NaN);
     if (!(day >= from && day < to)) continue;
     for (let place = settlement.done + 1; place <= settlement.bets && left > 0; place++, left--) {
       const bet = state.order.betAt(settlement.game, place);
+      if (owner !== undefined && state.ownerOf(bet) !== owner) continue;
       const change = resultChangeOf(
         state,
         settlement,

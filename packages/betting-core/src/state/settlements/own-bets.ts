@@ -40,6 +40,24 @@ export function eachOwnBet(
   for (const game of games.keys()) for (const bet of archive.kept.ofAccount(game, account)) visit(bet, game);
 }
 
+/** The games of the account's bets from the bet `from` on. Undefined if it takes more than so many rows to tell. */
+export function gamesOfOwnBets(
+  { accounts, archive, bets, ledger }: BookState,
+  account: number,
+  from: number,
+  rowsMax: number,
+): Set<number> | undefined {
+  if (from <= archive.floor.bets) return undefined;
+  const games = new Set<number>();
+  const oldest = bets.posting.get(from);
+  let left = rowsMax;
+  for (let row = accounts.lastPosting.get(account); row >= oldest; row = ledger.previous.get(row)) {
+    if (left-- === 0) return undefined;
+    if (ledger.stakes.has(row)) games.add(bets.game.get(ledger.stakes.upTo(row)));
+  }
+  return games;
+}
+
 /**
  * The account's bets on one game from the bet `from` on, newest first, for callers that need only the first few.
  *

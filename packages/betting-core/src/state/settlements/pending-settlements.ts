@@ -112,7 +112,7 @@ export class PendingSettlements {
     betsMin: SWEPT_BETS_MIN,
     betsPerEntry: SWEPT_BETS_PER_ENTRY,
   };
-  /** From so many pending settlements on, small games are swept too. Only tests change it. */
+  /** From so many pending settlements on, small games are swept too, and found by their bettors. Only tests change it. */
   backlogMin: number = BACKLOG_MIN;
   /** The sweep of small games has passed so many settlements of the list. */
   swept = 0;
@@ -121,6 +121,8 @@ export class PendingSettlements {
   /** Log time when bets were last processed; 0 while nothing is pending. */
   #since = 0;
   #settles = false;
+  readonly #byGame = new Map<number, PendingSettlement[]>();
+  #oldestBet = Number.POSITIVE_INFINITY;
 
   get isEmpty(): boolean {
     return this.list.length === 0;
@@ -130,15 +132,27 @@ export class PendingSettlements {
     return this.#since;
   }
 
+  /** No pending settlement has an older bet than this one. */
+  get oldestBet(): number {
+    return this.#oldestBet;
+  }
+
   add(state: BookState, settlement: Settlement): void {
     if (this.isEmpty) this.#since = settlement.at;
     this.#settles = true;
     const effects = effectsOf(state, settlement);
     const sums = ReadySums.for(state, settlement, effects);
-    this.list.push({ ...settlement, done: 0, effects, credited: new Map(), sums });
+    this.#append(state, { ...settlement, done: 0, effects, credited: new Map(), sums });
     // A withdrawal leaves the game's other bets open.
     if (settlement.after.type !== "withdrawn") state.bettorSums.forget(settlement.game);
     this.known.clear();
+  }
+
+  #append({ order }: BookState, settlement: PendingSettlement): void {
+    const { game } = settlement;
+    this.list.push(settlement);
+    this.#byGame.set(game, [...(this.#byGame.get(game) ?? []), settlement]);
+    this.#oldestBet = Math.min(this.#oldestBet, order.firstOf(game));
   }
 
   /** How many bets the current entry must process. */
@@ -151,11 +165,15 @@ export class PendingSettlements {
 
   /** Removes the oldest settlement once it is written. */
   finishFirst(): void {
-    this.list.shift();
+    const { game } = this.list.shift() as PendingSettlement;
+    const ofGame = this.#byGame.get(game) as PendingSettlement[];
+    ofGame.shift();
+    if (ofGame.length === 0) this.#byGame.delete(game);
     this.swept = Math.max(0, this.swept - 1);
     if (!this.isEmpty) return;
     this.known.clear();
     this.lastPage = undefined;
+    this.#oldestBet = Number.POSITIVE_INFINITY;
     this.#since = 0;
   }
 
@@ -173,6 +191,16 @@ export class PendingSettlements {
   /** The settlements that have reserved rows after this one. */
   after(row: number): PendingSettlement[] {
     return this.list.slice(this.#countUpTo(row));
+  }
+
+  countAfter(row: number): number {
+    return this.list.length - this.#countUpTo(row);
+  }
+
+  /** Those of `after` that settle one of these games. */
+  ofGamesAfter(games: ReadonlySet<number>, row: number): PendingSettlement[] {
+    const found = [...games].flatMap((game) => this.#byGame.get(game) ?? []);
+    return found.filter((each) => lastRowOf(each) > row).sort((one, other) => one.base - other.base);
   }
 
   #countUpTo(row: number): number {
@@ -198,7 +226,7 @@ export class PendingSettlements {
       for (let row = firstRowOf(stored, stored.done + 1); row <= lastRowOf(stored); row++) {
         if (ledger.has(row)) credited.set(ledger.account.get(row), row);
       }
-      this.list.push({ ...stored, effects: effectsOf(state, stored), credited, sums: undefined });
+      this.#append(state, { ...stored, effects: effectsOf(state, stored), credited, sums: undefined });
     }
   }
 

@@ -1,7 +1,7 @@
 // What pending settlements owe to one account. Every reader adds it to the written rows.
 
 import type { BookState } from "../book-state.ts";
-import { eachOwnBet } from "./own-bets.ts";
+import { eachOwnBet, gamesOfOwnBets } from "./own-bets.ts";
 import type { AccountNow, Owed, PendingSettlement } from "./pending-settlements.ts";
 import type { AccountTotals } from "./settlement-sums.ts";
 import { covers, firstRowOf, gainOf, type OwedRow, owedRows } from "./settlement.ts";
@@ -27,19 +27,19 @@ export function owedTo(state: BookState, account: number): readonly Owed[] {
   return now.written === written ? now.owed : readAccount(state, account, written).owed;
 }
 
-/** Whether the account may have bets among those that the settlement has not processed. */
-export function isAffected(state: BookState, account: number, settlement: PendingSettlement): boolean {
-  return (
-    settlement.credited.has(account) || owedTo(state, account).some((owed) => owed.settlement === settlement)
-  );
+/** The pending settlements whose unprocessed bets may include some of the account, oldest first. */
+export function settlementsAffecting(state: BookState, account: number): PendingSettlement[] {
+  if (state.settlements.isEmpty) return [];
+  const owing = new Set(owedTo(state, account).map(({ settlement }) => settlement));
+  return settlementsFor(state, account, 0).filter((each) => owing.has(each) || each.credited.has(account));
 }
 
 function readAccount(state: BookState, account: number, written: number): AccountNow {
-  const { accounts, settlements } = state;
+  const { accounts } = state;
   let balance = accounts.balance.get(account);
   let openStake = accounts.openStake.get(account);
   let seq = written;
-  const waiting = settlements.after(written).filter(({ credited }) => !credited.has(account));
+  const waiting = settlementsFor(state, account, written).filter(({ credited }) => !credited.has(account));
   if (waiting.length === 0) return { balance, openStake, seq, owed: NOTHING, written };
   const owed: Owed[] = [];
   for (const [at, { gain, released, newest, place }] of owedBySettlement(state, account, waiting).entries()) {
@@ -52,6 +52,15 @@ function readAccount(state: BookState, account: number, written: number): Accoun
     seq = last.row;
   }
   return { balance, openStake, seq, owed, written };
+}
+
+/** The settlements after a row that may have bets of the account. Of a long list, most customers have bets in only a few. */
+function settlementsFor(state: BookState, account: number, row: number): PendingSettlement[] {
+  const { settlements } = state;
+  const count = settlements.countAfter(row);
+  const games =
+    count < settlements.backlogMin ? undefined : gamesOfOwnBets(state, account, settlements.oldestBet, count);
+  return games === undefined ? settlements.after(row) : settlements.ofGamesAfter(games, row);
 }
 
 /** What each settlement owes for the account's unprocessed bets. O(1) if it has sums. */

@@ -1,3 +1,5 @@
+import { sql } from "kysely";
+import { Migrator } from "kysely/migration";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { StoreError } from "../../src/errors.ts";
 import { migrate, migrationsOf } from "../../src/storage/migrate.ts";
@@ -58,6 +60,33 @@ describe("the embedded store", () => {
       .select("name")
       .execute();
     expect(recorded).toEqual(Object.keys(migrationsOf(database.kind)).map((name) => ({ name })));
+  });
+
+  it("lets 93bb1bc3 go back with its accounts: they are unchanged, and it need not fill a new column", async () => {
+    const database = await openWithoutTables();
+    const db = database.queries;
+    const steps = Object.entries(migrationsOf(database.kind)).slice(0, 6);
+    const released = new Migrator({ db, provider: { getMigrations: async () => Object.fromEntries(steps) } });
+    await released.migrateToLatest();
+    await sql`insert into users (username, username_key, role, disabled, password_hash, created_at)
+      values ('Ann', 'ann', 'operator', 0, 'hash', 1)`.execute(db);
+    await sql`insert into refresh_families (family, user_id, expires_at) values ('f', 1, 9)`.execute(db);
+    const logins = async () =>
+      (await sql`select * from users join refresh_families on user_id = id`.execute(db)).rows;
+    const [before, tables] = [await logins(), await db.introspection.getTables()];
+    expect(before).toHaveLength(1);
+
+    await migrate(database);
+
+    expect(await released.migrateToLatest()).toEqual({ results: [] });
+    expect(await logins()).toMatchObject(before);
+    const upgraded = await db.introspection.getTables();
+    for (const { name, columns } of tables) {
+      const now = upgraded.find((table) => table.name === name)?.columns ?? [];
+      expect(now.slice(0, columns.length), name).toEqual(columns);
+      const required = now.slice(columns.length).filter((each) => !each.isNullable && !each.hasDefaultValue);
+      expect(required, name).toEqual([]);
+    }
   });
 
   it("resumes an interrupted migration", async () => {

@@ -116,6 +116,11 @@ function walkBack(state: BookState, account: number, walks: readonly Walk[]): vo
 }
 
 /** The rows of a bet in a settlement, in order. */
-export function rowsOf(state: BookState, settlement: PendingSettlement, bet: number, place: number = state.order.placeOf(settlement.game, bet)): OwedRow[] {
+export function rowsOf(
+  state: BookState,
+  settlement: PendingSettlement,
+  bet: number,
+  place: number = state.order.placeOf(settlement.game, bet),
+): OwedRow[] {
   return owedRows(state, settlement, settlement.effects, bet, firstRowOf(settlement, place));
 }

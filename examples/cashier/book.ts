@@ -34,6 +34,12 @@ export class Book {
     return new Book(url, key, id);
   }
 
+  /** @returns undefined if the book has no payment with this id */
+  async payment(id: string): Promise<Payment | undefined> {
+    const found = await this.ask(`/${id}?consistency=linearizable`);
+    return found.code === undefined ? (found as Payment) : undefined;
+  }
+
   /**
    * Reads without a body, and writes with one. Every write of a cashier is safe to repeat.
    *

@@ -42,7 +42,9 @@ for (;;) {
 
 /** A withdrawal stays in the list until its webhook has come, so a lost request is sent again in the next round. */
 async function payWithdrawals(cursor = ""): Promise<void> {
-  const page = await book.ask(`?state=requested&kind=withdrawal${cursor && `&cursor=${cursor}`}`);
+  // A node that lags could still list a withdrawal whose money is back in the balance.
+  const query = "?state=requested&kind=withdrawal&consistency=linearizable";
+  const page = await book.ask(cursor === "" ? query : `${query}&cursor=${cursor}`);
   if (page.items === undefined) throw new Error(page.detail);
   const asked = await Promise.allSettled(page.items.map((payment) => provider.payOut(payment)));
   const failed = asked.filter(({ status }) => status === "rejected").length;
@@ -58,7 +60,7 @@ async function answer(request: IncomingMessage, response: ServerResponse): Promi
     response.writeHead(204).end();
   } else if (paymentId !== undefined) {
     // QUORUMBOOK_PAY_URL sends customers here.
-    const { payment } = await book.ask(`/${paymentId}?consistency=linearizable`);
+    const payment = await book.payment(paymentId);
     if (payment?.kind !== "deposit" || payment.state !== "requested") response.writeHead(404).end();
     else response.writeHead(303, { location: await provider.startDeposit(payment) }).end();
   } else response.writeHead(404).end();
@@ -75,15 +77,19 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
 
 /** Tells the book what happened. @throws Error if the provider must send the event again */
 async function record({ type, data }: ProviderEvent): Promise<void> {
-  const { reference, paymentId, userId, amount, reason = "Refused by the provider" } = data;
+  const { reference, bookId, paymentId, userId, amount, reason = "Refused by the provider" } = data;
+  // After a restore, the payment with this id may be somebody else's.
+  if (bookId !== book.id) throw new Error(`${reference} belongs to the book ${bookId}. Enter it by hand`);
   const enter = (kind: string) => book.ask("", { userId, kind, amount, reference });
   switch (type) {
     case "deposit.arrived": {
       const confirmed = await book.ask(`/${paymentId}/confirm`, { reference, amount });
       const breach = confirmed.payment?.breach;
       if (breach !== undefined) console.error(`Pay deposit ${paymentId} back: ${breach}.`);
-      // The customer has paid a second time, or more than 30 days late.
-      return expectDone(confirmed.code === "payment_closed" ? await enter("deposit") : confirmed);
+      // The customer has paid a second time, or more than 30 days late. If that event comes again, its reference
+      // belongs to the payment that was entered for it, and entering it again changes nothing.
+      const isApart = confirmed.code === "payment_closed" || confirmed.code === "reference_used";
+      return expectDone(isApart ? await enter("deposit") : confirmed);
     }
     case "deposit.chargedBack":
       return expectDone(await enter("chargeback"));

@@ -14,6 +14,8 @@ export interface ProviderEvent {
   readonly data: {
     /** The provider's own id of this movement of money. */
     readonly reference: string;
+    /** The next three are those of the cashier's request. */
+    readonly bookId: string;
     readonly paymentId: number;
     readonly userId: string;
     readonly amount: number;
@@ -44,7 +46,7 @@ export class Provider {
     const response = await fetch(new URL(path, this.#url), {
       method: "POST",
       headers: { "content-type": "application/json", "idempotency-key": `${this.#bookId}-${paymentId}` },
-      body: JSON.stringify({ paymentId, userId, amount }),
+      body: JSON.stringify({ bookId: this.#bookId, paymentId, userId, amount }),
       signal: AbortSignal.timeout(ANSWER_MS),
     });
     if (!response.ok) throw new Error(`the provider answers ${response.status}`);

@@ -1,0 +1,205 @@
+// examples/cashier between a whole system and a bad provider, and the commands about payments. Each test goes on from
+// the one before.
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { type Payment, QuorumbookClient } from "@quorumbook/client";
+import { leaderOf } from "@quorumbook/system";
+import { projectRoot, until } from "@quorumbook/system/command";
+import { freePort } from "@quorumbook/test-support";
+import { runProgram } from "../../../packages/system/test/operator/support/run-program.ts";
+import { startSystem } from "../../trials/system/trial-system.ts";
+import { BadProvider, SECRET } from "./bad-provider.ts";
+
+const IS_NIGHTLY = Number(process.env["QUORUMBOOK_NIGHTLY"] ?? 0) > 0;
+const PAYMENTS = IS_NIGHTLY ? 10_000 : 300;
+/** Of leaders, and as many of the cashier. */
+const KILLS = IS_NIGHTLY ? 20 : 2;
+const WAIT_MS = IS_NIGHTLY ? 3_600_000 : 480_000;
+/** A customer may make 50 requests in a day. */
+const PAYMENTS_EACH = 25;
+const AT_ONCE = 12;
+const OPENING = 100_000;
+
+let system: Awaited<ReturnType<typeof startSystem>>;
+let provider: BadProvider;
+let cashier: ChildProcess | undefined;
+let cashierUrl: string;
+let cashierEnv: Record<string, string>;
+let complaints = "";
+let requests = 0;
+const admin = () => staff.commands;
+let staff: QuorumbookClient;
+
+async function run(line: string) {
+  const env = { QUORUMBOOK_URL: system.entry, QUORUMBOOK_TOKEN: (await staff.session.token()) ?? "" };
+  const { error, out } = await runProgram(line.split(" "), env);
+  if (error !== undefined) throw error as Error;
+  return line.endsWith("--json") ? JSON.parse(out) : out;
+}
+
+async function startCashier(): Promise<void> {
+  const program = ["--conditions=@quorumbook/source", join(projectRoot, "examples/cashier/main.ts")];
+  const child = spawn(process.execPath, program, { env: cashierEnv, stdio: ["ignore", "pipe", "pipe"] });
+  cashier = child;
+  child.stderr.on("data", (text: Buffer) => (complaints = (complaints + text.toString()).slice(-2_000)));
+  await Promise.race([once(child.stdout, "data"), once(child, "exit")]);
+  expect(child.exitCode, complaints).toBeNull();
+}
+
+async function killCashier(): Promise<void> {
+  const child = cashier;
+  cashier = undefined;
+  if (child?.kill("SIGKILL")) await once(child, "exit");
+}
+
+async function newCustomer(name: string) {
+  const client = new QuorumbookClient({ url: system.entry });
+  await eventually(`${name} registers`, async () => (await client.register(name, "a long phrase to pay by")) === null);
+  await eventually("his account opens", async () => (await client.commands.balance()).ok);
+  return { client, userId: client.user?.id as string };
+}
+
+async function eventually<Value>(what: string, read: () => Promise<Value | false | undefined>): Promise<Value> {
+  const value = await until(read, WAIT_MS / 4);
+  if (value === undefined) throw new Error(`It did not happen that ${what}. The cashier said:\n${complaints}`);
+  return value as Value;
+}
+
+/** Two of three payments are deposits, which he pays at once. His first money came without the cashier. */
+async function liveAsCustomer(number: number): Promise<void> {
+  const { client, userId } = await newCustomer(`customer-${number}`);
+  const opening = { userId, kind: "deposit", amount: OPENING, reference: `opening-${number}` } as const;
+  await eventually("he has money", async () => (await admin().call("POST /api/admin/payments", { body: opening })).ok);
+  provider.statement.push(opening);
+  for (let turn = 0; turn < PAYMENTS_EACH; turn++) {
+    const amount = 101 + ((number * 31 + turn * 97) % 2_000);
+    const { id, kind } = await eventually("a payment is requested", async () => {
+      const decision = await (turn % 3 === 2 ? client.withdraw(amount) : client.deposit(amount));
+      if (decision.type === "accepted") return decision.value.payment;
+      expect(decision).toMatchObject({ problem: { code: "too_many_payments" } });
+      return undefined;
+    });
+    requests++;
+    if (kind === "withdrawal") continue;
+    const page = await eventually("the cashier leads to the provider's page", async () => {
+      const answer = await fetch(`${cashierUrl}/pay?payment=${id}`, { redirect: "manual" }).catch(() => undefined);
+      return answer?.headers.get("location") ?? undefined;
+    });
+    provider.pay(page);
+  }
+}
+
+async function killInTurns(): Promise<void> {
+  for (let kill = 1; kill <= 2 * KILLS; kill++) {
+    await eventually("payments go on", async () => requests >= (PAYMENTS * kill) / (2 * KILLS + 1));
+    if (kill % 2 === 1) {
+      await killCashier();
+      await startCashier();
+      continue;
+    }
+    const { nodeId } = await eventually("all nodes run", async () => {
+      const nodes = await system.nodes();
+      return nodes.every(({ role }) => role !== "unknown") && leaderOf(nodes);
+    });
+    await system.control.act("kill", nodeId);
+    await system.control.act("restart", nodeId);
+  }
+}
+
+beforeAll(async () => {
+  const rules = { payments: "cashier", welcome: { amount: 0 } };
+  const settings = { ...process.env, QUORUMBOOK_RATE_LIMIT: "0", QUORUMBOOK_RULES: JSON.stringify(rules) };
+  system = await startSystem(settings, [], () => undefined);
+  const { username, password } = await system.createAdmin("treasurer");
+  staff = new QuorumbookClient({ url: system.entry });
+  await staff.login(username, password);
+  const port = await freePort();
+  cashierUrl = `http://127.0.0.1:${port}`;
+  provider = new BadProvider(`${cashierUrl}/webhook`);
+  await provider.listen(await freePort());
+  cashierEnv = {
+    QUORUMBOOK_URL: system.entry,
+    QUORUMBOOK_KEY: (await run("keys create Cashier --scope cashier --json")).key,
+    PROVIDER_URL: provider.url,
+    WEBHOOK_SECRET: SECRET,
+    CASHIER_PORT: String(port),
+    CASHIER_BOOK_FILE: join(system.dataDir, "cashier.book"),
+  };
+  await startCashier();
+}, 240_000);
+
+afterAll(async () => {
+  provider?.close();
+  await killCashier();
+  await system?.close(false);
+});
+
+it(`after ${PAYMENTS} payments with lost messages and killed programs, both sides agree to the cent`, { timeout: WAIT_MS }, async () => {
+  const waiting = Array.from({ length: PAYMENTS / PAYMENTS_EACH }, (_, number) => number);
+  const serveCustomers = async () => {
+    for (let number = waiting.pop(); number !== undefined; number = waiting.pop()) await liveAsCustomer(number);
+  };
+  await Promise.all([killInTurns(), ...Array.from({ length: AT_ONCE }, serveCustomers)]);
+  await eventually("every payment is decided, and every webhook answered", async () => {
+    const query = { state: "requested", consistency: "linearizable" } as const;
+    const list = await admin().call("GET /api/admin/payments", { query });
+    return list.ok && list.value.items.length === 0 && provider.open.size === 0;
+  });
+  expect(Object.keys(provider.seen)).toHaveLength(4 + 6 + 3);
+
+  const byReference = (one: { reference: string }, other: { reference: string }) =>
+    one.reference.localeCompare(other.reference);
+  const rows: (Payment & { customer: string; reference: string })[] = (await run("report --by payment --json")).items;
+  const confirmed = rows
+    .filter(({ state }) => state === "confirmed")
+    .map(({ reference, customer, kind, amount }) => ({ reference, userId: customer, kind, amount }));
+  expect(confirmed.toSorted(byReference)).toEqual(provider.statement.toSorted(byReference));
+
+  const balances: Record<string, number> = {};
+  const sums = { deposit: 0, withdrawal: 0, chargeback: 0 };
+  for (const { userId, kind, amount } of provider.statement) {
+    balances[userId] = (balances[userId] ?? 0) + (kind === "deposit" ? amount : -amount);
+    sums[kind] += amount;
+  }
+  for (const [id, balance] of Object.entries(balances))
+    expect(await run(`customer show id:${id} --json`)).toMatchObject({ balance });
+  const totals = { deposits: sums.deposit, withdrawals: sums.withdrawal, chargebacks: sums.chargeback };
+  expect(await admin().call("GET /api/admin/book", { query: { consistency: "linearizable" } })).toMatchObject({
+    value: { ...totals, held: 0, requested: 0 },
+  });
+  const days: Record<string, number>[] = (await run("report --by day --json")).items;
+  for (const [name, total] of Object.entries(totals))
+    expect([name, days.reduce((sum, day) => sum + (day[name] as number), 0)]).toEqual([name, total]);
+});
+
+it("the cashier takes no webhook with a wrong signature, or about another book", async () => {
+  const { userId } = provider.statement[0] as { userId: string };
+  const data = { reference: "other", bookId: "another", paymentId: 1, userId, amount: 5 };
+  const event = { type: "deposit.arrived", data } as const;
+  expect(await provider.post(event, "whsec_b3RoZXI=")).toBe(401);
+  expect(await provider.post(event)).toBe(503);
+  await expect.poll(() => complaints).toContain("other belongs to the book another");
+});
+
+it("a person does the cashier's work on the command line", async () => {
+  await killCashier();
+  const { client } = await newCustomer("ann");
+  const idOf = async (asked: ReturnType<typeof client.deposit>) => {
+    const decision = await asked;
+    return decision.type === "accepted" ? decision.value.payment?.id : undefined;
+  };
+  expect(await run("payment")).toContain("No payments found");
+  const deposit = await idOf(client.deposit(5_000));
+  await expect.poll(() => run("payment list")).toMatch(new RegExp(`${deposit} .* deposit +50.00 +requested`));
+  expect(await run(`payment confirm ${deposit} --reference bank-1 --amount 45,50`)).toContain("Balance: 45.50");
+  const withdrawal = await idOf(client.withdraw(1_000));
+  const { items } = await run("report --by customer --json");
+  expect(items.at(-1)).toMatchObject({ deposits: 4_550, withdrawals: 0, held: 1_000, customerFunds: 3_550 });
+  expect(await run(`payment fail ${withdrawal} --reason Closed`)).toMatch(/failed +Closed\nBalance: 45.50/);
+  await expect(run("payment enter chargeback ann 50 --reference bank-1")).rejects.toThrow("reference_used");
+  expect(await run("payment enter chargeback ann 50 --reference bank-2")).toContain("Balance: -4.50");
+  await expect.poll(async () => (await run("payment list --state all --customer ann --json")).items).toHaveLength(3);
+  expect(await run("report --by payment --locale de")).toMatch(/;bank-1;\d+;deposit;confirmed;.*;45,50;XXX;/);
+});

@@ -7,6 +7,7 @@ import { CommandError, createAdmin } from "./create-admin.ts";
 import { KeyStoreError, StoreError } from "./errors.ts";
 import { replaceKeysNow, ROTATION_LEAD, rotateKeys, describeRotation } from "./rotate-keys.ts";
 import { createAuthServer } from "./serve.ts";
+import { makeOperatorSession } from "./server-commands.ts";
 
 const program = new Command("auth-server")
   .description("Accounts, credentials and tokens of Quorumbook; serves the web app.")
@@ -29,6 +30,14 @@ program
         ? `made ${result.username}, password ${result.password}`
         : `made ${result.username}`;
     process.stdout.write(`${options.json ? JSON.stringify(result) : text}\n`);
+  });
+
+program
+  .command("operator-session", { hidden: true })
+  .description("for `cluster join`: create an operator, and print the refresh token of one short session")
+  .requiredOption("--username <name>", "3 to 32 of A-Z a-z 0-9 . _ -")
+  .action(async ({ username }: { username: string }) => {
+    process.stdout.write(`${await makeOperatorSession(readStoreConfig(process.env), username)}\n`);
   });
 
 program

@@ -17,8 +17,18 @@ export interface AuthCommand {
 const CREATE_MS = 30_000;
 
 /** Creates an admin account with auth-server's command, while the server runs. */
-export async function createAdmin({ args, env }: AuthCommand, username: string): Promise<AdminCredentials> {
-  const child = spawn(process.execPath, [...args, "create-admin", "--username", username, "--json"], {
+export async function createAdmin(command: AuthCommand, username: string): Promise<AdminCredentials> {
+  const words = ["create-admin", "--username", username, "--json"];
+  return JSON.parse(await create(command, words, `the admin ${username}`)) as AdminCredentials;
+}
+
+/** Creates an operator with one short session, which needs no second factor. @returns its refresh token */
+export async function createOperatorSession(command: AuthCommand, username: string): Promise<string> {
+  return (await create(command, ["operator-session", "--username", username], `the operator ${username}`)).trim();
+}
+
+async function create({ args, env }: AuthCommand, words: readonly string[], what: string): Promise<string> {
+  const child = spawn(process.execPath, [...args, ...words], {
     env: { ...env },
     stdio: ["ignore", "pipe", "pipe"],
     timeout: CREATE_MS,
@@ -30,8 +40,8 @@ export async function createAdmin({ args, env }: AuthCommand, username: string):
     text(child.stderr),
     once(child, "close") as Promise<[number | null, string | null]>,
   ]);
-  if (code === 0) return JSON.parse(made) as AdminCredentials;
+  if (code === 0) return made;
   throw new CommandError(
-    `could not create the admin ${username}: ${complaint.trim() || (signal ?? `exit code ${code}`)}`,
+    `could not create ${what}: ${complaint.trim() || (signal ?? `exit code ${code}`)}`,
   );
 }

@@ -4,7 +4,7 @@ import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
 import { until } from "../lib/until.ts";
-import { type AdminCredentials, createAdmin } from "./create-admin.ts";
+import { type AdminCredentials, createAdmin, createOperatorSession } from "./create-admin.ts";
 import { writeFileAtomically } from "./data-folder.ts";
 import { ManagedProcess, type ProcessState } from "./managed-process.ts";
 import { identityOf, isAlive, signalIfAlive } from "./process-identity.ts";
@@ -247,8 +247,9 @@ export class Supervisor {
     const node = new ManagedProcess(spec, this.#events);
     try {
       node.start();
-      const operator = await this.createAdmin(`supervisor-${randomBytes(4).toString("hex")}`);
-      await addMember(`http://${HOST}:${this.#ports.entry}`, operator, spec, votes);
+      const operator = `supervisor-${randomBytes(4).toString("hex")}`;
+      const session = await createOperatorSession(this.#plan.authCommand, operator);
+      await addMember(`http://${HOST}:${this.#ports.entry}`, session, spec, votes);
       this.#nodes.push(node);
       this.#specs.push(spec);
       this.#onJoined();

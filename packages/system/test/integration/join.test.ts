@@ -22,7 +22,14 @@ let system: ChildProcess;
 
 async function start(): Promise<ControlClient> {
   system = spawn(process.execPath, [...sourceFlags, commandFile, "start"], {
-    env: { PATH, QUORUMBOOK_ARCHIVE_TEST_ROWS, PORT: String(port), QUORUMBOOK_DATA: folder },
+    env: {
+      PATH,
+      QUORUMBOOK_ARCHIVE_TEST_ROWS,
+      PORT: String(port),
+      QUORUMBOOK_DATA: folder,
+      // `init` sets this for an operator, and the supervisor has no passkey.
+      QUORUMBOOK_ADMIN_SECOND_FACTOR: "1",
+    },
     stdio: ["ignore", "pipe", "inherit"],
   });
   let output = "";

@@ -39,6 +39,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),
   soak: async ({ minutes }) => (await import("./soak.ts")).benchSoak(minutes),
   stalls: async () => (await import("./stalls.ts")).benchStalls(),
+  table: async ({ bets }) => (await import("./table.ts")).benchTable(bets),
   tail: async ({ bets }) => (await import("./tail.ts")).benchTail(bets),
   visitors: async ({ bets }) => (await import("./visitors.ts")).benchVisitors(bets),
   ws: async () => (await import("./ws.ts")).benchWs(),
@@ -63,7 +64,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
 
   npm run bench -- NAME            one of ${Object.keys(benches).join(", ")}
   npm run bench -- all             ${ALL.join(", ")}, one after another: an hour
-  npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, tail, visitors)
+  npm run bench -- NAME --bets N   another number of bets in the book (memory, recovery, table, tail, visitors)
   npm run bench -- crowd --pages N      default: 5000
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats

@@ -47,7 +47,13 @@ function bookAfterAYear(bets: number) {
     };
     const gameId = day + 1;
     const pricing = { odds: ODDS, margin: 1e9 };
-    apply({ type: "createGame", question: "Who wins?", category: "real", outcomes: ["1", "X", "2"], pricing });
+    apply({
+      type: "createGame",
+      question: "Who wins?",
+      category: "real",
+      outcomes: ["1", "X", "2"],
+      pricing,
+    });
     for (; bet < (bets * (day + 1)) / DAYS; bet++) {
       const slip = { gameId, outcome: `opt${1 + (bet % 3)}`, stake: 100 + (bet % 401), odds: ODDS[bet % 3] };
       apply({ type: "placeBet", actor: `${bet % MEMBERS}`, key: `bet-${bet}`, accept: "any", ...slip });

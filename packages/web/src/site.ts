@@ -24,11 +24,10 @@ const STANDARD: Site = {
 
 export const site = signal<Site>({ ...STANDARD, ...stored.load()[0] });
 
-/** A book whose customers pay in by themselves may be a real one behind a program, if it has a currency. */
-export const isPlayMoney = computed(() => {
-  const { payments = "self", currency } = rules.value ?? {};
-  return isSimulated.value || payments === "none" || (payments === "self" && currency?.code === "XXX");
-});
+/** Only a cashier moves real money. Under `self`, every customer can credit himself any amount, in any currency. */
+export const isPlayMoney = computed(
+  () => isSimulated.value || (rules.value !== null && rules.value.payments !== "cashier"),
+);
 
 /** Reads the site, and dresses the page in its colour from here on. */
 export async function followSite(): Promise<void> {

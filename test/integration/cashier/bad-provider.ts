@@ -55,11 +55,22 @@ export class BadProvider {
   /** The customer pays on the page that `POST /deposits` has named. */
   pay(page: string): void {
     const order = this.#orders.get(new URL(page).pathname.slice(1)) as Order;
-    const fates = ["paid", "declined", "paid less", "paid", "paid twice", "declined, then paid", "charged back"];
+    const fates = [
+      "paid",
+      "declined",
+      "paid less",
+      "paid",
+      "paid twice",
+      "declined, then paid",
+      "charged back",
+    ];
     const fate = this.#note(fates[order.paymentId % fates.length] as string);
     if (fate.startsWith("declined")) this.#send("deposit.failed", order, "declined");
     if (fate !== "declined")
-      this.#move("deposit.arrived", "deposit", { ...order, amount: order.amount - Number(fate === "paid less") });
+      this.#move("deposit.arrived", "deposit", {
+        ...order,
+        amount: order.amount - Number(fate === "paid less"),
+      });
     if (fate === "paid twice") this.#move("deposit.arrived", "deposit", order);
     if (fate === "charged back") this.#move("deposit.chargedBack", "chargeback", order);
   }

@@ -56,22 +56,32 @@ async function killCashier(): Promise<void> {
 
 async function newCustomer(name: string) {
   const client = new QuorumbookClient({ url: system.entry });
-  await eventually(`${name} registers`, async () => (await client.register(name, "a long phrase to pay by")) === null);
+  await eventually(
+    `${name} registers`,
+    async () => (await client.register(name, "a long phrase to pay by")) === null,
+  );
   await eventually("his account opens", async () => (await client.commands.balance()).ok);
   return { client, userId: client.user?.id as string };
 }
 
-async function eventually<Value>(what: string, read: () => Promise<Value | false | undefined>): Promise<Value> {
+async function eventually<Value>(
+  what: string,
+  read: () => Promise<Value | false | undefined>,
+): Promise<Value> {
   const value = await until(read, WAIT_MS / 4);
-  if (value === undefined) throw new Error(`It did not happen that ${what}. The cashier said:\n${complaints}`);
-  return value as Value;
+  if (value === undefined)
+    throw new Error(`It did not happen that ${what}. The cashier said:\n${complaints}`);
+  return value;
 }
 
 /** Two of three payments are deposits, which he pays at once. His first money came without the cashier. */
 async function liveAsCustomer(number: number): Promise<void> {
   const { client, userId } = await newCustomer(`customer-${number}`);
   const opening = { userId, kind: "deposit", amount: OPENING, reference: `opening-${number}` } as const;
-  await eventually("he has money", async () => (await admin().call("POST /api/admin/payments", { body: opening })).ok);
+  await eventually(
+    "he has money",
+    async () => (await admin().call("POST /api/admin/payments", { body: opening })).ok,
+  );
   provider.statement.push(opening);
   for (let turn = 0; turn < PAYMENTS_EACH; turn++) {
     const amount = 101 + ((number * 31 + turn * 97) % 2_000);
@@ -84,7 +94,9 @@ async function liveAsCustomer(number: number): Promise<void> {
     requests++;
     if (kind === "withdrawal") continue;
     const page = await eventually("the cashier leads to the provider's page", async () => {
-      const answer = await fetch(`${cashierUrl}/pay?payment=${id}`, { redirect: "manual" }).catch(() => undefined);
+      const answer = await fetch(`${cashierUrl}/pay?payment=${id}`, { redirect: "manual" }).catch(
+        () => undefined,
+      );
       return answer?.headers.get("location") ?? undefined;
     });
     provider.pay(page);
@@ -136,10 +148,13 @@ afterAll(async () => {
   await system?.close(false);
 });
 
-it(`after ${PAYMENTS} payments with lost messages and killed programs, both sides agree to the cent`, { timeout: WAIT_MS }, async () => {
+it(`after ${PAYMENTS} payments with lost messages and killed programs, both sides agree to the cent`, {
+  timeout: WAIT_MS,
+}, async () => {
   const waiting = Array.from({ length: PAYMENTS / PAYMENTS_EACH }, (_, number) => number);
   const serveCustomers = async () => {
-    for (let number = waiting.pop(); number !== undefined; number = waiting.pop()) await liveAsCustomer(number);
+    for (let number = waiting.pop(); number !== undefined; number = waiting.pop())
+      await liveAsCustomer(number);
   };
   await Promise.all([killInTurns(), ...Array.from({ length: AT_ONCE }, serveCustomers)]);
   await eventually("every payment is decided, and every webhook answered", async () => {
@@ -151,7 +166,9 @@ it(`after ${PAYMENTS} payments with lost messages and killed programs, both side
 
   const byReference = (one: { reference: string }, other: { reference: string }) =>
     one.reference.localeCompare(other.reference);
-  const rows: (Payment & { customer: string; reference: string })[] = (await run("report --by payment --json")).items;
+  const rows: (Payment & { customer: string; reference: string })[] = (
+    await run("report --by payment --json")
+  ).items;
   const confirmed = rows
     .filter(({ state }) => state === "confirmed")
     .map(({ reference, customer, kind, amount }) => ({ reference, userId: customer, kind, amount }));
@@ -166,9 +183,11 @@ it(`after ${PAYMENTS} payments with lost messages and killed programs, both side
   for (const [id, balance] of Object.entries(balances))
     expect(await run(`customer show id:${id} --json`)).toMatchObject({ balance });
   const totals = { deposits: sums.deposit, withdrawals: sums.withdrawal, chargebacks: sums.chargeback };
-  expect(await admin().call("GET /api/admin/book", { query: { consistency: "linearizable" } })).toMatchObject({
-    value: { ...totals, held: 0, requested: 0 },
-  });
+  expect(await admin().call("GET /api/admin/book", { query: { consistency: "linearizable" } })).toMatchObject(
+    {
+      value: { ...totals, held: 0, requested: 0 },
+    },
+  );
   const days: Record<string, number>[] = (await run("report --by day --json")).items;
   for (const [name, total] of Object.entries(totals))
     expect([name, days.reduce((sum, day) => sum + (day[name] as number), 0)]).toEqual([name, total]);
@@ -193,13 +212,17 @@ it("a person does the cashier's work on the command line", async () => {
   expect(await run("payment")).toContain("No payments found");
   const deposit = await idOf(client.deposit(5_000));
   await expect.poll(() => run("payment list")).toMatch(new RegExp(`${deposit} .* deposit +50.00 +requested`));
-  expect(await run(`payment confirm ${deposit} --reference bank-1 --amount 45,50`)).toContain("Balance: 45.50");
+  expect(await run(`payment confirm ${deposit} --reference bank-1 --amount 45,50`)).toContain(
+    "Balance: 45.50",
+  );
   const withdrawal = await idOf(client.withdraw(1_000));
   const { items } = await run("report --by customer --json");
   expect(items.at(-1)).toMatchObject({ deposits: 4_550, withdrawals: 0, held: 1_000, customerFunds: 3_550 });
   expect(await run(`payment fail ${withdrawal} --reason Closed`)).toMatch(/failed +Closed\nBalance: 45.50/);
   await expect(run("payment enter chargeback ann 50 --reference bank-1")).rejects.toThrow("reference_used");
   expect(await run("payment enter chargeback ann 50 --reference bank-2")).toContain("Balance: -4.50");
-  await expect.poll(async () => (await run("payment list --state all --customer ann --json")).items).toHaveLength(3);
+  await expect
+    .poll(async () => (await run("payment list --state all --customer ann --json")).items)
+    .toHaveLength(3);
   expect(await run("report --by payment --locale de")).toMatch(/;bank-1;\d+;deposit;confirmed;.*;45,50;XXX;/);
 });

@@ -36,8 +36,12 @@ async function signIn(entry: string, cookie: string): Promise<{ commands: Comman
   const response = await fetch(`${entry}/api/auth/refresh`, request).catch((cause: unknown) => {
     throw new CommandError(`cannot log in to add a node: ${String(cause)}`, undefined, { cause });
   });
-  if (!response.ok) throw new CommandError(`cannot log in to add a node: auth-server answers ${response.status}`);
+  if (!response.ok)
+    throw new CommandError(`cannot log in to add a node: auth-server answers ${response.status}`);
   const { accessToken } = (await response.json()) as { accessToken: string };
   const cookies = response.headers.getSetCookie().map((line) => line.split(";")[0]);
-  return { commands: new QuorumbookClient({ url: entry, key: accessToken }).commands, cookie: cookies.join("; ") };
+  return {
+    commands: new QuorumbookClient({ url: entry, key: accessToken }).commands,
+    cookie: cookies.join("; "),
+  };
 }

@@ -24,7 +24,9 @@ export async function createAdmin(command: AuthCommand, username: string): Promi
 
 /** Creates an operator with one short session, which needs no second factor. @returns its refresh token */
 export async function createOperatorSession(command: AuthCommand, username: string): Promise<string> {
-  return (await create(command, ["operator-session", "--username", username], `the operator ${username}`)).trim();
+  return (
+    await create(command, ["operator-session", "--username", username], `the operator ${username}`)
+  ).trim();
 }
 
 async function create({ args, env }: AuthCommand, words: readonly string[], what: string): Promise<string> {
@@ -41,7 +43,5 @@ async function create({ args, env }: AuthCommand, words: readonly string[], what
     once(child, "close") as Promise<[number | null, string | null]>,
   ]);
   if (code === 0) return made;
-  throw new CommandError(
-    `could not create ${what}: ${complaint.trim() || (signal ?? `exit code ${code}`)}`,
-  );
+  throw new CommandError(`could not create ${what}: ${complaint.trim() || (signal ?? `exit code ${code}`)}`);
 }

@@ -2,6 +2,7 @@ import type { Rules } from "@quorumbook/client";
 import { commands, rules as knownRules } from "../../client.ts";
 import { formText } from "../../format/form-text.ts";
 import { editableMoney, formatMoney, parseMoney } from "../../format/money.ts";
+import { site } from "../../site.ts";
 import { cashier } from "../../strings/cashier.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
@@ -77,10 +78,23 @@ async function sendRules(before: Rules, { form, reason, key }: ActionInput) {
     ...(payments !== (before.payments ?? "self") && { payments }),
     ...(JSON.stringify(allowance) !== JSON.stringify(before.allowance ?? null) && { allowance }),
   };
-  // The table shows names, and auth-server gives them only while its site allows that.
   if (table !== (before.table ?? false)) {
-    const site = await commands.doors.changeSite({ showNames: table });
-    if (!site.ok) return site;
+    const problem = await switchTable(table, reason, `${key}-table`);
+    if (problem !== undefined) return problem;
   }
-  return await commands.setRules({ ...guarded, table, verifiedOnly: form.has("verifiedOnly"), reason }, key);
+  return await commands.setRules({ ...guarded, verifiedOnly: form.has("verifiedOnly"), reason }, key);
+}
+
+/**
+ * The table needs the names that auth-server gives while its site has `showNames`. The two change together, and do not
+ * wait with the other rules for a second admin.
+ */
+async function switchTable(table: boolean, reason: string, key: string) {
+  const changed = await commands.setRules({ table, reason }, key);
+  if (!changed.ok) return changed;
+  const shown = await commands.doors.changeSite({ showNames: table });
+  if (!shown.ok) return shown;
+  knownRules.value = changed.value;
+  site.value = shown.value;
+  return undefined;
 }

@@ -54,24 +54,13 @@ export function* answerFromArchive(
 
 function outcomeWithoutChange(state: BookState, command: Command): Outcome | undefined {
   const { at } = state;
-  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- other commands are refused
+  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the declaration decides for other commands
   switch (command.type) {
     case "placeBet":
       return refusedOrAgain(decideBet(state, numberedOf(state, command), at));
     case "cashOut":
     case "requestCashOut":
       return refusedOrAgain(cashOutOffer(state, command.betId, command.actor, at));
-    // An archived game has a result, and these commands change no game with a result.
-    case "revealSeed":
-    case "setPrices":
-    case "suspendGame":
-    case "resumeGame":
-    case "closeGame":
-    case "settleGame":
-    case "voidGame":
-    case "rescheduleGame":
-    case "withdrawOutcome":
-      return decidedUnchanged(state, command);
     case "resettleGame":
       return mayResettle(state, command) ? undefined : decidedUnchanged(state, command);
     case "voidBet":
@@ -100,6 +89,7 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
       return hasLiveMarket ? undefined : accepted(command, { fixtureId, changed: false });
     }
     default: {
+      if (declarationOf(command.type).ifArchived === "unchanged") return decidedUnchanged(state, command);
       const [id] = subjectsOf(command).flatMap((subject) => gamesAtRest(state, subject));
       const game = state.games.get(id ?? 0);
       return game && rejected({ code: "wrong_status", gameStatus: game.status });

@@ -41,7 +41,7 @@ export const expire: Declaration<
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state) {
     const { games, fixtures, waiting, requests, at } = state;

@@ -24,7 +24,7 @@ export function needsArchive(state: BookState, command: Command, request: Reques
 export function subjectsOf(command: Command): readonly Subject[] {
   return command.type === "placeBet"
     ? [{ gameId: command.gameId }]
-    : declarationOf(command.type).subjects(command);
+    : (declarationOf(command.type).subjects?.(command) ?? []);
 }
 
 /** Whether the command's key is permanent. The key of a bet is too, but it stays with the bet's row. */

@@ -28,7 +28,7 @@ export const deposit: Declaration<Deposit, Booked, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const existing = state.accounts.find(command.actor);

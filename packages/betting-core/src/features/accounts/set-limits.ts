@@ -43,7 +43,7 @@ export const setLimits: Declaration<SetLimits, Changed & { readonly limits: Limi
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const existing = state.accounts.find(command.actor);

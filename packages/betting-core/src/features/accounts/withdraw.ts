@@ -27,7 +27,7 @@ export const withdraw: Declaration<Withdraw, Booked, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const existing = state.accounts.find(command.actor);

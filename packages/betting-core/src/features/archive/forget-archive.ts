@@ -29,7 +29,7 @@ export const forgetArchive: Declaration<ForgetArchive, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { type, actor, before, reason } = command;

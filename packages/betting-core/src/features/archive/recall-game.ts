@@ -82,7 +82,7 @@ export const recallGame: Declaration<RecallGame, Changed, false> = {
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { gameId, part, last, text = "", bets = "" } = command;

@@ -50,6 +50,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
+  ifArchived: "own",
   subjects: ({ betId }) => [{ betId }],
 
   decide(state, command) {

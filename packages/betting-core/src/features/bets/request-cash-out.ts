@@ -32,6 +32,7 @@ export const requestCashOut: Declaration<RequestCashOut, Sold, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
+  ifArchived: "own",
   subjects: ({ betId }) => [{ betId }],
 
   decide(state, command) {

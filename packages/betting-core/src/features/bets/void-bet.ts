@@ -47,6 +47,7 @@ export const voidBet: Declaration<VoidBet, Changed & { readonly betId: BetId; re
     isLeaf: true,
     audited: true,
     houseCause: "adjustment",
+    ifArchived: "own",
     subjects: ({ betId }) => [{ betId }],
 
     decide(state, command) {

@@ -41,6 +41,7 @@ export const voidBets: Declaration<VoidBets, BetsVoided> = {
   isLeaf: true,
   audited: true,
   houseCause: "adjustment",
+  ifArchived: "own",
   subjects: ({ gameId }) => [{ gameId }],
 
   decide(state, command) {

@@ -38,7 +38,7 @@ export const claimAllowance: Declaration<ClaimAllowance, Booked & Changed & { re
     isLeaf: true,
     audited: true,
     houseCause: "welcome",
-    subjects: () => [],
+    subjects: null,
 
     decide(state, { type, actor }) {
       const { accounts, counters } = state;

@@ -35,7 +35,7 @@ export const setTerms: Declaration<SetTerms, { readonly terms: CustomerTerms; re
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { type, actor, userId, reason, stakeMax = 0, shareBp = 0 } = command;

@@ -31,7 +31,7 @@ export const writeOff: Declaration<WriteOff, WrittenOff> = {
   isLeaf: true,
   audited: true,
   houseCause: "adjustment",
-  subjects: () => [],
+  subjects: null,
 
   decide(state, { type, actor, userId, reason }) {
     const { accounts, counters } = state;

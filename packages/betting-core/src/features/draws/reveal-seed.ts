@@ -35,6 +35,7 @@ export const revealSeed: Declaration<RevealSeed, GameChanged> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
+  ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
   decide(state, command) {

@@ -40,7 +40,7 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide({ feeds, at }, { name, report }) {
     const places = Array.from({ length: FEEDS_MAX }, (_, index) => index + 1);

@@ -57,6 +57,7 @@ const SHARED = {
   isLeaf: true,
   audited: true,
   houseCause: null,
+  ifArchived: "unchanged",
   subjects: ({ gameId }: StatusCommand) => [{ gameId }],
   decide: (state: BookState, command: StatusCommand) => changeStatus(state, command, STOP.hand),
   answer: gameChanged,

@@ -37,6 +37,7 @@ export const rescheduleGame: Declaration<RescheduleGame, GameChanged> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
+  ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
   decide(state, command) {

@@ -50,6 +50,7 @@ export const resettleGame: Declaration<ResettleGame, GameSettled> = {
   audited: true,
   houseCause: (_state, row) =>
     gameMovement("adjustment", row, numberOf(row.before, "paid") - numberOf(row.after, "paid")),
+  ifArchived: "own",
   subjects: ({ gameId }) => [{ gameId }],
 
   decide(state, command) {

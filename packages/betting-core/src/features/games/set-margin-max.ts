@@ -33,6 +33,7 @@ export const setMarginMax: Declaration<SetMarginMax, Changed> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
+  ifArchived: "refused",
   subjects: ({ gameId, fixtureId = 0 }) => [gameId === undefined ? { fixtureId } : { gameId }],
 
   decide(state, command) {

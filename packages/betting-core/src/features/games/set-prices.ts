@@ -52,6 +52,7 @@ export const setPrices: Declaration<SetPrices, GameChanged> = {
   isLeaf: false,
   audited: true,
   houseCause: null,
+  ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
   decide(state, command) {

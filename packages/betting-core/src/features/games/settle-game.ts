@@ -40,6 +40,7 @@ export const settleGame: Declaration<SettleGame, GameSettled> = {
   isLeaf: true,
   audited: true,
   houseCause: resultMovement,
+  ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
   // Nobody may choose the result of a game that is drawn.

@@ -33,6 +33,7 @@ export const voidGame: Declaration<VoidGame, GameChanged> = {
     const game = games.get(row.gameId ?? 0) as GameRecord;
     return gameMovement("margin", row, game.text.pricing.margin + cashOutGainOf(game));
   },
+  ifArchived: "unchanged",
   subjects: ({ gameId }) => [{ gameId }],
 
   decide(state, command) {

@@ -22,7 +22,7 @@ export const addBankroll: Declaration<AddBankroll, { readonly house: MinorUnits 
   isLeaf: true,
   audited: true,
   houseCause: "bankroll",
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { counters } = state;

@@ -67,7 +67,7 @@ export const openBook: Declaration<OpenBook, Changed> = {
     cause: "bankroll",
     amount: trusted(numberOf(after, "openingBankroll") - bankrollBefore(state)),
   }),
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { counters } = state;

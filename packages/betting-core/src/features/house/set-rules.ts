@@ -25,7 +25,7 @@ export const setRules: Declaration<SetRules, Changed & { readonly rules: RulesVi
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const wrong = rulesFault(command);

@@ -35,7 +35,7 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { multipleId, accept } = command;

@@ -53,7 +53,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
   isLeaf: false,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { actor, key, stake } = command;

@@ -29,7 +29,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, { type, actor, multipleId, reason, publicReason, force }) {
     const multiple = state.multiples.held(multipleId);

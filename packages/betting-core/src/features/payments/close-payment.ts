@@ -34,7 +34,7 @@ export const cancelPayment: Declaration<CancelPayment, PaymentBooked, false> = {
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const payment = paymentToClose(state, command);
@@ -56,7 +56,7 @@ export const failPayment: Declaration<FailPayment, PaymentBooked> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { type, actor, paymentId, reason } = command;

@@ -51,7 +51,7 @@ export const confirmPayment: Declaration<ConfirmPayment, PaymentBooked> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { type, actor, paymentId, reference } = command;
@@ -97,7 +97,7 @@ export const enterPayment: Declaration<EnterPayment, PaymentBooked> = {
   isLeaf: true,
   audited: true,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, command) {
     const { type, actor, userId, kind, amount, reference, reason } = command;

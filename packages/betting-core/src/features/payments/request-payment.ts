@@ -31,7 +31,7 @@ export const requestPayment: Declaration<RequestPayment, PaymentBooked, false> =
   isLeaf: true,
   audited: false,
   houseCause: null,
-  subjects: () => [],
+  subjects: null,
 
   decide(state, { actor, kind, amount }) {
     if (state.rules?.payments !== "cashier") return { code: "payments_off" };

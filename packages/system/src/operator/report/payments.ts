@@ -32,7 +32,7 @@ export function changeOf({ kind, steps }: PaymentView, place: number): PaymentCh
 /** One row for each payment as it stood at that index. It belongs to the day of its last change until then. */
 export function paymentRows(
   book: Book,
-  { index, from = "", to = "9999" }: ReportQuery,
+  { index, from = "", to = "9999" }: Omit<ReportQuery, "by">,
   dayOf: (at: number) => string,
 ) {
   return paymentsOf(book).flatMap(({ id, userId, kind, steps: all, reference, requestedAt, breach }) => {

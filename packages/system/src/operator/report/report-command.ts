@@ -41,7 +41,8 @@ const PAYMENT_LABELS = [
   "breach",
 ] as const;
 
-interface Options extends Omit<ReportQuery, "index"> {
+interface Options extends Omit<ReportQuery, "by" | "index"> {
+  readonly by: ReportQuery["by"] | "payment";
   readonly index?: number;
   readonly locale?: string;
   readonly backup?: string;
@@ -54,7 +55,7 @@ export function reportCommand(program: Command, shell: Shell): void {
   shell
     .online(program.command("report"), "an admin")
     .description("turnover, result and customer funds as CSV")
-    .addOption(new Option("--by <group>", "one row for each").choices(GROUPINGS).default("day"))
+    .addOption(new Option("--by <group>", "one row for each").choices([...GROUPINGS, "payment"]).default("day"))
     .option("--from <day>", "the first day, as YYYY-MM-DD", readDay)
     .option("--to <day>", "the last day", readDay)
     .option("--time-zone <name>", "where days begin, such as Europe/Rome", readTimeZone, "UTC")
@@ -150,7 +151,7 @@ function reportOf(
   const ofPayments = book.payments({ limit: 1 }).items.length === 0 ? [] : PAYMENT_FIGURES;
   const labels = by === "match" ? (["key", "name", "bets"] as const) : (["key", "bets"] as const);
   const amounts = by === "match" ? BETTING_FIGURES : [...BETTING_FIGURES, ...ACCOUNT_FIGURES, ...ofPayments];
-  const rows = sumLedger(book, query);
+  const rows = sumLedger(book, { ...query, by });
   const cells = rows.map((row): Cell[] => [
     ...labels.map((label) => row[label] ?? ""),
     ...amounts.map((name) => ({ units: row[name], decimals: currency.exponent })),

@@ -11,7 +11,8 @@ import { lastForgotten } from "../archive/kept-segments.ts";
 import { everyItem } from "../offline/every-item.ts";
 import { changeOf, PAYMENT_FIGURES, type PaymentChange, paymentsOf } from "./payments.ts";
 
-export const GROUPINGS = ["day", "match", "customer", "payment"] as const;
+/** A report by payment adds nothing up: `paymentRows` makes it. */
+export const GROUPINGS = ["day", "match", "customer"] as const;
 export const BETTING_FIGURES = ["turnover", "refunds", "payouts", "corrections", "result"] as const;
 export const ACCOUNT_FIGURES = [
   "deposits",

@@ -221,10 +221,12 @@ it("erases a customer after a preview", async () => {
 it("reads the day again from a stopped node", async () => {
   const { userId } = await run("customer show bettor-1 --json");
   const { index, items } = await run("report --json");
+  // The 40 matches have two markets each, and the two races one. The model has opened those of the live match.
+  const games = 82 + (await run("markets l --json")).gameIds.length;
   const leader = await findLeader(system.control);
   await system.control.act("kill", leader);
   const data = join(system.dataDir, leader);
-  expect(await run(`verify ${data}`)).toContain("81 games, 83 bets");
+  expect(await run(`verify ${data}`)).toContain(` ${games} games, 83 bets`);
   expect((await run(`report --data ${data} --index ${index} --json`)).items).toEqual(items);
   expect((await run(`replay ${data} --json`)).replayed.bets.taken).toBe(41);
   const log = (await attempt(`log ${data} --json`)).json as { command?: { type: string } }[];

@@ -41,7 +41,7 @@ test("finds exactly the values it holds, through collisions, removals, growth an
 test("crafted hashes are found as fast as others, also in an index built in bulk", () => {
   const count = 200_000;
   const scatter = new Scatter();
-  const began = performance.now();
+  const began = process.cpuUsage();
   const grown = new HashIndex();
   for (let value = 1; value <= count; value++) grown.insert(scatter.of(0, value), value);
   const made = HashIndex.of(count, (take) => {
@@ -55,8 +55,9 @@ test("crafted hashes are found as fast as others, also in an index built in bulk
   }
   expect(missed).toBe(0);
   expect(grown.find(scatter.of(0, count + 1), only(count + 1))).toBe(0);
-  // Some 50 ms; as one long run it would take minutes.
-  expect(performance.now() - began).toBeLessThan(5_000);
+  // It takes a fraction of a second of CPU time. As one long run it would take minutes.
+  const { user, system } = process.cpuUsage(began);
+  expect((user + system) / 1_000).toBeLessThan(5_000);
 });
 
 test("each secret makes other hashes collide", () => {

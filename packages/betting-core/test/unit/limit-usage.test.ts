@@ -11,6 +11,18 @@ import { type UnixMillis, type UserId, trusted } from "../../src/base/units.ts";
 const HOUR = 3_600_000;
 const KINDS = ["deposit", "stake", "loss"] as const;
 const CAUSES = Object.values(CAUSE);
+/** Limits count a multiple as they count a bet. A chargeback or an allowance counts for none. */
+const STAKES = [CAUSE.stake, CAUSE.multipleStake];
+const RETURNS = [
+  CAUSE.payout,
+  CAUSE.refund,
+  CAUSE.adjustment,
+  CAUSE.multiplePayout,
+  CAUSE.multipleRefund,
+  CAUSE.multipleAdjustment,
+  CAUSE.multipleOpenAgain,
+  CAUSE.multipleEndedAgain,
+];
 
 function bookWith(users: readonly string[]): BookState {
   const state = new BookState();
@@ -25,9 +37,8 @@ function addedUp(state: BookState, account: number, kind: (typeof KINDS)[number]
     const cause = state.ledger.cause.get(row);
     const amount = state.ledger.amountOf(row);
     if (kind === "deposit" && cause === CAUSE.deposit) used += amount;
-    if (kind !== "deposit" && cause === CAUSE.stake) used -= amount;
-    const returns: readonly number[] = [CAUSE.payout, CAUSE.refund, CAUSE.adjustment];
-    if (kind === "loss" && returns.includes(cause)) used -= amount;
+    if (kind !== "deposit" && STAKES.includes(cause)) used -= amount;
+    if (kind === "loss" && RETURNS.includes(cause)) used -= amount;
   }
   return Math.max(0, used);
 }

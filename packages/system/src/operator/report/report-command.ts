@@ -55,7 +55,9 @@ export function reportCommand(program: Command, shell: Shell): void {
   shell
     .online(program.command("report"), "an admin")
     .description("turnover, result and customer funds as CSV")
-    .addOption(new Option("--by <group>", "one row for each").choices([...GROUPINGS, "payment"]).default("day"))
+    .addOption(
+      new Option("--by <group>", "one row for each").choices([...GROUPINGS, "payment"]).default("day"),
+    )
     .option("--from <day>", "the first day, as YYYY-MM-DD", readDay)
     .option("--to <day>", "the last day", readDay)
     .option("--time-zone <name>", "where days begin, such as Europe/Rome", readTimeZone, "UTC")

@@ -80,7 +80,9 @@ export class Forwarding {
       onAnswer: (status, headers, body) => {
         this.#open.delete(upstream);
         endWait("answered");
-        if (!this.#isFinal(status, headers.includes("book-command-index"))) return;
+        // Names are at the even places. A value, such as the request's id, can be any text.
+        const hasCommandIndex = headers.some((text, at) => at % 2 === 0 && text === "book-command-index");
+        if (!this.#isFinal(status, hasCommandIndex)) return;
         headers.push("content-length", String(Buffer.byteLength(body)));
         this.#response.writeHead(status, headers).end(body);
       },

@@ -78,6 +78,13 @@ it("the bets of a batch that is cut go to another node, whose refusal then prove
   expect(await (await gatewayTo(cutting.port, busy.port))("a")).toMatch(/^502 .*not known/);
 });
 
+it("a request id that reads like a header's name does not make a refusal final", async () => {
+  const cutting = await standIn((_keys, response) => response.destroy());
+  const refusal = [0, 429, ["x-request-id", "book-command-index"], ""];
+  const busy = await standIn((_keys, response) => response.end(`${JSON.stringify(refusal)}\n`));
+  expect(await (await gatewayTo(cutting.port, busy.port))("a")).toMatch(/^502 .*not known/);
+});
+
 it("the bets of a hung node go to another", async () => {
   const [hung, other] = [await standIn(accept), await standIn(accept)];
   const bet = await gatewayTo(hung.port, other.port);

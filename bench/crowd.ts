@@ -36,6 +36,8 @@ async function measureOurs(
   await openMatches(leader);
   const stop = new AbortController();
   const feed = movePrices(leader, stop.signal);
+  // Its failure is thrown at the end. Unhandled, it would end this process and leave the entry point running.
+  feed.catch(() => undefined);
   const servers = [...cluster.nodes, door];
   const pages = new Pages();
   try {

@@ -24,7 +24,8 @@ export function benchDoor(rounds = 3): Promise<Row[]> {
         warmMs: 0,
         measureMs: ROUND_MS,
       } as const;
-      const { acceptedPerSecond: perSecond } = await loadOverHttp(load);
+      const { acceptedPerSecond: perSecond, refusals } = await loadOverHttp(load);
+      if (perSecond === 0) throw new Error(`no bet was accepted: ${JSON.stringify(refusals)}`);
       const bets = (perSecond * ROUND_MS) / 1_000;
       return {
         perSecond,

@@ -7,10 +7,19 @@ const HANDSHAKE =
   "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
 const buffer = Buffer.allocUnsafe(65_536);
 
+interface Awaited {
+  readonly text: string;
+  readonly lacking: Set<number>;
+  readonly done: () => void;
+  readonly failed: (error: Error) => void;
+}
+
 export class Pages {
   bytes = 0;
   readonly #sockets: Socket[] = [];
-  #awaited: { readonly text: string; readonly lacking: Set<number>; readonly done: () => void } | undefined;
+  #awaited: Awaited | undefined;
+  /** Set once a server has closed a page. No later figure would be true. */
+  #failure: Error | undefined;
 
   get count(): number {
     return this.#sockets.length;
@@ -24,7 +33,11 @@ export class Pages {
         new Promise((opened, failed) => {
           let isOpen = false;
           const callback = (length: number): boolean => {
-            if (!isOpen) socket.write(frameOf(messageOf(page)), () => opened());
+            if (!isOpen) {
+              const head = buffer.toString("latin1", 0, length);
+              if (head.startsWith("HTTP/1.1 101")) socket.write(frameOf(messageOf(page)), () => opened());
+              else failed(new Error(`page ${page} was refused: ${head}`));
+            }
             isOpen = true;
             this.#onBytes(page, buffer.subarray(0, length));
             return true;
@@ -33,15 +46,23 @@ export class Pages {
             "error",
             failed,
           );
+          socket.once("close", () => {
+            this.#failure ??= new Error(`the server closed page ${page}; try fewer --pages`);
+            failed(this.#failure);
+            this.#awaited?.failed(this.#failure);
+          });
           socket.write(HANDSHAKE);
           this.#sockets.push(socket);
         }),
     );
   }
 
-  /** Resolves when every page has received this text. */
+  /** Resolves when every page has received this text. Rejects if a page is closed first. */
   allReceive(text: string): Promise<void> {
-    return new Promise((done) => (this.#awaited = { text, lacking: new Set(this.#sockets.keys()), done }));
+    return new Promise((done, failed) => {
+      if (this.#failure !== undefined) failed(this.#failure);
+      this.#awaited = { text, lacking: new Set(this.#sockets.keys()), done, failed };
+    });
   }
 
   /** Keeps the nodes from cutting pages as silent. */

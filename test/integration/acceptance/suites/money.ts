@@ -85,7 +85,15 @@ export function moneySuite(world: () => World): void {
       const game = await world().game();
       await place(bettor, betOn(game, "opt1", 1_000));
       await world().act(game.id, "void");
-      expectStatus(await withdraw(1_500), 201);
+      // A void bet frees nothing of the gift. A won bet frees its stake.
+      expect(expectRefusal(await withdraw(501), 422, "insufficient_balance")["withdrawable"]).toBe(500);
+      const played = await world().game();
+      const { bet } = await place(bettor, betOn(played, "opt1", 1_000));
+      await world().act(played.id, "close");
+      await world().act(played.id, "settle", { winner: "opt1" });
+      const free = 500 + bet.potentialPayout;
+      expect(expectRefusal(await withdraw(free + 1), 422, "insufficient_balance")["withdrawable"]).toBe(free);
+      expectStatus(await withdraw(free), 201);
     });
 
     it("accepts deposits and withdrawals", async () => {

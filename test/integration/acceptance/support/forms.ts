@@ -147,7 +147,10 @@ export const limits = object(limitFields, {
 });
 
 const settlement = { winners: count, paid: count, bookResult: money };
-export const preview = object({ ...settlement, accounts: count, grades: list(grade), previewHash: text() });
+export const preview = object(
+  { ...settlement, accounts: count, grades: list(grade), previewHash: text() },
+  { takenBack: count, takenFrom: count },
+);
 export const settled = object({ game, ...settlement });
 
 export const book = object({

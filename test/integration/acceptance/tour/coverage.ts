@@ -4,7 +4,7 @@ import { AUTH_ROUTES, NODE_ROUTES } from "./rows.ts";
 
 const patterns = [...AUTH_ROUTES, ...NODE_ROUTES].map((row) => {
   const [method = "", path = ""] = row.split(" ");
-  const escaped = path.replaceAll(".", "\\.").replaceAll("{id}", "[^/]+");
+  const escaped = path.replaceAll(".", "\\.").replaceAll(/\{\w+\}/g, "[^/]+");
   return { row, method, path: new RegExp(`^${escaped}$`) };
 });
 

@@ -110,6 +110,8 @@ export function tourSuite(world: () => World): void {
         docs("api.md") +
         docs("markets.md") +
         docs("multiples.md") +
+        docs("payments.md") +
+        docs("feeds.md") +
         docs("match-model.md") +
         docs("live-matches.md");
       for (const row of [...NODE_ROUTES, ...AUTH_ROUTES]) {

@@ -14,6 +14,7 @@ import { multipleText } from "../features/multiples/messages.ts";
 import { ownPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
 import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts";
 import { betAnswer } from "../views/bet-answer.ts";
+import { releasedReport } from "../views/cluster-answer.ts";
 import { fixtureAnswer } from "../views/fixture-answer.ts";
 import { betGameAnswer, betGameAt, gameAnswer, resultAnswer } from "../views/game-answer.ts";
 import { rejectionProblem } from "../views/rejection-problem.ts";
@@ -162,8 +163,9 @@ export function bookChangedText(index: number, book: Book): string {
   return JSON.stringify({ type: "bookChanged", index, house, escrow, exposure, debts });
 }
 
+/** Every client gets this message, so it has only the fields that released programs know. */
 export function clusterChangedText({ leader, term, nodes }: ClusterAnswer): string {
-  return JSON.stringify({ type: "clusterChanged", leader, term, nodes });
+  return JSON.stringify({ type: "clusterChanged", leader, term, nodes: nodes.map(releasedReport) });
 }
 
 /**

@@ -33,6 +33,8 @@ interface Book {
   readonly openingBankroll: number;
   readonly deposits: number;
   readonly withdrawals: number;
+  readonly held: number;
+  readonly chargebacks: number;
   readonly exposure: number;
   readonly openGames: number;
 }
@@ -355,8 +357,8 @@ export function balancedBookSuite(world: () => World): void {
       for (const { httpPort } of await world().system.status()) {
         const http = new Http(httpPort, world().admin.token);
         const { body } = await http.get<Book>("/api/admin/book?consistency=linearizable");
-        const { house, escrow, balances, openingBankroll, deposits, withdrawals } = body;
-        expect(balances + escrow + house).toBe(openingBankroll + deposits - withdrawals);
+        const { house, escrow, balances, held, openingBankroll, deposits, chargebacks, withdrawals } = body;
+        expect(balances + held + escrow + house).toBe(openingBankroll + deposits - chargebacks - withdrawals);
         const unsettled: number[] = [];
         for (const status of ["open", "suspended", "closed"]) {
           let cursor: string | null = null;

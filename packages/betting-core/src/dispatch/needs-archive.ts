@@ -27,8 +27,13 @@ export function subjectsOf(command: Command): readonly Subject[] {
     : (declarationOf(command.type).subjects?.(command) ?? []);
 }
 
-/** Whether the command's key is permanent. The key of a bet is too, but it stays with the bet's row. */
+/**
+ * Whether the command's key may be among the permanent keys of the archive. The key of a bet is permanent too, but it
+ * stays with the bet's row.
+ */
 export function isPayment(command: Command): boolean {
+  // The key of a requested deposit lasts a day, but the request may repeat a deposit from before the cashier came.
+  if (command.type === "requestPayment") return true;
   return command.type !== "placeBet" && keyLifetimeOf(command) === "permanent";
 }
 

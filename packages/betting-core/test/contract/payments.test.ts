@@ -81,6 +81,18 @@ it("a repeat gets the first answer, whatever has happened to the payment since",
   });
 });
 
+it("a request for a deposit cannot take the key of a deposit that is in the archive", () => {
+  const desk = new ArchivingDesk();
+  const paid = { actor: "alice", key: "old", amount: 7 };
+  const first = desk.accept("deposit", paid);
+  for (let count = 0; count < 16; count++) desk.accept("deposit", { actor: "alice", amount: 1 });
+  desk.accept("setRules", { payments: "cashier", reason });
+  desk.age(32);
+  expect(desk.book.archive.segments).not.toEqual([]);
+  expect(desk.answer("requestPayment", { ...paid, kind: "deposit" })).toBe("idempotency_conflict");
+  expect(desk.accept("deposit", paid)).toEqual(first);
+});
+
 it("a customer has at most 10 waiting payments, and 50 requests in 24 hours", () => {
   const desk = withCashier();
   const asked = { actor: "alice", kind: "deposit", amount: 1 };

@@ -129,11 +129,13 @@ export class LimitUsage {
     }
   }
 
-  /** Notes whether the bet is void now. An archived bet is older than every window. */
+  /** Notes whether the bet is void now. */
   #reviewBet(usage: Usage, bet: number): void {
-    const { archive, bets, departures } = this.#state;
-    const original = bet > archive.floor.bets ? departures.originalOf(bet) : 0;
-    if (original <= archive.floor.bets) return;
+    const { archive, at, bets, departures } = this.#state;
+    // Archived bets are older than every window, so no file is read. Only an archive for tests takes younger ones.
+    const tooOld = archive.floor.at > at - WINDOW_MS.month ? 0 : archive.floor.bets;
+    const original = bet > tooOld ? departures.originalOf(bet) : 0;
+    if (original <= tooOld) return;
     const isVoid = betStatusOf(this.#state, departures.successorOf(original)) === BET.void;
     this.#setReturned(usage, bets.posting.get(original), isVoid ? bets.stake.get(original) : 0);
   }

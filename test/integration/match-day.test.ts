@@ -125,7 +125,9 @@ it("corrects a score only with a reason, and makes the report from before again"
   expect(await run("score m-1 1-2 --reason Swapped --public-reason Misread")).toContain(
     "1 resettled, 1 same",
   );
-  expect(JSON.stringify(await run("customer bets bettor-1 --json"))).toContain('"reason":"Misread"');
+  expect(JSON.stringify(await run("customer bets bettor-1 --limit 80 --json"))).toContain(
+    '"reason":"Misread"',
+  );
   expect(await run("customer statement bettor-1 --limit 1")).toMatch(/adjustment +-2.00 +156.00/);
   const out = join(folder, "report.csv");
   await run(`report --by match --index ${index} --locale de --out ${out}`);

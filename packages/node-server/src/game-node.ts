@@ -50,7 +50,7 @@ import { BOOK_VERSIONS } from "./replication/book/book-versions.ts";
 import { VERSION } from "./version.ts";
 import type { BackupSettings } from "./backup/backup-settings.ts";
 import { ContinuousBackup } from "./backup/continuous-backup.ts";
-import { Secrets } from "./backup/secrets.ts";
+import { type FetchAccounts, Secrets } from "./backup/secrets.ts";
 import { receiptKeyFile } from "./receipts/receipt-key.ts";
 
 export interface GameNodeOptions<Log extends ReplicatedLog> {
@@ -63,6 +63,8 @@ export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly revocationsUrl?: URL | undefined;
   readonly fetchRevocations?: RevocationsOptions["fetchList"];
   readonly postToAuth?: PostToAuth;
+  /** How the backup of the accounts is fetched; by default over HTTP. */
+  readonly fetchAccounts?: FetchAccounts;
   /** Actions that need two admins. */
   readonly secondPerson?: readonly GuardedAction[];
   readonly issuer: string;
@@ -174,6 +176,7 @@ export async function createGameNode<Log extends ReplicatedLog>(
     options.backup?.publicKeys ?? [],
     () => ({ clusterId: options.clusterId, receiptKey: receiptKeyFile(options.receiptKey, origin) }),
     options.revocationsUrl ?? options.jwksUrl,
+    options.fetchAccounts,
   );
   const place = options.backup?.place;
   const backup =

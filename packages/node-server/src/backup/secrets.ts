@@ -4,16 +4,20 @@ import type { BookKeys } from "./book-copy.ts";
 
 const ANSWER_MS = 10_000;
 
+export type FetchAccounts = (url: URL, options: { signal: AbortSignal }) => Promise<Response>;
+
 export class Secrets {
   readonly #publicKeys: readonly string[];
   readonly #keys: () => BookKeys;
   readonly #accountsUrl: URL;
+  readonly #fetchAccounts: FetchAccounts | undefined;
 
   /** @param auth any address of auth-server */
-  constructor(publicKeys: readonly string[], keys: () => BookKeys, auth: URL) {
+  constructor(publicKeys: readonly string[], keys: () => BookKeys, auth: URL, fetchAccounts?: FetchAccounts) {
     this.#publicKeys = publicKeys;
     this.#keys = keys;
     this.#accountsUrl = new URL("/internal/backup", auth);
+    this.#fetchAccounts = fetchAccounts;
   }
 
   /** Undefined if this node has no backup key. */
@@ -27,7 +31,7 @@ export class Secrets {
   async accounts(): Promise<ReadableStream<Uint8Array> | undefined> {
     const giveUp = new AbortController();
     const timer = setTimeout(() => giveUp.abort(), ANSWER_MS);
-    const answer = await fetch(this.#accountsUrl, { signal: giveUp.signal })
+    const answer = await (this.#fetchAccounts ?? fetch)(this.#accountsUrl, { signal: giveUp.signal })
       .catch((cause: unknown) => {
         throw new Error("auth-server does not answer", { cause });
       })

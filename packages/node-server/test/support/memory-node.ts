@@ -120,6 +120,8 @@ export async function startMemoryNode(options: MemoryNodeOptions = {}): Promise<
     revocationsUrl: new URL("http://auth.invalid/internal/revocations"),
     fetchRevocations: async () => ({ items: self.revoked }),
     postToAuth: async () => ({ valid: options.keys ?? [] }),
+    // auth-server answers like this when it has no backup key.
+    fetchAccounts: async () => new Response(null, { status: 204 }),
     secondPerson: options.secondPerson ?? [],
     issuer: "quorumbook",
     audience: "quorumbook",

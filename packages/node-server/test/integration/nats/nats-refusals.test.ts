@@ -155,7 +155,12 @@ describe.skipIf(!hasNats)("a node on NATS", () => {
       return (await state()).last_seq === before.last_seq;
     });
     await log.close();
-    expect(warnings).toEqual([]);
+    // The only warning is that about an old server, such as the one of Debian 12.
+    const { version } = requireNats(process.env["PATH"] ?? "");
+    const isOld = version.localeCompare("2.10.11", "en", { numeric: true }) < 0;
+    expect(warnings).toEqual(
+      isOld ? [expect.stringContaining(`nats-server ${version} may leave a hole`)] : [],
+    );
     const fresh = await open("node8");
     expect(await fresh.log.barrier(20_000)).toBe(1);
     await fresh.log.close();

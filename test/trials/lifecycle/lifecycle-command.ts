@@ -154,6 +154,7 @@ class Lifecycle {
         this.#compareDigests();
         return;
       case "Recover from a lost majority":
+        await this.#bets?.learnNewHistory();
         this.#bets?.start();
         return;
       default:

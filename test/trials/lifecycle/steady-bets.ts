@@ -1,6 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "@quorumbook/system/command";
 import { Bettor } from "../crowd/bettor.ts";
+import { decide } from "../crowd/decide.ts";
 import { registerPeople } from "../crowd/register-people.ts";
 import { Tally } from "../crowd/tally.ts";
 
@@ -51,6 +52,12 @@ export class SteadyBets {
       await bettor.deposit(DEPOSIT);
     }
     return new SteadyBets(bettors, gameId, tally);
+  }
+
+  /** A recovery gives the book a new `Book-Id`. A client learns it by reading, and its bets are refused until then. */
+  async learnNewHistory(): Promise<void> {
+    for (const { session, username } of this.bettors)
+      await decide(`${username}'s balance`, () => session.client.commands.balance(), this.#tally);
   }
 
   start(): void {

@@ -17,6 +17,8 @@ import {
 import { releasedProgram } from "./released-program.ts";
 
 const PATIENCE_MS = 90_000;
+/** A test restarts up to four nodes in turn, and each of them may take all of its patience on a busy machine. */
+const timeout = 4 * PATIENCE_MS;
 const STAKE = 100;
 /** What 93bb1bc3 calls the book of the cluster "test". */
 const BOOK_ID = "9f86d081884c7d65";
@@ -28,7 +30,7 @@ async function bookIdOn({ httpPort }: NodeProcess): Promise<string | null> {
 describe.each([
   { release: "a43b6c0", file: "released-node.js.gz", version: 1 },
   { release: "93bb1bc3", file: "released-node-93bb1bc3.js.gz", version: 2 },
-])("a cluster of $release", ({ file, version }) => {
+])("a cluster of $release", { timeout }, ({ file, version }) => {
   const folder = mkdtempSync(join(tmpdir(), "quorumbook-released-"));
   let released = "";
   const bets: { readonly user: string; readonly key: string; readonly body: object; readonly id: number }[] =

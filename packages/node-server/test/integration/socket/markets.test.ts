@@ -44,15 +44,17 @@ describe("the WebSocket", () => {
   });
 
   it("sends the decision of each waiting bet under its own key, also when one tick decides many", async () => {
-    const { result, total } = await day.open({ startsAt: day.time(), inPlay: true, delayMs: 5_000 });
+    const live = { startsAt: day.time(), inPlay: true, delayMs: 5_000 };
+    const { result, total } = await day.open(live);
+    const { result: stopped } = await day.open({ ...live, participants: ["Leeds", "Everton"] });
     const { client, expectReplay } = await signIn("ann");
     const bob = await signIn("bob");
-    const bets = [result, total, result].map((gameId) => ({
+    const bets = [result, total, stopped].map((gameId) => ({
       type: "placeBet",
       requestId: freshKey(),
       gameId,
       outcome: "opt1",
-      stake: 4_000,
+      stake: 3_000,
       odds: 1.9,
       accept: "any",
     }));
@@ -66,14 +68,15 @@ describe("the WebSocket", () => {
     );
     await late.ask(bets[0]!, "betWaiting", { replay: true });
 
+    await day.admin("POST", `/api/games/${stopped}/suspend`);
     await day.pass(5_000);
     await client.settled();
     expect(client.of("betConfirmed", "betRejected", "balanceChanged")).toMatchObject([
       { cause: "welcome" },
       { requestId: bets[0]!.requestId, game: { id: result } },
       { requestId: bets[1]!.requestId, game: { id: total } },
-      { requestId: bets[2]!.requestId, code: "insufficient_balance" },
-      { type: "balanceChanged", balance: 2_000, openStake: 8_000 },
+      { requestId: bets[2]!.requestId, code: "betting_closed" },
+      { type: "balanceChanged", balance: 4_000, openStake: 6_000 },
     ]);
     // A replay must show the odds of that time, not these.
     for (const gameId of [result, total]) await day.admin("POST", `/api/games/${gameId}/suspend`);

@@ -224,5 +224,7 @@ it("a person does the cashier's work on the command line", async () => {
   await expect
     .poll(async () => (await run("payment list --state all --customer ann --json")).items)
     .toHaveLength(3);
-  expect(await run("report --by payment --locale de")).toMatch(/;bank-1;'\d+;deposit;confirmed;.*;45,50;XXX;/);
+  expect(await run("report --by payment --locale de")).toMatch(
+    /;bank-1;'\d+;deposit;confirmed;.*;45,50;XXX;/,
+  );
 });

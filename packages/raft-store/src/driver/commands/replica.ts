@@ -244,7 +244,8 @@ export class Replica {
 
   #snapshot(): SnapshotView {
     const view = this.#machine.snapshot();
-    return { encode: () => this.#measured(view.encode()) };
+    const verify = view.verify?.bind(view);
+    return { encode: () => this.#measured(view.encode()), ...(verify && { verify }) };
   }
 
   async *#measured(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {

@@ -157,7 +157,8 @@ describe("quorumbook backup", () => {
     const service = await StubService.open(({ route }) => {
       if (route === "GET /api/cluster") return { body: THREE_NODES };
       // A node of an older release.
-      if (route === "GET /api/cluster/archive") return { status: 404, body: { code: "not_found" } };
+      if (/^GET \/api\/cluster\/(archive|backup\/\w+)$/.test(route))
+        return { status: 404, body: { code: "not_found" } };
       if (route === "GET /api/cluster/figures") return { body: figures.shift() };
       return (route === "GET /api/cluster/backup" ? backups.shift() : undefined) ?? gatewayPage(504);
     });

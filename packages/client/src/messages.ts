@@ -62,6 +62,8 @@ export interface Shown {
   readonly games: readonly number[];
   /** Their prices come as `oddsChanged`, with caps and stakes. */
   readonly inFull?: readonly number[];
+  /** Up to 100 of `games` that the caller has read. One that is still at that version is not sent again. */
+  readonly held?: readonly (readonly [gameId: number, version: number])[];
 }
 
 /** Only a stream that names what it shows gets these. */

@@ -9,6 +9,7 @@ const EVERY_MS = 250;
 /** The limits of the message. */
 const GAMES_MAX = 1_000;
 const IN_FULL_MAX = 100;
+const HELD_MAX = 100;
 
 /** The desk shows stakes and limits of all markets, so it follows everything. */
 const isAtDesk = computed(() => router.path.value.startsWith("/admin"));
@@ -27,7 +28,7 @@ export function followShown(stream: EventStream, from: number, readAgain: () => 
     if (text === sent) return;
     const start = sent === "" ? from : undefined;
     sent = text;
-    if (shown !== undefined) stream.show(shown, start);
+    if (shown !== undefined) stream.show({ ...shown, held: heldOf(shown.games) }, start);
     else stream.followChanges(start ?? stream.publicIndex);
     if (shown === undefined && start === undefined) readAgain();
   };
@@ -51,6 +52,14 @@ function shownNow(): Shown {
   const own = /^\/games\/(\d+)/.exec(router.path.peek())?.[1];
   const inFull = [...slip.picks.peek().map(({ gameId }) => gameId), Number(own)];
   return { games: validIds(games.shown(), GAMES_MAX), inFull: validIds(inFull, IN_FULL_MAX) };
+}
+
+/** The lists have brought most markets already. Prices and status may be of two versions, and the older one counts. */
+function heldOf(ids: readonly number[]): [number, number][] {
+  return ids.slice(0, HELD_MAX).flatMap((id): [number, number][] => {
+    const game = games.peek(id);
+    return game ? [[id, Math.min(game.pricesVersion, game.statusVersion)]] : [];
+  });
 }
 
 function validIds(ids: readonly number[], most: number): number[] {

@@ -9,6 +9,7 @@ import { compileGuard } from "./validation.ts";
 const GAMES_MAX = 1_000;
 /** More than a slip holds. */
 const IN_FULL_MAX = 100;
+const HELD_MAX = 100;
 
 export const Games = Type.Union([
   Type.Literal("all"),
@@ -32,6 +33,8 @@ const Show = closed({
   type: Type.Literal("show"),
   games: Type.Array(Id, { maxItems: GAMES_MAX }),
   inFull: Type.Optional(Type.Array(Id, { maxItems: IN_FULL_MAX })),
+  /** Each pair is the id of a market that the page has read, and the version that it holds. */
+  held: Type.Optional(Type.Array(Type.Tuple([Id, Index]), { maxItems: HELD_MAX })),
   from: Type.Optional(Index),
 });
 const Unsubscribe = closed({ type: Type.Literal("unsubscribe") });

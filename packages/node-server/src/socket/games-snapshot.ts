@@ -7,6 +7,7 @@ import { jsonPieces, type LongAnswer, oneMessage, PAUSE } from "./long-answer.ts
 const PAGE_GAMES = 200;
 
 type Items = Generator<object | typeof PAUSE>;
+type Versions = ReadonlyMap<number, number>;
 
 export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], index: number): LongAnswer {
   // Games created from now on arrive as `gameCreated`.
@@ -15,9 +16,13 @@ export function gamesSnapshot(book: Book, games: SubscribeMessage["games"], inde
   return oneMessage(jsonPieces({ type: "snapshot", index }, { games: items }));
 }
 
-/** The `games` message, which gives a page the markets that it has begun to show. */
-export function wholeGames(book: Book, ids: readonly number[], index: number): LongAnswer {
-  return oneMessage(jsonPieces({ type: "games", index }, { games: gamesById(book, ids) }));
+/**
+ * The `games` message, which gives a page the markets that it has begun to show.
+ *
+ * @param held the versions that the page has, by id. A market that is still at that version is left out.
+ */
+export function wholeGames(book: Book, ids: readonly number[], index: number, held?: Versions): LongAnswer {
+  return oneMessage(jsonPieces({ type: "games", index }, { games: gamesById(book, ids, held) }));
 }
 
 function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {
@@ -34,10 +39,10 @@ function* gamesUpTo(book: Book, newest: number, which: "all" | "open"): Items {
   }
 }
 
-function* gamesById(book: Book, ids: readonly number[]): Items {
+function* gamesById(book: Book, ids: readonly number[], held?: Versions): Items {
   for (const id of new Set(ids)) {
     const game = unlessForgotten(() => book.game(gameId(id)));
-    if (game !== undefined) yield gameAnswer(game);
+    if (game !== undefined && game.version !== held?.get(id)) yield gameAnswer(game);
   }
 }
 

@@ -46,9 +46,9 @@ export class PublicStream {
 
   /**
    * Replaces the subscription, or the markets that the page shows. The page gets the whole state of each market that is
-   * new to it. `from` counts only in its first `show`.
+   * new to it, unless it holds that version already. `from` counts only in its first `show`.
    */
-  show({ games, inFull = [], from }: ShowMessage): void {
+  show({ games, inFull = [], held = [], from }: ShowMessage): void {
     const { services, broadcaster } = this.#context;
     const before = this.#shown;
     if (before === undefined) this.stop();
@@ -56,8 +56,10 @@ export class PublicStream {
     broadcaster.audience.join(this.#outbox, this.#shown);
     if (before === undefined && from !== undefined) this.#replayShared(from);
     const [known, knownInFull] = [new Set(before?.games), new Set(before?.inFull)];
+    // A market in full is always sent, because brief prices raise a page's version without its caps and stakes.
+    const versions = new Map(held.filter(([id]) => !inFull.includes(id)));
     const fresh = [...games.filter((id) => !known.has(id)), ...inFull].filter((id) => !knownInFull.has(id));
-    this.#outbox.send(wholeGames(services.machine.book, fresh, services.gateway.index));
+    this.#outbox.send(wholeGames(services.machine.book, fresh, services.gateway.index, versions));
   }
 
   /** An empty snapshot tells the page to read its lists again. */

@@ -17,7 +17,7 @@ import {
   untilConnection,
 } from "./support/browser.ts";
 import { importLongDay, importMatches, inHours, matchOf, noonZone } from "./support/matches.ts";
-import { countBytes } from "./support/network.ts";
+import { countBytes, untilFollowing } from "./support/network.ts";
 import { eventually, startSuite } from "./support/suite.ts";
 
 const suite = startSuite();
@@ -217,7 +217,7 @@ test("300 matches load in 95 KB, fill the screen, and stay in place while prices
   const parts = await importLongDay(call);
   const guest = await open(BLANK, { ...PHONE, locale: "en-US" });
   const bytes = await countBytes(await guest.context().newCDPSession(guest));
-  await guest.goto("/");
+  await Promise.all([untilFollowing(guest, 13), guest.goto("/")]);
   await lines(guest).nth(299).waitFor({ state: "attached" });
   await untilConnection(guest, "live");
   expect(await layoutShift(guest)).toBe(0);
@@ -245,6 +245,14 @@ test("300 matches load in 95 KB, fill the screen, and stay in place while prices
   await call("POST", `/api/fixtures/${match?.fixtureId}/suspend`, { reason: "Team news" });
   await guest.getByText("Suspended: Team news").waitFor();
   expect(await places()).toEqual(before);
+
+  // A price that moved out of sight is current when its line comes into sight.
+  const far = lines(guest).nth(200);
+  const farId = Number((await far.getAttribute("data-testid"))?.replace("game-", ""));
+  await call("PUT", `/api/games/${farId}/prices`, { odds: [67, 13, 1.05] });
+  await far.scrollIntoViewIfNeeded();
+  await eventually(() => oddsOf(guest, farId, "opt1")).toBe(67);
+  await guest.evaluate(() => scrollTo(0, 0));
 
   await lines(guest).getByRole("button").first().tap();
   await guest.getByTestId("slip").waitFor();

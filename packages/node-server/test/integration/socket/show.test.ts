@@ -49,3 +49,15 @@ it("a page that was hidden gets what its lists have missed, or is told to read t
   await stranger.ask({ type: "show", games: [], from: 1_000_000 }, "games");
   expect(stranger.of("snapshot")).toMatchObject([{ games: [] }]);
 });
+
+it("a market that the page holds is sent again only if it has changed, or is wanted in full", async () => {
+  const games = [(await day.open()).result, (await day.open()).result, (await day.open()).result];
+  const [, moved, picked] = games;
+  const held = await Promise.all(
+    games.map(async (id) => [id, (await node.get(`/api/games/${id}`)).body["version"]]),
+  );
+  await day.admin("PUT", `/api/games/${moved}/prices`, { odds: [2, 3, 4] });
+  const page = await connect();
+  const answer = await page.ask({ type: "show", games, inFull: [picked], held }, "games");
+  expect(answer["games"]).toMatchObject([{ id: moved }, { id: picked }]);
+});

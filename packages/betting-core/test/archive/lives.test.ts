@@ -90,11 +90,12 @@ function past(book: Book, seed: number): unknown {
   };
 }
 
-/** A refusal that comes from the archive is not remembered, so only acceptances count as repeats. */
+/** An answer that comes from the archive is not remembered, so only commands that changed something count as repeats. */
 function comparable(book: Book, applied: Applied): unknown {
   const { outcome, events, replayed, commandIndex } = whole(applied);
   if (outcome.status === "rejected") return outcome;
   const told = spelledOut(book, events);
+  if ("changed" in outcome && !outcome.changed) return { outcome, told };
   return outcome.type === "expire" ? told : { outcome, told, replayed, commandIndex };
 }
 

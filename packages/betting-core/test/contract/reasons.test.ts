@@ -56,6 +56,19 @@ it("a corrected bet counts at the time when its owner made it", () => {
   expect(desk.book.tightestBetLimit(ALICE, desk.now)).toMatchObject({ window: "day", remaining: 5_000 });
 });
 
+it("a stake that is voided after it has left every window frees nothing, however long nobody asked", () => {
+  const desk = deskWith(match([RESULT], { startsAt: KICK_OFF + 90 * DAY_MS }));
+  const remaining = () => desk.book.tightestBetLimit(ALICE, desk.now)?.remaining;
+  desk.accept("setLimits", { actor: "alice", limits: { ...NO_LIMITS, stake: { day: 5_000 } } });
+  desk.place(1, 1, 100);
+  const unseen = desk.place(1, 1, 700);
+  desk.now += 20 * DAY_MS;
+  desk.accept("voidBet", { betId: unseen, reason });
+  desk.now += 15 * DAY_MS;
+  desk.place(1, 1, 1_000);
+  expect(remaining()).toBe(4_000);
+});
+
 it("only bets that are won or lost free the gift", () => {
   const desk = deskWith(match([TOTAL, RESULT]), { rules: {} });
   const free = () => desk.book.account(ALICE)?.withdrawable;

@@ -2,6 +2,7 @@
 // would slow the whole book. Derived from the ledger: not part of the digest.
 
 import { BET, CAUSE, multipleCauseOf } from "../../base/codes.ts";
+import { countWhile } from "../../base/numbers/count-while.ts";
 import { ownBetsOn } from "../../state/settlements/own-bets.ts";
 import { settlementsAffecting } from "../../state/settlements/unwritten-rows.ts";
 import { betStatusOf } from "../../state/views/bet-view.ts";
@@ -142,6 +143,8 @@ export class LimitUsage {
 
   /** Sets how much of a stake row went back. */
   #setReturned({ rows, voids, windows }: Usage, row: number, amount: number): void {
+    // A stake that was too old when the sums caught up is not among the rows, so nothing would take it out again.
+    if (rows[countWhile(rows.length, (place) => (rows[place] as number) < row)] !== row) return;
     const more = BigInt(amount - (voids.get(row) ?? 0));
     for (const window of LIMIT_WINDOWS) {
       const sums = windows[window];

@@ -82,6 +82,7 @@ export interface MultipleRules {
   readonly builderCutBp: number;
 }
 
+/** The house lifts a low balance to `amount`, at most once in `everyDays`. */
 export interface Allowance {
   readonly amount: MinorUnits;
   readonly everyDays: number;

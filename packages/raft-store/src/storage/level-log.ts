@@ -24,8 +24,11 @@ interface Encodings {
 
 /** What the log uses of a `Level` or one of its sublevels. */
 export interface LevelDatabase {
+  /** Writes and deletes keys in one atomic step. */
   batch(changes: Change[], options: Encodings & { sync: boolean }): Promise<void>;
+  /** Reads a range of keys in their order. */
   iterator(options: Encodings & { gte?: string; lte?: string }): AsyncIterable<[unknown, unknown]>;
+  /** Deletes a range of keys. */
   clear(options: { keyEncoding: "utf8"; gte: string; lte: string }): Promise<void>;
 }
 

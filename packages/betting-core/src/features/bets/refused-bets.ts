@@ -30,6 +30,7 @@ export interface RefusedBet {
   readonly legs?: number;
 }
 
+/** A bet that was refused after it had waited. */
 export interface RefusedBetView extends Omit<RefusedBet, "position"> {
   readonly outcome: OutcomeKey;
   readonly question: string;

@@ -75,6 +75,7 @@ export const voidBets: Declaration<VoidBets, BetsVoided> = {
 
 type Span = Pick<VoidBets, "gameId" | "from" | "until">;
 
+/** What `voidBets` would do now. */
 export interface VoidBetsPreview {
   /** The bets that would be voided, oldest first. */
   readonly betIds: readonly BetId[];

@@ -19,6 +19,7 @@ export interface ClaimAllowance extends Envelope {
   readonly type: "claimAllowance";
 }
 
+/** The allowance as one customer sees it. */
 export interface AllowanceView {
   readonly amount: MinorUnits;
   readonly everyDays: number;

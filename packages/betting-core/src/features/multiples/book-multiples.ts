@@ -60,6 +60,7 @@ export class BookMultiples {
     this.#pricer = new BuilderPricer(state);
   }
 
+  /** Returns one multiple of any customer, or undefined if there is none. */
   get(id: number): MultipleView | undefined {
     const record = this.#recordOf(id);
     return record && this.#viewOf(id, record);

@@ -16,6 +16,7 @@ import {
   type PaymentStep,
 } from "./payments-table.ts";
 
+/** A deposit, withdrawal or chargeback that goes through a cashier. */
 export interface PaymentView {
   readonly id: number;
   readonly userId: UserId;

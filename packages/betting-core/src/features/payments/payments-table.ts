@@ -10,12 +10,15 @@ import { NONE } from "../../state/tables/game-record.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
 
 export const PAYMENT_KINDS = ["deposit", "withdrawal", "chargeback"] as const;
+/** Which way the money of a payment moves. */
 export type PaymentKind = (typeof PAYMENT_KINDS)[number];
+/** A payment is requested until it is confirmed, fails or is cancelled. */
 export type PaymentState = "requested" | "confirmed" | "failed" | "cancelled";
 
 /** The refusal that a deposit would have got, if money that has arrived could be refused. */
 export type Breach = "excluded" | "not_verified" | "limit_reached";
 
+/** One change of a payment's state. */
 export interface PaymentStep {
   readonly state: PaymentState;
   /** The log time and index of the entry. */

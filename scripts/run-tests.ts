@@ -12,6 +12,11 @@ import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-te
 /** How many skipped tests are listed by name. A filter skips hundreds. */
 const SKIPPED_SHOWN = 10;
 
+/** A plain `npm test` must end within three minutes, so it leaves these files to `npm run test:all`. */
+const SLOW_UNITS = readFileSync(join(projectRoot, "scripts/run-tests/slow-units.txt"), "utf8")
+  .trim()
+  .split("\n");
+
 const path = process.env["PATH"] ?? "";
 
 await runCommand("test", async () => {
@@ -25,7 +30,10 @@ await runCommand("test", async () => {
   const skipped = results.flatMap((counts) => counts.skipped);
   for (const name of skipped.slice(0, SKIPPED_SHOWN)) tell(`skipped: ${name}`);
   if (skipped.length > SKIPPED_SHOWN) tell(`skipped: ${skipped.length} tests in all`);
-  if (!all) tell(`left out: ${leftOut()}, and most random cases; npm run test:all runs everything`);
+  if (!all)
+    tell(
+      `left out: ${leftOut()}, ${SLOW_UNITS.length} slow files of unit tests, and most random cases; npm run test:all runs everything`,
+    );
   // CI may repeat these files. It repeats nothing after a wrong answer.
   if (results.every((counts) => counts.failed === 0 || counts.timedOut.length > 0))
     for (const file of results.flatMap((counts) => counts.timedOut)) tell(`only timed out: ${file}`);
@@ -73,6 +81,7 @@ async function runGroup(
         `--outputFile.json=${reportFile}`,
         "--passWithNoTests",
         ...own,
+        ...(thorough || passedOn.length > 0 ? [] : SLOW_UNITS.map((file) => `--exclude=${file}`)),
       ],
       {
         cwd: projectRoot,

@@ -1,6 +1,7 @@
 // Tests run from source, like everything else: the custom export condition resolves a workspace package to
 // its src. Six groups: unit (pure, quick), archived (the same with all rows in the archive), smoke (one bet on a whole system), integration (real sockets, disks and
 // processes), uws (what carries a node, once more on uWebSockets.js) and browser.
+import { readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { whyNoUws } from "@quorumbook/test-support/uws";
 import { poolWithUws } from "@quorumbook/test-support/uws-pool";
@@ -16,6 +17,14 @@ const PATIENT = { poll: { timeout: 20_000 } };
 const noUws = whyNoUws();
 if (noUws !== undefined) process.stderr.write(`left out: tests on uWebSockets.js: ${noUws}\n`);
 
+/** A plain `npm test` must end within three minutes, so it leaves these files to `npm run test:all`. */
+const slowUnits =
+  process.env["QUORUMBOOK_QUICK"] === "1"
+    ? readFileSync(new URL("scripts/run-tests/slow-units.txt", import.meta.url), "utf8")
+        .trim()
+        .split("\n")
+    : [];
+
 const unit = {
   name: "unit",
   // The project `archived` is their second pass.
@@ -27,7 +36,7 @@ const unit = {
     "scripts/test/**/*.test.ts",
     "test/trials/test/**/*.test.ts",
   ],
-  exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**"],
+  exclude: ["**/integration/**", "**/uws/**", "**/browser/**", "**/node_modules/**", ...slowUnits],
   execArgv: ["--conditions=@quorumbook/source"],
   // Node itself has to load a module that has deliberate bugs (raft-store/src/mutants/import-mutated.ts).
   server: { deps: { external: [/\?mutants=/] } },

@@ -12,11 +12,6 @@ import { isInstalled, optionalTests, type TestGroup, testGroups } from "./run-te
 /** How many skipped tests are listed by name. A filter skips hundreds. */
 const SKIPPED_SHOWN = 10;
 
-/** A plain `npm test` must end within three minutes, so it leaves these files to `npm run test:all`. */
-const SLOW_UNITS = readFileSync(join(projectRoot, "scripts/run-tests/slow-units.txt"), "utf8")
-  .trim()
-  .split("\n");
-
 const path = process.env["PATH"] ?? "";
 
 await runCommand("test", async () => {
@@ -32,7 +27,7 @@ await runCommand("test", async () => {
   if (skipped.length > SKIPPED_SHOWN) tell(`skipped: ${skipped.length} tests in all`);
   if (!all)
     tell(
-      `left out: ${leftOut()}, ${SLOW_UNITS.length} slow files of unit tests, and most random cases; npm run test:all runs everything`,
+      `left out: ${leftOut()}, the slowest unit tests, and most random cases; npm run test:all runs everything`,
     );
   // CI may repeat these files. It repeats nothing after a wrong answer.
   if (results.every((counts) => counts.failed === 0 || counts.timedOut.length > 0))
@@ -81,12 +76,14 @@ async function runGroup(
         `--outputFile.json=${reportFile}`,
         "--passWithNoTests",
         ...own,
-        ...(thorough || passedOn.length > 0 ? [] : SLOW_UNITS.map((file) => `--exclude=${file}`)),
       ],
       {
         cwd: projectRoot,
         stdio: "inherit",
-        env: { ...process.env, ...(thorough && { QUORUMBOOK_THOROUGH: "1" }) },
+        env: {
+          ...process.env,
+          ...(thorough ? { QUORUMBOOK_THOROUGH: "1" } : passedOn.length === 0 && { QUORUMBOOK_QUICK: "1" }),
+        },
       },
     );
     const end = (signal: NodeJS.Signals) => {

@@ -125,13 +125,7 @@ export interface PaymentChanged {
 
 /** Why a balance has changed. */
 export type BalanceCause =
-  | "welcome"
-  | "deposit"
-  | "withdrawal"
-  | "stake"
-  | "settlement"
-  | "refund"
-  | "adjustment";
+  "welcome" | "deposit" | "withdrawal" | "stake" | "settlement" | "refund" | "adjustment";
 
 /** State after the whole entry, also for a user who only lost (cause `settlement`). */
 export interface BalanceChanged {

@@ -30,5 +30,4 @@ export type BatchedBet = readonly [body: string, ...headers: (string | null)[]];
  * has done nothing, and needs the bet as a request of its own.
  */
 export type BatchedAnswer =
-  | readonly [place: number]
-  | readonly [place: number, status: number, headers: string[], body: string];
+  readonly [place: number] | readonly [place: number, status: number, headers: string[], body: string];

@@ -2,13 +2,7 @@
 import type { OpenQuestion } from "./open-question.ts";
 
 export type Sport =
-  | "football"
-  | "basketball"
-  | "americanFootball"
-  | "iceHockey"
-  | "tennis"
-  | "racing"
-  | "other";
+  "football" | "basketball" | "americanFootball" | "iceHockey" | "tennis" | "racing" | "other";
 
 /** Home, away. */
 export type Score = readonly [number, number];

@@ -6,11 +6,7 @@ import type { AcceptPolicy } from "./values.ts";
 
 /** Causes of ledger rows. `settled` marks a user who only lost: no money moved, but the open stake did. */
 export type LedgerCause =
-  | TransactionCause
-  | "settled"
-  | "chargeback"
-  | "allowance"
-  | keyof typeof MULTIPLE_CAUSES;
+  TransactionCause | "settled" | "chargeback" | "allowance" | keyof typeof MULTIPLE_CAUSES;
 
 /** A row of a multiple has its id as the reference. `opens` says whether it adds the cost to the open stake, or takes it out. */
 const MULTIPLE_CAUSES = {

@@ -11,8 +11,7 @@ export interface PricedMarket extends MarketKind {
 
 /** Prices of `1x2` and a `total`, of a `handicap` and a `total`, or of `1x2` alone; or the two rates of goals. */
 export type ModelSource =
-  | { readonly from: readonly PricedMarket[] }
-  | { readonly expectedGoals: readonly [number, number] };
+  { readonly from: readonly PricedMarket[] } | { readonly expectedGoals: readonly [number, number] };
 
 /** The highest rate of goals of one side. */
 export const RATE_MAX = 8;

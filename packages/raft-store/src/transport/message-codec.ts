@@ -20,14 +20,7 @@ import type { SnapshotAck, SnapshotChunk } from "./snapshot-messages.ts";
 
 /** Everything a driver sends: the core's messages, and the driver's own for snapshots, for operators and of the time. */
 export type WireMessage =
-  | Message
-  | SnapshotChunk
-  | SnapshotAck
-  | Administer
-  | AdministerReply
-  | ClockReport
-  | Question
-  | Answer;
+  Message | SnapshotChunk | SnapshotAck | Administer | AdministerReply | ClockReport | Question | Answer;
 
 /** The first byte of a message. Values are never reused. */
 const TYPE = {

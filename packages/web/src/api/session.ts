@@ -48,9 +48,7 @@ type Renewal = "renewed" | "ended" | "unreachable";
 
 /** `unknown` until the first load has asked for a token. */
 export type SessionState =
-  | { readonly type: "unknown" }
-  | { readonly type: "guest" }
-  | { readonly type: "user"; readonly user: User };
+  { readonly type: "unknown" } | { readonly type: "guest" } | { readonly type: "user"; readonly user: User };
 
 export class Session {
   readonly #ports: SessionPorts;

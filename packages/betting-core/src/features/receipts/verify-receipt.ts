@@ -21,8 +21,7 @@ export interface Receipt {
 
 /** What is wrong with a receipt. */
 export type ReceiptFault =
-  | CheckpointFault
-  | /** The leaf is not in the tree that was signed. */ "not_in_history";
+  CheckpointFault | /** The leaf is not in the tree that was signed. */ "not_in_history";
 
 /** What is proven. Compare it with what you believe you have bet. */
 interface Proven {

@@ -24,20 +24,9 @@ import { RecentPersonal } from "./recent-personal.ts";
 import { RecentPublic } from "./recent-public.ts";
 
 export type PublicEvent =
-  | OddsChanged
-  | GameStatusChanged
-  | GameSettled
-  | GameCreated
-  | OutcomeWithdrawn
-  | FixtureChanged;
+  OddsChanged | GameStatusChanged | GameSettled | GameCreated | OutcomeWithdrawn | FixtureChanged;
 export type PersonalEvent =
-  | BetPlaced
-  | BetWaiting
-  | BetRefused
-  | BetSettled
-  | MultipleEvent
-  | PaymentChanged
-  | BalanceChanged;
+  BetPlaced | BetWaiting | BetRefused | BetSettled | MultipleEvent | PaymentChanged | BalanceChanged;
 
 export interface PublicItem {
   readonly index: number;

@@ -9,15 +9,7 @@ import { ActionDialog } from "../staff/action-dialog.tsx";
 import { SettleDialog } from "./settle-dialog.tsx";
 
 type Action =
-  | "suspend"
-  | "resume"
-  | "close"
-  | "void"
-  | "settle"
-  | "resettle"
-  | "unvoid"
-  | "reschedule"
-  | "reopen";
+  "suspend" | "resume" | "close" | "void" | "settle" | "resettle" | "unvoid" | "reschedule" | "reopen";
 
 /** What each status allows, the most common action first. */
 const ALLOWED: Record<GameStatus, readonly Action[]> = {

@@ -9,6 +9,7 @@ import {
   readProblem,
   waitingProblem,
 } from "./problem.ts";
+import { timeLimit } from "./timers.ts";
 import type { WaitingBet } from "./types.ts";
 
 export type Answer<Value> =
@@ -37,10 +38,14 @@ export interface RequestOptions {
   /** Confirms the request of another admin: the `approval` of its refusal. */
   readonly approval?: string;
   readonly signal?: AbortSignal;
+  /** The request is slow: each attempt may take so many milliseconds, even if the client allows less. */
+  readonly needsMs?: number;
 }
 
 export interface HttpPorts {
   fetch(path: string, init: RequestInit): Promise<Response>;
+  /** The time limit that `fetch` gives a request without a signal, in ms. */
+  readonly timeoutMs?: number;
   /** The access token, renewed if necessary; null for a guest. */
   token(): Promise<string | null>;
   /** Called once when a token is refused. Returns whether there is a new one to try with. */
@@ -160,6 +165,8 @@ export class HttpClient {
       init.body = options.csv;
     }
     if (options.signal) init.signal = options.signal;
+    else if (options.needsMs !== undefined && options.needsMs > (this.#ports.timeoutMs ?? 0))
+      init.signal = timeLimit(options.needsMs);
     try {
       const response = await this.#ports.fetch(path, init);
       const index = Number(response.headers.get("book-index") ?? 0);

@@ -1,4 +1,5 @@
 // A client of Quorumbook: see README.md.
+export { addressOf } from "./address-of.ts";
 export { type Approval, readApproval } from "./approval.ts";
 export type { BookHistory } from "./book-history.ts";
 export { Commands } from "./commands.ts";

@@ -1,10 +1,12 @@
 // The complete client, for programs and pages without special needs.
+import { addressOf } from "./address-of.ts";
 import { Commands } from "./commands.ts";
 import { EventStream, type EventStreamHandlers, type Socket } from "./event-stream.ts";
 import { HttpClient } from "./http-client.ts";
 import { newKey } from "./new-key.ts";
 import { PasswordSession } from "./password-session.ts";
 import type { Problem } from "./problem.ts";
+import { after, timeLimit, wait } from "./timers.ts";
 import type {
   BetOrder,
   BetPlaced,
@@ -17,11 +19,14 @@ import type {
 import { type Decision, type DecisionOptions, untilDecided } from "./until-decided.ts";
 
 export interface QuorumbookClientOptions {
-  /** The entry point, `http://host:port`. */
+  /** The entry point, such as `http://host:8080`. It may have a path: `https://example.org/bets`. */
   readonly url: string;
   /** The key of a program (`qbk_…`), used instead of a login. */
   readonly key?: string | undefined;
-  /** How long one exchange may take, in ms; longer than the entry point's own 7 s, so that its answer is seen. */
+  /**
+   * How long one exchange may take, in ms; `Infinity` sets no limit. The default of 10 s is longer than the entry
+   * point's own 7 s, so that its answer is seen. An import gets at least five minutes.
+   */
   readonly timeoutMs?: number;
 }
 
@@ -43,14 +48,18 @@ export class QuorumbookClient {
   readonly #url: string;
   readonly #token: () => Promise<string | null>;
 
+  /** @throws RangeError if `timeoutMs` is not above zero */
   constructor({ url, key, timeoutMs = TIMEOUT_MS }: QuorumbookClientOptions) {
+    if (Number.isNaN(timeoutMs) || timeoutMs <= 0)
+      throw new RangeError(`timeoutMs must be above 0, not ${timeoutMs}. Use Infinity for no limit.`);
     this.#url = url;
     this.#token = async () => key ?? (await this.session.token());
     const fetchFrom = (path: string, init: RequestInit): Promise<Response> =>
-      fetch(new URL(path, url), { signal: AbortSignal.timeout(timeoutMs), ...init });
+      fetch(addressOf(url, path), { signal: timeLimit(timeoutMs), ...init });
     this.session = new PasswordSession({ fetch: fetchFrom, now: Date.now });
     this.http = new HttpClient({
       fetch: fetchFrom,
+      timeoutMs,
       token: this.#token,
       renew: (refused) => this.session.renew(refused),
       wait,
@@ -146,16 +155,5 @@ export class QuorumbookClient {
 
 /** A WebSocket to the entry point at that address, in a browser or in Node. */
 export function openSocket(url: string): Socket {
-  return new WebSocket(new URL("/ws", url.replace(/^http/, "ws"))) as Socket;
-}
-
-function after(milliseconds: number, work: () => void): () => void {
-  const timer = setTimeout(work, milliseconds);
-  return () => clearTimeout(timer);
-}
-
-function wait(milliseconds: number): Promise<void> {
-  return new Promise((resolve) => {
-    after(milliseconds, resolve);
-  });
+  return new WebSocket(addressOf(url, "/ws").href.replace(/^http/, "ws")) as Socket;
 }

@@ -1,0 +1,60 @@
+import { afterEach, expect, test, vi } from "vitest";
+import { openSocket, QuorumbookClient } from "../src/index.ts";
+import { after } from "../src/timers.ts";
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
+
+function recordRequests() {
+  const requests: { address: string; signal: RequestInit["signal"] }[] = [];
+  vi.stubGlobal("fetch", async (address: URL, { signal }: RequestInit) => {
+    requests.push({ address: address.href, signal });
+    return Response.json({ items: [] });
+  });
+  return requests;
+}
+
+test.each([
+  ["https://example.org", "example.org"],
+  ["https://example.org/bets", "example.org/bets"],
+  ["HTTPS://example.org/club/bets//?from=mail#top", "example.org/club/bets"],
+])("logins, requests and the stream stay below the address %s", async (url, book) => {
+  const requests = recordRequests();
+  const socket = vi.fn<(address: string) => void>();
+  vi.stubGlobal("WebSocket", socket);
+  const client = new QuorumbookClient({ url });
+  await client.login("ann", "a password");
+  await client.commands.games({ status: "open" });
+  openSocket(url);
+  expect(requests.map(({ address }) => address)).toEqual([
+    `https://${book}/api/auth/login`,
+    `https://${book}/api/games?status=open`,
+  ]);
+  expect(socket).toHaveBeenCalledWith(`wss://${book}/ws`);
+});
+
+test.each([
+  [Number.POSITIVE_INFINITY, null],
+  [2 ** 31, null],
+  [60_000.5, expect.any(AbortSignal)],
+])("timeoutMs %d holds for requests and imports", async (timeoutMs, signal) => {
+  const requests = recordRequests();
+  const { commands } = new QuorumbookClient({ url: "http://book", timeoutMs });
+  await commands.games();
+  await commands.importFixtures([]);
+  expect(requests).toMatchObject([{ signal }, { signal }]);
+});
+
+test.each([0, -1, Number.NaN])("timeoutMs %d is refused at once", (timeoutMs) => {
+  expect(() => new QuorumbookClient({ url: "http://book", timeoutMs })).toThrow(/must be above 0/);
+});
+
+test("a pause that no timer can hold does not end at once", () => {
+  vi.useFakeTimers();
+  const work = vi.fn<() => void>();
+  after(2 ** 40, work);
+  vi.advanceTimersByTime(86_400_000);
+  expect(work).not.toHaveBeenCalled();
+});

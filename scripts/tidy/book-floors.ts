@@ -36,6 +36,7 @@ const FLOORS = [
   "features/bets",
   "features/draws",
   "features/fixtures",
+  "features/market-limits",
   "features/multiples",
   "features/feeds",
   "features/archive",

@@ -21,11 +21,11 @@ import {
 } from "@quorumbook/server-kit";
 import { ARCHIVE_FOLDER } from "./archive/archive-folder.ts";
 import type { ArchiveSettings } from "./archive/node-archive.ts";
-import { readRules } from "./commands/rules-change.ts";
+import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
+import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
+import { readRules } from "./features/house/rules-change.ts";
 import { originIn, receiptKeyFor, receiptKeyOf } from "./receipts/receipt-key.ts";
 import type { NatsSettings } from "./replication/log/nats/nats-settings.ts";
-import { GUARDED_ACTIONS, type GuardedAction } from "./contract/route.ts";
-import { BACKUP_VARIABLES, type BackupSettings, readBackupSettings } from "./backup/backup-settings.ts";
 import { SOCKETS_OF_ADDRESS_MAX } from "./security/rate-limiter.ts";
 
 /** The configuration of a game node. */

@@ -1,8 +1,8 @@
 // Polls the other nodes' reports once a second. They are only for display.
 import { setTimeout as wait } from "node:timers/promises";
-import { FiguresReport, NodeAnswer } from "./contract/answers.ts";
 import { compileGuard } from "./contract/validation.ts";
-import type { HeardFigures } from "./views/cluster-figures.ts";
+import type { HeardFigures } from "./features/cluster/cluster-figures.ts";
+import { FiguresReport, NodeAnswer } from "./features/cluster/schemas.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
 
 const ASK_EVERY_MS = 1_000;

@@ -3,20 +3,20 @@ import type { UserId } from "@quorumbook/betting-core";
 import type { ClientAddress } from "@quorumbook/server-kit";
 import type { ArchiveAccess } from "./archive/archive-access.ts";
 import type { NodeArchive } from "./archive/node-archive.ts";
-import type { ClusterFiguresAnswer, FiguresReport, NodeAnswer } from "./contract/answers.ts";
+import type { Secrets } from "./backup/secrets.ts";
+import type { PeerReports } from "./features/cluster/cluster-answer.ts";
+import type { ClusterFiguresAnswer, FiguresReport, NodeAnswer } from "./features/cluster/schemas.ts";
+import type { Notary } from "./receipts/notary.ts";
 import type { BettingStateMachine } from "./replication/book/betting-state-machine.ts";
 import type { CommandGateway } from "./replication/book/command-gateway.ts";
 import type { Readiness } from "./replication/log/readiness.ts";
 import type { ReplicatedLog } from "./replication/log/replicated-log.ts";
-import type { Notary } from "./receipts/notary.ts";
 import type { AccessLog } from "./security/access-log.ts";
 import type { Identity } from "./security/identity.ts";
 import type { ProgramKeys } from "./security/program-keys.ts";
 import type { RateLimiter } from "./security/rate-limiter.ts";
 import type { SecondPerson } from "./security/second-person.ts";
 import type { TokenVerifier } from "./security/token-verifier.ts";
-import type { PeerReports } from "./views/cluster-answer.ts";
-import type { Secrets } from "./backup/secrets.ts";
 
 export interface Services {
   /** Names this book's history in answers. A restored or new book has another id. Undefined until the node knows it. */

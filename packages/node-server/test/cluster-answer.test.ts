@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import type { NodeAnswer } from "../src/contract/answers.ts";
+import { clusterAnswer } from "../src/features/cluster/cluster-answer.ts";
+import type { NodeAnswer } from "../src/features/cluster/schemas.ts";
 import type { LogStatus } from "../src/replication/log/replicated-log.ts";
-import { clusterAnswer } from "../src/views/cluster-answer.ts";
 
 const INDEXES = { lastIndex: 8, commitIndex: 8, appliedIndex: 8 };
 

@@ -1,7 +1,7 @@
 // The leader copies the book to another place, in the background. It reads what the log has stored anyway, so no bet
 // waits for the place, and nothing piles up in memory while the place is out of reach.
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BackupAnswer } from "../contract/answers.ts";
+import type { BackupAnswer } from "../features/cluster/schemas.ts";
 import { BookCopy } from "./book-copy.ts";
 import type { Place } from "./places/port.ts";
 import { prune } from "./prune.ts";

@@ -122,3 +122,10 @@ export function pageOf<Item extends Type.TSchema>(item: Item) {
     }),
   });
 }
+
+export function orNull<Schema extends Type.TSchema>(schema: Schema) {
+  return Type.Union([schema, Type.Null()]);
+}
+
+/** The fields at fault in one refused item of a list. */
+export const FieldErrors = Type.Optional(Type.Array(closed({ path: Type.String(), message: Type.String() })));

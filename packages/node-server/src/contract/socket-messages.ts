@@ -1,7 +1,7 @@
 // Messages from clients over the WebSocket. socket/messages.ts encodes those from nodes.
 import type { FieldError } from "@quorumbook/server-kit";
 import { Type } from "typebox";
-import { betFields } from "./requests.ts";
+import { betFields } from "../features/bets/schemas.ts";
 import { Amount, closed, Id, IdempotencyKey, Index, UserId } from "./scalars.ts";
 import { compileGuard } from "./validation.ts";
 

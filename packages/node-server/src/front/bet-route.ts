@@ -1,12 +1,15 @@
 // The fast path of POST /api/bets, in front of fastify. It handles only ordinary, valid requests. All others go to
 // fastify's route, so invalid requests are refused in one place.
 import type { CommandOf } from "@quorumbook/betting-core";
-import { betCommand } from "../commands/bet-command.ts";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
-import { BetBody } from "../contract/requests.ts";
 import { compileGuard } from "../contract/validation.ts";
+import { secondsToDecision, waitingAnswer } from "../features/bets/bet-answer.ts";
+import { betCommand } from "../features/bets/bet-command.ts";
+import { placedAnswer } from "../features/bets/placed-answer.ts";
+import { BetBody } from "../features/bets/schemas.ts";
 import { parseJsonBody } from "../http/json-body.ts";
 import { FAILED_WRITE, problemBody, problemHeaders } from "../http/problem.ts";
+import { rejectionProblem } from "../http/rejection-problem.ts";
 import { indexOf, isKey } from "../http/request-headers.ts";
 import { REQUEST_ID_HEADER, requestIdOf } from "../http/request-id.ts";
 import type { RequestLog } from "../http/request-log.ts";
@@ -15,9 +18,6 @@ import { Deadline } from "../replication/log/deadline.ts";
 import type { Identity } from "../security/identity.ts";
 import { isCustomer } from "../security/roles.ts";
 import type { Services } from "../services.ts";
-import { secondsToDecision, waitingAnswer } from "../views/bet-answer.ts";
-import { placedAnswer } from "../views/placed-answer.ts";
-import { rejectionProblem } from "../views/rejection-problem.ts";
 import type { Exchange, RequestHead } from "./exchange.ts";
 
 export const BETS_PATH = "/api/bets";

@@ -1,5 +1,5 @@
 // Health, readiness, metrics and status. Only the node's own port serves them.
-import { releasedReport } from "../views/cluster-answer.ts";
+import { releasedReport } from "../features/cluster/cluster-answer.ts";
 import type { Services } from "../services.ts";
 import type { App } from "./app.ts";
 

@@ -1,13 +1,13 @@
 // Bets over one connection: the same rules and outcomes as over REST.
 import type { Applied, CommandOf } from "@quorumbook/betting-core";
-import { betCommand } from "../commands/bet-command.ts";
 import { ProblemError, type Refusal } from "../contract/problem-codes.ts";
 import type { PlaceBetMessage } from "../contract/socket-messages.ts";
-import { unauthenticated } from "../security/identity.ts";
+import { betCommand } from "../features/bets/bet-command.ts";
 import { BET_ROUTES } from "../features/bets/contract.ts";
+import { rejectionProblem } from "../http/rejection-problem.ts";
+import { unauthenticated } from "../security/identity.ts";
 import { requireRole } from "../security/roles.ts";
 import { requireScope } from "../security/scopes.ts";
-import { rejectionProblem } from "../views/rejection-problem.ts";
 import { asReplay, betConfirmedText, betGame, betRejectedText, betWaitingText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PersonalStream } from "./personal-stream.ts";

@@ -7,6 +7,7 @@ import {
   type PaymentChanged,
   userId,
 } from "@quorumbook/betting-core";
+import { clusterNow } from "../features/cluster/cluster-now.ts";
 import { cashierPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
 import type { AppliedEntry, MachineListener } from "../replication/book/betting-state-machine.ts";
 import {
@@ -17,7 +18,6 @@ import {
   type SettlementItem,
 } from "../replication/feed/event-feed.ts";
 import type { Services } from "../services.ts";
-import { clusterNow } from "../views/cluster-now.ts";
 import { Audience } from "./audience.ts";
 import { Conflation, type ConflationClock } from "./conflation.ts";
 import {

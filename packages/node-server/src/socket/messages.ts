@@ -6,18 +6,19 @@ import {
   outcomeKey,
   type WaitingBetView,
 } from "@quorumbook/betting-core";
-import type { BetGameAnswer, ClusterAnswer, ClusterFiguresAnswer } from "../contract/answers.ts";
 import { priceToWire } from "../contract/odds.ts";
 import type { Refusal } from "../contract/problem-codes.ts";
 import { timeToWire } from "../contract/times.ts";
+import { betAnswer } from "../features/bets/bet-answer.ts";
+import type { BetGameAnswer } from "../features/bets/schemas.ts";
+import { releasedReport } from "../features/cluster/cluster-answer.ts";
+import type { ClusterAnswer, ClusterFiguresAnswer } from "../features/cluster/schemas.ts";
+import { fixtureAnswer } from "../features/fixtures/fixture-answer.ts";
+import { betGameAnswer, betGameAt, gameAnswer, resultAnswer } from "../features/games/game-answer.ts";
 import { multipleText } from "../features/multiples/messages.ts";
 import { ownPaymentAnswer, paymentChangedText } from "../features/payments/answers.ts";
+import { rejectionProblem } from "../http/rejection-problem.ts";
 import type { PersonalItem, PublicItem } from "../replication/feed/event-feed.ts";
-import { betAnswer } from "../views/bet-answer.ts";
-import { releasedReport } from "../views/cluster-answer.ts";
-import { fixtureAnswer } from "../views/fixture-answer.ts";
-import { betGameAnswer, betGameAt, gameAnswer, resultAnswer } from "../views/game-answer.ts";
-import { rejectionProblem } from "../views/rejection-problem.ts";
 
 /** A message of the public stream. */
 export function publicText({ index, event, game, fixture }: PublicItem): string {

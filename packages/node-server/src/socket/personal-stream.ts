@@ -1,8 +1,8 @@
 // Sends one user's bets and balance on one connection, from the sign-in until the token ends.
 import type { UserId } from "@quorumbook/betting-core";
+import { betDetailAnswer, waitingAnswer } from "../features/bets/bet-answer.ts";
 import { multiplesSnapshot } from "../features/multiples/messages.ts";
 import type { Identity } from "../security/identity.ts";
-import { betDetailAnswer, waitingAnswer } from "../views/bet-answer.ts";
 import { jsonPieces, type LongAnswer, manyMessages, oneMessage } from "./long-answer.ts";
 import { asReplay, personalText } from "./messages.ts";
 import type { Outbox } from "./outbox.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import type { ArchivistPace } from "../../src/archive/archivist.ts";
-import { ArchiveAnswer } from "../../src/contract/answers.ts";
+import { ArchiveAnswer } from "../../src/features/archive/schemas.ts";
 import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 const DAY_MS = 86_400_000;

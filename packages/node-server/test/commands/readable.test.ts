@@ -2,13 +2,15 @@
 import { decodeCommand, encodeCommand, gameId, userId } from "@quorumbook/betting-core";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { betCommand } from "../../src/commands/bet-command.ts";
-import { gameCommand } from "../../src/commands/game-command.ts";
-import { verdict } from "../../src/commands/verdict.ts";
 import { ProblemError } from "../../src/contract/problem-codes.ts";
-import { BetBody, GameBody, LimitsBody, SettleBody } from "../../src/contract/requests.ts";
 import { compileGuard } from "../../src/contract/validation.ts";
-import { limitsFromWire } from "../../src/views/limits-answer.ts";
+import { limitsFromWire } from "../../src/features/accounts/limits-answer.ts";
+import { LimitsBody } from "../../src/features/accounts/schemas.ts";
+import { betCommand } from "../../src/features/bets/bet-command.ts";
+import { BetBody } from "../../src/features/bets/schemas.ts";
+import { gameCommand } from "../../src/features/games/game-command.ts";
+import { GameBody, SettleBody } from "../../src/features/games/schemas.ts";
+import { verdict } from "../../src/features/games/verdict.ts";
 
 const asker = { actor: userId("ann"), key: "key-00000001" };
 const text = fc.string({ unit: "binary", minLength: 0, maxLength: 220 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readRules } from "../../src/commands/rules-change.ts";
+import { readRules } from "../../src/features/house/rules-change.ts";
 
 describe("QUORUMBOOK_RULES", () => {
   it("names only what differs from the defaults", () => {

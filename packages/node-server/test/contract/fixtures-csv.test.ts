@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readFixturesCsv } from "../../src/contract/fixtures-csv.ts";
+import { readFixturesCsv } from "../../src/features/fixtures/fixtures-csv.ts";
 
 const PLAIN = `ref,competition,home,away,startsAt,inPlay,type,line,odds,margin
 m1,League,Köln,Mainz,2027-08-14T14:00:00Z,true,1x2,,1.95 - 4.1,50000

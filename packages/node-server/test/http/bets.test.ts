@@ -3,9 +3,9 @@ import {
   BetDetailAnswer,
   BetsPage,
   CashOutQuoteAnswer,
-  type GameAnswer,
   PlacedAnswer,
-} from "../../src/contract/answers.ts";
+} from "../../src/features/bets/schemas.ts";
+import type { GameAnswer } from "../../src/features/games/schemas.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 let node: TestNode;

@@ -1,6 +1,6 @@
 // What operators do with the cluster, over a log of one node.
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { ClusterAnswer, ClusterFiguresAnswer, SnapshotAnswer } from "../../src/contract/answers.ts";
+import { ClusterAnswer, ClusterFiguresAnswer, SnapshotAnswer } from "../../src/features/cluster/schemas.ts";
 import { LogError } from "../../src/replication/log/replicated-log.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { AuditPage, StatementPage } from "../../src/contract/answers.ts";
 import {
   ExposedFixturesPage,
   FactsAnswer,
@@ -7,7 +6,8 @@ import {
   FixtureDetailAnswer,
   FixturesPage,
   ImportAnswer,
-} from "../../src/contract/market-answers.ts";
+} from "../../src/features/fixtures/schemas.ts";
+import { AuditPage, StatementPage } from "../../src/features/house/schemas.ts";
 import { HOUR, MatchDay, RESULT, TOTAL } from "../support/match-day.ts";
 import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 

@@ -6,7 +6,7 @@ import {
   OddsHistoryAnswer,
   SettledAnswer,
   SettlePreviewAnswer,
-} from "../../src/contract/answers.ts";
+} from "../../src/features/games/schemas.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 let node: TestNode;

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { PROBLEMS } from "../../src/contract/problem-codes.ts";
-import { ClusterAnswer } from "../../src/contract/answers.ts";
 import type { Route } from "../../src/contract/route.ts";
+import { ClusterAnswer } from "../../src/features/cluster/schemas.ts";
 import { ROUTE_LIST } from "../../src/features/route-list.ts";
 import { leastValueOf } from "../support/least-value.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";

@@ -1,11 +1,8 @@
 // The routes of docs/live-matches.md, with the leader's own prices.
 import { hash } from "node:crypto";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import {
-  FixtureDetailAnswer,
-  ImportAnswer,
-  WithdrawalPreviewAnswer,
-} from "../../src/contract/market-answers.ts";
+import { FixtureDetailAnswer, ImportAnswer } from "../../src/features/fixtures/schemas.ts";
+import { WithdrawalPreviewAnswer } from "../../src/features/games/schemas.ts";
 import { performDuties } from "../../src/replication/book/leader-duties.ts";
 import { MatchDay, RESULT } from "../support/match-day.ts";
 import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";

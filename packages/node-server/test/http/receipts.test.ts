@@ -5,7 +5,7 @@ import {
   ConsistencyAnswer,
   ReceiptAnswer,
   ReceiptKeyAnswer,
-} from "../../src/contract/answers.ts";
+} from "../../src/features/receipts/schemas.ts";
 import { conforms, expectProblem, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
 let node: TestNode;

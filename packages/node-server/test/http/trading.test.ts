@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { CustomerBetsPage, GameAnswer, TermsAnswer } from "../../src/contract/answers.ts";
-import { CustomerAnswer, ManyPricesAnswer } from "../../src/contract/market-answers.ts";
+import { CustomerAnswer, CustomerBetsPage } from "../../src/features/customers/schemas.ts";
+import { GameAnswer, ManyPricesAnswer, TermsAnswer } from "../../src/features/games/schemas.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 

@@ -2,7 +2,7 @@
 import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { ArchiveAnswer } from "../../src/contract/answers.ts";
+import type { ArchiveAnswer } from "../../src/features/archive/schemas.ts";
 import { freshKey } from "../support/memory-node.ts";
 import { eventually, insist, type NodeProcess, TestCluster } from "./support/cluster.ts";
 

@@ -1,7 +1,7 @@
 // Three nodes as processes, on real disks, killed at the worst moment.
 import { type Receipt, verifyReceipt } from "@quorumbook/betting-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { GameAnswer } from "../../src/contract/answers.ts";
+import type { GameAnswer } from "../../src/features/games/schemas.ts";
 import { freshKey } from "../support/memory-node.ts";
 import { eventually, insist, type NodeProcess, TestCluster } from "./support/cluster.ts";
 import { expectInOrder, SocketClient } from "./support/socket-client.ts";

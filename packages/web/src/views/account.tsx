@@ -8,9 +8,9 @@ import { Security } from "../parts/account/security.tsx";
 import { Statement } from "../parts/account/statement.tsx";
 import { useReading } from "../parts/controls/use-reading.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
-import { Allowance } from "../parts/money/allowance.tsx";
-import { MoveMoney } from "../parts/money/move-money.tsx";
-import { OwnPayments } from "../parts/money/own-payments.tsx";
+import { Allowance } from "../parts/club/allowance.tsx";
+import { MoveMoney } from "../parts/payments/move-money.tsx";
+import { OwnPayments } from "../parts/payments/own-payments.tsx";
 import { strings } from "../strings.ts";
 
 export function AccountPage() {

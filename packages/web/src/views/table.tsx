@@ -8,7 +8,7 @@ import { Segmented } from "../parts/controls/segmented.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { Crest } from "../parts/look/crest.tsx";
-import { Allowance } from "../parts/money/allowance.tsx";
+import { Allowance } from "../parts/club/allowance.tsx";
 import { useThrottled } from "../parts/controls/use-throttled.ts";
 import { UserNames } from "../stores/user-names.ts";
 import { problemText, strings } from "../strings.ts";

@@ -1,15 +1,18 @@
 // The routes of a customer's own account: balance, payments, statement and limits.
 
-import { BalanceAnswer, BookedAnswer, LimitsAnswer, TransactionsPage } from "../../contract/answers.ts";
-import {
-  AmountBody,
-  LimitsBody,
-  LimitsQuery,
-  ReadQuery,
-  TransactionsQuery,
-} from "../../contract/requests.ts";
+import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { PaymentBookedAnswer } from "../payments/schemas.ts";
+import {
+  AmountBody,
+  BalanceAnswer,
+  BookedAnswer,
+  LimitsAnswer,
+  LimitsBody,
+  LimitsQuery,
+  TransactionsPage,
+  TransactionsQuery,
+} from "./schemas.ts";
 
 export const ACCOUNT_ROUTES = {
   "GET /api/balance": {

@@ -1,15 +1,15 @@
 // The handlers of the routes in `contract.ts`.
 
 import type { Book, UserId } from "@quorumbook/betting-core";
-import type { LimitsAnswer } from "../../contract/answers.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { balanceAnswer, transactionAnswer } from "../../views/account-answer.ts";
-import { limitsAnswer, limitsFromWire } from "../../views/limits-answer.ts";
 import { moveMoney } from "../payments/move-money.ts";
+import { balanceAnswer, transactionAnswer } from "./account-answer.ts";
 import { ACCOUNT_ROUTES } from "./contract.ts";
+import { limitsAnswer, limitsFromWire } from "./limits-answer.ts";
+import type { LimitsAnswer } from "./schemas.ts";
 
 export function accountRoutes(app: App, services: Services): void {
   const { machine } = services;

@@ -1,8 +1,8 @@
 // The routes of the archive: operators fetch its files for backups, and admins delete old ones for good.
 
-import { ArchiveAnswer } from "../../contract/answers.ts";
-import { ForgetBody, IdParams, ReadQuery } from "../../contract/requests.ts";
+import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
+import { ArchiveAnswer, ForgetBody } from "./schemas.ts";
 
 export const ARCHIVE_ROUTES = {
   "GET /api/cluster/archive": {

@@ -3,7 +3,6 @@
 import type { Segment } from "@quorumbook/betting-core";
 import { Readable } from "node:stream";
 import { fileNameOf } from "../../archive/segment-file.ts";
-import type { ArchiveAnswer } from "../../contract/answers.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
 import { wireTime } from "../../contract/wire-time.ts";
@@ -11,6 +10,7 @@ import type { App } from "../../http/app.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { ARCHIVE_ROUTES } from "./contract.ts";
+import type { ArchiveAnswer } from "./schemas.ts";
 
 export function archiveRoutes(app: App, services: Services): void {
   serve(app, services, ARCHIVE_ROUTES, {

@@ -1,26 +1,23 @@
 // The routes of single bets: customers place, read and sell them, and admins void them.
 
+import { IdParams, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
+import { closed, flag } from "../../contract/scalars.ts";
 import {
+  BetBody,
   BetDetailAnswer,
   BetsPage,
+  BetsQuery,
+  CashOutBody,
   CashOutQuoteAnswer,
   PlacedAnswer,
   RefusedBetsAnswer,
+  VoidBetBody,
+  VoidBetsBody,
+  VoidedBetsAnswer,
   WaitingAnswer,
   WaitingSaleAnswer,
-} from "../../contract/answers.ts";
-import { VoidedBetsAnswer } from "../../contract/market-answers.ts";
-import { VoidBetsBody } from "../../contract/market-requests.ts";
-import {
-  BetBody,
-  BetsQuery,
-  CashOutBody,
-  IdParams,
-  ReadQuery,
-  VoidBetBody,
-} from "../../contract/requests.ts";
-import type { Routes } from "../../contract/route.ts";
-import { closed, flag } from "../../contract/scalars.ts";
+} from "./schemas.ts";
 
 export const BET_ROUTES = {
   "POST /api/bets": {

@@ -3,8 +3,8 @@
 import type { Static } from "typebox";
 import { gameId } from "@quorumbook/betting-core";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import type { BetsQuery } from "../../contract/requests.ts";
 import { pageQuery } from "../../http/paging.ts";
+import type { BetsQuery } from "./schemas.ts";
 
 export function betsQuery({ gameId: ofGame, status, ...page }: Static<typeof BetsQuery>) {
   return {

@@ -1,8 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
 import { betId, gameId, minorUnits } from "@quorumbook/betting-core";
-import { betCommand } from "../../commands/bet-command.ts";
-import { wireOdds } from "../../commands/wire-pricing.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer } from "../../http/paging.ts";
@@ -10,11 +8,13 @@ import { accepted } from "../../http/request-hooks.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { betAnswer, betDetailAnswer, secondsToDecision, waitingAnswer } from "../../views/bet-answer.ts";
-import { betGameAnswer } from "../../views/game-answer.ts";
-import { placedAnswer } from "../../views/placed-answer.ts";
+import { betGameAnswer } from "../games/game-answer.ts";
+import { wireOdds } from "../games/wire-pricing.ts";
+import { betAnswer, betDetailAnswer, secondsToDecision, waitingAnswer } from "./bet-answer.ts";
+import { betCommand } from "./bet-command.ts";
 import { BET_ROUTES } from "./contract.ts";
 import { betNotFound, betsQuery } from "./find-bets.ts";
+import { placedAnswer } from "./placed-answer.ts";
 import { refusedBetsAnswer } from "./refused-bets.ts";
 
 export function betRoutes(app: App, services: Services): void {

@@ -1,15 +1,16 @@
 // The routes of the cluster: anyone sees it, and operators change members, leader and version, and take backups.
 
-import { ClusterAnswer, ClusterFiguresAnswer, SnapshotAnswer } from "../../contract/answers.ts";
+import { EmptyBody, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
 import {
-  EmptyBody,
+  ClusterAnswer,
+  ClusterFiguresAnswer,
   LeaderBody,
   LearnerBody,
   MemberParams,
-  ReadQuery,
+  SnapshotAnswer,
   VersionBody,
-} from "../../contract/requests.ts";
-import type { Routes } from "../../contract/route.ts";
+} from "./schemas.ts";
 
 export const CLUSTER_ROUTES = {
   "GET /api/cluster": {

@@ -9,11 +9,11 @@ import { backupIncluding, newestIndex } from "../../replication/log/current-back
 import { REQUEST_WAIT_MS } from "../../replication/log/deadline.ts";
 import { logRefusalOf } from "../../replication/log/log-refusals.ts";
 import type { Services } from "../../services.ts";
-import { clusterNow } from "../../views/cluster-now.ts";
+import { releasedReport } from "./cluster-answer.ts";
+import { clusterNow } from "./cluster-now.ts";
 import { CLUSTER_ROUTES } from "./contract.ts";
+import type { ClusterAnswer } from "./schemas.ts";
 import type { FastifyReply } from "fastify";
-import type { ClusterAnswer } from "../../contract/answers.ts";
-import { releasedReport } from "../../views/cluster-answer.ts";
 
 export function clusterRoutes(app: App, services: Services): void {
   const { log } = services;

@@ -1,8 +1,8 @@
 // The routes of drawn games: anyone reads a draw, and whoever knows a seed reveals it.
 
-import { DrawAnswer } from "../../contract/answers.ts";
-import { IdParams, ReadQuery, RevealBody } from "../../contract/requests.ts";
+import { IdParams, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
+import { DrawAnswer, RevealBody } from "./schemas.ts";
 
 export const DRAW_ROUTES = {
   "GET /api/games/:id/draw": {

@@ -1,7 +1,6 @@
 // The handlers of the routes in `contract.ts`.
 
 import { gameId } from "@quorumbook/betting-core";
-import type { DrawAnswer } from "../../contract/answers.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
@@ -9,6 +8,7 @@ import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
 import { gameNotFound } from "../games/game-now.ts";
 import { DRAW_ROUTES } from "./contract.ts";
+import type { DrawAnswer } from "./schemas.ts";
 
 export function drawRoutes(app: App, services: Services): void {
   serve(app, services, DRAW_ROUTES, {

@@ -1,38 +1,33 @@
 // The routes of games: anyone reads them, and admins and traders open, price, stop and settle them.
 
 import { Type } from "typebox";
+import { DryRunQuery, IdParams, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
 import {
   ExposureAnswer,
   GameAnswer,
+  GameBody,
   GamesPage,
+  GamesQuery,
+  ManyPricesAnswer,
+  ManyPricesBody,
   OddsHistoryAnswer,
+  OddsHistoryQuery,
+  PricesBody,
+  ReasonBody,
+  RescheduleBody,
+  ResettleBody,
+  ResettlePreviewBody,
+  ResumeBody,
+  SettleBody,
   SettledAnswer,
   SettlePreviewAnswer,
   TermsAnswer,
-} from "../../contract/answers.ts";
-import { ManyPricesAnswer, WithdrawalPreviewAnswer } from "../../contract/market-answers.ts";
-import {
-  DryRunQuery,
-  ManyPricesBody,
-  PricesBody,
-  RescheduleBody,
-  ResumeBody,
-} from "../../contract/market-requests.ts";
-import {
-  GameBody,
-  GamesQuery,
-  IdParams,
-  OddsHistoryQuery,
-  ReadQuery,
-  ReasonBody,
-  ResettleBody,
-  ResettlePreviewBody,
-  SettleBody,
   VerdictBody,
   VoidGameBody,
+  WithdrawalPreviewAnswer,
   WithdrawBody,
-} from "../../contract/requests.ts";
-import type { Routes } from "../../contract/route.ts";
+} from "./schemas.ts";
 
 export const GAME_ROUTES = {
   "GET /api/games": {

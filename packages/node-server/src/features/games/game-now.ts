@@ -1,10 +1,10 @@
 // Reads one game for an answer.
 
 import { gameId } from "@quorumbook/betting-core";
-import type { GameAnswer } from "../../contract/answers.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
 import type { Services } from "../../services.ts";
-import { gameAnswer } from "../../views/game-answer.ts";
+import { gameAnswer } from "./game-answer.ts";
+import type { GameAnswer } from "./schemas.ts";
 
 /**
  * The game as this replica has it.

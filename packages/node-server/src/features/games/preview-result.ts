@@ -1,12 +1,12 @@
 // What settling a game, or settling it again, would pay.
 import { gameId } from "@quorumbook/betting-core";
 import { setImmediate } from "node:timers/promises";
-import { verdict } from "../../commands/verdict.ts";
-import type { VerdictRequest } from "../../contract/requests.ts";
+import { unchanged } from "../../contract/unchanged.ts";
 import { refused } from "../../http/route-steps.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { unchanged } from "../../views/unchanged.ts";
+import type { VerdictRequest } from "./schemas.ts";
+import { verdict } from "./verdict.ts";
 
 /** A preview looks at so many bets in one turn of the loop, which takes less than a millisecond. */
 const PREVIEW_BETS = 20_000;

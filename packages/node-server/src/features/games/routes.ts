@@ -1,25 +1,25 @@
 // The handlers of the routes in `contract.ts`.
 
 import { type AcceptedOutcome, gameId, logIndex } from "@quorumbook/betting-core";
-import { gameCommand, otherSpellings } from "../../commands/game-command.ts";
-import { wirePrices } from "../../commands/wire-pricing.ts";
-import { verdict } from "../../commands/verdict.ts";
 import { priceToWire } from "../../contract/odds.ts";
 import { timeToWire } from "../../contract/times.ts";
+import { unchanged } from "../../contract/unchanged.ts";
 import { wireTime } from "../../contract/wire-time.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { accepted } from "../../http/request-hooks.ts";
 import { type Handlers, serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { arbitrageAnswer } from "../../views/arbitrage-answer.ts";
-import { gameAnswer } from "../../views/game-answer.ts";
-import { unchanged } from "../../views/unchanged.ts";
 import { previewWithdrawal } from "../fixtures/preview-withdrawal.ts";
+import { arbitrageAnswer } from "./arbitrage-answer.ts";
 import { GAME_ROUTES } from "./contract.ts";
+import { gameAnswer } from "./game-answer.ts";
+import { gameCommand, otherSpellings } from "./game-command.ts";
 import { gameNotFound, gameNow } from "./game-now.ts";
 import { previewResult } from "./preview-result.ts";
 import { setManyPrices } from "./set-many-prices.ts";
+import { verdict } from "./verdict.ts";
+import { wirePrices } from "./wire-pricing.ts";
 
 export function gameRoutes(app: App, services: Services): void {
   const { machine, gateway } = services;

@@ -1,12 +1,11 @@
 // PUT /api/prices: a feed's prices for many games. Each is its own log entry, and they share one write to disk.
 import { gameId } from "@quorumbook/betting-core";
-import { wirePrices } from "../../commands/wire-pricing.ts";
-import type { PricesItem } from "../../contract/market-answers.ts";
-import type { GamePrices } from "../../contract/market-requests.ts";
 import { ProblemError, type Refusal } from "../../contract/problem-codes.ts";
+import { rejectionProblem } from "../../http/rejection-problem.ts";
 import type { Call } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { rejectionProblem } from "../../views/rejection-problem.ts";
+import type { GamePrices, PricesItem } from "./schemas.ts";
+import { wirePrices } from "./wire-pricing.ts";
 
 interface Step {
   readonly item: PricesItem;

@@ -1,10 +1,8 @@
 // The routes of the house: its rules, its money, and what admins did.
 
-import { AuditPage, BookAnswer, StatementPage } from "../../contract/answers.ts";
-import { RulesAnswer } from "../../contract/market-answers.ts";
-import { RulesBody } from "../../contract/market-requests.ts";
-import { BankrollBody, PageQuery, ReadQuery } from "../../contract/requests.ts";
+import { PageQuery, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
+import { AuditPage, BankrollBody, BookAnswer, RulesAnswer, RulesBody, StatementPage } from "./schemas.ts";
 
 export const HOUSE_ROUTES = {
   "GET /api/rules": {

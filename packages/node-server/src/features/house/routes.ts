@@ -1,15 +1,15 @@
 // The handlers of the routes in `contract.ts`.
 
 import { amount, type RulesView } from "@quorumbook/betting-core";
-import { rulesChange } from "../../commands/rules-change.ts";
 import { timeToWire } from "../../contract/times.ts";
 import type { App } from "../../http/app.ts";
 import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { auditAnswer } from "../../views/audit-answer.ts";
+import { auditAnswer } from "./audit-answer.ts";
 import { bookNow } from "./book-now.ts";
 import { HOUSE_ROUTES } from "./contract.ts";
+import { rulesChange } from "./rules-change.ts";
 
 export function houseRoutes(app: App, services: Services): void {
   const { machine, payUrl } = services;

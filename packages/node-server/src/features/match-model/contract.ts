@@ -1,10 +1,10 @@
 // The route of the match model: see docs/match-model.md.
 
 import { Type } from "typebox";
-import { Score } from "../../contract/market-requests.ts";
 import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Line, MarketType, Odds, OddsOrNull, Period } from "../../contract/scalars.ts";
+import { Score } from "../fixtures/schemas.ts";
 
 const kindFields = { type: MarketType, line: Type.Optional(Line), period: Type.Optional(Period) };
 

@@ -11,7 +11,6 @@ import {
   type Score,
   sourceFault,
 } from "@quorumbook/betting-core";
-import { wireLine, wirePrices } from "../../commands/wire-pricing.ts";
 import { invalidField } from "../../contract/invalid-field.ts";
 import { priceToWire } from "../../contract/odds.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
@@ -20,6 +19,7 @@ import type { App } from "../../http/app.ts";
 import { refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
+import { wireLine, wirePrices } from "../games/wire-pricing.ts";
 import { MATCH_MODEL_ROUTES } from "./contract.ts";
 
 type Body = RequestOf<(typeof MATCH_MODEL_ROUTES)["POST /api/admin/model"]>["body"];

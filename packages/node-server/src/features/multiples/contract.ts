@@ -1,7 +1,6 @@
 // The routes of multiples: customers place, read and sell them; admins fund, watch and void them.
 
 import { Type } from "typebox";
-import { BookAnswer, ReceiptAnswer } from "../../contract/answers.ts";
 import { Consistency, IdParams, paging, ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import {
@@ -16,6 +15,8 @@ import {
   Time,
   UserId,
 } from "../../contract/scalars.ts";
+import { BookAnswer } from "../house/schemas.ts";
+import { ReceiptAnswer } from "../receipts/schemas.ts";
 import {
   CustomerMultipleAnswer,
   MultipleAnswer,

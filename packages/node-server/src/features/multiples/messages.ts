@@ -1,7 +1,7 @@
 // The socket's messages about a customer's multiples.
 import type { Book, MultipleEvent, UserId } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
-import { rejectionProblem } from "../../views/rejection-problem.ts";
+import { rejectionProblem } from "../../http/rejection-problem.ts";
 import { multipleAnswer } from "./answers.ts";
 
 /** A snapshot has this many pages of 200 open multiples. Clients read further ones over REST. */

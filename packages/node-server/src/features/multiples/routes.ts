@@ -12,7 +12,6 @@ import {
   type UserId,
 } from "@quorumbook/betting-core";
 import type { Static } from "typebox";
-import { wireOdds } from "../../commands/wire-pricing.ts";
 import { oddsToWire } from "../../contract/odds.ts";
 import { type ProblemCode, ProblemError } from "../../contract/problem-codes.ts";
 import { timeToWire } from "../../contract/times.ts";
@@ -21,7 +20,8 @@ import { pageAnswer, pageQuery } from "../../http/paging.ts";
 import { logTime, refused } from "../../http/route-steps.ts";
 import { serve } from "../../http/serve.ts";
 import type { Services } from "../../services.ts";
-import { secondsToDecision } from "../../views/bet-answer.ts";
+import { secondsToDecision } from "../bets/bet-answer.ts";
+import { wireOdds } from "../games/wire-pricing.ts";
 import { bookNow } from "../house/book-now.ts";
 import { customerMultipleAnswer, legsAnswer, multipleAnswer } from "./answers.ts";
 import { MULTIPLE_ROUTES } from "./contract.ts";

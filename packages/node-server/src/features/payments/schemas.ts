@@ -1,8 +1,16 @@
 // Payments on the wire.
 import { Type } from "typebox";
-import { Amount, Balance, closed, Count, Id, TEXT_PATTERN, Time, UserId } from "../../contract/scalars.ts";
-
-const orNull = <Schema extends Type.TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
+import {
+  Amount,
+  Balance,
+  closed,
+  Count,
+  Id,
+  orNull,
+  TEXT_PATTERN,
+  Time,
+  UserId,
+} from "../../contract/scalars.ts";
 
 export const PaymentKind = Type.Enum(["deposit", "withdrawal", "chargeback"]);
 export const PaymentState = Type.Enum(["requested", "confirmed", "failed", "cancelled"]);

@@ -1,13 +1,14 @@
 // The routes of proofs: checkpoints of the history, that one begins with another, and a bettor's receipts.
 
+import { IdParams, ReadQuery } from "../../contract/requests.ts";
+import type { Routes } from "../../contract/route.ts";
 import {
   CheckpointAnswer,
   ConsistencyAnswer,
+  ConsistencyQuery,
   ReceiptAnswer,
   ReceiptKeyAnswer,
-} from "../../contract/answers.ts";
-import { ConsistencyQuery, IdParams, ReadQuery } from "../../contract/requests.ts";
-import type { Routes } from "../../contract/route.ts";
+} from "./schemas.ts";
 
 export const RECEIPT_ROUTES = {
   "GET /api/receipt-key": {

@@ -1,26 +1,25 @@
-// The routes of results: a customer's by week, the house's by day, and the club's table and allowance.
+// The routes of results: a customer's by week, and the house's by day.
 import { Type } from "typebox";
-import { Consistency, EmptyBody, paging, ReadQuery } from "../../contract/requests.ts";
+import { Consistency } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
-import { Amount, Balance, closed, Count, Id, Time, UserId } from "../../contract/scalars.ts";
+import { Balance, closed, Count, Id } from "../../contract/scalars.ts";
 
 export const WEEKS_MAX = 13;
 
 const Day = Type.String({ minLength: 10, maxLength: 40, description: "a UTC date such as 2027-08-14" });
-const span = { from: Type.Optional(Day), to: Type.Optional(Day), consistency: Consistency };
-const tally = { result: Balance, staked: Count, bets: Count };
-const Standing = closed({ rank: Type.Union([Id, Type.Null()]), userId: UserId, ...tally });
-const ownRead = { access: "user", scopes: ["bets", "read"] } as const;
+export const span = { from: Type.Optional(Day), to: Type.Optional(Day), consistency: Consistency };
+export const tally = { result: Balance, staked: Count, bets: Count };
 
 export const RESULT_ROUTES = {
   "GET /api/results": {
-    ...ownRead,
     summary: "Own results by week, newest first",
     query: closed({
       weeks: Type.Optional(Type.Integer({ minimum: 1, maximum: WEEKS_MAX, default: WEEKS_MAX })),
       consistency: Consistency,
     }),
     answer: closed({ items: Type.Array(closed({ week: Day, ...tally })) }),
+    access: "user",
+    scopes: ["bets", "read"],
   },
   "GET /api/admin/results": {
     summary: "The house's result of decided bets, by day and match",
@@ -40,35 +39,5 @@ export const RESULT_ROUTES = {
     access: "admin",
     scopes: ["read"],
     staff: ["trader"],
-  },
-  "GET /api/table": {
-    ...ownRead,
-    summary: "The club's table, the best first",
-    query: closed({ ...span, ...paging }),
-    answer: closed({
-      items: Type.Array(Standing),
-      nextCursor: Type.Union([Type.String(), Type.Null()]),
-      own: Standing,
-    }),
-  },
-  "GET /api/allowance": {
-    ...ownRead,
-    summary: "What the allowance would give, and when",
-    query: ReadQuery,
-    answer: closed({
-      amount: Amount,
-      everyDays: Count,
-      missing: Count,
-      dueAt: Type.Union([Time, Type.Null()]),
-    }),
-  },
-  "POST /api/allowance": {
-    summary: "Fills your play money up to the allowance",
-    body: EmptyBody,
-    answer: closed({ amount: Count, balance: Balance, seq: Count }),
-    access: "user",
-    scopes: [],
-    key: "optional",
-    secondPerson: null,
   },
 } as const satisfies Routes;

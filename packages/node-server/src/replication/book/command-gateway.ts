@@ -12,12 +12,12 @@ import {
 } from "@quorumbook/betting-core";
 import { ArchiveAccess } from "../../archive/archive-access.ts";
 import { ProblemError } from "../../contract/problem-codes.ts";
-import { rejectionProblem } from "../../views/rejection-problem.ts";
+import { rejectionProblem } from "../../http/rejection-problem.ts";
 import { Admission } from "../log/admission.ts";
-import type { BettingStateMachine } from "./betting-state-machine.ts";
 import { Deadline, REQUEST_WAIT_MS } from "../log/deadline.ts";
 import { LOG_REFUSALS, logRefusalOf } from "../log/log-refusals.ts";
 import { LogError, type LogErrorCode, type ReplicatedLog } from "../log/replicated-log.ts";
+import type { BettingStateMachine } from "./betting-state-machine.ts";
 
 /** A ReadIndex round is one message each way. A longer wait means that there is no leader. */
 const BARRIER_WAIT_MS = 2_000;

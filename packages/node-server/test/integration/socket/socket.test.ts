@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
-import type { GameAnswer } from "../../../src/contract/answers.ts";
+import type { GameAnswer } from "../../../src/features/games/schemas.ts";
 import { expectProblem, freshKey, startMemoryNode, type TestNode } from "../../support/memory-node.ts";
 import { expectInOrder, type Heard, SocketClient } from "../support/socket-client.ts";
 

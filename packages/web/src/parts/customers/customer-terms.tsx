@@ -7,7 +7,7 @@ import { editablePercent, parseMoneyOrZero, parsePercent } from "../../format/ty
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Field } from "../controls/field.tsx";
-import { Verified } from "../money/verified.tsx";
+import { Verified } from "../payments/verified.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { Panel } from "../staff/panel.tsx";
 

@@ -1,0 +1,83 @@
+// Moves the limit of one quoted game, or of all quoted markets of a fixture.
+
+import { fieldsOf, gameId, money, number, optional, reason } from "../../base/bytes/layout.ts";
+import { present } from "../../base/present.ts";
+import { invalid } from "../../base/rejected.ts";
+import type { Rejection } from "../../base/rejections.ts";
+import { AMOUNT_MAX, type GameId, type MinorUnits } from "../../base/units.ts";
+import type { Envelope } from "../../base/values.ts";
+import type { Declaration } from "../../dispatch/declaration.ts";
+import type { BookState } from "../../state/book-state.ts";
+import { limitOf, setPricing } from "../../state/payouts/margin.ts";
+import { fixtureStateOf, isOver } from "../../state/tables/fixtures-table.ts";
+import type { GameRecord } from "../../state/tables/game-record.ts";
+import { type Changed, changedOrNot } from "../../state/views/answers.ts";
+import { oddsChanged } from "../games/odds-changed.ts";
+
+/** Sets `marginMax`. A fixture keeps it, and gives it to later markets that name no margin. */
+export interface SetMarginMax extends Envelope {
+  readonly type: "setMarginMax";
+  /** The command names one of these two. */
+  readonly gameId?: GameId;
+  readonly fixtureId?: number;
+  readonly marginMax: MinorUnits;
+  readonly reason: string;
+}
+
+export const setMarginMax: Declaration<SetMarginMax, Changed> = {
+  type: "setMarginMax",
+  since: 3,
+  actor: "any",
+  body: fieldsOf({ gameId: optional(gameId), fixtureId: optional(number), marginMax: money, reason }),
+  keyLifetime: "day",
+  isLeaf: true,
+  audited: true,
+  houseCause: null,
+  ifArchived: "refused",
+  subjects: ({ gameId, fixtureId = 0 }) => [gameId === undefined ? { fixtureId } : { gameId }],
+
+  decide(state, command) {
+    const { type, actor, gameId, fixtureId, marginMax, reason } = command;
+    if (marginMax > AMOUNT_MAX) return invalid("marginMax", `must be 0 to ${AMOUNT_MAX}`);
+    const games = gamesOf(state, command);
+    if ("code" in games) return games;
+    const least = Math.max(0, ...games.map(({ text }) => text.pricing.margin));
+    if (marginMax < least) return invalid("marginMax", `cannot go below the present margin, ${least}`);
+    const moving = games.filter(({ text }) => text.pricing.marginMax !== marginMax);
+    const isNew = fixtureId !== undefined && state.fixtureLimits.get(fixtureId) !== marginMax;
+    if (moving.length === 0 && !isNew) return 0;
+
+    const before = { marginMax: Math.max(0, ...moving.map(limitOf)) };
+    if (fixtureId !== undefined) state.fixtureLimits.put(fixtureId, marginMax);
+    for (const { text } of moving) {
+      const changed = state.games.change(text.id, (record) => setPricing(record, { marginMax }));
+      state.events.push(oddsChanged(state, changed));
+    }
+    const subject = { ...present("fixtureId", fixtureId), ...present("gameId", gameId) };
+    state.note(type, { actor, ...subject, reason, before, after: { marginMax, markets: moving.length } });
+    return 1;
+  },
+
+  answer: changedOrNot,
+};
+
+/** The quoted games without a result that the command is about. */
+function gamesOf(
+  { games, fixtures }: BookState,
+  { gameId, fixtureId }: SetMarginMax,
+): GameRecord[] | Rejection {
+  if (gameId !== undefined && fixtureId === undefined) {
+    const game = games.get(gameId);
+    if (game === undefined) return { code: "game_not_found", gameId };
+    if (game.result !== null) return { code: "wrong_status", gameStatus: game.status };
+    return game.quotes === null ? invalid("marginMax", "is for quoted games only") : [game];
+  }
+  if (fixtureId === undefined || gameId !== undefined)
+    return invalid("gameId", "or fixtureId must be given, but not both");
+  const fixture = fixtures.get(fixtureId);
+  if (fixture === undefined) return { code: "fixture_not_found", fixtureId };
+  if (isOver(fixture)) return { code: "wrong_status", state: fixtureStateOf(fixture) };
+  return fixture.gameIds
+    .map((id) => games.get(id) as GameRecord)
+    .filter(({ result, quotes }) => result === null && quotes !== null);
+}

@@ -1,0 +1,85 @@
+// The schemas of requests and answers about a customer's own money and limits.
+import { Type } from "typebox";
+import { Consistency, paging, To } from "../../contract/requests.ts";
+import {
+  Amount,
+  AmountOrZero,
+  Balance,
+  BasisPoints,
+  closed,
+  Count,
+  Id,
+  Index,
+  pageOf,
+  Time,
+  UserId,
+} from "../../contract/scalars.ts";
+
+export const LimitsQuery = closed({
+  remaining: Type.Optional(
+    Type.Enum(["true", "false"], { description: "true: also what is left for a bet" }),
+  ),
+  consistency: Consistency,
+});
+export const TransactionsQuery = closed({ to: To, ...paging, consistency: Consistency });
+
+export const AmountBody = closed({ amount: Amount });
+
+const LimitWindows = closed({
+  day: Type.Optional(Amount),
+  week: Type.Optional(Amount),
+  month: Type.Optional(Amount),
+});
+export const limitFields = {
+  deposit: LimitWindows,
+  stake: LimitWindows,
+  loss: LimitWindows,
+  excludedUntil: Type.Optional(Time),
+};
+export const LimitsBody = closed(limitFields);
+export type LimitsRequest = Type.Static<typeof LimitsBody>;
+
+export const BalanceAnswer = closed({
+  userId: UserId,
+  balance: Balance,
+  withdrawable: Type.Optional(Count),
+  openStake: Count,
+  seq: Count,
+});
+export const BookedAnswer = closed({ balance: Balance, seq: Count, index: Index });
+
+export const TransactionsPage = pageOf(
+  closed({
+    seq: Count,
+    index: Index,
+    at: Time,
+    cause: Type.Enum(["welcome", "deposit", "withdrawal", "stake", "payout", "refund", "adjustment"]),
+    amount: Balance,
+    balance: Balance,
+    gameId: Type.Optional(Id),
+    betId: Type.Optional(Id),
+    paymentId: Type.Optional(Id),
+    allowance: Type.Optional(Type.Literal(true)),
+    multipleId: Type.Optional(Id),
+  }),
+);
+export const customerTermFields = {
+  verified: Type.Optional(Type.Boolean()),
+  stakeMax: Type.Optional(AmountOrZero),
+  shareBp: Type.Optional(BasisPoints),
+};
+
+export const CustomerTermsAnswer = closed(customerTermFields);
+export const LimitsAnswer = closed({
+  ...limitFields,
+  pending: Type.Optional(closed({ ...limitFields, at: Time })),
+  terms: Type.Optional(CustomerTermsAnswer),
+  remaining: Type.Optional(
+    closed({
+      amount: Count,
+      limit: Type.Enum(["stake", "loss"]),
+      window: Type.Enum(["day", "week", "month"]),
+    }),
+  ),
+});
+export type LimitsAnswer = Type.Static<typeof LimitsAnswer>;

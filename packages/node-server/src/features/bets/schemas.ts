@@ -1,0 +1,141 @@
+// The schemas of requests and answers about bets and cash-outs.
+import { Type } from "typebox";
+import { Consistency, paging, To } from "../../contract/requests.ts";
+import {
+  AcceptPolicy,
+  Amount,
+  Balance,
+  BetStatus,
+  closed,
+  Count,
+  GameStatus,
+  Grade,
+  Id,
+  Index,
+  Name,
+  Odds,
+  OutcomeKey,
+  pageOf,
+  PublicReason,
+  Text,
+  Time,
+} from "../../contract/scalars.ts";
+import { Deduction, OutcomeAnswer } from "../games/schemas.ts";
+
+export const BetsQuery = closed({
+  gameId: Type.Optional(Id),
+  status: Type.Optional(BetStatus),
+  to: To,
+  ...paging,
+  consistency: Consistency,
+});
+
+/** A bet as asked for; the WebSocket's `placeBet` has the same fields. */
+export const betFields = {
+  gameId: Id,
+  outcome: Name,
+  stake: Amount,
+  odds: Odds,
+  accept: Type.Optional(AcceptPolicy),
+  minOdds: Type.Optional(Odds),
+};
+export const BetBody = closed(betFields);
+export type BetRequest = Type.Static<typeof BetBody>;
+export const VoidBetBody = closed({
+  publicReason: PublicReason,
+  reason: Text,
+  force: Type.Optional(Type.Boolean()),
+  gameId: Type.Optional({ ...Id, description: "Where given, a bet of another game is not found" }),
+  odds: Type.Optional(Odds),
+});
+/** The price that the bettor saw; `accept` as with odds. */
+export const CashOutBody = closed({
+  price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
+  accept: Type.Optional(AcceptPolicy),
+  wait: Type.Optional(
+    Type.Boolean({ description: "Where bets wait, the sale waits too, instead of being refused" }),
+  ),
+});
+export const VoidBetsBody = closed({
+  from: Time,
+  until: Type.Optional(Time),
+  reason: Text,
+  publicReason: PublicReason,
+  force: Type.Optional(Type.Boolean()),
+});
+
+const betAnswerFields = {
+  id: Id,
+  gameId: Id,
+  outcome: OutcomeKey,
+  stake: Amount,
+  odds: Odds,
+  potentialPayout: Count,
+  status: BetStatus,
+  payout: Type.Union([Count, Type.Null()]),
+  placedAt: Time,
+  index: Index,
+  grade: Type.Optional(Grade),
+  deduction: Deduction,
+  replaces: Type.Optional(Id),
+  replacedBy: Type.Optional(Id),
+  corrections: Type.Optional(
+    Type.Array(closed({ at: Time, amount: Balance, reason: Type.Union([Type.String(), Type.Null()]) }), {
+      description: "Each time that it was voided or settled again, with the change of the balance",
+    }),
+  ),
+};
+export const BetAnswer = closed(betAnswerFields);
+export type BetAnswer = Type.Static<typeof BetAnswer>;
+export const betDetailFields = {
+  ...betAnswerFields,
+  question: Type.String(),
+  label: Type.String(),
+  gameStatus: GameStatus,
+};
+export const BetDetailAnswer = closed(betDetailFields);
+export type BetDetailAnswer = Type.Static<typeof BetDetailAnswer>;
+export const BetsPage = pageOf(BetDetailAnswer);
+
+/** The game that a bet is on. */
+const BetGame = closed({ id: Id, version: Count, outcomes: Type.Array(OutcomeAnswer) });
+export type BetGameAnswer = Type.Static<typeof BetGame>;
+export const PlacedAnswer = closed({ bet: BetAnswer, balance: Balance, seq: Count, game: BetGame });
+export type PlacedAnswer = Type.Static<typeof PlacedAnswer>;
+/** A bet in play that the book decides at `decideAt`. */
+export const WaitingAnswer = closed({
+  waiting: closed({ decideAt: Time, gameId: Id, outcome: OutcomeKey, stake: Amount, odds: Odds }),
+});
+export type WaitingAnswer = Type.Static<typeof WaitingAnswer>;
+
+/** A sale in play that the book decides at `decideAt`. */
+export const WaitingSaleAnswer = closed({
+  waiting: closed({ ...WaitingAnswer.properties.waiting.properties, betId: Id, price: Count }),
+});
+
+/** A multiple has `legs`, and the game and outcome of its first pick. */
+export const RefusedBetsAnswer = pageOf(
+  closed({
+    at: Time,
+    gameId: Id,
+    outcome: OutcomeKey,
+    stake: Count,
+    odds: Type.Number(),
+    code: Type.String(),
+    question: Type.String(),
+    label: Type.String(),
+    legs: Type.Optional(Count),
+  }),
+);
+
+/** `version` of the game: the price holds until it changes. */
+export const CashOutQuoteAnswer = closed({ price: Count, version: Count, delayMs: Type.Optional(Count) });
+
+export const VoidedBetsAnswer = closed({
+  voided: Count,
+  refunded: Count,
+  betIds: Type.Optional(Type.Array(Id, { description: "Only in a dry run" })),
+  excess: Type.Optional(
+    Type.With(Count, { description: "Only in a dry run: above 0, the request needs force" }),
+  ),
+});

@@ -1,0 +1,74 @@
+// The cluster as this node sees it.
+import type { BettingStateMachine } from "../../replication/book/betting-state-machine.ts";
+import type { LogMember, LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
+import type { ClusterAnswer, NodeAnswer } from "./schemas.ts";
+
+/** The other nodes' reports, by node id. */
+export type PeerReports = ReadonlyMap<string, NodeAnswer>;
+
+/** A book that has not moved for so long (ms) is idle: its newest digest is the one all nodes have. */
+const IDLE_MS = 300;
+
+/** This node's own row. */
+export function ownReport(
+  status: LogStatus,
+  machine: BettingStateMachine,
+  sinceAppliedMs: number,
+): NodeAnswer {
+  const idle = sinceAppliedMs >= IDLE_MS && status.appliedIndex >= machine.book.index;
+  return {
+    nodeId: status.nodeId,
+    role: status.role,
+    reachable: true,
+    lastIndex: status.lastIndex,
+    commitIndex: status.commitIndex,
+    appliedIndex: status.appliedIndex,
+    lagMs: 0,
+    digest: idle ? { index: status.appliedIndex, value: machine.book.digest() } : { ...machine.lastDigest },
+  };
+}
+
+export function clusterAnswer(
+  log: Pick<ReplicatedLog, "status">,
+  own: NodeAnswer,
+  peers: PeerReports,
+): ClusterAnswer {
+  const status = log.status();
+  return {
+    nodeId: status.nodeId,
+    leader: status.leader ?? null,
+    term: status.term,
+    nodes: status.members.map((member) =>
+      member.nodeId === status.nodeId ? own : otherReport(member, status, peers.get(member.nodeId)),
+    ),
+  };
+}
+
+/** A member's row, from its own report and from the log. */
+function otherReport(member: LogMember, status: LogStatus, said: NodeAnswer | undefined): NodeAnswer {
+  const reachable = said?.reachable ?? member.reachable;
+  return {
+    ...said,
+    nodeId: member.nodeId,
+    role: reachable ? roleOf(member, status, said) : "unknown",
+    reachable,
+    lastIndex: said?.lastIndex ?? member.matchIndex ?? null,
+    commitIndex: said?.commitIndex ?? null,
+    appliedIndex: said?.appliedIndex ?? null,
+    lagMs: member.lagMs ?? null,
+    digest: said?.digest ?? null,
+  };
+}
+
+/** Reports can be a second old, so the log decides who leads and who was promoted. */
+function roleOf({ nodeId, voter }: LogMember, { leader }: LogStatus, said?: NodeAnswer): NodeAnswer["role"] {
+  if (nodeId === leader) return "leader";
+  if (said === undefined || said.role === "learner") return voter ? "follower" : "learner";
+  return said.role === "leader" ? "follower" : said.role;
+}
+
+/** The fields that nodes of release 0.1.0 know. They discard a report that has others. */
+export function releasedReport(report: NodeAnswer): NodeAnswer {
+  const { nodeId, role, reachable, lastIndex, commitIndex, appliedIndex, lagMs, digest } = report;
+  return { nodeId, role, reachable, lastIndex, commitIndex, appliedIndex, lagMs, digest };
+}

@@ -1,0 +1,79 @@
+// The schemas of requests and answers about the cluster and its members.
+import { Type } from "typebox";
+import { COMMIT_BUCKETS } from "../../commit-times.ts";
+import { closed, Count, Index, NodeId, orNull } from "../../contract/scalars.ts";
+
+export const MemberParams = closed({ id: NodeId });
+/** `address` is host:port of the node's Raft transport. */
+export const LearnerBody = closed({
+  nodeId: NodeId,
+  address: Type.String({ pattern: "^[A-Za-z0-9.:\\[\\]-]{1,253}:[0-9]{1,5}$", description: "host:port" }),
+});
+export const LeaderBody = closed({ nodeId: NodeId });
+export const VersionBody = closed({ version: Type.Integer({ minimum: 1, maximum: 999_999_999 }) });
+const Digest = closed({ index: Index, value: Type.String() });
+const BackupAnswer = closed(
+  { ageMs: closed({ book: Count, accounts: Count, archive: Count }), failing: Type.Boolean() },
+  { description: "On a leader with a continuous backup: how long ago each part was last complete there" },
+);
+export type BackupAnswer = Type.Static<typeof BackupAnswer>;
+/** A member as the answering node sees it. Unknown values are null. */
+export const NodeAnswer = closed({
+  nodeId: Type.String(),
+  role: Type.Enum(["leader", "follower", "candidate", "learner", "unknown"]),
+  reachable: Type.Boolean(),
+  lastIndex: orNull(Index),
+  commitIndex: orNull(Index),
+  appliedIndex: orNull(Index),
+  lagMs: orNull(Type.Number({ minimum: 0 })),
+  digest: orNull(Digest),
+  release: Type.Optional(Type.String({ description: "Of the node's program" })),
+  bookVersionMax: Type.Optional(
+    Type.Integer({ description: "The newest version of the book that it can run" }),
+  ),
+  filesMissing: Type.Optional(Type.Integer({ description: "How many of the archive's files it lacks" })),
+  backup: Type.Optional(BackupAnswer),
+});
+export type NodeAnswer = Type.Static<typeof NodeAnswer>;
+export const ClusterAnswer = closed({
+  nodeId: Type.String(),
+  leader: orNull(Type.String()),
+  term: Count,
+  bookVersion: Type.Optional(Count),
+  nodes: Type.Array(NodeAnswer),
+});
+export type ClusterAnswer = Type.Static<typeof ClusterAnswer>;
+/** A node's report to the others. Commit times are counts, so they can be added. */
+export const FiguresReport = closed({
+  nodeId: Type.String(),
+  version: Type.String(),
+  snapshotIndex: Count,
+  queue: Count,
+  sockets: Count,
+  commits: Type.Array(
+    Type.Tuple([Type.Integer({ minimum: 0, maximum: COMMIT_BUCKETS - 1 }), Type.Integer({ minimum: 1 })]),
+    { maxItems: COMMIT_BUCKETS },
+  ),
+});
+export type FiguresReport = Type.Static<typeof FiguresReport>;
+const CommitMs = orNull(
+  closed(
+    { count: Count, p50: Type.Number({ minimum: 0 }), p99: Type.Number({ minimum: 0 }) },
+    { description: "How long commands of the last second waited for their commit, in ms" },
+  ),
+);
+/** Values are null until the node has reported. */
+const NodeFigures = closed({
+  nodeId: Type.String(),
+  version: orNull(Type.String()),
+  snapshotIndex: orNull(Count),
+  queue: orNull(Count),
+  sockets: orNull(Count),
+  heardAgoMs: orNull(Count),
+  commitMs: CommitMs,
+});
+export type NodeFiguresAnswer = Type.Static<typeof NodeFigures>;
+export const ClusterFiguresAnswer = closed({ commitMs: CommitMs, nodes: Type.Array(NodeFigures) });
+export type ClusterFiguresAnswer = Type.Static<typeof ClusterFiguresAnswer>;
+/** The node that took the snapshot, and the last index in it. */
+export const SnapshotAnswer = closed({ nodeId: Type.String(), index: Index });

@@ -1,0 +1,20 @@
+// The schemas of requests and answers about games that a draw decides.
+import { Type } from "typebox";
+import { closed, Count, Id, OutcomeKey, Time } from "../../contract/scalars.ts";
+
+export const RevealBody = closed({
+  seed: Type.String({ pattern: "^[0-9a-f]{64}$", description: "64 of 0-9 a-f" }),
+});
+
+const Hex32 = Type.String({ pattern: "^[0-9a-f]{64}$" });
+/** All that it takes to repeat the draw; `closing` is the history when betting ended. */
+export const DrawAnswer = closed({
+  gameId: Id,
+  commitments: Type.Array(Hex32),
+  revealBy: Time,
+  seeds: Type.Array(Type.Union([Hex32, Type.Null()])),
+  weights: Type.Array(Count),
+  closing: Type.Union([closed({ size: Count, root: Hex32 }), Type.Null()]),
+  winner: Type.Optional(OutcomeKey),
+});
+export type DrawAnswer = Type.Static<typeof DrawAnswer>;

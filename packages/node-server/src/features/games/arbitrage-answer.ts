@@ -1,0 +1,37 @@
+// Why a game's pricing is unsafe, in figures, for the admin who opened it.
+import {
+  explainUnsafePricing,
+  type GameView,
+  type Pricing,
+  type UnsafePricing,
+} from "@quorumbook/betting-core";
+import type { ExposureAnswer } from "./schemas.ts";
+
+type ArbitrageAnswer = NonNullable<ExposureAnswer["arbitrage"]>;
+
+// Answers are cached, because the search takes milliseconds. The pricing stays, but outcomes can be withdrawn.
+const known = new WeakMap<Pricing, { readonly gone: number; readonly answer: ArbitrageAnswer | undefined }>();
+
+/** @returns undefined where bettors are not known to have a sure win */
+export function arbitrageAnswer({ pricing, outcomes }: GameView): ArbitrageAnswer | undefined {
+  // Quoted odds do not follow stakes: no margin makes them safe, and the warning says it all.
+  if (pricing.strategy === "quoted") return undefined;
+  const withdrawn = [...outcomes.keys()].filter((position) => outcomes[position]?.withdrawn === true);
+  const gone = withdrawn.length;
+  const answered = known.get(pricing);
+  if (answered?.gone === gone) return answered.answer;
+  const answer = asAnswer(explainUnsafePricing(pricing, outcomes.length, withdrawn));
+  known.set(pricing, { gone, answer });
+  return answer;
+}
+
+function asAnswer(unsafe: UnsafePricing | undefined): ArbitrageAnswer | undefined {
+  if (unsafe === undefined) return undefined;
+  const { marginMax, example } = unsafe;
+  return {
+    marginMax,
+    ...(example === undefined
+      ? {}
+      : { example: { ...example, bets: example.bets.map((leg) => ({ ...leg })) } }),
+  };
+}

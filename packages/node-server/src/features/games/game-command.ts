@@ -1,0 +1,83 @@
+// The request for a new game as the book's command.
+import {
+  BASIS_POINTS,
+  type CommandOf,
+  DEFAULT_PRICING,
+  ODDS_SCALE,
+  type Pricing,
+  type RulesView,
+} from "@quorumbook/betting-core";
+import { invalidField } from "../../contract/invalid-field.ts";
+import { wireTime } from "../../contract/wire-time.ts";
+import type { Asker } from "../../services.ts";
+import { type GameRequest, VIRTUAL_STAKES_MAX } from "./schemas.ts";
+import { wireLine, wirePricing } from "./wire-pricing.ts";
+
+/**
+ * From version 2 on the book fills in the default pricing. So a repeat is the same command after the rules have changed.
+ *
+ * @param version of the book
+ * @throws ProblemError `invalid_request` for what no book would accept
+ */
+export function gameCommand(request: GameRequest, asker: Asker, version: number): CommandOf<"createGame"> {
+  const { question, category, outcomes, startsAt, type, line, draw } = request;
+  const { closesAt = version === 1 ? undefined : startsAt } = request;
+  checkOutcomes(outcomes);
+  checkPricing(request);
+  const pricing = wirePricing(request.pricing ?? {}, "/pricing");
+  return {
+    type: "createGame",
+    ...asker,
+    question,
+    category,
+    outcomes,
+    ...(startsAt !== undefined && { startsAt: wireTime(startsAt, "/startsAt") }),
+    ...(typeof closesAt === "string" && { closesAt: wireTime(closesAt, "/closesAt") }),
+    pricing: version === 1 ? { ...DEFAULT_PRICING, ...pricing } : pricing,
+    ...(type !== undefined && { marketType: type }),
+    ...(line !== undefined && { line: wireLine(line, "/line") }),
+    ...(draw !== undefined && { draw: { ...draw, revealBy: wireTime(draw.revealBy, "/draw/revealBy") } }),
+  };
+}
+
+/**
+ * Commands for the same game: without the default pricing, with all of it, and as version 1 wrote it. If the key was used
+ * for one of them, the request is a repeat and not a conflict.
+ */
+export function otherSpellings(
+  command: CommandOf<"createGame">,
+  request: GameRequest,
+  rules: RulesView,
+): CommandOf<"createGame">[] {
+  if (rules.version === 1 || command.pricing.odds !== undefined) return [];
+  const own = Object.entries(command.pricing).filter(
+    ([name, value]) => value !== rules.pricing[name as keyof Pricing],
+  );
+  const full = { ...command, pricing: { ...rules.pricing, ...command.pricing } };
+  const { closesAt, ...neverClosing } = full;
+  const closesByDefault = closesAt !== undefined && request.closesAt === undefined;
+  return [{ ...command, pricing: Object.fromEntries(own) }, full, ...(closesByDefault ? [neverClosing] : [])];
+}
+
+function checkOutcomes(labels: readonly string[]): void {
+  const twice = labels.findIndex((label, at) => labels.indexOf(label) < at);
+  if (twice < 0) return;
+  throw invalidField(`/outcomes/${twice}`, `repeats "${labels[twice]}"; each outcome needs its own name`);
+}
+
+function checkPricing({ pricing = {}, outcomes }: GameRequest): void {
+  const { prior, strategy, virtualStake = 0, tick = 1 } = pricing;
+  if (virtualStake * outcomes.length > VIRTUAL_STAKES_MAX) {
+    throw invalidField("/pricing/virtualStake", `times the outcomes must not be above ${VIRTUAL_STAKES_MAX}`);
+  }
+  if (ODDS_SCALE % tick !== 0) throw invalidField("/pricing/tick", `must divide ${ODDS_SCALE}`);
+  if (prior === undefined) return;
+  if (prior.length !== outcomes.length)
+    throw invalidField("/pricing/prior", "must have one entry per outcome");
+  if (prior.reduce((sum, bp) => sum + bp, 0) !== BASIS_POINTS) {
+    throw invalidField("/pricing/prior", `must sum to ${BASIS_POINTS}`);
+  }
+  if ((strategy === "cpmm" || strategy === "lmsr") && prior.includes(0)) {
+    throw invalidField("/pricing/prior", `must give each outcome a chance under ${strategy}`);
+  }
+}

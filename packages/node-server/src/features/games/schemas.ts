@@ -1,0 +1,302 @@
+// The schemas of requests and answers about games, their prices and their results.
+import { Type } from "typebox";
+import { Consistency, paging } from "../../contract/requests.ts";
+import {
+  Amount,
+  AmountOrZero,
+  Balance,
+  Category,
+  closed,
+  Count,
+  FieldErrors,
+  flag,
+  GameStatus,
+  Grade,
+  Id,
+  Index,
+  Line,
+  MarketType,
+  Name,
+  OddsOrNull,
+  OutcomeKey,
+  pageOf,
+  Period,
+  PreviewHash,
+  PricedBy,
+  PublicReason,
+  Strategy,
+  Text,
+  Time,
+} from "../../contract/scalars.ts";
+
+export const GamesQuery = closed({
+  status: Type.Optional(GameStatus),
+  category: Type.Optional(Category),
+  q: Type.Optional(Text),
+  standalone: flag("only games without a fixture"),
+  ...paging,
+  consistency: Consistency,
+});
+export const OddsHistoryQuery = closed({ since: Type.Optional(Index), consistency: Consistency });
+
+/** Bounds of the pricing formulas: virtual and real stakes of a game together stay below 9e11. */
+export const VIRTUAL_STAKES_MAX = 900_000_000_000;
+
+/** One price per outcome; null where the outcome is not offered. */
+export const Prices = Type.Array(OddsOrNull, { minItems: 2, maxItems: 32 });
+/** The part of a game's pricing for which the book's rules have defaults. */
+export const defaultPricingFields = {
+  strategy: Type.Optional(Strategy),
+  virtualStake: Type.Optional(Amount),
+  commissionBp: Type.Optional(Type.Integer({ minimum: 0, maximum: 9_999 })),
+  margin: Type.Optional(AmountOrZero),
+  marginMax: Type.Optional(
+    Type.With(AmountOrZero, { description: "How far the margin of a quoted game may grow" }),
+  ),
+  tick: Type.Optional(Type.Integer({ minimum: 1, maximum: 10_000 })),
+  stakeMin: Type.Optional(Amount),
+};
+export const Pricing = closed({
+  ...defaultPricingFields,
+  odds: Type.Optional(Prices),
+  pushBp: Type.Optional(Type.Integer({ minimum: 0, maximum: 9_999 })),
+  /** cpmm and lmsr price by ratios of chances: each must be 1 at least. */
+  prior: Type.Optional(
+    Type.Array(Type.Integer({ minimum: 0, maximum: 10_000 }), { minItems: 2, maxItems: 32 }),
+  ),
+});
+export type PricingRequest = Type.Static<typeof Pricing>;
+const Draw = closed({
+  commitments: Type.Array(
+    Type.String({ pattern: "^[0-9a-f]{64}$", description: "the SHA-256 of a seed, as 64 of 0-9 a-f" }),
+    {
+      minItems: 2,
+      maxItems: 4,
+    },
+  ),
+  revealBy: Time,
+});
+export const GameBody = closed({
+  question: Text,
+  category: Category,
+  outcomes: Type.Array(Text, { minItems: 2, maxItems: 32 }),
+  startsAt: Type.Optional(Time),
+  closesAt: Type.Optional(
+    Type.Union([Time, Type.Null()], { description: "Default: startsAt. Null keeps the game open" }),
+  ),
+  type: Type.Optional(MarketType),
+  line: Type.Optional(Line),
+  pricing: Type.Optional(Pricing),
+  draw: Type.Optional(Draw),
+});
+export type GameRequest = Type.Static<typeof GameBody>;
+
+/** The body itself may be left out. */
+export const ReasonBody = closed({ reason: Type.Optional(Text) });
+export const VoidGameBody = closed({ ...ReasonBody.properties, publicReason: PublicReason });
+
+/** Exactly one of the four; see verdict.ts. */
+const verdictFields = {
+  winner: Type.Optional(Name),
+  winners: Type.Optional(
+    Type.Array(Name, {
+      minItems: 2,
+      maxItems: 32,
+      description: "The outcomes that take the places. More winners than places are a dead heat",
+    }),
+  ),
+  push: Type.Optional(Type.Literal(true, { description: "Nothing was decided: all stakes go back" })),
+  grades: Type.Optional(Type.Array(Grade, { minItems: 2, maxItems: 32, description: "One per outcome" })),
+};
+export const VerdictBody = closed(verdictFields, { description: "One of winner, winners, push and grades" });
+export type VerdictRequest = Type.Static<typeof VerdictBody>;
+export const SettleBody = closed({ ...verdictFields, previewHash: Type.Optional(PreviewHash) });
+const Voided = Type.Optional(Type.Boolean({ description: "Settles a void game after all" }));
+export const ResettlePreviewBody = closed({ ...verdictFields, voided: Voided });
+export const ResettleBody = closed({
+  ...verdictFields,
+  reason: Text,
+  publicReason: PublicReason,
+  voided: Voided,
+  previewHash: Type.Optional(PreviewHash),
+});
+export const WithdrawBody = closed({
+  publicReason: PublicReason,
+  outcome: Name,
+  reason: Text,
+  force: Type.Optional(Type.Boolean()),
+  deduction: Type.Optional(
+    Type.Union([Type.Integer({ minimum: 0, maximum: 90 }), Type.Literal("rule4")], {
+      description: "Percent taken off the winnings of earlier bets: a multiple of 5 up to 90",
+    }),
+  ),
+});
+
+export const ValidMs = Type.Optional(Type.Integer({ minimum: 1_000, maximum: 86_400_000 }));
+export const ResumeBody = closed({
+  reason: Type.Optional(Text),
+  keepPrices: Type.Optional(Type.Boolean({ description: "Also opens with prices that are out of date" })),
+});
+
+export const PricesBody = closed({
+  odds: Prices,
+  validMs: ValidMs,
+  ifPriceVersion: Type.Optional(Count),
+});
+const GamePrices = closed({ gameId: Id, ...PricesBody.properties });
+export type GamePrices = Type.Static<typeof GamePrices>;
+/** With more, bets would wait behind one request. */
+export const ManyPricesBody = closed({ prices: Type.Array(GamePrices, { minItems: 1, maxItems: 100 }) });
+export const RescheduleBody = closed({
+  startsAt: Type.Optional(Time),
+  closesAt: Type.Optional(Time),
+  reason: Text,
+});
+
+export const Deduction = Type.Optional(
+  Type.Integer({ minimum: 0, maximum: 90, description: "Percent off the winnings" }),
+);
+
+/** `odds` is null where the outcome is not offered; `cap` is the largest stake that would be taken now. */
+export const OutcomeAnswer = closed({
+  key: OutcomeKey,
+  label: Type.String(),
+  odds: OddsOrNull,
+  cap: Count,
+  staked: Count,
+  withdrawn: Type.Optional(Type.Literal(true, { description: "It cannot win any more" })),
+  deduction: Deduction,
+  decided: Type.Optional(
+    Type.Literal(true, { description: "By the score, it can no longer lose or no longer win" }),
+  ),
+});
+export type OutcomeAnswer = Type.Static<typeof OutcomeAnswer>;
+/** The result of a settled game: `winners` if several won, `push` if all stakes went back. */
+const resultFields = {
+  winner: Type.Optional(OutcomeKey),
+  winners: Type.Optional(Type.Array(OutcomeKey)),
+  push: Type.Optional(Type.Literal(true)),
+  grades: Type.Optional(Type.Array(Grade)),
+};
+export const GameAnswer = closed({
+  id: Id,
+  question: Type.String(),
+  category: Category,
+  status: GameStatus,
+  outcomes: Type.Array(OutcomeAnswer),
+  version: Count,
+  totalStaked: Count,
+  startsAt: Type.Optional(Time),
+  closesAt: Type.Optional(Time),
+  reason: Type.Optional(Type.String({ description: "The reason of a suspension, if one was given" })),
+  ...resultFields,
+  createdAt: Time,
+  closedAt: Type.Optional(Time),
+  settledAt: Type.Optional(Time),
+  strategy: Type.Optional(Strategy),
+  stakeMin: Type.Optional(Amount),
+  fixtureId: Type.Optional(Id),
+  type: Type.Optional(MarketType),
+  line: Type.Optional(Line),
+  period: Type.Optional(Period),
+  places: Type.Optional(Count),
+  warnings: Type.Optional(Type.Array(Type.String(), { description: "Only in the answer to new prices" })),
+  priceVersion: Type.Optional(Count),
+  pricesValidUntil: Type.Optional(Time),
+  pricedBy: Type.Optional(PricedBy),
+  pricesOutOfDate: Type.Optional(
+    Type.Literal(true, { description: "It waits for new prices, as after a goal" }),
+  ),
+});
+export type GameAnswer = Type.Static<typeof GameAnswer>;
+export const GamesPage = pageOf(GameAnswer);
+
+export const OddsHistoryAnswer = closed({
+  items: Type.Array(closed({ index: Index, at: Time, odds: Type.Array(OddsOrNull) })),
+});
+
+/** What a correction would take from the bets that it pays less, and from how many customers. */
+export const takenBackFields = { takenBack: Type.Optional(Count), takenFrom: Type.Optional(Count) };
+
+const settlement = { winners: Count, paid: Count, bookResult: Balance };
+export const SettlePreviewAnswer = closed({
+  ...settlement,
+  accounts: Count,
+  ...takenBackFields,
+  grades: Type.Optional(Type.Array(Grade)),
+  previewHash: Type.String(),
+});
+export const SettledAnswer = closed({ game: GameAnswer, ...settlement });
+
+export const ExposureAnswer = closed({
+  margin: Count,
+  marginMax: Type.Optional(Count),
+  worstCase: Count,
+  outcomes: Type.Array(
+    closed({ key: OutcomeKey, staked: Count, liability: Count, result: Balance, load: Type.Optional(Count) }),
+  ),
+  warnings: Type.Array(Type.String()),
+  arbitrage: Type.Optional(
+    closed(
+      {
+        marginMax: Count,
+        example: Type.Optional(
+          closed({
+            bets: Type.Array(closed({ outcome: OutcomeKey, times: Count, staked: Amount, payout: Amount })),
+            staked: Amount,
+            profit: Amount,
+          }),
+        ),
+      },
+      {
+        description:
+          "Where bettors can win for sure: the widest margin known to be safe, and bets that win whatever happens",
+      },
+    ),
+  ),
+});
+
+export type ExposureAnswer = Type.Static<typeof ExposureAnswer>;
+
+/** The pricing that the game was opened with. */
+export const TermsAnswer = closed({
+  strategy: Strategy,
+  virtualStake: Count,
+  commissionBp: Count,
+  margin: Count,
+  marginMax: Type.Optional(Count),
+  tick: Count,
+  prior: Type.Optional(Type.Array(Count)),
+  odds: Type.Optional(Type.Array(OddsOrNull)),
+  pushBp: Type.Optional(Count),
+  stakeMin: Type.Optional(Amount),
+});
+
+const Priced = closed({
+  gameId: Id,
+  result: Type.Enum(["changed", "same"], { description: "`changed` has raised `priceVersion` by one" }),
+  warnings: Type.Optional(Type.Array(Type.String())),
+});
+const NotPriced = closed({
+  gameId: Id,
+  result: Type.Literal("refused"),
+  code: Type.String(),
+  detail: Type.String(),
+  errors: FieldErrors,
+  gameStatus: Type.Optional(GameStatus),
+  priceVersion: Type.Optional(Count),
+  tick: Type.Optional(Type.Number()),
+});
+export const ManyPricesAnswer = closed({ items: Type.Array(Type.Union([Priced, NotPriced])) });
+export type PricesItem = Type.Static<typeof ManyPricesAnswer>["items"][number];
+
+export const WithdrawalPreviewAnswer = closed({
+  voided: Count,
+  refunded: Count,
+  deduction: Count,
+  excess: Count,
+  betIds: Type.Array(Id, { description: "The oldest 1000" }),
+  markets: Type.Array(
+    closed({ gameId: Id, change: Type.Enum(["withdrawn", "voided"]), voided: Count, refunded: Count }),
+  ),
+});

@@ -1,0 +1,57 @@
+// Rules from a request or from `QUORUMBOOK_RULES`, as the book takes them.
+import { minorUnits, type RulesChange, rulesFault } from "@quorumbook/betting-core";
+import { ConfigError } from "@quorumbook/server-kit";
+import { compileGuard } from "../../contract/validation.ts";
+import { wirePricing } from "../games/wire-pricing.ts";
+import { NewRules } from "./schemas.ts";
+
+export function rulesChange({
+  currency,
+  welcome,
+  shareBp,
+  stakeMin,
+  pricing,
+  multiples,
+  payments,
+  verifiedOnly,
+  table,
+  allowance,
+}: NewRules): RulesChange {
+  return {
+    ...(currency !== undefined && { currency }),
+    ...(welcome !== undefined && {
+      welcome: { amount: minorUnits(welcome.amount), stakeFirst: welcome.stakeFirst ?? true },
+    }),
+    ...(shareBp !== undefined && { shareBp }),
+    ...(stakeMin !== undefined && { stakeMin: minorUnits(stakeMin) }),
+    ...(pricing !== undefined && { pricing: wirePricing(pricing, "/pricing") }),
+    ...(multiples !== undefined && { multiples }),
+    ...(payments !== undefined && { payments }),
+    ...(verifiedOnly !== undefined && { verifiedOnly }),
+    ...(table !== undefined && { table }),
+    ...(allowance !== undefined && {
+      allowance: allowance && { ...allowance, amount: minorUnits(allowance.amount) },
+    }),
+  };
+}
+
+/** @throws ConfigError that names the field at fault */
+export function readRules(variable: string, json: string): RulesChange {
+  if (json === "") return {};
+  const value = parse(variable, json);
+  const guard = compileGuard(NewRules);
+  const fault = guard.accepts(value) ? rulesFault(rulesChange(value)) : guard.errors(value)[0];
+  if (fault !== undefined) throw new ConfigError(variable, `${fault.path} ${fault.message}`.trim());
+  return rulesChange(value as NewRules);
+}
+
+function parse(variable: string, json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    throw new ConfigError(
+      variable,
+      `must be JSON such as {"currency":{"code":"EUR","exponent":2}}, but is ${json}`,
+    );
+  }
+}

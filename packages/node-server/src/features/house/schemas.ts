@@ -1,0 +1,124 @@
+// The schemas of requests and answers about the house's rules, money and audit log.
+import { Type } from "typebox";
+import {
+  Amount,
+  AmountOrZero,
+  Balance,
+  BasisPoints,
+  closed,
+  Count,
+  Id,
+  Index,
+  pageOf,
+  Strategy,
+  Text,
+  Time,
+  UserId,
+} from "../../contract/scalars.ts";
+import { defaultPricingFields } from "../games/schemas.ts";
+import { multipleRuleFields, MultiplesTotals } from "../multiples/schemas.ts";
+
+export const BankrollBody = closed({ amount: Amount, reason: Text });
+
+export const Currency = closed({
+  code: Type.String({ pattern: "^[A-Z]{3}$", description: "an ISO 4217 code such as EUR, or XXX for none" }),
+  exponent: Type.Integer({ minimum: 0, maximum: 4, description: "Decimals of an amount" }),
+});
+export const Allowance = closed({ amount: Amount, everyDays: Type.Integer({ minimum: 1, maximum: 365 }) });
+/** The rules for a book that is open to other people. */
+export const openingRuleFields = {
+  payments: Type.Optional(
+    Type.Enum(["self", "cashier", "none"], { description: "Who moves money; absent is self" }),
+  ),
+  verifiedOnly: Type.Optional(Type.Boolean()),
+  table: Type.Optional(Type.Boolean()),
+};
+
+const ruleFields = {
+  ...openingRuleFields,
+  allowance: Type.Optional(Type.Union([Allowance, Type.Null()], { description: "Null ends it" })),
+  welcome: Type.Optional(closed({ amount: AmountOrZero, stakeFirst: Type.Optional(Type.Boolean()) })),
+  shareBp: Type.Optional(BasisPoints),
+  stakeMin: Type.Optional(Amount),
+  pricing: Type.Optional(closed(defaultPricingFields)),
+  multiples: Type.Optional(Type.Partial(closed(multipleRuleFields), { additionalProperties: false })),
+};
+export const RulesBody = closed({ ...ruleFields, reason: Text });
+/** The value of `QUORUMBOOK_RULES`. It may be a copy of `GET /api/rules`. */
+export const NewRules = closed({
+  version: Type.Optional(Type.Enum([2, 3])),
+  payUrl: Type.Optional(Type.String({ description: "Ignored: QUORUMBOOK_PAY_URL sets it" })),
+  currency: Type.Optional(Currency),
+  ...ruleFields,
+});
+export type NewRules = Type.Static<typeof NewRules>;
+
+export const RulesAnswer = closed({
+  version: Count,
+  currency: Currency,
+  welcome: closed({ amount: Count, stakeFirst: Type.Boolean() }),
+  shareBp: BasisPoints,
+  ...openingRuleFields,
+  allowance: Type.Optional(Allowance),
+  payUrl: Type.Optional(
+    Type.String({ description: "Where a customer pays a requested deposit; {id} stands for its id" }),
+  ),
+  stakeMin: Type.Optional(Amount),
+  multiples: Type.Optional(closed(multipleRuleFields)),
+  pricing: closed({
+    strategy: Strategy,
+    virtualStake: Amount,
+    commissionBp: Count,
+    margin: Count,
+    marginMax: Type.Optional(Count),
+    tick: Count,
+    stakeMin: Type.Optional(Amount),
+  }),
+});
+
+export const BookAnswer = closed({
+  index: Index,
+  house: Balance,
+  escrow: Balance,
+  balances: Balance,
+  openingBankroll: Count,
+  deposits: Count,
+  withdrawals: Count,
+  exposure: Count,
+  openGames: Count,
+  debts: Type.Optional(Count),
+  customerFunds: Type.Optional(Count),
+  held: Type.Optional(Count),
+  requested: Type.Optional(Count),
+  chargebacks: Type.Optional(Count),
+  multiples: Type.Optional(MultiplesTotals),
+});
+
+export const StatementPage = pageOf(
+  closed({
+    index: Index,
+    at: Time,
+    cause: Type.Enum(["bankroll", "welcome", "margin", "result", "adjustment", "multiples"]),
+    amount: Balance,
+    house: Balance,
+    gameId: Type.Optional(Id),
+    fixtureId: Type.Optional(Id),
+    userId: Type.Optional(UserId),
+  }),
+);
+
+const AuditFacts = Type.Record(Type.String(), Type.Unknown());
+export const AuditPage = pageOf(
+  closed({
+    index: Index,
+    at: Time,
+    actor: Type.String(),
+    action: Type.String(),
+    gameId: Type.Optional(Id),
+    fixtureId: Type.Optional(Id),
+    userId: Type.Optional(UserId),
+    reason: Type.Optional(Type.String()),
+    before: Type.Optional(AuditFacts),
+    after: Type.Optional(AuditFacts),
+  }),
+);

@@ -1,0 +1,251 @@
+// The book's refusals as clients see them: the code, a sentence, and the facts to act on.
+import type { FixtureState, Rejection } from "@quorumbook/betting-core";
+import { STILL_RECALLING } from "../archive/archive-refusals.ts";
+import { oddsToWire, priceToWire } from "../contract/odds.ts";
+import type { Refusal } from "../contract/problem-codes.ts";
+import { timeToWire } from "../contract/times.ts";
+import { resultAnswer } from "../features/games/game-answer.ts";
+import { legsAnswer } from "../features/multiples/answers.ts";
+
+const STATE_DETAILS: Readonly<Record<FixtureState, string>> = {
+  scheduled: "The fixture has not started yet.",
+  halfTime: "The first half of the fixture is over.",
+  final: "The fixture has its final result.",
+  abandoned: "The fixture was abandoned.",
+  postponed: "The fixture is postponed.",
+};
+
+export function rejectionProblem(rejection: Rejection): Refusal {
+  const problem = problemOf(rejection);
+  const { leg } = rejection;
+  if (leg === undefined) return problem;
+  const legs = "legs" in rejection && { legs: legsAnswer(rejection.legs, priceToWire) };
+  return {
+    ...problem,
+    detail: `Leg ${leg + 1}: ${problem.detail}`,
+    facts: { ...problem.facts, leg, ...legs },
+  };
+}
+
+function problemOf(rejection: Rejection): Refusal {
+  const { code } = rejection;
+  switch (code) {
+    case "idempotency_conflict":
+      return { code, detail: "This Idempotency-Key was used before with another body or on another route." };
+    case "game_not_found":
+      return { code, detail: `There is no game ${rejection.gameId}.`, facts: { gameId: rejection.gameId } };
+    case "unknown_outcome":
+      return {
+        code,
+        detail: `The game has no outcome "${rejection.outcome}".`,
+        facts: { outcome: rejection.outcome },
+      };
+    case "betting_closed":
+      return {
+        code,
+        detail:
+          rejection.gameStatus === "open"
+            ? "Betting was stopped before the bet was decided. The game is open again."
+            : `The game is ${rejection.gameStatus}; it takes no bets.`,
+        facts: { gameStatus: rejection.gameStatus },
+      };
+    case "excluded": {
+      const excludedUntil = timeToWire(rejection.excludedUntil);
+      return { code, detail: `The account is excluded until ${excludedUntil}.`, facts: { excludedUntil } };
+    }
+    case "outcome_not_offered":
+      return {
+        code,
+        detail: `No odds are offered on ${rejection.outcome} at present.`,
+        facts: { outcome: rejection.outcome },
+      };
+    case "invalid_odds": {
+      const tick = oddsToWire(rejection.tick);
+      return { code, detail: `Odds of this game are multiples of ${tick} above 1.`, facts: { tick } };
+    }
+    case "odds_changed": {
+      const currentOdds = rejection.currentOdds === null ? null : oddsToWire(rejection.currentOdds);
+      return {
+        code,
+        detail: `The odds are now ${currentOdds ?? "not offered"}.`,
+        facts: { currentOdds, version: rejection.version },
+      };
+    }
+    case "stake_too_small": {
+      const { stake, stakeMin } = rejection;
+      return stakeMin === undefined
+        ? { code, detail: "At these odds the payout would not exceed the stake.", facts: { stake } }
+        : { code, detail: `The least stake is ${stakeMin}.`, facts: { stake, stakeMin } };
+    }
+    case "stake_above_cap":
+      return {
+        code,
+        detail: `The largest stake taken now is ${rejection.cap}.`,
+        facts: { cap: rejection.cap },
+      };
+    case "limit_reached":
+      return {
+        code,
+        detail: `The ${rejection.limit} limit of a ${rejection.window} leaves ${rejection.remaining}.`,
+        facts: { limit: rejection.limit, window: rejection.window, remaining: rejection.remaining },
+      };
+    case "insufficient_balance": {
+      const { balance, withdrawable, held } = rejection;
+      const isLocked = withdrawable !== undefined && withdrawable < balance - (held ?? 0);
+      const waits = held === undefined ? "" : ` Waiting bets hold ${held} of it.`;
+      const why = isLocked
+        ? ` You can withdraw ${withdrawable} now. The rest is a gift that won or lost bets must free first, or waits for funds from the house.`
+        : "";
+      return {
+        code,
+        detail: `The balance is ${balance}.${waits}${why}`,
+        facts: { balance, withdrawable, held },
+      };
+    }
+    case "prices_out_of_date":
+      return {
+        code,
+        detail:
+          "The prices are out of date. Set new ones, or resume with keepPrices. A live score that has run out must be sent again first.",
+      };
+    case "taken_over":
+      return {
+        code,
+        detail: "A person has taken this fixture over. Keys cannot change it until it is given back.",
+      };
+    case "wrong_status":
+      if ("state" in rejection && rejection.phase !== undefined) {
+        const { state, phase } = rejection;
+        return {
+          code,
+          detail: `The match has a live score with the phase ${phase}.`,
+          facts: { state, phase },
+        };
+      }
+      return "state" in rejection
+        ? { code, detail: STATE_DETAILS[rejection.state], facts: { state: rejection.state } }
+        : {
+            code,
+            detail: `The game is ${rejection.gameStatus}.`,
+            facts: { gameStatus: rejection.gameStatus },
+          };
+    case "already_settled":
+      return rejection.facts === undefined
+        ? {
+            code,
+            detail: "The game has another result. Resettle it to correct that.",
+            facts: resultAnswer(rejection),
+          }
+        : {
+            code,
+            detail: "The fixture has other facts. Give a reason to correct them.",
+            facts: { facts: rejection.facts },
+          };
+    case "fixture_not_found":
+      return {
+        code,
+        detail: `There is no fixture ${rejection.fixtureId}.`,
+        facts: { fixtureId: rejection.fixtureId },
+      };
+    case "prices_changed": {
+      const { priceVersion } = rejection;
+      return { code, detail: `The prices are now at version ${priceVersion}.`, facts: { priceVersion } };
+    }
+    case "book_version": {
+      const { version, needs } = rejection;
+      const detail = `The book is at version ${version}. Upgrade all nodes, then run: quorumbook raise-version ${needs}`;
+      return { code, detail, facts: { version, needs } };
+    }
+    case "preview_stale":
+      return {
+        code,
+        detail: "The book has changed since the preview.",
+        facts: { previewHash: rejection.previewHash },
+      };
+    case "house_underfunded":
+      return {
+        code,
+        detail: `The house has ${rejection.house}; the margin is ${rejection.margin}.`,
+        facts: { house: rejection.house, margin: rejection.margin },
+      };
+    case "bet_not_found":
+      return { code, detail: `There is no bet ${rejection.betId}.` };
+    case "margin_exceeded":
+      return {
+        code,
+        detail: `The game could then cost ${rejection.excess} more than its margin. Send force to accept that.`,
+        facts: { excess: rejection.excess },
+      };
+    case "outcome_withdrawn":
+      return {
+        code,
+        detail: `${rejection.outcome} was withdrawn and cannot win.`,
+        facts: { outcome: rejection.outcome },
+      };
+    case "bet_closed":
+      return {
+        code,
+        detail: `The bet is ${rejection.betStatus === "cashedOut" ? "cashed out" : rejection.betStatus}.`,
+        facts: { betStatus: rejection.betStatus },
+      };
+    case "not_combinable":
+      return { code, detail: rejection.message };
+    case "payments_off":
+      return { code, detail: "This book has play money. Nothing can be paid in or out." };
+    case "payment_not_found":
+      return { code, detail: `There is no payment ${rejection.paymentId}.` };
+    case "payment_closed": {
+      const state = rejection.paymentState;
+      const detail =
+        state === "requested"
+          ? "A withdrawal cannot be taken back."
+          : `The payment is ${state}, and that cannot change in this way.`;
+      return { code, detail, facts: { state } };
+    }
+    case "reference_used": {
+      const { paymentId } = rejection;
+      return { code, detail: `Payment ${paymentId} has used this reference already.`, facts: { paymentId } };
+    }
+    case "too_many_payments":
+      return { code, detail: "At most 10 payments may wait, and at most 50 may be requested in 24 hours." };
+    case "no_allowance":
+      return { code: "not_found", detail: "This book has no allowance." };
+    case "allowance_not_due": {
+      const dueAt = timeToWire(rejection.dueAt);
+      return { code, detail: `The next allowance is due at ${dueAt}.`, facts: { dueAt } };
+    }
+    case "not_verified":
+      return {
+        code,
+        detail: "The operator must verify who you are before you can deposit, bet or withdraw.",
+      };
+    case "too_many_waiting":
+      return { code, detail: "20 of your bets and sales wait already. Try again when they are decided." };
+    case "no_cash_out":
+      return { code, detail: "This bet cannot be cashed out at the moment." };
+    case "price_changed":
+      return {
+        code,
+        detail: `The price is now ${rejection.currentPrice ?? "gone"}.`,
+        facts: { currentPrice: rejection.currentPrice },
+      };
+    case "drawn_game":
+      return { code, detail: "This game is decided by its draw. It cannot be changed by hand." };
+    case "unknown_seed":
+      return { code, detail: "The seed matches none of the game's commitments." };
+    case "reveal_too_late": {
+      const revealBy = timeToWire(rejection.revealBy);
+      return { code, detail: `The time to reveal seeds ended at ${revealBy}.`, facts: { revealBy } };
+    }
+    case "archived":
+      return STILL_RECALLING;
+    case "invalid_request": {
+      // The book names fields with dots. Clients get a JSON pointer.
+      const path = `/${rejection.path.replaceAll(".", "/")}`;
+      const { message } = rejection;
+      return { code, detail: `${path} ${message}`, facts: { errors: [{ path, message }] } };
+    }
+    default:
+      return rejection satisfies never;
+  }
+}

@@ -7,7 +7,7 @@ import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { table } from "../lib/table.ts";
 import { type Context, onDeskOf } from "../operator/desk/desk-command.ts";
-import { refusalOf } from "../operator/desk/desk.ts";
+import { refusalOf } from "../operator/online/refused.ts";
 import { printable } from "../operator/desk/format-report.ts";
 import { readCount } from "../operator/lib/readers.ts";
 import { credentialsFrom } from "../operator/online/credentials.ts";

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { Command } from "commander";
 import { type Output, outputTo } from "./lib/output.ts";
 import { readUrl } from "./lib/readers.ts";
-import { ClusterApi } from "./online/api.ts";
+import { Connection } from "./online/connection.ts";
 import { credentialsFrom } from "./online/credentials.ts";
 import { ENTRY_POINT, entryPointFrom } from "./online/entry-point.ts";
 
@@ -16,7 +16,7 @@ export interface Shell {
   /** Resolves a path from the folder in which the user typed the command. */
   readonly readPath: (text: string) => string;
   /** The output and the cluster for a command's action. */
-  of(command: Command): { readonly output: Output; readonly api: ClusterApi };
+  of(command: Command): { readonly output: Output; readonly api: Connection };
 }
 
 export function createShell(
@@ -46,7 +46,7 @@ export function createShell(
         output: outputTo(out, progress, json === true),
         // Lazy, so that a bad QUORUMBOOK_URL does not stop local commands.
         get api() {
-          return new ClusterApi(url ?? entryPointFrom(env), credentialsFrom(env));
+          return new Connection(url ?? entryPointFrom(env), credentialsFrom(env));
         },
       };
     },

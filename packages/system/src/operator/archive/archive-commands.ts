@@ -23,7 +23,7 @@ export function archiveCommands(program: Command, shell: Shell, onDesk: OnDesk):
     .option("--all", "one line for each segment")
     .action(async (options: { readonly all?: true }, command: Command) => {
       const { api, output } = shell.of(command);
-      const view = await api.archive();
+      const view = await api.ask((commands) => commands.archive());
       output.answer(view, (options.all ? formatSegments(view) : "") + formatArchive(view));
     });
   onDesk(

@@ -1,10 +1,14 @@
 // Copies the archive's files from a running cluster.
 import { setTimeout as pause } from "node:timers/promises";
+import type { Archive } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
-import { type ClusterApi, Refused } from "../online/api.ts";
+import type { Connection } from "../online/connection.ts";
+import { Refused } from "../online/refused.ts";
 import type { FileSource } from "./copy-archive.ts";
 
 const PAUSE_MS = 500;
+/** A node may have to fetch a file before it sends it. */
+const FILE_MS = 300_000;
 
 export interface Patience {
   /** How long one request is repeated. */
@@ -16,16 +20,21 @@ export interface Patience {
 const UNAVAILABLE_MAX = 3;
 
 /** @param index an entry at which the book had the segments */
-export function fromCluster(api: ClusterApi, index: number, patience: Patience): FileSource {
+export function fromCluster(api: Connection, index: number, patience: Patience): FileSource {
   return (segment, target) => {
     let unavailable = 0;
     return patiently(`segment ${segment.number} of the archive`, patience, async () => {
-      const data = await api.archiveFile(segment.number, index).catch((error: unknown) => {
-        const isLacking = error instanceof Refused && error.code === "archive_unavailable";
-        if (isLacking && (++unavailable === UNAVAILABLE_MAX || patience.waitMs === 0)) return undefined;
-        throw error;
-      });
-      if (data === undefined) return `no node that answers has segment ${segment.number} of the archive`;
+      const path = `/api/cluster/archive/${segment.number}`;
+      const response = await api
+        .download(path, index, AbortSignal.timeout(FILE_MS))
+        .catch((error: unknown) => {
+          const isLacking = error instanceof Refused && error.code === "archive_unavailable";
+          if (isLacking && (++unavailable === UNAVAILABLE_MAX || patience.waitMs === 0)) return undefined;
+          throw error;
+        });
+      if (response === undefined) return `no node that answers has segment ${segment.number} of the archive`;
+      const data = response.body;
+      if (data === null) throw new CommandError("the file is empty");
       try {
         await target.receive(segment, data);
         return undefined;
@@ -37,10 +46,12 @@ export function fromCluster(api: ClusterApi, index: number, patience: Patience):
   };
 }
 
-export function hasArchive(api: ClusterApi, minIndex: number, patience: Patience): Promise<boolean> {
+export function hasArchive(api: Connection, minIndex: number, patience: Patience): Promise<boolean> {
   return patiently("the archive's list", patience, async () => {
     try {
-      const { forgotten, segments } = await api.archive(minIndex);
+      const { forgotten, segments } = await api.ask((_, http) =>
+        http.get<Archive>("/api/cluster/archive", { minIndex, retries: 0 }),
+      );
       return forgotten + segments.length > 0;
     } catch (error) {
       // A node of an older release has no such route.

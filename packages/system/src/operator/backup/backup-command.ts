@@ -12,8 +12,9 @@ import { archiveBeside, archiveIn, numbersOf } from "../archive/kept-segments.ts
 import type { Output } from "../lib/output.ts";
 import { readCount } from "../lib/readers.ts";
 import { loadBackup, replayFolder } from "../offline/load-book.ts";
-import type { ClusterApi } from "../online/api.ts";
-import { backupOf } from "../online/backup-of.ts";
+import type { Connection } from "../online/connection.ts";
+import { Refused } from "../online/refused.ts";
+import { backupOf, openBackup } from "../online/backup-of.ts";
 import { SNAPSHOT_S } from "../online/cluster-commands.ts";
 import { takeSnapshot } from "../online/take-snapshot.ts";
 import type { Shell } from "../shell.ts";
@@ -95,14 +96,14 @@ export function backupCommand(program: Command, shell: Shell): void {
 }
 
 async function backUpCluster(
-  api: ClusterApi,
+  api: Connection,
   file: string,
   { latest, wait }: Options,
   { progress }: Output,
 ): Promise<WrittenBackup<Added>> {
   const patience = { waitMs: wait * 1000, progress };
   const { data } = await (latest
-    ? api.backup(0)
+    ? openBackup(api, 0)
     : backupOf(api, await takeSnapshot(api, patience.waitMs, progress)));
   return await writeBackup(data, file, async (draft, index) => {
     const secrets = await fetchSecrets(api, draft, file);
@@ -120,18 +121,21 @@ async function backUpCluster(
 
 /** They are fetched after the book, so that every customer of the book is in them. */
 async function fetchSecrets(
-  api: ClusterApi,
+  api: Connection,
   draft: string,
   file: string,
 ): Promise<Pick<Added, "secrets" | "failure">> {
   const secrets: string[] = [];
   for (const part of ["keys", "accounts"] as const) {
     try {
-      const data = await api.secret(part);
-      if (data === undefined) continue;
+      const { body: data } = await api.download(`/api/cluster/backup/${part}`, 0);
+      // Servers without a backup key send nothing.
+      if (data === null) continue;
       await pipeline(data, createWriteStream(secretBeside(draft, part), { mode: 0o600, flush: true }));
       secrets.push(secretBeside(file, part));
     } catch (error) {
+      // A node of an older release has no such route.
+      if (error instanceof Refused && error.status === 404) continue;
       // The book matters most while auth-server is down.
       await rm(secretBeside(draft, part), { force: true });
       return { secrets, failure: (error as Error).message };

@@ -4,7 +4,7 @@ import type { BetCorrection, CustomerTerms, LimitWindows } from "@quorumbook/cli
 import { CommandError } from "../../lib/command-error.ts";
 import { table } from "../../lib/table.ts";
 import { readCount } from "../lib/readers.ts";
-import { Refused } from "../online/api.ts";
+import { Refused } from "../online/refused.ts";
 import {
   confirm,
   type Context,

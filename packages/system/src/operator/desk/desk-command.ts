@@ -3,7 +3,6 @@ import { createInterface } from "node:readline/promises";
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import type { Output } from "../lib/output.ts";
-import { entryPointFrom } from "../online/entry-point.ts";
 import type { Shell } from "../shell.ts";
 import { Desk } from "./desk.ts";
 
@@ -27,16 +26,8 @@ export function onDeskOf(shell: Shell): OnDesk {
   return (command, action) => {
     shell.online(command, "an admin").action(async (...words: unknown[]) => {
       const { api, output } = shell.of(command);
-      const { url = entryPointFrom(shell.env), approval = [] } = command.opts<{
-        url?: URL;
-        approval?: string[];
-      }>();
-      const desk = await Desk.open({
-        url,
-        approvals: approval,
-        token: async () => (api.isGuest ? null : api.signIn()),
-        warn: output.progress,
-      });
+      const { approval = [] } = command.opts<{ approval?: string[] }>();
+      const desk = await Desk.open({ api, approvals: approval, warn: output.progress });
       await action({ desk, output }, ...(words as never[]));
     });
   };

@@ -1,29 +1,19 @@
 // The connection that the commands of traders and support share. It turns refusals into errors for the terminal.
 import { setTimeout as wait } from "node:timers/promises";
-import {
-  type Answer,
-  Commands,
-  HttpClient,
-  newKey,
-  type Page,
-  type Problem,
-  readApproval,
-  untilDecided,
-} from "@quorumbook/client";
+import { type Answer, Commands, newKey, type Page, readApproval, untilDecided } from "@quorumbook/client";
 import { decimalText } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
-import { Refused } from "../online/api.ts";
+import type { Connection } from "../online/connection.ts";
+import { refusalOf } from "../online/refused.ts";
 
-const ANSWER_MS = 15_000;
 /** How long a request is repeated while its outcome is unknown. An election takes about a second. */
 const REPEAT_MS = 30_000;
 
 export type Request<Value> = (commands: Commands, key: string) => Promise<Answer<Value>>;
 
 export interface DeskOptions {
-  readonly url: URL;
-  /** Null for a guest, who can read fixtures and rules. */
-  readonly token: () => Promise<string | null>;
+  /** A guest can read fixtures and rules. */
+  readonly api: Connection;
   /** From the first admin's requests, where an action needs two people. Each approves one request. */
   readonly approvals: readonly string[];
   /** Called once if the key ends soon. */
@@ -40,32 +30,27 @@ export class Desk {
     this.decimals = decimals;
   }
 
-  static async open({ url, token, approvals, warn }: DeskOptions): Promise<Desk> {
+  static async open({ api, approvals, warn }: DeskOptions): Promise<Desk> {
     let hasWarned = false;
     const send = async (path: string, init: RequestInit): Promise<Response> => {
       const headers = new Headers(init.headers);
       const approval = approvals.find((one) => approvals.length === 1 || readApproval(one)?.path === path);
       if (approval !== undefined) headers.set("book-approval", approval);
-      const response = await fetch(new URL(path, url), {
-        ...init,
-        headers,
-        signal: AbortSignal.timeout(ANSWER_MS),
-      });
+      const response = await api.fetch(path, { ...init, headers });
       const keyEndsAt = response.headers.get("book-key-ends");
       if (keyEndsAt !== null && !hasWarned)
         warn?.(`Warning: this key ends at ${keyEndsAt}. Create a new one.`);
       hasWarned ||= keyEndsAt !== null;
       return response;
     };
-    const renew = () => Promise.resolve(false);
-    const http = new HttpClient({ fetch: send, token, renew, wait, random: Math.random });
+    const http = api.client({ fetch: send });
     // Later reads then include what the previous command wrote, whichever node answers them.
     await http.get("/api/games?limit=1&consistency=linearizable");
     const commands = new Commands(http, newKey);
     const rules = await commands.rules();
     if (rules.ok) return new Desk(commands, rules.value.currency.exponent);
     if (rules.problem.status !== 0) throw refusalOf(rules.problem);
-    throw new CommandError(`${url.origin} does not answer. Start the system, or name it with --url`);
+    throw new CommandError(`${api.url.origin} does not answer. Start the system, or name it with --url`);
   }
 
   /** Minor units as people write them. */
@@ -103,19 +88,4 @@ export class Desk {
     } while (cursor !== null && items.length < limit);
     return items.slice(0, limit);
   }
-}
-
-export function refusalOf({ status, code, detail, facts }: Problem): Refused {
-  const errors = (facts["errors"] ?? []) as readonly { readonly path: string; readonly message: string }[];
-  const fields = errors.filter(({ message }) => !detail.includes(message));
-  const words = [detail, ...fields.map(({ path, message }) => `${path} ${message}`), adviceFor(code, facts)];
-  return new Refused(status, code, words.join(" ").trim());
-}
-
-function adviceFor(code: string, { approval }: Problem["facts"]): string {
-  if (typeof approval === "string") return `Another admin must repeat this with --approval ${approval}`;
-  if (code === "unauthenticated")
-    return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
-  if (code === "already_settled") return "To correct the result, add --reason.";
-  return "";
 }

@@ -1,7 +1,8 @@
 // The preview of a file, and what came of it, as a terminal shows them.
 import type { PreviewRow, Remark, Report } from "@quorumbook/sources";
 import { table } from "../../lib/table.ts";
-import { type Desk, refusalOf } from "./desk.ts";
+import { refusalOf } from "../online/refused.ts";
+import type { Desk } from "./desk.ts";
 
 /** Of matches that stay as they are or are skipped, a preview shows so many. `--json` has all. */
 const QUIET_ROWS_SHOWN = 10;

@@ -13,7 +13,7 @@ import {
   type Sport,
 } from "@quorumbook/sources";
 import { CommandError } from "../../lib/command-error.ts";
-import { refusalOf } from "./desk.ts";
+import { refusalOf } from "../online/refused.ts";
 
 export interface FileFlags {
   readonly zone?: string;

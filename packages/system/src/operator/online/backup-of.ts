@@ -1,20 +1,36 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "../../lib/command-error.ts";
-import { type ClusterApi, type OpenBackup, Refused, type TakenSnapshot } from "./api.ts";
+import type { Connection } from "./connection.ts";
+import { Refused } from "./refused.ts";
+import type { TakenSnapshot } from "./take-snapshot.ts";
 
 /** Enough to reach the right node through an entry point that picks nodes in turn. */
 const TRIES_MAX = 100;
 /** The entry point avoids a slow node for a moment. */
 const PAUSE_MS = 100;
 
+/** A snapshot that is being downloaded. It has an end mark, so a reader detects a cut stream. */
+export interface OpenBackup {
+  /** The last entry that it includes. */
+  readonly index: number;
+  readonly data: ReadableStream<Uint8Array>;
+}
+
+/** Opens a snapshot that includes the entry `minIndex`. */
+export async function openBackup(api: Connection, minIndex: number): Promise<OpenBackup> {
+  const { headers, body } = await api.download("/api/cluster/backup", minIndex);
+  if (body === null) throw new CommandError("the backup is empty");
+  return { index: Number(headers.get("book-index")), data: body };
+}
+
 /**
  * Opens the snapshot, or a later one. A node of an older release can answer with an older snapshot or none, so this asks
  * again.
  */
-export async function backupOf(api: ClusterApi, { nodeId, index }: TakenSnapshot): Promise<OpenBackup> {
+export async function backupOf(api: Connection, { nodeId, index }: TakenSnapshot): Promise<OpenBackup> {
   for (let tried = 0; tried < TRIES_MAX; tried += 1) {
     if (tried > 0) await pause(PAUSE_MS);
-    const backup = await api.backup(index).catch((error: unknown) => {
+    const backup = await openBackup(api, index).catch((error: unknown) => {
       if (error instanceof Refused && error.code === "not_found") return undefined;
       throw error;
     });

@@ -1,8 +1,8 @@
+import type { Cluster } from "@quorumbook/client";
 import type { Command } from "commander";
 import { CommandError } from "../../lib/command-error.ts";
 import { readCount, readUrl } from "../lib/readers.ts";
 import type { Shell } from "../shell.ts";
-import type { ClusterView } from "./api.ts";
 import { formatCluster } from "./format-cluster.ts";
 import { takeSnapshot } from "./take-snapshot.ts";
 import { waitUntilReady } from "./wait-until-ready.ts";
@@ -49,7 +49,9 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .action(async (node: string | undefined, _, command) => {
       const { api, output } = shell.of(command);
       const successor = node ?? successorIn(await api.cluster());
-      const view = await api.transferLeadership(successor);
+      const view = await api.ask((commands) =>
+        commands.call("POST /api/cluster/leader", { body: { nodeId: successor } }),
+      );
       output.answer(view, `${successor} has been asked to lead\n\n${formatCluster(view)}`);
     });
 
@@ -67,7 +69,9 @@ export function clusterCommands(program: Command, shell: Shell): void {
     .action(async (given: number | undefined, _, command) => {
       const { api, output } = shell.of(command);
       const version = given ?? newestVersionIn(await api.cluster());
-      const view = await api.raiseVersion(version);
+      const view = await api.ask((commands) =>
+        commands.call("POST /api/cluster/version", { body: { version } }),
+      );
       output.answer(view, `the book is at version ${version} at least\n\n${formatCluster(view)}`);
     });
 
@@ -85,13 +89,13 @@ export function clusterCommands(program: Command, shell: Shell): void {
     });
 }
 
-function newestVersionIn({ nodes }: ClusterView): number {
+function newestVersionIn({ nodes }: Cluster): number {
   const known = nodes.flatMap(({ bookVersionMax }) => bookVersionMax ?? []);
   if (known.length === 0) throw new CommandError("no member says which versions it knows: name the version");
   return Math.max(...known);
 }
 
-function successorIn({ leader, nodes }: ClusterView): string {
+function successorIn({ leader, nodes }: Cluster): string {
   const candidates = nodes
     .filter(({ nodeId, role, reachable }) => nodeId !== leader && role !== "learner" && reachable)
     .toSorted((a, b) => (b.lastIndex ?? 0) - (a.lastIndex ?? 0));

@@ -1,5 +1,12 @@
-import type { Credentials } from "./api.ts";
 import { loginFolderFrom } from "./kept-login.ts";
+
+/** A token, a name and password to get one, or the login that `quorumbook login` has kept. */
+export interface Credentials {
+  readonly token?: string;
+  readonly username?: string;
+  readonly password?: string;
+  readonly loginFolder?: string;
+}
 
 /** Secrets come only from the environment, because all users of a machine can see arguments. */
 export function credentialsFrom(env: Readonly<Record<string, string | undefined>>): Credentials {

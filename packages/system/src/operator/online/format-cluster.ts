@@ -1,8 +1,8 @@
+import type { Cluster } from "@quorumbook/client";
 import { table } from "../../lib/table.ts";
-import type { ClusterView } from "./api.ts";
 
 /** The cluster as a table, and one sentence on its health. */
-export function formatCluster(view: ClusterView): string {
+export function formatCluster(view: Cluster): string {
   const rows = view.nodes.map((node) => [
     node.nodeId,
     node.role,
@@ -18,14 +18,14 @@ export function formatCluster(view: ClusterView): string {
   return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), ...backupLines(view), healthOf(view)].join("\n")}\n`;
 }
 
-function versionLines({ bookVersion, nodes }: ClusterView): string[] {
+function versionLines({ bookVersion, nodes }: Cluster): string[] {
   if (bookVersion === undefined) return [];
   const known = Math.min(...nodes.map(({ bookVersionMax = 0 }) => bookVersionMax));
   const advice = known > bookVersion ? `; all members know version ${known}: see raise-version` : "";
   return [`the book is at version ${bookVersion}${advice}`];
 }
 
-function archiveLines({ nodes }: ClusterView): string[] {
+function archiveLines({ nodes }: Cluster): string[] {
   const lacking = nodes.flatMap(({ nodeId, reachable, filesMissing = 0 }) =>
     reachable && filesMissing > 0 ? [`${nodeId} lacks ${filesMissing} files`] : [],
   );
@@ -34,7 +34,7 @@ function archiveLines({ nodes }: ClusterView): string[] {
     : [`whole copies of the archive: ${archiveCopies(nodes)}; ${lacking.join(", ")}`];
 }
 
-function backupLines({ leader, nodes }: ClusterView): string[] {
+function backupLines({ leader, nodes }: Cluster): string[] {
   const { backup, bookVersionMax } = nodes.find(({ nodeId }) => nodeId === leader) ?? {};
   if (backup === undefined) return bookVersionMax === undefined ? [] : ["there is no continuous backup"];
   const ages = Object.entries(backup.ageMs).map(([part, ms]) => `${part} ${Math.round(ms / 1000)} s`);
@@ -43,7 +43,7 @@ function backupLines({ leader, nodes }: ClusterView): string[] {
   ];
 }
 
-function archiveCopies(nodes: ClusterView["nodes"]): number {
+function archiveCopies(nodes: Cluster["nodes"]): number {
   return nodes.filter(({ reachable, filesMissing = 0 }) => reachable && filesMissing === 0).length;
 }
 
@@ -51,7 +51,7 @@ function shown(index: number | null): string {
   return index === null ? "–" : String(index);
 }
 
-function healthOf({ leader, term, nodes, nodeId }: ClusterView): string {
+function healthOf({ leader, term, nodes, nodeId = "the answering node" }: Cluster): string {
   const seen = `as ${nodeId} sees it`;
   if (leader === null) return `no leader in term ${term}, ${seen}: nothing can be written at the moment`;
   const voters = nodes.filter(({ role }) => role !== "learner");

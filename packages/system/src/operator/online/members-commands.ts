@@ -32,7 +32,7 @@ export function membersCommands(program: Command, shell: Shell): void {
     )
     .action(async (nodeId: string, address: string, _, command) => {
       const { api, output } = shell.of(command);
-      const view = await api.addLearner(nodeId, address);
+      const view = await api.ask((commands) => commands.addLearner(nodeId, address));
       output.answer(view, `${nodeId} is a learner now\n\n${formatCluster(view)}`);
     });
 
@@ -101,7 +101,7 @@ export function membersCommands(program: Command, shell: Shell): void {
             const ids = nodes.map((node) => node.nodeId).join(", ");
             throw new CommandError(`${old} is not a member, so nothing was changed. The members are ${ids}`);
           }
-          await api.addLearner(nodeId, address);
+          await api.ask((commands) => commands.addLearner(nodeId, address));
           output.progress(`${nodeId} is a learner`);
         }
         if (present === undefined || present.role === "learner" || present.role === "unknown") {

@@ -1,6 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
+import type { Cluster } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
-import { type ClusterApi, type ClusterView, Refused } from "./api.ts";
+import type { Connection } from "./connection.ts";
+import { Refused } from "./refused.ts";
 
 /** Each try makes a node ask all members for their files. */
 const PAUSE_MS = 1_000;
@@ -11,15 +13,15 @@ const PAUSE_MS = 1_000;
  * @throws CommandError if they do not get them in time; the member stays
  */
 export async function removeWhenCopied(
-  api: ClusterApi,
+  api: Connection,
   nodeId: string,
   timeoutMs: number,
   progress: (line: string) => void,
-): Promise<ClusterView> {
+): Promise<Cluster> {
   const deadline = performance.now() + timeoutMs;
   for (let lastLine = ""; ; await pause(PAUSE_MS)) {
     try {
-      return await api.remove(nodeId);
+      return await api.ask((commands) => commands.removeMember(nodeId));
     } catch (error) {
       if (!(error instanceof Refused) || error.code !== "archive_not_copied") throw error;
       if (performance.now() >= deadline) {

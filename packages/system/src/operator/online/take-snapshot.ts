@@ -1,8 +1,15 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { CommandError } from "../../lib/command-error.ts";
-import { type ClusterApi, OutcomeUnknown, type TakenSnapshot } from "./api.ts";
+import type { Connection } from "./connection.ts";
+import { OutcomeUnknown } from "./refused.ts";
 
 const PAUSE_MS = 500;
+
+/** Which node has a snapshot, and the last entry that it includes. */
+export interface TakenSnapshot {
+  readonly nodeId: string;
+  readonly index: number;
+}
 
 /**
  * Asks a node for a snapshot of everything applied so far. If the request times out, polls until a node has one.
@@ -10,7 +17,7 @@ const PAUSE_MS = 500;
  * @throws CommandError if no node has one in time
  */
 export async function takeSnapshot(
-  api: ClusterApi,
+  api: Connection,
   timeoutMs: number,
   progress: (line: string) => void,
 ): Promise<TakenSnapshot> {
@@ -19,13 +26,17 @@ export async function takeSnapshot(
   const { nodes } = await api.cluster();
   const applied = Math.max(0, ...nodes.map(({ appliedIndex }) => appliedIndex ?? 0));
   try {
-    return await api.takeSnapshot(applied);
+    // The node answers when the snapshot is durable. For a large book, the entry point times out first.
+    return await api.ask((_, http) =>
+      http.post<TakenSnapshot>("/api/cluster/snapshot", { body: {}, minIndex: applied, retries: 0 }),
+    );
   } catch (error) {
     if (!(error instanceof OutcomeUnknown)) throw error;
     progress(`no answer yet; waiting until a node has written a snapshot up to entry ${applied} …`);
     for (;;) {
-      const taken = (await api.snapshots()).find(({ index }) => index >= applied);
-      if (taken !== undefined) return taken;
+      const figures = await api.ask((commands) => commands.clusterFigures());
+      for (const { nodeId, snapshotIndex: index } of figures.nodes)
+        if (index !== null && index >= applied) return { nodeId, index };
       if (performance.now() > deadline) {
         throw new CommandError(
           `no node has a snapshot up to entry ${applied} after ${timeoutMs / 1000} s: ${error.message}`,

@@ -1,6 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
+import type { Cluster } from "@quorumbook/client";
 import { CommandError } from "../../lib/command-error.ts";
-import { type ClusterApi, type ClusterView, Refused } from "./api.ts";
+import type { Connection } from "./connection.ts";
+import { Refused } from "./refused.ts";
 
 const PAUSE_MS = 500;
 
@@ -10,16 +12,16 @@ const PAUSE_MS = 500;
  * @throws CommandError if it does not catch up in time; it stays a learner and can be promoted later
  */
 export async function promoteWhenCaughtUp(
-  api: ClusterApi,
+  api: Connection,
   nodeId: string,
   timeoutMs: number,
   progress: (line: string) => void,
-): Promise<ClusterView> {
+): Promise<Cluster> {
   const deadline = performance.now() + timeoutMs;
   let lastLine = "";
   for (;;) {
     try {
-      return await api.promote(nodeId);
+      return await api.ask((commands) => commands.promoteMember(nodeId));
     } catch (error) {
       const waits = error instanceof Refused && (error.code === "not_caught_up" || error.status === 503);
       if (!waits) throw error;
@@ -38,7 +40,7 @@ export async function promoteWhenCaughtUp(
   }
 }
 
-async function progressOf(api: ClusterApi, nodeId: string): Promise<string> {
+async function progressOf(api: Connection, nodeId: string): Promise<string> {
   const { nodes } = await api.cluster();
   const newest = Math.max(0, ...nodes.map(({ lastIndex }) => lastIndex ?? 0));
   const own = nodes.find((node) => node.nodeId === nodeId);

@@ -1,0 +1,123 @@
+// The command line's way to a running book: its address, the sign-in, and requests through the client library.
+import { setTimeout as wait } from "node:timers/promises";
+import {
+  addressOf,
+  type Answer,
+  Commands,
+  HttpClient,
+  type HttpPorts,
+  networkProblem,
+  newKey,
+  PasswordSession,
+  readProblem,
+} from "@quorumbook/client";
+import { CommandError } from "../../lib/command-error.ts";
+import { typedCommand } from "../../lib/typed-command.ts";
+import type { Credentials } from "./credentials.ts";
+import { KeptLogin } from "./kept-login.ts";
+import { failureOf, TIMED_OUT } from "./refused.ts";
+
+/** Longer than the servers' own limits: 5 s in a node, 7 s in the entry point. */
+const ANSWER_MS = 15_000;
+
+type Request<Value> = (commands: Commands, http: HttpClient) => Promise<Answer<Value>>;
+
+export class Connection {
+  readonly url: URL;
+  readonly #credentials: Credentials;
+  readonly #kept: KeptLogin | undefined;
+  readonly #session = new PasswordSession({ fetch: (path, init) => this.fetch(path, init), now: Date.now });
+
+  constructor(url: URL, credentials: Credentials) {
+    this.url = url;
+    this.#credentials = credentials;
+    this.#kept =
+      credentials.loginFolder === undefined ? undefined : new KeptLogin(url, credentials.loginFolder);
+  }
+
+  /** Whether there is nothing to sign in with. */
+  get isGuest(): boolean {
+    const { token, username, password } = this.#credentials;
+    return (token ?? username ?? password ?? this.#kept?.username) === undefined;
+  }
+
+  /** Returns the token, and signs in first if necessary. A token from the environment is never renewed. */
+  async signIn(): Promise<string> {
+    const { token, username, password } = this.#credentials;
+    const current = token ?? (await this.#session.token());
+    if (current !== null) return current;
+    const keptName = this.#kept?.username?.toLowerCase();
+    if (this.#kept && keptName !== undefined && keptName === (username?.toLowerCase() ?? keptName))
+      return await this.#kept.token();
+    if (username === undefined || password === undefined) {
+      throw new CommandError(
+        `you are not signed in: run ${typedCommand("login")}, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD`,
+      );
+    }
+    const problem = await this.#session.login(username, password);
+    if (problem !== null) throw failureOf(problem);
+    return await this.signIn();
+  }
+
+  /** A client that is signed in, unless the user is a guest. */
+  client(ports: Partial<HttpPorts> = {}): HttpClient {
+    return new HttpClient({
+      fetch: (path, init) => this.fetch(path, init),
+      timeoutMs: ANSWER_MS,
+      token: async () => (this.isGuest ? null : await this.signIn()),
+      renew: (refused) => this.#session.renew(refused),
+      wait,
+      random: Math.random,
+      ...ports,
+    });
+  }
+
+  /** Sends an operator's request. It is not repeated if its outcome is unknown. @throws CommandError */
+  ask<Value>(request: Request<Value>): Promise<Value> {
+    return this.#answerTo(request, () => this.signIn());
+  }
+
+  /** Needs no sign-in, so it works while auth-server is down. */
+  cluster() {
+    return this.#answerTo(
+      (commands) => commands.cluster(),
+      () => Promise.resolve(null),
+    );
+  }
+
+  /**
+   * Opens a file as a stream, because a backup may not fit in memory.
+   *
+   * @param minIndex the entry that the answering node must have applied
+   * @param signal without one, the download has no time limit
+   */
+  async download(path: string, minIndex: number, signal: AbortSignal | null = null): Promise<Response> {
+    const headers = { authorization: `Bearer ${await this.signIn()}`, "book-min-index": String(minIndex) };
+    const response = await this.fetch(path, { headers, signal }).catch((cause: unknown) => {
+      throw failureOf(networkProblem(cause));
+    });
+    if (!response.ok) throw failureOf(await readProblem(response));
+    return response;
+  }
+
+  async fetch(path: string, init: RequestInit): Promise<Response> {
+    const headers = new Headers(init.headers);
+    headers.set("book-details", "1");
+    const { signal = AbortSignal.timeout(ANSWER_MS) } = init;
+    try {
+      return await fetch(addressOf(this.url, path), { ...init, headers, signal });
+    } catch (error) {
+      const { cause, name, message } = error as Error;
+      const why = name === "TimeoutError" ? TIMED_OUT : cause instanceof Error ? cause.message : message;
+      throw new Error(`${this.url.origin} does not answer: ${why}`, { cause: error });
+    }
+  }
+
+  /** Each request gets a new client, which has seen no log index. So a node that lags still answers an operator. */
+  async #answerTo<Value>(request: Request<Value>, token: HttpPorts["token"]): Promise<Value> {
+    const http = this.client({ token });
+    const answer = await request(new Commands(http, newKey), http);
+    if (answer.ok) return answer.value;
+    throw failureOf(answer.problem);
+  }
+}

@@ -1,0 +1,50 @@
+// The client library's problems as errors for the terminal.
+import { NETWORK_FAILED, NOT_UNDERSTOOD, type Problem } from "@quorumbook/client";
+import { CommandError } from "../../lib/command-error.ts";
+import { typedCommand } from "../../lib/typed-command.ts";
+
+/** The detail of a problem ends with these words if the request ran into its time limit. */
+export const TIMED_OUT = "the request timed out";
+
+/** A refusal of the service, with its stable code. */
+export class Refused extends CommandError {
+  readonly code: string;
+  readonly status: number;
+
+  constructor(status: number, code: string, detail: string) {
+    super(`${code}: ${detail}`);
+    this.status = status;
+    this.code = code;
+  }
+}
+
+/** The request timed out, here or in the entry point. Its outcome is unknown. */
+export class OutcomeUnknown extends CommandError {}
+
+/** Tells a refusal of the service from a lost connection, and from the error page of a proxy. */
+export function failureOf(problem: Problem): CommandError {
+  const { code, status, detail } = problem;
+  if (code !== NETWORK_FAILED && code !== NOT_UNDERSTOOD) return refusalOf(problem);
+  const Failure =
+    detail.endsWith(TIMED_OUT) || status === 502 || status === 504 ? OutcomeUnknown : CommandError;
+  return new Failure(
+    code === NETWORK_FAILED ? detail : `status ${status} ${detail}; the outcome of the request is unknown`,
+  );
+}
+
+export function refusalOf({ status, code, detail, facts }: Problem): Refused {
+  const errors = (facts["errors"] ?? []) as readonly { readonly path: string; readonly message: string }[];
+  const fields = errors.filter(({ message }) => !detail.includes(message));
+  const words = [detail, ...fields.map(({ path, message }) => `${path} ${message}`), adviceFor(code, facts)];
+  return new Refused(status, code, words.join(" ").trim());
+}
+
+function adviceFor(code: string, { approval }: Problem["facts"]): string {
+  if (typeof approval === "string") return `Another admin must repeat this with --approval ${approval}`;
+  if (code === "unauthenticated")
+    return "Run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.";
+  if (code === "second_factor_required")
+    return `This account has a passkey. Confirm on the page instead: ${typedCommand("login")}`;
+  if (code === "already_settled") return "To correct the result, add --reason.";
+  return "";
+}

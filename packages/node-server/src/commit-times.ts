@@ -8,12 +8,12 @@ export const COMMIT_BUCKETS = 251;
 
 const SECOND_MS = 1_000;
 
-/** Bucket and count, for each bucket that is not empty. */
+/** Each bucket that is not empty is listed with its count. */
 export type BucketCounts = readonly (readonly [bucket: number, count: number])[];
 
 export interface Percentiles {
   readonly count: number;
-  /** Milliseconds, to within 3 %. */
+  /** Percentiles are in milliseconds, and exact to within 3 %. */
   readonly p50: number;
   readonly p99: number;
 }
@@ -35,7 +35,7 @@ export class CommitTimes {
     this.#current[bucket] = (this.#current[bucket] ?? 0) + 1;
   }
 
-  /** Of the last whole second. */
+  /** Returns the counts of the last whole second. */
   lastSecond(): BucketCounts {
     this.#turn();
     const counts: [number, number][] = [];
@@ -79,7 +79,7 @@ function bucketOf(ms: number): number {
   return Math.min(COMMIT_BUCKETS - 1, Math.max(0, bucket));
 }
 
-/** Two digits are as exact as a bucket is. */
+/** More than three digits would be more exact than a bucket is. */
 function middleOf(bucket: number): number {
   return Number((NARROWEST_MS * STEP ** (bucket - 0.5)).toPrecision(3));
 }

@@ -32,62 +32,62 @@ import { SOCKETS_OF_ADDRESS_MAX } from "./security/rate-limiter.ts";
 export interface NodeConfig {
   readonly nodeId: string;
   readonly host: string;
-  /** REST and WebSocket; 0 lets the system choose (tests). */
+  /** REST and WebSocket share this port. With 0, the system chooses one. */
   readonly httpPort: number;
-  /** 0 where the log is not raft-store. */
+  /** This is 0 if the log is on NATS. */
   readonly raftPort: number;
-  /** The whole initial membership, this node included: id → "host:port" of the Raft transport. None on NATS. */
+  /** This maps each first member, this node included, to the "host:port" of its Raft transport. It is empty on NATS. */
   readonly peers: ReadonlyMap<string, string>;
-  /** Where the other members reach this node, if not where it listens. */
+  /** The other members reach this node here, if that differs from where it listens. */
   readonly advertise?: string | undefined;
   /** The node waits to be added as a learner. `peers` are then the current members. */
   readonly join: boolean;
-  /** Where the other nodes answer `/statusz` and `/figuresz`: id → base URL. May lack some, or all. */
+  /** Each other node answers `/statusz` and `/figuresz` under this base URL. Some nodes, or all, may be missing. */
   readonly peerUrls: ReadonlyMap<string, URL>;
   readonly dataDir: string;
   readonly archive: ArchiveSettings;
   readonly clusterId: string;
   readonly clusterSecret: string | undefined;
-  /** Also accepted from other members, while the secret is being changed. */
+  /** The node also accepts this secret from other members, while the secret is being changed. */
   readonly clusterSecretOther: string | undefined;
-  /** Actions that need two admins. */
+  /** These actions need two admins. */
   readonly secondPerson: readonly GuardedAction[];
-  /** Signs checkpoints of the history; the same on every node. */
+  /** This key signs checkpoints of the history. It is the same on every node. */
   readonly receiptKey: KeyObject;
-  /** The name in checkpoints, if it is not made of the cluster's id. */
+  /** Checkpoints carry this name. By default, it is made from the cluster's id. */
   readonly receiptOrigin?: string | undefined;
   readonly backup?: BackupSettings;
-  /** Of the Raft transport, read from the files named; undefined: it is not encrypted. */
+  /** These are the contents of the Raft transport's TLS files. Without them, Raft traffic is not encrypted. */
   readonly raftTls: { readonly key: string; readonly cert: string; readonly ca: string } | undefined;
-  /** The log is on these servers; undefined: it is raft-store. */
+  /** The log is on these NATS servers. Without them, it is in raft-store. */
   readonly nats: NatsSettings | undefined;
   readonly jwksUrl: URL;
-  /** auth-server's list of revoked tokens. Without it, tokens are valid until they expire. */
+  /** auth-server lists revoked tokens here. Without the list, tokens are valid until they expire. */
   readonly revocationsUrl: URL | undefined;
   readonly issuer: string;
   readonly audience: string;
-  /** House money of a new book, in minor units. */
+  /** The house of a new book starts with this money, in minor units. */
   readonly bankroll: number;
-  /** The part of it that starts in the fund of multiples. */
+  /** This part of the bankroll starts in the fund of multiples. */
   readonly fund: number;
   readonly payUrl: string | undefined;
-  /** What a new book has instead of the default rules. */
+  /** A new book has these rules instead of the default ones. */
   readonly rules: RulesChange;
-  /** Factor on all rate limits; 0 switches them off. */
+  /** This factor multiplies all rate limits; 0 switches them off. */
   readonly rateLimit: number;
   readonly connectionsPerAddress: number;
-  /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
+  /** X-Forwarded-For is trusted from these proxies, and from loopback. */
   readonly trustedProxies: readonly string[];
   readonly clockWaitSeconds: number;
-  /** The server library for REST and WebSocket. */
+  /** This server library carries REST and WebSocket. */
   readonly sockets: SocketChoice;
   readonly logLevel: string;
 }
 
-/** `uws`: uWebSockets.js; `ws`: Node's own HTTP server and `ws`; `auto`: the first where it is installed. */
+/** `uws` is uWebSockets.js, and `ws` is Node's own HTTP server with `ws`. `auto` takes the first if it is installed. */
 export type SocketChoice = "auto" | "uws" | "ws";
 
-/** The largest amount that one command may carry (1e11 minor units), also the most a bankroll may begin with. */
+/** A bankroll may begin with at most the largest amount that one command may carry. */
 const BANKROLL_MAX = 100_000_000_000;
 
 const ARCHIVE_DAYS_MIN = 30;
@@ -270,7 +270,7 @@ function readClusterSecrets(
 
 function readArchive(env: Environment): ArchiveSettings {
   const folder = join(required(env, "QUORUMBOOK_NODE_DATA"), ARCHIVE_FOLDER);
-  // Deposits and limits then read files as they are applied, and a node that lacks one stops.
+  // With this setting, deposits and limits read files as they are applied, and a node that lacks one stops.
   const rows = optional(env, "QUORUMBOOK_ARCHIVE_TEST_ROWS");
   if (rows === "") return { folder, policy: readArchivePolicy(env) };
   if (/^[1-9]\d{0,3}$/.test(rows))
@@ -298,7 +298,7 @@ function readSecondPerson(value: string): GuardedAction[] {
   });
 }
 
-/** The key that the nodes sign with now, as PEM. @throws ConfigError if they have no lasting key */
+/** Returns the key that the nodes sign with now, as PEM. @throws ConfigError if they have no lasting key */
 export function receiptKeyPem(env: Environment): string {
   if (optional(env, "QUORUMBOOK_RECEIPT_KEY") === "") required(env, "QUORUMBOOK_CLUSTER_SECRET");
   return readReceiptKey(env).export({ format: "pem", type: "pkcs8" }).toString();
@@ -326,7 +326,7 @@ function readReceiptOrigin(path: string): string | undefined {
   return path === "" ? undefined : originIn(readTextFile("QUORUMBOOK_RECEIPT_KEY", path));
 }
 
-/** All three or none. The files' contents are checked by the transport. */
+/** All three files must be named, or none. The transport checks their contents. */
 export function readRaftTls(env: Environment): NodeConfig["raftTls"] {
   const variables = [
     "QUORUMBOOK_RAFT_TLS_KEY",
@@ -378,7 +378,7 @@ function readNats(env: Environment): NatsSettings | undefined {
   };
 }
 
-/** `nats://a:4222,b:4222`, with or without the scheme before each. */
+/** Reads `nats://a:4222,b:4222`. Later addresses may repeat the scheme. */
 function readServers(value: string): { readonly servers: readonly string[]; readonly encrypted: boolean } {
   const variable = "QUORUMBOOK_LOG";
   const wanted = "raft-store, or nats://host:port,host:port,… (or tls://…)";

@@ -55,44 +55,44 @@ import { VERSION } from "./version.ts";
 
 export interface GameNodeOptions<Log extends ReplicatedLog> {
   readonly openLog: (machine: BettingStateMachine, answer?: AnswerPeer) => Promise<Log>;
-  /** Without it, the whole book stays in memory. */
+  /** Without an archive, the whole book stays in memory. */
   readonly archive?: ArchiveSettings | undefined;
   readonly peerUrls: ReadonlyMap<string, URL>;
   readonly jwksUrl: URL;
-  /** auth-server's list of revoked tokens, if it is used. */
+  /** auth-server lists revoked tokens here. Without the list, tokens are valid until they expire. */
   readonly revocationsUrl?: URL | undefined;
   readonly fetchRevocations?: RevocationsOptions["fetchList"];
   readonly postToAuth?: PostToAuth;
-  /** How the backup of the accounts is fetched; by default over HTTP. */
+  /** By default, the backup of the accounts is fetched over HTTP. */
   readonly fetchAccounts?: FetchAccounts;
-  /** Actions that need two admins. */
+  /** These actions need two admins. */
   readonly secondPerson?: readonly GuardedAction[];
   readonly issuer: string;
   readonly audience: string;
-  /** How the keys are fetched; by default over HTTP. */
+  /** By default, the keys are fetched over HTTP. */
   readonly fetchKeys?: TokenVerifierOptions["fetchKeys"];
   readonly bankroll: number;
-  /** The part of it that starts in the fund of multiples. */
+  /** This part of the bankroll starts in the fund of multiples. */
   readonly fund?: number;
-  /** Where the page sends a customer after a deposit request. */
+  /** The page sends a customer here after a deposit request. */
   readonly payUrl?: string | undefined;
-  /** What a new book has instead of the default rules. */
+  /** A new book has these rules instead of the default ones. */
   readonly rules?: RulesChange | undefined;
   readonly clusterId: string;
-  /** Private key of Ed25519 that checkpoints of the history are signed with. */
+  /** This private Ed25519 key signs checkpoints of the history. */
   readonly receiptKey: KeyObject;
-  /** The name in checkpoints. Default: made of the cluster's id. */
+  /** Checkpoints carry this name. By default, it is made from the cluster's id. */
   readonly receiptOrigin?: string | undefined;
   readonly backup?: BackupSettings;
   readonly rateLimit: number;
-  /** The WebSockets that one address may have open. */
+  /** One address may have this many WebSockets open. */
   readonly connectionsPerAddress?: number | undefined;
-  /** Proxies whose X-Forwarded-For is trusted, in addition to loopback. */
+  /** X-Forwarded-For is trusted from these proxies, and from loopback. */
   readonly trustedProxies?: readonly string[];
-  /** Serves REST and WebSocket. Default: Node's own HTTP server and `ws`. */
+  /** This module serves REST and WebSocket. Without it, Node's own HTTP server and `ws` do. */
   readonly uws?: UwsModule | undefined;
   readonly logger: FastifyBaseLogger;
-  /** The node must stop, because its state cannot be trusted. */
+  /** It is called if the node must stop, because its state cannot be trusted. */
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -343,7 +343,6 @@ export async function createGameNode<Log extends ReplicatedLog>(
   };
 }
 
-/** The list of revocations, if one is configured. */
 function openRevocations(
   { revocationsUrl, fetchRevocations, logger }: GameNodeOptions<ReplicatedLog>,
   listeners: Pick<RevocationsOptions, "onRevoked" | "onKeys">,

@@ -11,7 +11,7 @@ import { chooseSockets } from "./uws/choose-sockets.ts";
 
 /** A slower shutdown is forced. All waiting requests have been answered by then. */
 const STOP_MS_MAX = 10_000;
-/** For places where nothing sends SIGHUP after a renewal, such as Kubernetes. */
+/** The TLS files are also read this often, because Kubernetes and others send no SIGHUP after a renewal. */
 const TLS_RELOAD_MS = 60_000;
 
 async function main(): Promise<void> {
@@ -36,7 +36,7 @@ async function main(): Promise<void> {
   process.on("uncaughtException", die);
   process.on("unhandledRejection", die);
 
-  // On NATS, its servers stamp the entries.
+  // On NATS the servers stamp the entries, so this machine's clock does not matter.
   if (config.nats === undefined) await waitForClock({ ...config, say: (message) => logger.warn(message) });
 
   let node: GameNode;

@@ -17,22 +17,22 @@ export interface Measured {
   readonly archivist: Archivist | undefined;
   readonly backup?: Pick<ContinuousBackup, "report"> | undefined;
   readonly connections: () => number;
-  /** Connections that follow games. */
+  /** Counts the connections that follow games. */
   readonly followers: () => number;
   readonly isReady: () => boolean;
 }
 
 export interface Metrics {
   readonly text: () => Promise<string>;
-  /** A REST request was answered. */
+  /** Call this when a REST request was answered. */
   readonly onResponse: (method: string, route: string, status: number, seconds: number) => void;
-  /** The node closes a WebSocket, with that code: 1013 for a client that reads too slowly, 1008 for a broken one. */
+  /** Call this when the node closes a WebSocket. The code is 1013 for a slow reader, and 1008 for a broken client. */
   readonly onSocketClosing: (code: number) => void;
 }
 
-/** From an apply of some microseconds to a disk that stalls. */
+/** These buckets reach from an apply of some microseconds to a disk that stalls. */
 const SHORT_SECONDS = [0.00001, 0.00003, 0.0001, 0.0003, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1];
-/** From a bet of half a millisecond to a wait that ends in a time-out. */
+/** These buckets reach from a bet of half a millisecond to a wait that ends in a time-out. */
 const SECONDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
 
 export function createMetrics(measured: Measured): Metrics {
@@ -57,7 +57,7 @@ export function createMetrics(measured: Measured): Metrics {
     labelNames: ["code"],
     registers,
   });
-  /** By route, method and status: to make one key of them costs more than three look-ups. */
+  /** The maps are nested by route, method and status, because building one key costs more than three look-ups. */
   const tallies = new Map<string, Map<string, Map<number, TimeTally>>>();
   return {
     text() {
@@ -139,7 +139,7 @@ function watchBackup(registry: Registry, { backup }: Measured): void {
   });
 }
 
-/** Metrics of the log, and on the leader of the other members. */
+/** Adds the metrics of the log. The leader also reports on the other members. */
 function watchLog(registry: Registry, { log }: Measured): void {
   const registers = [registry];
   const lag: Gauge<"member"> = new Gauge({
@@ -189,7 +189,7 @@ function watchLog(registry: Registry, { log }: Measured): void {
 
 function watchCommands(registry: Registry, { machine, gateway }: Measured): void {
   const registers = [registry];
-  /** Counts by type, then by outcome. */
+  /** The maps are nested by type and outcome. */
   const counts = new Map<string, Map<string, { count: number }>>();
   const commands: Counter<"type" | "outcome"> = new Counter({
     name: "quorumbook_commands_applied_total",

@@ -30,7 +30,7 @@ export class PeerReporter {
   readonly #stop = new AbortController();
 
   /**
-   * @param urls base URLs by node id, this node's own not among them
+   * @param urls returns the base URL of each other node
    * @param log asks the members over its own connections
    */
   constructor(urls: () => ReadonlyMap<string, URL>, log: Pick<ReplicatedLog, "ask" | "status">) {
@@ -38,12 +38,12 @@ export class PeerReporter {
     this.#urls = urls;
   }
 
-  /** The last report of each node, or that it is unreachable. */
+  /** Each node has its last report here, or one that calls it unreachable. */
   get reports(): ReadonlyMap<string, NodeAnswer> {
     return this.#reports;
   }
 
-  /** The last figures of each node. Older programs send none. */
+  /** Each node has its last figures here. Older releases send none. */
   get figures(): ReadonlyMap<string, HeardFigures> {
     const now = performance.now();
     return new Map(

@@ -1,8 +1,8 @@
 import type { LogMember, LogStatus } from "./replication/log/replicated-log.ts";
 
 /**
- * Where the other members answer HTTP. A member that joined after this node started is not in the configured list.
- * If all listed members have the same distance between their Raft and HTTP ports, it is taken to have that too.
+ * Returns where the other members answer HTTP. A member that joined after this node started is not in the configured list.
+ * If all listed members have the same distance between their Raft and HTTP ports, the new one is assumed to have it too.
  */
 export function peerUrls(
   configured: ReadonlyMap<string, URL>,

@@ -19,16 +19,15 @@ import type { SecondPerson } from "./security/second-person.ts";
 import type { TokenVerifier } from "./security/token-verifier.ts";
 
 export interface Services {
-  /** Names this book's history in answers. A restored or new book has another id. Undefined until the node knows it. */
+  /** This id names the book's history; a restored or new book has another. It is undefined until the node knows it. */
   readonly bookId: string | undefined;
   readonly machine: BettingStateMachine;
   readonly log: ReplicatedLog;
   readonly gateway: CommandGateway;
-  /** Undefined for a node without an archive folder. */
+  /** This is undefined for a node without an archive folder. */
   readonly archive: NodeArchive | undefined;
   readonly archiveAccess: ArchiveAccess;
   readonly tokens: TokenVerifier;
-  /** Whether auth-server has revoked the identity's token. */
   readonly isRevoked: (identity: Identity) => boolean;
   readonly programKeys: ProgramKeys;
   readonly secondPerson: SecondPerson;
@@ -38,17 +37,17 @@ export interface Services {
   readonly secrets: Secrets;
   readonly rates: RateLimiter;
   readonly addressOf: ClientAddress;
-  /** This node's row of the cluster, now. */
+  /** Returns this node's row of the cluster. */
   readonly ownReport: () => NodeAnswer;
-  /** The other nodes' last reports. */
+  /** Returns the other nodes' last reports. */
   readonly peerReports: () => PeerReports;
-  /** The current figures of all nodes. */
+  /** Returns the current figures of all nodes. */
   readonly clusterFigures: () => ClusterFiguresAnswer;
-  /** This node's figures, as it reports them to the others. */
+  /** Returns this node's figures, as it reports them to the others. */
   readonly ownFigures: () => FiguresReport;
-  /** Whether this node may be sent requests, and why not. */
+  /** Says whether this node may be sent requests, and if not, why. */
   readonly readiness: () => Readiness;
-  /** Prometheus text. */
+  /** Returns the metrics in the text format of Prometheus. */
   readonly metrics: () => Promise<string>;
 }
 

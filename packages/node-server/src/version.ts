@@ -1,2 +1,2 @@
-/** Of this program; package.json has the same. */
+/** This is the release of the program. package.json has the same number. */
 export const VERSION = "0.2.0";

@@ -9,11 +9,11 @@ import { placeOf } from "./places/place.ts";
 import type { Place } from "./places/port.ts";
 
 export interface BackupSettings {
-  /** Without one, neither keys nor accounts leave their machines. */
+  /** Without a public key, neither the receipt key nor the accounts leave their machines. */
   readonly publicKeys: readonly string[];
-  /** Undefined: there is no continuous backup. */
+  /** Without a place, there is no continuous backup. */
   readonly place: Place | undefined;
-  /** How far back a restore can go. */
+  /** A restore can go back this far. */
   readonly keepMs: number;
 }
 

@@ -13,7 +13,7 @@ import type { Place } from "./places/port.ts";
 /** What a restore needs besides the book and the accounts. */
 export interface BookKeys {
   readonly clusterId: string;
-  /** A file for QUORUMBOOK_RECEIPT_KEY. */
+  /** This text is a file for QUORUMBOOK_RECEIPT_KEY. */
   readonly receiptKey: string;
 }
 
@@ -21,7 +21,7 @@ export interface StoredSnapshot {
   readonly name: string;
   readonly index: number;
   readonly at: number;
-  /** How many segments of the archive had been deleted for good. */
+  /** This many segments of the archive had been deleted for good. */
   readonly forgotten: number;
 }
 
@@ -29,11 +29,10 @@ export interface StoredEntries {
   readonly name: string;
   readonly first: number;
   readonly last: number;
-  /** The time of the last entry. */
+  /** This is the time of the last entry. */
   readonly at: number;
 }
 
-/** An entry's index and time. */
 export interface Position {
   readonly index: number;
   readonly at: number;
@@ -44,7 +43,7 @@ export interface StoredAccounts {
   readonly at: number;
 }
 
-/** The start of every book. */
+/** Every book starts from this position. */
 export const NO_SNAPSHOT = { index: 0, at: 0 } as const;
 
 /** One book's objects in a place. Names that do not fit the layout are other programs' files, and are ignored. */
@@ -80,7 +79,7 @@ export class BookCopy {
     return `${this.id}/accounts/${digits(at)}.age`;
   }
 
-  /** Oldest first, like all lists here. */
+  /** Like all lists here, this one has the oldest object first. */
   async snapshots(): Promise<StoredSnapshot[]> {
     const found = await Array.fromAsync(this.#numbers("snapshots", /^(\d{16})-(\d+)-(\d+)\.age$/));
     return found.map(([name, index = 0, at = 0, forgotten = 0]) => ({ name, index, at, forgotten }));
@@ -93,7 +92,7 @@ export class BookCopy {
     }));
   }
 
-  /** The objects with entries after this one. Two leaders may have written overlapping ones. */
+  /** Lists the objects that have entries after this one. Two leaders may have written overlapping ones. */
   async *entriesAfter({ index, at }: Position): AsyncGenerator<StoredEntries> {
     for await (const [name, last = 0, first = 0, lastAt = 0] of this.#numbers(
       "log",
@@ -103,7 +102,7 @@ export class BookCopy {
       if (last > index) yield { name, first, last, at: lastAt };
   }
 
-  /** The last entry up to which the objects continue a snapshot without a hole. */
+  /** Returns the last entry up to which the objects continue a snapshot without a hole. */
   async endAfter(snapshot: Position): Promise<Position> {
     let end = snapshot;
     for await (const { first, last, at } of this.entriesAfter(snapshot))

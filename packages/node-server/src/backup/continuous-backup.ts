@@ -25,7 +25,7 @@ const RENEW_MS = 3_600_000;
 const RETRY_MS_MAX = 30_000;
 /** A copy of a snapshot or the accounts is followed by a pause of so many times its duration. */
 const REST_FACTOR = 10;
-/** How long a stopping leader tries to send its last entries. */
+/** A leader that stops tries this long to send its last entries. */
 const LAST_ROUND_MS = 2_000;
 
 type Part = "book" | "accounts" | "archive";
@@ -35,9 +35,9 @@ export class ContinuousBackup {
   readonly #options: ContinuousBackupOptions;
   readonly #stopping = new AbortController();
   #shipment: { readonly term: number; readonly since: number; readonly begun: Promise<Shipment> } | undefined;
-  /** When each part was last complete. Times are monotonic milliseconds. */
+  /** Each part was last complete at this time, in monotonic milliseconds. */
   readonly #completeAt: Record<Part, number>;
-  /** Until when a job rests. */
+  /** Each of these jobs pauses until the given time. */
   readonly #restsUntil = { snapshot: 0, accounts: 0, pruning: 0 };
   #customers = -1;
   readonly #failures = new Map<Job, string>();
@@ -48,7 +48,7 @@ export class ContinuousBackup {
     this.#completeAt = { book: now, accounts: now, archive: now };
   }
 
-  /** Undefined unless this node leads. */
+  /** Only the leader has a report. */
   get report(): BackupAnswer | undefined {
     if (this.#options.log.status().role !== "leader") return undefined;
     const age = (part: Part): number => Math.round(performance.now() - this.#completeAt[part]);
@@ -100,7 +100,7 @@ export class ContinuousBackup {
     }
   }
 
-  /** Undefined unless this node leads and has caught up. */
+  /** Returns undefined unless this node leads and has caught up. */
   #currentShipment(): Promise<Shipment> | undefined {
     const { log, place, bookId } = this.#options;
     const { role, ready, term } = log.status();

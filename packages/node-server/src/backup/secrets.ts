@@ -20,14 +20,17 @@ export class Secrets {
     this.#fetchAccounts = fetchAccounts;
   }
 
-  /** Undefined if this node has no backup key. */
+  /** Returns undefined if this node has no backup key. */
   keys(): AsyncIterable<Uint8Array> | undefined {
     return this.#publicKeys.length === 0
       ? undefined
       : encrypt([Buffer.from(JSON.stringify(this.#keys()))], this.#publicKeys);
   }
 
-  /** auth-server encrypts them itself. Undefined if it has no backup key, or is of an older release. */
+  /**
+   * auth-server encrypts the accounts itself. The result is undefined if it has no backup key, or is of an older
+   * release.
+   */
   async accounts(): Promise<ReadableStream<Uint8Array> | undefined> {
     const giveUp = new AbortController();
     const timer = setTimeout(() => giveUp.abort(), ANSWER_MS);

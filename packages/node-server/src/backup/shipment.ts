@@ -10,14 +10,14 @@ import type { Secrets } from "./secrets.ts";
 
 export interface Shipped {
   readonly log: ReplicatedLog;
-  /** The book at this moment. */
+  /** Returns the book as it is now. */
   readonly book: () => Book;
   readonly files: NodeFiles | undefined;
   readonly secrets: Secrets;
   readonly publicKeys: readonly string[];
 }
 
-/** Encrypting so much holds up requests for a few milliseconds. */
+/** Encrypting this many bytes holds up requests for a few milliseconds. */
 const ENTRIES_BYTES = 512 << 10;
 /** Large objects are encrypted in pieces of this size, with a pause after each. */
 const PIECE_BYTES = 256 << 10;
@@ -27,16 +27,16 @@ const FILES_AT_ONCE = 4;
 export class Shipment {
   readonly copy: BookCopy;
   readonly #from: Shipped;
-  /** Where the place ended when this shipment began. */
+  /** The log in the place ended here when this shipment began. */
   readonly #found: Position;
-  /** The last entry in the place. */
+  /** This is the index of the last entry in the place. */
   #end: number;
   /** The entries in the place continue from this index without a hole. A restore needs a snapshot from there on. */
   #start: number;
   #snapshotIndex: number;
-  /** The archive's objects in the place. */
+  /** The place has these objects of the archive. */
   readonly #archived: Set<string>;
-  /** Segments up to this number are the archive loop's work. */
+  /** `sendArchive` sends the segments up to this number. Later ones go out before the entries that need them. */
   #segmentsSeen: number;
 
   private constructor(

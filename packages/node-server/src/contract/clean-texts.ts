@@ -36,7 +36,7 @@ function hasText({ pattern, items, properties = {} }: Schema): boolean {
 function cleanOne(text: string, path: string): string {
   if (!text.isWellFormed()) throw invalidField(path, "must be valid Unicode, without half a surrogate pair");
   const clean = cleanText(text);
-  // Composition makes a few characters longer.
+  // Unicode composition makes a few characters longer, so the length is checked again.
   if (clean === "" || Array.from(clean).length > TEXT_LENGTH_MAX) {
     throw invalidField(path, `must have 1 to ${TEXT_LENGTH_MAX} visible characters`);
   }

@@ -2,14 +2,13 @@
 
 /** The book holds lines in quarters: -0.25 is -1. */
 export const QUARTERS = 4;
-/** Units of the book per 1.00 of decimal odds. */
 const ODDS_SCALE = 10_000;
-/** The highest odds the exact formulas allow: 1000.0 (1e7 units), so that every product stays below 2^53. */
+/** The exact formulas allow odds up to 1000, so that every product stays below 2^53. */
 const ODDS_UNITS_MAX = 10_000_000;
 
 /**
- * Decimal odds as sent → integer units of 1/10 000, or undefined where they are not exactly that: more than four
- * decimals, not above 1, above 1000, or no finite number.
+ * Turns decimal odds into whole units of 1/10 000. The result is undefined if the value has more than four
+ * decimals, is not above 1, is above 1000, or is no finite number.
  *
  * JSON's `1.85` is the double nearest to 1.85. Its product with 10 000 is off by some ulps, so it is rounded;
  * the division of the rounded integer is correctly rounded again and gives the very same double exactly if the
@@ -22,7 +21,7 @@ export function oddsFromWire(value: unknown): number | undefined {
   return units;
 }
 
-/** Integer units of 1/10 000 → decimal odds; `JSON.stringify` prints at most four decimals of it. */
+/** Turns units of 1/10 000 into decimal odds. `JSON.stringify` prints at most four decimals of the result. */
 export function oddsToWire(units: number): number {
   return units / ODDS_SCALE;
 }

@@ -74,7 +74,7 @@ export type ProblemCode = keyof typeof PROBLEMS;
 /** A refusal before it is formatted for REST (problem+json) or the WebSocket (`betRejected`, `error`). */
 export type Refusal = kit.Refusal<ProblemCode>;
 
-/** Carries a {@link Refusal} out of a handler. Thrown for requests that never reach the log. */
+/** Carries a {@link Refusal} out of a handler. */
 export class ProblemError extends kit.ProblemError<ProblemCode> {}
 
 /** Internal errors are not described to clients. */

@@ -18,6 +18,6 @@ export const To = Type.Optional(Type.With(Time, { description: "Only what is old
 export const NoQuery = closed({});
 export const IdParams = closed({ id: Id });
 
-/** Has no fields, and may be left out. */
+/** A request may leave this body out. */
 export const EmptyBody = closed({});
 export const DryRunQuery = closed({ dryRun: flag("a preview that changes nothing") });

@@ -24,7 +24,7 @@ export const OddsOrNull = Type.Union([Odds, Type.Null()]);
 
 export const TEXT_LENGTH_MAX = 200;
 export const TEXT_PATTERN = "^(?=[\\s\\S]*\\S)[^\\u0000-\\u001f\\u007f]*$";
-/** Printable text that is not blank. Shown as text, never as markup. */
+/** A text is printable and not blank. Clients show it as text, never as markup. */
 export const Text = Type.String({
   minLength: 1,
   maxLength: TEXT_LENGTH_MAX,
@@ -42,7 +42,7 @@ export const NodeId = Type.String({
 });
 export const UserId = Type.String({ minLength: 1, maxLength: 128 });
 export const Time = Type.String({ format: "date-time", maxLength: 40, description: "RFC 3339" });
-/** Also the `requestId` of a bet over the WebSocket: keys are per user and shared by both. */
+/** The `requestId` of a bet over the WebSocket is such a key too. Each user has one set of keys for both ways. */
 export const IdempotencyKey = Type.String({
   pattern: "^[A-Za-z0-9._~-]{8,64}$",
   description: "8 to 64 of A-Z a-z 0-9 . _ ~ -",
@@ -108,12 +108,11 @@ export function flag(meaning: string) {
   return Type.Optional(Type.Enum(["true", "false"], { description: `true: ${meaning}` }));
 }
 
-/** An object that has these fields and no others. */
+/** Makes an object that has these fields and no others. */
 export function closed<Fields extends Type.TProperties>(fields: Fields, options: Type.TObjectOptions = {}) {
   return Type.Object(fields, { ...options, additionalProperties: false });
 }
 
-/** One page of a list. */
 export function pageOf<Item extends Type.TSchema>(item: Item) {
   return closed({
     items: Type.Array(item),
@@ -127,5 +126,5 @@ export function orNull<Schema extends Type.TSchema>(schema: Schema) {
   return Type.Union([schema, Type.Null()]);
 }
 
-/** The fields at fault in one refused item of a list. */
+/** These are the fields at fault in one refused item of a list. */
 export const FieldErrors = Type.Optional(Type.Array(closed({ path: Type.String(), message: Type.String() })));

@@ -7,7 +7,7 @@ import { compileGuard } from "./validation.ts";
 
 /** For more games, a client subscribes to "all". */
 const GAMES_MAX = 1_000;
-/** More than a slip holds. */
+/** This is more markets than a slip holds. */
 const IN_FULL_MAX = 100;
 const HELD_MAX = 100;
 
@@ -41,14 +41,13 @@ const Unsubscribe = closed({ type: Type.Literal("unsubscribe") });
 const Ping = closed({ type: Type.Literal("ping") });
 const PlaceBet = closed({ type: Type.Literal("placeBet"), requestId: IdempotencyKey, ...betFields });
 
-/** Replaces the previous watch. */
+/** A watch replaces the previous one. */
 const Watch = closed({
   type: Type.Literal("watch"),
   bets: Type.Optional(closed({ minStake: Type.Optional(Amount), userId: Type.Optional(UserId) })),
   cluster: Type.Optional(Type.Literal(true)),
 });
 
-/** A guard for each message, by its type. */
 export const CLIENT_MESSAGES = {
   authenticate: compileGuard(Authenticate),
   subscribe: compileGuard(Subscribe),
@@ -81,7 +80,7 @@ export type ParsedMessage =
       readonly detail: string;
       readonly requestId?: string;
       readonly isBet: boolean;
-      /** The fields at fault, if the message had a known type. */
+      /** These are the fields at fault, if the message had a known type. */
       readonly errors?: readonly FieldError[];
     };
 

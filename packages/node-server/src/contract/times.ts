@@ -4,7 +4,7 @@ const RFC_3339 =
   /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:[Zz]|([+-])(\d\d):(\d\d))$/;
 
 /**
- * RFC 3339 date-time → milliseconds since 1970. Undefined for other text, impossible dates and dates before 1970.
+ * Turns an RFC 3339 date-time into milliseconds since 1970. Other text, impossible dates and earlier ones give undefined.
  * Fractions of a millisecond are dropped.
  */
 export function timeFromWire(text: string): number | undefined {
@@ -46,7 +46,7 @@ export function timeFromWire(text: string): number | undefined {
 let lastMillis = 0;
 let lastText = new Date(lastMillis).toISOString();
 
-/** Milliseconds since 1970 → RFC 3339 in UTC. The last result is cached, because a batch of entries shares one time. */
+/** Writes a time as RFC 3339 in UTC. The last result is cached, because a batch of entries shares one time. */
 export function timeToWire(millis: number): string {
   if (millis !== lastMillis) {
     lastText = new Date(millis).toISOString();

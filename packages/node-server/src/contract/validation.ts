@@ -1,4 +1,4 @@
-// Checks of data from outside against the schemas of this folder; one engine for REST and the WebSocket.
+// Checks data from outside against a schema. REST and the WebSocket share this engine.
 import { type FieldError, fieldErrors } from "@quorumbook/server-kit";
 import type { Static, TSchema } from "typebox";
 import { Compile } from "typebox/compile";
@@ -11,7 +11,7 @@ export function compileCheck(schema: TSchema): Check {
   return (value) => (validator.Check(value) ? undefined : fieldErrors(schema, validator.Errors(value)));
 }
 
-/** Like {@link compileCheck}, as a type guard. */
+/** Works like {@link compileCheck}, but gives a type guard. */
 export function compileGuard<Schema extends TSchema>(schema: Schema) {
   const validator = Compile(schema);
   return {

@@ -1,4 +1,4 @@
-// REST and WebSocket on Node's own HTTP server and `ws`: runs everywhere.
+// Serves REST and WebSocket on Node's own HTTP server and `ws`, which run everywhere.
 import type { IncomingMessage } from "node:http";
 import { BET_BATCH } from "@quorumbook/server-kit";
 import type { App } from "../http/app.ts";
@@ -13,7 +13,7 @@ import { BETS_PATH, BetRoute } from "./bet-route.ts";
 import type { Front } from "./front.ts";
 import { NodeExchange } from "./node-exchange.ts";
 
-/** The smallest allowed value. Recent versions of Node add a second to it. */
+/** Node allows no smaller value. Recent versions add a second to it. */
 const IDLE_MS_AT_THE_END = 1;
 
 export function createNodeFront(rest: App, services: Services, log: RequestLog, gate: SocketGate): Front {
@@ -54,7 +54,6 @@ export function createNodeFront(rest: App, services: Services, log: RequestLog, 
   };
 }
 
-/** Whether method, path and length fit a bet. */
 function mayBeBet({ method, url, headers }: IncomingMessage): boolean {
   return method === "POST" && url === BETS_PATH && Number(headers["content-length"]) <= BODY_BYTES_MAX;
 }

@@ -1,4 +1,4 @@
-// From a request on uWebSockets.js to fastify's routes and back, without a socket between them.
+// Passes a request from uWebSockets.js to fastify's routes, and the answer back, without a socket between them.
 import type { App } from "../http/app.ts";
 import { HEADERS_TOO_LARGE, NOT_WELL_FORMED } from "../http/client-error.ts";
 import { problemBody } from "../http/problem.ts";
@@ -7,7 +7,7 @@ import type { Services } from "../services.ts";
 import type { UwsExchange } from "./uws-exchange.ts";
 import type { UwsRequestHead } from "./uws-request-head.ts";
 
-/** Connection headers, which uWebSockets.js handles itself. */
+/** uWebSockets.js handles these headers of the connection itself. */
 const OF_THE_CONNECTION = new Set([
   "connection",
   "content-length",
@@ -16,16 +16,16 @@ const OF_THE_CONNECTION = new Set([
   "transfer-encoding",
 ]);
 
-/** An address that no route has. */
+/** No route has this address. */
 const NOWHERE = "/";
 
-/** The methods that routes can have. Passing on any other would end the process. */
+/** Routes can have only these methods. Passing on any other would end the process. */
 const METHODS: ReadonlySet<string> = new Set(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"]);
 
 /**
  * Answers the request as fastify does. Never throws.
  *
- * @param body undefined for one that is too large
+ * @param body is undefined if the body is too large
  */
 export async function handToRest(
   app: App,

@@ -135,7 +135,7 @@ export class UwsExchange implements Exchange {
 }
 
 /**
- * Headers as they are written behind a line.
+ * Writes headers so that they can follow another line: each begins with a line break.
  *
  * @param headers name and value in turn
  */

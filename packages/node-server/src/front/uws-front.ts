@@ -13,10 +13,10 @@ import { handToRest } from "./rest-bridge.ts";
 import { UwsExchange } from "./uws-exchange.ts";
 import { UwsRequestHead } from "./uws-request-head.ts";
 
-/** How long running requests may take when the node stops. A wait for a commit ends within 5 s. */
+/** Running requests may take this long when the node stops. A wait for a commit ends within 5 s. */
 const DRAIN_MS_MAX = 6_000;
 const DRAIN_LOOK_MS = 10;
-/** Without it a second process could listen on the same port, and get half of the connections. */
+/** Without this flag, a second process could listen on the same port and get half of the connections. */
 const LISTEN_EXCLUSIVELY = 1;
 
 export function createUwsFront(
@@ -31,7 +31,7 @@ export function createUwsFront(
   let listener: UwsListener | undefined;
   const unanswered = new Set<UwsExchange>();
   const bets = new BetRoute(services, log);
-  /** @param answer never fails */
+  /** The promise `answer` must never reject. */
   const answered = (exchange: UwsExchange, answer: Promise<void>): void => {
     unanswered.add(exchange);
     void answer.then(() => unanswered.delete(exchange));

@@ -3,7 +3,7 @@ import { HEADER_BYTES_MAX } from "../http/request-limits.ts";
 import type { UwsRequest } from "../uws/uws-module.ts";
 import type { RequestHead } from "./exchange.ts";
 
-/** Of these a second one is ignored, as Node's own server does; others are joined by commas. */
+/** A repeat of one of these headers is ignored, as Node's own server does. Repeats of others are joined by commas. */
 const FIRST_COUNTS = new Set([
   "authorization",
   "content-type",
@@ -19,14 +19,14 @@ const FIRST_COUNTS = new Set([
 
 export class UwsRequestHead implements RequestHead {
   readonly method: string;
-  /** With the query. */
+  /** The URL includes the query. */
   readonly url: string;
-  /** What is wrong with the head itself. */
+  /** This says what is wrong with the head itself. */
   readonly fault: "too_large" | "two_lengths" | undefined;
-  /** Lower-case names and values, alternating. An object is built only on demand. */
+  /** Lower-case names and their values alternate here. An object is built only on demand. */
   readonly #lines: string[] = [];
 
-  /** To be made before the handler returns: the request does not outlive it. */
+  /** Call this before the handler returns, because the library's request is invalid after that. */
   constructor(request: UwsRequest) {
     const lines = this.#lines;
     let bytes = 0;
@@ -54,7 +54,7 @@ export class UwsRequestHead implements RequestHead {
     return found;
   }
 
-  /** All of them; the library reads a hundred at most. */
+  /** Returns all headers. The library reads a hundred at most. */
   headers(): Readonly<Record<string, string>> {
     const lines = this.#lines;
     const headers: Record<string, string> = {};

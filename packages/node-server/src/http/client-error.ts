@@ -17,7 +17,7 @@ export const NOT_WELL_FORMED: Refusal = {
   detail: "This is not a well-formed HTTP request.",
 };
 
-/** By the error code of Node's HTTP server. */
+/** The keys are the error codes of Node's HTTP server. */
 const REFUSALS: Readonly<Record<string, Refusal>> = {
   HPE_HEADER_OVERFLOW: HEADERS_TOO_LARGE,
   ERR_HTTP_REQUEST_TIMEOUT: {

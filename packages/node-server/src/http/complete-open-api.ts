@@ -26,10 +26,10 @@ const HEADERS: Readonly<Record<string, Json>> = {
   "X-Request-Id": header("string", "The request's name in the logs: the client's own, if it gave one"),
 };
 
-/** The statuses with which a node refuses, each with its codes. */
+/** This groups the refusal codes by their status. */
 const STATUSES = Map.groupBy(Object.entries(PROBLEMS), ([, [status]]) => status);
 
-/** The document with a response for every status that a route may be refused with. */
+/** Adds a response for every status with which a route may refuse. */
 export function completeOpenApi(document: object): object {
   const { paths = {}, components = {}, ...rest } = document as Document;
   return {

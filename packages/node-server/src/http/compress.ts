@@ -6,12 +6,11 @@ import type { FastifyRequest, onSendAsyncHookHandler } from "fastify";
 const LENGTH_MIN = 1_400;
 /** Higher qualities are too slow for answers that are made for each request. */
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } };
-/** An encoding that is named and not refused with `q=0`. */
+/** This matches an encoding that is named and not refused with `q=0`. */
 const ACCEPTED = /\b(?:br|gzip)\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/g;
 
 export type Encoding = "br" | "gzip";
 
-/** An `onSend` hook. */
 export const compress: onSendAsyncHookHandler = async (request, reply, payload) => {
   reply.header("vary", "accept-encoding");
   if (typeof payload !== "string") return payload;
@@ -21,14 +20,14 @@ export const compress: onSendAsyncHookHandler = async (request, reply, payload) 
   return packed ?? payload;
 };
 
-/** Undefined if the text is short, or the client takes no encoding. */
+/** Returns undefined if the text is short, or the client takes no encoding. */
 export function encodingFor(request: FastifyRequest, text: string): Encoding | undefined {
   const accepted = request.headers["accept-encoding"]?.toLowerCase().match(ACCEPTED);
   if (!accepted || text.length < LENGTH_MIN) return undefined;
   return accepted.includes("br") ? "br" : "gzip";
 }
 
-/** The work is done outside the main thread. Undefined if it fails. */
+/** The work is done outside the main thread. The result is undefined if it fails. */
 export function compressed(text: string, encoding: Encoding): Promise<Buffer | undefined> {
   return new Promise((resolve) => {
     const done: CompressCallback = (error, packed) => resolve(error === null ? packed : undefined);

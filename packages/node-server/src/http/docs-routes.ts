@@ -1,4 +1,4 @@
-// The interface described: for programs as OpenAPI 3.1, for people as a page made of it.
+// Serves the description of the interface: OpenAPI 3.1 for programs, and a page made from it for people.
 import { NoQuery } from "../contract/requests.ts";
 import type { Services } from "../services.ts";
 import type { App } from "./app.ts";

@@ -1,4 +1,4 @@
-// A body that was read before fastify got its request. Fastify is given it once more.
+// The fast path may read a body before fastify gets the request. This hands that body to fastify.
 import type { IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 

@@ -9,7 +9,7 @@ const CLOSING_BRACKET = 0x5d;
 const BRACE = 0x7b;
 const CLOSING_BRACE = 0x7d;
 
-/** Levels of nesting: several times what any request needs. */
+/** A body may have this many levels of nesting, several times what any request needs. */
 const DEPTH_MAX = 32;
 /** For a shorter body, parsing is faster than scanning. */
 const SCANNED_BYTES_MIN = 1_024;

@@ -9,7 +9,7 @@ export function problemBody(refusal: Refusal): kit.ProblemBody {
   return kit.problemBody(PROBLEMS, refusal);
 }
 
-/** Alternating names and values. */
+/** Names and values alternate in the result. */
 export function problemHeaders(refusal: Refusal): readonly string[] {
   return kit.problemHeaders(PROBLEMS, refusal, 'Bearer realm="quorumbook"');
 }
@@ -31,7 +31,7 @@ export const FAILED_WRITE: Refusal = {
   retryAfter: 1,
 };
 
-/** The refusal for a thrown error; undefined for an internal error. */
+/** Returns the refusal for a thrown error, or undefined for an internal error. */
 export function refusalOf(error: FastifyError | Error): Refusal | undefined {
   if (error instanceof ProblemError) return error.refusal;
   if (error instanceof ArchiveError) return archiveRefusal(error);

@@ -3,7 +3,6 @@
 const KEY = /^[A-Za-z0-9._~-]{8,64}$/;
 const INDEX = /^(?:0|[1-9][0-9]{0,15})$/;
 
-/** Whether it can be an `Idempotency-Key`. */
 export function isKey(text: string): boolean {
   return KEY.test(text);
 }

@@ -1,9 +1,9 @@
-// The name of one request in logs: the entry point's, or the client's, or else our own.
+// A request has one name in all logs. It comes from the entry point or the client, or else the node makes one.
 import { randomUUID } from "node:crypto";
 
 export const REQUEST_ID_HEADER = "x-request-id";
 
-/** Excludes characters that could forge a log line. */
+/** The pattern excludes characters that could forge a log line. */
 const REQUEST_ID = /^[A-Za-z0-9._~-]{1,64}$/;
 
 export function requestIdOf(header: string | string[] | undefined): string {

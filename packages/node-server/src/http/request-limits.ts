@@ -4,7 +4,7 @@
 export const BODY_BYTES_MAX = 65_536;
 export const IMPORT_BYTES_MAX = 1_048_576;
 export const IMPORT_PATH = "/api/fixtures";
-/** Generous: a token has less than 1 KB. */
+/** This limit is generous, because a token has less than 1 KB. */
 export const HEADER_BYTES_MAX = 16_384;
 
 export function bodyBytesMax(url: string): number {

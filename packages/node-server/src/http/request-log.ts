@@ -6,14 +6,14 @@ const SLOW_MS = 1_000;
 
 export interface AnsweredRequest {
   readonly method: string;
-  /** The pattern, not the address. */
+  /** This is the route's pattern, and not the requested address. */
   readonly route: string;
   readonly status: number;
   readonly ms: number;
   readonly requestId: string;
   readonly user?: string | undefined;
   readonly key?: string | undefined;
-  /** The index of the deciding entry, by which it can be found on every node. */
+  /** The deciding entry has this index, by which it can be found on every node. */
   readonly index?: number | undefined;
 }
 
@@ -38,7 +38,6 @@ export class RequestLog {
     else this.#logger.debug(line, "request");
   }
 
-  /** Logs an internal error. */
   failed(error: unknown, requestId: string, url: string): void {
     this.#logger.error({ err: error, requestId, url }, "request failed");
   }

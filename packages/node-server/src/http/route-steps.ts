@@ -8,7 +8,7 @@ export function refused(rejection: Rejection): ProblemError {
   return new ProblemError(rejectionProblem(rejection));
 }
 
-/** The time that an entry would get now. The book's own time stands still while nothing is logged. */
+/** Returns the time that an entry would get now. The book's own time stands still while nothing is logged. */
 export function logTime({ log, machine }: Services): UnixMillis {
   return unixMillis(Math.max(Math.floor(log.now()), machine.book.at));
 }

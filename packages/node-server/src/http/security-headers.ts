@@ -1,4 +1,4 @@
-/** Alternating names and values for every answer. They forbid type sniffing, framing and caching. */
+/** Every answer has these headers, which forbid type sniffing, framing and caching. Names and values alternate. */
 export const SECURITY_HEADERS: readonly string[] = [
   "x-content-type-options",
   "nosniff",

@@ -7,7 +7,7 @@ import { compressed, type Encoding, encodingFor } from "./compress.ts";
 
 /** All cached answers together have at most this many characters. Beyond that, an answer is made for its request alone. */
 const CACHED_LENGTH_MAX = 8 << 20;
-/** What an entry costs besides its texts. */
+/** An entry counts as this many characters more than its texts have. */
 const ENTRY_LENGTH = 512;
 
 interface SharedAnswer {
@@ -19,7 +19,7 @@ interface SharedAnswer {
 
 export class SharedAnswers {
   readonly #services: Services;
-  /** By URL. */
+  /** The key is the URL. */
   readonly #answers = new Map<string, SharedAnswer>();
   #length = 0;
   #state = "";

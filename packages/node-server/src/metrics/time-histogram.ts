@@ -1,14 +1,14 @@
-// A histogram that costs a few additions per value. The library's allocates for each value; with its counters that is 5
-// % of a bet's cost.
+// A histogram that costs a few additions per value. The library's own allocates for each value, and with its counters
+// that takes 5 % of a bet's cost.
 import { Histogram, type HistogramConfiguration } from "prom-client";
 
 type Labels<Label extends string> = Partial<Record<Label, string | number>>;
 type HistogramReport<Label extends string> = Awaited<ReturnType<Histogram<Label>["get"]>>;
 
-/** The values of one set of labels. */
+/** A tally counts the values of one set of labels. */
 export class TimeTally {
   readonly #bounds: readonly number[];
-  /** Counts by upper bound. The last one holds all larger values. */
+  /** Each upper bound has one count. A last count holds all larger values. */
   readonly counts: Float64Array;
   sum = 0;
 

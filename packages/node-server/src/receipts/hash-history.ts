@@ -2,16 +2,16 @@
 import type { Book } from "@quorumbook/betting-core";
 
 const TURN_MS = 50;
-/** The pause after a turn that found the book as the one before had left it. */
+/** The pause is this long if the book has not changed since the last turn. */
 const QUIET_MS = 1_000;
-/** The work of a turn: 2 % of the node while commands wait, and 6 % otherwise. */
+/** A turn works this long. That takes 2 % of the node while commands wait, and 6 % otherwise. */
 const BUSY_MS = 1;
 const IDLE_MS = 3;
 const STEP_LEAVES = 64;
 
 /**
  * @param busy whether commands wait for the node
- * @returns how to stop
+ * @returns a function that stops the hashing
  */
 export function startHashing(book: () => Book, busy: () => boolean): () => void {
   let hashedAt = -1;

@@ -11,32 +11,32 @@ import {
   verifierKey,
 } from "@quorumbook/betting-core";
 
-/** Leaves hashed in one go, some 5 ms; between two the node does other work. */
+/** This many leaves are hashed in one go, which takes some 5 ms. Between two slices, the node does other work. */
 const SLICE_LEAVES = 2_000;
 /** The public checkpoint is signed again at most once in this time. */
 const FRESH_MS = 1_000;
 
 export interface SignedCheckpoint {
   readonly size: number;
-  /** 32 bytes. */
+  /** The root has 32 bytes. */
   readonly root: Uint8Array;
-  /** The signed note. */
+  /** The note is the checkpoint as signed text. */
   readonly note: string;
 }
 
 export interface NotaryOptions {
-  /** The book at this moment. */
+  /** Returns the book as it is now. */
   readonly book: () => Book;
-  /** Private key of Ed25519. */
+  /** This is a private Ed25519 key. */
   readonly key: KeyObject;
-  /** Names history and key: printable, without space or plus. */
+  /** This name stands for the history and the key. It is printable, and has no space or plus. */
   readonly origin: string;
-  /** Milliseconds since any moment. */
+  /** Returns monotonic milliseconds. */
   readonly now: () => number;
 }
 
 export class Notary {
-  /** Public key with its name, as `verifyReceipt` takes it. */
+  /** This is the public key with its name, as `verifyReceipt` takes it. */
   readonly verifierKey: string;
   readonly #options: NotaryOptions;
   #newest: (SignedCheckpoint & { readonly madeAt: number }) | undefined;
@@ -47,7 +47,7 @@ export class Notary {
     this.verifierKey = verifierKey(options.origin, Buffer.from(x, "base64url"));
   }
 
-  /** Covers everything that this node had applied a second ago. */
+  /** The checkpoint covers everything that this node had applied a second ago. */
   async checkpoint(): Promise<SignedCheckpoint> {
     return await this.#atLeast(0);
   }
@@ -93,7 +93,7 @@ export class Notary {
   }
 }
 
-/** The name of a cluster's history. */
+/** Returns the name of a cluster's history. */
 export function originOf(clusterId: string): string {
   return `quorumbook/${encodeURIComponent(clusterId)}`;
 }

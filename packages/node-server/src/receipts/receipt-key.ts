@@ -2,13 +2,13 @@
 import { createPrivateKey, generateKeyPairSync, hkdfSync, type KeyObject } from "node:crypto";
 
 const SEED_BYTES = 32;
-/** What comes before the seed of an Ed25519 key in PKCS #8 (RFC 8410 §7). */
+/** In PKCS #8, these bytes stand before the seed of an Ed25519 key (RFC 8410 §7). */
 const PKCS8_ED25519 = Buffer.from("302e020100300506032b657004220420", "hex");
 
 /**
- * The key in a PEM file.
+ * Reads the key in a PEM file.
  *
- * @throws Error where it is no private key of Ed25519
+ * @throws Error if it is not a private Ed25519 key
  */
 export function receiptKeyOf(pem: string): KeyObject {
   const key = createPrivateKey(pem);
@@ -29,7 +29,8 @@ export function receiptKeyFor(clusterId: string, clusterSecret: string | undefin
 }
 
 /**
- * The key as a file that also names the history it has signed for. A restored cluster has another id, and with this file
+ * Writes the key as a file that also names the history it has signed for. A restored cluster has another id, and with
+ * this file
  * keeps its public key and the key's name. PEM allows text before its block.
  */
 export function receiptKeyFile(key: KeyObject, origin: string): string {

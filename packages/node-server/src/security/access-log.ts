@@ -1,4 +1,4 @@
-// Who was refused, copied the book or approved a request: a line in the node's log, and an entry in auth-server's.
+// Records who was refused, copied the book or approved a request, in the node's log and in auth-server's.
 import type { FastifyBaseLogger } from "fastify";
 import type { PostToAuth } from "./auth-link.ts";
 
@@ -11,7 +11,7 @@ export interface AccessEvent {
   readonly route: string;
   readonly address: string;
   readonly userAgent: string;
-  /** Proves the user to auth-server. Never logged. */
+  /** The token proves the user to auth-server. It is never logged. */
   readonly token: string;
 }
 
@@ -25,7 +25,7 @@ export class AccessLog {
     this.#post = post;
   }
 
-  /** Does not wait for auth-server: a backup must work while that is down. */
+  /** This does not wait for auth-server, because a backup must work while that is down. */
   record({ token, ...event }: AccessEvent): void {
     const { action, userId, route } = event;
     if (action === "refused" || action === "book_exported") {

@@ -5,7 +5,7 @@ const ANSWER_MS_MAX = 4_000;
 /** Posts JSON and returns the answer. Rejects if auth-server does not answer with success. */
 export type PostToAuth = (path: "keys/check" | "audit", body: object) => Promise<unknown>;
 
-/** The routes are next to the list of revocations. */
+/** The internal routes have the same parent path as the list of revocations. */
 export function authLink(revocationsUrl: URL): PostToAuth {
   return async (path, body) => {
     const url = new URL(path, revocationsUrl);

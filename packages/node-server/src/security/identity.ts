@@ -6,23 +6,22 @@ import type { Role } from "./roles.ts";
 
 export type { Role };
 
-/** A verified caller. */
 export interface Identity {
   readonly userId: UserId;
   readonly role: Role;
-  /** The token's session, if it names one. */
+  /** This is absent if the token names no session. */
   readonly sessionId?: string;
-  /** Set only for the key of a program. */
+  /** Only the key of a program has a scope. */
   readonly scope?: Scope;
   /** The key that signed the token, or the hash of a program's key. */
   readonly keyId: string;
-  /** When the token was given out, in seconds since 1970. */
+  /** The token was issued at this time, in seconds since 1970. */
   readonly issuedAt: number;
-  /** When the token ends, in milliseconds since 1970. */
+  /** The token ends at this time, in milliseconds since 1970. */
   readonly expiresAt: number;
 }
 
-/** The same refusal for missing, malformed, forged and expired tokens, so it reveals nothing. */
+/** Missing, malformed, forged and expired tokens all get this refusal, so it reveals nothing. */
 export function unauthenticated(cause?: unknown): ProblemError {
   return new ProblemError(
     { code: "unauthenticated", detail: "Send a valid access token: Authorization: Bearer …" },

@@ -30,22 +30,22 @@ const guard = compileGuard(
         expiresAt: Type.Integer(),
       }),
     ),
-    // auth-server 0.1.0 does not list them.
+    // auth-server 0.1.0 does not list ended keys.
     ended: Type.Optional(Type.Array(Type.Object({ keyHash: Type.String(), endedAt: Type.Integer() }))),
   }),
 );
 
 interface ProgramKeysOptions {
-  /** Without it, no key is valid. */
+  /** Without a way to auth-server, no key is valid. */
   readonly post: PostToAuth | undefined;
-  /** Milliseconds since 1970. */
+  /** Returns the milliseconds since 1970. */
   readonly now: () => number;
   readonly onRevoked: (users: readonly UserId[]) => void;
 }
 
 export class ProgramKeys {
   readonly #options: ProgramKeysOptions;
-  /** Valid keys by hash, with the uses that are not reported yet. */
+  /** Each valid key is stored under its hash, with the uses that are not reported yet. */
   readonly #known = new Map<string, { readonly identity: Identity; uses: number }>();
   readonly #lookups = new Map<string, Promise<number | undefined>>();
   #timer: NodeJS.Timeout | undefined;
@@ -82,7 +82,7 @@ export class ProgramKeys {
     return known.identity;
   }
 
-  /** When the caller's key ends, if that is soon. */
+  /** Returns the time at which the caller's key ends, if that is soon. */
   endsSoon({ scope, expiresAt }: Identity): string | undefined {
     if (scope === undefined || expiresAt - this.#options.now() > ENDS_SOON_MS) return undefined;
     return new Date(expiresAt).toISOString();

@@ -4,11 +4,11 @@ import type { ExpensiveRequest } from "../contract/route.ts";
 import { cpuMs } from "./cpu-time.ts";
 import { TokenBucket } from "./token-bucket.ts";
 
-/** Requests a second of one user on one node in the long run; a person does a few, a bot some hundred. */
+/** One user may send this many requests a second to one node. A person sends a few, and a bot some hundred. */
 const REFILL_PER_SECOND = 500;
-/** Requests of one user at once. */
+/** One user may send this many requests at once. */
 const BURST = 2_000;
-/** Lower limits for requests that cost far more than a bet. */
+/** Requests that cost far more than a bet have lower limits. */
 const EXPENSIVE: Readonly<Record<ExpensiveRequest, { burst: number; refillPerSecond: number }>> = {
   /** Pricing a cash-out takes up to two milliseconds on every node. */
   cashOut: { burst: 100, refillPerSecond: 20 },
@@ -18,17 +18,18 @@ const EXPENSIVE: Readonly<Record<ExpensiveRequest, { burst: number; refillPerSec
   limits: { burst: 60, refillPerSecond: 1 / 3 },
 };
 /**
- * Anonymous requests a second from one address: public reads, token checks, unknown paths. A page needs only a few,
+ * One address may send this many anonymous requests a second: public reads, token checks and unknown paths. A page
+ * needs only a few,
  * but many people may share an address.
  */
 const ADDRESS_REFILL_PER_SECOND = 200;
 const ADDRESS_BURST = 1_000;
-/** Milliseconds of CPU for one address: a quarter of the node's thread in the long run. */
+/** In the long run, one address may use a quarter of the node's thread. */
 const WORK_MS_PER_SECOND = 250;
 const WORK_MS_BURST = 2_000;
 /** A token is verified off the thread, where it cannot be measured, so it has a fixed price. */
 const TOKEN_CHECK_MS = 0.5;
-/** By default: WebSockets that one address may have open, and open a second in the long run. */
+/** By default, one address may have this many WebSockets open. */
 export const SOCKETS_OF_ADDRESS_MAX = 500;
 const SOCKET_BURST = 200;
 const SOCKET_REFILL_PER_SECOND = 20;
@@ -50,7 +51,7 @@ const UNLIMITED: WorkBudget = { isUsedUp: () => false, charge: (work) => work() 
 export class RateLimiter {
   readonly #factor: number;
   readonly #socketsMax: number;
-  /** How many times the usual number of people may share an address. */
+  /** This factor says how many more people than usual may share an address. */
   readonly #crowd: number;
   readonly #now: () => number;
   readonly #cpuMs: () => number;
@@ -65,13 +66,13 @@ export class RateLimiter {
   };
   readonly #addresses = new Map<string, TokenBucket>();
   readonly #openings = new Map<string, TokenBucket>();
-  /** Open WebSockets by address. */
+  /** This counts the open WebSockets of each address. */
   readonly #sockets = new Map<string, number>();
 
   /**
-   * @param factor on the limits; 0 switches them off
+   * @param factor multiplies all limits; 0 switches them off
    * @param now milliseconds, monotonic
-   * @param socketsMax of one address. Above the default, its rates of requests and connections grow in proportion
+   * @param socketsMax the WebSockets that one address may have open. Above the default, its rates grow in proportion
    */
   constructor(
     factor: number,
@@ -147,9 +148,9 @@ export class RateLimiter {
   }
 
   /**
-   * One more WebSocket from that address.
+   * Counts a new WebSocket from that address.
    *
-   * @returns to be called once, when it is closed
+   * @returns a function to call once, when the socket is closed
    * @throws ProblemError `rate_limited` where the address has too many, or opens them too fast
    */
   openSocket(address: string): () => void {
@@ -202,7 +203,7 @@ export class RateLimiter {
   }
 
   #bucket(burst: number, refillPerSecond: number): TokenBucket {
-    // Less than one would never let anybody through.
+    // A burst of less than one token would never let anybody through.
     return new TokenBucket(Math.max(1, burst * this.#factor), refillPerSecond * this.#factor, this.#now());
   }
 

@@ -1,4 +1,4 @@
-// Renewed certificates for the Raft transport, without a restart.
+// Gives renewed certificates to the Raft transport, without a restart.
 import { isDeepStrictEqual } from "node:util";
 import type { BaseLogger } from "pino";
 

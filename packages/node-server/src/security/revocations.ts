@@ -4,7 +4,7 @@ import { Type } from "typebox";
 import { compileGuard } from "../contract/validation.ts";
 import type { Identity } from "./identity.ts";
 
-/** With the request's time-out, this revokes a token within five seconds. */
+/** Together with the request's time-out, this interval ends a revoked token within five seconds. */
 const ASK_EVERY_MS = 2_000;
 const ANSWER_MS_MAX = 2_000;
 
@@ -22,12 +22,12 @@ const guard = compileGuard(
 
 export interface RevocationsOptions {
   readonly url: URL;
-  /** Called with the users who have newly revoked tokens. */
+  /** It is called with the users who have newly revoked tokens. */
   readonly onRevoked: (users: readonly UserId[]) => void;
-  /** Called with the published signing keys after each poll. */
+  /** It is called with the published signing keys after each poll. */
   readonly onKeys?: (published: readonly string[]) => void;
   readonly onFailure: (error: unknown) => void;
-  /** How the list is fetched; by default over HTTP. */
+  /** By default, the list is fetched over HTTP. */
   readonly fetchList?: (url: URL, signal: AbortSignal) => Promise<unknown>;
 }
 
@@ -35,11 +35,11 @@ export interface RevocationsOptions {
 export class Revocations {
   readonly #options: RevocationsOptions;
   readonly #stop = new AbortController();
-  /** Tokens of these users with an earlier `iat`, in seconds, are void. */
+  /** A token of one of these users is void if its `iat` is before the given second. */
   #notBefore: ReadonlyMap<UserId, number> = new Map();
-  /** Ended sessions, and when their last token expires by auth-server's clock. */
+  /** For each ended session, this says when its last token expires by auth-server's clock. */
   readonly #ended = new Map<string, number>();
-  /** auth-server's time at the last poll. The next poll asks only for newer entries. */
+  /** This was auth-server's time at the last poll. The next poll asks only for newer entries. */
   #polledAt: number | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isFailing = false;

@@ -1,4 +1,4 @@
-// A token bucket: allows a burst at once, and a steady rate after it.
+// A token bucket allows a burst at once, and a steady rate after it.
 
 export class TokenBucket {
   readonly #burst: number;

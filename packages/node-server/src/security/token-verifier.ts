@@ -19,24 +19,24 @@ export interface TokenVerifierOptions {
   readonly programKeys?: ProgramKeys;
   readonly issuer: string;
   readonly audience: string;
-  /** Milliseconds since 1970. */
+  /** Returns the milliseconds since 1970. */
   readonly now: () => number;
-  /** How the keys are fetched; by default over HTTP. */
+  /** By default, the keys are fetched over HTTP. */
   readonly fetchKeys?: FetchImplementation | undefined;
-  /** Called at every use of a token. */
+  /** It is called at every use of a token. */
   readonly isRevoked?: (identity: Identity) => boolean;
 }
 
-/** How long a verified token is cached. A signature costs 75–180 µs, a look-up 1 µs. */
+/** A verified token is cached this long. A signature costs 75–180 µs, and a look-up 1 µs. */
 const CACHE_MS = 60_000;
-/** About 500 bytes each. */
+/** A cached token takes about 500 bytes. */
 const CACHE_MAX = 20_000;
 /** Keys are fetched again this often. While auth-server is down, the old ones stay valid. */
 const KEYS_REFRESH_MS = 300_000;
-/** The pause between fetches, so that a flood of tokens cannot flood auth-server. */
+/** Fetches are at least this far apart, so that a flood of tokens cannot flood auth-server. */
 const FETCH_PAUSE_MS = 1_000;
 const FETCH_TIMEOUT_MS = 2_000;
-/** Longer than any real token. Longer input is refused without hashing it. */
+/** No real token is this long. Longer input is refused without hashing it. */
 const TOKEN_LENGTH_MAX = 4_096;
 
 const COMPACT_JWS = /^[\w-]+\.[\w-]+\.[\w-]+$/;
@@ -45,7 +45,7 @@ const COMPACT_JWS = /^[\w-]+\.[\w-]+\.[\w-]+$/;
 const NAME_LENGTH = 12;
 
 interface Cached {
-  /** The whole token, which must match too. */
+  /** The cache key is only the token's end, so the whole token must match too. */
   readonly token: string;
   readonly identity: Identity;
   readonly until: number;
@@ -54,9 +54,9 @@ interface Cached {
 export class TokenVerifier {
   readonly #options: TokenVerifierOptions;
   readonly #keys: RemoteJWKSet;
-  /** Keyed by the end of the token, oldest first. */
+  /** The key is the end of the token, and the oldest entry comes first. */
   readonly #cache = new Map<string, Cached>();
-  /** Cached keys that auth-server has revoked. */
+  /** auth-server has revoked these cached keys. */
   #withdrawn: ReadonlySet<string> = new Set();
   #fetchFailedAt = Number.NEGATIVE_INFINITY;
   #refresh: NodeJS.Timeout | undefined;
@@ -113,17 +113,16 @@ export class TokenVerifier {
     return true;
   }
 
-  /** Whether the token or key behind this identity has been revoked. */
   isRevoked(identity: Identity): boolean {
     if (identity.scope !== undefined) return this.#options.programKeys?.isRevoked(identity) ?? true;
     return this.#withdrawn.has(identity.keyId) || this.#options.isRevoked?.(identity) === true;
   }
 
   /**
-   * @param beforeWork called where a signature has to be checked; what it throws is thrown, and none is checked
-   * @returns at once where the token was verified in the last minute
-   * @throws ProblemError `unauthenticated` for whatever is not a valid token; `overloaded` where auth-server's keys
-   *         are needed and cannot be had, so that nothing is known of the token
+   * @param beforeWork is called before a signature is checked; if it throws, nothing is checked
+   * @returns the identity, and without a promise if the token was verified in the last minute
+   * @throws ProblemError `unauthenticated` for anything but a valid token; `overloaded` if auth-server's keys
+   * are needed and cannot be fetched
    */
   verify(token: string, beforeWork?: () => void): Identity | Promise<Identity> {
     const { programKeys } = this.#options;
@@ -138,7 +137,7 @@ export class TokenVerifier {
     return this.#verifyUncached(token);
   }
 
-  /** As {@link verify}, of a token that was verified in the last minute; undefined for any other, and for a program's key. */
+  /** Returns the identity of a token that was verified in the last minute. Other tokens and keys give undefined. */
   known(token: string): Identity | undefined {
     if (token.length > TOKEN_LENGTH_MAX) return undefined;
     const cached = this.#cached(token);
@@ -197,7 +196,7 @@ export class TokenVerifier {
     try {
       return await this.#keys(header, jws);
     } catch (error) {
-      // No key of that id among those that auth-server gave: a forged token, or one of another issuer.
+      // auth-server has published no key of that id, so the token is forged or from another issuer.
       if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys)
         throw error;
       this.#fetchFailedAt = now;

@@ -5,10 +5,10 @@ import { loadUws, UwsUnavailableError } from "./load-uws.ts";
 import type { UwsModule } from "./uws-module.ts";
 
 export interface ChosenSockets {
-  /** Undefined: Node's own HTTP server and `ws`. */
+  /** Without the module, the node uses Node's own HTTP server and `ws`. */
   readonly uws: UwsModule | undefined;
   readonly sockets: "uws" | "ws";
-  /** For the log. */
+  /** The node logs this reason. */
   readonly why: string;
 }
 

@@ -1,14 +1,14 @@
-// uWebSockets.js, where it is installed beside this package and this machine can run it. Without it a node serves REST
+// Loads uWebSockets.js, if it is installed next to this package and this machine can run it. Without it a node serves REST
 // and WebSocket with Node's own HTTP server and `ws`.
 import { createRequire } from "node:module";
 import type { UwsModule } from "./uws-module.ts";
 
-/** Above our own limit, so that an oversized head gets a proper refusal. */
+/** The module's limit is above our own, so that an oversized head gets a proper refusal. */
 const HEAD_BYTES_MAX = 65_536;
-/** Stops the module from adding its name to every answer. */
+/** This setting stops the module from adding its name to every answer. */
 const SAY_NO_NAME = "999999990007";
 
-/** It is not there, or this machine cannot run it; the message says why. */
+/** The module is not installed, or this machine cannot run it. The message says why. */
 export class UwsUnavailableError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options);
@@ -19,13 +19,13 @@ export class UwsUnavailableError extends Error {
 /** What `loadUws` returned in the first release. Programs written for it still find these fields. */
 export interface LoadedUws {
   readonly uws: UwsModule;
-  /** Always false: the module is never changed. */
+  /** This is always false, because the module is never changed. */
   readonly rebound: boolean;
 }
 
 /** @throws UwsUnavailableError */
 export function loadUws(): UwsModule & LoadedUws {
-  // Read by the module when it is loaded.
+  // The module reads this variable when it is loaded.
   process.env["UWS_HTTP_MAX_HEADERS_SIZE"] = String(HEAD_BYTES_MAX);
   const uws = requireUws();
   uws._cfg?.(SAY_NO_NAME);

@@ -6,7 +6,7 @@ export interface UwsModule {
   us_socket_local_port(listener: UwsListener): number;
 }
 
-/** A port that is listened on. */
+/** This handle stands for a listening port. */
 export type UwsListener = object;
 
 type Handler = (response: UwsResponse, request: UwsRequest) => void;
@@ -21,9 +21,9 @@ export interface UwsApp {
   close(): this;
 }
 
-/** Not to be used once its handler has returned. */
+/** A request must not be used once its handler has returned. */
 export interface UwsRequest {
-  /** Empty where there is none. */
+  /** Returns the empty string for a missing header. */
   getHeader(name: string): string;
   getUrl(): string;
   getQuery(): string | undefined;
@@ -31,7 +31,7 @@ export interface UwsRequest {
   forEach(take: (name: string, value: string) => void): void;
 }
 
-/** Throws at every call once it was answered, or its client is gone. */
+/** Every method throws once the request was answered, or its client is gone. */
 export interface UwsResponse {
   onAborted(then: () => void): this;
   /** The memory of a chunk is taken back when the handler returns. */
@@ -52,7 +52,7 @@ export interface UwsResponse {
   close(): this;
 }
 
-/** Of an upgrade, handed on as it came. */
+/** An upgrade must pass this object on as it came. */
 export type UwsContext = object;
 
 export interface UwsBehavior<Held> {

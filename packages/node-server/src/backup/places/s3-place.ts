@@ -3,7 +3,7 @@ import type { Place } from "./port.ts";
 
 /** A larger object is sent in parts, of which one is in memory. S3 takes 10 000 parts. */
 const PART_BYTES = 8 << 20;
-/** The time for an answer to begin, plus that of the body at 100 KB/s. */
+/** An answer must begin within this time, plus the time of the request's body at 100 KB/s. */
 const ANSWER_MS = 10_000;
 const BYTES_PER_MS = 100;
 const TYPE = "application/octet-stream";

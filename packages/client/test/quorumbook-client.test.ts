@@ -30,7 +30,7 @@ test.each([
   openSocket(url);
   expect(requests.map(({ address }) => address)).toEqual([
     `https://${book}/api/auth/login`,
-    `https://${book}/api/games?status=open`,
+    `https://${book}/api/games?limit=50&status=open`,
   ]);
   expect(socket).toHaveBeenCalledWith(`wss://${book}/ws`);
 });

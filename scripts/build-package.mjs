@@ -1,11 +1,12 @@
 // Builds dist/ for the package `quorumbook`: bundled programs and libraries, and the web app. npm runs this before it
 // packs this folder or installs it from a git address.
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { build as buildWeb } from "vite";
+import { thirdPartyLicenses } from "./third-party-licenses.mjs";
 
 // With any other value, vite builds the page for debugging.
 process.env.NODE_ENV = "production";
@@ -61,7 +62,8 @@ for (const [name, platform] of Object.entries(libraries)) {
   await build({ ...shared, input, platform, output: { dir: dist, comments, codeSplitting: false } });
 }
 copyTypes(Object.keys(libraries));
-writeLicenses([built, web]);
+const modules = [built, web].flatMap(({ output }) => output.flatMap(({ moduleIds = [] }) => moduleIds));
+writeFileSync(join(dist, "third-party-licenses.txt"), thirdPartyLicenses(modules));
 
 /** Copies the libraries' declarations and all that they import, and makes the imports relative. */
 function copyTypes(names) {
@@ -100,21 +102,4 @@ function typesOf(specifier, from) {
   // The contract's schemas use typebox. Clients need only their static types, which a small stub provides.
   if (specifier === "typebox") return inRoot("packages/client/types/typebox.d.ts");
   throw new Error(`${relative(root, from)}: the package has no types of ${specifier}`);
-}
-
-/** Lists the names, versions and licences of the bundled dependencies. */
-function writeLicenses(outputs) {
-  const modules = outputs.flatMap(({ output }) => output.flatMap(({ moduleIds = [] }) => moduleIds));
-  const folders = new Set(modules.flatMap((id) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(id)?.[0] ?? []));
-  const texts = [...folders]
-    .filter((folder) => existsSync(join(folder, "package.json")))
-    .toSorted((a, b) => a.localeCompare(b));
-  writeFileSync(join(dist, "third-party-licenses.txt"), texts.map(licenseOf).join("\n\n"));
-}
-
-function licenseOf(folder) {
-  const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-  const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
-  const texts = files.map((file) => readFileSync(join(folder, file), "utf8").trim());
-  return [`== ${name} ${version} (${license})`, ...texts].join("\n\n");
 }

@@ -4,7 +4,7 @@
 #   docker build -f deploy/docker/Dockerfile --target auth-server -t quorumbook/auth-server .
 #   docker build -f deploy/docker/Dockerfile --target cli         -t quorumbook/cli .
 
-# The package as npm would install it: bin/ and dist/, and nothing else.
+# The package as npm would install it: bin/, dist/ and the licences.
 FROM node:24-trixie-slim AS build
 WORKDIR /build
 COPY . .
@@ -21,7 +21,7 @@ RUN apt-get update \
 FROM node:24-trixie-slim AS runtime
 ENV NODE_ENV=production
 WORKDIR /opt/quorumbook
-COPY --from=build /build/package.json ./
+COPY --from=build /build/package.json /build/LICENSE ./
 COPY --from=build /build/bin bin
 COPY --from=build /build/dist dist
 RUN install -d -o node -g node -m 0700 /var/lib/quorumbook
@@ -49,6 +49,7 @@ CMD ["node", "bin/quorumbook.mjs", "auth-server"]
 # Makes the nodes' keys for compose.yaml. 1000 is the user `node`.
 FROM debian:trixie-slim AS certificates
 RUN apt-get update && apt-get install -y --no-install-recommends openssl
+COPY LICENSE /opt/quorumbook/
 COPY deploy/tls/issue-certificates.sh /opt/quorumbook/deploy/tls/
 ENV OWNER=1000
 

@@ -19,6 +19,8 @@ export default defineConfig({
     // the content, so builds never mix. `sweepAssets` removes older ones.
     emptyOutDir: false,
     assetsInlineLimit: 0,
+    // The footer links to the notices of the libraries that the page sends to browsers.
+    license: { fileName: "licenses.txt" },
     modulePreload: { polyfill: false },
     target: ["es2022", "safari16", "firefox115"],
     // The first load is one script: each further file costs its headers, and compresses worse.
@@ -36,7 +38,7 @@ export default defineConfig({
 
 /** Below this a response fits into one packet anyway. */
 const COMPRESS_BYTES_MIN = 1_024;
-const COMPRESSIBLE = /\.(?:css|html|js|json|svg)$/;
+const COMPRESSIBLE = /\.(?:css|html|js|json|svg|txt)$/;
 
 /** Writes NAME.br and NAME.gz next to each file that is worth compressing. The server sends them as they are. */
 export function compressFiles(): Plugin {

@@ -11,7 +11,9 @@ const HTML = { accept: "text/html,application/xhtml+xml,*/*;q=0.8" };
 
 let webRoot = "";
 beforeAll(async () => {
-  webRoot = await mkdtemp(join(tmpdir(), "quorumbook-web-"));
+  // npx installs below `.npm`. Only the names inside the folder may count as hidden.
+  webRoot = await mkdtemp(join(tmpdir(), ".quorumbook-web-"));
+  await writeFile(join(webRoot, ".env"), "SECRET=1");
   await mkdir(join(webRoot, "assets"));
   await writeFile(join(webRoot, "index.html"), PAGE);
   await writeFile(join(webRoot, "favicon.svg"), "<svg/>");

@@ -351,6 +351,7 @@ export const bettors = {
     playMoney: (name: string) => `${name} is for adults, and uses play money.`,
     terms: "Rules",
     runsOn: "Runs on Quorumbook",
+    licenses: "Licences",
   },
   multiples: {
     kind: "Kind of bet",

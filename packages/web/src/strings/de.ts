@@ -452,6 +452,7 @@ export const de: typeof strings = {
     playMoney: (name) => `${name} ist für Erwachsene und nutzt Spielgeld.`,
     terms: "Regeln",
     runsOn: "Läuft mit Quorumbook",
+    licenses: "Lizenzen",
   },
   multiples: {
     kind: "Wettart",

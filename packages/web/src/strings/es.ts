@@ -455,6 +455,7 @@ export const es: typeof strings = {
     playMoney: (name) => `${name} es para adultos y usa dinero ficticio.`,
     terms: "Normas",
     runsOn: "Funciona con Quorumbook",
+    licenses: "Licencias",
   },
   multiples: {
     kind: "Tipo de apuesta",

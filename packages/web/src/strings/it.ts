@@ -455,6 +455,7 @@ export const it: typeof strings = {
     playMoney: (name) => `${name} è per adulti e usa soldi finti.`,
     terms: "Regolamento",
     runsOn: "Basato su Quorumbook",
+    licenses: "Licenze",
   },
   multiples: {
     kind: "Tipo di giocata",

@@ -30,6 +30,9 @@ export function Footer() {
             </a>
           )}
           <a href="/settings">{strings.settings.title}</a>
+          <a href="/licenses.txt" target="_blank">
+            {words.licenses}
+          </a>
           {name !== "Quorumbook" && <span>{words.runsOn}</span>}
         </nav>
         <Credits />

@@ -1,0 +1,71 @@
+// The licence notices of the libraries that a bundle contains.
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+
+const NOTICE_FILE = /^(licen[cs]e|copying|notice|third.?party)(?!.*\.([cm]?[jt]s|map|json)$)/i;
+
+const MIT = `Permission is hereby granted, free of charge, to any person obtaining a copy of this software and associated
+documentation files (the "Software"), to deal in the Software without restriction, including without limitation the
+rights to use, copy, modify, merge, publish, distribute, sublicense, and/or sell copies of the Software, and to permit
+persons to whom the Software is furnished to do so, subject to the following conditions:
+
+The above copyright notice and this permission notice shall be included in all copies or substantial portions of the
+Software.
+
+THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR IMPLIED, INCLUDING BUT NOT LIMITED TO THE
+WARRANTIES OF MERCHANTABILITY, FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE AUTHORS OR
+COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR
+OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE SOFTWARE.`;
+
+/**
+ * Lists name, version and licence text of each library that one of the modules belongs to. It also lists all that those
+ * depend on, because a library may come as a bundle with its dependencies inside.
+ *
+ * @param {string[]} modules the paths of the bundled files
+ * @throws Error if a library has no licence text
+ */
+export function thirdPartyLicenses(modules) {
+  const bundled = modules.flatMap((path) => /^[^\0].*[/\\]node_modules[/\\](@[^/\\]+[/\\])?[^/\\]+/.exec(path)?.[0] ?? []);
+  const folders = new Set(bundled.filter((folder) => existsSync(join(folder, "package.json"))));
+  // The loop also visits the folders that it adds.
+  for (const folder of folders) {
+    for (const name of Object.keys(manifestOf(folder).dependencies ?? {})) {
+      if (!name.startsWith("@types/")) folders.add(installedFor(folder, name));
+    }
+  }
+  const entries = new Set([...folders].map(entryOf));
+  return `${[...entries].toSorted((a, b) => a.localeCompare(b)).join("\n\n")}\n`;
+}
+
+function manifestOf(folder) {
+  return JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+}
+
+/** Finds a dependency as Node does. */
+function installedFor(folder, name) {
+  const candidate = join(folder, "node_modules", name);
+  if (existsSync(join(candidate, "package.json"))) return candidate;
+  if (dirname(folder) === folder) throw new Error(`${name} is not installed. Run npm ci.`);
+  return installedFor(dirname(folder), name);
+}
+
+function entryOf(folder) {
+  const { name, version, license, author } = manifestOf(folder);
+  const texts = new Set(noticeFilesIn(folder).map((file) => readFileSync(file, "utf8").trim()));
+  if (texts.size === 0) {
+    const holder = author?.name ?? author ?? `the authors of ${name}`;
+    if (license !== "MIT") throw new Error(`${name} has no text of its licence (${license}).`);
+    texts.add(`Copyright (c) ${holder}\n\n${MIT}`);
+  }
+  return [`== ${name} ${version} (${license})`, ...texts].join("\n\n");
+}
+
+/** Code that a library has taken from others has its notice in a subfolder, as the C code of Argon2 does. */
+function noticeFilesIn(folder) {
+  if (basename(folder) === "node_modules") return [];
+  const entries = readdirSync(folder, { withFileTypes: true });
+  return [
+    ...entries.filter((one) => one.isFile() && NOTICE_FILE.test(one.name)).map(({ name }) => join(folder, name)),
+    ...entries.filter((one) => one.isDirectory()).flatMap(({ name }) => noticeFilesIn(join(folder, name))),
+  ];
+}

@@ -1,6 +1,6 @@
 // The cashier's side of the book: plain HTTP, always with the id of the book that the cashier began with.
 import { readFile, writeFile } from "node:fs/promises";
-import type { Payment } from "@quorumbook/client";
+import { addressOf, type Payment } from "quorumbook/client";
 
 const ANSWER_MS = 10_000;
 
@@ -28,7 +28,7 @@ export class Book {
   static async open(url: string, key: string, idFile: string): Promise<Book> {
     const known = await readFile(idFile, "utf8").catch(() => "");
     if (known !== "") return new Book(url, key, known);
-    const id = (await fetch(new URL("/api/rules", url))).headers.get("book-id");
+    const id = (await fetch(addressOf(url, "/api/rules"))).headers.get("book-id");
     if (id === null) throw new Error(`${url} is not a book, or it is not ready`);
     await writeFile(idFile, id, { flush: true });
     return new Book(url, key, id);
@@ -46,7 +46,7 @@ export class Book {
    * @throws Error if the outcome is unknown
    */
   async ask(path: string, body?: object): Promise<Decision> {
-    const response = await fetch(new URL(`/api/admin/payments${path}`, this.#url), {
+    const response = await fetch(addressOf(this.#url, `/api/admin/payments${path}`), {
       headers: {
         authorization: `Bearer ${this.#key}`,
         "book-id": this.id,

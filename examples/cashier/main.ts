@@ -1,6 +1,6 @@
 // A cashier between the book and a payment provider. It keeps no queue: the book lists what waits, and the provider
 // repeats each webhook until it is answered. So the cashier may be killed at any moment. See docs/payments.md.
-// Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/cashier/main.ts
+// Run it: node examples/cashier/main.ts (see ../README.md)
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Webhook, WebhookVerificationError } from "standardwebhooks";

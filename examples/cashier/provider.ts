@@ -1,5 +1,5 @@
 // The provider's side. Replace the two calls and the events with those of your provider.
-import type { Payment } from "@quorumbook/client";
+import { addressOf, type Payment } from "quorumbook/client";
 
 const ANSWER_MS = 10_000;
 
@@ -43,7 +43,7 @@ export class Provider {
 
   /** The idempotency key makes the provider act once, however often the cashier asks. */
   async #post(path: string, { id: paymentId, userId, amount }: Payment): Promise<unknown> {
-    const response = await fetch(new URL(path, this.#url), {
+    const response = await fetch(addressOf(this.#url, path), {
       method: "POST",
       headers: { "content-type": "application/json", "idempotency-key": `${this.#bookId}-${paymentId}` },
       body: JSON.stringify({ bookId: this.#bookId, paymentId, userId, amount }),

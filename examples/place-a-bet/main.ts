@@ -1,6 +1,6 @@
 // Opens an account on the Quorumbook at QUORUMBOOK_URL and bets 1.00 on the newest open game, exactly once.
-// Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/place-a-bet/main.ts
-import { QuorumbookClient } from "@quorumbook/client";
+// Run it: node examples/place-a-bet/main.ts (see ../README.md)
+import { QuorumbookClient } from "quorumbook/client";
 
 const client = new QuorumbookClient({ url: process.env["QUORUMBOOK_URL"] ?? "http://127.0.0.1:8080" });
 await client.register(`guest-${Date.now()}`, crypto.randomUUID());

@@ -1,5 +1,5 @@
 // One match, priced by all five strategies: what is shown, what a bet gets, and what the house may lose.
-// Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/price-a-book/main.ts
+// Run it: node examples/price-a-book/main.ts (see ../README.md)
 import {
   amount,
   DEFAULT_PRICING,
@@ -8,7 +8,7 @@ import {
   ODDS_SCALE,
   PaperMarket,
   type Pricing,
-} from "@quorumbook/betting-core";
+} from "quorumbook/betting-core";
 
 const LABELS = ["Home", "Draw", "Away"];
 const STAKE = 5_000;

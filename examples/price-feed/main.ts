@@ -1,8 +1,8 @@
 // A feed that moves the prices of a match day. A random walk stands in for your model: replace `nextOdds`.
-// Run it: QUORUMBOOK_KEY=qbk_… node_modules/.bin/node --conditions=@quorumbook/source examples/price-feed/main.ts
+// Run it: QUORUMBOOK_KEY=qbk_… node examples/price-feed/main.ts (see ../README.md)
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { type Answer, type Game, type PricesItem, QuorumbookClient } from "@quorumbook/client";
+import { type Answer, type Game, type PricesItem, QuorumbookClient } from "quorumbook/client";
 
 const USAGE = `Changes the prices of all quoted markets of unfinished fixtures, once a second each.
 Options: --competition NAME (default: all), --rounds N (default: until the markets close).

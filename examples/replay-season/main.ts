@@ -1,10 +1,10 @@
 // Plays a season of 380 matches on the book alone, without servers, and checks the result.
-// Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/replay-season/main.ts
-import { checkBook, minorUnits, restoreBook } from "@quorumbook/betting-core";
-import { readSeason } from "../season/read-season.ts";
+// Run it: node examples/replay-season/main.ts (see ../README.md)
+import { checkBook, minorUnits, restoreBook } from "quorumbook/betting-core";
+import { seasonMatches } from "../season/matches.ts";
 import { replay, seasonLog } from "./season.ts";
 
-const log = seasonLog(await readSeason(), { commissionBp: 500, margin: minorUnits(5_000) });
+const log = seasonLog(seasonMatches(), { commissionBp: 500, margin: minorUnits(5_000) });
 const started = performance.now();
 const { book, result } = await replay(log);
 const seconds = (performance.now() - started) / 1_000;

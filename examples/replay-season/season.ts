@@ -13,8 +13,8 @@ import {
   type Pricing,
   unixMillis,
   userId,
-} from "@quorumbook/betting-core";
-import type { Match } from "../season/read-season.ts";
+} from "quorumbook/betting-core";
+import type { Match } from "../season/matches.ts";
 
 const BETTORS = 200;
 const BETS_PER_MATCH = 60;

@@ -1,10 +1,10 @@
 // The smallest replicated state machine: a counter kept by three nodes in one process, over loopback TCP.
-// Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/replicated-counter/main.ts
+// Run it: node examples/replicated-counter/main.ts (see ../README.md)
 import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { RaftStore, type StateMachine } from "@quorumbook/raft-store";
+import { RaftStore, type StateMachine } from "quorumbook/raft-store";
 
 class Counter implements StateMachine<{ add: number }, number> {
   value = 0;

@@ -1,4 +1,4 @@
-import type { AppliedEntry, SnapshotView, StateMachine } from "@quorumbook/raft-store";
+import type { AppliedEntry, SnapshotView, StateMachine } from "quorumbook/raft-store";
 
 /** `client` and `seq` identify a command, so a client that got no answer can safely send it again. */
 export type KvCommand = { readonly client: string; readonly seq: number } & (

@@ -1,14 +1,14 @@
 // A replicated key-value store. It shows writes on any node, linearizable reads, reading your own writes, a repeated
 // write, a restart from disk, and replacing a member. Here all nodes share one process; in production each has its own
 // machine.
-// Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/replicated-kv/main.ts
+// Run it: node examples/replicated-kv/main.ts (see ../README.md)
 import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { RaftError, RaftStore } from "@quorumbook/raft-store";
+import { RaftError, RaftStore } from "quorumbook/raft-store";
 import { type KvCommand, KvMachine, type KvResult } from "./kv-machine.ts";
 
 interface Node {

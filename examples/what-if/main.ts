@@ -1,13 +1,13 @@
 // Replays the season under each pricing strategy, with the same bettors and results. Only each game's `pricing`
 // changes.
-// Run it: node_modules/.bin/node --conditions=@quorumbook/source examples/what-if/main.ts
-import type { Command, PricingStrategyName } from "@quorumbook/betting-core";
+// Run it: node examples/what-if/main.ts (see ../README.md)
+import type { Command, PricingStrategyName } from "quorumbook/betting-core";
 import { type Logged, replay, seasonLog } from "../replay-season/season.ts";
-import { readSeason } from "../season/read-season.ts";
+import { seasonMatches } from "../season/matches.ts";
 
 const STRATEGIES: readonly PricingStrategyName[] = ["ratio/pre", "ratio/post", "cpmm", "lmsr", "tote"];
 
-const asPlayed = seasonLog(await readSeason(), { commissionBp: 500 });
+const asPlayed = seasonLog(seasonMatches(), { commissionBp: 500 });
 const money = (minor: number): string => (minor / 100).toFixed(2).padStart(11);
 
 console.log("strategy    bets taken      staked   house won  % of staked  worst game");

@@ -1,9 +1,10 @@
 // The package as a user has it: packed or taken from a git address, installed in an empty folder, and run from there.
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { globSync } from "node:fs";
+import { cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { QuorumbookClient } from "@quorumbook/client";
 import { projectRoot, until } from "@quorumbook/system/command";
@@ -62,6 +63,12 @@ test("is one small package, with no native module but argon2's", async () => {
   const native = files.filter(({ name }) => name.endsWith(".node"));
   expect(native.length).toBeGreaterThan(0);
   expect(native.filter(({ name }) => !name.startsWith("argon2"))).toEqual([]);
+
+  const notices = await readFile(join(home, "node_modules/quorumbook/dist/third-party-licenses.txt"), "utf8");
+  // minimatch comes inside glob's own bundle, abstract-logging has no licence file, and Argon2's C code has its own.
+  for (const words of ["== minimatch ", "== abstract-logging ", "== preact ", "Argon2 reference source code"])
+    expect(notices).toContain(words);
+  expect(notices.split(/^== /m).slice(1).filter((entry) => entry.length < 400)).toEqual([]);
 });
 
 describe.each([
@@ -135,10 +142,40 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
       "packages/client/README.md": expect.stringContaining("potentialPayout"),
       "packages/raft-store/README.md": "1\n",
     });
+    await runExampleFolder(home, options.env);
+    const notices = await (await fetch(`${signedIn.QUORUMBOOK_URL}/licenses.txt`)).text();
+    for (const library of ["preact", "uplot", "@simplewebauthn/browser"]) expect(notices).toContain(`## ${library} -`);
+    expect(notices).not.toMatch(/^## .*\n+(## |$(?![^]))/m);
   } finally {
     await stop(system);
   }
 }, 600_000);
+
+/** Follows examples/README.md. */
+async function runExampleFolder(home: string, variables: NodeJS.ProcessEnv): Promise<void> {
+  await cp(join(home, "node_modules/quorumbook/examples"), join(home, "examples"), { recursive: true });
+  await run("npm", [...INSTALL, "--prefer-offline", "standardwebhooks"], { cwd: home, env });
+  // The last two lack their key, and must get as far as saying so.
+  const expected = {
+    "place-a-bet": /^accepted/,
+    "price-a-book": /the house may lose/,
+    "replay-season": /the same with a snapshot in between/,
+    "replicated-counter": /made the counter 155/,
+    "replicated-kv": /members now: b c d/,
+    "what-if": /tote +\d+/,
+    cashier: /QUORUMBOOK_KEY/,
+    "price-feed": /QUORUMBOOK_KEY/,
+  };
+  const programs = globSync("*/main.ts", { cwd: join(home, "examples") });
+  expect(programs.map(dirname).toSorted()).toEqual(Object.keys(expected).toSorted());
+  for (const [name, words] of Object.entries(expected)) {
+    const options = { cwd: home, env: variables, timeout: START_MS };
+    const { stdout, stderr } = await run(process.execPath, [`examples/${name}/main.ts`], options).catch(
+      (error: { stdout: string; stderr: string }) => error,
+    );
+    expect(stdout + stderr, name).toMatch(words);
+  }
+}
 
 test("follows the recovery page: a burnt system comes back from its continuous backup", async () => {
   const home = await install(tarball);

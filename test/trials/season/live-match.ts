@@ -1,6 +1,6 @@
 // Plays a match live: after each goal the model prices it again, and bettors bet into the delay.
 import type { NewLiveScore } from "@quorumbook/client";
-import type { Match } from "../../../examples/season/read-season.ts";
+import type { Match } from "../../../examples/season/matches.ts";
 import type { House } from "../crowd/house.ts";
 import type { OddsBoard } from "../crowd/odds-board.ts";
 import type { OpenFixture } from "./matchday.ts";

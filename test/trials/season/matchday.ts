@@ -3,7 +3,7 @@ import type { Bettor } from "../crowd/bettor.ts";
 import type { OddsBoard } from "../crowd/odds-board.ts";
 import type { Random } from "../crowd/random.ts";
 import { planBet } from "./bet-plan.ts";
-import type { Match } from "../../../examples/season/read-season.ts";
+import type { Match } from "../../../examples/season/matches.ts";
 
 /** A match that bets are being taken on. */
 export interface OpenFixture {

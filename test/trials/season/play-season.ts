@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { AdminCredentials } from "@quorumbook/system";
-import type { Match } from "../../../examples/season/read-season.ts";
+import type { Match } from "../../../examples/season/matches.ts";
 import { auditNodes } from "../crowd/audit.ts";
 import { Bettor } from "../crowd/bettor.ts";
 import { noFindings } from "../crowd/checks.ts";

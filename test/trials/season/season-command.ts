@@ -1,6 +1,7 @@
 import { InputError } from "@quorumbook/server-kit";
 import { CommandError, exitCodes, readOptions, SEED_MAX, wholeNumber } from "@quorumbook/system/command";
-import { type Match, readSeason } from "../../../examples/season/read-season.ts";
+import type { Match } from "../../../examples/season/matches.ts";
+import { readSeason } from "./read-season.ts";
 import { onSystem } from "../system/on-system.ts";
 import { playSeason } from "./play-season.ts";
 import { reportTable } from "./report.ts";

@@ -1,6 +1,6 @@
 // A match as a fixture, and the grades that its score must give to its markets. The book's grader is not used here.
 import type { FixtureToImport, Game } from "@quorumbook/client";
-import type { Match } from "../../../examples/season/read-season.ts";
+import type { Match } from "../../../examples/season/matches.ts";
 import type { Grade } from "../crowd/ledger.ts";
 
 /** The most that the house may lose on one market, in minor units: the limit that a new book gives. */

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { readSeason } from "../../../examples/season/read-season.ts";
+import { readSeason } from "../season/read-season.ts";
 import { gradesOf } from "../season/season-markets.ts";
 
 const HEADER = "date,home,away,home_goals,away_goals\n";

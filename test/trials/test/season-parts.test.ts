@@ -7,7 +7,7 @@ import { median, writeOutages } from "../crowd/outages.ts";
 import { seededRandom } from "../crowd/random.ts";
 import { Tally } from "../crowd/tally.ts";
 import { planBet } from "../season/bet-plan.ts";
-import { readSeason } from "../../../examples/season/read-season.ts";
+import { readSeason } from "../season/read-season.ts";
 
 describe("the season's matches", async () => {
   const matches = await readSeason();

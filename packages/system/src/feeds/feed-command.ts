@@ -1,7 +1,7 @@
 // `quorumbook feed`: follows live services until it is stopped. `quorumbook feeds` shows what each has reported.
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
-import { QuorumbookClient } from "@quorumbook/client";
+import { addressOf, QuorumbookClient } from "@quorumbook/client";
 import { BookError, Feed, OpenQuestion, SERVICES } from "@quorumbook/sources";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
@@ -122,7 +122,7 @@ async function warnOfKeyEnd(url: URL, env: Shell["env"], warn: (line: string) =>
   const { token } = credentialsFrom(env);
   if (token === undefined) return;
   const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(10_000) };
-  const response = await fetch(new URL("api/admin/feeds", url.href.replace(/\/?$/, "/")), request).catch(
+  const response = await fetch(addressOf(url, "/api/admin/feeds"), request).catch(
     () => undefined,
   );
   await response?.body?.cancel();

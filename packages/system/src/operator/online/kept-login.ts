@@ -1,6 +1,7 @@
 // The login that `quorumbook login` keeps for one book, in a file that only its owner reads.
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { addressOf } from "@quorumbook/client";
 import { writeFileAtomically } from "../../launcher/data-folder.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
@@ -28,7 +29,9 @@ export class KeptLogin {
 
   constructor(url: URL, folder: string) {
     this.#url = url;
-    this.#file = join(folder, `${encodeURIComponent(url.origin)}.json`);
+    // Two books below different paths of one host must not get each other's token.
+    const book = url.origin + url.pathname.replace(/\/+$/, "");
+    this.#file = join(folder, `${encodeURIComponent(book)}.json`);
   }
 
   /** Undefined if nobody is logged in. */
@@ -102,7 +105,7 @@ export class KeptLogin {
 
   async #post(path: string, body: object, cookie = ""): Promise<Response> {
     try {
-      return await fetch(new URL(`/api/auth/${path}`, this.#url), {
+      return await fetch(addressOf(this.#url, `/api/auth/${path}`), {
         method: "POST",
         headers: { "content-type": "application/json", "user-agent": "quorumbook", cookie },
         body: JSON.stringify(body),

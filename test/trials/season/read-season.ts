@@ -1,20 +1,10 @@
-// Reads a season: one file of results and one of opening chances. README.md describes the columns.
+// Reads a season: one file of results and one of opening chances. examples/season/README.md describes the columns.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { InputError, readTable, readWhole, type TableRow } from "@quorumbook/server-kit";
+import type { Match } from "../../../examples/season/matches.ts";
 
-/** A played match. */
-export interface Match {
-  /** `YYYY-MM-DD`. */
-  readonly date: string;
-  readonly home: string;
-  readonly away: string;
-  readonly score: readonly [number, number];
-  /** Opening chances of home win, draw and away win, in basis points that sum to 10 000. */
-  readonly prior: readonly [number, number, number];
-  /** opt1 for a home win, opt2 for a draw, opt3 for an away win. */
-  readonly winner: "opt1" | "opt2" | "opt3";
-}
+const FOLDER = join(import.meta.dirname, "../../../examples/season");
 
 const MATCH_COLUMNS = ["date", "home", "away"] as const;
 type Row<Column extends string = never> = TableRow<Column | (typeof MATCH_COLUMNS)[number]>;
@@ -25,8 +15,8 @@ type Row<Column extends string = never> = TableRow<Column | (typeof MATCH_COLUMN
  * @throws InputError that names the file, the row and the cause
  */
 export async function readSeason(
-  resultsFile = join(import.meta.dirname, "premier-league-2023-24.csv"),
-  priorsFile = join(import.meta.dirname, "premier-league-2023-24-prior.csv"),
+  resultsFile = join(FOLDER, "premier-league-2023-24.csv"),
+  priorsFile = join(FOLDER, "premier-league-2023-24-prior.csv"),
 ): Promise<Match[]> {
   const priors = await readByMatch(priorsFile, ["p_home_bp", "p_draw_bp", "p_away_bp"], readPrior);
   const matches = await readByMatch(resultsFile, ["home_goals", "away_goals"], (row, name): Match => {

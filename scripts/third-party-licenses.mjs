@@ -25,7 +25,9 @@ OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR
  * @throws Error if a library has no licence text
  */
 export function thirdPartyLicenses(modules) {
-  const bundled = modules.flatMap((path) => /^[^\0].*[/\\]node_modules[/\\](@[^/\\]+[/\\])?[^/\\]+/.exec(path)?.[0] ?? []);
+  const bundled = modules.flatMap(
+    (path) => /^[^\0].*[/\\]node_modules[/\\](@[^/\\]+[/\\])?[^/\\]+/.exec(path)?.[0] ?? [],
+  );
   const folders = new Set(bundled.filter((folder) => existsSync(join(folder, "package.json"))));
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
@@ -65,7 +67,9 @@ function noticeFilesIn(folder) {
   if (basename(folder) === "node_modules") return [];
   const entries = readdirSync(folder, { withFileTypes: true });
   return [
-    ...entries.filter((one) => one.isFile() && NOTICE_FILE.test(one.name)).map(({ name }) => join(folder, name)),
+    ...entries
+      .filter((one) => one.isFile() && NOTICE_FILE.test(one.name))
+      .map(({ name }) => join(folder, name)),
     ...entries.filter((one) => one.isDirectory()).flatMap(({ name }) => noticeFilesIn(join(folder, name))),
   ];
 }

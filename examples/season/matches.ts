@@ -26,6 +26,8 @@ export function seasonMatches(): Match[] {
 
 /** Both files list the matches in the same order, and no cell has a comma. */
 function rowsOf(file: string): string[][] {
-  const lines = readFileSync(new URL(file, import.meta.url), "utf8").trim().split(/\r?\n/);
+  const lines = readFileSync(new URL(file, import.meta.url), "utf8")
+    .trim()
+    .split(/\r?\n/);
   return lines.slice(1).map((line) => line.split(","));
 }

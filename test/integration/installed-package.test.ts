@@ -68,7 +68,12 @@ test("is one small package, with no native module but argon2's", async () => {
   // minimatch comes inside glob's own bundle, abstract-logging has no licence file, and Argon2's C code has its own.
   for (const words of ["== minimatch ", "== abstract-logging ", "== preact ", "Argon2 reference source code"])
     expect(notices).toContain(words);
-  expect(notices.split(/^== /m).slice(1).filter((entry) => entry.length < 400)).toEqual([]);
+  expect(
+    notices
+      .split(/^== /m)
+      .slice(1)
+      .filter((entry) => entry.length < 400),
+  ).toEqual([]);
 });
 
 describe.each([
@@ -144,7 +149,8 @@ test("runs the examples of the manual, and imports fixtures by its command", asy
     });
     await runExampleFolder(home, options.env);
     const notices = await (await fetch(`${signedIn.QUORUMBOOK_URL}/licenses.txt`)).text();
-    for (const library of ["preact", "uplot", "@simplewebauthn/browser"]) expect(notices).toContain(`## ${library} -`);
+    for (const library of ["preact", "uplot", "@simplewebauthn/browser"])
+      expect(notices).toContain(`## ${library} -`);
     expect(notices).not.toMatch(/^## .*\n+(## |$(?![^]))/m);
   } finally {
     await stop(system);

@@ -122,9 +122,7 @@ async function warnOfKeyEnd(url: URL, env: Shell["env"], warn: (line: string) =>
   const { token } = credentialsFrom(env);
   if (token === undefined) return;
   const request = { headers: { authorization: `Bearer ${token}` }, signal: AbortSignal.timeout(10_000) };
-  const response = await fetch(addressOf(url, "/api/admin/feeds"), request).catch(
-    () => undefined,
-  );
+  const response = await fetch(addressOf(url, "/api/admin/feeds"), request).catch(() => undefined);
   await response?.body?.cancel();
   const endsAt = response?.headers.get("book-key-ends");
   if (endsAt) warn(`Warning: this key ends at ${endsAt}. Create a new one.`);

@@ -4,7 +4,7 @@ import { type FileSystem, LOCK_NAME } from "../storage/file-system.ts";
 import { latestSnapshotName, verifySnapshotFile } from "../storage/file-snapshot-store.ts";
 import { IDENTITY_NAME, type Identity, readIdentity } from "../storage/identity.ts";
 import { recoverOrSalvage } from "../storage/segment-salvage.ts";
-import { DAMAGE_ADVICE, StorageDamage } from "../storage/storage-damage.ts";
+import { adviceOnDamage, StorageDamage } from "../storage/storage-damage.ts";
 import { logIndex, term } from "../units.ts";
 import { DEFAULT_ENVIRONMENT, type OfflineEnvironment } from "./offline-environment.ts";
 
@@ -86,7 +86,7 @@ export async function verifyDataDir(
   return {
     sound: damage.length === 0,
     damage: damage.map(({ file, offset, what }) => ({ file, offset, what })),
-    advice: adviceOn(damage.length > 0, files.length === 0, recovery?.covered),
+    advice: adviceOn(damage.at(-1), files.length === 0, recovery?.covered),
     files,
     ...(identity !== undefined && { identity: identitySummary(identity) }),
     ...(snapshot !== undefined && { snapshot }),
@@ -106,8 +106,12 @@ const SNAPSHOTS = "snapshots";
 const LOG = "log";
 const LOG_START: LogPosition = { index: logIndex(0), term: term(0) };
 
-function adviceOn(damaged: boolean, empty: boolean, covered: StorageDamage | undefined): string {
-  if (damaged) return DAMAGE_ADVICE;
+function adviceOn(
+  damage: StorageDamage | undefined,
+  empty: boolean,
+  covered: StorageDamage | undefined,
+): string {
+  if (damage) return adviceOnDamage(damage.file);
   if (covered)
     return `${covered.file} is damaged at offset ${covered.offset}, but the snapshot covers that. The node repairs it at its start.`;
   if (empty) return "The directory is empty: a node that starts here is a new one.";

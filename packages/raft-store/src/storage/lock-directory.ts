@@ -6,8 +6,8 @@ import { type DirectoryLock, LOCK_NAME } from "./file-system.ts";
 
 const SQLITE_BUSY = 5;
 
-/** Keeps the databases reachable. Garbage collection would close one and release its lock while the node runs. */
-const held = new Set<DatabaseSync>();
+/** Keeps the locks reachable. Garbage collection would close their files and release them while the node runs. */
+const held = new Set<DirectoryLock>();
 
 /**
  * Locks a data directory. Node.js has no file locks, but its bundled SQLite has portable ones, so this locks an empty
@@ -31,14 +31,15 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
     throw error;
   }
   const directoryHandle = handle;
-  held.add(database);
-  return {
+  const lock: DirectoryLock = {
     release: async () => {
-      held.delete(database);
+      held.delete(lock);
       database.close();
       await directoryHandle.close();
     },
   };
+  held.add(lock);
+  return lock;
 }
 
 function lockedDatabase(directory: string): DatabaseSync {

@@ -2,10 +2,14 @@ import { execFile, spawnSync } from "node:child_process";
 import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { freeAddress } from "@quorumbook/test-support";
 import { RaftStore } from "../../src/index.ts";
+import { lockDirectory } from "../../src/storage/lock-directory.ts";
 import { Ledger } from "./ledger.ts";
 
 const PROGRAM = fileURLToPath(new URL("ledger-process.ts", import.meta.url));
@@ -67,4 +71,14 @@ test.skipIf(!hasFlock)("a process keeps the lock after copying its own directory
     await store.close();
   }
   await (await RaftStore.open({ ...options, machine: new Ledger() })).close();
+});
+
+test("garbage collection does not release a lock that its owner has dropped", async () => {
+  const lock = new WeakRef(await lockDirectory(dataDir));
+  // A weak reference holds its target until the end of the turn.
+  await setImmediate();
+  setFlagsFromString("--expose-gc");
+  (runInNewContext("gc") as () => void)();
+  expect(lock.deref()).toBeDefined();
+  await lock.deref()?.release();
 });

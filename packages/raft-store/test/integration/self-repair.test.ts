@@ -1,4 +1,4 @@
-import { open, readdir, readFile } from "node:fs/promises";
+import { copyFile, open, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { verifyDataDir } from "../../src/index.ts";
@@ -54,6 +54,41 @@ test("damage after the snapshot is refused, with the safe ways back", async () =
   await cluster.stop("a");
   await spoil("log", (bytes) => bytes.indexOf(padOf(11)));
   await expect(cluster.start("a")).rejects.toThrow(/remove this member.*recover.*restore/);
+});
+
+test.each([
+  ["the same entry", 10],
+  ["a later entry than their logs have", 15],
+])("two members with damaged snapshots start with the third one's snapshot of %s", async (_, commands) => {
+  const cluster = await StoreCluster.make(["a", "b", "c"], { timeoutMs: 60_000 });
+  onTestFinished(() => cluster.end());
+  const snapshotOf = async (id: string): Promise<string> => {
+    const store = cluster.store(id);
+    await store.readBarrier();
+    await store.takeSnapshot();
+    const names = await readdir(join(cluster.dataDir(id), "snapshots"));
+    return names.findLast((name) => name.endsWith(".snapshot")) ?? "";
+  };
+  const pathOf = (id: string, name: string) => join(cluster.dataDir(id), "snapshots", name);
+  const write = async (from: number, to: number) => {
+    for (let id = from; id <= to; id++) await cluster.store("c").submit({ id, pad: "" });
+  };
+  await cluster.startAll();
+  await write(1, 10);
+  const damaged = { a: await snapshotOf("a"), b: await snapshotOf("b") };
+  await cluster.stop("a");
+  await write(11, commands);
+  const sound = await snapshotOf("c");
+  await cluster.stopAll();
+
+  for (const [id, name] of Object.entries(damaged)) {
+    const bytes = await readFile(pathOf(id, name));
+    await writeFile(pathOf(id, name), bytes.fill(0xfe, bytes.length - 30, bytes.length - 29));
+    await expect(cluster.start(id)).rejects.toThrow("copy that file from its snapshots directory");
+    await copyFile(pathOf("c", sound), pathOf(id, sound));
+  }
+  for (const store of [await cluster.start("a"), await cluster.start("b")]) await store.readBarrier();
+  for (const id of ["a", "b"]) expect(cluster.ledgers.get(id)).toEqual(cluster.ledgers.get("c"));
 });
 
 test.each([

@@ -25,6 +25,7 @@ export function ownReport(
     appliedIndex: status.appliedIndex,
     lagMs: 0,
     digest: idle ? { index: status.appliedIndex, value: machine.book.digest() } : { ...machine.lastDigest },
+    ...(status.streamUncut && { streamUncut: true }),
   };
 }
 

@@ -32,6 +32,11 @@ export const NodeAnswer = closed({
     Type.Integer({ description: "The newest version of the book that it can run" }),
   ),
   filesMissing: Type.Optional(Type.Integer({ description: "How many of the archive's files it lacks" })),
+  streamUncut: Type.Optional(
+    Type.Literal(true, {
+      description: "On NATS: the stream forbids deleting old messages, so it only grows",
+    }),
+  ),
   backup: Type.Optional(BackupAnswer),
 });
 export type NodeAnswer = Type.Static<typeof NodeAnswer>;

@@ -34,6 +34,8 @@ export interface LogStatus {
   readonly clockOffsetMs?: number;
   /** Names the history that indexes belong to; empty if it has no name. Undefined while this node does not know it. */
   readonly history?: string | undefined;
+  /** On NATS: the stream is one of release 0.1.0, which forbids deleting old messages. */
+  readonly streamUncut?: true;
   readonly members: readonly LogMember[];
 }
 

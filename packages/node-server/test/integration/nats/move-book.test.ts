@@ -1,4 +1,4 @@
-// A book that the first release began on NATS is raised, archived, and moved to raft-store and back.
+// A book that the first release began on NATS is raised, archived, and moved to a new stream, to raft-store and back.
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { runProgram } from "../../../../system/test/operator/support/run-program.ts";
@@ -69,6 +69,7 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 300_000 }, async (
     await node.ready();
   }
   expect(await run("raise-version", urlOf(first))).toContain(`the book is at version ${BOOK_VERSIONS.max}`);
+  expect(await run("status", urlOf(first))).toContain("only grows");
   const archived = async () =>
     JSON.stringify((await first.ask("GET", "/api/cluster/archive", { as: "admin" })).body["segments"]).split(
       '"hash"',
@@ -98,10 +99,13 @@ test.skipIf(!hasNats)("its answers stay the same", { timeout: 300_000 }, async (
   );
   const onNats = await cluster.stranger("n", () => ({ QUORUMBOOK_CLUSTER_ID: "back" }));
   const empty = await cluster.stranger("e", () => ({ QUORUMBOOK_CLUSTER_ID: "back" }));
-  for (const node of [onRaft, onNats, empty]) {
+  const moved = await cluster.stranger("m", () => ({ QUORUMBOOK_CLUSTER_ID: "moved" }));
+  await run("restore", join(nats.folder, "a/book.backup"), "--data", moved.dataDir, "--node=m", "--nats");
+  for (const node of [moved, onRaft, onNats, empty]) {
     node.start();
     await node.ready();
     expect(withoutIndexes(await answersOf(node)), node.nodeId).toBe(expected);
+    if (node === moved) expect(await run("status", urlOf(node))).not.toContain("only grows");
     if (node === onRaft) {
       await run("backup", join(nats.folder, "b/book.backup"), urlOf(node));
       await run(

@@ -15,7 +15,7 @@ export function formatCluster(view: Cluster): string {
     node.release ?? "–",
   ]);
   const head = ["node", "role", "reachable", "last", "commit", "applied", "lag", "digest", "release"];
-  return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), ...backupLines(view), healthOf(view)].join("\n")}\n`;
+  return `${table([head, ...rows])}\n\n${[...versionLines(view), ...archiveLines(view), ...streamLines(view), ...backupLines(view), healthOf(view)].join("\n")}\n`;
 }
 
 function versionLines({ bookVersion, nodes }: Cluster): string[] {
@@ -32,6 +32,14 @@ function archiveLines({ nodes }: Cluster): string[] {
   return lacking.length === 0
     ? []
     : [`whole copies of the archive: ${archiveCopies(nodes)}; ${lacking.join(", ")}`];
+}
+
+function streamLines({ nodes }: Cluster): string[] {
+  return nodes.some(({ streamUncut }) => streamUncut)
+    ? [
+        "the NATS stream is from release 0.1.0 and only grows: move the book to a new one, as docs/nats.md says",
+      ]
+    : [];
 }
 
 function backupLines({ leader, nodes }: Cluster): string[] {

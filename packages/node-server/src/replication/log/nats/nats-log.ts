@@ -13,8 +13,10 @@ import {
   type SharedFiles,
 } from "../replicated-log.ts";
 import { type BatchHead, encodeBatch } from "./batch-codec.ts";
-import { checkSnapshot, DataDamaged, DataFolder } from "./data-folder.ts";
+import { DataFolder } from "./data-folder.ts";
 import { EchoWatch } from "./echo-watch.ts";
+import { IndexWaits } from "./index-waits.ts";
+import { membersOf } from "./members-of.ts";
 import type { NatsSettings } from "./nats-settings.ts";
 import { Outbox, type Sent } from "./outbox.ts";
 import { Replica, type StreamMessage } from "./replica.ts";
@@ -26,9 +28,9 @@ import { BOOK_VERSIONS } from "../../book/book-versions.ts";
 import { Deadline } from "../deadline.ts";
 import type { BookObjects } from "./object-store.ts";
 import { type HeardSign, Presence, type Sign } from "./presence.ts";
-import { ARCHIVE_PREFIX, fetchSnapshot, sendRestored, sendSnapshot } from "./shared-snapshots.ts";
+import { ARCHIVE_PREFIX, OBJECTS_FROM_VERSION, sendRestored } from "./shared-snapshots.ts";
 import { backupOf } from "./snapshot-backup.ts";
-import { StreamUnusable } from "./stream-unusable.ts";
+import { removeIfDamaged, SnapshotKeeper } from "./snapshot-keeper.ts";
 
 export interface NatsLogOptions {
   readonly nodeId: string;
@@ -38,20 +40,12 @@ export interface NatsLogOptions {
   readonly onWarning: (message: string) => void;
 }
 
-/** A snapshot is taken after this much of the stream, which takes some seconds to read. */
-const SNAPSHOT_EVERY_BYTES = 64 << 20;
 /** NATS waits 4 to 9 s for a leader that is gone before it elects another one. */
 const OUTAGE_MS_MAX = 12_000;
 /** The time limit of this node's first message, which marks the end of its catch-up. */
 const READY_TRY_MS = 2_000;
 /** How long a stopping node tries to announce that. */
 const LEAVE_MS = 500;
-/**
- * From this version of the book on, no node of release 0.1.0 reads the stream. Those know neither the object store nor
- * signs of life outside the stream.
- */
-const OBJECTS_FROM_VERSION = 3;
-const FETCH_PAUSE_MS = 1_000;
 
 /**
  * Opens the local data and starts to connect. Requests wait for the connection.
@@ -61,33 +55,14 @@ const FETCH_PAUSE_MS = 1_000;
 export async function openNatsLog(options: NatsLogOptions, machine: BettingStateMachine): Promise<NatsLog> {
   const folder = await DataFolder.open(options.dataDir);
   const identity = await folder.identity();
-  // The snapshot is a copy of what the servers have, unless it is from a restore.
+  // A folder without an identity may be from a restore, and then has the only snapshot.
   if (identity !== undefined) await removeIfDamaged(folder, options.onWarning);
   const state = await folder.restore((chunks) => machine.restore(chunks));
   return new NatsLog(options, machine, folder, identity, new Replica(machine, state));
 }
 
-async function removeIfDamaged(folder: DataFolder, onWarning: (message: string) => void): Promise<void> {
-  const snapshot = await folder.openSnapshot();
-  if (snapshot === undefined) return;
-  try {
-    await checkSnapshot(snapshot.bytes(), "this node's snapshot");
-  } catch (error) {
-    if (!(error instanceof DataDamaged)) throw error;
-    onWarning("this node's snapshot is damaged, so it gets the book from the NATS servers");
-    await folder.removeSnapshot();
-  } finally {
-    await snapshot.close();
-  }
-}
-
 /** The stream begins after what this node has applied. */
 class BehindTheCut extends Error {}
-
-interface IndexWait {
-  readonly index: number;
-  readonly reached: () => void;
-}
 
 export class NatsLog implements ReplicatedLog {
   readonly outageMsMax = OUTAGE_MS_MAX;
@@ -100,7 +75,7 @@ export class NatsLog implements ReplicatedLog {
   readonly #outbox: Outbox;
   readonly #session = randomBytes(8).toString("hex");
   readonly #listeners = new Set<(event: LogEvent) => void>();
-  readonly #waits = new Set<IndexWait>();
+  readonly #waits = new IndexWaits(() => this.#replica.index);
   readonly #stopping = new AbortController();
   readonly #echo = new EchoWatch();
   readonly #heartbeat: NodeJS.Timeout;
@@ -114,10 +89,8 @@ export class NatsLog implements ReplicatedLog {
   #inTouchAt = Number.NEGATIVE_INFINITY;
   /** The nodes whose digest has differed from this node's. Each causes one warning. */
   readonly #differing = new Set<string>();
-  #bytesSinceSnapshot = 0;
   #digestReported = 0;
-  #snapshotIndex: number;
-  #snapshotting: Promise<number> | undefined;
+  readonly #snapshots: SnapshotKeeper;
 
   constructor(
     options: NatsLogOptions,
@@ -131,8 +104,18 @@ export class NatsLog implements ReplicatedLog {
     this.#folder = folder;
     this.#replica = replica;
     this.#history = identity && (identity.history ?? "");
-    // A replica starts from the snapshot's state.
-    this.#snapshotIndex = replica.index;
+    this.#snapshots = new SnapshotKeeper({
+      machine,
+      folder,
+      replica: () => this.#replica,
+      stream: () => this.#stream,
+      leads: () => this.#leads,
+      onLoaded: (loaded) => {
+        this.#replica = loaded;
+        this.#emit({ type: "changed" });
+      },
+      onWarning: options.onWarning,
+    });
     this.#outbox = new Outbox({
       session: this.#session,
       send: (seq, message, timeoutMs) => this.#send(seq, message, timeoutMs),
@@ -195,34 +178,22 @@ export class NatsLog implements ReplicatedLog {
     return index >= this.#replica.index ? [] : this.#replica.recent.after(index, bytesMax);
   }
 
-  async appliedAtLeast(index: number, timeoutMs: number): Promise<void> {
-    if (this.#replica.index >= index) return;
-    await new Promise<void>((resolve, reject) => {
-      const wait: IndexWait = {
-        index,
-        reached: () => {
-          clearTimeout(timer);
-          this.#waits.delete(wait);
-          resolve();
-        },
-      };
-      const timer = setTimeout(() => {
-        this.#waits.delete(wait);
-        reject(new LogError("replica_behind", `at ${this.#replica.index}, not yet at ${index}`));
-      }, timeoutMs);
-      this.#waits.add(wait);
-    });
+  appliedAtLeast(index: number, timeoutMs: number): Promise<void> {
+    return this.#waits.until(index, timeoutMs);
+  }
+
+  /** While a node catches up, old messages may name it as the leader. */
+  get #leads(): boolean {
+    return (
+      this.#stream?.connected === true && this.#ready && this.#replica.roster.leader === this.#options.nodeId
+    );
   }
 
   status(): LogStatus {
     const { nodeId } = this.#options;
     const { index, roster } = this.#replica;
-    const silentMs = this.now() - this.#replica.stamp;
     const connected = this.#stream?.connected === true;
-    // While it catches up, old messages may name it as the leader.
-    const leads = connected && this.#ready && roster.leader === nodeId;
-    const known = new Map(roster.members.map((member) => [member.nodeId, member]));
-    const others = [...new Set([...known.keys(), ...this.#presence.nodeIds])].filter((id) => id !== nodeId);
+    const leads = this.#leads;
     return {
       nodeId,
       role: leads ? "leader" : "follower",
@@ -231,22 +202,12 @@ export class NatsLog implements ReplicatedLog {
       lastIndex: index,
       commitIndex: index,
       appliedIndex: index,
-      snapshotIndex: this.#snapshotIndex,
+      snapshotIndex: this.#snapshots.index,
       ready: this.#ready,
       clockOffsetMs: this.#stream?.clockOffsetMs ?? 0,
       history: this.#history,
-      members: [
-        { nodeId, voter: true, reachable: true, ...(leads && { matchIndex: index, lagMs: 0 }) },
-        ...others.map((id) => {
-          const [member, sign] = [known.get(id), this.#presence.of(id, performance.now())];
-          return {
-            nodeId: id,
-            voter: true,
-            reachable: sign !== undefined || (member !== undefined && roster.isHere(member, silentMs)),
-            ...(leads && { matchIndex: Math.max(member?.appliedIndex ?? 0, sign?.appliedIndex ?? 0) }),
-          };
-        }),
-      ].toSorted((a, b) => (a.nodeId < b.nodeId ? -1 : 1)),
+      ...(this.#stream?.canBeCut === false && { streamUncut: true }),
+      members: membersOf({ nodeId, leads, now: this.now() }, this.#replica, this.#presence),
     };
   }
 
@@ -295,14 +256,7 @@ export class NatsLog implements ReplicatedLog {
   }
 
   takeSnapshot(): Promise<number> {
-    return this.#snapshotOnce(true);
-  }
-
-  #snapshotOnce(shares: boolean): Promise<number> {
-    this.#snapshotting ??= this.#writeSnapshot(shares).finally(() => {
-      this.#snapshotting = undefined;
-    });
-    return this.#snapshotting;
+    return this.#snapshots.take(true);
   }
 
   async backup(): Promise<Backup | undefined> {
@@ -317,7 +271,7 @@ export class NatsLog implements ReplicatedLog {
     this.#outbox.close();
     if (this.#fatal === undefined) await this.#leave();
     await this.#stream?.close();
-    await this.#snapshotting?.catch(() => undefined);
+    await this.#snapshots.settled();
     this.#listeners.clear();
   }
 
@@ -347,7 +301,8 @@ export class NatsLog implements ReplicatedLog {
       this.#stream = stream;
       void this.#becomeReady();
       void this.#watchEnd(stream);
-      if (stream.isRestored && this.#replica.index === 0) await this.#startFromSharedSnapshot(stream);
+      if (stream.isRestored && this.#replica.index === 0)
+        await this.#snapshots.loadShared(stream, this.#stopping.signal);
       await this.#read(stream);
     } catch (error) {
       if (!this.#stopping.signal.aborted) this.#fail(error);
@@ -363,37 +318,9 @@ export class NatsLog implements ReplicatedLog {
         );
       } catch (error) {
         if (!(error instanceof BehindTheCut)) throw error;
-        await this.#startFromSharedSnapshot(stream, error.cause as number);
+        await this.#snapshots.loadShared(stream, this.#stopping.signal, error.cause as number);
       }
     }
-  }
-
-  /** Loads the snapshot from the object store. @param next the first message that the stream still has */
-  async #startFromSharedSnapshot({ objects }: BookStream, next = 1): Promise<void> {
-    const { signal } = this.#stopping;
-    await this.#snapshotting?.catch(() => undefined);
-    const loading = (async (): Promise<number> => {
-      for (let told = ""; ; await sleep(FETCH_PAUSE_MS, undefined, { signal })) {
-        const why = await fetchSnapshot(this.#folder, objects, this.#history ?? "").catch(String);
-        if (why === undefined) break;
-        if (why !== told)
-          this.#options.onWarning(
-            `this node needs the snapshot on the NATS servers, and tries again: ${why}`,
-          );
-        told = why;
-      }
-      const state = await this.#folder.restore((chunks) => this.#machine.restore(chunks));
-      if (state === undefined || state.position + 1 < next)
-        throw new StreamUnusable(
-          `the stream continues at ${next}, and its snapshot ends at ${state?.position}: messages are missing`,
-        );
-      this.#replica = new Replica(this.#machine, state);
-      this.#emit({ type: "changed" });
-      return (this.#snapshotIndex = state.index);
-    })();
-    // No snapshot of this node's own may be written meanwhile.
-    this.#snapshotting = loading;
-    await loading.finally(() => (this.#snapshotting = undefined));
   }
 
   /** The client reconnects after a loss. A closed connection means that the servers refuse this node. */
@@ -475,37 +402,9 @@ export class NatsLog implements ReplicatedLog {
         `${head.nodeId} has another book than this node at index ${head.digest?.index}`,
       );
     }
-    const { index } = this.#replica;
-    for (const wait of this.#waits) if (wait.index <= index) wait.reached();
+    this.#waits.release();
     if (rosterChanged) this.#emit({ type: "changed" });
-    this.#bytesSinceSnapshot += message.data.length;
-    if (this.#bytesSinceSnapshot < SNAPSHOT_EVERY_BYTES || this.#snapshotting !== undefined) return;
-    // A failed snapshot only makes the next start slower. The next try comes after the same number of bytes.
-    this.#snapshotOnce(this.status().role === "leader").catch((error: unknown) => {
-      this.#options.onWarning(`no snapshot could be written: ${String(error)}`);
-    });
-  }
-
-  async #writeSnapshot(shares: boolean): Promise<number> {
-    // Both are taken in one turn, so no message is applied in between.
-    const snapshot = this.#machine.snapshot();
-    const state = this.#replica.state();
-    this.#bytesSinceSnapshot = 0;
-    await this.#folder.writeSnapshot(state, snapshot.encode(), snapshot.verify);
-    this.#snapshotIndex = state.index;
-    if (shares) await this.#cutStream();
-    return state.index;
-  }
-
-  /** Gives the servers this node's snapshot, and deletes the messages before it. A failure only lets the stream grow. */
-  async #cutStream(): Promise<void> {
-    const stream = this.#stream;
-    if (stream?.canBeCut !== true || this.#machine.logVersion < OBJECTS_FROM_VERSION) return;
-    try {
-      await stream.cutBefore((await sendSnapshot(this.#folder, stream.objects, this.#history ?? "")) ?? 0);
-    } catch (error) {
-      this.#options.onWarning(`the stream is not cut behind the snapshot: ${String(error)}`);
-    }
+    this.#snapshots.count(message.data.length);
   }
 
   /** Whether this node's signs of life travel outside the stream. */

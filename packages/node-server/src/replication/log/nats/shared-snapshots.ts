@@ -6,6 +6,11 @@ import { checkSnapshot, type DataFolder } from "./data-folder.ts";
 import type { BookObjects } from "./object-store.ts";
 
 export const ARCHIVE_PREFIX = "archive/";
+/**
+ * From this version of the book on, no node of release 0.1.0 reads the stream. Those know neither the object store nor
+ * signs of life outside the stream.
+ */
+export const OBJECTS_FROM_VERSION = 3;
 
 /** The bucket may outlive a stream, so the name of each snapshot includes the stream's history. */
 function prefixOf(history: string): string {

@@ -38,6 +38,13 @@ export interface Position {
   readonly at: number;
 }
 
+/** The entries that continue a snapshot without a hole: the last one, and the objects that they are in. */
+export interface Chain extends Position {
+  readonly objects: number;
+  /** The time of the first object, if there is one. */
+  readonly firstAt: number | undefined;
+}
+
 export interface StoredAccounts {
   readonly name: string;
   readonly at: number;
@@ -45,6 +52,10 @@ export interface StoredAccounts {
 
 /** Every book starts from this position. */
 export const NO_SNAPSHOT = { index: 0, at: 0 } as const;
+
+/** `endNear` looks back so far. The first step suits a slow book, and the second a busy one. */
+const NEAR_ENTRIES = [500, 50_000];
+const NEAR_MS = 60_000;
 
 /** One book's objects in a place. Names that do not fit the layout are other programs' files, and are ignored. */
 export class BookCopy {
@@ -102,12 +113,23 @@ export class BookCopy {
       if (last > index) yield { name, first, last, at: lastAt };
   }
 
-  /** Returns the last entry up to which the objects continue a snapshot without a hole. */
-  async endAfter(snapshot: Position): Promise<Position> {
-    let end = snapshot;
+  /** Follows the objects from a snapshot to their end, or to the first hole. */
+  async endAfter(snapshot: Position): Promise<Chain> {
+    let end: Chain = { index: snapshot.index, at: snapshot.at, objects: 0, firstAt: undefined };
     for await (const { first, last, at } of this.entriesAfter(snapshot))
-      if (first <= end.index + 1 && last > end.index) end = { index: last, at };
+      if (first <= end.index + 1 && last > end.index)
+        end = { index: last, at, objects: end.objects + 1, firstAt: end.firstAt ?? at };
     return end;
+  }
+
+  /** The last stored entry, if it is close to the book's present. It lists few objects, so it cannot notice holes. */
+  async endNear(present: Position): Promise<Position | undefined> {
+    for (const entries of NEAR_ENTRIES) {
+      const from = { index: Math.max(0, present.index - entries), at: Math.max(0, present.at - NEAR_MS) };
+      const found = (await Array.fromAsync(this.entriesAfter(from))).at(-1);
+      if (found !== undefined) return { index: found.last, at: found.at };
+    }
+    return undefined;
   }
 
   async *#numbers(kind: string, form: RegExp, after?: string): AsyncGenerator<[string, ...number[]]> {

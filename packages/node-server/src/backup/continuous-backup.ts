@@ -19,6 +19,8 @@ const ROUND_MS = 1_000;
 const ACCOUNTS_MS = 30_000;
 const NEW_CUSTOMER_MS = 5_000;
 const PRUNE_MS = 3_600_000;
+/** No upload takes this long, so an older unfinished one is that of a killed leader. */
+const ABANDONED_MS = 86_400_000;
 /** The leader looks this often at what the place really has, because somebody may have deleted objects. */
 const RENEW_MS = 3_600_000;
 /** A try at a large object costs much work before it fails. So the pause after it doubles, up to this. */
@@ -60,7 +62,9 @@ export class ContinuousBackup {
 
   start(): void {
     void this.#repeat("book", (shipment) => this.#complete("book", () => shipment.sendEntries()));
-    void this.#repeat("archive", (shipment) => this.#complete("archive", () => shipment.sendArchive()));
+    void this.#repeat("archive", (shipment) =>
+      this.#complete("archive", async () => shipment.isChecked && (await shipment.sendArchive())),
+    );
     void this.#repeat("snapshot", (shipment) => this.#sendSnapshot(shipment));
     void this.#repeat("accounts", (shipment) => this.#sendAccounts(shipment));
     void this.#repeat("pruning", (shipment) => this.#prune(shipment));
@@ -107,7 +111,7 @@ export class ContinuousBackup {
     const id = bookId();
     if (role !== "leader" || !ready || id === undefined) return (this.#shipment = undefined);
     if (this.#shipment?.term === term) return this.#shipment.begun;
-    const begun = Shipment.begin(new BookCopy(place, id), this.#options);
+    const begun = Shipment.beginQuickly(new BookCopy(place, id), this.#options);
     this.#shipment = { term, since: performance.now(), begun };
     this.#customers = -1;
     begun.catch(() => {
@@ -117,9 +121,9 @@ export class ContinuousBackup {
   }
 
   /** The old shipment goes on until the new one has read the place. */
-  async #renew({ copy }: Shipment): Promise<void> {
+  async #renew({ copy, isChecked }: Shipment): Promise<void> {
     const old = this.#shipment;
-    if (old === undefined || performance.now() < old.since + RENEW_MS) return;
+    if (old === undefined || (isChecked && performance.now() < old.since + RENEW_MS)) return;
     const begun = Shipment.begin(copy, this.#options);
     await begun;
     if (this.#shipment === old) this.#shipment = { term: old.term, since: performance.now(), begun };
@@ -132,7 +136,7 @@ export class ContinuousBackup {
 
   async #sendSnapshot(shipment: Shipment): Promise<void> {
     const began = performance.now();
-    if (began < this.#restsUntil.snapshot && !shipment.needsSnapshot) return;
+    if (!shipment.isChecked || (began < this.#restsUntil.snapshot && !shipment.needsSnapshot)) return;
     await shipment.sendSnapshot();
     this.#restsUntil.snapshot = began + REST_FACTOR * (performance.now() - began);
   }
@@ -156,5 +160,6 @@ export class ContinuousBackup {
     this.#restsUntil.pruning = performance.now() + PRUNE_MS;
     const { log, book, keepMs } = this.#options;
     await prune(copy, book().archive.segments, log.now() - keepMs, log.now());
+    await copy.place.sweep(Date.now() - ABANDONED_MS);
   }
 }

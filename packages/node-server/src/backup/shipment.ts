@@ -4,7 +4,14 @@ import { ArchiveError, type Book, type Segment } from "@quorumbook/betting-core"
 import { encrypt } from "@quorumbook/server-kit";
 import type { NodeFiles } from "../archive/node-files.ts";
 import type { ReplicatedLog } from "../replication/log/replicated-log.ts";
-import { ARCHIVE_PREFIX, archiveName, type BookCopy, NO_SNAPSHOT, type Position } from "./book-copy.ts";
+import {
+  ARCHIVE_PREFIX,
+  archiveName,
+  type BookCopy,
+  type Chain,
+  NO_SNAPSHOT,
+  type Position,
+} from "./book-copy.ts";
 import { encodeEntries } from "./entries-codec.ts";
 import type { Secrets } from "./secrets.ts";
 
@@ -23,9 +30,25 @@ const ENTRIES_BYTES = 512 << 10;
 const PIECE_BYTES = 256 << 10;
 const PIECE_PAUSE_MS = 4;
 const FILES_AT_ONCE = 4;
+/**
+ * A restore reads every object after its snapshot, and pruning ends at a snapshot. A slow book writes none for weeks, so
+ * the backup asks for one after this many objects, or this much time.
+ */
+const OBJECTS_PER_SNAPSHOT = 10_000;
+const SNAPSHOT_MS = 86_400_000;
+
+/** What a shipment finds in the place. */
+interface Found {
+  readonly snapshotIndex: number;
+  readonly end: Position & Partial<Chain>;
+  /** The names of the archive's objects. Undefined after a quick look. */
+  readonly archived: readonly string[] | undefined;
+}
 
 export class Shipment {
   readonly copy: BookCopy;
+  /** Whether it has read all that the place has. If not, it is fit only for entries and accounts. */
+  readonly isChecked: boolean;
   readonly #from: Shipped;
   /** The log in the place ended here when this shipment began. */
   readonly #found: Position;
@@ -34,28 +57,37 @@ export class Shipment {
   /** The entries in the place continue from this index without a hole. A restore needs a snapshot from there on. */
   #start: number;
   #snapshotIndex: number;
+  /** So many objects of entries follow that snapshot. */
+  #objects: number;
+  /** This is the time of the first of them. */
+  #firstAt: number | undefined;
   /** The place has these objects of the archive. */
   readonly #archived: Set<string>;
+  /** These are on their way, and two loops may wait for the same one. */
+  readonly #sending = new Map<string, Promise<boolean>>();
   /** `sendArchive` sends the segments up to this number. Later ones go out before the entries that need them. */
   #segmentsSeen: number;
 
-  private constructor(
-    copy: BookCopy,
-    from: Shipped,
-    snapshotIndex: number,
-    end: Position,
-    archived: readonly string[],
-  ) {
+  private constructor(copy: BookCopy, from: Shipped, { snapshotIndex, end, archived }: Found) {
+    // A leader has everything that was ever committed. So this is a node's folder or a stream that was put back by hand.
+    if (end.index > from.log.status().lastIndex)
+      throw new Error(
+        `it has entries up to ${end.index}, which this book lacks. Restore from it, or choose another place`,
+      );
     this.copy = copy;
+    this.isChecked = archived !== undefined;
     this.#from = from;
     this.#start = snapshotIndex;
     this.#snapshotIndex = snapshotIndex;
     this.#found = end;
     this.#end = end.index;
-    this.#archived = new Set(archived.map((name) => ARCHIVE_PREFIX + name));
+    this.#objects = end.objects ?? 0;
+    this.#firstAt = end.firstAt;
+    this.#archived = new Set(archived?.map((name) => ARCHIVE_PREFIX + name));
     this.#segmentsSeen = from.book().archive.segments.length;
   }
 
+  /** Lists the archive, and all entries since the last snapshot. */
   static async begin(copy: BookCopy, from: Shipped): Promise<Shipment> {
     const [snapshots, archived] = await Promise.all([
       copy.snapshots(),
@@ -64,12 +96,15 @@ export class Shipment {
     ]);
     const snapshot = snapshots.at(-1) ?? NO_SNAPSHOT;
     const end = await copy.endAfter(snapshot);
-    // A leader has everything that was ever committed. So this is a node's folder or a stream that was put back by hand.
-    if (end.index > from.log.status().lastIndex)
-      throw new Error(
-        `it has entries up to ${end.index}, which this book lacks. Restore from it, or choose another place`,
-      );
-    return new Shipment(copy, from, snapshot.index, end, archived);
+    return new Shipment(copy, from, { snapshotIndex: snapshot.index, end, archived });
+  }
+
+  /** Looks only for the last entry if it can, so that a new leader's entries need not wait for long lists. */
+  static async beginQuickly(copy: BookCopy, from: Shipped): Promise<Shipment> {
+    const end = await copy.endNear({ index: from.log.status().commitIndex, at: from.log.now() });
+    return end === undefined
+      ? await Shipment.begin(copy, from)
+      : new Shipment(copy, from, { snapshotIndex: 0, end, archived: undefined });
   }
 
   /** Whether the place lacks a snapshot for its newest entries to continue. */
@@ -98,14 +133,20 @@ export class Shipment {
         encrypt([encodeEntries(entries)], publicKeys),
       );
       this.#end = Math.max(this.#end, last.index);
+      this.#objects += 1;
+      this.#firstAt ??= last.at;
     }
-    return !this.needsSnapshot;
+    return this.isChecked && !this.needsSnapshot;
   }
 
-  /** Sends this node's snapshot, if it is newer than the place's. */
+  /** Sends this node's snapshot, if it is newer than the place's. It takes one if that is overdue. */
   async sendSnapshot(): Promise<void> {
     const { log, book, publicKeys } = this.#from;
-    if (log.status().snapshotIndex <= this.#snapshotIndex) return;
+    if (log.status().snapshotIndex <= this.#snapshotIndex) {
+      const ageMs = this.#firstAt === undefined ? 0 : log.now() - this.#firstAt;
+      if (this.#objects < OBJECTS_PER_SNAPSHOT && ageMs < SNAPSHOT_MS) return;
+      await log.takeSnapshot();
+    }
     const backup = await log.backup();
     if (backup === undefined) return;
     const { index, at = book().at, data } = backup;
@@ -117,6 +158,8 @@ export class Shipment {
       await data[Symbol.asyncIterator]().return?.();
     }
     this.#snapshotIndex = index;
+    this.#objects = 0;
+    this.#firstAt = undefined;
   }
 
   /** @returns whether the place has all the archive's files */
@@ -173,29 +216,38 @@ export class Shipment {
   }
 
   async #sendFiles(segments: readonly Segment[]): Promise<boolean> {
-    const { files, publicKeys } = this.#from;
-    const waiting = segments.filter((segment) => !this.#archived.has(archiveName(segment)));
+    const waiting = [...segments];
     let isWhole = true;
     const send = async (): Promise<void> => {
       for (let segment = waiting.pop(); segment !== undefined; segment = waiting.pop()) {
-        try {
-          if (files?.has(segment) !== true) isWhole = false;
-          else {
-            await this.copy.place.put(
-              archiveName(segment),
-              encrypt(paced(files.folder.pieces(segment)), publicKeys),
-            );
-            this.#archived.add(archiveName(segment));
-          }
-        } catch (error) {
-          if (!(error instanceof ArchiveError)) throw error;
-          files?.noteFailure(segment, error);
-          isWhole = false;
-        }
+        const name = archiveName(segment);
+        if (this.#archived.has(name)) continue;
+        const sent =
+          this.#sending.get(name) ?? this.#sendFile(segment).finally(() => this.#sending.delete(name));
+        this.#sending.set(name, sent);
+        if (!(await sent)) isWhole = false;
       }
     };
     await Promise.all(Array.from({ length: FILES_AT_ONCE }, send));
     return isWhole;
+  }
+
+  /** @returns false if this node has no sound copy of the file */
+  async #sendFile(segment: Segment): Promise<boolean> {
+    const { files, publicKeys } = this.#from;
+    if (files?.has(segment) !== true) return false;
+    try {
+      await this.copy.place.put(
+        archiveName(segment),
+        encrypt(paced(files.folder.pieces(segment)), publicKeys),
+      );
+    } catch (error) {
+      if (!(error instanceof ArchiveError)) throw error;
+      files.noteFailure(segment, error);
+      return false;
+    }
+    this.#archived.add(archiveName(segment));
+    return true;
   }
 }
 

@@ -73,6 +73,39 @@ test("a new leader continues where the last one ended, and foreign files do not 
   expect(await Array.fromAsync(copy.entriesAfter(entry(2)))).toMatchObject([{ first: 3 }]);
 });
 
+test("a new leader sends entries before it lists the rest, and is complete only after that", async () => {
+  const { copy } = await newCopy();
+  const { status, log, from } = source();
+  Object.assign(status, { commitIndex: 2_001, lastIndex: 2_001 });
+  log.now = () => 2_000 * HOUR;
+  await copy.place.put(copy.entriesName(2_000, { index: 2_000, at: 2_000 * HOUR }), bytes());
+  const list = vi.spyOn(copy, "entriesAfter");
+  expect(await (await Shipment.beginQuickly(copy, from)).sendEntries()).toBe(false);
+  expect(list.mock.calls).toMatchObject([[{ index: 1_501 }]]);
+  expect(await Array.fromAsync(copy.entriesAfter(NO_SNAPSHOT), ({ last }) => last)).toEqual([2_000, 2_001]);
+
+  // The place has nothing before entry 2 000, which only the whole list shows.
+  status.snapshotIndex = 1_999;
+  run(copy, from);
+  await expect.poll(() => copy.snapshots()).toMatchObject([{ index: 1_999 }]);
+});
+
+test("a slow book gets a snapshot after a day, also from a later leader, and an idle one gets no more", async () => {
+  const { copy } = await newCopy();
+  const { status, log, from } = source();
+  status.commitIndex = 2;
+  await (await Shipment.begin(copy, from)).sendEntries();
+  const shipment = await Shipment.begin(copy, from);
+  const take = vi.spyOn(log, "takeSnapshot");
+  const taken = [];
+  for (const hours of [24, 25, 100]) {
+    log.now = () => hours * HOUR;
+    await shipment.sendSnapshot();
+    taken.push(take.mock.calls.length);
+  }
+  expect([taken, await copy.snapshots()]).toMatchObject([[0, 1, 1], [{ index: 2 }]]);
+});
+
 test("after an outage that outlasts the log, the copy is complete only with a new snapshot", async () => {
   const { copy } = await newCopy();
   const { status, from } = source();

@@ -1,10 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { type FileHandle, mkdir, open, readdir, rename, rm, rmdir } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir, rename, rm, rmdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type { Place } from "./port.ts";
 
 /** A large file is synced in steps, so that no single call keeps the others waiting for long. */
 const SYNC_EVERY_BYTES = 8 << 20;
+/** Unfinished objects share one folder, so that `sweep` need not read the others. */
+const DRAFTS = ".drafts";
 
 /** A folder, usually on another machine's disk. */
 export class FolderPlace implements Place {
@@ -18,7 +20,8 @@ export class FolderPlace implements Place {
   async put(name: string, data: AsyncIterable<Uint8Array>): Promise<void> {
     const path = join(this.#root, name);
     const made = await this.#inTurn(() => mkdir(dirname(path), { recursive: true, mode: 0o700 }));
-    const draft = join(dirname(path), `.${randomUUID()}`);
+    const draft = join(this.#root, DRAFTS, randomUUID());
+    await this.#inTurn(() => mkdir(dirname(draft), { recursive: true, mode: 0o700 }));
     try {
       await this.#synced(draft, "wx", (file) => this.#fill(file, data));
       await this.#inTurn(() => rename(draft, path));
@@ -61,6 +64,15 @@ export class FolderPlace implements Place {
     // This fails for a folder that is not empty, which is meant to stay.
     for (const folder of new Set(paths.map((path) => dirname(path))))
       await this.#inTurn(() => rmdir(folder)).catch(() => undefined);
+  }
+
+  async sweep(before: number): Promise<void> {
+    const folder = join(this.#root, DRAFTS);
+    for (const name of (await this.#inTurn(() => readdir(folder)).catch(unlessMissing)) ?? []) {
+      const draft = await this.#inTurn(() => stat(join(folder, name))).catch(unlessMissing);
+      if (draft?.isFile() === true && draft.mtimeMs < before)
+        await this.#inTurn(() => rm(join(folder, name), { force: true }));
+    }
   }
 
   async #fill(file: FileHandle, data: AsyncIterable<Uint8Array>): Promise<void> {

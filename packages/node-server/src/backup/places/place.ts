@@ -33,8 +33,11 @@ export function placeOf(text: string, env: Environment, source: string): Place {
   if (!/^https?:\/\//.test(server) || !URL.canParse(server))
     throw new ConfigError(source, `the endpoint "${server}" must start with https:// or http://`);
   const prefix = decodeURIComponent(url.pathname).replaceAll(/^\/+|\/+$/g, "");
-  return new S3Place(
-    { accessKeyId, secretAccessKey, region, endpoint: `${server.replace(/\/+$/, "")}/${url.host}` },
-    prefix && `${prefix}/`,
-  );
+  const sessionToken = env["AWS_SESSION_TOKEN"];
+  return new S3Place(`${server.replace(/\/+$/, "")}/${url.host}`, prefix && `${prefix}/`, {
+    accessKeyId,
+    secretAccessKey,
+    region,
+    ...(sessionToken && { sessionToken }),
+  });
 }

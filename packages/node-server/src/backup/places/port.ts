@@ -12,4 +12,6 @@ export interface Place {
    */
   list(folder: string, after?: string): AsyncIterable<string>;
   remove(names: readonly string[]): Promise<void>;
+  /** Deletes what killed processes have left of unfinished objects, if it is from before that time. */
+  sweep(before: number): Promise<void>;
 }

@@ -1,24 +1,35 @@
 import { S3mini } from "s3mini";
 import type { Place } from "./port.ts";
+import { type S3Access, s3Fetch } from "./s3-fetch.ts";
 
 /** A larger object is sent in parts, of which one is in memory. S3 takes 10 000 parts. */
 const PART_BYTES = 8 << 20;
-/** An answer must begin within this time, plus the time of the request's body at 100 KB/s. */
-const ANSWER_MS = 10_000;
-const BYTES_PER_MS = 100;
 const TYPE = "application/octet-stream";
+/** The bucket may have other programs' uploads too. */
+const OWN_SUFFIX = ".age";
+
+type Upload = Record<"Key" | "UploadId" | "Initiated", string>;
+
+/** The answer to ListMultipartUploads. s3mini passes it on as it is, whatever its own type says. */
+interface Uploads {
+  readonly ListMultipartUploadsResult?: {
+    readonly Upload?: Upload | Upload[];
+    readonly IsTruncated?: string;
+  };
+}
 
 /** A bucket of S3, or of a server that speaks its protocol. */
 export class S3Place implements Place {
   readonly #client: S3mini;
   readonly #prefix: string;
 
-  /** @param prefix empty, or with a slash at its end */
-  constructor(
-    bucket: Record<"accessKeyId" | "secretAccessKey" | "region" | "endpoint", string>,
-    prefix: string,
-  ) {
-    this.#client = new S3mini({ ...bucket, fetch: fetchInTime });
+  /**
+   * @param endpoint the bucket's URL
+   * @param prefix empty, or with a slash at its end
+   */
+  constructor(endpoint: string, prefix: string, access: S3Access) {
+    // Without credentials, the client leaves the signature to its `fetch`.
+    this.#client = new S3mini({ endpoint, accessKeyId: "", secretAccessKey: "", fetch: s3Fetch(access) });
     this.#prefix = prefix;
   }
 
@@ -69,6 +80,21 @@ export class S3Place implements Place {
     const done = await this.#client.deleteObjects(names.map((name) => this.#prefix + name));
     if (done.includes(false)) throw new Error(`the store did not delete ${names[done.indexOf(false)]}`);
   }
+
+  /** It lists the uploads of the whole bucket, because MinIO takes no prefix here. */
+  async sweep(before: number): Promise<void> {
+    for (let after = {}; ; ) {
+      const page = ((await this.#client.listMultipartUploads("/", "", "GET", after)) as Uploads)
+        .ListMultipartUploadsResult;
+      const uploads = [page?.Upload ?? []].flat();
+      for (const { Key, UploadId, Initiated } of uploads)
+        if (Key.startsWith(this.#prefix) && Key.endsWith(OWN_SUFFIX) && Date.parse(Initiated) < before)
+          await this.#client.abortMultipartUpload(Key, UploadId);
+      const last = uploads.at(-1);
+      if (last === undefined || page?.IsTruncated !== "true") return;
+      after = { "key-marker": last.Key, "upload-id-marker": last.UploadId };
+    }
+  }
 }
 
 /** All parts but the last have the same size, which some stores demand. The last may be empty. */
@@ -85,18 +111,3 @@ async function* partsOf(data: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer>
   }
   yield Buffer.concat(waiting);
 }
-
-/** The limit ends with the answer's head, because a download may take long. */
-const fetchInTime: typeof fetch = async (url, request) => {
-  const giveUp = new AbortController();
-  const bytes = request?.body instanceof Uint8Array ? request.body.length : 0;
-  const timer = setTimeout(
-    () => giveUp.abort(new Error("the store does not answer")),
-    ANSWER_MS + bytes / BYTES_PER_MS,
-  );
-  try {
-    return await fetch(url, { ...request, signal: giveUp.signal });
-  } finally {
-    clearTimeout(timer);
-  }
-};

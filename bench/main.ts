@@ -20,6 +20,7 @@ interface Options extends YearsOptions {
 /** Loaded lazily. */
 const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = {
   auth: async () => (await import("./auth.ts")).benchAuth(),
+  backup: async ({ rounds }) => (await import("./backup.ts")).benchBackup(rounds),
   capacity: async () => (await import("./capacity.ts")).benchCapacity(),
   core: async () => (await import("./core.ts")).benchCore(),
   crowd: async ({ pages }) => (await import("./crowd.ts")).benchCrowd(pages),
@@ -68,7 +69,7 @@ const HELP = `Measures one subject, and compares it with the machine's limit or 
   npm run bench -- crowd --pages N      default: 5000
   npm run bench -- soak --minutes N
   npm run bench -- http --only CASE,…   only these cases, such as games100.c128,hot*,postgres,nats
-  npm run bench -- http --rounds N      the number of rounds (also for door, live, markets and years)
+  npm run bench -- http --rounds N      the number of rounds (also for backup, door, live, markets and years)
   npm run bench -- years --years N --bets-a-day N   default: 10 years of 100000, which takes hours and 110 GB
   npm run bench -- years --data DIR     keeps the book there, or measures the one that is there
   npm run bench -- years --only PART,…  some of curves,cluster,rate,archiving

@@ -9,6 +9,7 @@ import { freePorts } from "./free-port.ts";
 export interface S3Server {
   /** The settings of a client. */
   readonly env: Readonly<Record<string, string>>;
+  readonly pid: number | undefined;
   stop(): Promise<void>;
 }
 
@@ -35,6 +36,7 @@ export async function startS3(folder: string, bucket: string): Promise<S3Server 
   }
   return {
     env: { AWS_ENDPOINT_URL: `http://${address}`, AWS_ACCESS_KEY_ID: user, AWS_SECRET_ACCESS_KEY: password },
+    pid: server.pid,
     async stop() {
       server.kill("SIGKILL");
       await ended;

@@ -1,0 +1,41 @@
+// `npm run burn`: the site is destroyed under load, and one command restores it.
+import { exitCodes, readOptions, runCommand, wholeNumber } from "@quorumbook/system/command";
+import { runBurn } from "./run-burn.ts";
+import { Site } from "./site.ts";
+
+const HELP = `Kills all processes of a system under load, deletes its data, and restores it from its continuous backup.
+
+  npm run burn                  starts a system of its own, with MinIO if that is installed, and otherwise with a folder
+  npm run burn -- --rate N      bets a second (1000)
+  npm run burn -- --seconds N   how long they arrive before the leader changes; the fire comes some seconds later (8)
+
+Exits 1 if more than the last two seconds are lost, an earlier receipt or login fails, or a late customer cannot be
+given his money back.
+`;
+
+await runCommand("burn", async () => {
+  const given = readOptions(process.argv.slice(2), ["rate", "seconds"], []);
+  if (given.has("help")) {
+    process.stdout.write(HELP);
+    return exitCodes.ok;
+  }
+  const options = {
+    rate: wholeNumber(given, "rate", 1_000, 10, 20_000),
+    seconds: wholeNumber(given, "seconds", 8, 1, 600),
+  };
+  const site = await Site.create();
+  for (const signal of ["SIGINT", "SIGTERM"] as const)
+    process.once(signal, () => void site.close(false).then(() => process.exit(exitCodes.failed)));
+  let passed = false;
+  try {
+    passed = await runBurn(site, options, say);
+  } finally {
+    await site.close(!passed);
+    say(passed ? "all held" : `it did not hold; data, logs and backup are kept in ${site.home}`);
+  }
+  return passed ? exitCodes.ok : exitCodes.failed;
+});
+
+function say(line: string): void {
+  process.stdout.write(`burn: ${line}\n`);
+}

@@ -26,6 +26,12 @@ export interface Facts {
   readonly winner?: number;
 }
 
+/** Facts that a correction replaced, and the time of that correction. */
+export interface ReplacedFacts {
+  readonly at: UnixMillis;
+  readonly facts: Facts;
+}
+
 /** Facts as somebody reports them. */
 export interface ReportedFacts extends Facts {
   /** With `postponed`: the start that was postponed. If the fixture has another one by now, nothing changes. */

@@ -3,6 +3,7 @@
 import { expect, it } from "vitest";
 import { gameId, restoreBook, unixMillis, userId } from "../../src/index.ts";
 import { type Desk, deskWith, KICK_OFF, match, NO_LIMITS, reason, RESULT, TOTAL } from "./desk.ts";
+import { firstHalf } from "./live-desk.ts";
 
 const DAY_MS = 86_400_000;
 const ALICE = userId("alice");
@@ -30,6 +31,35 @@ it("a bet lists each correction with the change of the balance, and only the pub
   expect(desk.bet(away).corrections).toBeUndefined();
 });
 
+it("a fixture keeps the score that a correction replaced, with the time of the bet's correction", () => {
+  const desk = deskWith(match([RESULT]));
+  const bet = desk.place(1, 1, 1_000);
+  desk.record(final(1, 0));
+  expect(desk.book.fixture(1)?.replacedFacts).toBeUndefined();
+  desk.now += 5;
+  desk.record(final(1, 1), { reason });
+  const at = desk.bet(bet).corrections?.[0]?.at;
+  expect(desk.book.fixture(1)?.replacedFacts).toEqual([{ at, facts: final(1, 0) }]);
+});
+
+it("the exposure of a live match says what the house wins if the score stays", () => {
+  const desk = deskWith(match([RESULT], { inPlay: true }));
+  desk.place(1, 1, 1_000);
+  desk.place(1, 2, 400);
+  desk.tick(KICK_OFF);
+  const ifItStays = () => desk.book.fixtureExposure(1)?.ifScoreStays;
+  expect(ifItStays()).toBeUndefined();
+  // The home side pays 2.00, and the draw 3.50.
+  for (const [score, result] of [
+    [[0, 0], 0],
+    [[1, 0], -600],
+    [[1, 2], 1_400],
+  ] as const) {
+    desk.accept("setLive", firstHalf(score));
+    expect(ifItStays()).toBe(result);
+  }
+});
+
 it("a result that is corrected without end keeps few corrections, which still add up", () => {
   const desk = deskWith(match([RESULT]));
   desk.place(1, 1, 1_000);
@@ -37,6 +67,7 @@ it("a result that is corrected without end keeps few corrections, which still ad
     desk.record(round % 2 === 0 ? final(1, 0) : final(0, 0), { reason });
   const { corrections = [] } = desk.bet(1);
   expect(corrections.length).toBeLessThanOrEqual(16);
+  expect(desk.book.fixture(1)?.replacedFacts).toHaveLength(8);
   expect(corrections.reduce((sum, { amount }) => sum + amount, 0)).toBe(-2_000);
 });
 

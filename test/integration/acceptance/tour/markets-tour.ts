@@ -84,6 +84,8 @@ async function live({ admin, name }: Stop, fixture: string, game: string): Promi
 async function customer({ admin, anyone }: Stop, bet: Bet): Promise<void> {
   const { body } = await admin.get<{ userId: string }>(`/api/admin/bets/${bet.id}`);
   expect((await admin.get(`/api/admin/games/${bet.gameId}/bets`)).body).toMatchObject({ items: [body] });
+  const latest = await admin.get<{ items: unknown[] }>(`/api/admin/bets?userId=${body.userId}`);
+  expect(latest.body.items).toContainEqual(body);
   const user = `/api/admin/users/${body.userId}`;
   wrote(await admin.put(`${user}/terms`, { reason }), 200, object({}));
   expect((await admin.get(user)).body).toMatchObject({ userId: body.userId, terms: {} });

@@ -99,6 +99,7 @@ export const NODE_ROUTES = [
   "PUT /api/admin/users/{id}/terms",
   "POST /api/admin/users/{id}/write-off",
   "GET /api/admin/games/{id}/bets",
+  "GET /api/admin/bets",
   "GET /api/admin/bets/{id}",
   "GET /api/cluster",
   "POST /api/cluster/learners",

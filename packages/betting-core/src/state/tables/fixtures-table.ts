@@ -2,7 +2,7 @@
 
 import { countWhile } from "../../base/numbers/count-while.ts";
 import type { GameId, UnixMillis } from "../../base/units.ts";
-import type { Facts } from "../../markets/facts.ts";
+import type { Facts, ReplacedFacts } from "../../markets/facts.ts";
 import type { Goal, LiveScore } from "../../markets/live-score.ts";
 import type { Sport } from "../../markets/sport.ts";
 import type { FixtureModel } from "../../match-model/fixture-model.ts";
@@ -26,6 +26,7 @@ export interface FixtureRecord {
   readonly delayMs: number;
   readonly facts: Facts | null;
   readonly gameIds: readonly GameId[];
+  readonly replacedFacts?: readonly ReplacedFacts[];
   readonly sport?: Sport;
   /** The card number of each participant. */
   readonly numbers?: readonly number[];

@@ -6,6 +6,7 @@ import { CustomerTermsAnswer, LimitsAnswer } from "../accounts/schemas.ts";
 import { betDetailFields } from "../bets/schemas.ts";
 
 export const UserParams = closed({ id: UserId });
+export const LatestBetsQuery = closed({ userId: Type.Optional(UserId), ...paging, consistency: Consistency });
 export const GameBetsQuery = closed({
   status: Type.Optional(BetStatus),
   ...paging,

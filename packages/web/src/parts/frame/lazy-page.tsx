@@ -1,6 +1,6 @@
 import type { ComponentType, FunctionComponent } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 
 /**
  * A part that is loaded when it is first shown, to keep the first load small.
@@ -13,8 +13,10 @@ export function lazyPage<Props extends object>(
   isQuiet = false,
 ): FunctionComponent<Props> & { preload(): void } {
   let Loaded: ComponentType<Props> | undefined;
+  // The shared styles are requested first, so that the part's own override them.
+  const loadStyled = async () => (await Promise.all([import("../../styles/later.css"), load()]))[1];
   // A failure shows when the part is needed.
-  LazyPage.preload = (): void => void load().then((part) => (Loaded = part), console.debug);
+  LazyPage.preload = (): void => void loadStyled().then((part) => (Loaded = part), console.debug);
   return LazyPage;
 
   function LazyPage(props: Props) {
@@ -23,7 +25,7 @@ export function lazyPage<Props extends object>(
       if (Loaded) return;
       const fetchPage = async (): Promise<void> => {
         try {
-          Loaded = await load();
+          Loaded = await loadStyled();
           setState("here");
         } catch (cause) {
           console.warn("a page could not be loaded", cause);

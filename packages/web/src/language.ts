@@ -1,7 +1,7 @@
 // Loads the reader's language. Numbers and dates follow the browser's locale in every language.
 import { preferences } from "./client.ts";
 import { LANGUAGES, type Language } from "./stores/preferences.ts";
-import { strings } from "./strings.ts";
+import { strings } from "./strings/first-load.ts";
 
 const TABLES: Record<Language, () => Promise<typeof strings>> = {
   en: async () => strings,

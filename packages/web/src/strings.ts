@@ -1,12 +1,21 @@
-// Every word that bettors read. English is part of the first load; another language replaces it before anything is drawn.
+// Every word that bettors read. The first load has only those of `strings/first-load.ts`.
 import { type Bet, factNumber, type Problem } from "@quorumbook/client";
 import { editableMoney, formatMoney } from "./format/money.ts";
+import type { ScoreCorrection } from "./format/score-correction.ts";
 import type { Tone } from "./stores/notices.ts";
 import { bettors } from "./strings/bettors.ts";
-import { frame } from "./strings/frame.ts";
+import { strings as first } from "./strings/first-load.ts";
 import { problems } from "./strings/problems.ts";
 
-export const strings = { ...frame, ...bettors, ...problems };
+/** English fills in what is missing. A translation is complete, so it stays, whether it arrives before this or after. */
+export const strings = Object.assign(first, {
+  ...bettors,
+  ...problems,
+  ...first,
+  slip: { ...bettors.slip, ...first.slip },
+  bets: { ...bettors.bets, ...first.bets },
+  account: { ...bettors.account, ...first.account },
+});
 
 /** The sentence for a refusal. The server's own is written for developers, so bettors do not get it. */
 export function problemText(problem: Problem): string {
@@ -46,11 +55,13 @@ export function badAmountText(): string {
  *
  * @param name says what the bet was on
  * @param paidBefore what it had paid, if this is a correction
+ * @param score the change of the score that caused the correction
  */
 export function settledNotice(
   name: string,
   { status, grade, payout, corrections }: Pick<Bet, "status" | "grade" | "payout" | "corrections">,
   paidBefore: number | null,
+  score?: ScoreCorrection,
 ): [Tone, string] {
   const words = strings.settled;
   const sentence = words[status === "lost" && grade === "halfLost" ? grade : status](
@@ -60,7 +71,7 @@ export function settledNotice(
   const taken = (paidBefore ?? 0) - (payout ?? 0);
   const reason = corrections?.at(-1)?.reason;
   const parts = [
-    paidBefore !== null && words.corrected,
+    paidBefore !== null && (score ? strings.corrections.score(score.from, score.to) : words.corrected),
     sentence,
     taken > 0 && words.takenBack(formatMoney(taken)),
     reason && strings.corrections.reason(reason),

@@ -1,7 +1,6 @@
 // Keeps the user's own bets, money and limits current, and sends the slip.
 import { computed, effect, untracked } from "@preact/signals";
 import type { BetPlaced, Limits, PersonalMessage } from "@quorumbook/client";
-import { notifyDevice } from "./api/notifications.ts";
 import {
   account,
   bets,
@@ -18,28 +17,17 @@ import {
   multipleCashOuts,
   multipleOrders,
   multiples,
-  notices,
   orders,
   paymentChanges,
   preferences,
-  readGame,
   refreshes,
   session,
   slip,
   ticker,
 } from "./client.ts";
-import { matchName, pickName } from "./format/market-names.ts";
 import { editableMoney } from "./format/money.ts";
-import { multipleName } from "./format/multiple-name.ts";
-import { shorten } from "./format/shorten.ts";
-import type { BetRecord } from "./stores/bets.ts";
-import type { Tone } from "./stores/notices.ts";
 import type { Decision } from "./stores/orders.ts";
-import { settledNotice, strings } from "./strings.ts";
 import { resumeMultiples } from "./sync-multiples.ts";
-
-/** A notice names the first picks of a multiple. */
-const NAMES_LENGTH_MAX = 48;
 
 /** Starts over whenever another user signs in, or the user signs out. */
 export function followUser(onUser: (userId: string | null) => void): void {
@@ -57,32 +45,21 @@ export function followUser(onUser: (userId: string | null) => void): void {
     account.apply(sold);
     multiples.putAll([sold.multiple], asOf);
   };
-  multiples.onSettled = (multiple, paidBefore) => {
-    const labels = multiple.legs.flatMap(({ picks }) => picks.map(({ label }) => label));
-    const name = `${multipleName(multiple)} (${shorten(labels.join(", "), NAMES_LENGTH_MAX)})`;
-    announce(settledNotice(name, multiple, paidBefore), `multiple-${multiple.id}`);
-  };
-  bets.onSettled = (bet, paidBefore) => void announceBet(bet, paidBefore);
+  multiples.onSettled = (multiple, paidBefore) =>
+    void announcing().then((results) => results.announceMultiple(multiple, paidBefore), console.warn);
+  bets.onSettled = (bet, paidBefore) =>
+    void announcing().then((results) => results.announceBet(bet, paidBefore), console.warn);
 }
 
-async function announceBet(bet: BetRecord, paidBefore: number | null): Promise<void> {
-  const user = session.user.peek();
-  if (!games.peek(bet.gameId)) await readGame(bet.gameId);
-  if (session.user.peek() !== user) return;
-  const game = games.peek(bet.gameId);
-  const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label;
-  const name =
-    game && label ? `${pickName(game, label)} (${matchName(game)})` : strings.bets.reference(bet.id);
-  announce(settledNotice(name, bet, paidBefore), `bet-${bet.id}`);
-}
-
-function announce([tone, text]: [Tone, string], tag: string): void {
-  notices.show(tone, text);
-  if (preferences.notifications.peek() === "on" && !document.hasFocus()) void notifyDevice(text, tag);
+/** A guest has no results, so their notices are no part of the first load. */
+function announcing() {
+  return import("./announce-results.ts");
 }
 
 /** @returns what to do when the user leaves */
 function signedIn(userId: string): () => void {
+  // After an upgrade the file would be gone, so it is loaded now.
+  announcing().catch(console.debug);
   const stopReading = keepReading(readOwn);
   for (const { order, decision } of orders.resume(userId)) {
     slip.restore(order.key, [order.bet], editableMoney(order.bet.stake));

@@ -2,25 +2,28 @@ import type { BetListing, Game, Multiple, RefusedBet } from "@quorumbook/client"
 import { caller } from "../strings/caller.ts";
 import { formatList } from "./list.ts";
 import { formatMoney } from "./money.ts";
+import type { ScoreCorrection } from "./score-correction.ts";
 import { formatTime } from "./time.ts";
 
 type SentenceGame = Pick<Game, "outcomes" | "winner" | "push" | "strategy">;
+/** For each correction of the bet, the change of a score that caused it. */
+type Scores = readonly (ScoreCorrection | undefined)[];
 
 /** What became of a bet, as support reads it out to the customer. */
-export function betSentence(bet: BetListing, game: SentenceGame): string {
+export function betSentence(bet: BetListing, game: SentenceGame, scores: Scores = []): string {
   const { deduction = 0, replaces, status } = bet;
   const isDeducted = deduction > 0 && (status === "open" || status === "won");
   return [
     replaces !== undefined && caller.replaces(replaces),
     fate(bet, game),
     isDeducted && caller.deduction(deduction),
-    ...correctionsOf(bet),
+    ...correctionsOf(bet, scores),
   ]
     .filter(Boolean)
     .join(" ");
 }
 
-export function multipleSentence(multiple: Multiple): string {
+export function multipleSentence(multiple: Multiple, scores: Scores): string {
   const { status, legs, cost, payout, potentialPayout } = multiple;
   const picks = legs.flatMap((leg) => leg.picks);
   const paid = formatMoney(payout ?? 0);
@@ -39,7 +42,7 @@ export function multipleSentence(multiple: Multiple): string {
     void: () => `${caller.betVoid} ${caller.refunded(formatMoney(cost))}`,
     cashedOut: () => caller.cashedOut(paid),
   };
-  return [fates[status](), ...correctionsOf(multiple)].join(" ");
+  return [fates[status](), ...correctionsOf(multiple, scores)].join(" ");
 }
 
 export function refusedSentence({ label, stake, code }: RefusedBet): string {
@@ -47,15 +50,20 @@ export function refusedSentence({ label, stake, code }: RefusedBet): string {
   return [caller.refused(label, formatMoney(stake)), why, caller.keptStake].filter(Boolean).join(" ");
 }
 
-/** Support reads the same as the customer: the time, the sum and the public reason. */
-function correctionsOf({ corrections = [] }: Pick<BetListing, "corrections">): string[] {
-  return corrections.flatMap(({ at, amount, reason }) => [
-    caller.corrected(formatTime(at)),
-    ...(amount === 0
-      ? []
-      : [(amount < 0 ? caller.takenBack : caller.paidMore)(formatMoney(Math.abs(amount)))]),
-    ...(reason ? [caller.reason(reason)] : []),
-  ]);
+/** Support reads the same as the customer: the time, both scores, the sum and the public reason. */
+function correctionsOf(bet: BetListing | Multiple, scores: Scores): string[] {
+  return (bet.corrections ?? []).map(({ at, amount, reason }, position) => {
+    const score = scores[position];
+    return [
+      caller.corrected(formatTime(at)),
+      score && "legs" in bet && `${score.match}:`,
+      score && caller.score(score.from, score.to),
+      amount !== 0 && (amount < 0 ? caller.takenBack : caller.paidMore)(formatMoney(Math.abs(amount))),
+      reason && caller.reason(reason),
+    ]
+      .filter(Boolean)
+      .join(" ");
+  });
 }
 
 function fate(bet: BetListing, game: SentenceGame): string {

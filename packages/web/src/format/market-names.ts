@@ -1,6 +1,6 @@
 // Markets and their outcomes in the reader's language. The servers name them in English.
 import type { Game, Sport } from "@quorumbook/client";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/first-load.ts";
 
 type Market = Pick<Game, "id" | "question" | "fixtureId" | "type" | "line" | "period">;
 

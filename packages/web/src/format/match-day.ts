@@ -1,7 +1,7 @@
 // The list of the match day: which lines it has, and how they are grouped.
 import type { Fixture, Sport } from "@quorumbook/client";
 import { type CatalogEntry, isOnOffer } from "../stores/games.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/first-load.ts";
 import { sportOf, type Stage, stageOf } from "./play.ts";
 import { startOfDay } from "./time.ts";
 

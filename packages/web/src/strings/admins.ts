@@ -210,7 +210,9 @@ export const admins = {
     of: "By",
     everybody: "everybody",
     noAccount: (name: string) => `There is no account named ${name}.`,
-    none: "New bets appear here. The page “Customers” finds earlier ones.",
+    none: "New bets appear here.",
+    multiple: (name: string, picks: number) => `${name} of ${picks}`,
+    returns: (most: string) => `for ${most}`,
     left: (count: number) => `${count} more bets arrived than can be shown.`,
     waiting: (count: number) =>
       `${count === 1 ? "1 new bet waits" : `${count} new bets wait`} while you point at this list.`,

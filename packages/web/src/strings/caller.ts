@@ -22,6 +22,7 @@ export const caller = {
   replaced: (id: number) => `We corrected the odds of this bet. Your stake is now on bet ${id}.`,
   replaces: (id: number) => `This bet replaces bet ${id}, with corrected odds.`,
   corrected: (time: string) => `We changed this bet on ${time}.`,
+  score: (from: string, to: string) => `We corrected the score from ${from} to ${to}.`,
   takenBack: (amount: string) => `We took back ${amount}.`,
   paidMore: (amount: string) => `We paid you ${amount}.`,
   reason: (reason: string) => `The reason was: “${reason}”`,

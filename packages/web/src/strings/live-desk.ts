@@ -67,5 +67,6 @@ export const liveDesk = {
   dayResult: "Today’s result (UTC), settled bets",
   settledBets: (count: number) => counted(count, "settled bet"),
   openStakes: "Open stakes",
+  ifScoresStay: "If the scores stay",
   atWorst: "At the very worst",
 } as const;

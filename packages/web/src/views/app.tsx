@@ -17,7 +17,7 @@ import { showSlip } from "../parts/slip/slip-view.ts";
 import { useShortcuts } from "../parts/controls/use-shortcuts.ts";
 import { CONTENT_ID, hasSlip, type Route } from "../router.ts";
 import { router } from "../routing.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/first-load.ts";
 import { MatchDayPage } from "./match-day.tsx";
 import { NotFoundPage } from "./not-found.tsx";
 

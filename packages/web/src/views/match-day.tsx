@@ -21,7 +21,7 @@ import { columnsOf, FeaturedMatch, GameLine, MatchLine } from "../parts/day/matc
 import { isWide } from "../parts/frame/screen-width.ts";
 import { Icon } from "../parts/look/icon.tsx";
 import { KeptPlaces } from "../stores/kept-places.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/first-load.ts";
 
 const FEATURED = 3;
 

@@ -1,5 +1,5 @@
 import { useTitle } from "../parts/controls/use-title.ts";
-import { strings } from "../strings.ts";
+import { strings } from "../strings/first-load.ts";
 
 export function NotFoundPage() {
   useTitle(strings.notFound.title);

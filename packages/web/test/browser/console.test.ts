@@ -54,14 +54,15 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await place(anna, gameId, "opt1", "7");
   await place(bert, gameId, "opt2", "8");
   await ticker.getByText("8.00").waitFor();
-  expect(await lines.count()).toBe(1);
+  // The customer's earlier bet is listed too.
+  await eventually(() => lines.locator(".number b").allTextContents()).toEqual(["8.00", "3.00"]);
 
   // The list does not move while the pointer is on it.
-  await ticker.getByRole("button", { name: /^Void: Bet/ }).hover();
+  await ticker.getByRole("button", { name: /^Void: Bet/ }).first().hover();
   await place(bert, gameId, "opt1", "9");
   await ticker.getByText("1 new bet waits while you point at this list.").waitFor();
-  expect(await lines.count()).toBe(1);
-  await ticker.getByRole("button", { name: /^Void: Bet/ }).click();
+  expect(await lines.count()).toBe(2);
+  await ticker.getByRole("button", { name: /^Void: Bet/ }).first().click();
   const dialog = admin.getByRole("dialog");
   for (const fact of ["Stake8.00", "OutcomeNo", "GameMatch 1", bertName]) {
     await eventually(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);
@@ -72,7 +73,7 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await bert.getByText(/Void: .* 8\.00 returned/).waitFor();
   await eventually(() => bert.getByTestId("balance").textContent()).toBe("88.00");
   await admin.getByRole("heading", { name: "Trading desk" }).click();
-  await eventually(() => lines.count()).toBe(2);
+  await eventually(() => lines.count()).toBe(3);
   await admin.goto("/admin/audit");
   await eventually(() => admin.getByTestId("audit").textContent()).toContain("a typing error of ours");
 });
@@ -167,7 +168,7 @@ test("the ticker offers no void for withdrawn, sold or settled bets", async () =
   const offers = () =>
     admin
       .getByTestId("ticker")
-      .getByRole("button", { name: /^Void: Bet/ })
+      .getByRole("button", { name: new RegExp(`^Void: Bet (${ids.join("|")})$`) })
       .count();
   await eventually(offers).toBe(3);
 

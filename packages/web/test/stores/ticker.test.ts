@@ -1,6 +1,6 @@
 import type { TakenBet } from "@quorumbook/client";
 import { expect, test } from "vitest";
-import { TickerStore } from "../../src/stores/ticker.ts";
+import { keyOf, type TakenMultiple, TickerStore } from "../../src/stores/ticker.ts";
 
 const bet = (id: number): TakenBet => ({
   id,
@@ -52,4 +52,21 @@ test("a new filter clears shown and waiting bets", () => {
   ticker.hold(false);
   expect(idsOf(ticker)).toEqual([]);
   expect(ticker.waiting.value).toBe(0);
+});
+
+test("bets that were read stand in their order among those of the stream, each once", () => {
+  const multiple = (status: string) => ({ id: 2, index: 3, status }) as TakenMultiple;
+  const ticker = new TickerStore();
+  ticker.add([bet(2), bet(4)], 0, [{ id: 2, status: "void" }]);
+  ticker.put([bet(2), bet(1)]);
+  ticker.put([multiple("open")]);
+  ticker.hold(true);
+  ticker.put([multiple("lost")]);
+  expect(ticker.waiting.value).toBe(0);
+  expect(ticker.lines.value.map((line) => `${keyOf(line)} ${line.status}`)).toEqual([
+    "4 open",
+    "multiple-2 lost",
+    "2 void",
+    "1 open",
+  ]);
 });

@@ -117,7 +117,7 @@ export function BetNotes({ bet, game }: { bet: BetRecord; game: LiveGame | undef
   return (
     <>
       {notes.length > 0 && <p class="hint fate">{notes.join(" ")}</p>}
-      <Corrections {...bet} />
+      <Corrections bet={bet} />
     </>
   );
 }

@@ -1,22 +1,27 @@
-import type { Bet } from "@quorumbook/client";
 import { formatMoney } from "../../format/money.ts";
 import { formatTime } from "../../format/time.ts";
 import { strings } from "../../strings.ts";
 import { Icon } from "../look/icon.tsx";
+import { type Corrected, useScoreCorrections } from "./use-score-corrections.ts";
 
-/** Each time that the house changed a bet: when, what it took back or paid, and why. */
-export function Corrections({ corrections = [] }: Pick<Bet, "corrections">) {
+/** Each time that the house changed a bet: when, from which score to which, what it took back or paid, and why. */
+export function Corrections({ bet }: { bet: Corrected }) {
   const words = strings.corrections;
-  return corrections.map(({ at, amount, reason }, position) => (
-    <p key={position} class="note warn">
-      <Icon name="undo" />
-      <span>
-        {words.at(formatTime(at))}{" "}
-        {amount !== 0 && (
-          <b>{(amount < 0 ? strings.settled.takenBack : words.paid)(formatMoney(Math.abs(amount)))}</b>
-        )}{" "}
-        {reason && words.reason(reason)}
-      </span>
-    </p>
-  ));
+  const scores = useScoreCorrections(bet);
+  return (bet.corrections ?? []).map(({ at, amount, reason }, position) => {
+    const score = scores[position];
+    return (
+      <p key={position} class="note warn">
+        <Icon name="undo" />
+        <span>
+          {words.at(formatTime(at))} {"legs" in bet && score && `${score.match}: `}
+          {score && words.score(score.from, score.to)}{" "}
+          {amount !== 0 && (
+            <b>{(amount < 0 ? strings.settled.takenBack : words.paid)(formatMoney(Math.abs(amount)))}</b>
+          )}{" "}
+          {reason && words.reason(reason)}
+        </span>
+      </p>
+    );
+  });
 }

@@ -41,7 +41,7 @@ function OwnBet({ bet }: { bet: BetRecord }) {
     <li data-testid={`bet-${bet.id}`} data-status={bet.status}>
       <div>
         <b>{namesOf(bet, game).name}</b>{" "}
-        <small>
+        <small class={bet.status === "open" ? "cut" : undefined}>
           {bet.payout === null
             ? strings.slip.placedReturns(formatMoney(bet.stake), odds, formatMoney(afterDeduction(bet)))
             : `${termsText(bet)} · ${strings.bets.paid} ${formatMoney(bet.payout)}`}

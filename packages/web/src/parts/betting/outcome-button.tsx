@@ -4,7 +4,7 @@ import { formatOdds } from "../../format/odds.ts";
 import { hasWon } from "../../format/winners.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId } from "../../stores/slip.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { useArrow } from "../controls/use-arrow.ts";
 import { afterPick, focusStake } from "../slip/slip-view.ts";
 

@@ -1,6 +1,7 @@
+import type { ComponentChildren } from "preact";
 import { gameName } from "../../format/market-names.ts";
-import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import type { LiveGame } from "../../stores/games.ts";
+import { strings } from "../../strings/first-load.ts";
 import { OutcomeButton } from "./outcome-button.tsx";
 
 const STEPS: Record<string, number> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
@@ -12,17 +13,17 @@ const SIGNS = ["1", "X", "2"];
  * The prices of a game. Arrow keys go from one to the next.
  *
  * @param layout where the names stand: next to the prices in one column or two, above them, in the head of the list, or as 1, X and 2
- * @param outcomes those to show; all unless stated
+ * @param children stand in place of a button for each outcome
  */
 export function OutcomeGroup(props: {
   game: LiveGame;
   layout: "list" | "rows" | "stacked" | "columns" | "signs";
-  outcomes?: readonly LiveOutcome[];
+  children?: ComponentChildren;
 }) {
-  const { game, layout, outcomes = game.outcomes } = props;
+  const { game, layout, children } = props;
   return (
     <div class={`outcomes in-${layout}`} role="group" aria-label={gameName(game)} onKeyDown={moveFocus}>
-      {outcomes.map((outcome, position) => (
+      {children ?? game.outcomes.map((outcome, position) => (
         <OutcomeButton
           key={outcome.key}
           game={game}

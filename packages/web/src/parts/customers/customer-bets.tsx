@@ -8,6 +8,7 @@ import { formatTime, formatTimeExact } from "../../format/time.ts";
 import { strings } from "../../strings/staff.ts";
 import { Facts } from "../controls/facts.tsx";
 import { Segmented } from "../controls/segmented.tsx";
+import { useScoreCorrections } from "../bets/use-score-corrections.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { VoidBetButton } from "../house/void-bet-dialog.tsx";
 import { Paged } from "../staff/paged.tsx";
@@ -107,6 +108,7 @@ function BetLine({
 
 function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
   const { value: game, problem } = useAnswer(() => commands.game(bet.gameId), [bet.status, bet.grade]);
+  const scores = useScoreCorrections(bet);
   if (!game) return <Pending problem={problem} />;
   const times = [
     [words.placed(bet.id), bet.placedAt],
@@ -117,7 +119,7 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
   return (
     <div class="stack">
       <p class="read-out">
-        <small>{words.tell}</small> <q>{betSentence(bet, game)}</q>
+        <small>{words.tell}</small> <q>{betSentence(bet, game, scores)}</q>
       </p>
       <Facts
         testId="bet-times"

@@ -7,6 +7,7 @@ import { multipleName } from "../../format/multiple-name.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { formatTime } from "../../format/time.ts";
 import { strings } from "../../strings/staff.ts";
+import { useScoreCorrections } from "../bets/use-score-corrections.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { Paged } from "../staff/paged.tsx";
@@ -45,6 +46,7 @@ export function CustomerMultiples({
 
 function MultipleLine({ multiple, onChange }: { multiple: Multiple; onChange: () => void }) {
   const { id, legs, status, cost, placedAt } = multiple;
+  const scores = useScoreCorrections(multiple);
   return (
     <details class="customer-bet">
       <summary>
@@ -59,7 +61,7 @@ function MultipleLine({ multiple, onChange }: { multiple: Multiple; onChange: ()
       </summary>
       <div class="stack">
         <p class="read-out">
-          <small>{words.tell}</small> <q>{multipleSentence(multiple)}</q>
+          <small>{words.tell}</small> <q>{multipleSentence(multiple, scores)}</q>
         </p>
         <ul class="quiet">
           {legs.flatMap(({ picks, odds }) =>

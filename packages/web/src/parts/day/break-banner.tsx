@@ -1,6 +1,6 @@
 import { breakUntil } from "../../client.ts";
 import { formatTime } from "../../format/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { helpUrl } from "../frame/footer.tsx";
 import { Icon } from "../look/icon.tsx";
 

@@ -1,7 +1,7 @@
 // Days, sports and competitions: a column next to the list, or one row in the header.
 import type { ComponentChildren } from "preact";
 import { groupBy, type Line } from "../../format/match-day.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../look/icon.tsx";
 import { dayName, type Filter, filter, fits, foundLines, SPORT_ICONS } from "./listing.ts";
 

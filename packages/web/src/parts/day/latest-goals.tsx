@@ -1,7 +1,7 @@
 import type { Fixture } from "@quorumbook/client";
 import { fixtures } from "../../client.ts";
 import { sportOf, stageOf } from "../../format/play.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";
 
 const GOALS_SHOWN = 5;

@@ -5,7 +5,7 @@ import { fixtures, games, serverClock } from "../../client.ts";
 import { ANY_TIME, type Line, linesOf } from "../../format/match-day.ts";
 import { matchesWords } from "../../format/search.ts";
 import { formatDay, startOfDay } from "../../format/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import type { IconName } from "../look/icons.ts";
 
 export interface Filter {

@@ -7,7 +7,7 @@ import { sidesOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
 import type { LiveGame } from "../../stores/games.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { OutcomeGroup, statusText } from "../betting/outcome-group.tsx";
 import { Icon } from "../look/icon.tsx";
 import { Clock, Score, Team, useGoal } from "./match-parts.tsx";

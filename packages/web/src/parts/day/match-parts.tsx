@@ -5,7 +5,7 @@ import { fixtures, serverClock } from "../../client.ts";
 import { FULL_TIME, minuteOf, minuteText, scoreOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";
 import { Meter } from "../look/meter.tsx";
 import { lastStart } from "./listing.ts";

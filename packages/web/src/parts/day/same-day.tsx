@@ -2,7 +2,7 @@ import { ANY_TIME, inOrder, type Line } from "../../format/match-day.ts";
 import { scoreOf, sidesOf } from "../../format/play.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
 import { router } from "../../routing.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { allLines, listedLines } from "./listing.ts";
 
 const LINES_MAX = 30;

@@ -5,7 +5,7 @@ import { deepColour } from "../../format/crest.ts";
 import { scoreOf, stageOf } from "../../format/play.ts";
 import { formatTimeOfDay, startOfDay } from "../../format/time.ts";
 import type { ScoreChange } from "../../stores/fixtures.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { Crest } from "../look/crest.tsx";
 import { dayName, lastStart } from "./listing.ts";
 import { liveText } from "./match-parts.tsx";

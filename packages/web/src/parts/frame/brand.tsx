@@ -1,6 +1,6 @@
 import { isSimulated } from "../../demonstration.ts";
 import { isPlayMoney, site } from "../../site.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 
 /** The logo and the name of the house. */
 export function Brand() {

@@ -1,6 +1,6 @@
 import { cluster, streamState } from "../../client.ts";
 import { formatTimeOfDay } from "../../format/time.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { polling } from "../../sync.ts";
 
 /** Shows connection problems in place of the search field. */

@@ -1,7 +1,7 @@
 import { computed } from "@preact/signals";
 import { commands } from "../../client.ts";
 import { isPlayMoney, site } from "../../site.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 
 /** Unless the owner names another, help comes from a service that gives free advice in many languages. */

@@ -2,7 +2,7 @@ import { account, session } from "../../client.ts";
 import { isListReady } from "../../demonstration.ts";
 import { formatMoney } from "../../format/money.ts";
 import { router } from "../../routing.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { SEARCH_FIELD_ID } from "../controls/use-shortcuts.ts";
 import { FilterRow } from "../day/filters.tsx";
 import { search, searchFor } from "../day/listing.ts";

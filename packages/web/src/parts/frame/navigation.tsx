@@ -2,7 +2,7 @@ import { rules, session } from "../../client.ts";
 import { isOpenDemo } from "../../demonstration.ts";
 import { hasSlip } from "../../router.ts";
 import { router } from "../../routing.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../look/icon.tsx";
 import type { IconName } from "../look/icons.ts";
 import { PickCount } from "../slip/slip-panel.tsx";

@@ -1,5 +1,5 @@
 import { notices } from "../../client.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { Icon } from "../look/icon.tsx";
 
 export function NoticeList() {

@@ -3,7 +3,7 @@ import { notices, rules } from "../../client.ts";
 import { isOpenDemo, joinAsGuest } from "../../demonstration.ts";
 import { formatMoney } from "../../format/money.ts";
 import { isPlayMoney, site } from "../../site.ts";
-import { problemText, strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 
 /** The front door for a guest. */
@@ -34,7 +34,7 @@ export function JoinButton({ kind }: { kind: string }) {
     setBusy(true);
     const problem = await joinAsGuest();
     setBusy(false);
-    if (problem) notices.show("bad", problemText(problem));
+    if (problem) notices.show("bad", (await import("../../strings.ts")).problemText(problem));
   };
   return (
     <BusyButton type="button" class={kind} isBusy={isBusy} onClick={() => void join()}>

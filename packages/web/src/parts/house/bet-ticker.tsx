@@ -1,15 +1,12 @@
 import { useSignal } from "@preact/signals";
 import type { TakenBet } from "@quorumbook/client";
 import { useEffect, useRef } from "preact/hooks";
-import { commands, games, ticker, watching } from "../../client.ts";
+import { commands, ticker } from "../../client.ts";
 import { formatMoney, parseMoney } from "../../format/money.ts";
-import { formatOdds } from "../../format/odds.ts";
-import { formatClock } from "../../format/time.ts";
-import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
-import { liveDesk } from "../../strings/live-desk.ts";
+import { isSingle, keyOf } from "../../stores/ticker.ts";
 import { problemText, strings } from "../../strings/staff.ts";
-import { latestGoal } from "../live-desk/latest-goal.ts";
-import { CustomerLink, GameLink } from "../staff/links.tsx";
+import { BetLine, MultipleLine } from "./ticker-lines.tsx";
+import { useTickerFeed } from "./use-ticker-feed.ts";
 import { VoidBetDialog } from "./void-bet-dialog.tsx";
 
 const LINES_SHOWN = 12;
@@ -31,15 +28,7 @@ export function BetTicker() {
   const userId = account.value?.id;
   const list = useRef<HTMLOListElement>(null);
 
-  useEffect(() => {
-    // The server filters: under load it drops bets, and one customer's would be lost among the others.
-    ticker.clear();
-    watching.bets({
-      ...(minStake !== null && { minStake }),
-      ...(userId !== undefined && { userId }),
-    });
-  }, [minStake, userId]);
-  useEffect(() => () => watching.bets(null), []);
+  useTickerFeed(minStake, userId);
   /** Holds the list, so that another bet's "Void" does not move under the pointer. */
   const updateHold = (): void =>
     ticker.hold(voiding.peek() !== null || list.current?.matches(":hover, :focus-within") === true);
@@ -60,7 +49,7 @@ export function BetTicker() {
     else account.value = { id: answer.value.id, name: wanted };
   };
 
-  const bets = ticker.bets.value.slice(0, LINES_SHOWN);
+  const bets = ticker.lines.value.slice(0, LINES_SHOWN);
   const left = ticker.left.value;
   const waiting = ticker.waiting.value;
   return (
@@ -121,15 +110,13 @@ export function BetTicker() {
             if (!event.currentTarget.contains(event.relatedTarget as Node | null)) updateHold();
           }}
         >
-          {bets.map((bet) => (
-            <Line
-              key={bet.id}
-              bet={bet}
-              onVoid={() => {
-                voiding.value = bet;
-              }}
-            />
-          ))}
+          {bets.map((bet) =>
+            isSingle(bet) ? (
+              <BetLine key={keyOf(bet)} bet={bet} onVoid={() => (voiding.value = bet)} />
+            ) : (
+              <MultipleLine key={keyOf(bet)} multiple={bet} />
+            ),
+          )}
         </ol>
       )}
       {waiting > 0 && <p class="quiet">{words.waiting(waiting)}</p>}
@@ -145,58 +132,4 @@ export function BetTicker() {
       )}
     </section>
   );
-}
-
-function Line(props: { bet: TakenBet; onVoid: () => void }) {
-  const { bet, onVoid } = props;
-  const game = games.find(bet.gameId)?.value;
-  const outcome = game?.outcomes.find((candidate) => candidate.key === bet.outcome);
-  const label = outcome?.label ?? bet.outcome;
-  const end = endOf(bet, game, outcome);
-  const isLate = latestGoal.value?.lateBets.some(({ id }) => id === bet.id) === true;
-  return (
-    <li
-      class={end?.isVoid ? "void" : isLate ? "late" : ""}
-      data-testid={`ticker-${bet.id}`}
-      title={formatClock(Date.parse(bet.placedAt))}
-    >
-      <b class="cut">
-        {isLate && <mark>{liveDesk.lateMark}</mark>} {label}
-      </b>
-      <span class="number">
-        <b>{formatMoney(bet.stake)}</b> at {formatOdds(bet.odds, "decimal")}
-      </span>
-      <small>
-        <GameLink id={bet.gameId} />
-      </small>
-      <small>
-        <CustomerLink userId={bet.userId} betId={bet.id} />
-        {end ? (
-          <span class="badge">{end.text}</span>
-        ) : (
-          <button
-            type="button"
-            class="link"
-            aria-label={`${strings.admin.void}: ${strings.names.bet(bet.id)}`}
-            onClick={onVoid}
-          >
-            {strings.admin.void}
-          </button>
-        )}
-      </small>
-    </li>
-  );
-}
-
-/** The bet's result as far as the page has it; null while the bet is open. */
-function endOf(
-  bet: TakenBet,
-  game: LiveGame | undefined,
-  outcome: LiveOutcome | undefined,
-): { readonly text: string; readonly isVoid: boolean } | null {
-  const status = strings.betStatus;
-  // The ticker reports the end of a single bet. The end of a game or an outcome comes with the game.
-  if (bet.status !== "open") return { text: status[bet.status], isVoid: bet.status === "void" };
-  if (outcome?.withdrawn || game?.status === "voided") return { text: status.void, isVoid: true };
-  return game?.status === "settled" ? { text: strings.status.settled, isVoid: false } : null;
 }

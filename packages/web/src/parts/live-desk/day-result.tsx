@@ -38,6 +38,12 @@ export function DayResult({ matches }: { matches: readonly ExposedFixture[] }) {
           <dd class="number">{formatMoney(staked.reduce((sum, outcome) => sum + outcome.staked, 0))}</dd>
         </div>
         <div class="spread">
+          <dt>{words.ifScoresStay}</dt>
+          <dd class="number" data-testid="if-scores-stay">
+            <Signed amount={open.reduce((sum, { ifScoreStays = 0 }) => sum + ifScoreStays, 0)} />
+          </dd>
+        </div>
+        <div class="spread">
           <dt>{words.atWorst}</dt>
           <dd class="number">
             <Signed amount={open.reduce((sum, { worst }) => sum + worst.result, 0)} />

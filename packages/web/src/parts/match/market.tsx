@@ -1,8 +1,9 @@
 import type { Fixture } from "@quorumbook/client";
-import { useMemo } from "preact/hooks";
+import type { VNode } from "preact";
+import { useMemo, useState } from "preact/hooks";
 import { games } from "../../client.ts";
 import { standingsOf } from "../../format/decided.ts";
-import { countedText, marketName } from "../../format/market-names.ts";
+import { countedText, marketName, outcomeName } from "../../format/market-names.ts";
 import { sportOf } from "../../format/play.ts";
 import { isOnOffer, type LiveGame, type LiveOutcome } from "../../stores/games.ts";
 import { strings } from "../../strings.ts";
@@ -10,41 +11,68 @@ import { OutcomeButton } from "../betting/outcome-button.tsx";
 import { moveFocus, OutcomeGroup } from "../betting/outcome-group.tsx";
 import { Crest } from "../look/crest.tsx";
 
-/** The lines of one type under one heading. Outcomes that the score has decided are left out. */
+/**
+ * The lines of one type under one heading. Outcomes that the score had decided when it was first drawn are left out.
+ * Those that a later goal decides keep their room, so that no price moves under a finger.
+ */
 export function Market({ gameIds, fixture }: { gameIds: readonly number[]; fixture: Fixture }) {
   const lines = gameIds.flatMap((id) => games.find(id)?.value ?? []);
   const { live } = fixture;
-  const standings = useMemo(
-    () => lines.map((game) => standingsOf(game, live)),
+  const decided = useMemo(
+    () => new Set(lines.flatMap((game) => decidedIn(game, live))),
     [lines.length, String(live?.score), String(live?.halfTime)],
   );
+  const [leftOut] = useState(() => new Set(lines.filter(isOnOffer).flatMap((game) => decidedIn(game, live))));
   const shown = lines
-    .map((game, line) => ({
+    .map((game) => ({
       game,
-      outcomes: game.outcomes.filter((_, at) => !isOnOffer(game) || standings[line]?.[at] === "open"),
+      outcomes: game.outcomes.filter(({ key }) => ![decided, leftOut].every((ids) => ids.has(game.id + key))),
     }))
     .filter(({ outcomes }) => outcomes.length > 0);
   const [first] = shown;
   if (!first) return null;
   const isOpen = shown.some(({ game }) => game.status === "open");
+  const draw = (game: LiveGame) => (outcome: LiveOutcome) =>
+    isOnOffer(game) && decided.has(game.id + outcome.key) ? (
+      <p key={outcome.key} class="outcome decided">
+        <span class="outcome-label">{outcomeName(game, outcome.label)}</span>{" "}
+        <span class="in-words">{strings.markets.decided}</span>
+      </p>
+    ) : (
+      <OutcomeButton key={outcome.key} game={game} outcome={outcome} />
+    );
   return (
     <div class="market">
       <h3 class="spread">
         {marketName(first.game)}{" "}
-        <small>
+        <small class="cut">
           {!isOpen && `${strings.status[first.game.status]} · `}
           {countedText(first.game, sportOf(fixture))}
         </small>
       </h3>
       {shown.map(({ game, outcomes }) =>
         game.type === "correctScore" ? (
-          <ScoreColumns key={game.id} game={game} outcomes={outcomes} sides={fixture.participants} />
+          <ScoreColumns
+            key={game.id}
+            game={game}
+            outcomes={outcomes}
+            sides={fixture.participants}
+            draw={draw(game)}
+          />
         ) : (
-          <OutcomeGroup key={game.id} game={game} outcomes={outcomes} layout={layoutOf(game)} />
+          <OutcomeGroup key={game.id} game={game} layout={layoutOf(game)}>
+            {outcomes.map(draw(game))}
+          </OutcomeGroup>
         ),
       )}
     </div>
   );
+}
+
+/** The outcomes that the live score has decided, each as its game's id and its key. */
+function decidedIn(game: LiveGame, live: Fixture["live"]): string[] {
+  const standings = standingsOf(game, live);
+  return game.outcomes.filter((_, at) => standings[at] !== "open").map(({ key }) => game.id + key);
 }
 
 /** What the withdrawals of a game mean for earlier bets. */
@@ -70,12 +98,11 @@ export function layoutOf({ outcomes, type }: LiveGame): "stacked" | "rows" | "li
 }
 
 /** Wins of the home side, draws and wins of the away side each have a column. */
-function ScoreColumns(props: { game: LiveGame; outcomes: readonly LiveOutcome[]; sides: readonly string[] }) {
-  const { game, outcomes } = props;
+function ScoreColumns(props: { game: LiveGame; outcomes: readonly LiveOutcome[]; sides: readonly string[]; draw: (outcome: LiveOutcome) => VNode }) {
+  const { game, outcomes, draw } = props;
   const [home = "", away = ""] = props.sides;
   const goalsOf = ({ label }: LiveOutcome): number[] => label.split("-").map(Number);
   const leadOf = (outcome: LiveOutcome): number => Math.sign(goalsOf(outcome).reduce((a, b) => a - b));
-  const button = (outcome: LiveOutcome) => <OutcomeButton key={outcome.key} game={game} outcome={outcome} />;
   const column = (lead: number, name: string) => (
     <div role="group" aria-label={name} onKeyDown={moveFocus}>
       <p aria-hidden="true">
@@ -85,7 +112,7 @@ function ScoreColumns(props: { game: LiveGame; outcomes: readonly LiveOutcome[];
       {outcomes
         .filter((outcome) => leadOf(outcome) === lead)
         .sort((a, b) => Math.max(...goalsOf(a)) - Math.max(...goalsOf(b)))
-        .map(button)}
+        .map(draw)}
     </div>
   );
   return (
@@ -95,7 +122,7 @@ function ScoreColumns(props: { game: LiveGame; outcomes: readonly LiveOutcome[];
         {column(0, strings.markets.words.Draw)}
         {column(-1, away)}
       </div>
-      <div class="in-rows">{outcomes.filter((outcome) => Number.isNaN(leadOf(outcome))).map(button)}</div>
+      <div class="in-rows">{outcomes.filter((outcome) => Number.isNaN(leadOf(outcome))).map(draw)}</div>
       {outcomes.length < game.outcomes.length && <p class="hint">{strings.markets.scoresGone}</p>}
     </>
   );

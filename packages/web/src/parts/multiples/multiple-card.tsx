@@ -32,7 +32,7 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
           {multipleName(multiple)}{" "}
           {picks.length > 1 && <small>{strings.multiples.wonOf(won, picks.length)}</small>}
         </h3>
-        {status === "open" ? links : <StatusMark status={status} />}
+        {status === "open" ? links : <StatusMark status={status} isCorrected={multiple.corrections !== undefined && status !== "void"} />}
       </div>
       <ul>
         {legs.flatMap(({ picks, odds, place }) => [
@@ -45,7 +45,7 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
         ])}
       </ul>
       {deduction > 0 && <p class="hint">{strings.bets.deduction(deduction)}</p>}
-      <Corrections {...multiple} />
+      <Corrections bet={multiple} />
       {payout === null ? (
         <div class="spread wraps bet-foot">
           <p class="bet-sum">

@@ -9,9 +9,8 @@ import { stageOf } from "../../format/play.ts";
 import { stakeLimit } from "../../format/stake-limit.ts";
 import { problemText, strings } from "../../strings.ts";
 import { placeMultiple } from "../../sync-multiples.ts";
-import { obstacleOf } from "../slip/checked-picks.ts";
 import type { Plan, PriceMove } from "../slip/plan.ts";
-import { movesOf } from "../slip/singles-plan.ts";
+import { movesOf, obstacleOf } from "../slip/singles-plan.ts";
 import { type Choice, isCombinable, type SlipLeg } from "./slip-choice.ts";
 import { quoteOf } from "./use-quote.ts";
 

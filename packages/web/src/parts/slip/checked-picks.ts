@@ -1,10 +1,10 @@
 // Each pick of the slip with its market as it is now.
 import { computed } from "@preact/signals";
-import { breakUntil, games, preferences, slip } from "../../client.ts";
+import { games, preferences, slip } from "../../client.ts";
 import { stakeMovesOdds } from "../../format/strategy.ts";
 import type { LiveGame, LiveOutcome } from "../../stores/games.ts";
 import { entryId, oddsOnOffer, oddsToAgree, type SlipEntry } from "../../stores/slip.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { statusText } from "../betting/outcome-group.tsx";
 
 export interface CheckedPick {
@@ -31,13 +31,6 @@ export const checkedPicks = computed(() =>
     return [{ id: entryId(entry), entry, game, outcome, odds: oddsOnOffer(...now), movedTo, closed }];
   }),
 );
-
-/** Why these picks cannot be placed now, as one sentence for the slip. */
-export function obstacleOf(picks: readonly CheckedPick[]): string | undefined {
-  if (breakUntil.value !== null) return strings.problems.excluded;
-  if (picks.length < slip.picks.value.length) return strings.loading;
-  return picks.some(({ closed }) => closed !== null) ? strings.slip.pickClosed : undefined;
-}
 
 function whyClosed(game: LiveGame, outcome: LiveOutcome): string | null {
   if (game.status !== "open") return statusText(game);

@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { games, preferences, slip } from "../../client.ts";
 import { formatOdds } from "../../format/odds.ts";
 import { entryId } from "../../stores/slip.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 
 /** No more often than this: a reader must be able to finish a sentence. */
 const ANNOUNCE_EVERY_MS = 4_000;

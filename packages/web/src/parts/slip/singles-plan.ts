@@ -1,11 +1,11 @@
 // Each pick becomes a bet of its own, with its own key.
-import { account, limits, rules, slip } from "../../client.ts";
+import { account, breakUntil, limits, rules, slip } from "../../client.ts";
 import { potentialReturn } from "../../format/potential-return.ts";
 import { stakeLimit } from "../../format/stake-limit.ts";
 import { isPool, stakeMovesOdds } from "../../format/strategy.ts";
 import { strings } from "../../strings.ts";
 import { placeEntry } from "../../sync-own.ts";
-import { type CheckedPick, obstacleOf } from "./checked-picks.ts";
+import type { CheckedPick } from "./checked-picks.ts";
 import type { Plan, PriceMove } from "./plan.ts";
 
 export function singlesPlan(picks: readonly CheckedPick[]): Plan {
@@ -48,6 +48,13 @@ export function singlesPlan(picks: readonly CheckedPick[]): Plan {
       }
     },
   };
+}
+
+/** Why these picks cannot be placed now, as one sentence for the slip. */
+export function obstacleOf(picks: readonly CheckedPick[]): string | undefined {
+  if (breakUntil.value !== null) return strings.problems.excluded;
+  if (picks.length < slip.picks.value.length) return strings.loading;
+  return picks.some(({ closed }) => closed !== null) ? strings.slip.pickClosed : undefined;
 }
 
 export function movesOf(picks: readonly CheckedPick[]): PriceMove[] {

@@ -29,8 +29,12 @@ export function readinessOf(plan: Plan): { text: string; isReady: boolean } {
 export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentChildren }) {
   const noteId = useId();
   const words = strings.slip;
-  const { lines, limit, obstacle, sentence } = plan;
+  const { lines, limit, sentence } = plan;
   const wrong = wrongStake(plan);
+  // A goal stops a pick at any moment. That note takes the line of the limit, so that the slip keeps its height.
+  const isStopped = plan.obstacle === words.pickClosed;
+  const obstacle = isStopped ? undefined : plan.obstacle;
+  const most = limit ? words.upTo(eachText(limit.most, lines), words.setBy[limit.setBy]) : "–";
   const { text, isReady } = readinessOf(plan);
   return (
     <div class="slip-foot">
@@ -55,9 +59,13 @@ export function SlipFoot({ plan, children }: { plan: Plan; children?: ComponentC
         {plan.moves.length > 0 ? <Accept moves={plan.moves} /> : <Amounts plan={plan} />}
       </div>
       <Sums plan={plan} />
-      <p id={noteId} class={wrong === undefined ? "limit" : "limit over"} data-testid="stake-note">
-        <Icon name="shield" />
-        {wrong ?? (limit ? words.upTo(eachText(limit.most, lines), words.setBy[limit.setBy]) : "–")}
+      <p
+        id={noteId}
+        class={isStopped ? "limit stopped" : wrong === undefined ? "limit" : "limit over"}
+        data-testid="stake-note"
+      >
+        <Icon name={isStopped ? "pause" : "shield"} />
+        {isStopped ? words.pickClosed : (wrong ?? most)}
       </p>
       {plan.hints.map((hint) => (
         <p key={hint} class="hint">

@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import { bets, multiples, session, slip } from "../../client.ts";
 import { router } from "../../routing.ts";
-import { strings } from "../../strings.ts";
+import { strings } from "../../strings/first-load.ts";
 import { useKeptFocus } from "../controls/use-kept-focus.ts";
 import { lazyPage } from "../frame/lazy-page.tsx";
 import { isNarrow } from "../frame/screen-width.ts";

@@ -1,0 +1,47 @@
+// Tells the user that a bet was decided or corrected.
+import type { Multiple } from "@quorumbook/client";
+import { notifyDevice } from "./api/notifications.ts";
+import { fixtures, games, notices, offer, preferences, readGame, session } from "./client.ts";
+import { matchName, pickName } from "./format/market-names.ts";
+import { multipleName } from "./format/multiple-name.ts";
+import { type ScoreCorrection, scoreCorrectionOf } from "./format/score-correction.ts";
+import { shorten } from "./format/shorten.ts";
+import type { BetRecord } from "./stores/bets.ts";
+import type { Tone } from "./stores/notices.ts";
+import { settledNotice, strings } from "./strings.ts";
+
+/** A notice names the first picks of a multiple. */
+const NAMES_LENGTH_MAX = 48;
+
+/** @param paidBefore what the bet had paid, if this is a correction */
+export async function announceBet(bet: BetRecord, paidBefore: number | null): Promise<void> {
+  const user = session.user.peek();
+  if (!games.peek(bet.gameId)) await readGame(bet.gameId);
+  const scores = await readScores(bet);
+  if (session.user.peek() !== user) return;
+  const game = games.peek(bet.gameId);
+  const label = game?.outcomes.find(({ key }) => key === bet.outcome)?.label;
+  const name =
+    game && label ? `${pickName(game, label)} (${matchName(game)})` : strings.bets.reference(bet.id);
+  announce(settledNotice(name, bet, paidBefore, scores), `bet-${bet.id}`);
+}
+
+export function announceMultiple(multiple: Multiple, paidBefore: number | null): void {
+  const labels = multiple.legs.flatMap(({ picks }) => picks.map(({ label }) => label));
+  const name = `${multipleName(multiple)} (${shorten(labels.join(", "), NAMES_LENGTH_MAX)})`;
+  announce(settledNotice(name, multiple, paidBefore), `multiple-${multiple.id}`);
+}
+
+/** The match is read again, because the news of the bet can arrive before that of its match. */
+async function readScores({ gameId, corrections }: BetRecord): Promise<ScoreCorrection | undefined> {
+  const game = games.peek(gameId);
+  const latest = corrections?.at(-1);
+  if (!latest || game?.fixtureId === undefined) return undefined;
+  await offer.readFixture(game.fixtureId);
+  return scoreCorrectionOf(fixtures.find(game.fixtureId), game, latest.at);
+}
+
+function announce([tone, text]: [Tone, string], tag: string): void {
+  notices.show(tone, text);
+  if (preferences.notifications.peek() === "on" && !document.hasFocus()) void notifyDevice(text, tag);
+}

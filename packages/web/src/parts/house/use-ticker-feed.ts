@@ -1,0 +1,40 @@
+import type { Answer, Page } from "@quorumbook/client";
+import { useEffect, useMemo } from "preact/hooks";
+import { book, commands, ticker, watching } from "../../client.ts";
+import { isSingle, type TickerLine } from "../../stores/ticker.ts";
+import { isFinal } from "../controls/use-answer.ts";
+import { useReading } from "../controls/use-reading.ts";
+import { useThrottled } from "../controls/use-throttled.ts";
+
+/** The stream has no multiples, so they are read again while the book changes. */
+const MULTIPLES_EVERY_MS = 2_000;
+const LINES_READ = 20;
+/** The routes have no filter by stake, so a filter searches this many of the latest bets. */
+const LINES_SEARCHED = 200;
+
+/** Fills the ticker with the latest bets that fit the filter, and keeps it current. */
+export function useTickerFeed(minStake: number | null, userId: string | undefined): void {
+  const ofUser = userId !== undefined && { userId };
+  // An answer to an earlier filter is dropped.
+  const filter = useMemo(() => ({ isCurrent: true }), [minStake, userId]);
+  useEffect(() => {
+    // The server filters: under load it drops bets, and one customer's would be lost among the others.
+    ticker.clear();
+    watching.bets({ ...(minStake !== null && { minStake }), ...ofUser });
+    return () => void (filter.isCurrent = false);
+  }, [filter]);
+  useEffect(() => () => watching.bets(null), []);
+
+  const take = (answer: Answer<Page<TickerLine>>): boolean => {
+    if (!answer.ok) return isFinal(answer.problem);
+    const fits = (line: TickerLine): boolean => (isSingle(line) ? line.stake : line.cost) >= (minStake ?? 0);
+    if (filter.isCurrent) ticker.put(answer.value.items.filter(fits));
+    return true;
+  };
+  const query = { ...ofUser, limit: minStake === null ? LINES_READ : LINES_SEARCHED };
+  useReading(async () => take(await commands.call("GET /api/admin/bets", { query })), [filter]);
+  useReading(
+    async () => take(await commands.call("GET /api/admin/multiples", { query })),
+    [filter, useThrottled(book.book.value?.index, MULTIPLES_EVERY_MS)],
+  );
+}

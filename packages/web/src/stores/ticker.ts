@@ -42,7 +42,9 @@ export class TickerStore {
     const known = new Set([...this.#lines.peek(), ...this.#held].map(keyOf));
     const oldest = this.#lines.peek()[LINES_MAX - 1]?.index ?? 0;
     const added = read.filter((line) => !known.has(keyOf(line)) && line.index >= oldest);
-    this.#change((line) => (isSingle(line) ? line : (read.find((one) => keyOf(one) === keyOf(line)) ?? line)));
+    this.#change((line) =>
+      isSingle(line) ? line : (read.find((one) => keyOf(one) === keyOf(line)) ?? line),
+    );
     if (this.#isHeld) {
       this.#held = merged(added, this.#held);
       this.#waiting.value += added.length;

@@ -58,11 +58,17 @@ test("the ticker shows each bet, filters by customer and stake, and voids a bet"
   await eventually(() => lines.locator(".number b").allTextContents()).toEqual(["8.00", "3.00"]);
 
   // The list does not move while the pointer is on it.
-  await ticker.getByRole("button", { name: /^Void: Bet/ }).first().hover();
+  await ticker
+    .getByRole("button", { name: /^Void: Bet/ })
+    .first()
+    .hover();
   await place(bert, gameId, "opt1", "9");
   await ticker.getByText("1 new bet waits while you point at this list.").waitFor();
   expect(await lines.count()).toBe(2);
-  await ticker.getByRole("button", { name: /^Void: Bet/ }).first().click();
+  await ticker
+    .getByRole("button", { name: /^Void: Bet/ })
+    .first()
+    .click();
   const dialog = admin.getByRole("dialog");
   for (const fact of ["Stake8.00", "OutcomeNo", "GameMatch 1", bertName]) {
     await eventually(() => dialog.getByTestId("void-bet-facts").textContent()).toContain(fact);

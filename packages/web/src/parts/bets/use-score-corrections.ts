@@ -1,6 +1,10 @@
 import type { Bet, Multiple } from "@quorumbook/client";
 import { fixtures, games, offer } from "../../client.ts";
-import { MULTIPLES_FOLLOW_MS, type ScoreCorrection, scoreCorrectionOf } from "../../format/score-correction.ts";
+import {
+  MULTIPLES_FOLLOW_MS,
+  type ScoreCorrection,
+  scoreCorrectionOf,
+} from "../../format/score-correction.ts";
 import { useReading } from "../controls/use-reading.ts";
 
 export type Corrected = Pick<Bet, "gameId" | "corrections"> | Pick<Multiple, "legs" | "corrections">;
@@ -9,7 +13,9 @@ export type Corrected = Pick<Bet, "gameId" | "corrections"> | Pick<Multiple, "le
 export function useScoreCorrections(bet: Corrected): (ScoreCorrection | undefined)[] {
   const { corrections = [] } = bet;
   const isMultiple = "legs" in bet;
-  const gameIds = isMultiple ? bet.legs.flatMap(({ picks }) => picks.map(({ gameId }) => gameId)) : [bet.gameId];
+  const gameIds = isMultiple
+    ? bet.legs.flatMap(({ picks }) => picks.map(({ gameId }) => gameId))
+    : [bet.gameId];
   useReading(async () => {
     if (corrections.length > 0) await Promise.all(gameIds.map(readMatchOf));
     return true;

@@ -23,14 +23,15 @@ export function OutcomeGroup(props: {
   const { game, layout, children } = props;
   return (
     <div class={`outcomes in-${layout}`} role="group" aria-label={gameName(game)} onKeyDown={moveFocus}>
-      {children ?? game.outcomes.map((outcome, position) => (
-        <OutcomeButton
-          key={outcome.key}
-          game={game}
-          outcome={outcome}
-          sign={layout === "signs" ? SIGNS[position] : undefined}
-        />
-      ))}
+      {children ??
+        game.outcomes.map((outcome, position) => (
+          <OutcomeButton
+            key={outcome.key}
+            game={game}
+            outcome={outcome}
+            sign={layout === "signs" ? SIGNS[position] : undefined}
+          />
+        ))}
     </div>
   );
 }

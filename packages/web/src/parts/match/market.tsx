@@ -98,7 +98,12 @@ export function layoutOf({ outcomes, type }: LiveGame): "stacked" | "rows" | "li
 }
 
 /** Wins of the home side, draws and wins of the away side each have a column. */
-function ScoreColumns(props: { game: LiveGame; outcomes: readonly LiveOutcome[]; sides: readonly string[]; draw: (outcome: LiveOutcome) => VNode }) {
+function ScoreColumns(props: {
+  game: LiveGame;
+  outcomes: readonly LiveOutcome[];
+  sides: readonly string[];
+  draw: (outcome: LiveOutcome) => VNode;
+}) {
   const { game, outcomes, draw } = props;
   const [home = "", away = ""] = props.sides;
   const goalsOf = ({ label }: LiveOutcome): number[] => label.split("-").map(Number);

@@ -32,7 +32,11 @@ export function MultipleCard({ multiple }: { multiple: Multiple }) {
           {multipleName(multiple)}{" "}
           {picks.length > 1 && <small>{strings.multiples.wonOf(won, picks.length)}</small>}
         </h3>
-        {status === "open" ? links : <StatusMark status={status} isCorrected={multiple.corrections !== undefined && status !== "void"} />}
+        {status === "open" ? (
+          links
+        ) : (
+          <StatusMark status={status} isCorrected={multiple.corrections !== undefined && status !== "void"} />
+        )}
       </div>
       <ul>
         {legs.flatMap(({ picks, odds, place }) => [

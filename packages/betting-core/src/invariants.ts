@@ -114,7 +114,7 @@ export function checkBook(book: Book): void {
   for (const part of Object.keys(stored) as (keyof typeof stored)[]) {
     invariant(
       stored[part] === found[part],
-      () => `digest of ${part}: kept ${stored[part]}, found ${found[part]}`,
+      () => `digest of ${part}: stored ${stored[part]}, found ${found[part]}`,
     );
   }
 }
@@ -457,5 +457,5 @@ function checkSlack(state: BookState, game: GameRecord): void {
 }
 
 export function same(stored: number | undefined, found: number | undefined, what: string): void {
-  invariant(stored === found, () => `${what}: kept ${stored}, found ${found}`);
+  invariant(stored === found, () => `${what}: stored ${stored}, found ${found}`);
 }

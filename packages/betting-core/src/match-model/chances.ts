@@ -17,7 +17,7 @@ import {
 /** An outcome of a market. */
 export interface ModelPick {
   readonly kind: MarketKind;
-  /** 0 for the first outcome. */
+  /** The first outcome has position 0. */
   readonly position: number;
 }
 
@@ -26,21 +26,22 @@ const EXTRA_TIME = 1 / 3;
 const GOES_THROUGH: readonly string[] = ["outright", "winner"];
 const PERIODS: readonly (string | undefined)[] = [undefined, "firstHalf"];
 
-/** Whether the model prices this market of a match with two sides. */
+/** Says whether the model prices this market of a match with two sides. */
 export function isModelled(kind: MarketKind): boolean {
   if (GOES_THROUGH.includes(kind.type)) return kind.period === undefined && placesOf(kind) === 1;
   return PERIODS.includes(kind.period);
 }
 
 /**
- * For each outcome W ÷ (W + L), the inverse of its fair odds. W is the chance of winning and L that of losing; a half
+ * Returns W ÷ (W + L) for each outcome, the inverse of its fair odds. W is the chance of winning and L that of losing;
+ * a half
  * result counts half. It is 0 for an outcome that is certainly void, and in a market that the model does not price.
  */
 export function fairChances(model: MatchModel, kind: MarketKind, now: MatchMoment = KICK_OFF): number[] {
   return chancesAt(model, now)(kind);
 }
 
-/** {@link fairChances} for many markets of one moment, which share their tables of scores. */
+/** Gives the {@link fairChances} of many markets at one moment, which share their tables of scores. */
 export function chancesAt(model: MatchModel, now: MatchMoment): (kind: MarketKind) => number[] {
   const finals = finalScores(model, now);
   let halves: Ending[] | undefined;
@@ -53,7 +54,7 @@ export function chancesAt(model: MatchModel, now: MatchMoment): (kind: MarketKin
   };
 }
 
-/** The chance that all picks are `won` by the scores of regular time. It is 0 with a pick that they cannot grade. */
+/** Returns the chance that all picks are `won` by the scores of regular time. It is 0 with a pick that they cannot grade. */
 export function jointChance(
   model: MatchModel,
   picks: readonly ModelPick[],
@@ -72,12 +73,12 @@ export function jointChance(
   return chance;
 }
 
-/** The part of a stake that a grade wins. */
+/** Returns the part of a stake that a grade wins. */
 export function wonShare(grade: Grade): number {
   return grade === "won" ? 1 : grade === "halfWon" ? 0.5 : 0;
 }
 
-/** The part of a stake that a grade wins or loses. The rest goes back. */
+/** Returns the part of a stake that a grade wins or loses. The rest goes back. */
 export function decidedShare(grade: Grade): number {
   return grade === "won" || grade === "lost" ? 1 : grade === "void" ? 0 : 0.5;
 }

@@ -14,18 +14,18 @@ interface Target {
   readonly decided: readonly number[];
 }
 
-/** The closeness of a typical match. It is used where the source says nothing about draws. */
+/** A typical match has this closeness. It is used where the source says nothing about draws. */
 const USUAL_CLOSENESS = 0.925;
 const CLOSENESS_MIN = 0.6;
 const CLOSENESS_MAX = 1.4;
-/** The logarithms of `home`, `away` and `closeness` at which the search starts. */
+/** The search starts at these logarithms of `home`, `away` and `closeness`. */
 const START = [0.4, 0.2, -0.07];
 const STEP_MAX = 0.5;
 const ERROR_MAX = 1e-9;
 const ROUNDS_MAX = 30;
 
 /**
- * The model of a football match. The result is the same on every machine.
+ * Fits the model of a football match. The result is the same on every machine.
  *
  * @returns undefined if the source has a {@link sourceFault}, or if no plausible match has these prices
  * @example
@@ -81,7 +81,8 @@ function targetsOf(market: PricedMarket, scores: readonly Ending[]): Target[] {
 }
 
 /**
- * The derivatives of the logarithm of the target's chance, followed by its error. A weight's logarithm is linear in the
+ * Returns the derivatives of the logarithm of the target's chance, and then its error. A weight's logarithm is linear
+ * in the
  * unknowns, so each derivative is a difference of two means: of home goals, of away goals, and of the gap.
  */
 function equationOf(target: Target, finals: readonly Ending[], unknowns: number): number[] {

@@ -10,11 +10,11 @@ import { KICK_OFF, type MatchModel } from "./scores.ts";
 export interface ModelRequest {
   readonly from?: readonly PricedMarket[];
   readonly expectedGoals?: readonly [number, number];
-  /** The overround before the match, in basis points. Default: 600. */
+  /** This overround applies before the match. It is in basis points, and 600 by default. */
   readonly overroundBp?: number;
-  /** Default: 900. */
+  /** This overround applies in play. It is 900 by default. */
   readonly inPlayOverroundBp?: number;
-  /** How long the model gives no prices after a change of the score. Default: 20 000. */
+  /** The model gives no prices for this long after a change of the score. The default is 20 000. */
   readonly pauseMs?: number;
 }
 
@@ -23,11 +23,14 @@ export type FixtureModel = ModelSource & Required<Omit<ModelRequest, "from" | "e
 
 const OVERROUND_BP_MAX = 5_000;
 const PAUSE_MS_MAX = 600_000;
-/** The odds of a result say little about the number of goals. */
+/**
+ * The odds of a result say little about the number of goals. A model of those alone gives markets on goals this
+ * overround at least.
+ */
 const GOALS_UNKNOWN_BP = 1_500;
 const BY_GOALS: readonly string[] = ["total", "bothScore", "correctScore"];
 
-/** The model with its defaults and in a fixed order of fields, or why it is refused. It may still have no fit. */
+/** Returns the model with its defaults and in a fixed order of fields, or why it is refused. It may still have no fit. */
 export function fixtureModel(asked: ModelRequest): FixtureModel | FieldFault {
   const { overroundBp = 600, inPlayOverroundBp = 900, pauseMs = 20_000 } = asked;
   const source = sourceOf(asked);
@@ -52,14 +55,14 @@ function sourceOf({ from, expectedGoals }: ModelRequest): ModelSource | undefine
   };
 }
 
-/** The overround of one market, in basis points. */
+/** Returns the overround of one market, in basis points. */
 export function overroundOf(model: FixtureModel, { type }: MarketKind, isInPlay: boolean): number {
   const overroundBp = isInPlay ? model.inPlayOverroundBp : model.overroundBp;
   const isGuessed = "from" in model && model.from.length === 1 && BY_GOALS.includes(type);
   return isGuessed ? Math.max(overroundBp, GOALS_UNKNOWN_BP) : overroundBp;
 }
 
-/** The twenty usual markets of a match, with lines around those at which both outcomes are equally likely. */
+/** Returns the twenty usual markets of a match. Their lines lie around those at which both outcomes are equally likely. */
 export function standardMarkets(model: MatchModel): MarketKind[] {
   const chancesOf = chancesAt(model, KICK_OFF);
   /** The chance of the first outcome moves one way with the line, so the search stops where it passes a half. */

@@ -9,15 +9,18 @@ export interface PricedMarket extends MarketKind {
   readonly odds: readonly number[];
 }
 
-/** Prices of `1x2` and a `total`, of a `handicap` and a `total`, or of `1x2` alone; or the two rates of goals. */
+/**
+ * A model is fitted to the prices of `1x2` and a `total`, of a `handicap` and a `total`, or of `1x2` alone. Or it is
+ * given the two rates of goals.
+ */
 export type ModelSource =
   { readonly from: readonly PricedMarket[] } | { readonly expectedGoals: readonly [number, number] };
 
-/** The highest rate of goals of one side. */
+/** No side is expected to score more goals than this. */
 export const RATE_MAX = 8;
 const FORMS = ["1x2,total", "handicap,total", "1x2"];
 
-/** Why this cannot be the source of a model. A valid source may still have no fit. */
+/** Says why this cannot be the source of a model. A valid source may still have no fit. */
 export function sourceFault(source: ModelSource): FieldFault | undefined {
   if ("expectedGoals" in source) {
     const rates: readonly number[] = source.expectedGoals;
@@ -35,7 +38,7 @@ export function sourceFault(source: ModelSource): FieldFault | undefined {
   return undefined;
 }
 
-/** Why a match cannot stand like this. */
+/** Says why no match can have this minute and these scores. */
 export function momentFault({ minute, score, halfTime }: MatchMoment): FieldFault | undefined {
   if (halfTime === undefined) return undefined;
   if (minute < 45) return { path: "minute", message: `Must be at least 45 after half-time, not ${minute}.` };

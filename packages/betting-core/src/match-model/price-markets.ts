@@ -9,9 +9,9 @@ import { KICK_OFF, type MatchModel, type MatchMoment } from "./scores.ts";
 
 /** The margin and the moment of {@link priceMarkets}. */
 export interface PriceOptions {
-  /** The overround in basis points, 0 to 5 000: one for all markets, or one for each. */
+  /** The overround is in basis points, 0 to 5 000. A function gives each market its own. */
   readonly overroundBp: number | ((kind: MarketKind) => number);
-  /** Absent before the match. */
+  /** This is absent before the match. */
   readonly now?: MatchMoment;
 }
 
@@ -21,7 +21,7 @@ const TICK = 100;
 const CHANCE_MIN = 1e-9;
 
 /**
- * For each market, the odds of its outcomes in ten-thousandths. No price exceeds its fair odds, so no set of bets wins
+ * Returns the odds of each market's outcomes, in ten-thousandths. No price exceeds its fair odds, so no set of bets wins
  * at every score. An outcome is null if its odds are below 1.01, if it cannot win, or if the model does not price it.
  *
  * @example
@@ -38,7 +38,7 @@ export function priceMarkets(
   );
 }
 
-/** Decimal odds as the book offers them: rounded down to 0.01, at most 1000.00, and null below 1.01. */
+/** Rounds decimal odds down to 0.01, and caps them at 1000.00. Odds below 1.01 are not offered, and give null. */
 export function offeredOdds(decimal: number): Odds | null {
   const odds = Math.min(ODDS_MAX, Math.floor(decimal * (ODDS_SCALE / TICK)) * TICK);
   return odds > ODDS_SCALE ? trusted<Odds>(odds) : null;

@@ -2,11 +2,11 @@
 
 import { ODDS_SCALE } from "../base/units.ts";
 
-/** Halvings that narrow an interval of length 1 to the last bit of a double. */
+/** This many halvings narrow an interval of length 1 to the last bit of a double. */
 const HALVINGS = 52;
 
 /**
- * The chances behind the odds of all outcomes of a market with one winner. They sum to 1.
+ * Returns the chances behind the odds of all outcomes of a market with one winner. They sum to 1.
  *
  * @param odds in ten-thousandths, each above 10 000
  */
@@ -20,7 +20,7 @@ export function removeMargin(odds: readonly number[]): number[] {
   return chancesAt(lastAbove((z) => sumOf(chancesAt(z)), 1));
 }
 
-/** The largest x from 0 to 1 at which a falling function is still above the target, or 0. */
+/** Returns the largest x from 0 to 1 at which a falling function is still above the target, or 0. */
 export function lastAbove(falling: (x: number) => number, target: number): number {
   let low = 0;
   let high = 1;

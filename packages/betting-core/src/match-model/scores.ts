@@ -5,19 +5,19 @@ import { sumOf } from "./remove-margin.ts";
 
 /** A final score h–a has the weight home^h ÷ h! × away^a ÷ a! × closeness^|h − a|. */
 export interface MatchModel {
-  /** The home side's rate of goals over the whole match. */
+  /** The home side scores at this rate of goals over the whole match. */
   readonly home: number;
   readonly away: number;
   /** Below 1, close results are more likely than two independent counts make them. */
   readonly closeness: number;
 }
 
-/** Where a match in play stands. */
+/** A moment says where a match in play stands. */
 export interface MatchMoment {
-  /** It may have a fraction. The second half begins at 45. */
+  /** The minute may have a fraction. The second half begins at 45. */
   readonly minute: number;
   readonly score: Score;
-  /** Present once the first half is over. */
+  /** This is set once the first half is over. */
   readonly halfTime?: Score;
 }
 
@@ -36,7 +36,7 @@ const SIDE = 16;
 const FIRST_HALF_SHARE = 0.45;
 const SECOND_HALF_SHARE = 0.55;
 
-/** The final scores, in the order of the goals to come: 0–0, 0–1, … 15–15. */
+/** Returns the final scores, in the order of the goals to come: 0–0, 0–1, … 15–15. */
 export function finalScores(model: MatchModel, now: MatchMoment): Ending[] {
   const { first, second } = sharesToCome(now);
   const homeWeights = poissonWeights(model.home * (first + second));
@@ -56,7 +56,7 @@ export function finalScores(model: MatchModel, now: MatchMoment): Ending[] {
   return weights.map((weight, cell) => ({ state: "final", score: scoreOf(cell, now), chance: weight / sum }));
 }
 
-/** The half-time scores. Their `score` is the same and means nothing. */
+/** Returns the half-time scores. Each has a `score` equal to its `halfTime`, which means nothing. */
 export function halfTimeScores(finals: readonly Ending[], now: MatchMoment): Ending[] {
   if (now.halfTime !== undefined) {
     return [{ state: "final", score: now.halfTime, halfTime: now.halfTime, chance: 1 }];
@@ -73,7 +73,7 @@ export function halfTimeScores(finals: readonly Ending[], now: MatchMoment): End
 }
 
 /**
- * Each final score with each result at half-time. One half-time score stands for all with the same result.
+ * Pairs each final score with each result at half-time. One half-time score stands for all with the same result.
  *
  * @param counts for each of {@link halfTimeScores}, whether to count it
  */
@@ -109,7 +109,7 @@ export function bothScores(
   return endings;
 }
 
-/** The shares of a match's goals that are still to come in each half. Stoppage time counts as 3 and 6 minutes. */
+/** Returns the shares of a match's goals that are still to come in each half. Stoppage time counts as 3 and 6 minutes. */
 function sharesToCome({ minute, halfTime }: MatchMoment): { first: number; second: number } {
   return halfTime === undefined
     ? { first: (FIRST_HALF_SHARE * Math.max(1, 48 - minute)) / 48, second: SECOND_HALF_SHARE }

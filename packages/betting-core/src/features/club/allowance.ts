@@ -23,9 +23,9 @@ export interface ClaimAllowance extends Envelope {
 export interface AllowanceView {
   readonly amount: MinorUnits;
   readonly everyDays: number;
-  /** What a claim would give. */
+  /** A claim would give this much. */
   readonly missing: MinorUnits;
-  /** When the next claim is possible; null if it is now. */
+  /** The next claim is possible at this time. It is null if a claim is possible now. */
   readonly dueAt: UnixMillis | null;
 }
 
@@ -77,7 +77,7 @@ export const claimAllowance: Declaration<ClaimAllowance, Booked & Changed & { re
     },
   };
 
-/** Undefined in a book without an allowance. */
+/** Returns undefined in a book without an allowance. */
 export function allowanceOf(state: BookState, account: number, at: number): AllowanceView | undefined {
   const { rules, counters } = state;
   if (rules?.allowance === undefined || rules.payments !== "none") return undefined;

@@ -5,16 +5,16 @@ import type { TableDeclaration } from "../../state/tables/record-table.ts";
 
 /** What a feed says of itself. */
 export interface FeedReport {
-  /** The name that its fixtures have in the book. */
+  /** The feed's fixtures have this competition in the book. */
   readonly competition?: string;
-  /** The line that its source asks the page to show. */
+  /** The feed's source asks the page to show this line. */
   readonly credit?: { readonly text: string; readonly url: string };
   readonly lastSuccessAt?: UnixMillis;
-  /** When it will report again. A feed that misses this has stopped. */
+  /** The feed will report again by this time. One that misses it has stopped. */
   readonly nextAt?: UnixMillis;
   readonly quotaLeft?: number;
   readonly error?: string;
-  /** The matches that a person must look at. */
+  /** A person must look at these matches. */
   readonly waiting: readonly { readonly ref: string; readonly name: string; readonly reason: string }[];
 }
 
@@ -25,5 +25,5 @@ export interface FeedView extends FeedReport {
 
 export const FEEDS_MAX = 64;
 
-/** Rows are places, from 1 to `FEEDS_MAX`. */
+/** A row is a feed. Rows are numbered from 1 to `FEEDS_MAX`, and a forgotten feed frees its row. */
 export const FEEDS: TableDeclaration = { tag: 80, section: 60, digestPart: "games" };

@@ -13,7 +13,7 @@ const WAITING_MAX = 50;
 export interface ReportFeed extends Envelope {
   readonly type: "reportFeed";
   readonly name: string;
-  /** Without it, the feed is forgotten. */
+  /** Without a report, the feed is forgotten. */
   readonly report?: FeedReport;
 }
 

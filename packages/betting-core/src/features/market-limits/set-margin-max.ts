@@ -61,7 +61,7 @@ export const setMarginMax: Declaration<SetMarginMax, Changed> = {
   answer: changedOrNot,
 };
 
-/** The quoted games without a result that the command is about. */
+/** Returns the quoted games without a result that the command is about. */
 function gamesOf(
   { games, fixtures }: BookState,
   { gameId, fixtureId }: SetMarginMax,

@@ -9,7 +9,7 @@ import { countLoads } from "./cap.ts";
 import type { Claim, MultipleRecord } from "./multiple-record.ts";
 import { rowOf } from "./multiple-row.ts";
 
-/** @returns its id */
+/** @returns the id of the new multiple */
 export function acceptMultiple(state: BookState, claim: Claim, key: string | undefined): number {
   const { multiples, newestMultiples, index, at } = state;
   const { account, stake, folds, parts, cost, potentialPayout, anchor } = claim;

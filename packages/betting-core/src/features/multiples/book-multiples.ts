@@ -40,17 +40,17 @@ import type {
   PickFacts,
 } from "./views.ts";
 
-/** Which multiples to list. */
+/** Says which multiples to list. */
 export interface MultiplesQuery extends PageQuery {
   readonly userId?: UserId;
   readonly gameId?: GameId;
   readonly status?: BetStatus;
 }
 
-/** The exposure names so many results and customers. */
+/** The exposure lists this many results, and as many customers. */
 const LARGEST = 20;
 
-/** The queries about multiples. Those with a time take the book's own by default, and never an earlier one. */
+/** The queries about multiples. Those that take a time use the book's own by default, and never an earlier one. */
 export class BookMultiples {
   readonly #state: BookState;
   readonly #pricer: BuilderPricer;
@@ -66,7 +66,7 @@ export class BookMultiples {
     return record && this.#viewOf(id, record);
   }
 
-  /** The multiple as it was accepted, whatever became of it since. */
+  /** Returns the multiple as it was accepted, whatever became of it since. */
   asPlaced(id: number): MultipleView | undefined {
     const record = this.#recordOf(id);
     if (record === undefined) return undefined;
@@ -79,12 +79,15 @@ export class BookMultiples {
     return this.#viewOf(id, { ...record, parts, status: "open", corrections: [] });
   }
 
-  /** The multiple that an event carries. */
+  /** Shows the multiple that an event carries. */
   viewOf(id: number, record: MultipleRow): MultipleView {
     return this.#viewOf(id, recordOf(record));
   }
 
-  /** Whether the multiple is final and has left memory. A command about it gets `bet_not_found`, because it reads no file. */
+  /**
+   * Says whether the multiple has left memory. A command about it then gets `bet_not_found`, because `apply` reads no
+   * file.
+   */
   isArchived(id: number): boolean {
     return this.#state.multiples.isArchived(id);
   }
@@ -117,7 +120,7 @@ export class BookMultiples {
     };
   }
 
-  /** Newest first. */
+  /** Lists multiples, newest first. */
   list(query: MultiplesQuery = {}): Page<MultipleView> {
     const { accounts, files, multiples, multiplesIndex, newestMultiples } = this.#state;
     const { userId, gameId, status } = query;
@@ -149,19 +152,22 @@ export class BookMultiples {
     return pageOf(files, query, newestMultiples.get(account)?.id ?? 0, before, view, before);
   }
 
-  /** The user's multiples that wait in play, oldest first. */
+  /** Lists the user's multiples that wait in play, oldest first. */
   waiting(userId: UserId): { readonly key?: string; readonly decideAt: UnixMillis }[] {
     const { accounts, waiting } = this.#state;
     const own = [...waiting.ofAccount(accounts.find(userId))].filter(({ type }) => type === "placeMultiple");
     return own.map(({ key, decideAt }) => Object.assign(present("key", key), { decideAt }));
   }
 
-  /** The prices that a `placeMultiple` of this slip must carry for its builders. This runs the match model. */
+  /** Returns the prices that a `placeMultiple` of this slip must carry for its builders. This runs the match model. */
   priceBuilders(slip: Slip, at = 0): BuilderPrice[] {
     return slipFault(slip) === undefined ? this.#pricer.pricesOf(slip, Math.max(at, this.#state.at)) : [];
   }
 
-  /** What the book offers this user for the slip, or its refusal up to `outcome_not_offered`. */
+  /**
+   * Returns what the book offers this user for the slip, or a refusal. It tests neither the odds seen nor the user's
+   * money.
+   */
   preview(userId: UserId, slip: Slip, time = 0): MultiplePreview | Rejection {
     const state = this.#state;
     const at = Math.max(time, state.at);
@@ -188,7 +194,7 @@ export class BookMultiples {
     };
   }
 
-  /** What the user's multiple can be sold for, or why it cannot. */
+  /** Returns the price for which the user can sell the multiple, or why there is none. */
   cashOutPrice(id: number, userId: UserId, at = 0): { readonly price: MinorUnits } | Rejection {
     const state = this.#state;
     const asked = { id, multiple: this.#recordOf(id), account: state.accounts.find(userId) };
@@ -196,12 +202,15 @@ export class BookMultiples {
     return "code" in sale ? sale : { price: trusted(sale.price) };
   }
 
-  /** By position: the stakes of multiples on the outcome, times their leg's odds less 1. Empty if the game has none. */
+  /**
+   * An outcome's load is what the lines on it would win as single bets. The list is empty if no multiple picked the
+   * game.
+   */
   loads(game: GameId): readonly number[] {
     return this.#state.multipleGames.get(game)?.loads ?? [];
   }
 
-  /** O(1). */
+  /** Returns the sums of the fund, in constant time. */
   totals(): MultiplesTotalsView {
     const { amount, free, sums } = this.#state.multiplesFund;
     const { reserves, count, queue } = this.#state.multiplesIndex;
@@ -216,7 +225,7 @@ export class BookMultiples {
     };
   }
 
-  /** O(games and customers with open multiples). */
+  /** Returns what ties up most of the fund. It sorts all games and customers that have open multiples. */
   exposure(): MultiplesExposureView {
     const { accounts, multiplesIndex } = this.#state;
     const { reserves, openByAccount } = multiplesIndex;
@@ -237,13 +246,13 @@ export class BookMultiples {
     return { results, customers };
   }
 
-  /** The place of the multiple's leaf in the history. */
+  /** Returns the place of the multiple's leaf in the history. */
   leafIndexOf(id: number): number | undefined {
     return this.#recordOf(id)?.leaf;
   }
 
   /**
-   * The proof that the multiple is in the history. Undefined if it is not among the first `size` leaves.
+   * Proves that the multiple is in the history. The result is undefined if it is not among the first `size` leaves.
    *
    * @param checkpoint the signed root of the history at that size
    */
@@ -276,7 +285,7 @@ export class BookMultiples {
     };
   }
 
-  /** A multiple can outlive the records of its first games. Without their file it is still shown, with less in words. */
+  /** A multiple can outlive the records of its first games. Without their file it shows ids in place of names. */
   #textOf(game: number): { readonly question: string; readonly labels: readonly string[] } {
     try {
       return this.#state.games.get(game)!.text;
@@ -287,7 +296,7 @@ export class BookMultiples {
   }
 }
 
-/** The entries with the largest sizes; at a tie, those with the lower keys. */
+/** Returns the entries with the largest sizes. At a tie, the lower key comes first. */
 function largest<Value>(
   map: ReadonlyMap<number, Value>,
   sizeOf: (value: Value) => number,

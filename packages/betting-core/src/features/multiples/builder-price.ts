@@ -1,4 +1,4 @@
-// The price of several picks of one match. The node that takes a request makes it; `apply` runs no model.
+// Prices several picks of one match. The node that takes the request does this, because `apply` runs no model.
 
 import { BASIS_POINTS, type GameId, ODDS_SCALE, trusted } from "../../base/units.ts";
 import { fairChances, jointChance } from "../../match-model/chances.ts";
@@ -18,19 +18,19 @@ import type { BuilderPrice, Slip } from "./slip.ts";
 
 /** More fixtures than this seldom take builders at one time. */
 const FITS_MAX = 2_048;
-/** Without it, rounding errors could turn odds of exactly 6.40 into 6.39. */
+/** Without this factor, rounding errors could turn odds of exactly 6.40 into 6.39. */
 const HAIR = 1 + 1e-12;
 
 export class BuilderPricer {
   readonly #state: BookState;
-  /** By source, oldest first. Undefined if the source has no fit. */
+  /** Each source has its fit here, oldest first. The value is undefined if the source has no fit. */
   readonly #fits = new Map<string, MatchModel | undefined>();
 
   constructor(state: BookState) {
     this.#state = state;
   }
 
-  /** The prices of the slip's builders. It leaves out those that the book refuses before it looks at odds. */
+  /** Prices the slip's builders. It leaves out those that the book refuses before it looks at odds. */
   pricesOf({ legs }: Slip, at: number): BuilderPrice[] {
     return legs.flatMap((leg, number) => {
       const games = leg.picks.length > 1 ? gamesOf(this.#state, leg) : undefined;
@@ -76,8 +76,9 @@ export class BuilderPricer {
 }
 
 /**
- * The fixture's own model. Without one, its `1x2` and its `total` whose odds differ least: both of the whole match, open and
- * fully priced. The versions of the `markets` change whenever the source does.
+ * The source is the fixture's own model, or else its `1x2` and the `total` whose odds differ least. Both must be of
+ * the whole
+ * match, open and fully priced. The versions of the returned `markets` change whenever the source does.
  */
 function sourceOf(
   state: BookState,

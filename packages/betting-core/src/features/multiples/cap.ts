@@ -10,14 +10,14 @@ import { type Fraction, type Leg, linesOf, type StakedLegs, oddsFactor, paidOn, 
 
 type Shape = Omit<StakedLegs, "stake">;
 
-/** A multiple at known odds, for any stake. */
+/** Computes the cap and the claim of a multiple at known odds, for any stake. */
 export class Risk {
   readonly lines: number;
   readonly #state: BookState;
   readonly #shape: Shape;
-  /** What a stake of 1 returns if all legs win. */
+  /** A stake of 1 returns this if all legs win. */
   readonly #return: Fraction;
-  /** The legs that could be its anchor. */
+  /** These legs could be the anchor. */
   readonly #anchors: readonly number[];
 
   constructor(state: BookState, shape: Shape) {
@@ -73,7 +73,7 @@ export class Risk {
     return { account, stake, folds, parts, cost: stake * this.lines, potentialPayout, anchor };
   }
 
-  /** The anchor that raises the reserve least; at a tie the one with the longest odds, then the first. */
+  /** Chooses the anchor that raises the reserve least. At a tie it takes the longest odds, and then the first leg. */
   #cheapestAnchor(stake: number, potentialPayout: number): Anchor | null {
     let best: { anchor: Anchor; raise: number; odds: number } | undefined;
     for (const leg of this.#anchors) {
@@ -96,7 +96,7 @@ export class Risk {
     return this.#state.multiplesIndex.reserves.roomAt(this.#shape.parts[0]![leg]!.picks[0]!);
   }
 
-  /** Only for a multiple of one line, whose return is a product. */
+  /** This holds only for a multiple of one line, whose return is a product. */
   #returnIfVoid(leg: number): Fraction {
     const [odds, scale] = oddsFactor(this.#shape.parts[0]![leg]!.odds);
     return [this.#return[0] * scale, this.#return[1] * odds];
@@ -129,7 +129,7 @@ export function countLoads({ games, multipleGames }: BookState, multiple: Staked
   }
 }
 
-/** For each pick: what the lines with its leg would win as single bets on that leg. */
+/** A pick's load is what the lines with its leg would win as single bets on that leg. */
 export function loadsOf(multiple: StakedLegs): { game: number; position: number; load: number }[] {
   return multiple.parts.flat().flatMap((leg) => {
     const load = paidOn(multiple.stake, loadPerStake(multiple, leg));
@@ -137,13 +137,13 @@ export function loadsOf(multiple: StakedLegs): { game: number; position: number;
   });
 }
 
-/** The lines with this leg, times its odds less 1. */
+/** Multiplies the number of lines that have this leg by the leg's odds less 1. */
 function loadPerStake({ folds, parts }: Shape, { odds }: Leg): Fraction {
   const others = folds.map((fold) => fold - 1);
   return [BigInt(linesOf(parts[0]!.length - 1, others) * (odds - ODDS_SCALE)), BigInt(ODDS_SCALE)];
 }
 
-/** The largest stake s with ⌊s × rate⌋ − s × paidIn ≤ room. The rate is above `paidIn`. */
+/** Returns the largest stake s with ⌊s × rate⌋ − s × paidIn ≤ room. The rate must be above `paidIn`. */
 function largestStake([numerator, denominator]: Fraction, paidIn: number, room: number): number {
   if (room < 0) return 0;
   const largest = (BigInt(room + 1) * denominator - 1n) / (numerator - BigInt(paidIn) * denominator);

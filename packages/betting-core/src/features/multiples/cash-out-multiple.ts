@@ -14,7 +14,7 @@ import { type Sale, saleOf } from "./sale-price.ts";
 export interface CashOutMultiple extends Envelope {
   readonly type: "cashOutMultiple";
   readonly multipleId: number;
-  /** The price that the customer has seen. */
+  /** The customer has seen this price. */
   readonly price: MinorUnits;
   readonly accept: AcceptPolicy;
 }

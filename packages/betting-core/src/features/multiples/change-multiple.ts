@@ -9,7 +9,7 @@ import { rowOf } from "./multiple-row.ts";
 
 export interface Change extends Pick<MultipleRecord, "parts" | "status" | "payout"> {
   readonly isVoidedByHand?: true;
-  /** Present if the change is a correction, with what the customer may read about it. */
+  /** This is set if the change is a correction. The customer may read its reason. */
   readonly correction?: { readonly reason: string | null } | undefined;
 }
 

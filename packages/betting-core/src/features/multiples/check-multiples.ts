@@ -1,4 +1,4 @@
-// The invariants of multiples, for `checkBook`. It makes all their sums again from the rows in memory.
+// Checks the invariants of multiples for `checkBook`. It makes all their sums again from the rows in memory.
 
 import { multipleCauseOf } from "../../base/codes.ts";
 import { invariant } from "../../base/errors.ts";
@@ -75,5 +75,5 @@ function sorted<Value>(map: ReadonlyMap<number, Value>, show: (value: Value) => 
 
 function equal(stored: unknown, found: unknown, what: string): void {
   const [one, other] = [JSON.stringify(stored), JSON.stringify(found)];
-  invariant(one === other, () => `${what}: kept ${one}, found ${other}`);
+  invariant(one === other, () => `${what}: stored ${one}, found ${other}`);
 }

@@ -1,4 +1,4 @@
-// Which legs may be combined. The odds of legs are multiplied, so their results must not depend on each other.
+// Decides which legs may be combined. The odds of legs are multiplied, so their results must not depend on each other.
 
 import { lineOf, type MarketKind, placesOf, QUARTERS } from "../../markets/market-kind.ts";
 import { sportOf } from "../../markets/sport.ts";
@@ -9,13 +9,12 @@ import { isReported } from "../../state/tables/fixture-life.ts";
 import type { FixtureRecord } from "../../state/tables/fixtures-table.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 
-/** The games of a leg. */
 export interface LegGames {
   readonly picks: readonly GameRecord[];
   readonly place: GameRecord | undefined;
 }
 
-/** Fixtures with the same participants that start so close are one match, imported twice. */
+/** Two fixtures with the same participants that start this close together are one match, imported twice. */
 const SAME_MATCH_MS = 24 * 3_600_000;
 const ALWAYS_DECIDED: readonly string[] = [
   "1x2",
@@ -26,7 +25,7 @@ const ALWAYS_DECIDED: readonly string[] = [
   "halfFull",
 ];
 
-/** Why the leg cannot follow the earlier ones, as a sentence. Those have passed this test. */
+/** Says in a sentence why the leg cannot follow the earlier ones, which have passed this test. */
 export function whyNotCombinable(
   state: BookState,
   leg: LegGames,
@@ -69,7 +68,7 @@ export function kindOf({ desk }: GameRecord): MarketKind {
   return desk!.kind!;
 }
 
-/** Whether exactly one outcome wins, and none can be withdrawn. Only such a market has anchors and cash-outs. */
+/** Says whether exactly one outcome wins, and none can be withdrawn. Only such a market has anchors and cash-outs. */
 export function hasOneWinner(game: GameRecord): boolean {
   return !isOutright(game) && kindOf(game).type !== "doubleChance";
 }
@@ -95,7 +94,10 @@ function isOutright(game: GameRecord): boolean {
   return kindOf(game).type === "outright";
 }
 
-/** Latin, Greek and Cyrillic letters, accents and dashes. Every version of Unicode that an engine may have folds them alike. */
+/**
+ * Only Latin, Greek and Cyrillic letters, accents and dashes are folded, because all versions of Unicode fold them
+ * alike.
+ */
 const FOLDABLE = /[ -\u024f\u0386-\u03ce\u0400-\u04ff\u1e00-\u1eff\u2010-\u2019]+|[\u0300-\u036f]+/g;
 
 /** Fixtures are never changed in place, so each one's names are folded once. */

@@ -9,9 +9,9 @@ export interface MultipleChanged {
   readonly type: "multiplePlaced" | "multipleSettled";
   readonly userId: UserId;
   readonly multipleId: number;
-  /** The book's record. It is plain data and stays valid. */
+  /** This is the book's own record. It is plain data and stays valid. */
   readonly record: MultipleRow;
-  /** With `multiplePlaced`: the key of its request. */
+  /** Only `multiplePlaced` has the key of its request. */
   readonly key?: string;
 }
 

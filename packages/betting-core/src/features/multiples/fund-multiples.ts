@@ -12,7 +12,7 @@ import { freeMoneyOf } from "../../state/payouts/margin.ts";
 /** Moves house money into the fund of multiples. A negative amount moves it back. */
 export interface FundMultiples extends Envelope {
   readonly type: "fundMultiples";
-  /** In minor units. */
+  /** The amount is in minor units. */
   readonly amount: number;
   readonly reason: string;
 }

@@ -13,7 +13,7 @@ interface FundSums {
 
 const NO_SUMS: FundSums = { movedIn: 0, staked: 0, paid: 0 };
 
-/** It has one row, once money has moved. */
+/** The table has one row, once money has moved. */
 export class FundTable extends RecordTable<FundSums> {
   readonly #state: BookState;
 
@@ -31,7 +31,7 @@ export class FundTable extends RecordTable<FundSums> {
     return movedIn + staked - paid;
   }
 
-  /** What the fund has beyond its reserve. Payouts can make it negative for a while. */
+  /** The fund has this much beyond its reserve. Payouts can make it negative for a while. */
   get free(): number {
     return this.amount - this.#state.multiplesIndex.reserves.total;
   }

@@ -9,7 +9,7 @@ import type { GradedPick, Leg } from "./payout.ts";
 
 type Parts = MultipleRecord["parts"];
 
-/** The parts with the games' present grades. Unchanged parts, legs and picks keep their objects. */
+/** Returns the parts with the games' present grades. Unchanged parts, legs and picks keep their objects. */
 export function gradedParts(state: BookState, { parts, index }: MultipleRecord): Parts {
   const gradedLeg = (leg: Leg): Leg => {
     const picks = mapSame(leg.picks, (pick) => gradedPick(state, pick, index));
@@ -18,10 +18,10 @@ export function gradedParts(state: BookState, { parts, index }: MultipleRecord):
   return mapSame(parts, (part) => mapSame(part, gradedLeg));
 }
 
-/** @param placedIndex only later withdrawals deduct, as for a single bet */
+/** @param placedIndex the multiple's log index; only later withdrawals deduct, as for a single bet */
 function gradedPick({ games, multipleGames }: BookState, pick: GradedPick, placedIndex: number): GradedPick {
   const { game, position } = pick;
-  // The game has come to rest, and the pick keeps its stored grade.
+  // The game is archived, so the pick keeps its stored grade.
   if (multipleGames.get(game) === undefined) return pick;
   const { result, withdrawn } = games.get(game)!;
   let grade: Grade | undefined = result === null ? undefined : gradeUnder(result, position);
@@ -39,7 +39,7 @@ function gradedPick({ games, multipleGames }: BookState, pick: GradedPick, place
   return { game, position, grade, deduction };
 }
 
-/** Like `map`, but it returns the list itself if no item changes. */
+/** Works like `map`, but returns the list itself if no item changes. */
 function mapSame<Item>(items: readonly Item[], change: (item: Item) => Item): readonly Item[] {
   let changed: Item[] | undefined;
   for (let at = 0; at < items.length; at++) {

@@ -3,14 +3,17 @@
 import type { BetStatus } from "../../views.ts";
 import type { GradedPick, StakedLegs } from "./payout.ts";
 
-/** The leg in whose game a multiple of one line is reserved. */
+/**
+ * A multiple of one line is reserved in the game of one of its legs, the anchor. reserves.ts explains why that is
+ * enough.
+ */
 export interface Anchor {
   readonly leg: number;
-  /** What the multiple pays if this leg is void and the others win, plus 1 for the rounding of half results. */
+  /** The multiple pays this if the leg is void and the others win. It includes 1 for the rounding of half results. */
   readonly ifVoid: number;
 }
 
-/** What a multiple asks of the fund. A waiting multiple has it too. */
+/** A claim is what a multiple asks of the fund. A waiting multiple has one too. */
 export interface Claim extends StakedLegs {
   readonly account: number;
   readonly cost: number;
@@ -19,43 +22,43 @@ export interface Claim extends StakedLegs {
 }
 
 export interface MultipleRecord extends Claim {
-  /** The account's multiple before this one; 0 for none. */
+  /** This is the id of the account's multiple before this one, or 0. */
   readonly previous: number;
   readonly placedAt: number;
   readonly index: number;
-  /** The place of its leaf in the history. */
+  /** Its leaf has this place in the history. */
   readonly leaf: number;
-  /** The ledger row of its stake, and its newest one. */
+  /** The first of its ledger rows has the stake, and the last is its newest one. */
   readonly firstRow: number;
   readonly lastRow: number;
   readonly status: BetStatus;
-  /** What its owner has got so far. */
+  /** The owner has got this much so far. */
   readonly payout: number;
-  /** The times of its first end, and of the last change of status or payout. Both stay if the multiple opens again. */
+  /** The multiple first ended at `endedAt`, and last changed at `changedAt`. Both stay if it opens again. */
   readonly endedAt: number | null;
   readonly changedAt: number | null;
-  /** Whether an admin voided it. Results do not change it then. */
+  /** Once an admin has voided the multiple, results do not change it. */
   readonly isVoidedByHand: boolean;
   readonly corrections: readonly MultipleCorrection[];
 }
 
-/** A change after the first end, or a void by an admin. */
+/** A correction is a change after the multiple's first end, or a void by an admin, a voided game or a non-runner. */
 export interface MultipleCorrection {
   readonly at: number;
-  /** The change of the balance. */
+  /** The balance changed by this amount. */
   readonly amount: number;
   readonly reason: string | null;
 }
 
-/** So long after its last change, a multiple that has ended is final. */
+/** A multiple that has ended is final this long after its last change. */
 export const FINAL_AFTER_MS = 30 * 86_400_000;
 
-/** Whether nothing can change the multiple any more. */
+/** Nothing can change a final multiple. */
 export function isFinal({ status, changedAt }: MultipleRecord, at: number): boolean {
   return status !== "open" && at >= changedAt! + FINAL_AFTER_MS;
 }
 
-/** All picks, those of places last. */
+/** Returns all picks, with those of the places last. */
 export function picksOf({ parts }: Pick<StakedLegs, "parts">): GradedPick[] {
   const all: GradedPick[] = [];
   for (const part of parts) for (const { picks } of part) for (const pick of picks) all.push(pick);

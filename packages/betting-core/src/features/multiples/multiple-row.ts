@@ -15,7 +15,7 @@ export interface MultipleRow {
   readonly corrections?: readonly MultipleCorrection[];
 }
 
-/** The places of the first numbers. */
+/** These are the places of a row's first numbers. */
 export const HEAD = {
   account: 0,
   stake: 1,
@@ -36,7 +36,7 @@ export const HEAD = {
   endedAt: 16,
 } as const;
 const HEAD_LENGTH = 17;
-/** It stands for null. */
+/** This number stands for null. */
 const NONE = -1;
 
 /** A grade's code is its place here. That of a part n/m is n × 64 + m. */

@@ -5,27 +5,27 @@ import type { BookState } from "../../state/book-state.ts";
 import { type MultipleRecord, picksOf } from "./multiple-record.ts";
 import { Reserves } from "./reserves.ts";
 
-/** The row of a game that multiples have picked. It goes when the game comes to rest in the archive. */
+/** A game that multiples have picked has this row, until it is archived. */
 export interface MultipleGameRecord {
-  /** By position. */
+  /** Each outcome has its load here, by position. */
   readonly loads: readonly number[];
-  /** Null unless its multiples wait for a visit. */
+  /** This is null unless the game's multiples wait for a visit. */
   readonly queued: {
     /** Games are visited in the order of their tickets. */
     readonly ticket: number;
-    /** The last multiple that was visited; 0 for none. */
+    /** This is the id of the last multiple that was visited, or 0. */
     readonly after: number;
   } | null;
 }
 
 export class MultiplesIndex {
   readonly reserves = new Reserves();
-  /** The ids of each account's open multiples, and how many there are in all. */
+  /** This has the ids of each account's open multiples. `count` is their number in all. */
   readonly openByAccount = new Map<number, Set<number>>();
   count = 0;
-  /** The ids of each game's multiples, ascending. They may name multiples that have left memory. */
+  /** Each game has the ids of its multiples here, ascending. Some of those may have left memory. */
   readonly byGame = new Map<number, number[]>();
-  /** The games whose multiples wait for a visit, first to last. */
+  /** The multiples of these games wait for a visit, in this order. */
   readonly queue: number[] = [];
 
   readonly #state: BookState;
@@ -46,7 +46,7 @@ export class MultiplesIndex {
     return this;
   }
 
-  /** Lists the newest multiple. */
+  /** Adds a multiple, which must be the newest one. */
   add(id: number, multiple: MultipleRecord): void {
     for (const { game } of picksOf(multiple)) {
       const list = this.byGame.get(game);
@@ -66,7 +66,7 @@ export class MultiplesIndex {
     this.reserves.count(multiple, sign);
   }
 
-  /** Queues a game whose grades have changed. If it is queued already, its list starts again. O(1). */
+  /** Queues a game whose grades have changed, in constant time. If it is queued already, its list starts again. */
   enqueue(game: number): void {
     const { multipleGames } = this.#state;
     const row = multipleGames.get(game);
@@ -76,13 +76,13 @@ export class MultiplesIndex {
     multipleGames.put(game, { loads: row.loads, queued: { ticket, after: 0 } });
   }
 
-  /** The game's list, and the place in it of the first multiple after this one. */
+  /** Returns the game's list, and the place in it of the first multiple after this one. */
   listAfter(game: number, id: number): readonly [readonly number[], number] {
     const list = this.byGame.get(game) ?? [];
     return [list, countWhile(list.length, (place) => list[place]! <= id)];
   }
 
-  /** Forgets a game that comes to rest. Its picks keep their stored grades. */
+  /** Forgets a game that is being archived. Its picks keep their stored grades. */
   dropGame(game: number): void {
     this.#state.multipleGames.remove(game);
     this.byGame.delete(game);

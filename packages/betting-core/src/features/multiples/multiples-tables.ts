@@ -39,19 +39,19 @@ export class MultiplesTable extends ArchivedTable<MultipleRow> {
     });
   }
 
-  /** The multiple, if it is in memory. One that has left is final. */
+  /** Returns the multiple if it is in memory. One that has left memory is final. */
   held(id: number): MultipleRecord | undefined {
     const row = this.inMemory(id);
     return row && recordOf(row);
   }
 
-  /** The multiple from memory or from its file. @throws ArchiveError */
+  /** Returns the multiple from memory or from its file. @throws ArchiveError */
   read(id: number): MultipleRecord | undefined {
     const row = this.get(id);
     return row && recordOf(row);
   }
 
-  /** The multiples in memory, in ascending order. */
+  /** Yields the multiples in memory, by ascending id. */
   *allHeld(): Generator<readonly [number, MultipleRecord]> {
     for (const [id, row] of this.entries()) yield [id, recordOf(row)];
   }

@@ -1,4 +1,4 @@
-// Whether the book offers a slip, and at which odds. Each test runs over all legs before the next. Nothing changes.
+// Tests whether the book offers a slip, and at which odds. Each test runs over all legs before the next. Nothing changes.
 
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type GameId, type Odds, ODDS_MAX, ODDS_SCALE, outcomePosition, trusted } from "../../base/units.ts";
@@ -33,7 +33,7 @@ export class Offer {
   readonly #state: BookState;
   readonly #slip: PricedSlip;
   readonly #at: number;
-  /** Undefined for a leg with a game that is unknown or archived. */
+  /** A leg has undefined here if one of its games is unknown or archived. */
   readonly #games: readonly (LegGames | undefined)[];
 
   constructor(state: BookState, slip: PricedSlip, at: number) {
@@ -43,7 +43,7 @@ export class Offer {
     this.#games = slip.legs.map((leg) => gamesOf(state, leg));
   }
 
-  /** The refusals up to `outcome_not_offered`. */
+  /** Runs the tests that need no odds from the customer. The last of them gives `outcome_not_offered`. */
   refusal(account: number): Rejection | undefined {
     const excludedUntil = exclusionOf(this.#state, account, this.#at);
     return (
@@ -103,7 +103,7 @@ export class Offer {
     });
   }
 
-  /** The legs with the current odds; null where there are none. */
+  /** Returns the legs with their current odds, which are null where there are none. */
   get legs(): SlipLeg<Odds | null>[] {
     const shown = (odds: number): Odds | null => (odds === 0 ? null : trusted<Odds>(odds));
     return this.#slip.legs.map(({ picks, place }, leg) => ({
@@ -113,7 +113,7 @@ export class Offer {
     }));
   }
 
-  /** The parts of the multiple at the current odds. */
+  /** Returns the parts of the multiple at the current odds. */
   get parts(): Leg[][] {
     const { legs } = this.#slip;
     const wins = legs.map(({ picks }, leg) => ({
@@ -128,12 +128,12 @@ export class Offer {
     return [wins, places];
   }
 
-  /** The longest delay of a leg in play. */
+  /** The multiple waits for the longest delay of a leg in play. */
   get delayMs(): number {
     return Math.max(...this.#games.map((games) => delayOf(this.#state, games!.picks[0]!, this.#at)));
   }
 
-  /** The refusal of that leg for a repeat: the code is the first answer's, and the details are current. */
+  /** Rebuilds that leg's refusal for a repeat. The code is the first answer's, and the details are current. */
   again(code: RejectionCode, leg: number): Rejection | undefined {
     const { picks } = this.#slip.legs[leg]!;
     const { gameId, outcome } = picks[0]!;
@@ -196,7 +196,7 @@ export class Offer {
     return place === undefined ? picks : [...picks, place];
   }
 
-  /** 0 if there are none. */
+  /** Returns 0 if the leg has no odds. */
   #oddsOf(leg: number): number {
     const { picks } = this.#slip.legs[leg]!;
     if (picks.length === 1) return oddsIn(this.#games[leg]?.picks[0], picks[0]!.outcome);
@@ -212,7 +212,7 @@ export class Offer {
     return this.#slip.builders?.find((price) => price.leg === leg);
   }
 
-  /** Whether the leg is a builder whose price is missing, or was made from other prices than the current ones. */
+  /** A builder is stale if its price is missing, or was made from other prices than the current ones. */
   #isStale(leg: number): boolean {
     if (this.#slip.legs[leg]!.picks.length === 1) return false;
     const holds = this.#builderPrice(leg)?.versions.every(
@@ -222,7 +222,7 @@ export class Offer {
   }
 }
 
-/** Undefined if a game of the leg is unknown or archived. */
+/** Returns undefined if a game of the leg is unknown or archived. */
 export function gamesOf(state: BookState, leg: Slip["legs"][number]): LegGames | undefined {
   const games = gameIdsOf(leg).map((id) => heldGame(state, id));
   if (!games.every((game) => game !== undefined)) return undefined;
@@ -230,7 +230,7 @@ export function gamesOf(state: BookState, leg: Slip["legs"][number]): LegGames |
   return { picks: games, place };
 }
 
-/** -1 if the game has no such outcome. */
+/** Returns -1 if the game has no such outcome. */
 export function positionIn({ staked }: GameRecord, outcome: string): number {
   const position = outcomePosition(outcome);
   return position < staked.length ? position : -1;

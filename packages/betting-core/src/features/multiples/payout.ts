@@ -1,18 +1,18 @@
-// What a multiple pays. Fractions are exact, and the payout is rounded once.
+// Computes what a multiple pays. Fractions are exact, and the payout is rounded once.
 
 import { ODDS_SCALE } from "../../base/units.ts";
 import { type Grade, partOf } from "../../markets/grade.ts";
 
-/** Numerator and denominator. */
+/** The numerator comes first. */
 export type Fraction = readonly [bigint, bigint];
 
 /** An outcome of a market, and what its game says about it. */
 export interface GradedPick {
   readonly game: number;
   readonly position: number;
-  /** Undefined while the pick is open. */
+  /** The grade is undefined while the pick is open. */
   readonly grade: Grade | undefined;
-  /** Percent that late withdrawals took off the winnings. */
+  /** Late withdrawals took this percentage off the winnings. */
   readonly deduction: number;
 }
 
@@ -20,24 +20,24 @@ export function openPick(game: number, position: number): GradedPick {
   return { game, position, grade: undefined, deduction: 0 };
 }
 
-/** One pick, or the picks of a builder. */
+/** A leg has one pick, or the picks of a builder. */
 export interface Leg {
-  /** The agreed odds, in ten-thousandths. */
+  /** The agreed odds are in ten-thousandths. */
   readonly odds: number;
   readonly picks: readonly GradedPick[];
 }
 
-/** What was agreed. */
+/** Customer and house have agreed on this stake and these legs. */
 export interface StakedLegs {
-  /** For each line. */
+  /** Each line has this stake. */
   readonly stake: number;
-  /** The sizes of the lines, ascending. */
+  /** A fold is the number of legs in a line. The folds ascend. */
   readonly folds: readonly number[];
-  /** The legs; in an each-way bet, their places follow as a second part. */
+  /** The first part has the legs. In an each-way bet, their places follow as a second part. */
   readonly parts: readonly (readonly Leg[])[];
 }
 
-/** How the grades leave a multiple. The payout is 0 while it is open. */
+/** The grades give a multiple this status and payout. The payout is 0 while it is open. */
 export interface Standing {
   readonly status: "open" | "won" | "lost" | "void";
   readonly payout: number;
@@ -51,7 +51,7 @@ const OPEN: Standing = { status: "open", payout: 0 };
 const LOST: Standing = { status: "lost", payout: 0 };
 
 /**
- * How many lines the folds make of so many legs. An each-way bet has twice as many.
+ * Counts the lines that the folds make of so many legs. An each-way bet has twice as many.
  *
  * @example
  * linesOf(4, [2, 3, 4]); // 11: a Yankee
@@ -67,7 +67,8 @@ export function linesOf(legs: number, folds: readonly number[]): number {
 }
 
 /**
- * What a multiple pays if all legs win, in minor units. Beyond 2^53 it is approximate; no book takes such a multiple.
+ * Returns what a multiple pays if all legs win, in minor units. Beyond 2^53 it is approximate; no book takes such a
+ * multiple.
  *
  * @param parts the legs' odds in ten-thousandths; in an each-way bet, those of the places follow as a second list
  * @example
@@ -113,7 +114,7 @@ export function gradeOfLeg({ picks }: Leg): Grade | undefined {
   return picks.every(({ grade }) => grade === "won") ? "won" : "lost";
 }
 
-/** What the leg multiplies a stake by. Undefined while it is open. */
+/** Returns the factor by which the leg multiplies a stake, or undefined while the leg is open. */
 export function factorOf(leg: Leg): Fraction | undefined {
   const grade = gradeOfLeg(leg);
   if (grade === undefined) return undefined;
@@ -135,7 +136,7 @@ export function oddsFactor(odds: number): Fraction {
   return [BigInt(odds), SCALE];
 }
 
-/** What a stake of 1 a line returns: the sum, over all lines of all parts, of the product of their factors. */
+/** Returns what a stake of 1 a line pays: the sum, over all lines of all parts, of the product of their factors. */
 export function returnOf(folds: readonly number[], parts: readonly (readonly Fraction[])[]): Fraction {
   return parts
     .map((factors) => returnOfPart(folds, factors))
@@ -146,7 +147,7 @@ export function paidOn(stake: number, [numerator, denominator]: Fraction): numbe
   return Number((BigInt(stake) * numerator) / denominator);
 }
 
-/** It lists no lines: `sums[k]` is the sum over all lines of k of the legs so far, over one denominator. */
+/** This needs no list of the lines: `sums[k]` is the sum over all lines of k of the legs so far, over one denominator. */
 function returnOfPart(folds: readonly number[], factors: readonly Fraction[]): Fraction {
   const sums = [1n];
   let common = 1n;

@@ -1,4 +1,4 @@
-// Places a multiple: its tests, in the order of the manual.
+// Places a multiple. Its tests run in the order that the manual gives.
 
 import { fieldsOf, gameId, listOf, money, number, oneOf, optional } from "../../base/bytes/layout.ts";
 import { POLICIES } from "../../base/codes.ts";
@@ -21,14 +21,17 @@ import { holdMultiple } from "./waiting-multiples.ts";
 /** Places an accumulator, a system, an each-way bet or a builder. */
 export interface PlaceMultiple extends Envelope {
   readonly type: "placeMultiple";
-  /** For each line. */
+  /** Each line has this stake. */
   readonly stake: MinorUnits;
-  /** The sizes of the lines, ascending. The default is one line of all legs. */
+  /** A fold is the number of legs in a line. The folds ascend, and the default is one line of all legs. */
   readonly folds?: readonly number[];
-  /** It applies to the odds of every leg. */
+  /** The policy applies to the odds of every leg. */
   readonly accept: AcceptPolicy;
   readonly legs: readonly SlipLeg[];
-  /** From `book.multiples.priceBuilders`. The book takes these as current odds, so they must never come from a customer. */
+  /**
+   * `book.multiples.priceBuilders` makes these. The book takes them as current odds, so they must never come from a
+   * customer.
+   */
   readonly builders?: readonly BuilderPrice[];
 }
 
@@ -49,7 +52,7 @@ export const placeMultiple: Declaration<PlaceMultiple, MultipleBooked, false> = 
   }),
   request: ({ builders: _prices, ...asked }) => asked,
   keyLifetime: "day",
-  // It has a leaf of its own kind, which a receipt can show.
+  // A multiple writes a leaf of its own kind, which a receipt can show.
   isLeaf: false,
   audited: false,
   houseCause: null,

@@ -11,9 +11,9 @@
 import type { Anchor, Claim } from "./multiple-record.ts";
 import type { GradedPick } from "./payout.ts";
 
-/** What the multiples that are anchored in one game pay at most. */
+/** The multiples that are anchored in one game pay at most these sums. */
 export interface AnchorSums {
-  /** By position; it ends with the last outcome that was an anchor. */
+  /** Each outcome has its sum here, by position. The list ends with the last outcome that was an anchor. */
   readonly outcomes: number[];
   ifVoid: number;
   greatest: number;
@@ -25,7 +25,7 @@ export class Reserves {
   total = 0;
   /** Only games in which something is anchored have sums. */
   readonly byGame = new Map<number, AnchorSums>();
-  /** The potential payouts of each account that has some. */
+  /** This sums the potential payouts of each account that has some. */
   readonly byAccount = new Map<number, number>();
 
   /** Adds a claim, or takes it out with a sign of −1. */
@@ -50,13 +50,13 @@ export class Reserves {
     else this.byGame.set(game, sums);
   }
 
-  /** How much an outcome's sum and the void sum can grow before the game reserves more. */
+  /** Returns how much an outcome's sum and the void sum can grow before the game reserves more. */
   roomAt({ game, position }: GradedPick): { readonly ifWon: number; readonly ifVoid: number } {
     const { outcomes, ifVoid, greatest } = this.byGame.get(game) ?? NO_SUMS;
     return { ifWon: greatest - (outcomes[position] ?? 0), ifVoid: greatest - ifVoid };
   }
 
-  /** What `total` would be if this counted claim were taken out. */
+  /** Returns what `total` would be without this claim, which must be counted in it. */
   without(claim: Claim): number {
     this.count(claim, -1);
     const { total } = this;

@@ -1,4 +1,4 @@
-// What a multiple can be sold for: its payout, with each open leg at what a single bet on it would sell for.
+// A multiple sells for its payout, with each open leg counted at what a single bet on it would sell for.
 
 import { mulDivCeil } from "../../base/numbers/mul-div.ts";
 import type { Rejection } from "../../base/rejections.ts";
@@ -14,13 +14,13 @@ import { factorOf, type Fraction, type Leg, oddsFactor, paidOn, returnOf } from 
 
 export interface Sale {
   readonly price: number;
-  /** With the games' present grades. */
+  /** The parts have the games' present grades. */
   readonly parts: MultipleRecord["parts"];
 }
 
 const NO_CASH_OUT: Rejection = { code: "no_cash_out" };
 
-/** @param multiple the one with that id, if there is one */
+/** @param multiple the multiple with that id, if there is one */
 export function saleOf(
   state: BookState,
   { id, multiple, account }: { id: number; multiple: MultipleRecord | undefined; account: number },
@@ -41,7 +41,10 @@ export function saleOf(
   return price === 0 || free < 0 ? NO_CASH_OUT : { price, parts };
 }
 
-/** The agreed odds, less the cost of bets that pay the same on each other outcome. Undefined if there is no such hedge. */
+/**
+ * An open leg is worth its agreed odds, less the cost of bets that pay the same on each other outcome. The result is
+ * undefined if there is no such hedge.
+ */
 function openFactorOf(state: BookState, { odds, picks }: Leg, at: number): Fraction | undefined {
   const { game: id, position } = picks[0]!;
   if (picks.length > 1) return undefined;

@@ -1,4 +1,4 @@
-// What a customer asks for, and the limits of its shape.
+// A slip is the multiple that a customer asks for. This file checks its shape.
 
 import { invalid } from "../../base/rejected.ts";
 import type { Rejection } from "../../base/rejections.ts";
@@ -11,27 +11,27 @@ export interface SlipPick {
   readonly outcome: string;
 }
 
-/** One pick, or 2 to 6 picks of one match: a builder. */
+/** A leg has one pick. A builder is a leg with 2 to 6 picks of one match. */
 export interface SlipLeg<Price = Odds> {
   readonly picks: readonly SlipPick[];
   readonly odds: Price;
-  /** Of an each-way bet: the same outcome in an `outright` of the same fixture with more places. */
+  /** An each-way bet also backs the same outcome in an `outright` of the same fixture that pays more places. */
   readonly place?: { readonly gameId: GameId; readonly odds: Price };
 }
 
 /** The price of a builder. It holds while the games that it was made from keep these versions of their prices. */
 export interface BuilderPrice {
   readonly leg: number;
-  /** In ten-thousandths; 0 if there is no price. */
+  /** The odds are in ten-thousandths, and 0 if there is no price. */
   readonly odds: number;
   readonly versions: readonly { readonly gameId: GameId; readonly priceVersion: number }[];
 }
 
 /** A multiple that need not have a stake or odds yet. */
 export interface Slip {
-  /** For each line. */
+  /** Each line has this stake. */
   readonly stake?: MinorUnits;
-  /** The sizes of the lines, ascending. The default is one line of all legs. */
+  /** A fold is the number of legs in a line. The folds ascend, and the default is one line of all legs. */
   readonly folds?: readonly number[];
   readonly legs: readonly {
     readonly picks: readonly SlipPick[];
@@ -48,12 +48,12 @@ export function foldsOf({ folds, legs }: Slip): readonly number[] {
   return folds ?? [legs.length];
 }
 
-/** The lines of both parts. */
+/** Counts the lines, with those of the places in an each-way bet. */
 export function linesOfSlip(slip: Slip): number {
   return linesOf(slip.legs.length, foldsOf(slip)) * (slip.legs[0]!.place === undefined ? 1 : 2);
 }
 
-/** Why no book could take a slip of this shape. */
+/** Returns a refusal if no book could take a slip of this shape. */
 export function slipFault(slip: Slip): Rejection | undefined {
   const { legs, stake = 1 } = slip;
   if (stake < 1 || stake > AMOUNT_MAX) return invalid("stake", `must be 1 to ${AMOUNT_MAX}`);

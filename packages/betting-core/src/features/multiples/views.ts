@@ -12,7 +12,7 @@ export interface PickFacts {
   readonly question: string;
   readonly label: string;
   readonly grade?: Grade;
-  /** Percent that late withdrawals took off the winnings. */
+  /** Late withdrawals took this percentage off the winnings. */
   readonly deduction?: number;
 }
 
@@ -27,7 +27,7 @@ export interface LegView {
 export interface MultipleView {
   readonly id: number;
   readonly userId: UserId;
-  /** For each line. */
+  /** Each line has this stake. */
   readonly stake: MinorUnits;
   readonly folds: readonly number[];
   readonly lines: number;
@@ -36,7 +36,7 @@ export interface MultipleView {
   readonly placedAt: UnixMillis;
   readonly index: LogIndex;
   readonly status: BetStatus;
-  /** Null while it is open, like `settledAt`. */
+  /** This and `settledAt` are null while the multiple is open. */
   readonly payout: MinorUnits | null;
   readonly settledAt: UnixMillis | null;
   readonly legs: readonly LegView[];
@@ -47,31 +47,31 @@ export interface MultipleView {
 export interface MultiplePreview {
   readonly legs: readonly SlipLeg[];
   readonly lines: number;
-  /** The largest stake for each line. */
+  /** Each line may have this stake at most. */
   readonly cap: MinorUnits;
-  /** Only for a slip with a stake, like `potentialPayout`. */
+  /** Only a slip with a stake gets `cost` and `potentialPayout`. */
   readonly cost?: MinorUnits;
-  /** Null above the largest amount. */
+  /** This is null if it would be above the largest amount. */
   readonly potentialPayout?: MinorUnits | null;
 }
 
-/** The money of multiples. fund = what was moved in + staked − paid. */
+/** The money of multiples. The fund is what the house moved in, plus `staked`, less `paid`. */
 export interface MultiplesTotalsView {
   readonly fund: MinorUnits;
-  /** The most that the open multiples can pay. */
+  /** The open multiples can pay this much at most. */
   readonly reserved: MinorUnits;
   readonly free: MinorUnits;
-  /** How many multiples are open. */
+  /** This many multiples are open. */
   readonly open: number;
   readonly staked: MinorUnits;
   readonly paid: MinorUnits;
-  /** How many games wait for the visit of their multiples. */
+  /** This many games have a new result that has not reached all their multiples yet. */
   readonly pending: number;
 }
 
-/** What ties up most of the fund, largest first. */
+/** These results and customers tie up most of the fund. The largest come first. */
 export interface MultiplesExposureView {
-  /** For each game the result that it reserves for; `outcome` and `label` are null for a void. */
+  /** Each game is listed with the result that it reserves for. `outcome` and `label` are null for a void. */
   readonly results: readonly {
     readonly gameId: GameId;
     readonly question: string;

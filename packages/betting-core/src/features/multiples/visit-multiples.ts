@@ -1,4 +1,4 @@
-// Part of a tick: brings the multiples of queued games up to date. A visit can be repeated, so a corrected result needs
+// Each tick brings the multiples of queued games up to date. A visit can be repeated, so a corrected result needs
 // no code of its own.
 
 import { BET } from "../../base/codes.ts";
@@ -10,7 +10,7 @@ import { FINAL_AFTER_MS, type MultipleRecord, picksOf } from "./multiple-record.
 import { HEAD, type MultipleRow, recordOf, rowOf } from "./multiple-row.ts";
 import { standingOf } from "./payout.ts";
 
-/** Either takes about 10 ms. */
+/** A tick that reaches either limit takes about 10 ms. */
 const VISITS_PER_TICK = 1_024;
 const PICKS_PER_TICK = 5_120;
 
@@ -48,7 +48,10 @@ export function visitMultiples(state: BookState): void {
   state.emitBook();
 }
 
-/** Whether it is neither sold, voided by an admin, nor final. It unpacks no row, because one tick may skip a whole season's. */
+/**
+ * A multiple follows results unless it is sold, voided by an admin, or final. This unpacks no row, because one tick may
+ * skip a whole season's.
+ */
 export function followsResults({ numbers }: MultipleRow, at: number): boolean {
   const status = numbers[HEAD.status];
   if (status === BET.cashedOut || numbers[HEAD.isVoidedByHand] === 1) return false;

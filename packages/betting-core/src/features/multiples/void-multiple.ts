@@ -14,9 +14,9 @@ export interface VoidMultiple extends Envelope {
   readonly type: "voidMultiple";
   readonly multipleId: number;
   readonly reason: string;
-  /** What the customer may read. */
+  /** The customer may read this reason. */
   readonly publicReason?: string;
-  /** Proceeds even if the fund then has less than it reserves. */
+  /** If set, the void proceeds even if the fund then has less than it reserves. */
   readonly force?: boolean;
 }
 
@@ -70,7 +70,7 @@ export const voidMultiple: Declaration<VoidMultiple, { readonly multipleId: numb
   },
 };
 
-/** How much less than its reserve the fund would have after the void. */
+/** Returns how much less than its reserve the fund would have after the void. */
 function excessOf(state: BookState, multiple: MultipleRecord): number {
   const { reserves } = state.multiplesIndex;
   const reserved = multiple.status === "open" ? reserves.without(multiple) : reserves.total;

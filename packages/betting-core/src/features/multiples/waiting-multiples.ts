@@ -19,7 +19,7 @@ import type { PlaceMultiple } from "./place-multiple.ts";
 export interface WaitingMultiple extends Waiting {
   readonly type: "placeMultiple";
   readonly slip: AskedSlip;
-  /** At the odds on arrival. */
+  /** The claim was made at the odds on arrival. */
   readonly claim: Claim;
 }
 
@@ -77,7 +77,7 @@ function countClaim(state: BookState, claim: Claim, sign: 1 | -1): void {
   countLoads(state, claim, sign);
 }
 
-/** A copy with its fields in a fixed order, because the record is hashed as JSON. */
+/** Copies the slip with its fields in a fixed order, because the record is hashed as JSON. */
 function slipOf({ accept, legs, builders = [] }: PlaceMultiple): AskedSlip {
   return {
     accept,

@@ -21,7 +21,7 @@ export interface CancelPayment extends Envelope {
 export interface FailPayment extends Envelope {
   readonly type: "failPayment";
   readonly paymentId: number;
-  /** The customer sees it. */
+  /** The customer sees this reason. */
   readonly reason: string;
 }
 
@@ -71,7 +71,7 @@ export const failPayment: Declaration<FailPayment, PaymentBooked> = {
   refusal: (state, { paymentId }, code) => closedAgain(state, paymentId, code),
 };
 
-/** It reads a file only if the payment has left memory, and then always refuses. */
+/** This reads a file only if the payment has left memory, and then it always refuses. */
 export function paymentToClose(
   state: BookState,
   command: CancelPayment | FailPayment,
@@ -106,7 +106,7 @@ export function closedAgain(
     : undefined;
 }
 
-/** Part of a tick: a deposit that has waited for 24 hours fails. */
+/** A tick calls this to fail the deposits that have waited for 24 hours. */
 export function expireDeposits(state: BookState): void {
   const { payments, at } = state;
   for (let left = EXPIRED_PER_TICK_MAX; left > 0 && payments.expiring.due(at) !== 0; left--) {

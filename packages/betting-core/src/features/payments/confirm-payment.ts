@@ -25,9 +25,9 @@ const REFERENCE_MAX = 64;
 export interface ConfirmPayment extends Envelope {
   readonly type: "confirmPayment";
   readonly paymentId: number;
-  /** The provider's id of the movement, 1 to 64 characters. */
+  /** This is the provider's id of the movement, with 1 to 64 characters. */
   readonly reference: string;
-  /** What really arrived, if that is not what the customer asked for. */
+  /** This much really arrived, if that is not what the customer asked for. */
   readonly amount?: MinorUnits;
 }
 
@@ -132,7 +132,7 @@ const REFUSALS: Readonly<
 };
 
 /**
- * What follows from the reference and the payment alone. It reads a file only if one of the two has left memory.
+ * Decides what follows from the reference and the payment alone. It reads a file only if one of the two has left memory.
  *
  * @returns the id of the payment if the command repeats its confirmation, a refusal, or undefined if the command is new
  */

@@ -72,7 +72,7 @@ function moveMoney({ counters }: BookState, { kind, steps }: PaymentRecord, { st
   return kind === "deposit" ? amount : 0 - amount;
 }
 
-/** The audit row of a cashier's step, which is the payment's last one. */
+/** Writes the audit row of the payment's last step, which a cashier took. */
 export function notePayment(state: BookState, action: AuditAction, actor: UserId, id: number): void {
   const payment = state.payments.inMemory(id) as PaymentRecord;
   const { state: reached, amount, reference, breach, reason } = lastStepOf(payment);

@@ -27,9 +27,9 @@ export interface PaymentView {
   readonly requestedAt: UnixMillis;
   readonly decidedAt: UnixMillis | null;
   readonly reason: string | null;
-  /** Set if a deposit arrived against an exclusion, a limit or `verifiedOnly`. The operator should pay it back. */
+  /** This is set if a deposit arrived against an exclusion, a limit or `verifiedOnly`. The operator should pay it back. */
   readonly breach?: Breach;
-  /** Every state that it has had, oldest first. */
+  /** These are all states that the payment has had, oldest first. */
   readonly steps: readonly Pick<PaymentStep, "state" | "at" | "index" | "amount">[];
 }
 
@@ -63,7 +63,7 @@ export function paymentView({ accounts }: BookState, id: number, payment: Paymen
   };
 }
 
-/** The payment as it was when it reached that state. @param index of the entry that is answered */
+/** Answers with the payment as it was when it reached that state. @param index the entry that is answered */
 export function paymentBooked(
   state: BookState,
   id: number,

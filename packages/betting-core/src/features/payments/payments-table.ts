@@ -10,7 +10,7 @@ import { NONE } from "../../state/tables/game-record.ts";
 import { DAY_MS } from "../accounts/limit-windows.ts";
 
 export const PAYMENT_KINDS = ["deposit", "withdrawal", "chargeback"] as const;
-/** Which way the money of a payment moves. */
+/** The kind says which way the money of a payment moves. */
 export type PaymentKind = (typeof PAYMENT_KINDS)[number];
 /** A payment is requested until it is confirmed, fails or is cancelled. */
 export type PaymentState = "requested" | "confirmed" | "failed" | "cancelled";
@@ -21,14 +21,14 @@ export type Breach = "excluded" | "not_verified" | "limit_reached";
 /** One change of a payment's state. */
 export interface PaymentStep {
   readonly state: PaymentState;
-  /** The log time and index of the entry. */
+  /** The step's entry has this log time and index. */
   readonly at: UnixMillis;
   readonly index: number;
   readonly amount: MinorUnits;
-  /** The account's balance and sequence after the step. */
+  /** The account had this balance and sequence after the step. */
   readonly balance: MinorUnits;
   readonly seq: Sequence;
-  /** Only the step `confirmed` has the next two. */
+  /** Only the step `confirmed` has `reference` and `breach`. */
   readonly reference?: string;
   readonly breach?: Breach;
   readonly reason?: string;
@@ -37,16 +37,16 @@ export interface PaymentStep {
 export interface PaymentRecord {
   readonly account: number;
   readonly kind: PaymentKind;
-  /** The account's payment before this one, or 0. */
+  /** This is the id of the account's payment before this one, or 0. */
   readonly previous: number;
-  /** One to three, oldest first. */
+  /** A payment has one to three steps, oldest first. */
   readonly steps: readonly PaymentStep[];
 }
 
-/** What the book keeps for an account that has had a payment . */
+/** An account that has had a payment has this row. */
 export interface Payer {
   readonly newest: number;
-  /** The times of its requests in the last 24 hours. */
+  /** The account requested payments at these times in the last 24 hours. */
   readonly requestedAt: readonly number[];
 }
 
@@ -58,9 +58,9 @@ export function lastStepOf({ steps }: PaymentRecord): PaymentStep {
 }
 
 export class PaymentsTable extends ArchivedTable<PaymentRecord> {
-  /** The sums of the payments that wait. They and the lists follow from the rows. */
+  /** These are the sums of the payments that wait. They and the lists follow from the rows. */
   readonly waitingSums: Record<PaymentKind, number> = { deposit: 0, withdrawal: 0, chargeback: 0 };
-  /** When requested deposits fail by themselves. */
+  /** Requested deposits fail by themselves at these deadlines. */
   readonly expiring: Deadlines = new Deadlines((id) => {
     const payment = this.#waiting.get(id);
     return payment?.kind === "deposit" ? lastStepOf(payment).at + DAY_MS : NONE;
@@ -79,7 +79,7 @@ export class PaymentsTable extends ArchivedTable<PaymentRecord> {
     });
   }
 
-  /** The ids of the payments that wait, oldest first. */
+  /** Returns the ids of the payments that wait, oldest first. */
   waiting(account?: number): Iterable<number> {
     return account === undefined ? this.#waiting.keys() : (this.#waitingByAccount.get(account) ?? []);
   }

@@ -10,7 +10,7 @@ const CELLS = 3;
 const REFERENCES_PER_ROW = 32;
 
 export class ReferencesTable extends RecordTable<readonly number[]> {
-  /** It finds a reference's number, counted from 1. */
+  /** The index finds a reference's place in the table, counted from 1. */
   readonly #index = new HashIndex();
   readonly #hasher: Hasher;
   #count = 0;

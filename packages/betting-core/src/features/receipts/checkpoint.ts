@@ -1,4 +1,4 @@
-// Checkpoints: the size and root of the history, signed. As C2SP has them (tlog-checkpoint, signed-note), so that
+// A checkpoint is the signed size and root of the history. It has the form of C2SP (tlog-checkpoint, signed-note), so that
 // witnesses and tools of other transparency logs can read them:
 //
 //   <origin>\n<size>\n<base64 of the root>\n\n— <name> <base64 of key id and signature>\n
@@ -10,29 +10,29 @@ import type { TreeHead } from "../../state/history/verify-path.ts";
 import { ed25519Verifies } from "./ed25519.ts";
 
 export interface Checkpoint extends TreeHead {
-  /** Whose history it is. */
+  /** The origin names the book whose history this is. */
   readonly origin: string;
 }
 
-/** Signature type byte of Ed25519 in signed notes. */
+/** In a signed note, this byte marks a key of Ed25519. */
 const ED25519 = 1;
 const KEY_BYTES = 32;
 const KEY_ID_BYTES = 4;
 const SIGNATURE_BYTES = 64;
-/** No spaces or plus signs, which separate the parts of a key. */
+/** A name has no spaces or plus signs, because they separate the parts of a key. */
 const NAME = /^[\x21-\x2a\x2c-\x7e]{1,200}$/;
 const SIZE = /^(?:0|[1-9][0-9]{0,15})$/;
 const SIGNATURE_LINE = /^\u2014 ([\x21-\x2a\x2c-\x7e]{1,200}) ([A-Za-z0-9+/=]{1,200})$/;
 /** Notes with more lines are refused. */
 const LINES_MAX = 100;
 
-/** What is signed: everything before the empty line. */
+/** Returns the text that is signed, which is everything before the note's empty line. */
 export function checkpointBody({ origin, size, root }: Checkpoint): string {
   return `${origin}\n${size}\n${toBase64(root)}\n`;
 }
 
 /**
- * The body with one signature.
+ * Returns the note that consists of the body and one signature.
  *
  * @param key as {@link verifierKey} makes it; the signature is over the body's bytes
  */
@@ -42,7 +42,7 @@ export function signedCheckpoint(body: string, key: string, signature: Uint8Arra
 }
 
 /**
- * A public key with its name, as text: `<name>+<key id>+<base64 of type and key>`.
+ * Writes a public key with its name as text: `<name>+<key id>+<base64 of type and key>`.
  *
  * @param name      1–200 printable characters but space and plus
  * @param publicKey 32 bytes of Ed25519
@@ -56,14 +56,14 @@ export function verifierKey(name: string, publicKey: Uint8Array): string {
 
 /** What is wrong with a checkpoint. */
 export type CheckpointFault =
-  /** Not a signed checkpoint, or not a verifier key. */
+  /** The note is not a signed checkpoint, or the key is not a verifier key. */
   | "malformed"
-  /** Signed by others. */
+  /** Only other keys have signed the note. */
   | "unknown_key"
   | "bad_signature";
 
 /**
- * The checkpoint in a signed note, if the key's owner signed it.
+ * Returns the checkpoint in a signed note, if the key's owner signed it.
  *
  * @param note as {@link signedCheckpoint} makes it; more signatures do no harm
  * @param key  as {@link verifierKey} makes it
@@ -124,7 +124,7 @@ function parsedKey(
   return { name, id, publicKey: typed.subarray(1) };
 }
 
-/** Tells keys of one name apart. */
+/** The id tells keys of one name apart. */
 function keyIdOf(name: string, typed: Uint8Array): Uint8Array {
   return sha256(Uint8Array.from([...asciiBytes(`${name}\n`), ...typed])).subarray(0, KEY_ID_BYTES);
 }

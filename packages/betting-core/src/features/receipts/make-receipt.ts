@@ -1,4 +1,4 @@
-// A receipt from a book and a checkpoint of its history.
+// Makes a bet's receipt from a book and a checkpoint of its history.
 
 import type { Book } from "../../book.ts";
 import { toBase64 } from "../../base/hash/base64.ts";
@@ -6,8 +6,8 @@ import type { BetId } from "../../base/units.ts";
 import type { Receipt } from "./verify-receipt.ts";
 
 /**
- * @param size       leaves of the checkpoint's tree
- * @param checkpoint signed
+ * @param size the number of leaves in the checkpoint's tree
+ * @param checkpoint the signed note
  * @returns undefined where there is no such bet, or where it is not in that tree
  */
 export function makeReceipt(book: Book, bet: BetId, size: number, checkpoint: string): Receipt | undefined {

@@ -1,4 +1,4 @@
-// Whether a receipt proves its bet: by hashes and one signature, without asking the house.
+// Checks that a receipt proves its bet, by hashes and one signature and without asking the house.
 
 import { CodecError } from "../../base/errors.ts";
 import { fromBase64 } from "../../base/hash/base64.ts";
@@ -8,14 +8,14 @@ import { leafHashOf } from "../../state/history/tree.ts";
 import { leafIsAt } from "../../state/history/verify-path.ts";
 import { type Checkpoint, type CheckpointFault, openCheckpoint } from "./checkpoint.ts";
 
-/** What a bettor keeps. Binary fields are base64. */
+/** A bettor saves this as proof of a bet. Binary fields are base64. */
 export interface Receipt {
-  /** What was agreed, as the history has it; {@link verifyReceipt} reads it out. */
+  /** The leaf has the bet as it was agreed. {@link verifyReceipt} decodes it. */
   readonly leaf: string;
   readonly leafIndex: number;
-  /** Hashes that lead from the leaf to the root of the checkpoint. */
+  /** These hashes lead from the leaf to the root of the checkpoint. */
   readonly path: readonly string[];
-  /** The signed size and root of the history. */
+  /** This note has the signed size and root of the history. */
   readonly checkpoint: string;
 }
 
@@ -23,7 +23,7 @@ export interface Receipt {
 export type ReceiptFault =
   CheckpointFault | /** The leaf is not in the tree that was signed. */ "not_in_history";
 
-/** What is proven. Compare it with what you believe you have bet. */
+/** A valid receipt proves this. Compare it with what you believe you have bet. */
 interface Proven {
   readonly bet: { readonly bet: BetStatement };
   readonly multiple: { readonly multiple: MultipleStatement };
@@ -35,12 +35,12 @@ export type ReceiptVerdict<Kind extends keyof Proven = "bet"> =
   | { readonly valid: false; readonly fault: ReceiptFault };
 
 /**
- * Whether the owner of the key has signed a history in which the bet was accepted. For the receipt of a multiple, the
+ * Checks that the owner of the key has signed a history in which the bet was accepted. For the receipt of a multiple, the
  * verdict has `multiple` in place of `bet`.
  *
  * @template Kind     what the caller expects; give `"bet" | "multiple"` for a receipt from somebody else
- * @param receipt     anything; what is no receipt is `malformed`
- * @param verifierKey got from the house once, and kept: `<name>+<key id>+<key>`
+ * @param receipt may be any value; one that is not a receipt is `malformed`
+ * @param verifierKey the house's public key, `<name>+<key id>+<key>`; fetch it once and save it
  * @throws Error where the platform cannot check Ed25519 signatures
  *
  * @example

@@ -17,7 +17,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 /** A large settlement takes seconds to reach the sums. An answer adds this many of its bets itself: about 5 ms. */
 const UNWRITTEN_BETS_MAX = 20_000;
 
-/** Sums of the bets that were won, lost or sold. `result` is what the one who asks has gained. */
+/** A tally sums the bets that were won, lost or sold. `result` is a customer's gain, and in `ofHouse` the house's. */
 export interface Tally {
   readonly result: number;
   readonly staked: number;
@@ -25,7 +25,7 @@ export interface Tally {
 }
 
 export interface Standing extends Tally {
-  /** Equal results share a rank. It is null without a bet. */
+  /** Equal results share a rank. A customer without a bet has none. */
   readonly rank: number | null;
   readonly userId: UserId;
 }
@@ -34,18 +34,18 @@ export interface HouseDay extends Tally {
   readonly day: number;
   /** The largest stakes come first. */
   readonly matches: readonly (Tally & { readonly fixtureId: number; readonly name: string })[];
-  /** Games without a fixture. */
+  /** This sums the games without a fixture. */
   readonly games: Tally;
   readonly multiples: Tally;
 }
 
 /** Days are counted from 1970-01-01 in UTC, and a span is `from` ≤ day < `to`. */
 export interface Results {
-  /** The customers with a bet in the span, the best first. */
+  /** Ranks the customers with a bet in the span, the best first. */
   table(from?: number, to?: number): readonly Standing[];
-  /** One customer's sums, for each run of `daysEach` days from `from` on. */
+  /** Returns one customer's sums for each run of `daysEach` days, beginning at `from`. */
   ofUser(id: UserId, from: number, to: number, daysEach: number): readonly Tally[];
-  /** The house's side of the days that have a bet, newest first. */
+  /** Returns the house's side of the days that have a bet, newest first. */
   ofHouse(from: number, to: number): readonly HouseDay[];
 }
 

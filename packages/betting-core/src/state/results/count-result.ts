@@ -19,7 +19,7 @@ export function matchOf({ desk }: GameRecord): number {
   return desk?.fixture ?? NO_MATCH;
 }
 
-/** When the game's bets got their first result. Undefined if they have none, or got it before version 3. */
+/** Returns when the game's bets got their first result, or undefined if they have none or got it before version 3. */
 export function decidedAtOf({ rulings }: GameRecord): number | undefined {
   return rulings.find(({ before, after }) => before === null && after.type !== "withdrawn")?.at;
 }
@@ -36,7 +36,7 @@ export function countResult(
     state.results.add(dayOf(decidedAt), account, match, change, state.rules?.table === true);
 }
 
-/** What the ledger rows that a settlement gives to one bet change in the sums. */
+/** Returns what the ledger rows that a settlement gives to one bet change in the sums. */
 export function resultChangeOf(
   { bets }: BookState,
   { effects }: PendingSettlement,
@@ -53,7 +53,6 @@ export function resultChangeOf(
     : { result, staked: more * bets.stake.get(bet), bets: more, sold: 0 };
 }
 
-/** Returns 1 for the status of a bet that was won or lost, and 0 for any other. */
 export function countOf(status: number): number {
   return status === BET.won || status === BET.lost ? 1 : 0;
 }

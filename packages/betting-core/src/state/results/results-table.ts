@@ -4,20 +4,20 @@
 
 import { type FrozenRows, RecordTable } from "../tables/record-table.ts";
 
-/** What decided bets add up to, from the customers' side. A void bet counts nowhere. */
+/** These are the sums of decided bets, from the customers' side. A void bet counts nowhere. */
 export interface ResultSums {
-  /** Payouts less stakes. */
+  /** The result is the payouts less the stakes. */
   readonly result: number;
   readonly staked: number;
   readonly bets: number;
-  /** The part of `staked` that belongs to sold bets. */
+  /** This part of `staked` belongs to sold bets. */
   readonly sold: number;
 }
 
-/** Whose sums they are. */
+/** Sums belong to an account or to a match. */
 type Holder = "accounts" | "matches";
 
-/** Some sums of one day. Each holder has five cells: its key, and the fields of `ResultSums` in their order. */
+/** A sheet has some sums of one day. Each holder has five cells: its key, and the fields of `ResultSums` in their order. */
 interface Sheet {
   readonly day: number;
   readonly of: Holder;
@@ -63,7 +63,7 @@ export class ResultsTable extends RecordTable<Sheet> {
     if (day !== EARLIER) this.#add(day, "matches", match, change);
   }
 
-  /** The days that have sums, in no order. */
+  /** Returns the days that have sums, in no order. */
   days(): Iterable<number> {
     return this.#days.keys();
   }

@@ -12,7 +12,7 @@ export function limitsAnswer(limits: LimitsView): LimitsAnswer {
   };
 }
 
-/** Also the form in which limits stand in the audit log. */
+/** The audit log shows limits in this form too. */
 export function limitsToWire({ deposit, stake, loss, excludedUntil }: Limits): LimitsRequest {
   return {
     deposit: { ...deposit },

@@ -31,7 +31,7 @@ export function accountRoutes(app: App, services: Services): void {
   });
 }
 
-/** Absent for a customer without terms. */
+/** A customer without terms gets no field `terms`. */
 function termsOf(book: Book, userId: UserId) {
   const terms = book.terms(userId);
   return Object.keys(terms).length === 0 ? {} : { terms };

@@ -24,7 +24,7 @@ export function archiveRoutes(app: App, services: Services): void {
       if (id <= forgotten)
         throw new ProblemError({ code: "archive_forgotten", detail: `Segment ${id} was deleted.` });
       const { folder } = archive.files;
-      // Checked first, because an answer that has begun cannot be taken back.
+      // The file is checked first, because an answer that has begun cannot be taken back.
       await folder.check(segment).catch(async (error: unknown) => {
         archive.files.noteFailure(segment, error);
         await archive.peers.fetch(segment, () => Promise.resolve());

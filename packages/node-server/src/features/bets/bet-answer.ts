@@ -44,7 +44,7 @@ export function waitingAnswer({
   return { decideAt: timeToWire(decideAt), gameId, outcome, stake, odds: oddsToWire(odds) };
 }
 
-/** `Retry-After` of a bet that waits: seconds until a repeat gets the decision. */
+/** Returns the `Retry-After` of a bet that waits: the seconds until a repeat gets the decision. */
 export function secondsToDecision({ decideAt }: Pick<WaitingBetView, "decideAt">, now: number): string {
   return String(Math.max(1, Math.ceil((decideAt - now) / 1000)));
 }

@@ -30,7 +30,7 @@ export const BetsQuery = closed({
   consistency: Consistency,
 });
 
-/** A bet as asked for; the WebSocket's `placeBet` has the same fields. */
+/** REST and the WebSocket's `placeBet` ask for a bet with these same fields. */
 export const betFields = {
   gameId: Id,
   outcome: Name,
@@ -48,7 +48,7 @@ export const VoidBetBody = closed({
   gameId: Type.Optional({ ...Id, description: "Where given, a bet of another game is not found" }),
   odds: Type.Optional(Odds),
 });
-/** The price that the bettor saw; `accept` as with odds. */
+/** The bettor saw this `price`. `accept` works as it does for odds. */
 export const CashOutBody = closed({
   price: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER }),
   accept: Type.Optional(AcceptPolicy),
@@ -97,7 +97,6 @@ export const BetDetailAnswer = closed(betDetailFields);
 export type BetDetailAnswer = Type.Static<typeof BetDetailAnswer>;
 export const BetsPage = pageOf(BetDetailAnswer);
 
-/** The game that a bet is on. */
 const BetGame = closed({ id: Id, version: Count, outcomes: Type.Array(OutcomeAnswer) });
 export type BetGameAnswer = Type.Static<typeof BetGame>;
 export const PlacedAnswer = closed({ bet: BetAnswer, balance: Balance, seq: Count, game: BetGame });
@@ -128,7 +127,7 @@ export const RefusedBetsAnswer = pageOf(
   }),
 );
 
-/** `version` of the game: the price holds until it changes. */
+/** The price holds until the game's `version` changes. */
 export const CashOutQuoteAnswer = closed({ price: Count, version: Count, delayMs: Type.Optional(Count) });
 
 export const VoidedBetsAnswer = closed({

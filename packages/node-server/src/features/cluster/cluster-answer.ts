@@ -3,13 +3,12 @@ import type { BettingStateMachine } from "../../replication/book/betting-state-m
 import type { LogMember, LogStatus, ReplicatedLog } from "../../replication/log/replicated-log.ts";
 import type { ClusterAnswer, NodeAnswer } from "./schemas.ts";
 
-/** The other nodes' reports, by node id. */
+/** The key is the other node's id. */
 export type PeerReports = ReadonlyMap<string, NodeAnswer>;
 
-/** A book that has not moved for so long (ms) is idle: its newest digest is the one all nodes have. */
+/** A book that has not moved for this long is idle, so all nodes have its newest digest. */
 const IDLE_MS = 300;
 
-/** This node's own row. */
 export function ownReport(
   status: LogStatus,
   machine: BettingStateMachine,
@@ -45,7 +44,7 @@ export function clusterAnswer(
   };
 }
 
-/** A member's row, from its own report and from the log. */
+/** Makes another member's row from its own report and from the log. */
 function otherReport(member: LogMember, status: LogStatus, said: NodeAnswer | undefined): NodeAnswer {
   const reachable = said?.reachable ?? member.reachable;
   return {
@@ -68,7 +67,7 @@ function roleOf({ nodeId, voter }: LogMember, { leader }: LogStatus, said?: Node
   return said.role === "leader" ? "follower" : said.role;
 }
 
-/** The fields that nodes of release 0.1.0 know. They discard a report that has others. */
+/** Returns only the fields that nodes of release 0.1.0 know. They discard a report that has others. */
 export function releasedReport(report: NodeAnswer): NodeAnswer {
   const { nodeId, role, reachable, lastIndex, commitIndex, appliedIndex, lagMs, digest } = report;
   return { nodeId, role, reachable, lastIndex, commitIndex, appliedIndex, lagMs, digest };

@@ -4,7 +4,6 @@ import type { LogStatus } from "../../replication/log/replicated-log.ts";
 import { VERSION } from "../../version.ts";
 import type { ClusterFiguresAnswer, FiguresReport, NodeFiguresAnswer } from "./schemas.ts";
 
-/** Another node's report, and its age. */
 export interface HeardFigures {
   readonly report: FiguresReport;
   readonly agoMs: number;

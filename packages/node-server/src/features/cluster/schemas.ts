@@ -80,5 +80,5 @@ const NodeFigures = closed({
 export type NodeFiguresAnswer = Type.Static<typeof NodeFigures>;
 export const ClusterFiguresAnswer = closed({ commitMs: CommitMs, nodes: Type.Array(NodeFigures) });
 export type ClusterFiguresAnswer = Type.Static<typeof ClusterFiguresAnswer>;
-/** The node that took the snapshot, and the last index in it. */
+/** The answer names the node that took the snapshot, and the last index in it. */
 export const SnapshotAnswer = closed({ nodeId: Type.String(), index: Index });

@@ -12,7 +12,6 @@ export const GameBetsQuery = closed({
   ...paging,
   consistency: Consistency,
 });
-/** A bet as admins see it. */
 export const CustomerBetAnswer = closed({ ...betDetailFields, userId: UserId });
 export const CustomerBetsPage = pageOf(CustomerBetAnswer);
 

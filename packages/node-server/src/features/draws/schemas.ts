@@ -7,7 +7,7 @@ export const RevealBody = closed({
 });
 
 const Hex32 = Type.String({ pattern: "^[0-9a-f]{64}$" });
-/** All that it takes to repeat the draw; `closing` is the history when betting ended. */
+/** Anyone can repeat the draw from this answer. `closing` is the history when betting ended. */
 export const DrawAnswer = closed({
   gameId: Id,
   commitments: Type.Array(Hex32),

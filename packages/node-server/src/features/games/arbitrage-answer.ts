@@ -1,4 +1,4 @@
-// Why a game's pricing is unsafe, in figures, for the admin who opened it.
+// Tells the admin who opened a game why its pricing is unsafe, in figures.
 import {
   explainUnsafePricing,
   type GameView,

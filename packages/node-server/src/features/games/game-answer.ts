@@ -54,7 +54,7 @@ function marketFields({
   };
 }
 
-/** The result, for games and for `gameSettled`. */
+/** Games and the message `gameSettled` show a result in this form. */
 export function resultAnswer({ winner, winners, push, grades }: ResultKeys) {
   return {
     ...(winner === undefined ? {} : { winner }),
@@ -81,12 +81,12 @@ function outcomeAnswer({
     : { ...answer, withdrawn, ...(deduction !== undefined && { deduction }) };
 }
 
-/** The game around a bet, as it is now. */
+/** Shows the game of a bet as it is now. */
 export function betGameAnswer(game: GameView): BetGameAnswer {
   return { id: game.id, version: game.version, outcomes: game.outcomes.map(outcomeAnswer) };
 }
 
-/** The game around a bet, as it was right after the bet; labels do not change. */
+/** Shows the game of a bet as it was right after the bet. Labels do not change. */
 export function betGameAt({ version, odds, caps, staked }: OddsAfterBet, game: GameView): BetGameAnswer {
   const outcomes = game.outcomes.map(({ key, label }, position) => {
     const current = odds[position] ?? 0;

@@ -1,4 +1,4 @@
-// The request for a new game as the book's command.
+// Turns the request for a new game into the book's command.
 import {
   BASIS_POINTS,
   type CommandOf,
@@ -16,7 +16,7 @@ import { wireLine, wirePricing } from "./wire-pricing.ts";
 /**
  * From version 2 on the book fills in the default pricing. So a repeat is the same command after the rules have changed.
  *
- * @param version of the book
+ * @param version the book's version
  * @throws ProblemError `invalid_request` for what no book would accept
  */
 export function gameCommand(request: GameRequest, asker: Asker, version: number): CommandOf<"createGame"> {
@@ -41,8 +41,8 @@ export function gameCommand(request: GameRequest, asker: Asker, version: number)
 }
 
 /**
- * Commands for the same game: without the default pricing, with all of it, and as version 1 wrote it. If the key was used
- * for one of them, the request is a repeat and not a conflict.
+ * Returns other commands for the same game: without the default pricing, with all of it, and as version 1 wrote it. If the
+ * key was used for one of them, the request is a repeat and not a conflict.
  */
 export function otherSpellings(
   command: CommandOf<"createGame">,

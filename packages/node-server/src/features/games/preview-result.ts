@@ -10,7 +10,7 @@ import { verdict } from "./verdict.ts";
 
 /** A preview looks at so many bets in one turn of the loop, which takes less than a millisecond. */
 const PREVIEW_BETS = 20_000;
-/** Each may be in another block. */
+/** A turn looks at fewer bets of an archived game, because each may be in another block of a file. */
 const PREVIEW_BETS_IN_FILES = 64;
 
 export async function previewResult(
@@ -29,7 +29,7 @@ export async function previewResult(
     );
   const view = await archiveAccess.read(async () => {
     const isArchived = machine.book.archive.gamesAtRest({ gameId: id }).length > 0;
-    // An archived game has its result, so the first one is refused without a look at its bets.
+    // An archived game has a result, so settling it is refused without a look at its bets.
     const isRefused = isArchived && type === "settleGame";
     const slice = isArchived ? PREVIEW_BETS_IN_FILES : PREVIEW_BETS;
     // Winners are counted in slices. The answer still shows the book at one index.

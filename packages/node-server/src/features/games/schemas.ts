@@ -39,12 +39,12 @@ export const GamesQuery = closed({
 });
 export const OddsHistoryQuery = closed({ since: Type.Optional(Index), consistency: Consistency });
 
-/** Bounds of the pricing formulas: virtual and real stakes of a game together stay below 9e11. */
+/** The pricing formulas are exact only while a game's virtual and real stakes together stay below this. */
 export const VIRTUAL_STAKES_MAX = 900_000_000_000;
 
-/** One price per outcome; null where the outcome is not offered. */
+/** Each outcome has one price, or null if it is not offered. */
 export const Prices = Type.Array(OddsOrNull, { minItems: 2, maxItems: 32 });
-/** The part of a game's pricing for which the book's rules have defaults. */
+/** The book's rules have defaults for this part of a game's pricing. */
 export const defaultPricingFields = {
   strategy: Type.Optional(Strategy),
   virtualStake: Type.Optional(Amount),
@@ -60,7 +60,7 @@ export const Pricing = closed({
   ...defaultPricingFields,
   odds: Type.Optional(Prices),
   pushBp: Type.Optional(Type.Integer({ minimum: 0, maximum: 9_999 })),
-  /** cpmm and lmsr price by ratios of chances: each must be 1 at least. */
+  /** cpmm and lmsr price by ratios of chances, so under them each must be at least 1. */
   prior: Type.Optional(
     Type.Array(Type.Integer({ minimum: 0, maximum: 10_000 }), { minItems: 2, maxItems: 32 }),
   ),
@@ -95,7 +95,7 @@ export type GameRequest = Type.Static<typeof GameBody>;
 export const ReasonBody = closed({ reason: Type.Optional(Text) });
 export const VoidGameBody = closed({ ...ReasonBody.properties, publicReason: PublicReason });
 
-/** Exactly one of the four; see verdict.ts. */
+/** A request must have exactly one of these four; verdict.ts checks that. */
 const verdictFields = {
   winner: Type.Optional(Name),
   winners: Type.Optional(
@@ -145,7 +145,7 @@ export const PricesBody = closed({
 });
 const GamePrices = closed({ gameId: Id, ...PricesBody.properties });
 export type GamePrices = Type.Static<typeof GamePrices>;
-/** With more, bets would wait behind one request. */
+/** With more than 100 games, bets would wait behind one request. */
 export const ManyPricesBody = closed({ prices: Type.Array(GamePrices, { minItems: 1, maxItems: 100 }) });
 export const RescheduleBody = closed({
   startsAt: Type.Optional(Time),
@@ -171,7 +171,7 @@ export const OutcomeAnswer = closed({
   ),
 });
 export type OutcomeAnswer = Type.Static<typeof OutcomeAnswer>;
-/** The result of a settled game: `winners` if several won, `push` if all stakes went back. */
+/** A settled game has these: `winners` if several won, and `push` if all stakes went back. */
 const resultFields = {
   winner: Type.Optional(OutcomeKey),
   winners: Type.Optional(Type.Array(OutcomeKey)),
@@ -215,7 +215,7 @@ export const OddsHistoryAnswer = closed({
   items: Type.Array(closed({ index: Index, at: Time, odds: Type.Array(OddsOrNull) })),
 });
 
-/** What a correction would take from the bets that it pays less, and from how many customers. */
+/** A correction would take `takenBack` from the bets that it pays less, which belong to `takenFrom` customers. */
 export const takenBackFields = { takenBack: Type.Optional(Count), takenFrom: Type.Optional(Count) };
 
 const settlement = { winners: Count, paid: Count, bookResult: Balance };

@@ -9,7 +9,7 @@ import { wirePrices } from "./wire-pricing.ts";
 
 interface Step {
   readonly item: PricesItem;
-  /** Undefined if the prices were refused before the book saw them. */
+  /** This is undefined if the prices were refused before the book saw them. */
   readonly commandIndex?: number;
 }
 

@@ -6,7 +6,7 @@ import type { PricingRequest } from "./schemas.ts";
 
 const LINE_MAX = 1_000;
 
-/** Only what the request says: the book adds its defaults. */
+/** The result has only what the request says, because the book adds its own defaults. */
 export function wirePricing(request: PricingRequest, path: string): Partial<Pricing> {
   const { virtualStake, margin, marginMax, stakeMin, odds: prices, ...others } = request;
   return {

@@ -3,7 +3,7 @@ import type { AuditFacts, AuditView } from "@quorumbook/betting-core";
 import { timeToWire } from "../../contract/times.ts";
 import { limitsToWire } from "../accounts/limits-answer.ts";
 
-/** Facts that the book holds in milliseconds. */
+/** The book holds these facts as times in milliseconds. */
 const TIMES = new Set(["startsAt", "closesAt", "from", "until"]);
 
 export function auditAnswer(row: AuditView) {

@@ -25,7 +25,7 @@ export const Currency = closed({
   exponent: Type.Integer({ minimum: 0, maximum: 4, description: "Decimals of an amount" }),
 });
 export const Allowance = closed({ amount: Amount, everyDays: Type.Integer({ minimum: 1, maximum: 365 }) });
-/** The rules for a book that is open to other people. */
+/** These rules matter once a book is open to other people. */
 export const openingRuleFields = {
   payments: Type.Optional(
     Type.Enum(["self", "cashier", "none"], { description: "Who moves money; absent is self" }),

@@ -35,7 +35,7 @@ export function customerMultipleAnswer(multiple: MultipleView): Static<typeof Cu
   return { ...multipleAnswer(multiple), userId: multiple.userId };
 }
 
-/** The legs of a preview or a refusal, with their current odds. */
+/** Shows the legs of a preview or a refusal, with their current odds. */
 export function legsAnswer<Price extends Odds | null, Shown>(
   legs: readonly SlipLeg<Price>[],
   show: (odds: Price) => Shown,

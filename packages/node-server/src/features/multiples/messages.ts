@@ -21,7 +21,7 @@ export function multipleText(index: number, event: MultipleEvent, book: Book): s
   return JSON.stringify({ type, index, requestId, multiple });
 }
 
-/** The lists of multiples in a personal snapshot. They can take megabytes. */
+/** Returns the lists of multiples for a personal snapshot. They can take megabytes. */
 export function multiplesSnapshot(book: Book, userId: UserId): Record<string, readonly object[]> {
   if (book.version < 3) return {};
   const waiting = book.multiples

@@ -85,7 +85,6 @@ const multipleFields = {
   ),
 };
 export const MultipleAnswer = closed(multipleFields);
-/** A multiple as admins see it. */
 export const CustomerMultipleAnswer = closed({ ...multipleFields, userId: UserId });
 export const MultipleBookedAnswer = closed({ multiple: MultipleAnswer, balance: Balance, seq: Count });
 

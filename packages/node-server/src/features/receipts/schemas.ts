@@ -3,7 +3,7 @@ import { Type } from "typebox";
 import { Consistency } from "../../contract/requests.ts";
 import { closed, Count } from "../../contract/scalars.ts";
 
-/** Sizes of the history. Defaults: 1, and the size of the newest checkpoint. */
+/** Both are sizes of the history. `from` is 1 by default, and `to` the size of the newest checkpoint. */
 export const ConsistencyQuery = closed({
   from: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER, default: 1 })),
   to: Type.Optional(Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER })),

@@ -14,7 +14,7 @@ export function spanOf(query: { readonly from?: string; readonly to?: string }):
   return { from, to };
 }
 
-/** Days since 1970. A time of day counts as a fraction, so that a span takes in the whole day. */
+/** Returns the days since 1970. A time of day counts as a fraction, so that a span takes in the whole day. */
 function wireDay(text: string, path: string): number {
   const date = /^(\d{4}-\d\d-\d\d)(T[\d:.]+(Z|[+-]\d\d:\d\d))?$/.exec(text)?.[1] ?? "";
   const isReal =

@@ -1,6 +1,7 @@
 import { type IncomingMessage, request } from "node:http";
 import type { Duplex } from "node:stream";
 import { problemBody, problems, type ProblemCode } from "./answers.ts";
+import { NodeConnection } from "./node-connection.ts";
 import { routeOf } from "./route-of.ts";
 import type { Targets, Upstream } from "./upstream.ts";
 
@@ -45,12 +46,11 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
     return;
   }
   tried.add(node);
+  const connection = new NodeConnection(node.address);
   const opening = request({
-    host: node.address.host,
-    port: node.address.port,
+    createConnection: () => connection.socket,
     path: incoming.url ?? "/ws",
     headers: [...headers, "Connection", "Upgrade", "Upgrade", "websocket"],
-    agent: false,
     setHost: false,
   });
   const timer = setTimeout(() => opening.destroy(new Error("no answer in time")), UPGRADE_TIMEOUT_MS);
@@ -77,7 +77,8 @@ function tryNext(handshake: Handshake, pool: Targets, tried: Set<Upstream>): voi
     server.on("error", () => client.destroy());
     server.once("close", () => lingeringEnd(client));
     client.once("close", () => server.destroy());
-    server.pipe(client).pipe(server);
+    connection.passTo(client);
+    client.pipe(server);
     // The client reconnects and resumes at another node, instead of showing old odds.
     node.carry(client, () => {
       if (pool.pick(new Set([node]))?.isSilent === false) client.destroy();

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import { Gateway } from "../../src/gateway/gateway.ts";
@@ -38,6 +39,33 @@ describe("the gateway's choice of nodes", () => {
     await once(atA, "close");
     expect(atB.readyState).toBe(WebSocket.OPEN);
     atB.terminate();
+  });
+
+  it("holds a node's messages back while the client does not read, and then passes all of them on", async () => {
+    const { a, b, gateway } = await systemBehind(open);
+    const accepted = Promise.race(
+      [a, b].map(({ server }) => once(new WebSocketServer({ server }), "connection")),
+    );
+    const client = new WebSocket(`ws://127.0.0.1:${gateway.port}/ws`);
+    const [[node]] = (await Promise.all([accepted, once(client, "open")])) as [[WebSocket], unknown];
+    const received: number[] = [];
+    client.on("message", (data: Buffer) => received.push(data.every((byte) => byte === data[0]) ? data[0]! : -1));
+    client.pause();
+    // The kernel's buffers take some megabytes. A gateway that read on regardless would take all 64.
+    const sent = Array.from({ length: 64 }, (_, number) => number);
+    let written = 0;
+    const sending = (async () => {
+      for (const number of sent) {
+        await new Promise((done) => node.send(Buffer.alloc(1 << 20, number), done));
+        written += 1;
+      }
+      node.close(1013, "too slow");
+    })();
+    for (let turn = 0; turn < 2_000; turn += 1) await nextTurn();
+    expect(written).toBeLessThan(sent.length);
+    client.resume();
+    const [[code]] = await Promise.all([once(client, "close"), sending]);
+    expect([received, code]).toEqual([sent, 1013]);
   });
 
   it("does not blame a node for the gateway's own stall", async () => {

@@ -73,6 +73,7 @@ const PONG_WITHIN_MS = 3_000;
 const OPEN_WITHIN_MS = 6_000;
 /** A token that the socket refused is not offered again before this: by then a request has renewed it. */
 const REAUTHENTICATE_MS = 5_000;
+const SHOW_AGAIN_MS = 1_000;
 
 export class EventStream {
   readonly #ports: EventStreamPorts;
@@ -81,6 +82,7 @@ export class EventStream {
   /** If set, it stands in for `#games` on nodes that take it. */
   #shown: Shown | undefined;
   #canShow = false;
+  #cancelShow: () => void = () => undefined;
   #isPaused = false;
   readonly #bets: SocketBets;
   #watched: Watched = {};
@@ -391,6 +393,7 @@ export class EventStream {
         if (this.#refusesShow(message.detail)) break;
         this.#handlers.onRefused?.(message.code, message.detail);
         if (this.#isTokenRefused(message.code)) this.#authenticateLater();
+        if (message.code === "rate_limited") this.#showLater();
         break;
       default:
         // A newer server may say more than this program understands.
@@ -405,6 +408,15 @@ export class EventStream {
     this.#canShow = false;
     if (wasUnknown) this.#askForGames();
     return true;
+  }
+
+  /** A refusal does not name its message. If that was `show`, the page would keep old prices until it scrolls again. */
+  #showLater(): void {
+    const socket = this.#socket;
+    this.#cancelShow();
+    this.#cancelShow = this.#ports.after(SHOW_AGAIN_MS, () => {
+      if (socket === this.#socket && this.#shown !== undefined) this.#askForGames();
+    });
   }
 
   #isTokenRefused(code: string): boolean {

@@ -137,6 +137,18 @@ describe("the public stream", () => {
     expect(socket().sent.at(-1)).toEqual({ type: "show", games: [2], inFull: [3], from: 14 });
   });
 
+  test("names its markets once more after refusals for its rate", () => {
+    const { stream, socket, advance } = streamOf();
+    stream.start();
+    socket().say(welcome(10));
+    stream.show({ games: [2] }, 7);
+    const refusal = { type: "error", code: "rate_limited", detail: "" };
+    socket().say(refusal, refusal);
+    socket().sent.length = 0;
+    advance(1_000);
+    expect(socket().sent).toEqual([{ type: "show", games: [2], from: 7 }]);
+  });
+
   test("subscribes to all changes at a node that does not know `show`", () => {
     const { stream, socket } = streamOf();
     stream.show({ games: [1] }, 7);

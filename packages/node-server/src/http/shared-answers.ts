@@ -36,7 +36,8 @@ export class SharedAnswers {
   ): string | Promise<string | Buffer> {
     const { text, etag, packed } = this.#answerTo(request.url, make);
     reply.header("etag", `W/${etag}`).header("vary", "accept-encoding");
-    if (request.headers["if-none-match"]?.includes(etag) === true) {
+    const held = request.headers["if-none-match"] ?? "";
+    if (held === "*" || held.includes(etag)) {
       reply.code(304);
       return "";
     }

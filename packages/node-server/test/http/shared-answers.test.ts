@@ -19,6 +19,7 @@ it("what guests read is made once for each state of the book, and its ETag follo
   await node.post("/api/deposits", { amount: 1 }, { as: "ann" });
   const same = await node.get("/api/fixtures", { headers });
   expect([same.status, same.text]).toEqual([304, ""]);
+  expect((await node.get("/api/fixtures", { headers: { "if-none-match": "*" } })).status).toBe(304);
   expect(same.bookIndex).toBeGreaterThan(first.bookIndex);
   await day.admin("PUT", `/api/games/${result}/prices`, { odds: [2, 3, 4] });
   const changed = await node.get("/api/fixtures", { headers });

@@ -12,10 +12,15 @@ import { freshKey } from "./load/bettors.ts";
 
 const [MATCHES, MARKETS, SHOWN] = [40, 10, 13];
 const [WARM_MS, MEASURE_MS] = [3_000, 6_000];
+const SUSPENSIONS = 9;
 
 interface Cost {
   readonly cores: number;
   readonly bytesPerSecond: number;
+}
+
+interface Measured extends Cost {
+  readonly suspensionsMs: number[];
 }
 
 export async function benchCrowd(count = 5_000): Promise<Row[]> {
@@ -24,14 +29,11 @@ export async function benchCrowd(count = 5_000): Promise<Row[]> {
   return [
     rowOf("crowd.bytes_per_s", "bytes/s", [bytesPerSecond], [bare.bytesPerSecond]),
     rowOf("crowd.pages_per_core", "pages", [count / cores], [count / bare.cores]),
-    rowOf("crowd.suspension_ms", "ms", suspensionsMs),
+    rowOf("crowd.suspension_ms", "ms", suspensionsMs, bare.suspensionsMs),
   ];
 }
 
-async function measureOurs(
-  { cluster, door }: BehindDoor,
-  count: number,
-): Promise<Cost & { suspensionsMs: number[] }> {
+async function measureOurs({ cluster, door }: BehindDoor, count: number): Promise<Measured> {
   const { leader } = await cluster.roles();
   await openMatches(leader);
   const stop = new AbortController();
@@ -51,20 +53,12 @@ async function measureOurs(
     });
     pages.sendPong();
     const { cores, bytesPerSecond } = await costOf(servers, pages);
-    const suspensionsMs = [];
-    for (let round = 0; round < 5; round++) {
-      const began = performance.now();
-      await Promise.all([
-        pages.allReceive("gameSuspended"),
-        write(leader, "POST", "/api/fixtures/1/suspend", {}),
-      ]);
-      suspensionsMs.push(performance.now() - began);
-      await Promise.all([
-        pages.allReceive("gameResumed"),
-        write(leader, "POST", "/api/fixtures/1/resume", {}),
-      ]);
-      await sleep(400);
-    }
+    const suspensionsMs = await timeSuspensions(
+      pages,
+      () => write(leader, "POST", "/api/fixtures/1/suspend", {}),
+      () =>
+        Promise.all([pages.allReceive("gameResumed"), write(leader, "POST", "/api/fixtures/1/resume", {})]),
+    );
     return { cores: cores - without.cores, bytesPerSecond, suspensionsMs };
   } finally {
     stop.abort();
@@ -73,7 +67,7 @@ async function measureOurs(
   }
 }
 
-async function measureBare(count: number): Promise<Cost> {
+async function measureBare(count: number): Promise<Measured> {
   const start = (options: BareOptions) =>
     startChild(join(import.meta.dirname, "crowd/bare-server.ts"), { options });
   const server = start({ shown: SHOWN });
@@ -81,11 +75,29 @@ async function measureBare(count: number): Promise<Cost> {
   const pages = new Pages();
   try {
     await pages.open(Number(await proxy.ready), count, () => "{}");
-    return await costOf([server.process, proxy.process], pages);
+    const cost = await costOf([server.process, proxy.process], pages);
+    return { ...cost, suspensionsMs: await timeSuspensions(pages, () => server.process.send("suspend")) };
   } finally {
     await Promise.all([server.kill(), proxy.kill()]);
     pages.close();
   }
+}
+
+/** Each time runs from the trader's request to the arrival at the last page. */
+async function timeSuspensions(
+  pages: Pages,
+  suspend: () => unknown,
+  resume?: () => unknown,
+): Promise<number[]> {
+  const timesMs = [];
+  for (let round = 0; round < SUSPENSIONS; round++) {
+    const began = performance.now();
+    await Promise.all([pages.allReceive("gameSuspended"), suspend()]);
+    timesMs.push(performance.now() - began);
+    await resume?.();
+    await sleep(700);
+  }
+  return timesMs;
 }
 
 async function costOf(servers: Parameters<typeof cpuUsOf>[0], pages: Pages): Promise<Cost> {

@@ -29,6 +29,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   embedded: async () => (await import("./embedded.ts")).benchEmbedded(),
   failover: async () => (await import("./failover.ts")).benchFailover(),
   http: async (options) => (await import("./http.ts")).benchHttp(options),
+  idle: async () => (await import("./idle.ts")).benchIdle(),
   learners: async () => (await import("./learners.ts")).benchLearners(),
   live: async ({ rounds }) => (await import("./live.ts")).benchLive(rounds),
   lists: async () => (await import("./lists.ts")).benchLists(),

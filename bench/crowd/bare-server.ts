@@ -17,6 +17,10 @@ if (to === undefined) {
     { port: 0, host: "127.0.0.1", perMessageDeflate: false },
     () => process.send?.((server.address() as AddressInfo).port),
   );
+  // Any message from the bench stands for a suspension.
+  process.on("message", () => {
+    for (const page of server.clients) page.send('{"type":"gameSuspended","index":1,"gameId":1}');
+  });
   let version = 0;
   setInterval(() => {
     version++;

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 const TICKS_PER_SECOND = 100;
 
 /** The CPU time that these processes have used, in microseconds. */
-export function cpuUsOf(processes: readonly { readonly pid?: number | undefined }[]): number {
+export function cpuUsOf(processes: readonly { readonly pid?: number | null | undefined }[]): number {
   const ticks = processes.map(({ pid }) => {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");

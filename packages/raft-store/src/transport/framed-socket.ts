@@ -141,7 +141,8 @@ export class FramedSocket {
         return;
       }
       this.#silentChecks = silentMs < this.#silenceMsMax / 4 ? 0 : this.#silentChecks + 1;
-      this.send(FrameKind.ping, []);
+      // A peer that was just heard needs no question. If it hears nothing itself, it asks.
+      if (this.#silentChecks > 0) this.send(FrameKind.ping, []);
       this.#scheduleCheck();
     });
   }

@@ -12,7 +12,7 @@ type Health = "ready" | "impaired" | "out";
 
 const PROBE_IDLE_MS = 250;
 /** The pause between the probes of a ready node that nobody uses. A request ends it. */
-const PROBE_UNUSED_MS = 1_000;
+const PROBE_UNUSED_MS = 3_000;
 /** The pause between probes while requests wait. */
 const PROBE_BUSY_MS = 50;
 /** After so long without any answer a node gets no requests, even if it is the last one. */

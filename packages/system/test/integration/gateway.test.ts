@@ -49,7 +49,9 @@ describe("the gateway's choice of nodes", () => {
     const client = new WebSocket(`ws://127.0.0.1:${gateway.port}/ws`);
     const [[node]] = (await Promise.all([accepted, once(client, "open")])) as [[WebSocket], unknown];
     const received: number[] = [];
-    client.on("message", (data: Buffer) => received.push(data.every((byte) => byte === data[0]) ? data[0]! : -1));
+    client.on("message", (data: Buffer) =>
+      received.push(data.every((byte) => byte === data[0]) ? data[0]! : -1),
+    );
     client.pause();
     // The kernel's buffers take some megabytes. A gateway that read on regardless would take all 64.
     const sent = Array.from({ length: 64 }, (_, number) => number);

@@ -93,6 +93,9 @@ export async function openRaftLog(options: RaftLogOptions, machine: BettingState
     members: Object.fromEntries(peers),
     join,
     begin: "all",
+    // An idle node spends its CPU time on waking up. A tick as long as `lostLeaderMs` delays no election.
+    tickMs: 20,
+    heartbeatMs: 100,
     lowSpaceBytes: LOW_SPACE_BYTES,
     clockSkewMsMax: CLOCK_SKEW_MS_MAX,
     machineVersions: BOOK_VERSIONS,

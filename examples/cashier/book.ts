@@ -8,6 +8,7 @@ const ANSWER_MS = 10_000;
 export interface Decision {
   readonly code?: string;
   readonly detail?: string;
+  readonly balance?: number;
   readonly payment?: Payment;
   readonly items?: readonly Payment[];
   readonly nextCursor?: string | null;
@@ -40,13 +41,24 @@ export class Book {
     return found.code === undefined ? (found as Payment) : undefined;
   }
 
+  /** A chargeback or a corrected result can take back more than the customer has. */
+  async isInDebt(userId: string): Promise<boolean> {
+    const { balance, detail } = await this.#call(`/api/admin/users/${userId}?consistency=linearizable`);
+    if (balance === undefined) throw new Error(detail);
+    return balance < 0;
+  }
+
   /**
-   * Reads without a body, and writes with one. Every write of a cashier is safe to repeat.
+   * Reads payments without a body, and writes with one. Every write of a cashier is safe to repeat.
    *
    * @throws Error if the outcome is unknown
    */
-  async ask(path: string, body?: object): Promise<Decision> {
-    const response = await fetch(addressOf(this.#url, `/api/admin/payments${path}`), {
+  ask(path: string, body?: object): Promise<Decision> {
+    return this.#call(`/api/admin/payments${path}`, body);
+  }
+
+  async #call(path: string, body?: object): Promise<Decision> {
+    const response = await fetch(addressOf(this.#url, path), {
       headers: {
         authorization: `Bearer ${this.#key}`,
         "book-id": this.id,

@@ -3,6 +3,7 @@
 // Run it: node examples/cashier/main.ts (see ../README.md)
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Payment } from "@quorumbook/client";
 import { Webhook, WebhookVerificationError } from "standardwebhooks";
 import { Book, type Decision } from "./book.ts";
 import { Provider, type ProviderEvent } from "./provider.ts";
@@ -26,6 +27,8 @@ const url = env["QUORUMBOOK_URL"] ?? "http://127.0.0.1:8080";
 const book = await Book.open(url, key, env["CASHIER_BOOK_FILE"] ?? "cashier.book");
 const provider = new Provider(providerUrl, book.id);
 const webhooks = new Webhook(secret);
+/** The withdrawals that were reported as waiting for a debt. Each is reported once. */
+const reported = new Set<number>();
 
 const port = Number(env["CASHIER_PORT"] ?? 8090);
 createServer((request, response) => {
@@ -46,10 +49,21 @@ async function payWithdrawals(cursor = ""): Promise<void> {
   const query = "?state=requested&kind=withdrawal&consistency=linearizable";
   const page = await book.ask(cursor === "" ? query : `${query}&cursor=${cursor}`);
   if (page.items === undefined) throw new Error(page.detail);
-  const asked = await Promise.allSettled(page.items.map((payment) => provider.payOut(payment)));
+  const asked = await Promise.allSettled(page.items.map(payOut));
   const failed = asked.filter(({ status }) => status === "rejected").length;
-  if (failed > 0) console.error(`The provider did not take ${failed} withdrawals. They are sent again.`);
+  if (failed > 0) console.error(`${failed} withdrawals did not reach the provider. They are sent again.`);
   if (page.nextCursor) await payWithdrawals(page.nextCursor);
+}
+
+/**
+ * A customer in debt gets no money. His withdrawal waits, and is not failed: the provider may have taken it in an
+ * earlier round, and he would then have the money twice.
+ */
+async function payOut(payment: Payment): Promise<void> {
+  const { id, userId } = payment;
+  if (!(await book.isInDebt(userId))) return await provider.payOut(payment);
+  if (!reported.has(id)) console.error(`Withdrawal ${id} waits, because customer ${userId} is in debt.`);
+  reported.add(id);
 }
 
 async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -52,6 +52,10 @@ export class BadProvider {
     this.#server.close().closeAllConnections();
   }
 
+  ordersOf(userId: string): Order[] {
+    return [...this.#orders.values()].filter((order) => order.userId === userId);
+  }
+
   /** The customer pays on the page that `POST /deposits` has named. */
   pay(page: string): void {
     const order = this.#orders.get(new URL(page).pathname.slice(1)) as Order;

@@ -202,6 +202,21 @@ it("the cashier takes no webhook with a wrong signature, or about another book",
   await expect.poll(() => complaints).toContain("other belongs to the book another");
 });
 
+it("a withdrawal waits while a chargeback has left its owner in debt", async () => {
+  await killCashier();
+  const { client, userId } = await newCustomer("debtor");
+  await run("payment enter deposit debtor 50 --reference card-1");
+  expect(await client.withdraw(4_000)).toMatchObject({ type: "accepted" });
+  expect(await run("payment enter chargeback debtor 50 --reference card-2")).toContain("Balance: -40.00");
+  await startCashier();
+  await expect.poll(() => complaints).toContain(`waits, because customer ${userId} is in debt`);
+  expect(provider.ordersOf(userId)).toEqual([]);
+
+  await run("payment enter deposit debtor 40 --reference card-3");
+  await eventually("it is decided", async () => (await run("payment list --json")).items.length === 0);
+  expect(provider.ordersOf(userId)).toMatchObject([{ amount: 4_000 }]);
+});
+
 it("a person does the cashier's work on the command line", async () => {
   await killCashier();
   const { client } = await newCustomer("ann");

@@ -153,6 +153,8 @@ export async function createGameNode<Log extends ReplicatedLog>(
   const gateway = new CommandGateway(log, machine, archiveAccess);
   const onRevoked = (users: readonly string[]): void => {
     for (const user of users) for (const session of broadcaster.subscriptions.ofUser(user)) session.revoke();
+    // A cashier's key has no personal stream, so it is not listed under its user.
+    for (const session of broadcaster.subscriptions.cashiers) session.revoke();
   };
   const post = options.postToAuth ?? (options.revocationsUrl && authLink(options.revocationsUrl));
   const programKeys = new ProgramKeys({ post, now, onRevoked });

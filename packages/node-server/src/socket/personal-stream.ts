@@ -47,11 +47,11 @@ export class PersonalStream {
     this.#identity = identity;
     const index = services.gateway.index;
     this.#outbox.send(JSON.stringify({ type: "authenticated", userId, role, index }));
-    if (from !== undefined) this.#resume(userId, from, index);
+    if (from !== undefined && hasOwnStream(identity)) this.#resume(userId, from, index);
     // The client was too slow, and is disconnected.
     if (!this.#outbox.isOpen) return;
-    const followsTheHouse = (role === "admin" || role === "trader") && scope !== "cashier";
-    broadcaster.subscriptions.identify(this.#session, userId, followsTheHouse);
+    const followsTheHouse = role === "admin" || role === "trader";
+    if (hasOwnStream(identity)) broadcaster.subscriptions.identify(this.#session, userId, followsTheHouse);
     if (role === "admin" && scope !== "bets") broadcaster.subscriptions.cashiers.add(this.#session);
     const left = Math.min(Math.max(0, expiresAt - now()), TIMER_MS_MAX);
     this.#expiry = setTimeout(() => this.#expire(), left);
@@ -93,7 +93,7 @@ export class PersonalStream {
 
   /** Sends a snapshot instead of single events. */
   startOver(): void {
-    if (this.#identity === undefined) return;
+    if (this.#identity === undefined || !hasOwnStream(this.#identity)) return;
     const index = this.#context.services.gateway.index;
     this.#outbox.send(this.#snapshot(this.#identity.userId, index));
   }
@@ -114,4 +114,9 @@ export class PersonalStream {
     this.#context.broadcaster.subscriptions.forget(this.#session, this.#identity.userId);
     this.#identity = undefined;
   }
+}
+
+/** A cashier's key gets payments, and nothing about the bets and the balance of the admin who owns it. */
+function hasOwnStream({ scope }: Identity): boolean {
+  return scope !== "cashier";
 }

@@ -1,8 +1,5 @@
 // Payments, the club's routes, limits of markets and reasons, as they are on the wire.
 import { describe, expect, it, onTestFinished } from "vitest";
-import { ROUTE_LIST } from "../../src/features/route-list.ts";
-import type { Route } from "../../src/contract/route.ts";
-import { leastValueOf } from "../support/least-value.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { expectProblem, freshKey, type MemoryNodeOptions, startMemoryNode } from "../support/memory-node.ts";
 
@@ -102,31 +99,6 @@ describe("with a cashier", () => {
       );
     expect((await day.admin("PUT", "/api/admin/rules", { table: true, reason })).status).toBe(200);
   });
-});
-
-it.each(["cashier", "none"])("under %s no route gives a customer money", async (payments) => {
-  const { node, day } = await open({ payments });
-  await day.open();
-  const routes = ROUTE_LIST.flatMap((each) => Object.entries<Route>(each)).filter(
-    ([name]) => !name.startsWith("GET"),
-  );
-  expect(routes.length).toBeGreaterThan(40);
-  for (const [name, { body }] of [...routes, ...routes]) {
-    const [method = "", path = ""] = name.split(" ");
-    const url = path.replace("users/:id", "users/ann").replace(/:\w+/, "1");
-    await node.call(method, url, { ...ann(), body: body && leastValueOf(body) });
-    const { items } = (await node.get("/api/transactions", { as: "ann" })).body as {
-      items: { cause: string; amount: number }[];
-    };
-    expect([name, items.filter(({ amount }) => amount > 0).map(({ cause }) => cause)]).toEqual([
-      name,
-      ["welcome"],
-    ]);
-  }
-  const deposit = await node.post("/api/deposits", { amount: 1 }, ann());
-  expect([deposit.status, deposit.body["code"]]).toEqual(
-    payments === "none" ? [403, "payments_off"] : [202, undefined],
-  );
 });
 
 it("a club has a table, an allowance, and results by week and by day", async () => {

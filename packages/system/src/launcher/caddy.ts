@@ -31,15 +31,16 @@ export function authorityFile(dataDir: string): string {
 
 /** Writes Caddy's configuration. Its folder outlives `--fresh`, because authorities limit new certificates. */
 export function planCaddy(
-  { dataDir, host }: Settings,
+  settings: Settings,
   domain: Domain,
   ports: Ports,
   env: NodeJS.ProcessEnv,
 ): ProcessSpec {
+  const { dataDir } = settings;
   const folder = join(dataDir, "caddy");
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const file = join(folder, "Caddyfile");
-  writeFileAtomically(file, caddyfile(domain, host, ports));
+  writeFileAtomically(file, caddyfile(domain, settings, ports));
   const network = Object.entries(env).flatMap(([name, value = ""]) =>
     NETWORK_SETTINGS.test(name) ? [[name, value] as const] : [],
   );
@@ -57,7 +58,7 @@ export function planCaddy(
 }
 
 /** Caddy drops a client's own X-Forwarded-For and writes the real address. Its admin API stays off. */
-function caddyfile(domain: Domain, host: string | undefined, ports: Ports): string {
+function caddyfile(domain: Domain, { host, acmeUrl }: Settings, ports: Ports): string {
   return `{
 \tadmin off
 \tskip_install_trust
@@ -71,7 +72,7 @@ ${domain.port === 443 ? "" : "\tauto_https disable_redirects\n"}\tservers {
 }
 
 ${domain.origin} {
-${host === undefined ? "" : `\tbind ${host.includes(":") ? `[${host}]` : host}\n`}${isPrivateName(domain) ? "\ttls internal\n" : ""}\treverse_proxy ${HOST}:${ports.entry} {
+${host === undefined ? "" : `\tbind ${host.includes(":") ? `[${host}]` : host}\n`}${issuerLines(domain, acmeUrl)}\treverse_proxy ${HOST}:${ports.entry} {
 \t\ttransport http {
 \t\t\tkeepalive 4s
 \t\t}
@@ -83,4 +84,10 @@ http://${HOST}:${ports.caddy} {
 \trespond "{}"
 }
 `;
+}
+
+/** Without these lines, Caddy asks the public authorities. */
+function issuerLines(domain: Domain, acmeUrl: string | undefined): string {
+  if (acmeUrl !== undefined) return `\ttls {\n\t\tissuer acme ${acmeUrl}\n\t}\n`;
+  return isPrivateName(domain) ? "\ttls internal\n" : "";
 }

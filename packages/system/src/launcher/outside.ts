@@ -23,7 +23,7 @@ export function addressOf({ domain, host = HOST, port }: Settings): string {
 
 /** Lines for the banner. */
 export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): Promise<string[]> {
-  const { domain, host, port, dataDir } = settings;
+  const { domain, acmeUrl, host, port, dataDir } = settings;
   const notes: string[] = [];
   if (env["QUORUMBOOK_ADMIN_SECOND_FACTOR"] === "1") {
     // Browsers refuse passkeys under an IP address.
@@ -37,7 +37,7 @@ export async function outsideNotes(settings: Settings, env: NodeJS.ProcessEnv): 
       ...qrCode(addressOf(settings)),
       "This is plain HTTP: use it only on a network that you trust.",
     );
-  } else if (isPrivateName(domain)) {
+  } else if (isPrivateName(domain) && acmeUrl === undefined) {
     notes.push(
       `No public authority signs for ${domain.hostname}. Browsers must trust ${authorityFile(dataDir)}`,
     );

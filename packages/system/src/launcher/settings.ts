@@ -20,6 +20,8 @@ export interface Settings {
   readonly entryPoint: "gateway" | "nginx";
   /** Caddy serves HTTPS under this name. */
   readonly domain: Domain | undefined;
+  /** The directory of the ACME authority that Caddy asks, if it is not a public one. */
+  readonly acmeUrl: string | undefined;
   /** The address that other machines reach: Caddy's if there is a domain, or else the entry point's. */
   readonly host: string | undefined;
   /** What replicates the book. */
@@ -94,7 +96,7 @@ function readOutside(
   env: Environment,
   given: Outside,
   { demo, entryPoint }: Pick<Settings, "demo" | "entryPoint">,
-): Pick<Settings, "domain" | "host"> {
+): Pick<Settings, "domain" | "acmeUrl" | "host"> {
   const source = given.domain === undefined ? "QUORUMBOOK_DOMAIN" : "--domain";
   const name = given.domain ?? present(env, "QUORUMBOOK_DOMAIN") ?? "none";
   const domain = name === "none" ? undefined : (parseDomain(name) ?? refuse(source, name, DOMAIN_FORM));
@@ -111,7 +113,11 @@ function readOutside(
   if (domain !== undefined && entryPoint === "nginx") {
     throw new CommandError(`--nginx cannot be combined with ${source}, which uses Caddy`, exitCodes.config);
   }
-  return { domain, host };
+  const acmeUrl = present(env, "QUORUMBOOK_ACME_URL");
+  // It goes into Caddy's configuration, where blanks, quotes and braces have a meaning.
+  if (acmeUrl !== undefined && !/^https:\/\/[\w.:/%~@[\]-]+$/.test(acmeUrl))
+    refuse("QUORUMBOOK_ACME_URL", acmeUrl, "an address such as https://ca.example/acme/directory");
+  return { domain, acmeUrl, host };
 }
 
 /** Behind Caddy, the entry point stays on loopback. */

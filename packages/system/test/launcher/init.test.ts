@@ -94,6 +94,13 @@ it("a domain is one name, and neither it nor a host goes with the demonstration"
     expect(() => readSettings({}, { demo: true, ...outside })).toThrow(/--demo cannot be combined/);
 });
 
+it("the address of an ACME authority cannot add lines to Caddy's configuration", () => {
+  const address = "https://ca.lan:9000/acme/directory";
+  expect(readSettings({ QUORUMBOOK_ACME_URL: address }).acmeUrl).toBe(address);
+  for (const url of ["http://ca.lan/directory", "https://ca.lan/ {", "https://ca.lan/\n}"])
+    expect(() => readSettings({ QUORUMBOOK_ACME_URL: url }), url).toThrow(/QUORUMBOOK_ACME_URL is/);
+});
+
 it("quorumbook service prints a unit for this folder, which may use port 443 if there is a domain", () => {
   const unitOf = (env: NodeJS.ProcessEnv): string => {
     let text = "";

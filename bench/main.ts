@@ -36,6 +36,7 @@ const benches: Readonly<Record<string, (options: Options) => Promise<Row[]>>> = 
   markets: async ({ rounds }) => (await import("./markets.ts")).benchMarkets(rounds),
   memory: async ({ bets }) => (await import("./memory.ts")).benchMemory(bets),
   multiples: async () => (await import("./multiples.ts")).benchMultiples(),
+  payments: async () => (await import("./payments.ts")).benchPayments(),
   raft: async () => (await import("./raft.ts")).benchRaft(),
   recovery: async ({ bets }) => (await import("./recovery.ts")).benchRecovery(bets),
   snapshot: async () => (await import("./raft-snapshot.ts")).benchSnapshot(),

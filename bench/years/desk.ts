@@ -4,6 +4,7 @@ import {
   type AcceptedOutcome,
   type Applied,
   type Book,
+  type BookConfig,
   type Command,
   type CommandOf,
   type CommandType,
@@ -28,10 +29,13 @@ export class Desk {
   readonly storeMs: number[] = [];
   readonly #folder: ArchiveFolder;
 
-  constructor(folder: ArchiveFolder, now: number) {
+  constructor(folder: ArchiveFolder, now: number, config: Partial<BookConfig> = {}) {
     this.#folder = folder;
     this.now = now;
-    this.book = createBook({ openingBankroll: minorUnits(BANKROLL), rules: {} }, { archive: folder });
+    this.book = createBook(
+      { openingBankroll: minorUnits(BANKROLL), rules: {}, ...config },
+      { archive: folder },
+    );
     this.accept({ type: "saltHistory", actor: SYSTEM, secret: "5a".repeat(32) });
   }
 

@@ -27,6 +27,7 @@ export const cashier = {
     limit_reached: "Pay back: it arrived above a limit",
     not_verified: "Pay back: the customer is not verified",
   },
+  inDebt: (amount: string) => `Do not pay: the customer owes ${amount}`,
   confirm: "Confirm",
   confirmHints: {
     deposit: "Confirm only when the money has arrived. Enter the amount that came.",

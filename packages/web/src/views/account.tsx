@@ -9,20 +9,29 @@ import { Statement } from "../parts/account/statement.tsx";
 import { useReading } from "../parts/controls/use-reading.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
 import { Allowance } from "../parts/club/allowance.tsx";
+import { hasMoney } from "../parts/payments/has-money.ts";
 import { MoveMoney } from "../parts/payments/move-money.tsx";
 import { OwnPayments } from "../parts/payments/own-payments.tsx";
 import { strings } from "../strings.ts";
 
 export function AccountPage() {
   useTitle(strings.account.title);
-  const [unread, setUnread] = useState<ReadonlySet<string>>(new Set(["statement", "limits"]));
-  const read = (part: string): void =>
-    setUnread((before) => new Set([...before].filter((one) => one !== part)));
   return (
     <section class="page">
       <div class="page-head">
         <h1>{strings.account.title}</h1>
       </div>
+      {hasMoney() ? <CustomerAccount /> : <Profile />}
+    </section>
+  );
+}
+
+function CustomerAccount() {
+  const [unread, setUnread] = useState<ReadonlySet<string>>(new Set(["statement", "limits"]));
+  const read = (part: string): void =>
+    setUnread((before) => new Set([...before].filter((one) => one !== part)));
+  return (
+    <>
       <div class="panel">
         <Figures />
         {rules.value?.payments === "none" ? <Allowance /> : <MoveMoney />}
@@ -35,7 +44,7 @@ export function AccountPage() {
         <BreakForm />
         <Profile />
       </div>
-    </section>
+    </>
   );
 }
 

@@ -18,6 +18,7 @@ const READ_EVERY_MS = 1_000;
 export function CashierPage() {
   const changes = useThrottled(paymentChanges.value, READ_EVERY_MS);
   const { value: book } = useAnswer(() => commands.book(), [changes, refreshes.value]);
+  const debts = book?.debts ?? 0;
   return (
     <Screen
       title={words.title}
@@ -44,10 +45,15 @@ export function CashierPage() {
         />
       </div>
       <Panel title={words.waiting}>
-        <PaymentList testId="waiting-payments" filter={{ state: "requested" }} empty={words.nothingWaits} />
+        <PaymentList
+          testId="waiting-payments"
+          filter={{ state: "requested" }}
+          empty={words.nothingWaits}
+          debts={debts}
+        />
       </Panel>
       <Panel title={words.all}>
-        <PaymentList testId="all-payments" filter={{}} />
+        <PaymentList testId="all-payments" filter={{}} debts={debts} />
       </Panel>
       <PaymentRules />
     </Screen>

@@ -9,6 +9,7 @@ import { type PendingLogin, SecondStep } from "../parts/account/second-step.tsx"
 import { BusyButton } from "../parts/controls/busy-button.tsx";
 import { useAnswer } from "../parts/controls/use-answer.ts";
 import { useTitle } from "../parts/controls/use-title.ts";
+import { ClubFacts } from "../parts/doors/club-facts.tsx";
 import { Conditions, conditionsOf, fromFragment, NameField } from "../parts/doors/newcomer.tsx";
 import { doorProblemText } from "../parts/doors/problem-text.ts";
 import { Icon } from "../parts/look/icon.tsx";
@@ -58,6 +59,11 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
   };
 
   const isInvited = isNew && invitation !== undefined;
+  const usedUp = (
+    <p class="panel" role="alert">
+      {doors.invitationBad}
+    </p>
+  );
   const form = (
     <form class={isInvited ? "panel form" : "card form"} onSubmit={(event) => void submit(event)}>
       {isNew && !isInvited && site?.showNames && <p>{doors.namesShown}</p>}
@@ -93,7 +99,11 @@ function Entrance({ isJoining }: { isJoining: boolean }) {
   return (
     <section class={isInvited ? "page" : "page narrow"}>
       {!isInvited && <h1>{title}</h1>}
-      {isInvited ? <Welcome site={site}>{form}</Welcome> : form}
+      {isInvited ? (
+        <Welcome site={site}>{trouble.value === doors.invitationBad ? usedUp : form}</Welcome>
+      ) : (
+        form
+      )}
       {pending.value && (
         <SecondStep
           login={pending.value}
@@ -134,7 +144,7 @@ function Welcome({ site, children }: { site: Site | undefined; children: Compone
           <p>{doors.invited}</p>
           <h1>{site ? doors.join(site.name) : strings.login.registerTitle}</h1>
         </header>
-        {site?.showNames && <p>{doors.namesShown}</p>}
+        {site && <ClubFacts showNames={site.showNames} />}
       </section>
       {children}
     </div>

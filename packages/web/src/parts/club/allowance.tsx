@@ -6,12 +6,13 @@ import { problemText } from "../../strings.ts";
 import { money } from "../../strings/money.ts";
 import { BusyButton } from "../controls/busy-button.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
+import { hasMoney } from "../payments/has-money.ts";
 
 const words = money.allowance;
 
 /** Shows nothing in a book without an allowance. */
 export function Allowance() {
-  return rules.value?.payments === "none" && rules.value.allowance ? <Claim /> : null;
+  return rules.value?.payments === "none" && rules.value.allowance && hasMoney() ? <Claim /> : null;
 }
 
 function Claim() {

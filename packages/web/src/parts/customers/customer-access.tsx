@@ -34,17 +34,19 @@ export function CustomerAccess({ userId }: { userId: string }) {
       />
       {link !== "" && <CopyField label={owner.resetLink.link} text={link} />}
       <div class="button-row">
-        <ActionButton
-          title={owner.resetLink.create}
-          action={owner.resetLink.create}
-          hint={owner.resetLink.hint}
-          reason="none"
-          send={async () => {
-            const answer = await commands.doors.resetLink(userId);
-            return !answer.ok && answer.problem.code === "forbidden" ? answer.problem.detail : answer;
-          }}
-          onDone={({ url }) => setLink(new URL(url, location.origin).href)}
-        />
+        {(isAdmin || user.role === "bettor") && (
+          <ActionButton
+            title={owner.resetLink.create}
+            action={owner.resetLink.create}
+            hint={owner.resetLink.hint}
+            reason="none"
+            send={async () => {
+              const answer = await commands.doors.resetLink(userId);
+              return !answer.ok && answer.problem.code === "forbidden" ? answer.problem.detail : answer;
+            }}
+            onDone={({ url }) => setLink(new URL(url, location.origin).href)}
+          />
+        )}
         {isAdmin && (
           <>
             <ActionButton

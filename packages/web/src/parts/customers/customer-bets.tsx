@@ -11,6 +11,7 @@ import { Segmented } from "../controls/segmented.tsx";
 import { useScoreCorrections } from "../bets/use-score-corrections.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { VoidBetButton } from "../house/void-bet-dialog.tsx";
+import { ForAdmins } from "../staff/for-admins.tsx";
 import { Paged } from "../staff/paged.tsx";
 import { Panel } from "../staff/panel.tsx";
 import { Pending } from "../staff/trouble.tsx";
@@ -127,12 +128,14 @@ function BetStory({ bet, owner }: { bet: BetListing; owner: Owner }) {
           at === undefined ? [] : [[name, formatTimeExact(at)] as const],
         )}
       />
-      <div class="button-row">
-        <a class="button small" href={`/admin/games/${bet.gameId}`}>
-          {words.toMarket}
-        </a>
-        <VoidBetButton bet={{ ...bet, userId: owner.userId }} onEnded={owner.onChange} />
-      </div>
+      <ForAdmins>
+        <div class="button-row">
+          <a class="button small" href={`/admin/games/${bet.gameId}`}>
+            {words.toMarket}
+          </a>
+          <VoidBetButton bet={{ ...bet, userId: owner.userId }} onEnded={owner.onChange} />
+        </div>
+      </ForAdmins>
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { formTime, TimeInput } from "../controls/time-input.tsx";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
 import { ExportButton } from "../staff/export-button.tsx";
+import { ForAdmins } from "../staff/for-admins.tsx";
 import { userName } from "../staff/links.tsx";
 import { PagedTable } from "../staff/paged.tsx";
 import { Figures, Panel, Signed } from "../staff/panel.tsx";
@@ -95,17 +96,19 @@ function Money({ customer, onChange }: { customer: Customer; onChange: () => voi
           ]}
         />
         {balance < 0 && (
-          <ActionButton
-            title={words.writeOff}
-            action={words.writeOffAmount(formatMoney(-balance))}
-            hint={words.writeOffHint}
-            isDangerous
-            send={({ reason, key }) => commands.writeOff(userId, reason, key)}
-            onDone={({ written }) => {
-              notices.show("good", words.writtenOff(formatMoney(written)));
-              onChange();
-            }}
-          />
+          <ForAdmins>
+            <ActionButton
+              title={words.writeOff}
+              action={words.writeOffAmount(formatMoney(-balance))}
+              hint={words.writeOffHint}
+              isDangerous
+              send={({ reason, key }) => commands.writeOff(userId, reason, key)}
+              onDone={({ written }) => {
+                notices.show("good", words.writtenOff(formatMoney(written)));
+                onChange();
+              }}
+            />
+          </ForAdmins>
         )}
       </div>
     </>

@@ -10,6 +10,7 @@ import { strings } from "../../strings/staff.ts";
 import { useScoreCorrections } from "../bets/use-score-corrections.ts";
 import { useAnswer } from "../controls/use-answer.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
+import { ForAdmins } from "../staff/for-admins.tsx";
 import { Paged } from "../staff/paged.tsx";
 import { Panel } from "../staff/panel.tsx";
 
@@ -73,26 +74,28 @@ function MultipleLine({ multiple, onChange }: { multiple: Multiple; onChange: ()
           )}
         </ul>
         {status !== "void" && status !== "cashedOut" && (
-          <p>
-            <ActionButton
-              title={words.voidMultiple(id)}
-              action={strings.admin.void}
-              hint={words.voidMultipleHint(formatMoney(cost))}
-              isDangerous
-              isPublic
-              send={({ reason, shown, force, key }) =>
-                commands.call(
-                  "POST /api/admin/multiples/:id/void",
-                  { params: { id }, body: { reason, ...shown, ...(force && { force }) } },
-                  key,
-                )
-              }
-              onDone={() => {
-                notices.show("good", words.multipleVoided(id));
-                onChange();
-              }}
-            />
-          </p>
+          <ForAdmins>
+            <p>
+              <ActionButton
+                title={words.voidMultiple(id)}
+                action={strings.admin.void}
+                hint={words.voidMultipleHint(formatMoney(cost))}
+                isDangerous
+                isPublic
+                send={({ reason, shown, force, key }) =>
+                  commands.call(
+                    "POST /api/admin/multiples/:id/void",
+                    { params: { id }, body: { reason, ...shown, ...(force && { force }) } },
+                    key,
+                  )
+                }
+                onDone={() => {
+                  notices.show("good", words.multipleVoided(id));
+                  onChange();
+                }}
+              />
+            </p>
+          </ForAdmins>
         )}
       </div>
     </details>

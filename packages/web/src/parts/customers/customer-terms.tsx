@@ -9,6 +9,7 @@ import { Facts } from "../controls/facts.tsx";
 import { Field } from "../controls/field.tsx";
 import { Verified } from "../payments/verified.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
+import { ForAdmins } from "../staff/for-admins.tsx";
 import { Panel } from "../staff/panel.tsx";
 
 const words = strings.customers;
@@ -44,29 +45,31 @@ export function HouseTerms({
     <Panel
       title={words.terms}
       tools={
-        <ActionButton
-          title={words.changeTerms}
-          action={strings.save}
-          send={(entered) => sendTerms(userId, entered)}
-          onDone={onChange}
-        >
-          <Field
-            name="stakeMax"
-            label={words.stakeMax}
-            hint={words.stakeMaxHint}
-            inputMode="decimal"
-            placeholder={words.asForAll}
-            initial={stakeMax === undefined ? "" : editableMoney(stakeMax)}
-          />
-          <Field
-            name="share"
-            label={words.share}
-            hint={words.shareHint}
-            inputMode="decimal"
-            placeholder={words.asForAll}
-            initial={share}
-          />
-        </ActionButton>
+        <ForAdmins>
+          <ActionButton
+            title={words.changeTerms}
+            action={strings.save}
+            send={(entered) => sendTerms(userId, entered)}
+            onDone={onChange}
+          >
+            <Field
+              name="stakeMax"
+              label={words.stakeMax}
+              hint={words.stakeMaxHint}
+              inputMode="decimal"
+              placeholder={words.asForAll}
+              initial={stakeMax === undefined ? "" : editableMoney(stakeMax)}
+            />
+            <Field
+              name="share"
+              label={words.share}
+              hint={words.shareHint}
+              inputMode="decimal"
+              placeholder={words.asForAll}
+              initial={share}
+            />
+          </ActionButton>
+        </ForAdmins>
       }
     >
       <Verified userId={userId} isVerified={terms.verified === true} onChange={onChange} />

@@ -9,6 +9,7 @@ import { Field } from "../controls/field.tsx";
 import { ActionButton, type ActionInput } from "../staff/action-dialog.tsx";
 import { CustomerLink, userName } from "../staff/links.tsx";
 import { PagedTable } from "../staff/paged.tsx";
+import { useAnswer } from "../controls/use-answer.ts";
 import { useThrottled } from "../controls/use-throttled.ts";
 
 const READ_EVERY_MS = 1_000;
@@ -19,8 +20,10 @@ export function PaymentList(props: {
   filter: { readonly state?: "requested"; readonly userId?: string };
   testId: string;
   empty?: string;
+  /** The debts of all customers together. */
+  debts: number;
 }) {
-  const { filter } = props;
+  const { filter, debts } = props;
   return (
     <PagedTable<Payment>
       {...props}
@@ -35,7 +38,7 @@ export function PaymentList(props: {
         { name: columns.payment, kind: "title", cell: nameOf },
         { name: columns.customer, cell: ({ userId }) => <CustomerLink userId={userId} /> },
         { name: columns.time, cell: ({ requestedAt }) => formatTimeExact(requestedAt) },
-        { name: columns.state, kind: "wide", cell: (payment) => <State {...payment} /> },
+        { name: columns.state, kind: "wide", cell: (payment) => <State payment={payment} debts={debts} /> },
         { name: columns.amount, kind: "number", cell: ({ amount }) => formatMoney(amount) },
         { name: columns.actions, kind: "actions", cell: (payment) => <Actions payment={payment} /> },
       ]}
@@ -47,13 +50,21 @@ function nameOf({ kind, id }: Payment): string {
   return `${words.kinds[kind]} ${id}`;
 }
 
-function State({ state, reference, reason, breach }: Payment) {
+function State({ payment, debts }: { payment: Payment; debts: number }) {
+  const { kind, userId, state, reference, reason, breach } = payment;
   return (
     <>
       {[words.states[state], reference, reason].filter(Boolean).join(" · ")}
       {breach && <strong class="loss"> {words.payBack[breach]}</strong>}
+      {debts > 0 && kind === "withdrawal" && state === "requested" && <Debt userId={userId} debts={debts} />}
     </>
   );
+}
+
+/** A chargeback or a corrected result may have taken back the money that a customer waits for. */
+function Debt({ userId, debts }: { userId: string; debts: number }) {
+  const balance = useAnswer(() => commands.customer(userId), [debts]).value?.balance ?? 0;
+  return balance < 0 ? <strong class="loss"> {words.inDebt(formatMoney(-balance))}</strong> : null;
 }
 
 function Actions({ payment }: { payment: Payment }) {

@@ -1,6 +1,7 @@
 import { commands, rules } from "../../client.ts";
 import { cashier as words } from "../../strings/cashier.ts";
 import { ActionButton } from "../staff/action-dialog.tsx";
+import { ForAdmins } from "../staff/for-admins.tsx";
 
 /** Whether the operator has checked who a customer is. It shows nothing in a book that does not ask for that. */
 export function Verified({
@@ -19,12 +20,16 @@ export function Verified({
       <span>
         {words.verified}: {isVerified ? words.isVerified : words.notVerified}
       </span>
-      <ActionButton
-        title={action}
-        action={action}
-        send={({ reason, key }) => commands.setCustomerTerms(userId, { verified: !isVerified }, reason, key)}
-        onDone={onChange}
-      />
+      <ForAdmins>
+        <ActionButton
+          title={action}
+          action={action}
+          send={({ reason, key }) =>
+            commands.setCustomerTerms(userId, { verified: !isVerified }, reason, key)
+          }
+          onDone={onChange}
+        />
+      </ForAdmins>
     </div>
   );
 }

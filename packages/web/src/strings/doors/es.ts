@@ -3,6 +3,9 @@ import type { en } from "./en.ts";
 export const es: typeof en = {
   invited: "Tienes una invitación",
   join: (name: string) => `Únete a ${name}`,
+  playOnly: "Solo dinero ficticio.",
+  noPayments: "No se puede ingresar ni retirar dinero.",
+  toStart: (amount) => `${amount} para empezar.`,
   namesShown: "Los demás miembros ven tu nombre y tu resultado en la clasificación.",
   invitation: "Código de invitación",
   invitationHint: "Las cuentas se abren por invitación. Abre tu enlace o escribe su código.",

@@ -3,6 +3,9 @@ import type { en } from "./en.ts";
 export const it: typeof en = {
   invited: "Hai un invito",
   join: (name: string) => `Entra in ${name}`,
+  playOnly: "Solo soldi finti.",
+  noPayments: "Non si deposita e non si preleva nulla.",
+  toStart: (amount) => `${amount} per iniziare.`,
   namesShown: "Gli altri membri vedono il tuo nome e il tuo risultato in classifica.",
   invitation: "Codice d’invito",
   invitationHint: "I conti si aprono su invito. Apri il tuo link o inserisci il suo codice.",

@@ -1,0 +1,38 @@
+import type { ComponentChildren } from "preact";
+import { rules } from "../../client.ts";
+import { formatMoney } from "../../format/money.ts";
+import { doors } from "../../strings/doors.ts";
+import { money } from "../../strings/money.ts";
+import { Icon } from "../look/icon.tsx";
+import type { IconName } from "../look/icons.ts";
+
+/** What somebody should know before he joins: whose money it is, and what others will see. */
+export function ClubFacts({ showNames }: { showNames: boolean }) {
+  const { payments, welcome, allowance } = rules.value ?? {};
+  const isClub = payments === "none";
+  return (
+    <ul class="facts-list">
+      {isClub && (
+        <Fact icon="coin">
+          <b>{doors.playOnly}</b> {doors.noPayments}
+        </Fact>
+      )}
+      {isClub && welcome && welcome.amount > 0 && (
+        <Fact icon="day">
+          <b>{doors.toStart(formatMoney(welcome.amount))}</b>{" "}
+          {allowance && money.allowance.rule(formatMoney(allowance.amount), allowance.everyDays)}
+        </Fact>
+      )}
+      {showNames && <Fact icon="eye">{doors.namesShown}</Fact>}
+    </ul>
+  );
+}
+
+function Fact({ icon, children }: { icon: IconName; children: ComponentChildren }) {
+  return (
+    <li>
+      <Icon name={icon} />
+      <span>{children}</span>
+    </li>
+  );
+}

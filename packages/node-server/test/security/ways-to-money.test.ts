@@ -1,6 +1,7 @@
 // Who can reach money when customers may not credit themselves: every route and every message of the WebSocket.
 import { hash } from "node:crypto";
 import { once } from "node:events";
+import { minorUnits } from "@quorumbook/betting-core";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
 import type { Route } from "../../src/contract/route.ts";
@@ -33,10 +34,12 @@ async function connect(node: TestNode) {
   };
 }
 
-it.each(["cashier", "none"])(
+it.each(["cashier", "none"] as const)(
   "under %s a customer gets money only by bets, gift and allowance",
   async (payments) => {
-    const { node, day } = await open({ rules: { payments, allowance: { amount: 10_100, everyDays: 7 } } });
+    const { node, day } = await open({
+      rules: { payments, allowance: { amount: minorUnits(10_100), everyDays: 7 } },
+    });
     const { result: gameId } = await day.open();
     const gains = async (): Promise<string[]> => {
       const { body } = await node.get("/api/transactions", { as: "ann" });

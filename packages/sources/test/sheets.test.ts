@@ -57,6 +57,14 @@ describe("a sheet gives the same matches", () => {
       "with a column of row numbers",
       CLEAN.replaceAll(/.+/g, (line) => `${line.startsWith("date") ? "" : 7},${line}`),
     ],
+    ["in a code fence", `\`\`\`csv\n${CLEAN}\`\`\`\n`],
+    ["with a row of totals", `${CLEAN}Total,,,,4.45,6.9,6.85\n`],
+    ["with a row of units", CLEAN.replace("\n", "\n,(local),,,-,-,-\n")],
+    ["with exponents", CLEAN.replace("1.95", "1.95E+00").replace("2.75", "2.75e+0")],
+    [
+      "with dates as serial numbers",
+      CLEAN.replace("2027-08-14,15:00", "46613,0.625").replace("2027-12-26,12:30", "46747.52083,"),
+    ],
     ["in Windows-1252", Buffer.from(CLEAN, "latin1")],
     ["with decomposed accents", CLEAN.normalize("NFD")],
     [
@@ -100,6 +108,13 @@ test("a sheet says once which columns it does not read, and in which zone its ti
     "Times without a zone are read as Europe/London.",
     "These columns are not read: Notes, Referee.",
   ]);
+});
+
+test("a sheet names the rows that it passes over, and gives a competition one spelling", async () => {
+  const rows = ["CUP,A,B", "Cup,C,D", "Cup,Total,E"].map((row) => `${row},2027-08-14 15:00Z`);
+  const { notes, matches } = await readSourceFile(["league,home,away,date", ...rows, "Total,3"].join("\n"));
+  expect(notes).toEqual(["Rows of totals or units are not read: 5."]);
+  expect(matches.map(({ competition }) => competition)).toEqual(["Cup", "Cup", "Cup"]);
 });
 
 test("neither a zone nor the order of day and month is guessed", async () => {

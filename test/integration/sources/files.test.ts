@@ -99,6 +99,49 @@ test("the preview names sure wins, moved starts and duplicates, and one bad row 
   expect(String(error)).toContain("3 of 5 fixtures refused");
 });
 
+test("a row without an id moves its match to a start that has passed", async () => {
+  await using book = await bookOnAClock();
+  const day = (start: string) => saved("date,home,away,1,X,2", `${start},North,South,2,3,4`);
+  await book.run(["import", day("2026-11-24 15:00Z")]);
+  await book.run(["import", day("2026-11-22 11:30Z")]);
+  expect(await book.fixture({ q: "North" })).toMatchObject({ id: 1, main: { status: "closed" } });
+});
+
+test("saved answers of The Odds API offer basketball, and settle it with overtime", async () => {
+  await using book = await bookOnAClock();
+  const event = {
+    id: "b".repeat(32),
+    sport_key: "basketball_wnba",
+    sport_title: "WNBA",
+    commence_time: "2026-11-23T00:00:00Z",
+    home_team: "Zebras",
+    away_team: "Ants",
+  };
+  const market = (key: string, ...outcomes: [string, number, number?][]) => ({
+    key,
+    outcomes: outcomes.map(([name, price, point]) => ({ name, price, point })),
+  });
+  const markets = [
+    market("h2h", ["Ants", 160], ["Zebras", -190]),
+    market("spreads", ["Ants", -110, 4.5], ["Zebras", -110, -4.5]),
+    market("totals", ["Over", -105, 170.5], ["Under", -115, 170.5]),
+  ];
+  await book.run(["import", saved(JSON.stringify([{ ...event, bookmakers: [{ key: "a", markets }] }]))]);
+  book.advance(DAY);
+  const scores = [
+    { name: "Ants", score: "88" },
+    { name: "Zebras", score: "91" },
+  ];
+  const over = { ...event, commence_time: "2026-11-23T00:02:43Z", completed: true, scores };
+  expect((await book.run(["scores", saved(JSON.stringify([over]))])).error).toBeUndefined();
+  const { games } = await book.fixture({});
+  expect(games.map(({ type, line, outcomes, grades }) => [type, line, outcomes[0]?.odds, grades?.[0]])).toEqual([
+    ["winner", undefined, 1.52, "won"],
+    ["total", 170.5, 1.95, "won"],
+    ["handicap", -4.5, 1.9, "lost"],
+  ]);
+});
+
 test("row numbers as ids do not turn last week's match into this week's", async () => {
   await using book = await bookOnAClock();
   await book.run(["import", saved("id,date,home,away,1,X,2", "1,2026-11-28 15:00Z,North,South,2,3,4")]);

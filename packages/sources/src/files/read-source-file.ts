@@ -24,6 +24,8 @@ export interface FileOptions extends TimeOptions {
   readonly sport?: Sport | undefined;
 }
 
+/** Text that was copied from a chat or a manual may stand between such lines. */
+const CODE_FENCE = /^```\w* *$/gm;
 const JSON_READERS: readonly (readonly [
   (json: unknown) => boolean,
   (json: unknown, options: FileOptions) => Listing,
@@ -59,7 +61,7 @@ async function readListing(file: Uint8Array | string, options: FileOptions): Pro
   const isZip = typeof file !== "string" && [0x50, 0x4b, 3, 4].every((byte, at) => file[at] === byte);
   if (isZip) return readSheet(await gridOfWorkbook(file), options);
   const { text, notes } = textOfFile(file);
-  const listing = await readText(text, options);
+  const listing = await readText(text.replaceAll(CODE_FENCE, ""), options);
   return { ...listing, notes: [...notes, ...listing.notes] };
 }
 

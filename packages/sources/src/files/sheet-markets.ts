@@ -5,8 +5,9 @@ import type { Market } from "../match.ts";
 import { readOdds } from "../text/odds.ts";
 import { PRICE_COLUMNS } from "./columns.ts";
 import { type CellType, oneOf, SheetRows } from "./sheet-rows.ts";
+import { plainNumber } from "./spreadsheet-habits.ts";
 
-export const WHOLE: CellType<number> = { expected: "a whole number such as 5000", read: readWhole };
+export const WHOLE: CellType<number> = { expected: "a whole number such as 5000", read: (text) => readWhole(plainNumber(text)) };
 const PERIODS = oneOf(["firstHalf", "withOvertime", "sets"]);
 
 export function marketsOf(match: SheetRows): Market[] {
@@ -20,7 +21,7 @@ export function marketsOf(match: SheetRows): Market[] {
 }
 
 function lineType({ layout }: SheetRows): CellType<number> {
-  return { expected: "a number such as 2.5", read: (text) => readDecimal(text, layout.separator) };
+  return { expected: "a number such as 2.5", read: (text) => readDecimal(plainNumber(text), layout.separator) };
 }
 
 function marketOfRow(row: SheetRows): Market | undefined {
@@ -29,7 +30,7 @@ function marketOfRow(row: SheetRows): Market | undefined {
   const odds = row.required("odds", {
     expected: "odds with blanks between them, such as 1.95 3.6 4.1, 19/20 13/5 3/1 or -105 +260 +310",
     read(text) {
-      const prices = text.split(" ").map((price) => readOdds(price, row.layout.separator));
+      const prices = text.split(" ").map((price) => readOdds(plainNumber(price), row.layout.separator));
       return prices.every((price) => price !== undefined) ? prices : undefined;
     },
   });
@@ -58,7 +59,7 @@ function marketOfColumns(
   if (places === undefined) return undefined;
   const price = {
     expected: "odds such as 1.95, 19/20 or -105",
-    read: (text: string) => readOdds(text, separator),
+    read: (text: string) => readOdds(plainNumber(text), separator),
   };
   const odds = places.map((place) => match.optional(place, price) ?? null);
   if (typeof line !== "string") return { type, line, odds };

@@ -4,6 +4,7 @@ import { nameKey } from "../text/names.ts";
 import { readOrder, readScore, readState, resultOf } from "../text/results.ts";
 import type { Column } from "./columns.ts";
 import type { CellType, SheetRows } from "./sheet-rows.ts";
+import { plainNumber } from "./spreadsheet-habits.ts";
 
 const SCORE: CellType<Score | null> = {
   expected: "a score of regular time, such as 2-1",
@@ -12,7 +13,7 @@ const SCORE: CellType<Score | null> = {
 const GOALS: CellType<number | null> = {
   expected: "a whole number from 0",
   read(text) {
-    const goals = text === "NA" ? null : readWhole(text);
+    const goals = text === "NA" ? null : readWhole(plainNumber(text));
     return goals === null || (goals !== undefined && goals >= 0 && goals <= 999) ? goals : undefined;
   },
 };

@@ -3,13 +3,14 @@ import { InputError, readWhole } from "@quorumbook/server-kit/text";
 import type { Listing, Match, Start } from "../match.ts";
 import { nameKey, refOfId } from "../text/names.ts";
 import { StartReader, type TimeOptions } from "../text/starts.ts";
-import { placeColumns, PRICE_COLUMNS, titleKey } from "./columns.ts";
+import { type Column, placeColumns, PRICE_COLUMNS, titleKey } from "./columns.ts";
 import type { Grid } from "./grid.ts";
 import { checkRows } from "./limits.ts";
 import { publisherOf } from "./publishers.ts";
 import { marketsOf, WHOLE } from "./sheet-markets.ts";
 import { resultOfRows } from "./sheet-result.ts";
 import { cellOf, type CellType, type Layout, oneOf, type Row, SheetRows } from "./sheet-rows.ts";
+import { fromSerial, isTotalRow, isUnitsRow } from "./spreadsheet-habits.ts";
 
 const TEXT: CellType<string> = {
   expected: "text of at most 200 characters, without control characters",
@@ -43,12 +44,14 @@ export function readSheet(
 ): Listing {
   const layout = layoutOf(grid);
   const { keys, places } = layout;
-  const rows = grid.rows
+  const filled = grid.rows
     .map((cells, at) => ({ number: grid.headerRow + 1 + at, cells }))
     .filter(
       ({ cells }) =>
         cells.some((cell) => cell !== "") && !grid.header.every((title, at) => title === (cells[at] ?? "")),
     );
+  const unread = new Set(filled.filter((row, at) => isTotalRow(layout, row) || (at === 0 && isUnitsRow(layout, row))));
+  const rows = filled.filter((row) => !unread.has(row));
   if (rows.length === 0) throw new InputError("the file has a header but no rows");
   checkRows(rows.length);
   const publisher = publisherOf(keys, options.name);
@@ -61,19 +64,22 @@ export function readSheet(
     { ...publisher?.times, ...(isInUtc && { zone: "UTC" }) },
   );
   const hasGroups = rows.some((row) => cellOf(layout, row, "group") !== "");
+  const isOwn = ["ref", "competition", "startsat"].every((title) => keys.includes(title));
+  const spellings = isOwn ? undefined : usualSpellings(rows.map((row) => cellOf(layout, row, "competition")));
   const matches = [...Map.groupBy(rows, (row) => matchKey(layout, row)).values()].map((group): Match => {
     const cells = new SheetRows(layout, group);
     const match = readMatch(cells, starts);
     return {
       ...match,
-      competition: publisher?.competitions?.[match.competition ?? ""] ?? match.competition,
+      competition: publisher?.competitions?.[match.competition ?? ""] ?? spellings?.get(match.competition ?? "") ?? match.competition,
       counts: publisher?.mayCountExtraTime?.((column) => cells.text(column), hasGroups)
         ? "perhapsExtraTime"
         : undefined,
     };
   });
-  const isOwn = ["ref", "competition", "startsat"].every((title) => keys.includes(title));
   const { notes, question } = starts.findings;
+  if (unread.size > 0)
+    notes.push(`Rows of totals or units are not read: ${[...unread].slice(0, 12).map(({ number }) => number).join(", ")}.`);
   return {
     format: publisher?.format ?? "a sheet",
     origin: publisher === undefined ? (isOwn ? "own" : "sheet") : "published",
@@ -105,6 +111,14 @@ function unreadColumns({ header, keys, places }: Layout): string[] {
   return [`These columns are not read: ${shown.join(", ")}${unread.length > shown.length ? ", …" : ""}.`];
 }
 
+/** `CUP` and `Cup` are one competition, which gets the spelling of most rows. */
+function usualSpellings(names: readonly string[]): Map<string, string> {
+  const rowsOf = Map.groupBy(names, (name) => name);
+  const mostFirst = [...rowsOf].sort(([, a], [, b]) => b.length - a.length).map(([name]) => name);
+  const groups = Map.groupBy(mostFirst.filter(Boolean), (name) => nameKey(name.normalize("NFKC")));
+  return new Map([...groups.values()].flatMap((same) => same.map((name) => [name, same[0] ?? name] as const)));
+}
+
 /** Rows with the same ref are one match. So are rows without one that have the same sides and start. */
 function matchKey(layout: Layout, row: Row): string {
   const ref = cellOf(layout, row, "ref");
@@ -118,11 +132,8 @@ function matchKey(layout: Layout, row: Row): string {
 }
 
 function startText(layout: Layout, row: Row): string {
-  const [start, date, time] = [
-    cellOf(layout, row, "startsAt"),
-    cellOf(layout, row, "date"),
-    cellOf(layout, row, "time"),
-  ];
+  const textOf = (column: Column) => fromSerial(cellOf(layout, row, column));
+  const [start, date, time] = [textOf("startsAt"), textOf("date"), textOf("time")];
   const day = start || date;
   if (/\d:\d\d/.test(day) && !/ 0?0:00(:00)?$/.test(day)) return day;
   if (/^\d{1,4}[-/.]\d\d?[-/.]\d/.test(time)) return time;

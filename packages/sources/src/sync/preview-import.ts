@@ -7,7 +7,7 @@ import { isPlaceholder } from "../text/names.ts";
 import { ask, type Fixture, findFixture, listFixtures, wireTime } from "./book.ts";
 import { History } from "./modelled-markets.ts";
 import { type OfferContext, offerOf } from "./offer.ts";
-import { likenessOf, Pairing } from "./pairing.ts";
+import { likenessOf, Pairing, ROUND_MS } from "./pairing.ts";
 import {
   nameOf,
   type Preview,
@@ -63,7 +63,7 @@ export async function previewImport(
   const rules = await ask(() => commands.rules());
   const isOwn = listing.origin === "own";
   const last = listing.matches.reduce((latest, { start }) => Math.max(latest, start?.at ?? 0), 0);
-  const fixtures = isOwn
+  const fixtures = isOwn && listing.matches.every(({ ref }) => ref !== undefined)
     ? []
     : await listFixtures(commands, { from: wireTime(Math.min(now, last) - SEASON_MS) });
   const history = pricesFromResults && !isOwn ? new History(listing, fixtures) : undefined;
@@ -110,9 +110,9 @@ function stepsOf(context: OfferContext, fixtures: readonly Fixture[]): Step[] {
     ({ start, participants }) => start !== undefined && participants.length > 0,
   );
   const withoutId = usable.filter(({ ref }) => ref === undefined);
-  // The sides may meet again, so a match that was played does not move a later one.
-  const toCome = withoutId.filter(
-    ({ result, start }) => (result?.state ?? "final") === "final" && (start?.at ?? 0) > now,
+  // The sides may meet again, so a match that was played, or is long past, does not move a later one.
+  const toCome = withoutId.filter(({ result, start }) =>
+    result === undefined ? (start?.at ?? 0) > now - ROUND_MS : result.state === "final" && (start?.at ?? 0) > now,
   );
   const pairing = new Pairing(fixtures).byRef(usable).bySidesAndDay(withoutId, "same").moved(toCome, now);
   if (listing.origin === "published") pairing.renamed(withoutId).playedOnAnotherDay(listing);

@@ -1,5 +1,6 @@
 // The rules of a feed, one at a time.
 import { expect, test } from "vitest";
+import { SYSTEM } from "@quorumbook/betting-core";
 import { Feed, SERVICES } from "@quorumbook/sources";
 import { BEGIN, bookOnAClock, DAY, HOUR, MINUTE } from "./book-on-a-clock.ts";
 import { localService, type Reply } from "./local-service.ts";
@@ -45,6 +46,21 @@ async function following(name: string, inPlay = false) {
       reply = body === undefined ? undefined : { body };
       await feed.round();
       return book.fixture({});
+    },
+    /** So long passes without a round, and the leader ticks. */
+    async waits(ms: number) {
+      book.advance(ms);
+      await book.node.node.services.gateway.submit({ type: "expire", actor: SYSTEM });
+      return book.fixture({});
+    },
+    /** Another copy of the feed gets this answer. */
+    async copyAnswers(body: unknown) {
+      reply = { body };
+      await new Feed(book.commands, options).round();
+    },
+    async givesBack(id: number) {
+      for (const by of ["hand", "feed"] as const)
+        await book.commands.call("PUT /api/fixtures/:id/control", { params: { id }, body: { by } });
     },
     restart: () => (feed = new Feed(book.commands, options)),
     waiting: () => book.node.node.services.machine.book.feeds()[0]?.waiting.map(({ reason }) => reason),
@@ -95,18 +111,34 @@ test("silence suspends its matches, also after a restart, and it resumes only it
   await using book = await following("football-data");
   const { id } = await book.answers(footballData("TIMED"));
   book.restart();
-  expect((await book.answers(undefined)).suspension).toBeUndefined();
-  expect((await book.answers(undefined, 5 * MINUTE)).suspension).toEqual({
-    reason: "The data feed is silent",
-  });
+  await book.answers(undefined, 5 * MINUTE);
+  expect((await book.waits(4 * MINUTE)).suspension).toBeUndefined();
+  book.restart();
+  await book.answers(undefined);
+  expect((await book.waits(MINUTE)).suspension).toEqual({ reason: "The data feed is silent" });
   expect((await book.answers(footballData("TIMED"))).suspension).toBeUndefined();
 
   const empty = { resultSet: {}, matches: [] };
   expect((await book.answers(empty)).suspension).toEqual({ reason: "The data feed has lost this match" });
   await book.commands.changeFixture(id, "resume");
+  book.restart();
   expect((await book.answers(empty)).suspension).toBeUndefined();
   await book.commands.changeFixture(id, "suspend", "Floodlights");
   expect((await book.answers(footballData("TIMED"))).suspension).toEqual({ reason: "Floodlights" });
+});
+
+test("the book suspends the matches of a dead feed, and no others", async () => {
+  await using book = await following("football-data");
+  await book.answers(footballData("TIMED"));
+  const markets = [{ type: "1x2" as const, pricing: { odds: [2, 3.4, 3.8] } }];
+  const own = { ref: "own", competition: "League", participants: ["Hill", "Lake"], startsAt: START, markets };
+  await book.commands.importFixtures([own]);
+  expect((await book.waits(10 * MINUTE)).main?.status).toBe("open");
+  const { games } = await book.fixture({ ref: "7" });
+  expect([...new Set(games.map(({ reason }) => reason))]).toEqual(["The data feed is silent"]);
+  book.restart();
+  await book.answers(footballData("TIMED"));
+  expect((await book.fixture({ ref: "7" })).suspension).toBeUndefined();
 });
 
 test("it leaves a match alone that a person has taken over", async () => {
@@ -125,12 +157,39 @@ test("a trader's start stays through new odds and a restart, until the source mo
   const { ref, competition, participants } = await book.answers(priced(1.9));
   const [byHand, moved] = [2, 3].map((hours) => new Date(BEGIN + hours * HOUR).toISOString());
   await book.commands.importFixtures([{ ref, competition, participants, startsAt: byHand! }]);
-  expect((await book.answers(priced(1.8))).startsAt).toBe(byHand);
-  expect(book.waiting()).toEqual([`a person has set the start, which the source has at ${START}`]);
   book.restart();
-  expect((await book.answers(priced(1.7))).startsAt).toBe(byHand);
-  expect((await book.answers(priced(1.7, moved))).startsAt).toBe(moved);
+  expect(await book.answers(priced(1.8))).toMatchObject({
+    startsAt: byHand,
+    model: { from: [{ odds: [1.8, 3.6, 4.1] }] },
+    feed: { name: "football-data:PL", startsAt: START, byHand: ["start"] },
+  });
+  expect((await book.answers(footballData("POSTPONED"))).state).toBe("scheduled");
+  expect(book.waiting()).toEqual(["the source has postponed it, but a person has set its start"]);
+  expect(await book.answers(priced(1.7, moved))).toMatchObject({ startsAt: moved, feed: { byHand: [] } });
   expect(book.waiting()).toEqual([]);
+});
+
+test("a trader's names, competition and model stay through a restart, and the match is still settled", async () => {
+  await using book = await following("football-data");
+  const priced = (homeWin: number) =>
+    footballData("TIMED", "0-0", { odds: { homeWin, draw: 3.6, awayWin: 4.1 } });
+  const { id } = await book.answers(priced(1.9));
+  const names = { participants: ["Reds", "Blues"], competition: "First Division" };
+  const [params, model] = [{ id }, { expectedGoals: [3, 1] }];
+  await book.commands.call("PATCH /api/fixtures/:id", { params, body: { ...names, reason: "Known so" } });
+  await book.commands.call("PUT /api/fixtures/:id/model", { params, body: model });
+  book.restart();
+  expect(await book.answers(priced(1.8))).toMatchObject({ ...names, model });
+  await book.givesBack(id);
+  expect(await book.answers(priced(1.8))).toMatchObject({ ...names, model: { from: [{ type: "1x2" }] } });
+  await book.commands.call("PUT /api/fixtures/:id/model", { params, body: null });
+  expect((await book.answers(priced(1.7))).model).toBeUndefined();
+  book.restart();
+  await book.answers(footballData("FINISHED", "1-0"), 3 * HOUR);
+  expect(await book.answers(footballData("FINISHED", "1-0"), HOUR)).toMatchObject({
+    ...names,
+    state: "final",
+  });
 });
 
 test("prices from results do not replace a trader's model", async () => {
@@ -194,6 +253,7 @@ test("basketball follows the line, keeps a trader's price, and takes no old pric
     "200.5 suspended 1.9",
     "210.5 open 1.9",
   ]);
+  book.restart();
   expect(await shown(odds(1, 1.5, 200.5))).toEqual([
     "winner open 1.55",
     "200.5 suspended 1.9",
@@ -207,10 +267,26 @@ test("basketball follows the line, keeps a trader's price, and takes no old pric
   ]);
   book.restart();
   expect((await shown(odds(5, 1.45, 200.5)))[0]).toBe("winner open 1.4");
-  expect(book.waiting()).toEqual(["a person has set the prices of winner"]);
   await book.commands.setPrices(1, { odds: [1.45, 2.5] });
   await shown(odds(5, 1.45, 200.5));
   expect((await shown(odds(6, 1.5, 200.5)))[0]).toBe("winner open 1.5");
+  await book.copyAnswers(odds(7, 1.52, 200.5));
+  expect((await shown(odds(8, 1.54, 200.5)))[0]).toBe("winner open 1.54");
+
+  const { ref, competition, participants, startsAt } = await book.fixture({});
+  const extra = {
+    type: "total",
+    line: 190.5,
+    period: "withOvertime",
+    pricing: { odds: [1.5, 2.5] },
+  } as const;
+  await book.commands.importFixtures([{ ref, competition, participants, startsAt, markets: [extra] }]);
+  expect((await shown(odds(9, 1.5, 200.5)))[3]).toBe("190.5 open 1.5");
+  expect((await shown(odds(10, 1.5, 190.5))).slice(1)).toEqual([
+    "200.5 suspended 1.9",
+    "210.5 suspended 1.9",
+    "190.5 open 1.5",
+  ]);
   const over = [
     {
       ...event,
@@ -226,6 +302,7 @@ test("basketball follows the line, keeps a trader's price, and takes no old pric
     "lost",
     "won",
     "lost",
+    "won",
   ]);
 });
 

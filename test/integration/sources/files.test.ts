@@ -135,7 +135,9 @@ test("saved answers of The Odds API offer basketball, and settle it with overtim
   const over = { ...event, commence_time: "2026-11-23T00:02:43Z", completed: true, scores };
   expect((await book.run(["scores", saved(JSON.stringify([over]))])).error).toBeUndefined();
   const { games } = await book.fixture({});
-  expect(games.map(({ type, line, outcomes, grades }) => [type, line, outcomes[0]?.odds, grades?.[0]])).toEqual([
+  expect(
+    games.map(({ type, line, outcomes, grades }) => [type, line, outcomes[0]?.odds, grades?.[0]]),
+  ).toEqual([
     ["winner", undefined, 1.52, "won"],
     ["total", 170.5, 1.95, "won"],
     ["handicap", -4.5, 1.9, "lost"],

@@ -5,6 +5,7 @@ import { fieldsOf } from "../base/bytes/layout.ts";
 import { type GameId, SYSTEM, trusted } from "../base/units.ts";
 import type { Envelope } from "../base/values.ts";
 
+import { suspendSilent } from "../features/feeds/suspend-silent.ts";
 import { recordFacts } from "../features/fixtures/record-facts.ts";
 import { changeStatus } from "../features/games/change-status.ts";
 import { catchUp } from "../features/games/follow-fixture.ts";
@@ -64,6 +65,7 @@ export const expire: Declaration<
       stopGame(state, games.get(id) as GameRecord, "suspended", STOP.clock, OUT_OF_DATE);
       stopsLeft--;
     }
+    suspendSilent(state, stopsLeft);
     decideWaiting(state);
     expireDeposits(state);
     const reference = voidOverdue(state);
@@ -111,6 +113,7 @@ export function tickDue(state: BookState, at: number): boolean {
     revealing,
     fixtures.abandoning,
     fixtures.outdating,
+    state.feeds.expiring,
   ];
   return (
     deadlines.some((each) => each.due(at) !== 0) ||

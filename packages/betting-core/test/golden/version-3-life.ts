@@ -72,7 +72,6 @@ function openBook(life: Life): void {
   life.send("reportFeed", {
     name: "scores",
     report: {
-      competition: "Ekstraklasa",
       credit: { text: "Open data", url: "https://scores.example" },
       lastSuccessAt: life.now,
       nextAt: life.now + HOUR,
@@ -80,6 +79,7 @@ function openBook(life: Life): void {
       error: "Too many requests",
       waiting: [{ ref: "pl-9", name: "Łódź – Kraków", reason: "No result" }],
     },
+    validMs: 500 * DAY,
   });
   life.send("reportFeed", { name: "odds", report: { waiting: [] } });
   life.send("reportFeed", { name: "odds" });
@@ -123,6 +123,9 @@ function openMarkets(life: Life): void {
   life.send("setPrices", { actor: "system", gameId: 2, odds: prices(1.8, 2.02) });
   const cup = [RESULT, market("winner", [1.9, 1.9]), { ...TOTAL, period: "withOvertime" }];
   life.send("putFixture", numberedMatch(2, cup));
+  life.send("putFixture", numberedMatch(2, cup, { feed: { name: "scores", updatedAt: life.now } }));
+  life.send("changeFixture", { fixtureId: 2, to: "suspended", reason, byFeed: true });
+  life.send("changeFixture", { fixtureId: 2, to: "open" });
   life.send("putFixture", numberedMatch(2, [market("1x2", [2.1, 3.4, 3.8])], { updatePrices: true }));
   const sets = { ...market("handicap", [1.9, 1.9], -1.5), period: "sets" };
   life.send("putFixture", numberedMatch(3, [market("winner", [1.5, 2.6]), sets], { sport: "tennis" }));

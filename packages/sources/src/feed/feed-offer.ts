@@ -1,78 +1,84 @@
-// What a feed imports: new matches, moved starts, new names and new prices.
+// What a feed imports: new matches, moved starts, new names and new prices. The book keeps what a person has set.
 import type { Commands, FixtureToImport } from "@quorumbook/client";
 import type { Match, Start } from "../match.ts";
-import { ask, type Fixture, hasBegun } from "../sync/book.ts";
+import { type Fixture, hasBegun, isOver, wireTime } from "../sync/book.ts";
 import { modelOfOdds } from "../sync/modelled-markets.ts";
 import { type OfferContext, offerOf, termsOf, withModel } from "../sync/offer.ts";
+import { likenessOf } from "../sync/pairing.ts";
 import { sendFixtures } from "../sync/send-fixtures.ts";
 import { type Finding, type FollowedMatch, STOPS, unsure } from "./followed-match.ts";
-import { kindOf } from "./hand-changes.ts";
 
 /** A service's scores are up to half a minute old, so bets in play wait as long as the book allows. */
 const IN_PLAY = { inPlay: true, delayMs: 30_000 };
 
 export interface FeedContext extends OfferContext {
   readonly commands: Commands;
+  readonly name: string;
   readonly hasOdds: boolean;
   readonly inPlay: boolean;
 }
 
-/** Imports the match unless the source still says what the book was last given. */
+/** Imports the match unless the source still says what the book was last given. @returns with `ref` if it was sent */
 export async function importMatch(
   match: Match,
   start: Start,
   known: Fixture | undefined,
   followed: FollowedMatch,
   context: FeedContext,
-): Promise<Finding & { readonly isChanged?: boolean; readonly ref?: string }> {
-  const { commands, now, hasOdds } = context;
-  const { hand } = followed;
-  const standing = known?.state === "abandoned" ? undefined : known;
-  const terms = termsOf(match, start, known, context);
-  const { startsAt, participants } = standing === undefined ? terms : hand.termsToSend(terms, standing);
-  // The source's odds count the score from its start on. A person may know of an earlier one.
-  const isUnderWay =
-    Math.min(start.at, Date.parse(startsAt)) <= now || match.live !== undefined || match.result !== undefined;
-  const isOpen = !isUnderWay && (standing === undefined || !isPlayed(standing));
-  const priced = isOpen ? pricedFixture(match, start, standing, context) : undefined;
-  const stop = isOpen && hasOdds && priced === undefined ? STOPS.unpriced : undefined;
-  if (priced === undefined && standing === undefined) return {};
-  const { model, markets } = priced ?? {};
-  const isQuoted = standing !== undefined && model === undefined && markets !== undefined;
-  const games = isQuoted ? (await ask(() => commands.fixture(standing.id))).games : [];
-  const free = markets?.filter((market) => !hand.isPricedByHand(market, market.pricing?.odds, games));
-  const finding = { stop, waiting: hand.note };
-  const wanted = JSON.stringify([terms.participants, terms.startsAt, model ?? markets]);
-  const isAsInBook =
-    priced === undefined &&
-    known?.startsAt === startsAt &&
-    String(known.participants) === String(participants);
-  if (isAsInBook) hand.sentTerms(terms);
-  if (wanted === followed.imported || isAsInBook) return finding;
-
-  const fixture = {
-    ...(priced ?? terms),
-    ref: terms.ref,
-    startsAt,
-    participants,
-    ...(known === undefined && context.inPlay && IN_PLAY),
-    ...(isQuoted && { markets: free }),
-  } as FixtureToImport;
-  const [item] = await sendFixtures(commands, [fixture], { dryRun: false, updatePrices: true });
+): Promise<Finding & { readonly ref?: string }> {
+  const { fixture, stop } = wantedFixture(match, start, known, context);
+  if (fixture === undefined) return { stop };
+  const { updatedAt } = match;
+  const feed = { name: context.name, ...(updatedAt !== undefined && { updatedAt: wireTime(updatedAt) }) };
+  const { participants, startsAt, model, markets } = fixture;
+  const wanted = JSON.stringify([participants, startsAt, model ?? markets, feed]);
+  // A person may give a value back at any time, and only an import then replaces it.
+  const isByHand = (known?.feed?.byHand.length ?? 0) > 0;
+  if (wanted === followed.imported && !isByHand) return { stop };
+  const asked = { ...fixture, feed, ...(known === undefined && context.inPlay && IN_PLAY) };
+  const [item] = await sendFixtures(context.commands, [asked], { dryRun: false, updatePrices: true });
   if (item?.result === "refused") {
     // A match that a person has abandoned stays so.
     const isMeant = item.code === "taken_over" || known?.state === "abandoned";
     return isMeant ? {} : unsure(`the book refuses it: ${item.errors?.[0]?.message ?? item.detail}`);
   }
-  hand.sentTerms(terms);
-  for (const market of free ?? []) hand.sentPrices(market, market.pricing?.odds);
-  const offered = new Set(markets?.map(kindOf));
-  await followed.followMarkets(
-    games.filter(({ pricedBy }) => pricedBy !== "model"),
-    (game) => offered.has(kindOf(game)),
-  );
-  followed.imported = wanted;
-  return { ...finding, isChanged: item?.result !== "same", ref: fixture.ref };
+  followed.imported = isByHand ? undefined : wanted;
+  return { stop, ref: fixture.ref };
+}
+
+function wantedFixture(
+  match: Match,
+  start: Start,
+  known: Fixture | undefined,
+  context: FeedContext,
+): Pick<Finding, "stop"> & { readonly fixture?: FixtureToImport } {
+  const { result, live } = match;
+  const { now, hasOdds } = context;
+  const isCalledOff = result?.state === "postponed" || result?.state === "abandoned";
+  if (known !== undefined && (isCalledOff || likenessOf(match, known) === "swapped")) {
+    // The book learns only the time of this answer, so that an older one does not open the match again.
+    const { ref, competition, feed } = known;
+    if (feed === undefined || isOver(known)) return {};
+    return { fixture: { ref, competition, participants: feed.participants, startsAt: feed.startsAt } };
+  }
+  if (known?.state === "final") return {};
+  const standing = known === undefined || known.state === "abandoned" ? undefined : asFeedLeftIt(known);
+  const terms = termsOf(match, start, standing ?? known, context) as FixtureToImport;
+  // The source's odds count the score from its start on. A person may know of an earlier one.
+  const byHandAt = standing?.startsAt === terms.startsAt ? Date.parse(known?.startsAt ?? "") : start.at;
+  const isUnderWay = Math.min(start.at, byHandAt) <= now || live !== undefined || result !== undefined;
+  const isOpen = !isUnderWay && (standing === undefined || !isPlayed(standing));
+  const priced = isOpen ? pricedFixture(match, start, standing, context) : undefined;
+  if (priced !== undefined) return { fixture: { ...priced, ref: terms.ref } };
+  return standing === undefined
+    ? {}
+    : { fixture: terms, stop: isOpen && hasOdds ? STOPS.unpriced : undefined };
+}
+
+/** A person's start and names must not come back to the book as the source's. */
+function asFeedLeftIt(fixture: Fixture): Fixture {
+  const { startsAt, participants } = fixture.feed ?? fixture;
+  return { ...fixture, startsAt, participants };
 }
 
 /** A fixture that has only passed its start gets new prices with a later one. */

@@ -7,7 +7,7 @@ import { likenessOf, Pairing } from "../sync/pairing.ts";
 import { nameOf } from "../sync/preview.ts";
 import { isPlaceholder } from "../text/names.ts";
 import { type FeedContext, importMatch } from "./feed-offer.ts";
-import { type Finding, FollowedMatch, lostFinding, STOPS } from "./followed-match.ts";
+import { type Finding, FollowedMatch, lostFinding, overdueOf } from "./followed-match.ts";
 import type { Service } from "./service.ts";
 
 export interface Waiting {
@@ -17,6 +17,8 @@ export interface Waiting {
 }
 
 export interface SyncOptions {
+  /** The book marks the feed's fixtures with this name. */
+  readonly name: string;
   readonly service: Service;
   /** Matches are offered so long before their start. */
   readonly aheadMs: number;
@@ -27,8 +29,6 @@ export interface SyncOptions {
 const SEASON_MS = 365 * 86_400_000;
 
 export class FeedSync {
-  /** The book's name of the competition. It finds the feed's fixtures when the source names none. */
-  competition: string | undefined;
   /** What waits for a person. */
   waiting: readonly Waiting[] = [];
   /** The starts of the fixtures that have no result yet, and wait for no person. Undefined before the first answer. */
@@ -39,41 +39,56 @@ export class FeedSync {
   readonly #options: SyncOptions;
   /** By fixture. It has only those of the last answer, so it does not grow. */
   #followed = new Map<number, FollowedMatch>();
-  /** Fixtures keep the name that their competition had at their import. */
-  #earlierNames: readonly string[] = [];
 
   constructor(commands: Commands, options: SyncOptions) {
     this.#commands = commands;
     this.#options = options;
   }
 
-  /** @param validMs how long a live score holds @throws BookError if the book does not answer */
-  async sync(listing: Listing, now: number, validMs: number): Promise<void> {
-    const { service, inPlay, say } = this.#options;
+  /**
+   * @param validMs how long a live score holds
+   * @param waited what waited for a person in the feed's last report
+   * @throws BookError if the book does not answer
+   */
+  async sync(listing: Listing, now: number, validMs: number, waited: readonly Waiting[]): Promise<void> {
+    const { name: feed, service, inPlay, say } = this.#options;
     const commands = this.#commands;
     const matches = listing.matches.filter(
       ({ start, participants }) => start !== undefined && !participants.some(isPlaceholder),
     );
-    const named = matches[0]?.competition;
-    const fixtures = await this.#fixtures(now, named, matches);
+    const fixtures = await this.#fixtures(now, matches);
     const withoutId = matches.filter(({ ref }) => ref === undefined);
     const toCome = withoutId.filter(({ result }) => result === undefined);
     const pairing = new Pairing(fixtures).byRef(matches).bySidesAndDay(withoutId, "same").renamed(withoutId);
     pairing.bySidesAndDay(withoutId, "swapped").moved(toCome, now).playedOnAnotherDay(listing);
     const history = service.hasOdds ? undefined : new History(listing, fixtures);
     const rules = await ask(() => commands.rules());
-    const context: FeedContext = { commands, listing, rules, now, history, inPlay, hasOdds: service.hasOdds };
+    const context: FeedContext = {
+      commands,
+      name: feed,
+      listing,
+      rules,
+      now,
+      history,
+      inPlay,
+      hasOdds: service.hasOdds,
+    };
 
     const round: { fixture: Fixture | undefined; name: string; ref: string; finding: Finding }[] = [];
     for (const match of matches) {
-      const done = await this.#syncMatch(match, pairing.fixtureOf(match), context, validMs);
+      const known = pairing.fixtureOf(match);
+      const reason = waited.find(({ ref }) => ref === known?.ref)?.reason;
+      const done =
+        known !== undefined && isOlder(match, known, feed)
+          ? { fixture: known, finding: { waiting: reason ?? overdueOf(known, now) } }
+          : await this.#syncMatch(match, known, context, validMs);
       round.push({
         ...done,
         name: done.fixture?.name ?? nameOf(match),
         ref: done.fixture?.ref ?? match.ref ?? "",
       });
     }
-    for (const fixture of fixtures.filter((one) => !pairing.isTaken(one) && service.refs.test(one.ref))) {
+    for (const fixture of fixtures.filter((one) => !pairing.isTaken(one) && one.feed?.name === feed)) {
       const finding = fixture.control === "hand" ? {} : lostFinding(fixture, now);
       await this.#followerOf(fixture).setStop(fixture, finding.stop);
       round.push({ fixture, name: fixture.name, ref: fixture.ref, finding });
@@ -94,18 +109,6 @@ export class FeedSync {
     this.openStarts = open.map(({ startsAt }) => Date.parse(startsAt));
     this.isUnconfirmed = open.some((fixture) => this.#followerOf(fixture).isUnconfirmed);
     this.#followed = new Map(own.map((fixture) => [fixture.id, this.#followerOf(fixture)]));
-    this.#earlierNames = [
-      ...new Set(own.filter((fixture) => !isOver(fixture)).map(({ competition }) => competition)),
-    ];
-    this.competition = named ?? this.competition;
-  }
-
-  /** Suspends all its matches, because nobody knows what has happened in them. */
-  async suspendAll(now: number): Promise<void> {
-    for (const fixture of await this.#fixtures(now, undefined, [])) {
-      const isOwn = this.#followed.has(fixture.id) || this.#options.service.refs.test(fixture.ref);
-      if (isOwn && isPending(fixture)) await this.#followerOf(fixture).setStop(fixture, STOPS.silent);
-    }
   }
 
   async #syncMatch(match: Match, known: Fixture | undefined, context: FeedContext, validMs: number) {
@@ -114,15 +117,8 @@ export class FeedSync {
     const followed = known === undefined ? new FollowedMatch(commands) : this.#followerOf(known);
     const isWanted = known !== undefined || this.#isSoon(match, now);
     if (!isWanted || start === undefined || known?.control === "hand") return { fixture: known, finding: {} };
-    const waited = this.waiting.find(({ ref }) => ref === known?.ref)?.reason;
-    if (!followed.isCurrent(match)) return { fixture: known, finding: { waiting: waited } };
-    followed.hand.begin(waited);
-    const isCalledOff = result?.state === "postponed" || result?.state === "abandoned";
-    const isSwapped = known !== undefined && likenessOf(match, known) === "swapped";
-    const imports = !isCalledOff && !isSwapped && known?.state !== "final";
-    const imported = imports ? await importMatch(match, start, known, followed, context) : {};
-    const isUnread = imported.ref !== undefined && (imported.isChanged === true || known === undefined);
-    let fixture = isUnread ? await findFixture(commands, imported.ref ?? "") : known;
+    const imported = await importMatch(match, start, known, followed, context);
+    let fixture = imported.ref === undefined ? known : await findFixture(commands, imported.ref);
     if (fixture === undefined) return { fixture, finding: imported };
     if (fixture.id !== known?.id) this.#options.say(`${fixture.name} is offered, for ${fixture.startsAt}`);
     this.#followed.set(fixture.id, followed);
@@ -142,15 +138,15 @@ export class FeedSync {
     return isToCome && start !== undefined && start.at > now && start.at <= now + this.#options.aheadMs;
   }
 
-  /** The fixtures of the competition, and those that have the ref of a match in another. */
-  async #fixtures(now: number, named: string | undefined, matches: readonly Match[]): Promise<Fixture[]> {
-    const fixtures: Fixture[] = [];
-    for (const competition of new Set([named, this.competition, ...this.#earlierNames])) {
-      if (competition === undefined) continue;
-      fixtures.push(
-        ...(await listFixtures(this.#commands, { competition, from: wireTime(now - SEASON_MS) })),
-      );
-    }
+  /** The feed's own fixtures, those of its competition, and those that have the ref of a match in another. */
+  async #fixtures(now: number, matches: readonly Match[]): Promise<Fixture[]> {
+    const competition = matches[0]?.competition;
+    const from = wireTime(now - SEASON_MS);
+    const own = await listFixtures(this.#commands, { feed: this.#options.name, from });
+    const named = competition === undefined ? [] : await listFixtures(this.#commands, { competition, from });
+    const fixtures = [...new Map([...own, ...named].map((one) => [one.id, one])).values()].sort(
+      (a, b) => a.id - b.id,
+    );
     const refs = new Set(fixtures.map(({ ref }) => ref));
     for (const match of matches.filter((one) => this.#isSoon(one, now))) {
       const fixture =
@@ -168,6 +164,11 @@ export class FeedSync {
     this.#followed.set(id, followed);
     return followed;
   }
+}
+
+/** Whether the book has had a newer answer of the source. */
+function isOlder({ updatedAt = Infinity }: Match, { feed }: Fixture, name: string): boolean {
+  return feed?.name === name && feed.updatedAt !== undefined && updatedAt < Date.parse(feed.updatedAt);
 }
 
 function isPending(fixture: Fixture): boolean {

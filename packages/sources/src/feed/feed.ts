@@ -5,7 +5,7 @@ import type { Listing } from "../match.ts";
 import { OpenQuestion } from "../open-question.ts";
 import { ask, wireTime } from "../sync/book.ts";
 import { Connection, SourceError } from "./connection.ts";
-import { FeedSync } from "./feed-sync.ts";
+import { FeedSync, type Waiting } from "./feed-sync.ts";
 import { pauseForQuota } from "./pace.ts";
 import type { Service, Urgency } from "./service.ts";
 
@@ -21,6 +21,8 @@ export interface FeedOptions {
   readonly inPlay: boolean;
   /** Replaces the service's own pauses. The quota still holds. */
   readonly everyMs?: number | undefined;
+  /** No round follows, so the book expects none, as after the import of a file. */
+  readonly once?: boolean | undefined;
   readonly say: (line: string) => void;
   readonly now: () => number;
 }
@@ -32,10 +34,15 @@ export interface Round {
   readonly error?: string | undefined;
 }
 
+interface Outcome extends Round {
+  /** How long the book may go without a newer answer. A failed round leaves the time of the last good one. */
+  readonly validMs?: number | undefined;
+}
+
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
-/** After so long without an answer, the feed suspends its matches. */
+/** When an answer is overdue by so long, the book suspends the feed's matches. */
 const SILENCE_MS = 5 * MINUTE_MS;
 /** A quota that allows no question for so long counts as used up. */
 const STARVED_MS = DAY_MS;
@@ -51,9 +58,7 @@ export class Feed {
   readonly #options: FeedOptions;
   readonly #connection: Connection;
   readonly #sync: FeedSync;
-  #hasRecalled = false;
-  #lastSuccessAt: number | undefined;
-  #failing: { readonly since: number; readonly count: number } | undefined;
+  #failures = 0;
   #lastError: string | undefined;
 
   constructor(commands: Commands, options: FeedOptions) {
@@ -62,7 +67,7 @@ export class Feed {
     this.#commands = commands;
     this.#options = options;
     this.#connection = new Connection(url);
-    this.#sync = new FeedSync(commands, { service, aheadMs: days * DAY_MS, inPlay, say });
+    this.#sync = new FeedSync(commands, { name: this.name, service, aheadMs: days * DAY_MS, inPlay, say });
   }
 
   /** The pause after a round that has thrown a `BookError`. */
@@ -76,7 +81,9 @@ export class Feed {
   /** Asks the service once. @throws BookError if the book does not answer, and OpenQuestion without a zone */
   async round(): Promise<Round> {
     const { service, competition, key = "", zone, now, say } = this.#options;
-    await this.#recall();
+    // No quota is spent while the book is down, or refuses the feed's key.
+    const { items } = await ask(() => this.#commands.call("GET /api/admin/feeds", { query: {} }));
+    const last = items.find(({ name }) => name === this.name);
     const wantsScores = this.#sync.openStarts?.some((start) => start <= now()) ?? true;
     let listing: Listing | SourceError;
     try {
@@ -86,41 +93,27 @@ export class Feed {
         throw error;
       listing = error instanceof SourceError ? error : new SourceError(error.message);
     }
-    const { waitMs, error } =
-      listing instanceof SourceError ? await this.#failed(listing) : await this.#answered(listing);
+    const { waitMs, error, validMs }: Outcome =
+      listing instanceof SourceError
+        ? this.#failed(listing)
+        : await this.#answered(listing, last?.waiting ?? []);
     const shown =
       error &&
       asText(key === "" ? error : error.replaceAll(key, "…").replaceAll(encodeURIComponent(key), "…"));
     if (shown !== this.#lastError)
       say(shown === undefined ? `${service.title} answers again` : `${service.title}: ${shown}`);
     this.#lastError = shown;
-    await this.#report(shown, waitMs);
+    const lastSuccessAt = listing instanceof SourceError ? last?.lastSuccessAt : wireTime(now());
+    const waiting = listing instanceof SourceError ? (last?.waiting ?? []) : this.#sync.waiting;
+    await this.#report({ waitMs, error: shown, validMs }, lastSuccessAt ?? undefined, waiting);
     return { waitMs, error: shown };
   }
 
-  /**
-   * Its last report has the competition, which a silent source cannot tell. Each round reads it, so that no quota is
-   * spent while the book is down or refuses the feed's key.
-   */
-  async #recall(): Promise<void> {
-    const { items } = await ask(() => this.#commands.call("GET /api/admin/feeds", { query: {} }));
-    if (this.#hasRecalled) return;
-    const last = items.find(({ name }) => name === this.name);
-    this.#sync.competition = last?.competition ?? undefined;
-    this.#sync.waiting = last?.waiting ?? [];
-    this.#lastSuccessAt = last?.lastSuccessAt ? Date.parse(last.lastSuccessAt) : undefined;
-    this.#hasRecalled = true;
-  }
-
-  async #answered(listing: Listing): Promise<Round> {
+  async #answered(listing: Listing, waited: readonly Waiting[]): Promise<Outcome> {
     const now = this.#options.now();
-    this.#failing = undefined;
-    this.#lastSuccessAt = now;
-    await this.#sync.sync(
-      listing,
-      now,
-      Math.min(DAY_MS, Math.max(MINUTE_MS / 2, 3 * this.#pauseOf("playing", now))),
-    );
+    this.#failures = 0;
+    const liveMs = Math.min(DAY_MS, Math.max(MINUTE_MS / 2, 3 * this.#pauseOf("playing", now)));
+    await this.#sync.sync(listing, now, liveMs, waited);
     const starts = this.#sync.openStarts ?? [];
     const isPlaying =
       this.#sync.isUnconfirmed || starts.some((start) => start <= now && now - start < PLAYING_MS);
@@ -129,15 +122,14 @@ export class Feed {
     const playingMs = this.#pauseOf("playing", now);
     // No pause reaches far into a match.
     const waitMs = Math.min(this.#pauseOf(urgency, now), Math.max(untilNextMs, playingMs));
-    if (waitMs < STARVED_MS && (this.#connection.quotaLeft ?? Infinity) > 0) return { waitMs };
-    await this.#sync.suspendAll(now);
-    return { waitMs, error: "its quota is nearly used up, so the matches are suspended" };
+    if (waitMs >= STARVED_MS || this.#connection.quotaLeft === 0)
+      return { waitMs, validMs: 0, error: "its quota is nearly used up, so the matches are suspended" };
+    return { waitMs, validMs: this.#options.once === true ? undefined : Math.ceil(waitMs) + SILENCE_MS };
   }
 
-  async #failed({ message, waitMs: askedMs }: SourceError): Promise<Round> {
+  #failed({ message, waitMs: askedMs }: SourceError): Outcome {
     const now = this.#options.now();
-    const { since, count } = this.#failing ?? { since: now, count: 0 };
-    this.#failing = { since, count: count + 1 };
+    const count = this.#failures++;
     const backoffMs = Math.min(
       this.#options.everyMs ?? Infinity,
       BACKOFF_MS.most,
@@ -146,7 +138,6 @@ export class Feed {
     // A failed round may have cost credits, so the quota counts from the second failure on.
     const quotaMs = count === 0 ? 0 : pauseForQuota(this.#connection.quotaLeft, "playing", now);
     const waitMs = Math.max(askedMs, backoffMs, Math.min(quotaMs, HOUR_MS));
-    if (now + waitMs - since >= SILENCE_MS) await this.#sync.suspendAll(now);
     return { waitMs, error: message };
   }
 
@@ -157,8 +148,11 @@ export class Feed {
     return Math.max(everyMs ?? usualMs, pauseForQuota(this.#connection.quotaLeft, urgency, now));
   }
 
-  async #report(error: string | undefined, waitMs: number): Promise<void> {
-    const { competition, waiting } = this.#sync;
+  async #report(
+    { waitMs, error, validMs }: Outcome,
+    lastSuccessAt: string | undefined,
+    waiting: readonly Waiting[],
+  ): Promise<void> {
     const { quotaLeft } = this.#connection;
     const { credit } = this.#options.service;
     const body = {
@@ -166,9 +160,9 @@ export class Feed {
       waiting: waiting
         .slice(0, WAITING_MAX)
         .map(({ ref, name, reason }) => ({ ref, name: asText(name), reason: asText(reason) })),
-      ...(competition !== undefined && { competition: asText(competition) }),
+      ...(validMs !== undefined && { validMs }),
       ...(credit !== undefined && { credit }),
-      ...(this.#lastSuccessAt !== undefined && { lastSuccessAt: wireTime(this.#lastSuccessAt) }),
+      ...(lastSuccessAt !== undefined && { lastSuccessAt }),
       ...(quotaLeft !== undefined && { quotaLeft }),
       ...(error !== undefined && { error }),
     };

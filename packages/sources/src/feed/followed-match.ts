@@ -1,16 +1,14 @@
 // One match as a feed follows it. What it remembers only makes it careful: after a restart it waits again.
-import type { Commands, Facts, Game } from "@quorumbook/client";
+import type { Commands, Facts } from "@quorumbook/client";
 import type { Live, Match, Result } from "../match.ts";
 import { ask, type Fixture, hasBegun, isOver, refusalIn } from "../sync/book.ts";
 import { factsOf } from "../sync/facts.ts";
 import { LIVE_VERSION } from "../sync/offer.ts";
 import { isSameDay, likenessOf } from "../sync/pairing.ts";
 import { resultInWords } from "../sync/preview.ts";
-import { HandChanges } from "./hand-changes.ts";
 
-/** Bettors read these reasons. The feed resumes only a suspension that has one of them. */
+/** Bettors read these reasons. */
 export const STOPS = {
-  silent: "The data feed is silent",
   lost: "The data feed has lost this match",
   unpriced: "The data feed has no prices",
   unsure: "The data feed is being checked",
@@ -34,16 +32,11 @@ const OVERDUE_MS = 2 * 86_400_000;
 const PHASE_ORDER = ["firstHalf", "halfTime", "secondHalf", "ended"];
 
 export class FollowedMatch {
-  /** The last import that the book took, so that an unchanged source does not undo a person's change. */
+  /** The last import that the book took, so that an unchanged source costs no request. */
   imported: string | undefined;
-  readonly hand = new HandChanges();
   readonly #commands: Commands;
-  #updatedAt = -Infinity;
   /** What the source has been saying since when. */
   #claim: { readonly text: string; readonly since: number } | undefined;
-  /** The suspension that it last set, or found. If a person resumes that, it is not set again. */
-  #stop: Stop | undefined;
-  #wasScheduled = false;
 
   constructor(commands: Commands) {
     this.#commands = commands;
@@ -52,13 +45,6 @@ export class FollowedMatch {
   /** Whether the source's claim still has to be confirmed. */
   get isUnconfirmed(): boolean {
     return this.#claim !== undefined;
-  }
-
-  /** False for an answer that is older than one it has seen. */
-  isCurrent({ updatedAt }: Match): boolean {
-    if (updatedAt !== undefined && updatedAt < this.#updatedAt) return false;
-    this.#updatedAt = updatedAt ?? this.#updatedAt;
-    return true;
   }
 
   /** Sends the live score or the result. @param validMs how long a live score holds */
@@ -79,10 +65,8 @@ export class FollowedMatch {
     if (fault !== undefined) return unsure(fault.text);
     try {
       if (result?.state === "postponed") return await this.#postpone(match, fixture);
-      this.#wasScheduled = true;
       if (result !== undefined) return await this.#settle(match, result, fixture, heldFor, validMs);
-      const overdue =
-        age > OVERDUE_MS && fixture.state !== "postponed" ? "the source has no result yet" : undefined;
+      const overdue = overdueOf(fixture, now);
       if (live === undefined || fixture.state === "postponed") return { waiting: overdue };
       return { waiting: overdue, ...(await this.#sendLive(live, fixture, heldFor, validMs)) };
     } catch (error) {
@@ -91,43 +75,23 @@ export class FollowedMatch {
     }
   }
 
-  /** Suspends the fixture, or lifts the feed's own suspension. A person's suspension stays as it is. */
+  /** Suspends the fixture, or lifts the feed's own suspension. The book keeps what a person has done. */
   async setStop(fixture: Fixture, stop: Stop | undefined): Promise<void> {
-    if (isOver(fixture) || fixture.control === "hand") return;
-    const { suspension, id } = fixture;
-    const isOwn = Object.values<string>(STOPS).includes(suspension?.reason ?? "");
-    const suspends =
-      stop !== undefined &&
-      stop !== this.#stop &&
-      (suspension === undefined || (isOwn && suspension.reason !== stop));
-    try {
-      if (suspends) await ask((key) => this.#commands.changeFixture(id, "suspend", stop, key));
-      if (stop === undefined && isOwn)
-        await ask((key) => this.#commands.changeFixture(id, "resume", "", key));
-      // Under a person's suspension, the feed's own is still due.
-      this.#stop = suspension === undefined || isOwn ? stop : undefined;
-    } catch (error) {
-      refusalIn(error);
-    }
-  }
-
-  /** Suspends quoted markets that the source has dropped, such as an old line, and opens those that it has again. */
-  async followMarkets(games: readonly Game[], isOffered: (game: Game) => boolean): Promise<void> {
-    for (const game of games) {
-      const isOwnStop = game.status === "suspended" && game.reason === STOPS.unpriced;
-      const change = (to: "suspend" | "resume", reason: string) =>
-        ask(() => this.#commands.changeStatus(game.id, to, reason)).catch(refusalIn);
-      if (game.status === "open" && !isOffered(game)) await change("suspend", STOPS.unpriced);
-      if (isOwnStop && isOffered(game)) await change("resume", "");
-    }
+    const { id, feed, suspension, control } = fixture;
+    const isByHand = control === "hand" || (suspension !== undefined && feed?.stop === undefined);
+    if (feed === undefined || feed.stop === stop || isByHand || isOver(fixture)) return;
+    const route = `POST /api/fixtures/:id/${stop === undefined ? "resume" : "suspend"}` as const;
+    const body = { ...(stop !== undefined && { reason: stop }), byFeed: true } as const;
+    await ask((key) => this.#commands.call(route, { params: { id }, body }, key)).catch(refusalIn);
   }
 
   async #postpone({ start }: Match, fixture: Fixture): Promise<Finding> {
-    // With another start in the book, a person may have given the match its new date already.
-    const isNews = this.#wasScheduled || start === undefined || isSameDay(start, fixture);
-    if (fixture.state !== "postponed" && isNews)
-      await this.#record(fixture, { state: "postponed", startsAt: fixture.startsAt });
-    this.#wasScheduled = false;
+    if (fixture.state === "postponed") return {};
+    // A person may have given the match its new date already.
+    const isByHand =
+      fixture.feed?.byHand.includes("start") ?? (start !== undefined && !isSameDay(start, fixture));
+    if (isByHand) return { waiting: "the source has postponed it, but a person has set its start" };
+    await this.#record(fixture, { state: "postponed", startsAt: fixture.startsAt });
     return {};
   }
 
@@ -197,6 +161,13 @@ export function lostFinding(fixture: Fixture, now: number): Finding {
     ? "the source has lost it before its result"
     : "the source has lost it";
   return { stop: STOPS.lost, waiting };
+}
+
+export function overdueOf(fixture: Fixture, now: number): string | undefined {
+  const isOverdue = now - Date.parse(fixture.startsAt) > OVERDUE_MS;
+  return isOverdue && !isOver(fixture) && fixture.state !== "postponed"
+    ? "the source has no result yet"
+    : undefined;
 }
 
 export function unsure(waiting: string): Finding {

@@ -30,8 +30,6 @@ export interface Service {
   readonly hasOdds: boolean;
   /** The pause between two questions during a match, if the service is quick enough for bets in play. */
   readonly inPlayMs?: number;
-  /** The form of the refs that it makes. A fixture with another ref is not its own, so it is never missed. */
-  readonly refs: RegExp;
   /** The least pause between two questions. */
   readonly pauseMs: Readonly<Record<Urgency, number>>;
   /** @throws SourceError, InputError */

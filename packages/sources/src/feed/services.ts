@@ -31,7 +31,6 @@ const oddsApi: Service = {
   needsKey: true,
   competition: "soccer_epl",
   hasOdds: true,
-  refs: /^[0-9a-f]{32}$/,
   pauseMs: { playing: MINUTE_MS, near: 2 * MINUTE_MS, idle: 10 * MINUTE_MS },
   async ask(get, { competition, key, wantsScores }) {
     // Each market costs a credit. In football, two are enough for the model.
@@ -66,7 +65,6 @@ const footballData: Service = {
   },
   hasOdds: false,
   inPlayMs: 10_000,
-  refs: /^\d+$/,
   pauseMs: USUAL_PAUSES,
   async ask(get, { competition, key }) {
     const json = await get(`v4/competitions/${competition}/matches`, { "x-auth-token": key });
@@ -88,7 +86,6 @@ const openLigaDb: Service = {
     url: "https://www.openligadb.de/",
   },
   hasOdds: false,
-  refs: /^\d+$/,
   pauseMs: USUAL_PAUSES,
   async ask(get, { competition, now }) {
     const path = competition.includes("/") ? competition : `${competition}/${seasonOf(now)}`;
@@ -104,7 +101,6 @@ const openfootball: Service = {
   needsKey: false,
   competition: "en.1",
   hasOdds: false,
-  refs: /\/\d{4}-\d\d-\d\d$/,
   pauseMs: { playing: 15 * MINUTE_MS, near: 15 * MINUTE_MS, idle: 60 * MINUTE_MS },
   async ask(get, { competition, zone, now }) {
     const season = `${seasonOf(now)}-${String(seasonOf(now) + 1).slice(2)}`;

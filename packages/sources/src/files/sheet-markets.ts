@@ -7,7 +7,10 @@ import { PRICE_COLUMNS } from "./columns.ts";
 import { type CellType, oneOf, SheetRows } from "./sheet-rows.ts";
 import { plainNumber } from "./spreadsheet-habits.ts";
 
-export const WHOLE: CellType<number> = { expected: "a whole number such as 5000", read: (text) => readWhole(plainNumber(text)) };
+export const WHOLE: CellType<number> = {
+  expected: "a whole number such as 5000",
+  read: (text) => readWhole(plainNumber(text)),
+};
 const PERIODS = oneOf(["firstHalf", "withOvertime", "sets"]);
 
 export function marketsOf(match: SheetRows): Market[] {
@@ -21,7 +24,10 @@ export function marketsOf(match: SheetRows): Market[] {
 }
 
 function lineType({ layout }: SheetRows): CellType<number> {
-  return { expected: "a number such as 2.5", read: (text) => readDecimal(plainNumber(text), layout.separator) };
+  return {
+    expected: "a number such as 2.5",
+    read: (text) => readDecimal(plainNumber(text), layout.separator),
+  };
 }
 
 function marketOfRow(row: SheetRows): Market | undefined {

@@ -50,7 +50,9 @@ export function readSheet(
       ({ cells }) =>
         cells.some((cell) => cell !== "") && !grid.header.every((title, at) => title === (cells[at] ?? "")),
     );
-  const unread = new Set(filled.filter((row, at) => isTotalRow(layout, row) || (at === 0 && isUnitsRow(layout, row))));
+  const unread = new Set(
+    filled.filter((row, at) => isTotalRow(layout, row) || (at === 0 && isUnitsRow(layout, row))),
+  );
   const rows = filled.filter((row) => !unread.has(row));
   if (rows.length === 0) throw new InputError("the file has a header but no rows");
   checkRows(rows.length);
@@ -71,7 +73,10 @@ export function readSheet(
     const match = readMatch(cells, starts);
     return {
       ...match,
-      competition: publisher?.competitions?.[match.competition ?? ""] ?? spellings?.get(match.competition ?? "") ?? match.competition,
+      competition:
+        publisher?.competitions?.[match.competition ?? ""] ??
+        spellings?.get(match.competition ?? "") ??
+        match.competition,
       counts: publisher?.mayCountExtraTime?.((column) => cells.text(column), hasGroups)
         ? "perhapsExtraTime"
         : undefined,
@@ -79,7 +84,12 @@ export function readSheet(
   });
   const { notes, question } = starts.findings;
   if (unread.size > 0)
-    notes.push(`Rows of totals or units are not read: ${[...unread].slice(0, 12).map(({ number }) => number).join(", ")}.`);
+    notes.push(
+      `Rows of totals or units are not read: ${[...unread]
+        .slice(0, 12)
+        .map(({ number }) => number)
+        .join(", ")}.`,
+    );
   return {
     format: publisher?.format ?? "a sheet",
     origin: publisher === undefined ? (isOwn ? "own" : "sheet") : "published",
@@ -116,7 +126,9 @@ function usualSpellings(names: readonly string[]): Map<string, string> {
   const rowsOf = Map.groupBy(names, (name) => name);
   const mostFirst = [...rowsOf].sort(([, a], [, b]) => b.length - a.length).map(([name]) => name);
   const groups = Map.groupBy(mostFirst.filter(Boolean), (name) => nameKey(name.normalize("NFKC")));
-  return new Map([...groups.values()].flatMap((same) => same.map((name) => [name, same[0] ?? name] as const)));
+  return new Map(
+    [...groups.values()].flatMap((same) => same.map((name) => [name, same[0] ?? name] as const)),
+  );
 }
 
 /** Rows with the same ref are one match. So are rows without one that have the same sides and start. */

@@ -35,11 +35,11 @@ function readEvent(event: unknown, place: string): Omit<Match, "place"> {
   const offers = listAt(event, "bookmakers")
     .toSorted((a, b) => textAt(a, "key").localeCompare(textAt(b, "key"), "en"))
     .flatMap((bookmaker) => listAt(bookmaker, "markets"));
-  const stamps = [event, ...listAt(event, "bookmakers"), ...offers].flatMap(
-    (one) => stampAt(one, "last_update") ?? [],
-  );
   const scores = sides.map((side) => listAt(event, "scores").find((one) => textAt(one, "name") === side));
   const score = scoreAt(scores, "0.score", "1.score");
+  // Odds in play can be newer than the final score, so they do not date a match that has a score.
+  const dated = score === undefined ? [event, ...listAt(event, "bookmakers"), ...offers] : [event];
+  const stamps = dated.flatMap((one) => stampAt(one, "last_update") ?? []);
   const isOver = valueAt(event, "completed") === true;
   return {
     ref: refOfId(textAt(event, "id")),

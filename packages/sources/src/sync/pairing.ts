@@ -10,8 +10,19 @@ export const ROUND_MS = 4 * 24 * HOUR_MS;
 /** How the names of a match relate to those of a fixture. `oneDiffers` may be a new spelling, or another match. */
 export type Likeness = "same" | "swapped" | "oneDiffers" | "other";
 
-export function likenessOf(match: Match, fixture: Fixture): Likeness {
-  const [ours, theirs] = [match.participants.map(nameKey), fixture.participants.map(nameKey)];
+/** A fixture that a person has renamed is also known by the names of its feed. */
+export function likenessOf({ participants }: Match, fixture: Fixture): Likeness {
+  const ours = participants.map(nameKey);
+  const found = namesOf(fixture).map((theirs) => likenessOfNames(ours, theirs));
+  return (["same", "swapped", "oneDiffers"] as const).find((one) => found.includes(one)) ?? "other";
+}
+
+function namesOf({ participants, feed }: Fixture): string[][] {
+  const all = feed?.byHand.includes("names") ? [participants, feed.participants] : [participants];
+  return all.map((names) => names.map(nameKey));
+}
+
+function likenessOfNames(ours: readonly string[], theirs: readonly string[]): Likeness {
   if (ours.length !== theirs.length) return "other";
   const inPlace = ours.filter((name, at) => name === theirs[at]).length;
   if (inPlace === ours.length) return "same";
@@ -39,7 +50,7 @@ export class Pairing {
   constructor(fixtures: readonly Fixture[]) {
     for (const fixture of fixtures) this.#byRef.set(fixture.ref, fixture);
     for (const fixture of this.#byRef.values()) {
-      for (const name of fixture.participants.map(nameKey)) {
+      for (const name of new Set(namesOf(fixture).flat())) {
         const others = this.#byName.get(name) ?? [];
         others.push(fixture);
         this.#byName.set(name, others);

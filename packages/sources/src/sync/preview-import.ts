@@ -63,9 +63,10 @@ export async function previewImport(
   const rules = await ask(() => commands.rules());
   const isOwn = listing.origin === "own";
   const last = listing.matches.reduce((latest, { start }) => Math.max(latest, start?.at ?? 0), 0);
-  const fixtures = isOwn && listing.matches.every(({ ref }) => ref !== undefined)
-    ? []
-    : await listFixtures(commands, { from: wireTime(Math.min(now, last) - SEASON_MS) });
+  const fixtures =
+    isOwn && listing.matches.every(({ ref }) => ref !== undefined)
+      ? []
+      : await listFixtures(commands, { from: wireTime(Math.min(now, last) - SEASON_MS) });
   const history = pricesFromResults && !isOwn ? new History(listing, fixtures) : undefined;
   const asked = stepsOf({ listing, rules, now, history }, fixtures);
   const previewed = await send(commands, asked, { dryRun: true, updatePrices });
@@ -112,7 +113,9 @@ function stepsOf(context: OfferContext, fixtures: readonly Fixture[]): Step[] {
   const withoutId = usable.filter(({ ref }) => ref === undefined);
   // The sides may meet again, so a match that was played, or is long past, does not move a later one.
   const toCome = withoutId.filter(({ result, start }) =>
-    result === undefined ? (start?.at ?? 0) > now - ROUND_MS : result.state === "final" && (start?.at ?? 0) > now,
+    result === undefined
+      ? (start?.at ?? 0) > now - ROUND_MS
+      : result.state === "final" && (start?.at ?? 0) > now,
   );
   const pairing = new Pairing(fixtures).byRef(usable).bySidesAndDay(withoutId, "same").moved(toCome, now);
   if (listing.origin === "published") pairing.renamed(withoutId).playedOnAnotherDay(listing);

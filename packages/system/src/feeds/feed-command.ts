@@ -83,6 +83,7 @@ export function feedCommands(program: Command, shell: Shell): void {
         zone: flags.zone,
         inPlay,
         everyMs,
+        once: flags.once,
         say,
         now: Date.now,
       });

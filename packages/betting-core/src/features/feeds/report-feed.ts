@@ -15,6 +15,8 @@ export interface ReportFeed extends Envelope {
   readonly name: string;
   /** Without a report, the feed is forgotten. */
   readonly report?: FeedReport;
+  /** After so long, the book suspends the feed's matches. Without it, the time of an earlier report stands. */
+  readonly validMs?: number;
 }
 
 export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, false> = {
@@ -25,7 +27,6 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
     name: word,
     report: optional(
       fieldsOf<FeedReport>({
-        competition: optional(label),
         credit: optional(fieldsOf({ text: label, url: label })),
         lastSuccessAt: optional(time),
         nextAt: optional(time),
@@ -34,6 +35,7 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
         waiting: listOf(fieldsOf({ ref: word, name: label, reason: label }), WAITING_MAX),
       }),
     ),
+    validMs: optional(number),
   }),
   keyLifetime: "hour",
   // A feed reports every minute, and must not fill the memory.
@@ -42,7 +44,7 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
   houseCause: null,
   subjects: null,
 
-  decide({ feeds, at }, { name, report }) {
+  decide({ feeds, at }, { name, report, validMs }) {
     const places = Array.from({ length: FEEDS_MAX }, (_, index) => index + 1);
     const own = places.find((place) => feeds.get(place)?.name === name);
     if (report === undefined) {
@@ -55,7 +57,7 @@ export const reportFeed: Declaration<ReportFeed, { readonly changed: boolean }, 
     feeds.put(place, {
       name,
       reportedAt: at,
-      ...present("competition", report.competition),
+      ...present("validUntil", validMs === undefined ? feeds.get(place)?.validUntil : at + validMs),
       ...present("credit", report.credit && { text: report.credit.text, url: report.credit.url }),
       ...present("lastSuccessAt", report.lastSuccessAt),
       ...present("nextAt", report.nextAt),

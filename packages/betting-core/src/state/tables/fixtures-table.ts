@@ -46,6 +46,25 @@ export interface FixtureRecord {
   readonly staleAt?: number;
   /** The clock has abandoned it after a postponement, so a new start under its `ref` makes a new fixture. */
   readonly lapsed?: true;
+  readonly feed?: FeedMarks;
+}
+
+/** What the feed that follows a fixture has last set. A value of the fixture that differs from these is a person's. */
+export interface FeedMarks {
+  readonly name: string;
+  /** When the source last changed what it says of the match, by its own clock. */
+  readonly updatedAt?: number;
+  readonly startsAt: UnixMillis;
+  readonly participants: readonly string[];
+  readonly model?: FixtureModel;
+  /** Its quoted markets. `isListed` says whether the source still has one, and is absent if it never had. */
+  readonly markets: readonly {
+    readonly gameId: GameId;
+    readonly odds: readonly number[];
+    readonly isListed?: boolean;
+  }[];
+  /** The reason of its own suspension. It stays when a person resumes the match, so the feed does not repeat it. */
+  readonly stop?: string;
 }
 
 /** A live score with its times. */
@@ -76,12 +95,12 @@ const RECENT = 256;
  * Returns a copy with these fields, where `undefined` removes a field. The digest hashes the record as JSON, so the
  * order of fields matters. A field that stayed as `undefined` would keep its place here, and lose it in a snapshot.
  */
-export function amended(
-  fixture: FixtureRecord,
-  fields: { readonly [Name in keyof FixtureRecord]?: FixtureRecord[Name] | undefined },
-): FixtureRecord {
-  const entries = Object.entries({ ...fixture, ...fields }).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(entries) as unknown as FixtureRecord;
+export function amended<Row extends object>(
+  row: Row,
+  fields: { readonly [Name in keyof NoInfer<Row>]?: NoInfer<Row>[Name] | undefined },
+): Row {
+  const entries = Object.entries({ ...row, ...fields }).filter(([, value]) => value !== undefined);
+  return Object.fromEntries(entries) as Row;
 }
 
 export function fixtureStateOf({ facts }: FixtureRecord): FixtureState {

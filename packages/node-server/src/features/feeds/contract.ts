@@ -3,12 +3,12 @@ import { Type } from "typebox";
 import { ReadQuery } from "../../contract/requests.ts";
 import type { Routes } from "../../contract/route.ts";
 import { closed, Count, Text, Time } from "../../contract/scalars.ts";
+import { FeedName } from "../fixtures/schemas.ts";
 
+const WEEK_MS = 7 * 86_400_000;
 const orNull = <Schema extends Type.TSchema>(schema: Schema) => Type.Union([schema, Type.Null()]);
 
-const FeedParams = closed({
-  name: Type.String({ pattern: "^[A-Za-z0-9._:-]{1,100}$", description: "1 to 100 of A-Z a-z 0-9 . _ : -" }),
-});
+const FeedParams = closed({ name: FeedName });
 const Credit = closed({
   text: Text,
   url: Type.String({
@@ -23,7 +23,6 @@ const Waiting = Type.Array(closed({ ref: Type.String({ maxLength: 64 }), name: T
 const publicFields = { name: Type.String(), credit: orNull(Credit) };
 const FeedAnswer = closed({
   ...publicFields,
-  competition: orNull(Type.String()),
   reportedAt: Time,
   lastSuccessAt: orNull(Time),
   nextAt: orNull(Time),
@@ -60,7 +59,14 @@ export const FEED_ROUTES = {
     ...write,
     summary: "Replaces the report of a feed",
     body: closed({
-      competition: Type.Optional(Text),
+      validMs: Type.Optional(
+        Type.Integer({
+          minimum: 0,
+          maximum: WEEK_MS,
+          description:
+            "After so long, the book suspends the feed's matches. Without it, the earlier time stands",
+        }),
+      ),
       credit: Type.Optional(Credit),
       lastSuccessAt: Type.Optional(Time),
       nextAt: Type.Optional({ ...Time, description: "When the feed will report again" }),

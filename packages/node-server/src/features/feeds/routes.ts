@@ -14,14 +14,14 @@ export function feedRoutes(app: App, services: Services): void {
     "GET /api/feeds": () => ({ items: feedsNow().items.map(({ name, credit }) => ({ name, credit })) }),
     "GET /api/admin/feeds": feedsNow,
     async "PUT /api/feeds/:name"({ params, body }, { submit }) {
-      const { lastSuccessAt, nextAt, waiting = [], ...others } = body;
+      const { lastSuccessAt, nextAt, validMs, waiting = [], ...others } = body;
       const report = {
         ...others,
         waiting,
         ...(lastSuccessAt !== undefined && { lastSuccessAt: wireTime(lastSuccessAt, "/lastSuccessAt") }),
         ...(nextAt !== undefined && { nextAt: wireTime(nextAt, "/nextAt") }),
       };
-      await submit("reportFeed", { name: params.name, report });
+      await submit("reportFeed", { name: params.name, report, ...(validMs !== undefined && { validMs }) });
       return feedsNow();
     },
     async "DELETE /api/feeds/:name"({ params }, { submit }) {
@@ -32,12 +32,11 @@ export function feedRoutes(app: App, services: Services): void {
 }
 
 function feedAnswer(feed: FeedView) {
-  const { name, credit = null, competition = null, quotaLeft = null, error = null } = feed;
+  const { name, credit = null, quotaLeft = null, error = null } = feed;
   const timeOrNull = (at: number | undefined) => (at === undefined ? null : timeToWire(at));
   return {
     name,
     credit,
-    competition,
     reportedAt: timeToWire(feed.reportedAt),
     lastSuccessAt: timeOrNull(feed.lastSuccessAt),
     nextAt: timeOrNull(feed.nextAt),

@@ -81,6 +81,11 @@ export const PLACE_BET = 5;
 
 export const POLICIES: readonly AcceptPolicy[] = ["exact", "better", "any"];
 
+/** Says whether a customer who saw these odds, or this price, takes the current ones. */
+export function isAccepted(policy: AcceptPolicy, seen: number, current: number): boolean {
+  return policy === "any" || current === seen || (policy === "better" && current > seen);
+}
+
 /** The results of requests, in the order of their codes. So 0 stands for "accepted". */
 export const REQUEST_RESULTS = [
   "accepted",

@@ -12,7 +12,7 @@ import { beingDrawn, closedToVoids } from "../features/bets/voiding.ts";
 import { planFacts } from "../features/fixtures/plan-facts.ts";
 import { previewFixtures } from "../features/fixtures/put-fixture.ts";
 import { factsUnchanged } from "../features/fixtures/record-facts.ts";
-import { answerAboutOldPayment } from "../features/payments/archived-payments.ts";
+import { answerAboutOldPayment, isPaymentCommand } from "../features/payments/archived-payments.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import { findBetByKey } from "../state/archive/find-bet-by-key.ts";
 import { shortKeyOf } from "../state/archive/old-keys.ts";
@@ -54,47 +54,34 @@ export function* answerFromArchive(
 
 function outcomeWithoutChange(state: BookState, command: Command): Outcome | undefined {
   const { at } = state;
-  // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the declaration decides for other commands
-  switch (command.type) {
-    case "placeBet":
-      return refusedOrAgain(decideBet(state, numberedOf(state, command), at));
-    case "cashOut":
-    case "requestCashOut":
-      return refusedOrAgain(cashOutOffer(state, command.betId, command.actor, at));
-    case "resettleGame":
-      return mayResettle(state, command) ? undefined : decidedUnchanged(state, command);
-    case "voidBet":
-    case "voidBets":
-      return mayVoid(state, command) ? undefined : decidedUnchanged(state, command);
-    case "putFixture": {
-      const outcome = previewFixtures(state, at)(command);
-      return outcome.status === "rejected" || outcome.result === "same" ? outcome : undefined;
-    }
-    case "recordFacts":
-      return factsWithoutChange(state, command);
-    case "cancelPayment":
-    case "failPayment":
-    case "confirmPayment":
-    case "enterPayment": {
-      const answer = answerAboutOldPayment(state, command);
-      return answer && ("code" in answer ? rejected(answer) : accepted(command, answer));
-    }
-    case "renameFixture":
-      return undefined;
-    case "changeFixture": {
-      const { fixtureId } = command;
-      const isLive = (id: number): boolean =>
-        !state.games.isArchived(id) && state.games.get(id)?.result === null;
-      const hasLiveMarket = state.fixtures.get(fixtureId)?.gameIds.some(isLive) === true;
-      return hasLiveMarket ? undefined : accepted(command, { fixtureId, changed: false });
-    }
-    default: {
-      if (declarationOf(command.type).ifArchived === "unchanged") return decidedUnchanged(state, command);
-      const [id] = subjectsOf(command).flatMap((subject) => gamesAtRest(state, subject));
-      const game = state.games.get(id ?? 0);
-      return game && rejected({ code: "wrong_status", gameStatus: game.status });
-    }
+  if (command.type === "placeBet") return refusedOrAgain(decideBet(state, numberedOf(state, command), at));
+  if (command.type === "cashOut" || command.type === "requestCashOut")
+    return refusedOrAgain(cashOutOffer(state, command.betId, command.actor, at));
+  if (command.type === "resettleGame")
+    return mayResettle(state, command) ? undefined : decidedUnchanged(state, command);
+  if (command.type === "voidBet" || command.type === "voidBets")
+    return mayVoid(state, command) ? undefined : decidedUnchanged(state, command);
+  if (command.type === "putFixture") {
+    const outcome = previewFixtures(state, at)(command);
+    return outcome.status === "rejected" || outcome.result === "same" ? outcome : undefined;
   }
+  if (command.type === "recordFacts") return factsWithoutChange(state, command);
+  if (isPaymentCommand(command)) {
+    const answer = answerAboutOldPayment(state, command);
+    return answer && ("code" in answer ? rejected(answer) : accepted(command, answer));
+  }
+  if (command.type === "renameFixture") return undefined;
+  if (command.type === "changeFixture") {
+    const { fixtureId } = command;
+    const isLive = (id: number): boolean =>
+      !state.games.isArchived(id) && state.games.get(id)?.result === null;
+    const hasLiveMarket = state.fixtures.get(fixtureId)?.gameIds.some(isLive) === true;
+    return hasLiveMarket ? undefined : accepted(command, { fixtureId, changed: false });
+  }
+  if (declarationOf(command.type).ifArchived === "unchanged") return decidedUnchanged(state, command);
+  const [id] = subjectsOf(command).flatMap((subject) => gamesAtRest(state, subject));
+  const game = state.games.get(id ?? 0);
+  return game && rejected({ code: "wrong_status", gameStatus: game.status });
 }
 
 /** Passes on a refusal. Anything else means that the game is in memory by now, so the command must be sent again. */

@@ -3,13 +3,12 @@
 import { REQUEST_RESULTS, RESULT } from "../base/codes.ts";
 import { rejected } from "../base/rejected.ts";
 import type { RejectionCode } from "../base/rejections.ts";
-import { type LogIndex, type MinorUnits, type Sequence, trusted } from "../base/units.ts";
+import { type LogIndex, trusted } from "../base/units.ts";
 import type { Command } from "../commands.ts";
-
+import { AcceptedBet } from "../features/bets/place-bet.ts";
 import type { Applied, Outcome } from "../outcomes.ts";
 import type { BookState } from "../state/book-state.ts";
 import type { RequestRecord } from "../state/requests/requests-table.ts";
-import { betViewAsPlaced } from "../state/views/bet-view.ts";
 import { accepted, COMMAND, declarationOf } from "./declared.ts";
 import { refusalAgain } from "./refusal-again.ts";
 import { waitingOutcome } from "./waiting.ts";
@@ -48,11 +47,6 @@ export function replayOf(state: BookState, record: RequestRecord, command: Comma
 function replayAcceptance(state: BookState, command: Command, reference: number, index: LogIndex): Outcome {
   if (command.type !== "placeBet")
     return accepted(command, declarationOf(command.type).answer(state, command, { reference, index }));
-  return {
-    status: "accepted",
-    type: command.type,
-    bet: betViewAsPlaced(state, reference),
-    balance: trusted<MinorUnits>(state.bets.balance.get(reference)),
-    seq: trusted<Sequence>(state.bets.posting.get(reference)),
-  };
+  const { status, type, bet, balance, seq } = new AcceptedBet(state, reference);
+  return { status, type, bet, balance, seq };
 }

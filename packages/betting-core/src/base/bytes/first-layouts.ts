@@ -28,28 +28,25 @@ export function endsFirstPart(from: ByteReader): boolean {
  *
  * @param usesSecond whether the command uses a field of version 2
  */
-export function twoParts<Value, First = Value, Second = Value>(
+export function twoParts<Value extends First & Second, First, Second>(
   first: Layout<First>,
   second: Layout<Second>,
   usesSecond: (value: Value) => boolean,
 ): Layout<Value> {
   const needs = (value: Value): number =>
-    Math.max(
-      usesSecond(value) ? 2 : 1,
-      needsOf(first, value as unknown as First),
-      needsOf(second, value as unknown as Second),
-    );
+    Math.max(usesSecond(value) ? 2 : 1, needsOf(first, value), needsOf(second, value));
   return {
     needs,
     write(to, value) {
-      first.write(to, value as unknown as First);
-      if (needs(value) > 1) second.write(to.byte(SECOND_PART), value as unknown as Second);
+      first.write(to, value);
+      if (needs(value) > 1) second.write(to.byte(SECOND_PART), value);
     },
     read(from) {
-      const value = first.read(from);
-      if (from.peek() !== SECOND_PART) return value as unknown as Value;
+      // The first part has every field that the value requires, which the compiler cannot know.
+      const value = first.read(from) as First & Value;
+      if (from.peek() !== SECOND_PART) return value;
       from.byte();
-      return { ...value, ...second.read(from) } as Value;
+      return { ...value, ...second.read(from) };
     },
   };
 }

@@ -3,7 +3,7 @@
 
 import { someBet } from "../../base/bytes/first-layouts.ts";
 import { fieldsOf, oneOf, whole } from "../../base/bytes/layout.ts";
-import { BET_STATUSES, CAUSE, POLICIES } from "../../base/codes.ts";
+import { BET_STATUSES, CAUSE, isAccepted, POLICIES } from "../../base/codes.ts";
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type BetId, type MinorUnits, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
@@ -65,7 +65,7 @@ export const cashOut: Declaration<CashOut, Sold, false> = {
 /** The offer of this moment, if the seller takes its price. */
 export function acceptedOffer(state: BookState, sale: Sale, mayWait: boolean): Hedge | Rejection {
   const offer = cashOutOffer(state, sale.betId, sale.actor, state.at, mayWait);
-  if ("code" in offer || takes(sale, offer.price)) return offer;
+  if ("code" in offer || isAccepted(sale.accept, sale.price, offer.price)) return offer;
   return { code: "price_changed", currentPrice: trusted<MinorUnits>(offer.price) };
 }
 
@@ -148,17 +148,4 @@ export function cashOutOffer(
   // Without the wait, whoever sees a goal first could sell the losing side at its old price.
   if (!mayWait && delayOf(state, game, at) > 0) return { code: "no_cash_out" };
   return hedgeOf(state, game, bet) ?? { code: "no_cash_out" };
-}
-
-function takes({ accept, price }: Sale, current: number): boolean {
-  switch (accept) {
-    case "exact":
-      return current === price;
-    case "better":
-      return current >= price;
-    case "any":
-      return true;
-    default:
-      return accept satisfies never;
-  }
 }

@@ -27,13 +27,13 @@ const keys = listOf(word, OUTCOMES_MAX);
  * @param between the fields between the winner and the winners
  * @param second the second part, without the grades that begin it
  */
-export function withVerdict<Value extends Verdict & { readonly gameId: GameId }, Between, Second>(
+export function withVerdict<Value extends Settling & Between & Second, Between, Second>(
   between: Layout<Between>,
   second: Layout<Second>,
   usesSecond: (value: Value) => boolean,
 ): Layout<Value> {
   const grades = optional(listOf(word));
-  const layout = twoParts<Value, Verdict & Between & { gameId: GameId }, Pick<Verdict, "grades"> & Second>(
+  const layout = twoParts<Value, Settling & Between, Pick<Verdict, "grades"> & Second>(
     {
       write(to, value) {
         between.write(to.integer(value.gameId).text(value.winner ?? ""), value);

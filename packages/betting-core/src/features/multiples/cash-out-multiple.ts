@@ -1,7 +1,7 @@
 // Sells an open multiple back to the fund.
 
 import { fieldsOf, money, number, oneOf } from "../../base/bytes/layout.ts";
-import { POLICIES } from "../../base/codes.ts";
+import { isAccepted, POLICIES } from "../../base/codes.ts";
 import type { Rejection } from "../../base/rejections.ts";
 import { type MinorUnits, type Sequence, trusted, type UserId } from "../../base/units.ts";
 import type { AcceptPolicy, Envelope } from "../../base/values.ts";
@@ -42,9 +42,8 @@ export const cashOutMultiple: Declaration<CashOutMultiple, MultipleBooked, false
     const sale = saleFor(state, command);
     if ("code" in sale) return sale;
     const { price, parts } = sale;
-    const isTaken =
-      accept === "any" || price === command.price || (accept === "better" && price > command.price);
-    if (!isTaken) return { code: "price_changed", currentPrice: trusted(price) };
+    if (!isAccepted(accept, command.price, price))
+      return { code: "price_changed", currentPrice: trusted(price) };
     const change = { parts, status: "cashedOut", payout: price } as const;
     state.multiplesFund.add({
       paid: changeMultiple(state, multipleId, state.multiples.held(multipleId)!, change),

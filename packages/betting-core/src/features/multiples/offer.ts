@@ -1,5 +1,6 @@
 // Tests whether the book offers a slip, and at which odds. Each test runs over all legs before the next. Nothing changes.
 
+import { isAccepted } from "../../base/codes.ts";
 import type { Rejection, RejectionCode } from "../../base/rejections.ts";
 import { type GameId, type Odds, ODDS_MAX, ODDS_SCALE, outcomePosition, trusted } from "../../base/units.ts";
 import type { AcceptPolicy } from "../../base/values.ts";
@@ -94,7 +95,7 @@ export class Offer {
 
   changedOdds({ legs, accept }: AskedSlip): Rejection | undefined {
     const takes = (asked: number, current: number): boolean =>
-      current > 0 && (accept === "any" || current === asked || (accept === "better" && current > asked));
+      current > 0 && isAccepted(accept, asked, current);
     return this.#first((leg) => {
       const { odds, place } = legs[leg]!;
       const isTaken =

@@ -17,24 +17,8 @@ export function leafIsAt(
   path: readonly Uint8Array[],
 ): boolean {
   if (!isPath(path) || !(leafIndex >= 0 && leafIndex < size) || root.length !== HASH_BYTES) return false;
-  let first = leafIndex;
-  let last = size - 1;
-  let hash = leafHash;
-  for (const sibling of path) {
-    if (last === 0) return false;
-    if (isOdd(first) || first === last) {
-      hash = parent(wordsOf(sibling), hash);
-      while (!isOdd(first) && first !== 0) {
-        first = half(first);
-        last = half(last);
-      }
-    } else {
-      hash = parent(hash, wordsOf(sibling));
-    }
-    first = half(first);
-    last = half(last);
-  }
-  return last === 0 && same(hash, wordsOf(root));
+  const top = climb(leafHash, leafIndex, size - 1, path);
+  return top !== undefined && same(top.whole, wordsOf(root));
 }
 
 /**
@@ -52,28 +36,29 @@ export function verifyConsistency(smaller: TreeHead, larger: TreeHead, path: rea
   if (start === undefined) return false;
   let first = size - 1;
   let last = larger.size - 1;
-  while (isOdd(first)) {
-    first = half(first);
-    last = half(last);
-  }
-  let before = wordsOf(start);
-  let after = before;
-  for (const sibling of rest) {
-    if (last === 0) return false;
+  while (isOdd(first)) [first, last] = [half(first), half(last)];
+  const top = climb(wordsOf(start), first, last, rest);
+  return top !== undefined && same(top.leftOnly, wordsOf(root)) && same(top.whole, wordsOf(larger.root));
+}
+
+/**
+ * Hashes a node with its path up to the root. `leftOnly` leaves out the siblings on the right, so it is the root of the
+ * tree that ends with the node. The result is undefined if the path is too long or too short.
+ *
+ * @param first the node's place in its level
+ * @param last the last place in that level
+ */
+function climb(node: HashWords, first: number, last: number, path: readonly Uint8Array[]) {
+  let [whole, leftOnly] = [node, node];
+  for (const sibling of path.map((bytes) => wordsOf(bytes))) {
+    if (last === 0) return undefined;
     if (isOdd(first) || first === last) {
-      before = parent(wordsOf(sibling), before);
-      after = parent(wordsOf(sibling), after);
-      while (!isOdd(first) && first !== 0) {
-        first = half(first);
-        last = half(last);
-      }
-    } else {
-      after = parent(after, wordsOf(sibling));
-    }
-    first = half(first);
-    last = half(last);
+      [whole, leftOnly] = [parent(sibling, whole), parent(sibling, leftOnly)];
+      while (!isOdd(first) && first !== 0) [first, last] = [half(first), half(last)];
+    } else whole = parent(whole, sibling);
+    [first, last] = [half(first), half(last)];
   }
-  return last === 0 && same(before, wordsOf(root)) && same(after, wordsOf(larger.root));
+  return last === 0 ? { whole, leftOnly } : undefined;
 }
 
 /** A tree of 2^53 leaves has paths of 53 hashes. A much longer path is refused before it is hashed. */

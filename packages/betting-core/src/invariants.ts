@@ -79,9 +79,9 @@ export function checkBook(book: Book): void {
   let exposure = 0;
   let openGames = 0;
   same(
-    state.games.held.length + state.archive.resting.count,
+    state.games.held.length + state.archive.places.count,
     state.games.count,
-    "games in memory and at rest",
+    "games in memory and in the archive",
   );
   for (const id of state.games.held) {
     const game = state.games.get(id);

@@ -13,6 +13,33 @@ import {
   total,
 } from "./reference-pricing.ts";
 
+/** The model knows only the commands of version 1. */
+type FirstCommand = Extract<
+  Command,
+  {
+    type:
+      | "openBook"
+      | "openAccount"
+      | "deposit"
+      | "withdraw"
+      | "createGame"
+      | "placeBet"
+      | "suspendGame"
+      | "resumeGame"
+      | "closeGame"
+      | "settleGame"
+      | "resettleGame"
+      | "voidGame"
+      | "revealSeed"
+      | "voidBet"
+      | "withdrawOutcome"
+      | "cashOut"
+      | "setLimits"
+      | "addBankroll"
+      | "expire";
+  }
+>;
+
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 const WINDOWS = { day: DAY, week: 7 * DAY, month: 30 * DAY };
@@ -114,7 +141,7 @@ export class ReferenceModel {
       if (earlier.body !== text) return { code: "idempotency_conflict", index: entry.index, replayed: false };
       return { code: earlier.code, index: earlier.index, replayed: true };
     }
-    const code = this.#decide(command);
+    const code = this.#decide(command as FirstCommand);
     if (key !== undefined && code !== "invalid_request") {
       const kept = code === "accepted" && KEPT.has(command.type);
       this.requests.set(id, { body: text, code, index: entry.index, at: this.at, kept });
@@ -244,8 +271,7 @@ export class ReferenceModel {
     return cap;
   }
 
-  #decide(command: Command): string {
-    // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- The model knows only the commands of version 1.
+  #decide(command: FirstCommand): string {
     switch (command.type) {
       case "openBook":
         if (!this.opened) {
@@ -363,7 +389,7 @@ export class ReferenceModel {
         this.#voidLate();
         return "accepted";
       default:
-        throw new Error(`The model lacks ${command.type}.`);
+        throw new Error(`The model lacks ${(command as Command).type}.`);
     }
   }
 

@@ -36,7 +36,6 @@ export function openIdProvider({ issuer, clientId, clientSecret, label }: Provid
   async function connect() {
     const client = await import("openid-client");
     // The settings allow http on this machine only.
-    // oxlint-disable-next-line typescript/no-deprecated
     const execute = [
       client.enableNonRepudiationChecks,
       ...(issuer.protocol === "http:" ? [client.allowInsecureRequests] : []),

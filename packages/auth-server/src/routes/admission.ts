@@ -3,7 +3,7 @@ import { invalidField, ProblemError } from "../http/problem.ts";
 import type { Services } from "../http/services.ts";
 import type { Admission } from "../users/user-repository.ts";
 
-interface Brought {
+interface Application {
   readonly invitation?: string | undefined;
   readonly accepted?: boolean | undefined;
 }
@@ -20,7 +20,7 @@ const REFUSALS = {
  */
 export async function requireAdmission(
   { registration, invitations, site, accounts }: Services,
-  { invitation = "", accepted }: Brought,
+  { invitation = "", accepted }: Application,
 ): Promise<Admission> {
   if (registration === "closed") {
     throw new ProblemError({ code: "forbidden", detail: "This book opens no new accounts." });

@@ -33,7 +33,7 @@ export const TAG = {
   grades: 32,
   archive: 33,
   segment: 34,
-  restingPlace: 35,
+  gamePlace: 35,
   accountFloor: 36,
   gameRulings: 43,
   chargebacks: 48,

@@ -24,7 +24,7 @@ import type { RequestRecord } from "../state/requests/requests-table.ts";
 import { gameOfBet } from "../state/views/bet-view.ts";
 import { accepted, declarationOf, type DeclaredCommand } from "./declared.ts";
 import { hashCommand } from "./hash-command.ts";
-import { gamesAtRest, isPayment, needsArchive, subjectsOf } from "./needs-archive.ts";
+import { archivedGamesOf, isPayment, needsArchive, subjectsOf } from "./needs-archive.ts";
 import { replayOf } from "./replay-outcome.ts";
 
 /** Yields between the steps of a long search. @returns undefined if the command needs its games in memory */
@@ -79,7 +79,7 @@ function outcomeWithoutChange(state: BookState, command: Command): Outcome | und
     return hasLiveMarket ? undefined : accepted(command, { fixtureId, changed: false });
   }
   if (declarationOf(command.type).ifArchived === "unchanged") return decidedUnchanged(state, command);
-  const [id] = subjectsOf(command).flatMap((subject) => gamesAtRest(state, subject));
+  const [id] = subjectsOf(command).flatMap((subject) => archivedGamesOf(state, subject));
   const game = state.games.get(id ?? 0);
   return game && rejected({ code: "wrong_status", gameStatus: game.status });
 }

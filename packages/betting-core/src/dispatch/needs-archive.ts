@@ -14,9 +14,9 @@ export function needsArchive(state: BookState, command: Command, request: Reques
   if (isPaymentCommand(command)) return needsOldPayment(state, command);
   if (request !== undefined && isPayment(command) && archive.keys.find(shortKeyOf(request)) !== undefined)
     return true;
-  // `gamesAtRest` would read a file for a bet.
+  // `archivedGamesOf` would read a file for a bet.
   return subjectsOf(command).some((subject) =>
-    "betId" in subject ? archive.isArchived(subject.betId) : gamesAtRest(state, subject).length > 0,
+    "betId" in subject ? archive.isArchived(subject.betId) : archivedGamesOf(state, subject).length > 0,
   );
 }
 
@@ -38,7 +38,7 @@ export function isPayment(command: Command): boolean {
 }
 
 /** Lists the archived games of a subject. It reads a file only if the subject is a bet. */
-export function gamesAtRest({ archive, bets, fixtures, games }: BookState, subject: Subject): number[] {
+export function archivedGamesOf({ archive, bets, fixtures, games }: BookState, subject: Subject): number[] {
   if ("betId" in subject) return archive.isArchived(subject.betId) ? [bets.game.get(subject.betId)] : [];
   if ("gameId" in subject) return games.isArchived(subject.gameId) ? [subject.gameId] : [];
   const fixture = "ref" in subject ? fixtures.find(subject.ref) : fixtures.get(subject.fixtureId);

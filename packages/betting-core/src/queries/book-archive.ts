@@ -4,7 +4,7 @@ import { isPosted } from "../base/codes.ts";
 import { type GameId, SYSTEM, trusted, type UnixMillis } from "../base/units.ts";
 import type { Command } from "../commands.ts";
 import { answerFromArchive } from "../dispatch/answer-from-archive.ts";
-import { gamesAtRest } from "../dispatch/needs-archive.ts";
+import { archivedGamesOf } from "../dispatch/needs-archive.ts";
 import { transactionView } from "../features/accounts/account-queries.ts";
 import { DAY_MS, WINDOW_MS } from "../features/accounts/limit-windows.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "../features/archive/plan-segment.ts";
@@ -57,14 +57,14 @@ export class BookArchive implements Archive {
   }
 
   betsAtRest(subject: Subject): number {
-    const counts = gamesAtRest(this.#state, subject).flatMap(
+    const counts = archivedGamesOf(this.#state, subject).flatMap(
       (id) => this.#state.games.get(id)?.betCounts ?? [],
     );
     return counts.reduce((sum, count) => sum + count, 0);
   }
 
   gamesAtRest(subject: Subject): GameId[] {
-    return gamesAtRest(this.#state, subject).map((id) => trusted<GameId>(id));
+    return archivedGamesOf(this.#state, subject).map((id) => trusted<GameId>(id));
   }
 
   recall(id: GameId): Generator<RecallGame | undefined, void, undefined> {

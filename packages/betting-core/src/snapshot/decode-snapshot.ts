@@ -174,7 +174,7 @@ function check(state: BookState, header: SnapshotHeader, claimed: DigestParts, a
   const { games, audit, voids } = header.rows;
   rehash(state);
   const whole =
-    state.games.held.length + state.archive.resting.count === games &&
+    state.games.held.length + state.archive.places.count === games &&
     state.audit.count === audit &&
     state.departures.count === voids;
   if (accounts !== header.rows.accounts || !whole) {

@@ -1,7 +1,7 @@
 // Which columns there are, in the order in which snapshots number them. Append only.
 
 import { FLOOR_FIELDS } from "../state/archive/account-floors.ts";
-import { PLACE_WORDS } from "../state/archive/resting-places.ts";
+import { PLACE_WORDS } from "../state/archive/game-places.ts";
 import { BET_WORDS } from "../base/columns/bet-rows.ts";
 import { type Column, bytesOf, pageOf } from "../base/columns/page.ts";
 import type { RequestRows } from "../state/requests/request-rows.ts";
@@ -50,7 +50,7 @@ export function tablesOf(state: BookState): readonly Table[] {
     },
     { columns: history.runs.words.map(stored), pages: pagesUpTo(history.runCount) },
     { columns: [stored(archive.accounts.records)], pages: pagesUpTo((floor.accounts + 1) * FLOOR_FIELDS) },
-    { columns: [stored(archive.resting.words)], pages: pagesUpTo((games.count + 1) * PLACE_WORDS) },
+    { columns: [stored(archive.places.words)], pages: pagesUpTo((games.count + 1) * PLACE_WORDS) },
   ];
 }
 

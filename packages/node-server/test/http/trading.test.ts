@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { CustomerAnswer, CustomerBetsPage } from "../../src/features/customers/schemas.ts";
-import { GameAnswer, ManyPricesAnswer, TermsAnswer } from "../../src/features/games/schemas.ts";
+import { GameAnswer, ManyPricesAnswer, PricingAnswer } from "../../src/features/games/schemas.ts";
 import { HOUR, MatchDay } from "../support/match-day.ts";
 import { conforms, expectProblem, freshKey, startMemoryNode, type TestNode } from "../support/memory-node.ts";
 
@@ -117,7 +117,7 @@ describe("prices", () => {
     const { body } = await day.admin("PUT", `${url}/prices`, { odds: [2, null, 4], ifPriceVersion: 1 });
     conforms(GameAnswer, body);
     expect(body).toMatchObject({ priceVersion: 2, outcomes: [{ odds: 2 }, { odds: null }, { odds: 4 }] });
-    conforms(TermsAnswer, (await day.admin("GET", `/api/admin/games/${result}/terms`)).body);
+    conforms(PricingAnswer, (await day.admin("GET", `/api/admin/games/${result}/terms`)).body);
     const generous = { odds: [4, 4, 4], validMs: 1_000 };
     expect((await day.admin("PUT", `${url}/prices`, { ...generous, ifPriceVersion: 1 })).body).toMatchObject({
       code: "prices_changed",

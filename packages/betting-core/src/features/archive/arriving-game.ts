@@ -5,15 +5,15 @@ import { fromBase64 } from "../../base/hash/base64.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { RecallPart } from "../../state/archive/archive-table.ts";
 import { KEPT_WORDS, numberIn } from "../../state/archive/kept-bets.ts";
-import { decodeRestingGame, type RestingGame } from "../../state/archive/resting-game.ts";
-import { IN_MEMORY } from "../../state/archive/resting-places.ts";
+import { decodeArchivedGame, type ArchivedGame } from "../../state/archive/archived-game.ts";
+import { IN_MEMORY } from "../../state/archive/game-places.ts";
 import { BookState } from "../../state/book-state.ts";
 import type { GameRecord } from "../../state/tables/game-record.ts";
 import { textHashOf } from "./store-segment.ts";
 
 /** A large game is built in a book of its own, where no query sees it. Its tables then move over at once. */
 interface Building {
-  readonly resting: RestingGame;
+  readonly archived: ArchivedGame;
   readonly book: BookState;
   readonly steps: Generator<undefined>;
 }
@@ -52,7 +52,7 @@ export class ArrivingGame {
   /** Whether the parts so far have the hash that the book stored when it archived the game. */
   get isIntact(): boolean {
     const sum = textHashOf(this.#state, this.#text).plus(this.#betsHash);
-    const { low, high } = this.#state.archive.resting.of(this.#id);
+    const { low, high } = this.#state.archive.places.of(this.#id);
     return this.#isInOrder && sum.low === low && sum.high === high;
   }
 
@@ -61,9 +61,9 @@ export class ArrivingGame {
     const state = this.#state;
     const { archive } = state;
     const building = this.#isLarge ? this.#build() : undefined;
-    const { game, departures } = building?.resting ?? decodeRestingGame(this.#text);
+    const { game, departures } = building?.archived ?? decodeArchivedGame(this.#text);
     state.games.add(game);
-    archive.resting.set(this.#id, IN_MEMORY);
+    archive.places.set(this.#id, IN_MEMORY);
     archive.recalled.set(this.#id, { at: state.at, lastBet: game.lastBet });
     for (const record of departures) state.departures.append(record);
     state.bets.digest.add(this.#betsHash);
@@ -93,15 +93,15 @@ export class ArrivingGame {
   #build(): Building {
     if (this.#building !== undefined) return this.#building;
     const { archive, large, version } = this.#state;
-    const resting = decodeRestingGame(this.#text);
+    const archived = decodeArchivedGame(this.#text);
     const book = new BookState();
     book.raise(version);
     book.large.from = large.from;
     book.archive.kept.betsAtOnce = archive.kept.betsAtOnce;
     book.bets.startAfter(archive.floor.bets);
-    book.games.restore(resting.game);
-    for (const record of resting.departures) book.departures.restore(record);
-    this.#building = { resting, book, steps: this.#addBets(book, resting.game) };
+    book.games.restore(archived.game);
+    for (const record of archived.departures) book.departures.restore(record);
+    this.#building = { archived, book, steps: this.#addBets(book, archived.game) };
     return this.#building;
   }
 

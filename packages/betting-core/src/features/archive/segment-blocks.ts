@@ -3,7 +3,7 @@
 import { ByteWriter } from "../../base/bytes/byte-writer.ts";
 import { BET_WORDS } from "../../base/columns/bet-rows.ts";
 import { shortKeyOf } from "../../state/archive/old-keys.ts";
-import { encodeRestingGame } from "../../state/archive/resting-game.ts";
+import { encodeArchivedGame } from "../../state/archive/archived-game.ts";
 import {
   BLOCK_ROWS,
   type Extent,
@@ -66,8 +66,8 @@ export function leavesToHash({ history }: BookState, { bets }: Extent): number {
   return bets + history.rowsBeforeBet(bets);
 }
 
-export function restingTextOf(state: BookState, game: GameRecord): string {
-  return encodeRestingGame(game, paidUnder(state, game, game.result), state.departures.ofGame(game.text.id));
+export function archivedTextOf(state: BookState, game: GameRecord): string {
+  return encodeArchivedGame(game, paidUnder(state, game, game.result), state.departures.ofGame(game.text.id));
 }
 
 /** Returns the records of the permanent keys that leave with a segment, in the order of their hashes. */
@@ -124,7 +124,7 @@ function makersOf(state: BookState, { extent, games }: SegmentPlan): Record<Part
       const account = place * NEWEST_EVERY + turn;
       view.setFloat64(at, newest.get(account) ?? archive.accounts.row.get(account), true);
     }),
-    games: lines((place) => restingTextOf(state, games[place] as GameRecord)),
+    games: lines((place) => archivedTextOf(state, games[place] as GameRecord)),
     charts: lines((place) => {
       const game = games[place] as GameRecord;
       // A quoted game has its chart in its record.

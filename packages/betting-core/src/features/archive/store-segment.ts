@@ -17,7 +17,7 @@ import type { GameRecord } from "../../state/tables/game-record.ts";
 import { type Changed, changedOrNot } from "../../state/views/answers.ts";
 import { lockedAtWelcome } from "../accounts/locked-gifts.ts";
 import { planSegment, SEGMENT_ROWS_MAX } from "./plan-segment.ts";
-import { keysOf, leavesToHash, restingTextOf } from "./segment-blocks.ts";
+import { keysOf, leavesToHash, archivedTextOf } from "./segment-blocks.ts";
 
 /** A node reports that it has written the next segment of the archive. `SegmentDraft.stored` makes it. */
 export interface StoreSegment extends Envelope {
@@ -68,10 +68,10 @@ function dropRows(state: BookState, segment: Segment, games: readonly GameRecord
   const { archive, audit, history, ledger, requests } = state;
   hashHistory(state, Math.max(0, leavesToHash(state, segment) - history.hashed));
   raiseAccountFloors(state, segment);
-  const hashes = new Map(games.map((game) => [game.text.id, textHashOf(state, restingTextOf(state, game))]));
+  const hashes = new Map(games.map((game) => [game.text.id, textHashOf(state, archivedTextOf(state, game))]));
   moveBets(state, segment, hashes);
   [...hashes].forEach(([id, { low, high }], place) => {
-    archive.resting.set(id, { segment: segment.number, place, low, high });
+    archive.places.set(id, { segment: segment.number, place, low, high });
   });
   dropGames(state, [...hashes.keys()]);
   const keys = keysOf(state, segment);
@@ -92,7 +92,7 @@ function dropRows(state: BookState, segment: Segment, games: readonly GameRecord
 
 export function textHashOf({ hasher }: BookState, text: string): DigestSum {
   const sum = new DigestSum();
-  sum.add(hasher.start(TAG.restingPlace).text(text).finish());
+  sum.add(hasher.start(TAG.gamePlace).text(text).finish());
   return sum;
 }
 

@@ -9,7 +9,7 @@ import { AccountFloors } from "./account-floors.ts";
 import type { Segment } from "./archive.ts";
 import { KeptBets } from "./kept-bets.ts";
 import { OldKeys } from "./old-keys.ts";
-import { RestingPlaces } from "./resting-places.ts";
+import { GamePlaces } from "./game-places.ts";
 import { NO_SEGMENT } from "./segment-layout.ts";
 import { StaleKeys } from "./stale-keys.ts";
 
@@ -36,7 +36,7 @@ export interface RecallPart {
  * - `apply` reads no file. What it needs stays here: each account's last archived balance, a short hash of each
  *   permanent key, and the kept bets.
  * - A kept bet is archived, but its game is still in memory. A game in memory has all its bets in memory.
- * - An archived game leaves its place and a hash in `resting`. A recall must bring back rows with that hash.
+ * - An archived game leaves its place and a hash in `places`. A recall must bring back rows with that hash.
  * - `arriving` and `staleKeys` only spread work over several entries. No snapshot or digest has them.
  */
 export class ArchiveTable {
@@ -56,7 +56,7 @@ export class ArchiveTable {
   readonly staleKeys = new StaleKeys();
   readonly keys = new OldKeys();
   readonly accounts: AccountFloors;
-  readonly resting: RestingPlaces;
+  readonly places: GamePlaces;
 
   readonly #segmentsDigest = new DigestSum();
   readonly #hasher: Hasher;
@@ -65,14 +65,14 @@ export class ArchiveTable {
     this.#hasher = hasher;
     this.kept = new KeptBets(hasher);
     this.accounts = new AccountFloors(hasher);
-    this.resting = new RestingPlaces(hasher);
+    this.places = new GamePlaces(hasher);
   }
 
   /** The digest is 0 while nothing is archived or reported. Kept bets count in the digest of the bets. */
   get digest(): DigestSum {
     const sum = this.#segmentsDigest
       .plus(this.accounts.digest)
-      .plus(this.resting.digest)
+      .plus(this.places.digest)
       .plus(this.keys.digest);
     const start = (): Hasher => this.#hasher.start(TAG.archive);
     if (this.forgotten > 0) sum.add(start().word(this.forgotten).finish());
@@ -95,7 +95,7 @@ export class ArchiveTable {
   }
 
   isGameForgotten(game: number): boolean {
-    const segment = this.resting.segmentOf(game);
+    const segment = this.places.segmentOf(game);
     return segment !== 0 && segment <= this.forgotten;
   }
 
@@ -112,7 +112,7 @@ export class ArchiveTable {
 
   rehash(games: number): void {
     this.accounts.rehash(this.floor.accounts);
-    this.resting.rehash(games);
+    this.places.rehash(games);
     this.keys.rehash();
   }
 }

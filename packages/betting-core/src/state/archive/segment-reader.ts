@@ -8,7 +8,7 @@ import type { AuditView, OddsPoint } from "../../views.ts";
 import type { ArchiveTable } from "./archive-table.ts";
 import type { ArchiveFiles, Segment } from "./archive.ts";
 import { shortKeyOf } from "./old-keys.ts";
-import { decodeRestingGame, type RestingGame } from "./resting-game.ts";
+import { decodeArchivedGame, type ArchivedGame } from "./archived-game.ts";
 import {
   BLOCK_ROWS,
   firstBlockOf,
@@ -33,7 +33,7 @@ interface Block {
   readonly view: DataView;
   /** A block of JSON texts is split into them when the first one is read. */
   lines?: readonly string[];
-  games?: (RestingGame | undefined)[];
+  games?: (ArchivedGame | undefined)[];
 }
 
 export class SegmentReader {
@@ -98,9 +98,9 @@ export class SegmentReader {
     return record?.low === low && record.high === high ? record : undefined;
   }
 
-  game(id: number): RestingGame {
+  game(id: number): ArchivedGame {
     const block = this.#ofGame("games", id);
-    return ((block.games ??= [])[this.#at] ??= decodeRestingGame(this.#line(block)));
+    return ((block.games ??= [])[this.#at] ??= decodeArchivedGame(this.#line(block)));
   }
 
   /** The text that `game` decodes. */
@@ -126,7 +126,7 @@ export class SegmentReader {
   }
 
   #ofGame(part: "games" | "charts", id: number): Block {
-    const { segment, place } = this.#archive.resting.of(id);
+    const { segment, place } = this.#archive.places.of(id);
     return this.#block(part, this.#archive.segment(segment), place);
   }
 

@@ -18,8 +18,8 @@ export class StakeResidues {
       this.#games.set(game, outcomes);
     }
     const counts = (outcomes[position] ??= new Uint32Array(modulus));
-    const rest = stake % modulus;
-    counts[rest] = (counts[rest] as number) + sign;
+    const remainder = stake % modulus;
+    counts[remainder] = (counts[remainder] as number) + sign;
   }
 
   adopt(game: number, other: StakeResidues): void {
@@ -39,15 +39,15 @@ export class StakeResidues {
   sumOfShares(game: number, position: number, staked: number, factor: number, modulus: number): number {
     const counts = this.#games.get(game)?.[position];
     if (counts === undefined) return 0;
-    let rests = 0;
+    let remainders = 0;
     let shares = 0;
-    for (let rest = 1; rest < modulus; rest++) {
-      const count = counts[rest] as number;
+    for (let remainder = 1; remainder < modulus; remainder++) {
+      const count = counts[remainder] as number;
       if (count === 0) continue;
-      rests += rest * count;
+      remainders += remainder * count;
       // A remainder is no larger than its stake, so this product is as exact as the one that pays the stake.
-      shares += Math.floor((rest * factor) / modulus) * count;
+      shares += Math.floor((remainder * factor) / modulus) * count;
     }
-    return ((staked - rests) / modulus) * factor + shares;
+    return ((staked - remainders) / modulus) * factor + shares;
   }
 }

@@ -1,6 +1,6 @@
 // Bets that left their game one by one: voided, or cashed out. They leave memory with their game.
 
-import type { RestingGame } from "../archive/resting-game.ts";
+import type { ArchivedGame } from "../archive/archived-game.ts";
 import { DigestSum } from "../../base/hash/digest-sum.ts";
 import type { Hasher } from "../../base/hash/hasher.ts";
 import { TAG } from "../../base/tags.ts";
@@ -33,9 +33,9 @@ export interface CashOutRecord {
 }
 
 /** Finds a game in the archive; undefined if it is in memory. */
-export interface RestingGames {
-  ofBet(bet: number): RestingGame | undefined;
-  ofGame(game: number): RestingGame | undefined;
+export interface ArchivedGames {
+  ofBet(bet: number): ArchivedGame | undefined;
+  ofGame(game: number): ArchivedGame | undefined;
 }
 
 export class DeparturesTable {
@@ -46,11 +46,11 @@ export class DeparturesTable {
   readonly #byGame = new Map<number, DepartureRecord[]>();
   readonly #byReplacement = new Map<number, number>();
   readonly #hasher: Hasher;
-  readonly #resting: RestingGames;
+  readonly #archived: ArchivedGames;
 
-  constructor(hasher: Hasher, resting: RestingGames) {
+  constructor(hasher: Hasher, archived: ArchivedGames) {
     this.#hasher = hasher;
-    this.#resting = resting;
+    this.#archived = archived;
   }
 
   /** How many departures are in memory. */
@@ -86,18 +86,18 @@ export class DeparturesTable {
   }
 
   has(bet: number): boolean {
-    const records = this.#resting.ofBet(bet)?.byBet ?? this.#byBet;
+    const records = this.#archived.ofBet(bet)?.byBet ?? this.#byBet;
     return records.size > 0 && records.has(bet);
   }
 
   /** Returns the departure of a bet, which must have one. */
   of(bet: number): DepartureRecord {
-    return (this.#resting.ofBet(bet)?.byBet ?? this.#byBet).get(bet) as DepartureRecord;
+    return (this.#archived.ofBet(bet)?.byBet ?? this.#byBet).get(bet) as DepartureRecord;
   }
 
   /** The bet that this one replaces, if any. */
   replaced(bet: number): number | undefined {
-    const replaced = this.#resting.ofBet(bet)?.byReplacement ?? this.#byReplacement;
+    const replaced = this.#archived.ofBet(bet)?.byReplacement ?? this.#byReplacement;
     return replaced.size === 0 ? undefined : replaced.get(bet);
   }
 
@@ -120,7 +120,7 @@ export class DeparturesTable {
 
   /** Returns the departures of a game, oldest first. */
   ofGame(game: number): readonly DepartureRecord[] {
-    return this.#byGame.get(game) ?? this.#resting.ofGame(game)?.departures ?? [];
+    return this.#byGame.get(game) ?? this.#archived.ofGame(game)?.departures ?? [];
   }
 
   /** Whether some result may cost more than the margin: a void was forced, or tested against one result only. */

@@ -259,7 +259,7 @@ export const ExposureAnswer = closed({
 export type ExposureAnswer = Type.Static<typeof ExposureAnswer>;
 
 /** The pricing that the game was opened with. */
-export const TermsAnswer = closed({
+export const PricingAnswer = closed({
   strategy: Strategy,
   virtualStake: Count,
   commissionBp: Count,

@@ -4,7 +4,7 @@ import { gameOfStored, type StoredGame, storedGame } from "./snapshot-rows.ts";
 import type { DepartureRecord } from "../tables/departures-table.ts";
 import type { GameRecord } from "../tables/game-record.ts";
 
-export interface RestingGame {
+export interface ArchivedGame {
   readonly game: GameRecord;
   readonly paid: number;
   /** The game's departures, oldest first. */
@@ -14,7 +14,7 @@ export interface RestingGame {
   readonly byReplacement: ReadonlyMap<number, number>;
 }
 
-export function encodeRestingGame(
+export function encodeArchivedGame(
   game: GameRecord,
   paid: number,
   departures: readonly DepartureRecord[],
@@ -22,7 +22,7 @@ export function encodeRestingGame(
   return canonicalJson([storedGame(game), paid, departures]);
 }
 
-export function decodeRestingGame(text: string): RestingGame {
+export function decodeArchivedGame(text: string): ArchivedGame {
   const [stored, paid, departures] = JSON.parse(text) as [StoredGame, number, DepartureRecord[]];
   return {
     game: gameOfStored(stored),

@@ -7,7 +7,7 @@ import { TAG } from "../../base/tags.ts";
 
 export const PLACE_WORDS = 4;
 
-export interface RestingPlace {
+export interface GamePlace {
   /** The game's segment, or 0 if the game is in memory. */
   readonly segment: number;
   /** The game's place among the games of that segment, counted from 0. */
@@ -17,9 +17,9 @@ export interface RestingPlace {
   readonly high: number;
 }
 
-export const IN_MEMORY: RestingPlace = { segment: 0, place: 0, low: 0, high: 0 };
+export const IN_MEMORY: GamePlace = { segment: 0, place: 0, low: 0, high: 0 };
 
-export class RestingPlaces {
+export class GamePlaces {
   readonly words = new FixedColumn(Int32Array);
   readonly digest = new DigestSum();
   /** How many games are archived. */
@@ -30,7 +30,7 @@ export class RestingPlaces {
     this.#hasher = hasher;
   }
 
-  of(game: number): RestingPlace {
+  of(game: number): GamePlace {
     const word = (at: number): number => this.words.get(game * PLACE_WORDS + at);
     return { segment: word(0), place: word(1), low: word(2), high: word(3) };
   }
@@ -39,7 +39,7 @@ export class RestingPlaces {
     return this.words.get(game * PLACE_WORDS);
   }
 
-  set(game: number, { segment, place, low, high }: RestingPlace): void {
+  set(game: number, { segment, place, low, high }: GamePlace): void {
     this.#sum(game, -1);
     [segment, place, low, high].forEach((word, at) => this.words.set(game * PLACE_WORDS + at, word));
     this.#sum(game, 1);
@@ -59,7 +59,7 @@ export class RestingPlaces {
   }
 
   #hash(game: number): Hasher {
-    const hasher = this.#hasher.start(TAG.restingPlace).word(game);
+    const hasher = this.#hasher.start(TAG.gamePlace).word(game);
     for (let at = 0; at < PLACE_WORDS; at++) hasher.word(this.words.get(game * PLACE_WORDS + at));
     return hasher.finish();
   }

@@ -5,22 +5,25 @@ import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
   existsSync,
+  linkSync,
+  lstatSync,
   readdirSync,
   readFileSync,
-  readlinkSync,
   rmSync,
   statSync,
-  symlinkSync,
   unlinkSync,
   writeFileSync,
 } from "node:fs";
 import { delimiter, dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { startTimeOf } from "../packages/system/src/lib/start-time.mjs";
+import { installWords, provideExec, runScript } from "../packages/raft-store/src/platform/scripts.mjs";
+import { startTimeOf } from "../packages/raft-store/src/platform/start-time.mjs";
+import { PROCESSOR, SYSTEM } from "../packages/raft-store/src/platform/system.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
-const installStamp = join(root, "node_modules", ".quorumbook-install");
-const webStamp = join(root, "node_modules", ".quorumbook-web");
+const modules = join(root, "node_modules");
+const installStamp = join(modules, ".quorumbook-install");
+const webStamp = join(modules, ".quorumbook-web");
 const lock = join(root, ".bootstrap-lock");
 
 const major = Number(process.versions.node.split(".")[0]);
@@ -50,8 +53,9 @@ function install() {
   rmSync(installStamp, { force: true });
   // NODE_ENV=production or the user's npm settings would omit these.
   const everything = ["--include=dev", "--include=optional"];
-  runNpm(["ci", ...everything, "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"]);
+  runNpm([...installWords(modules), ...everything, "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"]);
   requireUsable();
+  provideExec(modules);
   writeFileSync(installStamp, lockfileHash());
 }
 
@@ -62,7 +66,7 @@ function requireUsable() {
   }
   // The PATH that npm run uses.
   const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
-  const version = String(spawnSync("node", ["--version"], { env: { ...process.env, PATH } }).stdout);
+  const version = String(runScript("node", ["--version"], { env: { ...process.env, PATH } }).stdout);
   const [major, minor] = version.slice(1).split(".").map(Number);
   if (major > 22 || (major === 22 && minor >= 18)) return;
   fail(
@@ -87,15 +91,16 @@ function runNpm(args) {
     if (!/^npm_/i.test(name) || kept.test(name)) env[name] = value;
   }
   const cli = process.env.npm_execpath;
-  const [command, first] = cli && /npm-cli\.[cm]?js$/.test(cli) ? [process.execPath, [cli]] : ["npm", []];
   // Standard output belongs to the command that asked for the set-up (it may print JSON), so npm gets stderr.
-  const result = spawnSync(command, [...first, ...args], { cwd: root, env, stdio: ["ignore", 2, 2] });
+  const options = { cwd: root, env, stdio: ["ignore", 2, 2] };
+  const isNpm = cli && /npm-cli\.[cm]?js$/.test(cli);
+  const result = isNpm ? spawnSync(process.execPath, [cli, ...args], options) : runScript("npm", args, options);
   if (result.error) fail(`cannot run npm: ${result.error.message}`);
   if (result.signal) process.kill(process.pid, result.signal);
   if (result.status !== 0) fail(`npm ${args.join(" ")} failed; see its messages above.`);
 }
 
-/** Runs `work` in one process at a time. The lock is a dangling symlink, which is created atomically with its text. */
+/** Runs `work` in one process at a time. */
 async function withLock(work) {
   for (let told = false; !takeLock(); await new Promise((resolve) => setTimeout(resolve, 250))) {
     const holder = readLock();
@@ -123,31 +128,29 @@ function removeLock() {
   }
 }
 
+/** A hard link appears atomically with its text, and needs no privilege on Windows. */
 function takeLock() {
+  const draft = `${lock}.${process.pid}`;
+  writeFileSync(draft, lockOf(process.pid));
   try {
-    symlinkSync(lockOf(process.pid), lock);
+    linkSync(draft, lock);
     return true;
   } catch (error) {
     if (error.code === "EEXIST") return false;
     throw error;
+  } finally {
+    rmSync(draft);
   }
 }
 
-/** Undefined if the lock was just released. */
+/** Returns undefined if the lock was just released. Earlier versions left a folder or a symlink, which names nobody. */
 function readLock() {
-  try {
-    return readlinkSync(lock);
-  } catch (error) {
-    if (error.code === "ENOENT") return undefined;
-    // A folder, as earlier versions made it.
-    if (error.code === "EINVAL") return "";
-    throw error;
-  }
+  return lstatSync(lock, { throwIfNoEntry: false })?.isFile() === false ? "" : readOr(lock);
 }
 
 function lockfileHash() {
   const hash = createHash("sha256").update(readFileSync(join(root, "package-lock.json")));
-  return hash.update(`${process.platform}-${process.arch}`).digest("hex");
+  return hash.update(`${SYSTEM}-${PROCESSOR}`).digest("hex");
 }
 
 function webHash() {

@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { build as buildWeb } from "vite";
 import { thirdPartyLicenses } from "./third-party-licenses.mjs";
+import { withSlashes } from "../packages/raft-store/src/platform/paths.mjs";
 
 // With any other value, vite builds the page for debugging.
 process.env.NODE_ENV = "production";
@@ -32,6 +33,8 @@ const programs = {
   gateway: "packages/system/src/gateway/main.ts",
   nginx: "packages/system/src/nginx/main.ts",
   "exit-with-parent": "packages/system/src/launcher/exit-with-parent.ts",
+  // bin/quorumbook.mjs imports this on Node 20.
+  platform: "packages/raft-store/src/platform/index.ts",
   auth: "packages/auth-server/src/main.ts",
   node: "packages/node-server/src/main.ts",
 };
@@ -68,7 +71,7 @@ writeFileSync(join(dist, "third-party-licenses.txt"), thirdPartyLicenses(modules
 /** Copies the libraries' declarations and all that they import, and makes the imports relative. */
 function copyTypes(names) {
   const projects = names.map((name) => `packages/${name}`);
-  execFileSync(inRoot("node_modules/.bin/tsc"), ["-b", ...projects], { cwd: root, stdio: "inherit" });
+  execFileSync(process.execPath, [inRoot("node_modules/typescript/bin/tsc"), "-b", ...projects], { cwd: root, stdio: "inherit" });
   const waiting = names.map((name) => inRoot(`packages/${name}/dist/index.d.ts`));
   const copied = new Set();
   for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
@@ -79,7 +82,7 @@ function copyTypes(names) {
       const target = typesOf(specifier, file);
       if (target === undefined) return whole;
       waiting.push(target);
-      const path = relative(dirname(typesIn(file)), typesIn(target)).replace(/\.d\.ts$/, ".js");
+      const path = withSlashes(relative(dirname(typesIn(file)), typesIn(target))).replace(/\.d\.ts$/, ".js");
       return `${before}"${path.startsWith(".") ? path : `./${path}`}"`;
     });
     mkdirSync(dirname(typesIn(file)), { recursive: true });
@@ -89,7 +92,7 @@ function copyTypes(names) {
 
 /** Where the package keeps a declaration: `dist/types/client/index.d.ts`. */
 function typesIn(file) {
-  const [, name, path] = /packages\/([^/]+)\/(?:dist|types)\/(.*)$/.exec(file);
+  const [, name, path] = /packages\/([^/]+)\/(?:dist|types)\/(.*)$/.exec(withSlashes(file));
   return join(dist, "types", name, path);
 }
 

@@ -14,7 +14,8 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { projectRoot, startTimeOf, until } from "@quorumbook/system/command";
+import { startTimeOf } from "@quorumbook/raft-store/platform";
+import { projectRoot, until } from "@quorumbook/system/command";
 import { importsOf } from "../tidy/imports-of.ts";
 import { readProject } from "../tidy/project-file.ts";
 
@@ -40,8 +41,8 @@ const NPM = `
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "quorumbook-set-up-"));
-  for (const file of ["scripts/bootstrap.mjs", "packages/system/src/lib/start-time.mjs"]) {
-    cpSync(join(projectRoot, file), join(root, file));
+  for (const file of ["scripts/bootstrap.mjs", "packages/raft-store/src/platform"]) {
+    cpSync(join(projectRoot, file), join(root, file), { recursive: true });
   }
   write("package-lock.json", "{}");
   write("npm-cli.mjs", NPM);
@@ -112,7 +113,7 @@ describe("the set-up before a start", () => {
 
   it("waits for another running set-up, and names its process", async () => {
     const other = `${process.pid} ${startTimeOf(process.pid)}`;
-    symlinkSync(other, join(root, ".bootstrap-lock"));
+    write(".bootstrap-lock", other);
     const run = begin();
     expect(await until(() => run.said.includes(`waiting for process ${process.pid},`), 10_000)).toBe(true);
     expect(existsSync(join(root, "asked"))).toBe(false);
@@ -121,8 +122,11 @@ describe("the set-up before a start", () => {
     expect(run.said.match(/waiting/g)).toHaveLength(1);
   });
 
-  it("ignores the lock of an interrupted set-up whose process id was reused", async () => {
-    symlinkSync(`${process.pid} 1`, join(root, ".bootstrap-lock"));
+  it.each([
+    ["whose process id was reused", () => write(".bootstrap-lock", `${process.pid} 1`)],
+    ["of an earlier version", () => symlinkSync(`${process.pid} 1`, join(root, ".bootstrap-lock"))],
+  ])("ignores the lock of an interrupted set-up %s", async (_, leaveLock) => {
+    leaveLock();
     expect(await setUp()).toMatchObject({ code: 0, said: expect.not.stringContaining("waiting") as string });
     expect(() => lstatSync(join(root, ".bootstrap-lock"))).toThrow("ENOENT");
   });

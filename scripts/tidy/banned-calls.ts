@@ -49,6 +49,25 @@ const inexact: readonly Ban[] = [
   ban("**", /\*\*/g, "write integer multiplication; ** of fractions differs between engines"),
 ];
 
+/** The product, except the one module that knows what differs between operating systems. */
+const PORTABLE = /^(?:bin\/|packages\/(?!test-support\/|raft-store\/src\/platform\/)[^/]+\/src\/)/;
+const PLATFORM = "@quorumbook/raft-store/platform";
+
+const unportable: readonly Ban[] = [
+  ban("asking for the system", /\bprocess\s*\.\s*(?:platform|arch|gete?uid)\b/g, `put the rule into ${PLATFORM}`),
+  ban("process.kill", /\bprocess\s*\.\s*kill\b/g, `use raise or signalProcess of ${PLATFORM}`),
+  ban(
+    "syncing by hand",
+    /\bO_(?:D?SYNC|DIRECTORY)\b|\b(?:folder|directory|parent)\s*\.\s*sync\s*\(/g,
+    `use syncFolder or SYNCED_WRITES of ${PLATFORM}`,
+  ),
+  ban(
+    "Node's rename or symlink",
+    /\bimport\s*\{[^}]*\b(?:rename|symlink)(?:Sync)?\b|\bfs\s*\.\s*(?:rename|symlink)/g,
+    `both can fail on Windows; use renameFile of ${PLATFORM}`,
+  ),
+];
+
 /** Banned in the whole project. */
 const anywhere: readonly Ban[] = [
   ban(
@@ -84,6 +103,10 @@ export const bannedCalls: Rule = {
     canary("packages/raft-store/src/sim/a.ts", "setTimeout(run, 1);"),
     canary("packages/raft-store/src/driver/a.ts", "setImmediate(run);"),
     canary("packages/raft-store/src/driver/a.ts", "process.nextTick(run);"),
+    canary("packages/system/src/a.ts", "const x = process.platform;"),
+    canary("bin/a.mjs", "process.kill(pid, signal);"),
+    canary("packages/node-server/src/a.ts", "await folder.sync();"),
+    canary("packages/auth-server/src/a.ts", 'import { open, rename } from "node:fs/promises";'),
     canary("packages/web/src/a.ts", "try { go(); } catch {}"),
     canary("packages/web/src/a.ts", "try { go(); } catch (error) { /* never mind */ }"),
     canary("packages/web/src/a.ts", "const x = y as any;"),
@@ -95,6 +118,7 @@ export const bannedCalls: Rule = {
     canary("packages/betting-core/src/a.ts", "const x = Math.floor(a / b) + Math.min(c / d, 1);"),
     canary("packages/betting-core/src/a.ts", "const x = /catch {}/.test(text) ? many : company;"),
     canary("packages/node-server/src/a.ts", "const at = Date.now();"),
+    canary("packages/raft-store/src/platform/a.ts", "const x = process.platform;"),
     canary("packages/web/test/a.test.ts", 'it.skipIf(!hasBrowser)("x", () => {});'),
   ],
 };
@@ -104,6 +128,7 @@ function faultsOf(file: ProjectFile): Fault[] {
   if (PURE.test(file.path)) bans.push(...impure);
   if (PURE.test(file.path) && !SIMULATOR.test(file.path)) bans.push(unordered);
   if (file.path.startsWith("packages/betting-core/src/")) bans.push(...inexact);
+  if (PORTABLE.test(file.path)) bans.push(...unportable);
   if (isTest(file.path)) bans.push(...inTests);
   return bans.flatMap(({ what, pattern, instead }) =>
     [...file.code.matchAll(pattern)].map(({ index }) => ({

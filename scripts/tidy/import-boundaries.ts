@@ -20,6 +20,8 @@ const exactly =
     names.includes(specifier);
 const library = (one: Import) => one.target === undefined && !sibling(one) && !builtIn(one);
 
+const platform = exactly("@quorumbook/raft-store/platform");
+
 const raft = "packages/raft-store/src";
 const boundaries: readonly Boundary[] = [
   {
@@ -31,6 +33,11 @@ const boundaries: readonly Boundary[] = [
     folder: `${raft}/core`,
     may: inside(`${raft}/core`, `${raft}/units.ts`, `${raft}/errors.ts`, `${raft}/config.ts`),
     says: "the Raft core imports itself and the package's units, errors and config alone",
+  },
+  {
+    folder: `${raft}/platform`,
+    may: (one) => inside(`${raft}/platform`)(one) || builtIn(one),
+    says: "the platform module stands below all packages, and the set-up runs it before anything is installed",
   },
   {
     folder: `${raft}/driver`,
@@ -51,6 +58,7 @@ const boundaries: readonly Boundary[] = [
     folder: "packages/node-server/src/replication",
     may: (one) =>
       inside("packages/node-server/src")(one) ||
+      platform(one) ||
       exactly("@quorumbook/raft-store", "@quorumbook/betting-core", "@quorumbook/server-kit")(one) ||
       builtIn(one) ||
       library(one),
@@ -60,6 +68,7 @@ const boundaries: readonly Boundary[] = [
     folder: "packages/node-server/src",
     may: (one) =>
       inside("packages/node-server/src")(one) ||
+      platform(one) ||
       exactly("@quorumbook/betting-core", "@quorumbook/server-kit")(one) ||
       builtIn(one) ||
       library(one),
@@ -69,10 +78,11 @@ const boundaries: readonly Boundary[] = [
     folder: "packages/auth-server/src",
     may: (one) =>
       inside("packages/auth-server/src")(one) ||
+      platform(one) ||
       exactly("@quorumbook/server-kit")(one) ||
       builtIn(one) ||
       library(one),
-    says: "of the project's other packages auth-server knows server-kit alone",
+    says: "of the project's other packages auth-server knows server-kit and the platform module alone",
   },
   {
     folder: "packages/server-kit/src",
@@ -83,6 +93,7 @@ const boundaries: readonly Boundary[] = [
     folder: "packages/system/src",
     may: (one) =>
       inside("packages/system/src")(one) ||
+      platform(one) ||
       exactly(
         "@quorumbook/raft-store",
         "@quorumbook/betting-core",
@@ -178,8 +189,8 @@ export const importBoundaries: Rule = {
   ],
 };
 
-/** Runs before there is a node_modules, in which packages could be found by their names. */
-const SETUP = "scripts/bootstrap.mjs";
+/** These run on Node 20, which cannot load the TypeScript behind a package's name. */
+const SETUP = new Set(["scripts/bootstrap.mjs", "scripts/build-package.mjs"]);
 
 function faultsOf(file: ProjectFile): Fault[] {
   const imports = importsOf(file);
@@ -192,7 +203,7 @@ function faultsOf(file: ProjectFile): Fault[] {
   return imports
     .filter(({ target }) => target !== undefined && /^packages\/[^/]+\/src\//.test(target))
     .filter(({ target }) => home === undefined || !target?.startsWith(`${home}/`))
-    .filter(() => file.path !== SETUP)
+    .filter(() => !SETUP.has(file.path))
     .map((one) => fault(file, one, "another package is imported by its public entry"));
 }
 

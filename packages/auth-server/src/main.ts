@@ -1,5 +1,6 @@
 // The process: command line, signals, exit codes.
 import { readFileSync } from "node:fs";
+import { whyNotDurable } from "@quorumbook/raft-store/platform";
 import { ConfigError, decodeText, EXIT_BAD_CONFIG, EXIT_FATAL, InputError } from "@quorumbook/server-kit";
 import { Command, InvalidArgumentError, Option } from "commander";
 import { readConfig, readStoreConfig, VARIABLES } from "./config.ts";
@@ -65,6 +66,8 @@ try {
 
 async function serve(): Promise<void> {
   const config = readConfig(process.env);
+  const risk = whyNotDurable(config.dataDir);
+  if (risk !== undefined) throw new ConfigError("QUORUMBOOK_AUTH_DATA", risk);
   const server = await createAuthServer({
     config,
     logger: { level: config.logLevel },

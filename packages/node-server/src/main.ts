@@ -1,4 +1,5 @@
 // The game node as a process: configuration from the environment, a replicated log on disk, and an orderly end.
+import { whyNotDurable } from "@quorumbook/raft-store/platform";
 import { ConfigError, EXIT_BAD_CONFIG, EXIT_FATAL, waitForClock } from "@quorumbook/server-kit";
 import { Command } from "commander";
 import pino from "pino";
@@ -27,6 +28,7 @@ async function main(): Promise<void> {
     return;
   }
   const config = orExit(() => readConfig(process.env));
+  orExit(() => requireDurableDisk(config));
   const { uws, sockets, why } = orExit(() => chooseSockets(config.sockets));
   const logger = pino({ level: config.logLevel, base: { node: config.nodeId, pid: process.pid } });
   const die = (error: unknown): void => {
@@ -58,6 +60,11 @@ async function main(): Promise<void> {
   }
   stopOnSignal(node, logger);
   watchTlsFiles(node, config, logger);
+}
+
+function requireDurableDisk({ dataDir }: NodeConfig): void {
+  const risk = whyNotDurable(dataDir);
+  if (risk !== undefined) throw new ConfigError("QUORUMBOOK_NODE_DATA", risk);
 }
 
 function watchTlsFiles({ log }: GameNode, { raftTls }: NodeConfig, logger: pino.Logger): void {

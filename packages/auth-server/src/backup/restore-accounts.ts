@@ -1,6 +1,7 @@
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { createGunzip } from "node:zlib";
+import { makeFolder } from "@quorumbook/raft-store/platform";
 import { type Kysely, sql } from "kysely";
 import type { AuthConfig } from "../config.ts";
 import { CommandError } from "../create-admin.ts";
@@ -60,7 +61,7 @@ export async function restoreAccounts(
         rows: (table, columns, rows) => insert(trx, known.get(table), table, columns, rows),
       });
       const folder = keyFolderOf(store.dataDir);
-      await mkdir(folder, { recursive: true, mode: 0o700 });
+      await makeFolder(folder);
       for (const [name, content] of files)
         await writeFile(join(folder, name), content, { mode: 0o600, flush: true });
       await replaceKeysNow(store);

@@ -1,7 +1,7 @@
 // Opens the configured database and migrates it.
-import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { makeFolder } from "@quorumbook/raft-store/platform";
 import type { AuthConfig } from "../config.ts";
 import { messageOf, StoreError } from "../errors.ts";
 import { migrate } from "./migrate.ts";
@@ -19,7 +19,7 @@ export async function openDatabase(
   onWait: (error: StoreError) => void = () => undefined,
 ): Promise<SqlDatabase> {
   try {
-    await mkdir(dataDir, { recursive: true, mode: 0o700 });
+    await makeFolder(dataDir);
   } catch (error) {
     throw new StoreError("STORE_FAILED", `${dataDir} cannot be made: ${messageOf(error)}`, { cause: error });
   }

@@ -1,6 +1,7 @@
 // The embedded store: one SQLite file, through the SQLite that is part of Node.
 import { closeSync, fchmodSync, openSync } from "node:fs";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
+import { SQLITE_DURABLE } from "@quorumbook/raft-store/platform";
 import { Kysely, type SqliteDatabase, SqliteDialect, type SqliteStatement } from "kysely";
 import { messageOf, StoreError } from "../errors.ts";
 import type { Schema, SqlDatabase } from "./schema.ts";
@@ -26,7 +27,7 @@ export function openSqliteDatabase(path: string): SqlDatabase {
   try {
     if (path !== ":memory:") makePrivate(path);
     file = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS, enableForeignKeyConstraints: true });
-    file.exec("pragma journal_mode = wal; pragma synchronous = full; pragma secure_delete = on;");
+    file.exec(`pragma journal_mode = wal; ${SQLITE_DURABLE} pragma secure_delete = on;`);
   } catch (error) {
     throw new StoreError("STORE_FAILED", `${path} cannot be opened: ${messageOf(error)}`, { cause: error });
   }

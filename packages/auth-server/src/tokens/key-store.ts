@@ -1,7 +1,8 @@
 // Signing keys on disk: one file a key in a folder of mode 0700, each file of mode 0600.
 import { randomUUID } from "node:crypto";
-import { chmod, mkdir, open, readdir, rename, stat, unlink } from "node:fs/promises";
+import { chmod, open, readdir, stat, unlink } from "node:fs/promises";
 import { join } from "node:path";
+import { isPrivate, makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
 import { calculateJwkThumbprint, importJWK } from "jose";
 import { KeyStoreError, messageOf } from "../errors.ts";
 import { type UnixMillis, unixMillis } from "../units.ts";
@@ -17,7 +18,7 @@ const ABANDONED_MS = 60_000;
 /** @throws KeyStoreError if the folder or a key cannot be read, or is not what this program wrote */
 export async function readKeys(folder: string): Promise<readonly SigningKey[]> {
   return await asKeyStoreError(`the keys in ${folder} cannot be read`, async () => {
-    await mkdir(folder, { recursive: true, mode: 0o700 });
+    await makeFolder(folder);
     await chmod(folder, 0o700);
     // macOS leaves a hidden `._NAME` next to each file that it copies. No key's id begins with a dot.
     const names = (await readdir(folder)).filter((name) => name.endsWith(SUFFIX) && !name.startsWith("."));
@@ -43,7 +44,7 @@ export async function addKey(folder: string, signsFrom: UnixMillis): Promise<Sig
     } finally {
       await file.close();
     }
-    await rename(temporary, join(folder, `${key.kid}${SUFFIX}`));
+    await renameFile(temporary, join(folder, `${key.kid}${SUFFIX}`));
     await syncFolder(folder);
     return key;
   });
@@ -66,16 +67,11 @@ export async function deleteKeys(folder: string, dead: readonly SigningKey[]): P
   });
 }
 
-/**
- * Reads a file that only its owner may read. Kubernetes sets mode 0660 on every file each time it mounts a volume with
- * `fsGroup`; that mode is repaired, and any other open mode is refused.
- */
+/** Reads a file that only its owner may read. */
 export async function readPrivateFile(path: string): Promise<string> {
   const file = await open(path, "r");
   try {
-    const { mode, uid } = await file.stat();
-    if ((mode & 0o777) === 0o660 && uid === process.getuid?.()) await file.chmod(0o600);
-    else if ((mode & 0o077) !== 0)
+    if (!(await isPrivate(file)))
       throw new KeyStoreError(`${path} is readable by others: its mode must be 0600`);
     return await file.readFile("utf8");
   } finally {
@@ -106,16 +102,6 @@ function parseKey(text: string, path: string): Partial<SigningKey> & { format?: 
 /** Another process has deleted the file meanwhile. */
 function ignoreMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code !== "ENOENT") throw error;
-}
-
-/** A rename is durable only once its folder is. */
-export async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, "r");
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }
 
 async function asKeyStoreError<Result>(what: string, work: () => Promise<Result>): Promise<Result> {

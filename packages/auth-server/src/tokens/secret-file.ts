@@ -1,9 +1,10 @@
 // A secret file next to the signing keys. It is created once, and shared by all servers that use the folder.
 import { randomBytes, randomUUID } from "node:crypto";
-import { link, mkdir, open, unlink } from "node:fs/promises";
+import { link, open, unlink } from "node:fs/promises";
 import { dirname } from "node:path";
+import { makeFolder, syncFolder } from "@quorumbook/raft-store/platform";
 import { KeyStoreError, messageOf } from "../errors.ts";
-import { readPrivateFile, syncFolder, TEMPORARY } from "./key-store.ts";
+import { readPrivateFile, TEMPORARY } from "./key-store.ts";
 
 const SECRET_BYTES = 32;
 const FORM = /^[A-Za-z0-9_-]{43}\n$/;
@@ -31,7 +32,7 @@ async function readSecret(path: string): Promise<Buffer | undefined> {
 
 async function createSecret(path: string): Promise<Buffer> {
   const folder = dirname(path);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await makeFolder(folder);
   const temporary = `${folder}/.${randomUUID()}${TEMPORARY}`;
   const file = await open(temporary, "wx", 0o600);
   try {

@@ -1,8 +1,9 @@
 // A folder of segment files. Every read is checked against the hash in the book, so damage is never shown.
 import { hash, randomUUID } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { type FileHandle, mkdir, open, readdir, rename, rm } from "node:fs/promises";
+import { type FileHandle, open, readdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
 import { ArchiveError, type ArchiveFiles } from "@quorumbook/betting-core";
 import {
   fileNameOf,
@@ -153,13 +154,13 @@ export class ArchiveFolder implements ArchiveFiles {
 
   /** A file gets its name only when it is whole and synced. */
   async #durably(fill: (file: FileHandle, path: string) => Promise<SegmentName>): Promise<SegmentName> {
-    await mkdir(this.path, { recursive: true, mode: 0o700 });
+    await makeFolder(this.path);
     const draft = join(this.path, randomUUID() + UNFINISHED);
     const file = await open(draft, "ax+", 0o600);
     try {
       const segment = await fill(file, draft);
       await file.sync();
-      await rename(draft, this.pathOf(segment));
+      await renameFile(draft, this.pathOf(segment));
       for (const folder of [this.path, dirname(this.path)]) await syncFolder(folder);
       return segment;
     } finally {
@@ -202,13 +203,4 @@ function readIndex(file: number, segment: SegmentName): SegmentIndex {
 function readAt(file: number, offset: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafe(length);
   return bytes.subarray(0, readSync(file, bytes, 0, length, offset));
-}
-
-async function syncFolder(path: string): Promise<void> {
-  const folder = await open(path, "r");
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
-  }
 }

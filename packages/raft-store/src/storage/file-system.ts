@@ -17,10 +17,10 @@ export interface FileSystem {
   /**
    * Opens a file. `read`: it must exist. `create`: it is made empty, for reading and writing, replacing any file of
    * that name. `create-synced`: the same, and each write is durable when it resolves, as if `dataSync` had followed:
-   * one system call instead of two, for a log that syncs every write anyway.
+   * on Linux, one system call instead of two, for a log that syncs every write anyway.
    */
   open(path: string, mode: "read" | "create" | "create-synced"): Promise<File>;
-  /** Renames a file, atomically replacing any file of that name. Open handles stay valid. */
+  /** Renames a file, atomically replacing any file of that name. Open handles stay valid. On Windows it fails if the replaced file stays open. */
   rename(from: string, to: string): Promise<void>;
   /** Removes a file. */
   remove(path: string): Promise<void>;

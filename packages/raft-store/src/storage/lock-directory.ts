@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { accessSync, constants, existsSync, writeFileSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { DatabaseSync } from "node:sqlite";
+import { hasFlock } from "../platform/system.mjs";
 import { type DirectoryLock, LOCK_NAME } from "./file-system.ts";
 
 const SQLITE_BUSY = 5;
@@ -24,7 +25,7 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   let handle: FileHandle | undefined;
   try {
     handle = await open(directory, constants.O_RDONLY);
-    if (await isLockedByOther(handle.fd)) throw inUse(directory);
+    if (hasFlock && await isLockedByOther(handle.fd)) throw inUse(directory);
   } catch (error) {
     await handle?.close();
     database.close();

@@ -1,22 +1,23 @@
 import { close, constants, fdatasync, fstat, ftruncate, open, read, write, writev } from "node:fs";
 import * as fs from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { makeFolder, SYNCED_WRITES, syncFolder } from "../platform/durability.ts";
+import { removeFile, renameFile } from "../platform/names.ts";
 import type { File, FileSystem } from "./file-system.ts";
 import { lockDirectory } from "./lock-directory.ts";
 
 /** The real file system, through Node.js. Errors are those of `node:fs`, with their codes. */
 export const nodeFileSystem: FileSystem = {
-  makeDirectory,
+  makeDirectory: makeFolder,
   list: async (path) => (await fs.readdir(path)).sort(),
   open: (path, mode) =>
     new Promise((resolve, reject) => {
-      open(path, FLAGS[mode], OWNER_ONLY.file, (error, fd) =>
-        error === null ? resolve(new NodeFile(fd)) : reject(error),
+      open(path, FLAGS[mode], OWNER_ONLY, (error, fd) =>
+        error === null ? resolve(mode === "create-synced" && SYNCED_WRITES === undefined ? new SyncingFile(fd) : new NodeFile(fd)) : reject(error),
       );
     }),
-  rename: (from, to) => fs.rename(from, to),
-  remove: (path) => fs.unlink(path),
-  syncDirectory,
+  rename: renameFile,
+  remove: removeFile,
+  syncDirectory: syncFolder,
   freeBytes: async (directory) => {
     // Blocks are counted in `frsize`, which older versions of Node.js do not report.
     const stats: { bavail: number; bsize: number; frsize?: number } = await fs.statfs(directory);
@@ -25,13 +26,13 @@ export const nodeFileSystem: FileSystem = {
   lock: lockDirectory,
 };
 
-const OWNER_ONLY = { file: 0o600, directory: 0o700 };
+const OWNER_ONLY = 0o600;
 
-const { O_RDONLY, O_RDWR, O_CREAT, O_TRUNC, O_DSYNC } = constants;
+const { O_RDONLY, O_RDWR, O_CREAT, O_TRUNC } = constants;
 const FLAGS = {
   read: O_RDONLY,
   create: O_RDWR | O_CREAT | O_TRUNC,
-  "create-synced": O_RDWR | O_CREAT | O_TRUNC | O_DSYNC,
+  "create-synced": O_RDWR | O_CREAT | O_TRUNC | (SYNCED_WRITES ?? 0),
 };
 
 /** Uses the callback API, which has less overhead than `node:fs/promises`. All log writes go through here. */
@@ -98,6 +99,14 @@ class NodeFile implements File {
   }
 }
 
+/** Syncs after each write, on systems that have no flag for it. */
+class SyncingFile extends NodeFile {
+  override async write(chunks: readonly Uint8Array[], position: number): Promise<void> {
+    await super.write(chunks, position);
+    await this.dataSync();
+  }
+}
+
 function promisified(call: (done: (error: Error | null) => void) => void): Promise<void> {
   return new Promise((resolve, reject) => {
     call((error) => (error === null || error === undefined ? resolve() : reject(error)));
@@ -113,24 +122,4 @@ function withoutPrefix(chunks: readonly Uint8Array[], bytes: number): readonly U
     left -= chunk.length;
   }
   return [];
-}
-
-async function makeDirectory(path: string): Promise<void> {
-  const first = await fs.mkdir(path, { recursive: true, mode: OWNER_ONLY.directory });
-  if (first === undefined) return;
-  // A new directory is durable only after its parent is synced.
-  const above = dirname(resolve(first));
-  for (let at = dirname(resolve(path)); ; at = dirname(at)) {
-    await syncDirectory(at);
-    if (at === above || at === dirname(at)) return;
-  }
-}
-
-async function syncDirectory(path: string): Promise<void> {
-  const directory = await fs.open(path, O_RDONLY | constants.O_DIRECTORY);
-  try {
-    await directory.sync();
-  } finally {
-    await directory.close();
-  }
 }

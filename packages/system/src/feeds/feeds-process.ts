@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { type AuthCommand, createAdmin } from "../launcher/create-admin.ts";
-import { writeFileAtomically } from "../launcher/data-folder.ts";
+import { writeFileDurably } from "../launcher/data-folder.ts";
 import { ManagedProcess } from "../launcher/managed-process.ts";
 import { childFlags, commandFile } from "../launcher/programs.ts";
 import { CommandError } from "../lib/command-error.ts";
@@ -95,6 +95,6 @@ async function keyOf(file: string, auth: AuthCommand): Promise<string> {
     );
   });
   const { key, expiresAt } = JSON.parse(stdout) as StoredKey;
-  writeFileAtomically(file, JSON.stringify({ admin, key, expiresAt } satisfies StoredKey));
+  writeFileDurably(file, JSON.stringify({ admin, key, expiresAt } satisfies StoredKey));
   return key;
 }

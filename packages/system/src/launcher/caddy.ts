@@ -1,6 +1,7 @@
 // Caddy in front of the entry point: it serves HTTPS, and gets and renews the certificate.
-import { existsSync, mkdirSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { findProgram } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { writeFileAtomically } from "./data-folder.ts";
@@ -14,8 +15,7 @@ const NETWORK_SETTINGS = /^(?:SSL_CERT_(?:FILE|DIR)|(?:HTTPS?|NO)_PROXY)$/i;
 
 /** @throws CommandError (exit 78) that says how to get it */
 export function requireCaddy(path: string): string {
-  const folders = path.split(delimiter).filter((folder) => folder !== "");
-  const program = folders.map((folder) => join(folder, "caddy")).find((file) => existsSync(file));
+  const program = findProgram("caddy", path);
   if (program !== undefined) return program;
   throw new CommandError(
     "a domain needs Caddy, which is not on the PATH: install it (apt-get install caddy, brew install caddy), " +

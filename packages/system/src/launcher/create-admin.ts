@@ -36,6 +36,7 @@ async function create({ args, env }: AuthCommand, words: readonly string[], what
     timeout: CREATE_MS,
     // Its own process group, so that Ctrl-C cannot stop it before it prints the password.
     detached: true,
+    windowsHide: true,
   });
   const [made, complaint, [code, signal]] = await Promise.all([
     text(child.stdout),

@@ -2,17 +2,17 @@ import { randomBytes } from "node:crypto";
 import {
   chmodSync,
   existsSync,
-  mkdirSync,
   readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { makeFolderSync, renameFileSync, syncFolderSync } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
-import { identityOf, isAlive, isSystemError, type ProcessIdentity } from "./process-identity.ts";
+import { releaseLock, takeLock } from "./folder-lock.ts";
+import { isSystemError } from "./process-identity.ts";
 
 /** The file that marks a data folder and describes its system. */
 export interface Marker {
@@ -38,7 +38,6 @@ export type LogEngine = "raft-store" | "nats" | "other-nats";
 const MARKER = "quorumbook.json";
 /** Only a restored system has it. Others make the key of their secret. */
 export const RECEIPT_KEY_FILE = "receipts.key";
-const LOCK = "supervisor.lock";
 /** Everything that a system puts into its data folder. `--fresh` deletes these names and no others. */
 const OWN_ENTRIES = /^(node[1-9]|nats[1-9]|auth|gateway|logs|cluster\.json|control\.token|receipts\.key)$/;
 
@@ -115,6 +114,7 @@ export class DataFolder {
   }
 
   rememberAdminMade(): void {
+    if (this.#marker.adminMade) return;
     this.#marker = { ...this.#marker, adminMade: true };
     writeMarker(this.path, this.#marker);
   }
@@ -126,7 +126,7 @@ export class DataFolder {
 
 function makeFolder(path: string): void {
   try {
-    mkdirSync(path, { recursive: true, mode: 0o700 });
+    makeFolderSync(path);
     readdirSync(path);
   } catch (error) {
     if (!isSystemError(error, "EEXIST", "ENOTDIR", "EACCES", "EPERM", "EROFS", "ENOENT")) throw error;
@@ -184,58 +184,19 @@ function readMarker(path: string): Marker | undefined {
 }
 
 function writeMarker(path: string, marker: Marker): void {
-  writeFileAtomically(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
+  writeFileDurably(join(path, MARKER), `${JSON.stringify(marker, null, 2)}\n`);
 }
 
 /** Replaces a file atomically. Only its owner can read it. */
-export function writeFileAtomically(file: string, content: string): void {
+export function writeFileAtomically(file: string, content: string, flush = false): void {
   const draft = `${file}.${process.pid}`;
-  writeFileSync(draft, content, { mode: 0o600 });
+  writeFileSync(draft, content, { mode: 0o600, flush });
   chmodSync(draft, 0o600);
-  renameSync(draft, file);
+  renameFileSync(draft, file);
 }
 
-function takeLock(path: string): void {
-  const file = join(path, LOCK);
-  for (;;) {
-    try {
-      writeFileSync(file, JSON.stringify(identityOf(process.pid)), { flag: "wx", mode: 0o600 });
-      return;
-    } catch (error) {
-      if (!isSystemError(error, "EEXIST")) throw error;
-    }
-    const holder = readLock(file);
-    if (holder !== undefined && isAlive(holder)) {
-      throw new CommandError(
-        `another system (process ${holder.pid}) runs on the data folder ${path}; ` +
-          "stop it first, or choose another folder with QUORUMBOOK_DATA (and other ports with PORT)",
-      );
-    }
-    // The lock's holder was killed. A rename lets only one of several processes remove the lock.
-    stealLock(file);
-  }
-}
-
-function stealLock(file: string): void {
-  const taken = `${file}.${process.pid}`;
-  try {
-    renameSync(file, taken);
-  } catch (error) {
-    if (isSystemError(error, "ENOENT")) return;
-    throw error;
-  }
-  rmSync(taken, { force: true });
-}
-
-function readLock(file: string): ProcessIdentity | undefined {
-  try {
-    return JSON.parse(readFileSync(file, "utf8")) as ProcessIdentity;
-  } catch (error) {
-    if (error instanceof SyntaxError || isSystemError(error, "ENOENT")) return undefined;
-    throw error;
-  }
-}
-
-function releaseLock(path: string): void {
-  rmSync(join(path, LOCK), { force: true });
+/** As `writeFileAtomically`, for a file that must outlive a power cut. An old marker could tell a start to delete the book. */
+export function writeFileDurably(file: string, content: string): void {
+  writeFileAtomically(file, content, true);
+  syncFolderSync(dirname(file));
 }

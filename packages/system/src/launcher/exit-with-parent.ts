@@ -2,6 +2,7 @@
 // standard input, and the kernel closes that even after SIGKILL.
 import { readFileSync } from "node:fs";
 import { isMainThread } from "node:worker_threads";
+import { hasSignals, raise, receiveSignals } from "@quorumbook/raft-store/platform";
 import { isSystemError, signalIfAlive } from "./process-identity.ts";
 import type { RunningSystem } from "./running-system.ts";
 
@@ -11,6 +12,7 @@ const GRACE_MS = 5_000;
 if (isMainThread) {
   process.stdin.once("close", parentIsGone);
   process.stdin.once("error", parentIsGone);
+  receiveSignals(process.stdin);
   process.stdin.resume();
   // Waiting for this must not keep a process alive that has nothing else to do.
   if ("unref" in process.stdin) process.stdin.unref();
@@ -22,14 +24,14 @@ function parentIsGone(): void {
   if (leaving) return;
   leaving = true;
   wakeSiblings();
-  process.kill(process.pid, "SIGTERM");
-  setTimeout(() => process.kill(process.pid, "SIGKILL"), GRACE_MS);
+  raise("SIGTERM");
+  setTimeout(() => raise("SIGKILL"), GRACE_MS);
 }
 
 /** A paused process cannot notice that its input closed, so the other processes resume it. */
 function wakeSiblings(): void {
   const file = process.env["QUORUMBOOK_RUNNING_FILE"];
-  if (file === undefined) return;
+  if (file === undefined || !hasSignals) return;
   try {
     const system = JSON.parse(readFileSync(file, "utf8")) as RunningSystem;
     for (const { identity } of system.processes) {

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { closeSync, existsSync, openSync, readFileSync, renameSync, statSync } from "node:fs";
+import { closeSync, existsSync, openSync, readFileSync, statSync } from "node:fs";
+import { renameFileSync, signalChild } from "@quorumbook/raft-store/platform";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { httpJson } from "../lib/http-json.ts";
 import { until } from "../lib/until.ts";
@@ -8,7 +9,7 @@ import { identityOf, type ProcessIdentity } from "./process-identity.ts";
 /** How to run one process of the system. */
 export interface ProcessSpec {
   readonly name: string;
-  /** Undefined: Node. */
+  /** Undefined stands for Node, whose `args` then have `childFlags`. */
   readonly program?: string;
   readonly args: readonly string[];
   /** A command prefix that execs Node, such as `nsenter … --`. */
@@ -114,10 +115,11 @@ export class ManagedProcess {
         // Its own process group: Ctrl-C on the terminal reaches the supervisor alone, which then stops everything
         // in order.
         detached: true,
+        windowsHide: true,
       });
       this.#child = child;
       this.#identity = child.pid === undefined ? null : identityOf(child.pid);
-      // The pipe only lets the child notice our exit. Its own exit arrives as "exit".
+      // The pipe lets the child notice our exit. Its own exit arrives as "exit".
       child.stdin?.on("error", () => child.stdin?.destroy());
       child.once("error", (error) => this.#ended(`could not be started: ${error.message}`, null));
       child.once("exit", (code, signal) =>
@@ -187,7 +189,7 @@ export class ManagedProcess {
   }
 
   #signal(signal: NodeJS.Signals): void {
-    this.#child?.kill(signal);
+    if (this.#child !== undefined) signalChild(this.#child, signal, this.spec.program === undefined);
   }
 
   async #waitForExit(timeoutMs: number): Promise<boolean> {
@@ -237,5 +239,5 @@ function lastLine(file: string): string {
 }
 
 function rotateLargeLog(file: string): void {
-  if (existsSync(file) && statSync(file).size > LOG_BYTES_MAX) renameSync(file, `${file}.1`);
+  if (existsSync(file) && statSync(file).size > LOG_BYTES_MAX) renameFileSync(file, `${file}.1`);
 }

@@ -1,4 +1,4 @@
-import { startTimeOf } from "../lib/start-time.mjs";
+import { signalProcess, startTimeOf } from "@quorumbook/raft-store/platform";
 
 /** Identifies a process across runs. Process ids are reused, but not with the same start time. */
 export interface ProcessIdentity {
@@ -23,7 +23,7 @@ export function isAlive({ pid, startedAt, startedAtTicks }: ProcessIdentity): bo
 export function signalIfAlive(identity: ProcessIdentity, signal: NodeJS.Signals): boolean {
   if (!isAlive(identity)) return false;
   try {
-    process.kill(identity.pid, signal);
+    signalProcess(identity.pid, signal);
     return true;
   } catch (error) {
     if (isSystemError(error, "ESRCH")) return false;

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { makeFolderSync } from "@quorumbook/raft-store/platform";
 import { sourceFlags } from "../lib/program-files.ts";
 import { planCaddy } from "./caddy.ts";
 import type { AuthCommand } from "./create-admin.ts";
@@ -182,7 +183,7 @@ function planNats(dataDir: string, logs: string, ports: Ports, natsProgram: Nats
 
 function folder(dataDir: string, name: string): string {
   const path = join(dataDir, name);
-  mkdirSync(path, { recursive: true, mode: 0o700 });
+  makeFolderSync(path);
   return path;
 }
 

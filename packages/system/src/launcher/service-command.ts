@@ -1,5 +1,6 @@
 // `quorumbook service`: a systemd unit that runs `quorumbook start` in this folder.
 import { userInfo } from "node:os";
+import { hasSystemd } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { readOptions } from "../lib/options.ts";
@@ -32,6 +33,8 @@ export function serviceCommand(
     out(HELP);
     return exitCodes.ok;
   }
+  if (!hasSystemd)
+    throw new CommandError(`the unit is for systemd, which only Linux has. Use ${typedCommand("start")} here`);
   if (commandFile.includes("/_npx/")) {
     throw new CommandError("npx runs this from a cache that npm may delete. Install the package first");
   }

@@ -13,6 +13,7 @@ import type { AdminCredentials } from "./create-admin.ts";
 import { serveControl } from "./control-server.ts";
 import { DataFolder } from "./data-folder.ts";
 import { ENV_FILE } from "./env-file.ts";
+import { announceStop, waitForStoppingSystem } from "./folder-lock.ts";
 import { addressOf, outsideNotes, relayLoopback } from "./outside.ts";
 import { HOST, portsFrom, requireFreePorts } from "./ports.ts";
 import { NATS_SERVERS, planProcesses } from "./process-plan.ts";
@@ -88,12 +89,15 @@ export async function startCommand(
     host: options.host,
   });
   if (settings.domain !== undefined) requireCaddy(env["PATH"] ?? "");
+  await waitForStoppingSystem(settings.dataDir, print, stop.signal);
+  if (stop.signal.aborted) return exitCodes.ok;
   const folder = DataFolder.open(settings.dataDir, {
     nodes: settings.nodes,
     nodesDefault: DEFAULT_NODES,
     log: settings.log,
     fresh: options.fresh === true,
   });
+  stop.signal.addEventListener("abort", () => announceStop(folder.path));
   try {
     return await runSystem(settings, folder, run, env, stop.signal);
   } finally {

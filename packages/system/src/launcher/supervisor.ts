@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { CANNOT_PAUSE, hasSignals } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 import { typedCommand } from "../lib/typed-command.ts";
@@ -49,6 +50,7 @@ const ORPHAN_GRACE_MS = 6_000;
 /** Runs the processes of one system and keeps them running. */
 export class Supervisor {
   readonly token = randomBytes(32).toString("base64url");
+  readonly #identity = identityOf(process.pid);
   readonly #plan: ProcessPlan;
   readonly #dataDir: string;
   readonly #ports: { readonly entry: number; readonly control: number };
@@ -179,6 +181,7 @@ export class Supervisor {
       case "kill":
         return node.kill();
       case "pause":
+        if (!hasSignals) throw new CommandError(CANNOT_PAUSE);
         if (!node.pause()) throw new CommandError(`${name} is down; nothing to pause`);
         return;
       case "resume":
@@ -286,7 +289,7 @@ export class Supervisor {
 
   #publish(): void {
     writeRunningSystem(this.#dataDir, {
-      supervisor: identityOf(process.pid),
+      supervisor: this.#identity,
       entryPort: this.#ports.entry,
       controlPort: this.#ports.control,
       processes: this.#all().map((one) => ({ name: one.spec.name, identity: one.identity })),

@@ -5,6 +5,5 @@ export { type HttpAnswer, httpJson } from "./http-json.ts";
 export { type Options, readOptions, SEED_MAX, wholeNumber } from "./options.ts";
 export { projectRoot, sourceFlags } from "./program-files.ts";
 export { runCommand } from "./run-command.ts";
-export { startTimeOf } from "./start-time.mjs";
 export { table } from "./table.ts";
 export { until } from "./until.ts";

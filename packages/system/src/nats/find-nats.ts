@@ -1,6 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { findProgram } from "@quorumbook/raft-store/platform";
 import { CommandError } from "../lib/command-error.ts";
 import { exitCodes } from "../lib/exit-codes.ts";
 
@@ -17,10 +16,7 @@ export interface NatsProgram {
 
 /** @returns undefined where it is not installed */
 export function findNats(path: string, moreFolders = MORE_FOLDERS): NatsProgram | undefined {
-  const found = [...path.split(delimiter), ...moreFolders]
-    .filter((folder) => folder !== "")
-    .map((folder) => join(folder, "nats-server"))
-    .find((file) => existsSync(file));
+  const found = findProgram("nats-server", path, moreFolders);
   if (found === undefined) return undefined;
   const output = execFileSync(found, ["--version"], { encoding: "utf8" });
   const [, version = "", major, minor] = /v((\d+)\.(\d+)\.\S+)/.exec(output) ?? [];

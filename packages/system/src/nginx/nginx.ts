@@ -3,7 +3,8 @@ import { once } from "node:events";
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
+import { findProgram, hasSignals } from "@quorumbook/raft-store/platform";
 import { identityOf, isAlive, type ProcessIdentity, signalIfAlive } from "../launcher/process-identity.ts";
 import type { GatewaySettings } from "../gateway/settings.ts";
 import { CommandError } from "../lib/command-error.ts";
@@ -20,14 +21,13 @@ const DRAIN_MS = 2_000;
 
 /** @returns the program's path, or undefined where it is not installed */
 export function findNginx(path: string, moreFolders = MORE_FOLDERS): string | undefined {
-  return [...path.split(delimiter), ...moreFolders]
-    .filter((folder) => folder !== "")
-    .map((folder) => join(folder, "nginx"))
-    .find((file) => existsSync(file));
+  return findProgram("nginx", path, moreFolders);
 }
 
 /** @throws CommandError (exit 78) that says how to get it */
 export function requireNginx(path: string, moreFolders = MORE_FOLDERS): string {
+  if (!hasSignals)
+    throw new CommandError("--nginx needs signals, which Windows lacks. Leave it out to use the built-in gateway", exitCodes.config);
   const program = findNginx(path, moreFolders);
   if (program !== undefined) return program;
   throw new CommandError(

@@ -285,6 +285,16 @@ describe("npm start", () => {
     expect(await statuses()).toHaveLength(3);
   });
 
+  it("waits for a system that is stopping on its data folder", async () => {
+    const first = await start([], { STAND_IN_STOP: join(folder, "may-stop") });
+    first.child.kill("SIGTERM");
+    const second = run(startStandIns);
+    await expect.poll(() => second.output).toContain(`(process ${first.child.pid}), which is stopping`);
+    writeFileSync(join(folder, "may-stop"), "");
+    expect(await first.exit).toEqual({ code: 0, signal: null });
+    await expect.poll(() => second.output).toContain("Quorumbook is ready");
+  });
+
   it("names the port that is in use, and starts nothing", async () => {
     const other = createServer().listen(port + 12, "127.0.0.1");
     await once(other, "listening");

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { identityOf, isAlive, signalIfAlive } from "../../src/launcher/process-identity.ts";
-import { startTimeOf } from "../../src/lib/start-time.mjs";
+import { findProgram, startTimeOf } from "@quorumbook/raft-store/platform";
 
 describe("a process that another run started", () => {
   let sleeper: ReturnType<typeof spawn>;
@@ -36,12 +36,12 @@ describe("a process that another run started", () => {
     expect(isAlive(identityOf(pid))).toBe(true);
   });
 
-  it.skipIf(startTimeOf(process.pid, false) === null)("has a start time without /proc, too", async () => {
-    const startedAt = startTimeOf(pid, false);
+  it.skipIf(findProgram("ps", process.env["PATH"] ?? "") === undefined)("has a start time without /proc, too", async () => {
+    const startedAt = startTimeOf(pid, "darwin");
     expect(Date.parse(`${startedAt} UTC`)).toBeGreaterThan(Date.now() - 60_000);
-    expect(startTimeOf(pid, false)).toBe(startedAt);
+    expect(startTimeOf(pid, "darwin")).toBe(startedAt);
     sleeper.kill("SIGKILL");
     await once(sleeper, "exit");
-    expect(startTimeOf(pid, false)).toBeNull();
+    expect(startTimeOf(pid, "darwin")).toBeNull();
   });
 });

@@ -1,5 +1,6 @@
 // A stand-in for a game node: keeps the process contract (ports, readiness, status, signals), and has no book. Tests
 // can make it misbehave.
+import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 
 const id = process.env["QUORUMBOOK_NODE_ID"] ?? "";
@@ -42,6 +43,7 @@ server.listen(Number(process.env["QUORUMBOOK_HTTP_PORT"]), process.env["QUORUMBO
 process.stdout.write(`${id} listens\n`);
 process.on("SIGTERM", () => {
   process.stdout.write(`${id} stops gracefully\n`);
-  server.close(() => process.exit(0));
+  const mayStop = process.env["STAND_IN_STOP"];
+  server.close(() => setInterval(() => (mayStop === undefined || existsSync(mayStop)) && process.exit(0), 5));
   server.closeAllConnections();
 });

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { type FileHandle, mkdir, open, readdir, rename, rm, rmdir, stat } from "node:fs/promises";
+import { type FileHandle, open, readdir, rm, rmdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
 import type { Place } from "./port.ts";
 
 /** A large file is synced in steps, so that no single call keeps the others waiting for long. */
@@ -19,21 +20,16 @@ export class FolderPlace implements Place {
 
   async put(name: string, data: AsyncIterable<Uint8Array>): Promise<void> {
     const path = join(this.#root, name);
-    const made = await this.#inTurn(() => mkdir(dirname(path), { recursive: true, mode: 0o700 }));
     const draft = join(this.#root, DRAFTS, randomUUID());
-    await this.#inTurn(() => mkdir(dirname(draft), { recursive: true, mode: 0o700 }));
+    for (const file of [path, draft]) await this.#inTurn(() => makeFolder(dirname(file)));
     try {
-      await this.#synced(draft, "wx", (file) => this.#fill(file, data));
-      await this.#inTurn(() => rename(draft, path));
+      await this.#write(draft, data);
+      await this.#inTurn(() => renameFile(draft, path));
     } catch (error) {
       await this.#inTurn(() => rm(draft, { force: true }));
       throw error;
     }
-    const top = dirname(made ?? path);
-    for (let folder = dirname(path); ; folder = dirname(folder)) {
-      await this.#synced(folder, "r");
-      if (folder.length <= top.length) return;
-    }
+    await this.#inTurn(() => syncFolder(dirname(path)));
   }
 
   async get(name: string): Promise<AsyncIterable<Uint8Array> | undefined> {
@@ -85,10 +81,10 @@ export class FolderPlace implements Place {
     }
   }
 
-  async #synced(path: string, flags: string, fill?: (file: FileHandle) => Promise<void>): Promise<void> {
-    const file = await this.#inTurn(() => open(path, flags, 0o600));
+  async #write(path: string, data: AsyncIterable<Uint8Array>): Promise<void> {
+    const file = await this.#inTurn(() => open(path, "wx", 0o600));
     try {
-      await fill?.(file);
+      await this.#fill(file, data);
       await this.#inTurn(() => file.sync());
     } finally {
       await this.#inTurn(() => file.close());

@@ -1,5 +1,7 @@
 // The operator's key: `quorumbook backup-key` makes it, and `restore` and `verify` read it.
 import { readFile, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
+import { syncFolder } from "@quorumbook/raft-store/platform";
 import type { Command } from "commander";
 import { createBackupKey, decrypt } from "@quorumbook/server-kit";
 import { CommandError } from "../../lib/command-error.ts";
@@ -23,6 +25,7 @@ export function backupKeyCommand(program: Command, shell: Shell): void {
           ? new CommandError(`${file} exists. Backups may need it, so it was left unchanged`)
           : error;
       });
+      await syncFolder(dirname(file));
       const { output } = shell.of(command);
       output.progress(
         `Keep ${file} in two safe places: no backup can be restored without it. Give the servers this setting:`,

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { syncFolder } from "@quorumbook/raft-store/platform";
 import { type Command, Option } from "commander";
 import { readStoreConfig, restoreAccounts } from "@quorumbook/auth-server";
 import { CommandError } from "../../lib/command-error.ts";
@@ -144,6 +145,7 @@ async function restoreMember(
     if (state.keys !== undefined) {
       const file = join(dataDir, RECEIPT_KEY_FILE);
       await writeFile(file, state.keys.receiptKey, { mode: 0o600, flush: true });
+      await syncFolder(dataDir);
       lines.push(`to keep the public key of receipts, give every node ${file} as QUORUMBOOK_RECEIPT_KEY`);
     }
     output.answer(

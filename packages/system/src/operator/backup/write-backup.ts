@@ -1,7 +1,8 @@
 import { createReadStream, createWriteStream, existsSync } from "node:fs";
-import { mkdir, mkdtemp, open, readdir, rename, rm, stat } from "node:fs/promises";
+import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
 import { type OpenedBackup, RaftError, readBackup } from "@quorumbook/raft-store";
 import { CommandError } from "../../lib/command-error.ts";
 
@@ -26,7 +27,7 @@ export async function writeBackup<Added>(
   complete: (draft: string, index: number) => Promise<Added>,
 ): Promise<WrittenBackup<Added>> {
   const folder = dirname(file);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await makeFolder(folder);
   const draft = join(await mkdtemp(join(folder, `.${basename(file)}-`)), "draft");
   try {
     await pipeline(data, createWriteStream(draft, { mode: 0o600, flush: true }));
@@ -38,13 +39,8 @@ export async function writeBackup<Added>(
     const added = await complete(draft, backup.index);
     // The book comes last: newer accounts fit an older book, but older ones lack its customers.
     for (const name of (await readdir(dirname(draft))).toSorted().toReversed())
-      await rename(join(dirname(draft), name), file + name.slice(basename(draft).length));
-    const parent = await open(folder, "r");
-    try {
-      await parent.sync();
-    } finally {
-      await parent.close();
-    }
+      await renameFile(join(dirname(draft), name), file + name.slice(basename(draft).length));
+    await syncFolder(folder);
     return { index: backup.index, bytes: (await stat(file)).size, stateBytes, added };
   } catch (error) {
     throw new CommandError(`the backup was not kept: ${(error as Error).message}`, undefined, {

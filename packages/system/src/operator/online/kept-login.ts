@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { addressOf } from "@quorumbook/client";
+import { configFolder } from "@quorumbook/raft-store/platform";
 import { writeFileAtomically } from "../../launcher/data-folder.ts";
 import { CommandError } from "../../lib/command-error.ts";
 import { typedCommand } from "../../lib/typed-command.ts";
@@ -18,8 +19,7 @@ interface Stored {
 
 /** Where this user's logins are, or undefined if he has no home. */
 export function loginFolderFrom(env: Readonly<Record<string, string | undefined>>): string | undefined {
-  const home = env["HOME"] || undefined;
-  const config = env["XDG_CONFIG_HOME"] || env["APPDATA"] || (home && join(home, ".config"));
+  const config = configFolder(env);
   return config && join(config, "quorumbook", "logins");
 }
 

@@ -2,8 +2,9 @@
 // the start: the servers have everything. Only after a restore does the folder have the book before they do.
 import { createHash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
-import { type FileHandle, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises";
+import { type FileHandle, open, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { makeFolder, renameFile, syncFolder } from "@quorumbook/raft-store/platform";
 import { EMPTY, type ReplicaState } from "./replica.ts";
 import type { StreamIdentity } from "./stream-identity.ts";
 import type { StoredSnapshot } from "@quorumbook/raft-store";
@@ -49,7 +50,7 @@ export class DataFolder {
   }
 
   static async open(path: string): Promise<DataFolder> {
-    await mkdir(path, { recursive: true, mode: 0o700 });
+    await makeFolder(path);
     await rm(join(path, `${SNAPSHOT}.tmp`), { force: true });
     return new DataFolder(path);
   }
@@ -178,13 +179,8 @@ export class DataFolder {
     } finally {
       await file.close();
     }
-    await rename(draft, path);
-    const folder = await open(this.#path, "r");
-    try {
-      await folder.sync();
-    } finally {
-      await folder.close();
-    }
+    await renameFile(draft, path);
+    await syncFolder(this.#path);
   }
 }
 

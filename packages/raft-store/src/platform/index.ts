@@ -1,0 +1,23 @@
+// All that differs between Linux, macOS and Windows, each rule with its source. The module imports nothing of the
+// project. It lives in this package because the log needs it, and raft-store is published without its siblings.
+//
+// Its `.mjs` files are plain JavaScript, because the set-up runs them on Node 20 before anything is installed.
+export { makeFolder, makeFolderSync, SQLITE_DURABLE, syncFolder, syncFolderSync } from "./durability.ts";
+export { whyNotDurable } from "./file-system-kind.ts";
+export { renameFile, renameFileSync } from "./names.ts";
+export { configFolder, findProgram } from "./paths.mjs";
+export { isPrivate } from "./permissions.ts";
+export { pinnedNode } from "./pinned-node.mjs";
+export { runScript } from "./scripts.mjs";
+export {
+  CANNOT_PAUSE,
+  hasSignals,
+  isParentGone,
+  passSignalsOn,
+  raise,
+  receiveSignals,
+  signalChild,
+  signalProcess,
+} from "./signals.ts";
+export { startTimeOf } from "./start-time.mjs";
+export { hasSystemd } from "./system.mjs";

@@ -1,0 +1,38 @@
+// What npm and its scripts need on Windows, where cmd.exe runs them.
+import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { isWindows } from "./system.mjs";
+
+/**
+ * Runs `npm`, or a command that npm has installed. On Windows these are `.cmd` files, which need a shell (Node's
+ * child_process.md, "Spawning .bat and .cmd files on Windows").
+ *
+ * @param {string} command
+ * @param {readonly string[]} args words that no shell treats specially. Give a folder as `cwd`
+ * @param {import("node:child_process").SpawnSyncOptions} options
+ */
+export function runScript(command, args, options) {
+  if (!isWindows) return spawnSync(command, args, options);
+  return spawnSync([command, ...args].join(" "), { ...options, shell: true });
+}
+
+/**
+ * `npm start` begins with `exec`, so that npm's signals reach the system and not a shell. cmd.exe has no such command.
+ * This puts one on the PATH of npm's scripts.
+ *
+ * @param {string} modules the folder node_modules
+ */
+export function provideExec(modules) {
+  if (isWindows) writeFileSync(join(modules, ".bin", "exec.cmd"), "@%*\r\n");
+}
+
+/**
+ * The words with which npm installs exactly the lockfile. `npm ci` first empties node_modules, and Windows does not
+ * remove a running program, which the pinned Node may be.
+ *
+ * @param {string} modules the folder node_modules
+ */
+export function installWords(modules, node = process.execPath) {
+  return isWindows && node.startsWith(modules) ? ["install", "--no-save"] : ["ci"];
+}

@@ -1,0 +1,150 @@
+// The whole system under the simulated rules of macOS and Windows.
+import { execFile } from "node:child_process";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { commandFile } from "@quorumbook/system";
+import { Bettor } from "../../trials/crowd/bettor.ts";
+import { House } from "../../trials/crowd/house.ts";
+import { registerPeople } from "../../trials/crowd/register-people.ts";
+import { Session } from "../../trials/crowd/session.ts";
+import { Tally } from "../../trials/crowd/tally.ts";
+import { startSystem } from "../../trials/system/trial-system.ts";
+import { waitUntilBack } from "../../trials/system/wait-until-back.ts";
+
+let folder: string;
+beforeEach(() => {
+  // The simulated table of mounts names /tmp.
+  folder = mkdtempSync("/tmp/quorumbook-platforms-");
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+function simulating(system: string, more: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
+  return {
+    PATH: process.env["PATH"],
+    NODE_OPTIONS: `--conditions=@quorumbook/source --import=${new URL("simulated-system.ts", import.meta.url).href}`,
+    SIMULATED_SYSTEM: system,
+    SIMULATED_TRACE: join(folder, "trace"),
+    ...more,
+  };
+}
+
+function node(env: NodeJS.ProcessEnv, ...args: string[]): Promise<{ code?: number; stdout: string; stderr: string }> {
+  return promisify(execFile)(process.execPath, args, { env }).catch((failure: never) => failure);
+}
+
+function traced(): string[] {
+  return [...new Set(readFileSync(join(folder, "trace"), "utf8").trim().split("\n"))].toSorted();
+}
+
+async function betAcrossRestart(system: Awaited<ReturnType<typeof startSystem>>) {
+  const tally = new Tally();
+  const credentials = await system.createAdmin("boss");
+  const game = { question: "Does it run?", category: "virtual", outcomes: ["yes", "no"] } as const;
+  const { id: gameId } = await new House(await Session.logIn(system.entry, credentials), tally).openGame(game);
+  const [person] = await registerPeople(system.entry, "guest", 1);
+  const bettor = new Bettor(person!, tally);
+  await bettor.open();
+  const request = { gameId, outcome: "opt1", stake: 100, odds: 1.5, accept: "any" } as const;
+  expect(await bettor.place({ request, hopeless: false })).toMatchObject({ type: "accepted" });
+  await system.control.act("restart", "node1");
+  await waitUntilBack(system, "node1");
+  expect(await bettor.place({ request, hopeless: false })).toMatchObject({ type: "accepted" });
+  expect(readFileSync(join(system.dataDir, "logs/node1.log"), "utf8")).toContain("the node has stopped");
+  return credentials;
+}
+
+it("on an Intel Mac, the system takes bets, and syncs each write of the log", async () => {
+  const system = await startSystem(simulating("darwin"), [], () => undefined);
+  try {
+    await betAcrossRestart(system);
+  } finally {
+    await system.close(false);
+  }
+  expect(traced()).toEqual(["Node's argon2", "log synced"]);
+});
+
+it("on Windows, the system takes bets, backs up, grows and stops in order", async () => {
+  const system = await startSystem(simulating("win32"), [], () => undefined);
+  const logOf = (name: string) => readFileSync(join(system.dataDir, "logs", `${name}.log`), "utf8");
+  try {
+    const { username, password } = await betAcrossRestart(system);
+    await expect(system.control.act("pause", "node2")).rejects.toThrow("Windows cannot pause a process");
+
+    const env = simulating("win32", { QUORUMBOOK_USER: username, QUORUMBOOK_PASSWORD: password });
+    const file = join(folder, "new", "book.backup");
+    const backup = await node(env, commandFile, "backup", file, "--url", system.entry);
+    expect(existsSync(file), backup.stderr).toBe(true);
+
+    await system.control.join(false);
+    await expect.poll(() => logOf("gateway")).toMatch(/nodes: (?:[\d.:]+, ){3}/);
+  } finally {
+    await system.close(true);
+  }
+  const logs = [logOf("gateway"), logOf("node3")];
+  rmSync(system.dataDir, { recursive: true });
+  expect(logs).toEqual([expect.stringContaining("SIGTERM: stopping"), expect.stringContaining("the node has stopped")]);
+  expect(traced()).toEqual(["Node's argon2", "folder synced", "log synced"]);
+});
+
+it.each([
+  ["darwin", "smbfs", "game-node", 78, /QUORUMBOOK_NODE_DATA.* \(smbfs\) that may lose data .* APFS/],
+  ["win32", "exFAT", "auth-server", 78, /QUORUMBOOK_AUTH_DATA.* \(exfat\) that may lose data .* NTFS/],
+  // The simulation lets this one refuse to sync a folder.
+  ["win32", "ReFS", "game-node", 70, /cannot be synced \(EISDIR\), so a power cut could lose data/],
+])("on %s and %s, %s refuses to start", async (system, disk, program, code, reason) => {
+  const env = simulating(system, {
+    SIMULATED_DISK: disk,
+    QUORUMBOOK_NODE_DATA: join(folder, "node"),
+    QUORUMBOOK_AUTH_DATA: join(folder, "auth"),
+    QUORUMBOOK_NODE_ID: "a",
+    QUORUMBOOK_CLUSTER_ID: "book",
+    QUORUMBOOK_CLUSTER_SECRET: "s".repeat(43),
+    QUORUMBOOK_PEERS: "a=127.0.0.1:23901",
+    QUORUMBOOK_RAFT_PORT: "23901",
+    QUORUMBOOK_HTTP_PORT: "23902",
+    QUORUMBOOK_AUTH_PORT: "23903",
+    QUORUMBOOK_JWKS_URL: "http://127.0.0.1:23903/jwks.json",
+    QUORUMBOOK_CLOCK_WAIT: "0",
+  });
+  const ended = await node(env, commandFile, program);
+  expect([ended.code, ended.stdout + ended.stderr]).toEqual([code, expect.stringMatching(reason)]);
+});
+
+it.each([
+  [["start", "--nginx"], "--nginx needs signals"],
+  [["service"], "only Linux has"],
+])("on Windows, %j is refused with the reason", async (words, reason) => {
+  expect((await node(simulating("win32"), commandFile, ...words)).stderr).toContain(reason);
+});
+
+it("on Windows, programs end in .exe, npm runs through a shell, and its scripts get an exec", async () => {
+  for (const name of ["caddy", "caddy.exe"]) writeFileSync(join(folder, name), "");
+  const module = new URL(".", import.meta.resolve("@quorumbook/raft-store/platform")).href;
+  const script = `
+    import { mkdirSync } from "node:fs";
+    import { findProgram, withSlashes } from "${module}paths.mjs";
+    import { installWords, provideExec, runScript } from "${module}scripts.mjs";
+    import { isParentGone } from "${module}signals.ts";
+    const folder = process.argv[1];
+    mkdirSync(folder + "/.bin");
+    provideExec(folder);
+    const shell = runScript("exit", ["7"], {});
+    console.log(JSON.stringify([
+      findProgram("caddy", folder),
+      withSlashes("a\\\\b"),
+      shell.status,
+      [installWords(folder, folder + "/node.exe"), installWords(folder)],
+      [isParentGone(process.pid), isParentGone(shell.pid)],
+    ]));`;
+  const { stdout, stderr } = await node(simulating("win32"), "--input-type=module", "-e", script, folder);
+  expect(JSON.parse(stdout || "null"), stderr).toEqual([
+    join(folder, "caddy.exe"),
+    "a/b",
+    7,
+    [["install", "--no-save"], ["ci"]],
+    [false, true],
+  ]);
+  expect(readFileSync(join(folder, ".bin/exec.cmd"), "utf8")).toBe("@%*\r\n");
+});

@@ -107,7 +107,8 @@ spec:
         - { name: tls, secret: { secretName: tls, defaultMode: 288 } }
   volumeClaimTemplates:
     - metadata: { name: data }
-      spec: { accessModes: [ReadWriteOncePod], resources: { requests: { storage: 10Gi } } }
+      # At 100 000 bets a day, this lasts about seven years: see docs/sizing.md.
+      spec: { accessModes: [ReadWriteOncePod], resources: { requests: { storage: 50Gi } } }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -147,6 +148,7 @@ spec:
   template:
     metadata:
       labels: { app: auth-server }
+      annotations: { prometheus.io/scrape: "true", prometheus.io/port: "8081" }
     spec:
       automountServiceAccountToken: false
       securityContext: { runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: { type: RuntimeDefault } }

@@ -11,11 +11,26 @@ groups:
           description: An election takes less than a second. Check that a majority of the nodes runs and is connected.
 
       - alert: QuorumbookNodeDown
-        expr: up{job="quorumbook"} == 0
+        # Discovery in Kubernetes gives the pod's label instead of the job, and drops a pod that does not run.
+        expr: up{job="quorumbook"} == 0 or up{app="quorumbook-node"} == 0 or count(up{app="quorumbook-node"}) < 3
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} does not answer. In a cluster of three, one more failure stops all bets."
+          summary: '{{ or $labels.instance "A game node" }} does not answer. In a cluster of three, one more failure stops all bets.'
+
+      - alert: QuorumbookAuthServerDown
+        expr: absent(up{job="quorumbook-auth"} == 1 or up{app="auth-server"} == 1)
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: No auth-server answers. The page is gone, nobody logs in, and all tokens soon end.
+
+      - alert: QuorumbookAuthServerFails
+        expr: sum(rate(quorumbook_auth_request_seconds_count{status=~"5.."}[2m])) > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: auth-server has answered with errors for five minutes. Check its database.
 
       - alert: QuorumbookNodeNotReady
         expr: quorumbook_ready == 0
@@ -112,7 +127,15 @@ groups:
           summary: "{{ $value }} matches of the feed {{ $labels.feed }} wait for a person."
 
       - alert: QuorumbookExposureBeyondTheHouse
-        expr: max(quorumbook_book_exposure) > max(quorumbook_book_house)
+        # A game's margin moves from the house into escrow, where it covers the exposure.
+        expr: max(quorumbook_book_exposure) > max(quorumbook_book_house + quorumbook_book_escrow)
         labels: { severity: page }
         annotations:
-          summary: The worst case of all open games is more than the house has.
+          summary: The worst case of all open games is more than the house and the escrow have.
+
+      - alert: QuorumbookHouseOverdrawn
+        expr: max(quorumbook_book_house) < 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: The house has paid more than it had, and cannot put up the margin of a new game.

@@ -15,7 +15,7 @@ import {
   readLogLevel,
   readProxies,
   readSwitch,
-  readTextFile,
+  readPemFile,
   required,
   type Variables,
 } from "@quorumbook/server-kit";
@@ -311,7 +311,7 @@ function readReceiptKey(env: Environment): KeyObject {
     const secret = optional(env, "QUORUMBOOK_CLUSTER_SECRET") || undefined;
     return receiptKeyFor(required(env, "QUORUMBOOK_CLUSTER_ID"), secret);
   }
-  const pem = readTextFile(variable, path);
+  const pem = readPemFile(variable, path);
   try {
     return receiptKeyOf(pem);
   } catch (error) {
@@ -323,7 +323,7 @@ function readReceiptKey(env: Environment): KeyObject {
 }
 
 function readReceiptOrigin(path: string): string | undefined {
-  return path === "" ? undefined : originIn(readTextFile("QUORUMBOOK_RECEIPT_KEY", path));
+  return path === "" ? undefined : originIn(readPemFile("QUORUMBOOK_RECEIPT_KEY", path));
 }
 
 /** All three files must be named, or none. The transport checks their contents. */
@@ -334,7 +334,7 @@ export function readRaftTls(env: Environment): NodeConfig["raftTls"] {
     "QUORUMBOOK_RAFT_TLS_CA",
   ] as const;
   if (variables.every((variable) => optional(env, variable) === "")) return undefined;
-  const [key, cert, ca] = variables.map((variable) => readTextFile(variable, required(env, variable))) as [
+  const [key, cert, ca] = variables.map((variable) => readPemFile(variable, required(env, variable))) as [
     string,
     string,
     string,
@@ -349,7 +349,7 @@ function readNats(env: Environment): NatsSettings | undefined {
   const given = (name: string): string | undefined => optional(env, name) || undefined;
   const file = (name: string): string | undefined => {
     const path = given(name);
-    return path === undefined ? undefined : readTextFile(name, path);
+    return path === undefined ? undefined : readPemFile(name, path);
   };
   const ca = file("QUORUMBOOK_NATS_TLS_CA");
   const cert = file("QUORUMBOOK_NATS_TLS_CERT");

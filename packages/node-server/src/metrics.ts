@@ -121,8 +121,8 @@ function addGauges(registry: Registry, measured: Measured): void {
   const total = (name: string, help: string, field: "exposure" | "house" | "escrow" | "openGames"): void =>
     gauge(`quorumbook_book_${name}`, help, () => (machine.opened ? machine.book.totals()[field] : 0));
   total("exposure", "Worst case of all unsettled games, minor units", "exposure");
-  total("house", "The house's own money, minor units", "house");
-  total("escrow", "Stakes of open bets, minor units", "escrow");
+  total("house", "The house's money outside escrow, minor units", "house");
+  total("escrow", "Stakes and margins of unsettled games, and the fund of multiples, minor units", "escrow");
   total("open_games", "Games that are neither settled nor voided", "openGames");
 }
 

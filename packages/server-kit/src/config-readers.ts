@@ -79,10 +79,22 @@ export function readLogLevel(variable: string, value: string): string {
   return value;
 }
 
-/** The text of a file that a setting names, such as a PEM file, however an editor saved it. Lines lose their padding. */
+/** The text of a file that a setting names, however an editor saved it. Lines lose their padding. */
 export function readTextFile(variable: string, path: string): string {
+  return readLines(variable, path, decodeText);
+}
+
+/**
+ * Reads keys and certificates. OpenSSL ignores what stands around a PEM block, so no byte there is refused: MySQL ends its
+ * ca.pem with a zero byte. Only a file in UTF-16 is decoded as text.
+ */
+export function readPemFile(variable: string, path: string): string {
+  return readLines(variable, path, (bytes) => (bytes.includes("-----BEGIN") ? bytes.toString() : decodeText(bytes)));
+}
+
+function readLines(variable: string, path: string, decode: (bytes: Buffer) => string): string {
   try {
-    const lines = decodeText(readFileSync(path)).split("\n");
+    const lines = decode(readFileSync(path)).split(/\r\n?|\n/);
     if (lines.every((line) => line.trim() === "")) throw new Error("the file is empty");
     return lines.map((line) => line.trim()).join("\n");
   } catch (error) {

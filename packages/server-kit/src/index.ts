@@ -16,6 +16,7 @@ export {
   readFactor,
   readHost,
   readLogLevel,
+  readPemFile,
   readProxies,
   readSwitch,
   readTextFile,
@@ -31,6 +32,7 @@ export {
   type ProblemTable,
   type Refusal,
 } from "./problem.ts";
+export { upgradeOptions } from "./upgrade-options.ts";
 export { inSlices } from "./in-slices.ts";
 export { cleanText } from "./text/clean-text.ts";
 export { decodeText } from "./text/decode-text.ts";

@@ -72,9 +72,9 @@ it("on Windows, the system takes bets, backs up, grows and stops in order", asyn
     const { username, password } = await betAcrossRestart(system);
     await expect(system.control.act("pause", "node2")).rejects.toThrow("Windows cannot pause a process");
 
-    const env = simulating("win32", { QUORUMBOOK_USER: username, QUORUMBOOK_PASSWORD: password });
+    const env = simulating("win32", { QUORUMBOOK_URL: system.entry, QUORUMBOOK_USER: username, QUORUMBOOK_PASSWORD: password });
     const file = join(folder, "new", "book.backup");
-    const backup = await node(env, commandFile, "backup", file, "--url", system.entry);
+    const backup = await node(env, commandFile, "backup", file, "--url", (await system.origins()).get("node2")!);
     expect(existsSync(file), backup.stderr).toBe(true);
 
     await system.control.join(false);

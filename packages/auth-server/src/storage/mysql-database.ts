@@ -1,6 +1,6 @@
 // MySQL or MariaDB: a connection pool that recovers after an outage.
 import { isIP } from "node:net";
-import { ConfigError, readTextFile } from "@quorumbook/server-kit";
+import { ConfigError, readPemFile } from "@quorumbook/server-kit";
 import {
   CompiledQuery,
   type DatabaseConnection,
@@ -32,7 +32,8 @@ const MIGRATION_TIMEOUT_MS = 3_600_000;
  * Opens a pool for `mysql://user:password@host:port/database`. Connects at the first query.
  *
  * `?tls=required` or `?tls=off` sets encryption. It is required by default, unless the server is on this machine.
- * `?tls-ca=FILE` names the authority; a server given by IP address needs it.
+ * `?tls-ca=FILE` names the authority, and asks for encryption on this machine too, where a tunnel may begin. A server
+ * given by IP address needs it.
  *
  * @throws ConfigError if the URL's parameters make no sense
  */
@@ -94,10 +95,10 @@ function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
     if (name !== "tls" && name !== "tls-ca")
       throw new ConfigError("DATABASE_URL", `has the unknown parameter "${name}". Use tls or tls-ca`);
   }
-  const tlsMode = url.searchParams.get("tls") ?? (isThisMachine(url.hostname) ? "off" : "required");
+  const file = url.searchParams.get("tls-ca");
+  const tlsMode = url.searchParams.get("tls") ?? (file === null && isThisMachine(url.hostname) ? "off" : "required");
   if (tlsMode === "off") return undefined;
   if (tlsMode !== "required") throw new ConfigError("DATABASE_URL", "tls is either required or off");
-  const file = url.searchParams.get("tls-ca");
   if (file === null && isAddress(url.hostname)) {
     // Without a name to check, any certificate of a public authority would pass.
     throw new ConfigError(
@@ -105,7 +106,7 @@ function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
       "TLS cannot verify an IP address. Use a host name, or add ?tls-ca=FILE",
     );
   }
-  const trust = file === null ? {} : { ca: readTextFile("DATABASE_URL", file) };
+  const trust = file === null ? {} : { ca: readPemFile("DATABASE_URL", file) };
   return {
     ...trust,
     minVersion: "TLSv1.2",

@@ -35,13 +35,16 @@ const NETWORK = /^(?:E[A-Z]+|EAI_[A-Z]+|PROTOCOL_CONNECTION_LOST|PROTOCOL_SEQUEN
 
 const TLS_ADVICE =
   "Add ?tls-ca=FILE to DATABASE_URL to trust the database's certificate, or ?tls=off on a private network";
+const NAME_ADVICE =
+  "Use a host name of that certificate in DATABASE_URL, or the IP address if the authority signs only for this database";
 
 /** Undefined for an error that is a bug, and not a fault of the environment. */
 export function toStoreError(error: unknown): StoreError | undefined {
   if (error instanceof StoreError) return error;
   const isTls = /^HANDSHAKE_.*SSL/.test(codeOf(error) ?? "");
   if (!isTls && !UNAVAILABLE.has(numberOf(error) ?? 0) && !isNetworkFailure(error)) return undefined;
-  const message = isTls ? `${messageOf(error)}. ${TLS_ADVICE}` : messageOf(error);
+  const advice = messageOf(error).includes("does not match certificate") ? NAME_ADVICE : TLS_ADVICE;
+  const message = isTls ? `${messageOf(error)}. ${advice}` : messageOf(error);
   return new StoreError("STORE_UNAVAILABLE", message, { cause: error });
 }
 

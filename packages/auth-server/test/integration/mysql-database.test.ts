@@ -133,6 +133,10 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     expect(await ask(plain)).toBe("");
     expect(await ask(at("localhost", trusting))).toMatch(/^TLSv1\.[23]$/);
     expect(await ask(at("127.0.0.1", trusting))).toMatch(/^TLSv1\.[23]$/);
+    // MySQL ends its ca.pem with a zero byte. Naming an authority asks for TLS on this machine too.
+    const ofMysql = join(await dataFolder(), "mysql-ca.pem");
+    await writeFile(ofMysql, `${authority.certificate}\0`);
+    expect(await ask(at("127.0.0.1", `tls-ca=${ofMysql}`))).toMatch(/^TLSv1\.[23]$/);
     // Neither the system's authorities nor an unrelated one signed this certificate.
     expect(await ask(at("localhost", "tls=required"))).toBe("STORE_UNAVAILABLE");
     const strangerFile = join(await dataFolder(), "ca.pem");
@@ -140,7 +144,9 @@ describe.skipIf(!isInstalled)(`on MariaDB (left out where it is not installed: $
     expect(await ask(at("localhost", `tls=required&tls-ca=${strangerFile}`))).toBe("STORE_UNAVAILABLE");
     // The right authority, and another name.
     await mariadb.useCertificate(authority.issue("other.example"));
-    expect(await ask(at("localhost", trusting))).toBe("STORE_UNAVAILABLE");
+    const misnamed = openMysqlDatabase(at("localhost", trusting));
+    await expect(migrate(misnamed)).rejects.toThrow(/other\.example.*Use a host name of that certificate/);
+    await misnamed.close();
   });
 
   it("runs a server over TLS", async () => {
@@ -255,6 +261,7 @@ describe("DATABASE_URL", () => {
     ["mysql://u:p@db.example/x?tls=maybe", /tls is either/],
     ["mysql://u:p@db.example/x?ssl=1", /unknown parameter "ssl"/],
     ["mysql://u:p@db.example/x?tls-ca=/nowhere", /nowhere cannot be read/],
+    ["mysql://u:p@127.0.0.1/x?tls-ca=/nowhere", /nowhere cannot be read/],
     ["mysql://u:p@192.0.2.1/x", /Use a host name/],
     ["mysql://u:p@[2001:db8::1]/x?tls=required", /Use a host name/],
   ])("%s is refused", (url, reason) => {

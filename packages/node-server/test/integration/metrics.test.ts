@@ -1,4 +1,4 @@
-// Nodes export every metric that the dashboard and the alerts use.
+// Nodes export every metric that the dashboard and the alerts use, except auth-server's.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -51,7 +51,7 @@ const expressions: readonly (readonly [where: string, expr: string])[] = [
   ...[...deploy("grafana/quorumbook.json").matchAll(/"expr": "((?:[^"\\]|\\.)*)"/g)].map(
     ([, expr = ""]) => ["dashboard", JSON.parse(`"${expr}"`) as string] as const,
   ),
-  ...[...deploy("prometheus/alerts.yml").matchAll(/^ +expr: (.*)$/gm)].map(
+  ...[...deploy("prometheus/alerts.yml").matchAll(/^ +expr: (?!.*quorumbook_auth_)(.*)$/gm)].map(
     ([, expr = ""]) => ["alerts", expr] as const,
   ),
 ];
@@ -88,7 +88,6 @@ describe("the dashboard and the alerts", () => {
     const unasked = [...families].filter((name) => !asked.includes(name));
     expect(unasked.toSorted()).toEqual([
       "quorumbook_archive_segments",
-      "quorumbook_book_escrow",
       "quorumbook_book_open_games",
       "quorumbook_feed_last_success_seconds",
       "quorumbook_log_time_seconds",

@@ -8,7 +8,7 @@ import { parseArgs } from "node:util";
 import { serveControl } from "../launcher/control-server.ts";
 import type { AdminCredentials } from "../launcher/create-admin.ts";
 import { DataFolder } from "../launcher/data-folder.ts";
-import { HOST, portsFrom, requireFreePorts } from "../launcher/ports.ts";
+import { HOST, portsFrom, requireFreePorts, waitForPorts } from "../launcher/ports.ts";
 import { planProcesses } from "../launcher/process-plan.ts";
 import type { Programs } from "../launcher/programs.ts";
 import { DEFAULT_NODES, readSettings } from "../launcher/settings.ts";
@@ -86,6 +86,7 @@ async function playSeason(
 ): Promise<void> {
   const settings = readSettings(env, { demo: true });
   const ports = portsFrom(settings.port);
+  await waitForPorts(ports, DEFAULT_NODES);
   await requireFreePorts(ports, DEFAULT_NODES, 0);
   const folder = DataFolder.open(settings.dataDir, {
     nodes: undefined,

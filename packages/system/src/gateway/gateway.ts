@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
-import { networksOf } from "@quorumbook/server-kit";
+import { networksOf, upgradeOptions } from "@quorumbook/server-kit";
 import { sendProblem } from "./answers.ts";
 import { Forwarding } from "./forward.ts";
 import { forwardedHeaders, requestIdOf } from "./headers.ts";
@@ -51,8 +51,7 @@ export class Gateway {
         keepAliveTimeout: IDLE_TIMEOUT_MS,
         connectionsCheckingInterval: 2_000,
         noDelay: true,
-        // An ordinary request may offer a protocol upgrade (curl --http2 does), which can be ignored.
-        shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === "websocket",
+        ...upgradeOptions(),
       },
       (request, response) => this.#handle(request, response),
     );

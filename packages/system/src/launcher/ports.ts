@@ -1,8 +1,11 @@
 import { createServer } from "node:net";
 import { CommandError } from "../lib/command-error.ts";
+import { until } from "../lib/until.ts";
 
 /** Every process listens here. Only the entry point or Caddy may listen elsewhere. */
 export const HOST = "127.0.0.1";
+
+const STOPPING_MS = 5_000;
 
 /** The ports of one system. All follow from the entry point's, so that two systems can run side by side. */
 export interface Ports {
@@ -46,6 +49,12 @@ export function allPorts(ports: Ports, nodes: number, natsServers = 0): Readonly
     for (const port of Object.values(ports.nats(i))) wanted.set(port, `nats${i}`);
   }
   return wanted;
+}
+
+/** Waits a few seconds for ports that a stopping system still holds. `npx` ends at SIGTERM before its system has. */
+export async function waitForPorts(ports: Ports, nodes: number): Promise<void> {
+  const wanted = [...allPorts(ports, nodes).keys()];
+  await until(async () => (await Promise.all(wanted.map(portIsFree))).every(Boolean), STOPPING_MS);
 }
 
 /**

@@ -37,7 +37,7 @@ export function createShell(
         )
         .addHelpText(
           "after",
-          `\nTo sign in as ${role}, run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.`,
+          `\nTo sign in as ${role}, run quorumbook login, or set QUORUMBOOK_TOKEN, or QUORUMBOOK_USER and QUORUMBOOK_PASSWORD.\nWith the --url of a node, a password signs in at QUORUMBOOK_URL.`,
         ),
     readPath: (text) => resolve(callersFolder(env), text),
     of: (command) => {
@@ -46,7 +46,9 @@ export function createShell(
         output: outputTo(out, progress, json === true),
         // Lazy, so that a bad QUORUMBOOK_URL does not stop local commands.
         get api() {
-          return new Connection(url ?? entryPointFrom(env), credentialsFrom(env));
+          // A password goes only to an address that the user has named.
+          const entryPoint = env["QUORUMBOOK_URL"] ? entryPointFrom(env) : undefined;
+          return new Connection(url ?? entryPointFrom(env), credentialsFrom(env), entryPoint);
         },
       };
     },

@@ -39,21 +39,28 @@ describe.each<[string, (text: string) => string | Buffer]>([
     ]);
   });
 
-  it("gives a node its PEM key", () => {
-    const { privateKey } = generateKeyPairSync("ed25519");
-    const { receiptKey } = readConfig({
-      QUORUMBOOK_NODE_ID: "a",
-      QUORUMBOOK_PEERS: "a=127.0.0.1:1",
-      QUORUMBOOK_RAFT_PORT: "1",
-      QUORUMBOOK_HTTP_PORT: "2",
-      QUORUMBOOK_NODE_DATA: folder,
-      QUORUMBOOK_CLUSTER_ID: "book",
-      QUORUMBOOK_JWKS_URL: "http://127.0.0.1:3/",
-      QUORUMBOOK_RECEIPT_KEY: saved(save(privateKey.export({ format: "pem", type: "pkcs8" }).toString())),
-    });
-    expect(receiptKey.equals(privateKey)).toBe(true);
-  });
+  it("gives a node its PEM key", () => expect(readsKey(save)).toBe(true));
 });
+
+it.each<[string, (text: string) => string | Buffer]>([
+  ["a zero byte at its end", (text) => `${text}\0`],
+  ["attributes in Latin-1", (text) => Buffer.from(`Bag Attributes\n  friendlyName: Bücher\n${text}`, "latin1")],
+])("a PEM file may have %s, as OpenSSL allows", (_way, save) => expect(readsKey(save)).toBe(true));
+
+function readsKey(save: (text: string) => string | Buffer): boolean {
+  const { privateKey } = generateKeyPairSync("ed25519");
+  const { receiptKey } = readConfig({
+    QUORUMBOOK_NODE_ID: "a",
+    QUORUMBOOK_PEERS: "a=127.0.0.1:1",
+    QUORUMBOOK_RAFT_PORT: "1",
+    QUORUMBOOK_HTTP_PORT: "2",
+    QUORUMBOOK_NODE_DATA: folder,
+    QUORUMBOOK_CLUSTER_ID: "book",
+    QUORUMBOOK_JWKS_URL: "http://127.0.0.1:3/",
+    QUORUMBOOK_RECEIPT_KEY: saved(save(privateKey.export({ format: "pem", type: "pkcs8" }).toString())),
+  });
+  return receiptKey.equals(privateKey);
+}
 
 it.each([
   ["", /the file is empty/],

@@ -732,3 +732,7 @@ describe("a client that does not read", () => {
     expect(again.heard.length).toBeGreaterThan(3);
   });
 });
+
+it("serves a request that offers an upgrade to h2c as usual", async () => {
+  expect(await handshake(port, "/api/games", { upgrade: "h2c" })).toMatchObject({ status: 200 });
+});

@@ -26,10 +26,16 @@ export class Connection {
   readonly url: URL;
   readonly #credentials: Credentials;
   readonly #kept: KeptLogin | undefined;
-  readonly #session = new PasswordSession({ fetch: (path, init) => this.fetch(path, init), now: Date.now });
+  readonly #session = new PasswordSession({ fetch: (path, init) => this.fetch(path, init, this.#accounts), now: Date.now });
+  readonly #entryPoint: URL | undefined;
+  /** Where a password signs in. */
+  #accounts: URL;
 
-  constructor(url: URL, credentials: Credentials) {
+  /** @param entryPoint where a password signs in if `url` is a game node, which has no accounts */
+  constructor(url: URL, credentials: Credentials, entryPoint?: URL) {
     this.url = url;
+    this.#accounts = url;
+    this.#entryPoint = entryPoint;
     this.#credentials = credentials;
     this.#kept =
       credentials.loginFolder === undefined ? undefined : new KeptLogin(url, credentials.loginFolder);
@@ -55,7 +61,14 @@ export class Connection {
       );
     }
     const problem = await this.#session.login(username, password);
-    if (problem !== null) throw failureOf(problem);
+    if (problem?.code === "not_found") {
+      if (this.#entryPoint === undefined || this.#entryPoint.href === this.#accounts.href) {
+        throw new CommandError(
+          `${this.#accounts.origin} has no accounts. If it is a game node, name it with --url, and set QUORUMBOOK_URL to the entry point, or set QUORUMBOOK_TOKEN`,
+        );
+      }
+      this.#accounts = this.#entryPoint;
+    } else if (problem !== null) throw failureOf(problem);
     return await this.signIn();
   }
 
@@ -100,16 +113,16 @@ export class Connection {
     return response;
   }
 
-  async fetch(path: string, init: RequestInit): Promise<Response> {
+  async fetch(path: string, init: RequestInit, url: URL = this.url): Promise<Response> {
     const headers = new Headers(init.headers);
     headers.set("book-details", "1");
     const { signal = AbortSignal.timeout(ANSWER_MS) } = init;
     try {
-      return await fetch(addressOf(this.url, path), { ...init, headers, signal });
+      return await fetch(addressOf(url, path), { ...init, headers, signal });
     } catch (error) {
       const { cause, name, message } = error as Error;
       const why = name === "TimeoutError" ? TIMED_OUT : cause instanceof Error ? cause.message : message;
-      throw new Error(`${this.url.origin} does not answer: ${why}`, { cause: error });
+      throw new Error(`${url.origin} does not answer: ${why}`, { cause: error });
     }
   }
 

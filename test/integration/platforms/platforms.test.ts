@@ -31,7 +31,7 @@ function simulating(system: string, more: NodeJS.ProcessEnv = {}): NodeJS.Proces
 }
 
 function node(env: NodeJS.ProcessEnv, ...args: string[]): Promise<{ code?: number; stdout: string; stderr: string }> {
-  return promisify(execFile)(process.execPath, args, { env }).catch((failure: never) => failure);
+  return promisify(execFile)(process.execPath, args, { env }).catch((failure: { code: number; stdout: string; stderr: string }) => failure);
 }
 
 function traced(): string[] {

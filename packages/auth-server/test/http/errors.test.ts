@@ -201,6 +201,8 @@ describe("for operators", () => {
     const metrics = await server.get("/metrics");
     expect(metrics.headers["content-type"]).toContain("text/plain");
     expect(metrics.body).toContain("quorumbook_auth_registrations_total 1");
+    // An alert uses this one.
+    expect(metrics.body).toMatch(/^quorumbook_auth_request_seconds_count\{.*status="201"/m);
     expect(metrics.body).toContain('route="/api/auth/register",status="201"');
   });
 });

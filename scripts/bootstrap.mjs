@@ -53,7 +53,14 @@ function install() {
   rmSync(installStamp, { force: true });
   // NODE_ENV=production or the user's npm settings would omit these.
   const everything = ["--include=dev", "--include=optional"];
-  runNpm([...installWords(modules), ...everything, "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"]);
+  runNpm([
+    ...installWords(modules),
+    ...everything,
+    "--ignore-scripts",
+    "--no-audit",
+    "--no-fund",
+    "--loglevel=error",
+  ]);
   requireUsable();
   provideExec(modules);
   writeFileSync(installStamp, lockfileHash());
@@ -94,7 +101,9 @@ function runNpm(args) {
   // Standard output belongs to the command that asked for the set-up (it may print JSON), so npm gets stderr.
   const options = { cwd: root, env, stdio: ["ignore", 2, 2] };
   const isNpm = cli && /npm-cli\.[cm]?js$/.test(cli);
-  const result = isNpm ? spawnSync(process.execPath, [cli, ...args], options) : runScript("npm", args, options);
+  const result = isNpm
+    ? spawnSync(process.execPath, [cli, ...args], options)
+    : runScript("npm", args, options);
   if (result.error) fail(`cannot run npm: ${result.error.message}`);
   if (result.signal) process.kill(process.pid, result.signal);
   if (result.status !== 0) fail(`npm ${args.join(" ")} failed; see its messages above.`);

@@ -71,7 +71,10 @@ writeFileSync(join(dist, "third-party-licenses.txt"), thirdPartyLicenses(modules
 /** Copies the libraries' declarations and all that they import, and makes the imports relative. */
 function copyTypes(names) {
   const projects = names.map((name) => `packages/${name}`);
-  execFileSync(process.execPath, [inRoot("node_modules/typescript/bin/tsc"), "-b", ...projects], { cwd: root, stdio: "inherit" });
+  execFileSync(process.execPath, [inRoot("node_modules/typescript/bin/tsc"), "-b", ...projects], {
+    cwd: root,
+    stdio: "inherit",
+  });
   const waiting = names.map((name) => inRoot(`packages/${name}/dist/index.d.ts`));
   const copied = new Set();
   for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {

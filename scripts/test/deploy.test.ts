@@ -121,8 +121,8 @@ describe("deploy/docker", () => {
       files: string[];
     };
     const copied = [...text.matchAll(/^COPY --from=build \/build\/(\w+) /gm)].map(([, folder]) => folder);
-    // An image needs neither the deployments nor the manual.
-    expect(copied).toEqual(files.filter((name) => !/deploy|docs/.test(name)));
+    // An image needs no deployments, manual or examples.
+    expect(copied).toEqual(files.filter((name) => !/deploy|docs|examples/.test(name)));
   });
 });
 

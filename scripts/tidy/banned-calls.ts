@@ -54,7 +54,11 @@ const PORTABLE = /^(?:bin\/|packages\/(?!test-support\/|raft-store\/src\/platfor
 const PLATFORM = "@quorumbook/raft-store/platform";
 
 const unportable: readonly Ban[] = [
-  ban("asking for the system", /\bprocess\s*\.\s*(?:platform|arch|gete?uid)\b/g, `put the rule into ${PLATFORM}`),
+  ban(
+    "asking for the system",
+    /\bprocess\s*\.\s*(?:platform|arch|gete?uid)\b/g,
+    `put the rule into ${PLATFORM}`,
+  ),
   ban("process.kill", /\bprocess\s*\.\s*kill\b/g, `use raise or signalProcess of ${PLATFORM}`),
   ban(
     "syncing by hand",

@@ -62,7 +62,15 @@ describe.each(NAMES)("the package %s", (name) => {
     const made = files.filter((path) => path.startsWith("dist/"));
     const stale = made.filter(
       (path) =>
-        !existsSync(join(directory, path.replace(/^dist/, "src").replace(/(\.d\.ts|\.js)(\.map)?$/, ".ts").replace(/(\.d\.mts|\.mjs)(\.map)?$/, ".mjs"))),
+        !existsSync(
+          join(
+            directory,
+            path
+              .replace(/^dist/, "src")
+              .replace(/(\.d\.ts|\.js)(\.map)?$/, ".ts")
+              .replace(/(\.d\.mts|\.mjs)(\.map)?$/, ".mjs"),
+          ),
+        ),
     );
     expect(stale, "npx tsc -b --clean removes what is left from before").toEqual([]);
     expect(files.filter((path) => /test|bench|tsbuildinfo/.test(path) && !path.includes("/testing"))).toEqual(

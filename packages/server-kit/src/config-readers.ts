@@ -89,7 +89,9 @@ export function readTextFile(variable: string, path: string): string {
  * ca.pem with a zero byte. Only a file in UTF-16 is decoded as text.
  */
 export function readPemFile(variable: string, path: string): string {
-  return readLines(variable, path, (bytes) => (bytes.includes("-----BEGIN") ? bytes.toString() : decodeText(bytes)));
+  return readLines(variable, path, (bytes) =>
+    bytes.includes("-----BEGIN") ? bytes.toString() : decodeText(bytes),
+  );
 }
 
 function readLines(variable: string, path: string, decode: (bytes: Buffer) => string): string {

@@ -3,7 +3,9 @@
 import { IncomingMessage, Server, type ServerOptions } from "node:http";
 
 /** The options with which an HTTP server upgrades only to WebSockets, and serves other requests as usual. */
-export function upgradeOptions(hasCallback: boolean = "shouldUpgradeCallback" in new Server()): ServerOptions {
+export function upgradeOptions(
+  hasCallback: boolean = Reflect.has(new Server(), "shouldUpgradeCallback"),
+): ServerOptions {
   return hasCallback ? { shouldUpgradeCallback: asksForWebSocket } : { IncomingMessage: RequestOfOlderNode };
 }
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { commandFile } from "@quorumbook/system";
+import { projectRoot } from "@quorumbook/system/command";
 import { Bettor } from "../../trials/crowd/bettor.ts";
 import { House } from "../../trials/crowd/house.ts";
 import { registerPeople } from "../../trials/crowd/register-people.ts";
@@ -24,14 +25,21 @@ function simulating(system: string, more: NodeJS.ProcessEnv = {}): NodeJS.Proces
   return {
     PATH: process.env["PATH"],
     NODE_OPTIONS: `--conditions=@quorumbook/source --import=${new URL("simulated-system.ts", import.meta.url).href}`,
+    NODE_COMPILE_CACHE:
+      process.env["NODE_COMPILE_CACHE"] ?? join(projectRoot, "node_modules/.cache/compiled"),
     SIMULATED_SYSTEM: system,
     SIMULATED_TRACE: join(folder, "trace"),
     ...more,
   };
 }
 
-function node(env: NodeJS.ProcessEnv, ...args: string[]): Promise<{ code?: number; stdout: string; stderr: string }> {
-  return promisify(execFile)(process.execPath, args, { env }).catch((failure: { code: number; stdout: string; stderr: string }) => failure);
+function node(
+  env: NodeJS.ProcessEnv,
+  ...args: string[]
+): Promise<{ code?: number; stdout: string; stderr: string }> {
+  return promisify(execFile)(process.execPath, args, { env }).catch(
+    (failure: { code: number; stdout: string; stderr: string }) => failure,
+  );
 }
 
 function traced(): string[] {
@@ -42,7 +50,9 @@ async function betAcrossRestart(system: Awaited<ReturnType<typeof startSystem>>)
   const tally = new Tally();
   const credentials = await system.createAdmin("boss");
   const game = { question: "Does it run?", category: "virtual", outcomes: ["yes", "no"] } as const;
-  const { id: gameId } = await new House(await Session.logIn(system.entry, credentials), tally).openGame(game);
+  const { id: gameId } = await new House(await Session.logIn(system.entry, credentials), tally).openGame(
+    game,
+  );
   const [person] = await registerPeople(system.entry, "guest", 1);
   const bettor = new Bettor(person!, tally);
   await bettor.open();
@@ -72,9 +82,20 @@ it("on Windows, the system takes bets, backs up, grows and stops in order", asyn
     const { username, password } = await betAcrossRestart(system);
     await expect(system.control.act("pause", "node2")).rejects.toThrow("Windows cannot pause a process");
 
-    const env = simulating("win32", { QUORUMBOOK_URL: system.entry, QUORUMBOOK_USER: username, QUORUMBOOK_PASSWORD: password });
+    const env = simulating("win32", {
+      QUORUMBOOK_URL: system.entry,
+      QUORUMBOOK_USER: username,
+      QUORUMBOOK_PASSWORD: password,
+    });
     const file = join(folder, "new", "book.backup");
-    const backup = await node(env, commandFile, "backup", file, "--url", (await system.origins()).get("node2")!);
+    const backup = await node(
+      env,
+      commandFile,
+      "backup",
+      file,
+      "--url",
+      (await system.origins()).get("node2")!,
+    );
     expect(existsSync(file), backup.stderr).toBe(true);
 
     await system.control.join(false);
@@ -84,7 +105,10 @@ it("on Windows, the system takes bets, backs up, grows and stops in order", asyn
   }
   const logs = [logOf("gateway"), logOf("node3")];
   rmSync(system.dataDir, { recursive: true });
-  expect(logs).toEqual([expect.stringContaining("SIGTERM: stopping"), expect.stringContaining("the node has stopped")]);
+  expect(logs).toEqual([
+    expect.stringContaining("SIGTERM: stopping"),
+    expect.stringContaining("the node has stopped"),
+  ]);
   expect(traced()).toEqual(["Node's argon2", "folder synced", "log synced"]);
 });
 

@@ -30,7 +30,11 @@ await import("@quorumbook/raft-store/platform");
 Object.defineProperty(process, "platform", { value: real });
 
 /** Replaces a method. The replacement gets the original, and then the arguments. */
-function wrap(owner: object, name: string, replacement: (original: never, ...args: never[]) => unknown): void {
+function wrap(
+  owner: object,
+  name: string,
+  replacement: (original: never, ...args: never[]) => unknown,
+): void {
   const original = Reflect.get(owner, name) as Call;
   Reflect.set(owner, name, function (this: unknown, ...args: never[]) {
     return replacement.call(this, original.bind(this) as never, ...args);
@@ -84,25 +88,30 @@ function lackArgon2(): void {
 }
 
 function answerQuestions(): void {
-  wrap(childProcess, "spawnSync", (spawnSync: Original, program: string, args: string[], options: unknown) => {
-    if (program === "/sbin/mount") {
-      const mounts = [
-        "/dev/disk3s1s1 on / (apfs, sealed, local, read-only, journaled)",
-        "//ann@nas/share on /t (smbfs, nodev, nosuid)",
-        ...(SIMULATED_DISK ? [`//ann@nas/my (old) share on /tmp (${SIMULATED_DISK}, nodev, nosuid)`] : []),
-      ];
-      return { status: 0, stdout: `${mounts.join("\n")}\n` };
-    }
-    if (program !== "powershell.exe") return spawnSync(program, args, options);
-    const pid = /Get-Process -Id (\d+)/.exec(args.join(" "))?.[1];
-    if (pid === undefined) return { status: 0, stdout: `${SIMULATED_DISK ?? "NTFS"}\r\n` };
-    try {
-      const [state, ...fields] = fs.readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
-      return state === "Z" ? { status: 1, stdout: "" } : { status: 0, stdout: `${fields[18]}\r\n` };
-    } catch {
-      return { status: 1, stdout: "" };
-    }
-  });
+  wrap(
+    childProcess,
+    "spawnSync",
+    (spawnSync: Original, program: string, args: string[], options: unknown) => {
+      if (program === "/sbin/mount") {
+        const mounts = [
+          "/dev/disk3s1s1 on / (apfs, sealed, local, read-only, journaled)",
+          "//ann@nas/share on /t (smbfs, nodev, nosuid)",
+          ...(SIMULATED_DISK ? [`//ann@nas/my (old) share on /tmp (${SIMULATED_DISK}, nodev, nosuid)`] : []),
+        ];
+        return { status: 0, stdout: `${mounts.join("\n")}\n` };
+      }
+      if (program !== "powershell.exe") return spawnSync(program, args, options);
+      const pid = /Get-Process -Id (\d+)/.exec(args.join(" "))?.[1];
+      if (pid === undefined) return { status: 0, stdout: `${SIMULATED_DISK ?? "NTFS"}\r\n` };
+      try {
+        const [state, ...fields] =
+          fs.readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
+        return state === "Z" ? { status: 1, stdout: "" } : { status: 0, stdout: `${fields[18]}\r\n` };
+      } catch {
+        return { status: 1, stdout: "" };
+      }
+    },
+  );
 }
 
 function actLikeWindowsFiles(): void {
@@ -179,5 +188,7 @@ function actLikeWindowsSignals(): void {
     throw failure("ENOSYS");
   };
   wrap(process, "kill", (kill: Original, pid: number, signal?: string) => kill(pid, onLinux(signal)));
-  wrap(childProcess.ChildProcess.prototype, "kill", (kill: Original, signal?: string) => kill(onLinux(signal)));
+  wrap(childProcess.ChildProcess.prototype, "kill", (kill: Original, signal?: string) =>
+    kill(onLinux(signal)),
+  );
 }

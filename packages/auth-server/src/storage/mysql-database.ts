@@ -96,7 +96,8 @@ function tlsOptions(url: URL): (PoolOptions["ssl"] & object) | undefined {
       throw new ConfigError("DATABASE_URL", `has the unknown parameter "${name}". Use tls or tls-ca`);
   }
   const file = url.searchParams.get("tls-ca");
-  const tlsMode = url.searchParams.get("tls") ?? (file === null && isThisMachine(url.hostname) ? "off" : "required");
+  const tlsMode =
+    url.searchParams.get("tls") ?? (file === null && isThisMachine(url.hostname) ? "off" : "required");
   if (tlsMode === "off") return undefined;
   if (tlsMode !== "required") throw new ConfigError("DATABASE_URL", "tls is either required or off");
   if (file === null && isAddress(url.hostname)) {

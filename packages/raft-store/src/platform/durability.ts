@@ -58,7 +58,13 @@ export function syncFolderSync(path: string): void {
 export async function makeFolder(path: string): Promise<void> {
   const missing: string[] = [];
   for (const folder of upFrom(path)) {
-    if (await access(folder).then(() => true, () => false)) break;
+    if (
+      await access(folder).then(
+        () => true,
+        () => false,
+      )
+    )
+      break;
     missing.push(folder);
   }
   await mkdir(path, OWNER_ONLY);

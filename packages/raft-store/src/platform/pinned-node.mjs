@@ -18,5 +18,7 @@ const PACKAGES = {
 /** The Node to fetch where the installed one is too old, with the program's path in its package. Other machines have none. */
 export function pinnedNode(system = SYSTEM, processor = PROCESSOR) {
   const found = PACKAGES[`${system} ${processor}`];
-  return found && { name: found[0], version: found[1], file: system === "win32" ? "bin/node.exe" : "bin/node" };
+  return (
+    found && { name: found[0], version: found[1], file: system === "win32" ? "bin/node.exe" : "bin/node" }
+  );
 }

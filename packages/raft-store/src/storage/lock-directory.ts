@@ -25,7 +25,7 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   let handle: FileHandle | undefined;
   try {
     handle = await open(directory, constants.O_RDONLY);
-    if (hasFlock && await isLockedByOther(handle.fd)) throw inUse(directory);
+    if (hasFlock && (await isLockedByOther(handle.fd))) throw inUse(directory);
   } catch (error) {
     await handle?.close();
     database.close();

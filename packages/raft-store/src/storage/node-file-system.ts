@@ -12,7 +12,13 @@ export const nodeFileSystem: FileSystem = {
   open: (path, mode) =>
     new Promise((resolve, reject) => {
       open(path, FLAGS[mode], OWNER_ONLY, (error, fd) =>
-        error === null ? resolve(mode === "create-synced" && SYNCED_WRITES === undefined ? new SyncingFile(fd) : new NodeFile(fd)) : reject(error),
+        error === null
+          ? resolve(
+              mode === "create-synced" && SYNCED_WRITES === undefined
+                ? new SyncingFile(fd)
+                : new NodeFile(fd),
+            )
+          : reject(error),
       );
     }),
   rename: renameFile,

@@ -15,7 +15,11 @@ const NOTICE_MS = 1_000;
 const STOP_MS_MAX = 60_000;
 
 /** Waits while the system that holds the folder stops. A system that keeps running is left to `takeLock`. */
-export async function waitForStoppingSystem(path: string, say: (line: string) => void, signal: AbortSignal): Promise<void> {
+export async function waitForStoppingSystem(
+  path: string,
+  say: (line: string) => void,
+  signal: AbortSignal,
+): Promise<void> {
   // A folder that cannot be used gets its message later.
   const holder = existsSync(join(path, LOCK)) ? readLock(join(path, LOCK)) : undefined;
   if (holder === undefined) return;

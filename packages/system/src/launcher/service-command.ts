@@ -34,7 +34,9 @@ export function serviceCommand(
     return exitCodes.ok;
   }
   if (!hasSystemd)
-    throw new CommandError(`the unit is for systemd, which only Linux has. Use ${typedCommand("start")} here`);
+    throw new CommandError(
+      `the unit is for systemd, which only Linux has. Use ${typedCommand("start")} here`,
+    );
   if (commandFile.includes("/_npx/")) {
     throw new CommandError("npx runs this from a cache that npm may delete. Install the package first");
   }

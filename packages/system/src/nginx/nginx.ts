@@ -27,7 +27,10 @@ export function findNginx(path: string, moreFolders = MORE_FOLDERS): string | un
 /** @throws CommandError (exit 78) that says how to get it */
 export function requireNginx(path: string, moreFolders = MORE_FOLDERS): string {
   if (!hasSignals)
-    throw new CommandError("--nginx needs signals, which Windows lacks. Leave it out to use the built-in gateway", exitCodes.config);
+    throw new CommandError(
+      "--nginx needs signals, which Windows lacks. Leave it out to use the built-in gateway",
+      exitCodes.config,
+    );
   const program = findNginx(path, moreFolders);
   if (program !== undefined) return program;
   throw new CommandError(

@@ -44,7 +44,10 @@ describe.each<[string, (text: string) => string | Buffer]>([
 
 it.each<[string, (text: string) => string | Buffer]>([
   ["a zero byte at its end", (text) => `${text}\0`],
-  ["attributes in Latin-1", (text) => Buffer.from(`Bag Attributes\n  friendlyName: Bücher\n${text}`, "latin1")],
+  [
+    "attributes in Latin-1",
+    (text) => Buffer.from(`Bag Attributes\n  friendlyName: Bücher\n${text}`, "latin1"),
+  ],
 ])("a PEM file may have %s, as OpenSSL allows", (_way, save) => expect(readsKey(save)).toBe(true));
 
 function readsKey(save: (text: string) => string | Buffer): boolean {

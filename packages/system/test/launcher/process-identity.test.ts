@@ -36,12 +36,15 @@ describe("a process that another run started", () => {
     expect(isAlive(identityOf(pid))).toBe(true);
   });
 
-  it.skipIf(findProgram("ps", process.env["PATH"] ?? "") === undefined)("has a start time without /proc, too", async () => {
-    const startedAt = startTimeOf(pid, "darwin");
-    expect(Date.parse(`${startedAt} UTC`)).toBeGreaterThan(Date.now() - 60_000);
-    expect(startTimeOf(pid, "darwin")).toBe(startedAt);
-    sleeper.kill("SIGKILL");
-    await once(sleeper, "exit");
-    expect(startTimeOf(pid, "darwin")).toBeNull();
-  });
+  it.skipIf(findProgram("ps", process.env["PATH"] ?? "") === undefined)(
+    "has a start time without /proc, too",
+    async () => {
+      const startedAt = startTimeOf(pid, "darwin");
+      expect(Date.parse(`${startedAt} UTC`)).toBeGreaterThan(Date.now() - 60_000);
+      expect(startTimeOf(pid, "darwin")).toBe(startedAt);
+      sleeper.kill("SIGKILL");
+      await once(sleeper, "exit");
+      expect(startTimeOf(pid, "darwin")).toBeNull();
+    },
+  );
 });

@@ -70,9 +70,14 @@ describe("a command on a running cluster", () => {
   it("signs in at QUORUMBOOK_URL if --url names a node, and says so if that is not set", async () => {
     const remove = "DELETE /api/cluster/members/node3";
     const entry = await service();
-    const node = await service({ [LOGIN]: () => problem(404, "not_found"), [remove]: () => ({ body: THREE_NODES }) });
+    const node = await service({
+      [LOGIN]: () => problem(404, "not_found"),
+      [remove]: () => ({ body: THREE_NODES }),
+    });
     const words = ["members", "remove", "node3", "--url", node.url];
-    expect(String((await runProgram(words, OPERATOR)).error)).toContain("set QUORUMBOOK_URL to the entry point");
+    expect(String((await runProgram(words, OPERATOR)).error)).toContain(
+      "set QUORUMBOOK_URL to the entry point",
+    );
     expect((await runProgram(words, { ...OPERATOR, QUORUMBOOK_URL: entry.url })).error).toBeUndefined();
     expect(entry.asked.map(({ route }) => route)).toEqual([LOGIN]);
     expect(node.asked.at(-1)).toMatchObject({ route: remove, token: "a.b.c" });

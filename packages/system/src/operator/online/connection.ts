@@ -26,7 +26,10 @@ export class Connection {
   readonly url: URL;
   readonly #credentials: Credentials;
   readonly #kept: KeptLogin | undefined;
-  readonly #session = new PasswordSession({ fetch: (path, init) => this.fetch(path, init, this.#accounts), now: Date.now });
+  readonly #session = new PasswordSession({
+    fetch: (path, init) => this.fetch(path, init, this.#accounts),
+    now: Date.now,
+  });
   readonly #entryPoint: URL | undefined;
   /** Where a password signs in. */
   #accounts: URL;

@@ -55,7 +55,7 @@ function pathOf(descriptor: number | string): string {
 function watchTheLog(): void {
   const ofLog = new Set<number>();
   const unsynced = new Set<number>();
-  wrap(fs, "open", (open: Original, path: string, flags: unknown, ...rest: unknown[]) => {
+  wrap(fs, "open", (open: Original, path: string | URL, flags: unknown, ...rest: unknown[]) => {
     if (typeof flags === "number" && (flags & O_DSYNC) !== 0) note("fault: O_DSYNC");
     if (!String(path).endsWith("spare.tmp")) return open(path, flags, ...rest);
     const done = rest.pop() as (error: unknown, descriptor: number) => void;
@@ -118,8 +118,8 @@ function actLikeWindowsFiles(): void {
   // A folder opens for writing, and only a handle that may write can be synced.
   const writable = new Map<number, boolean>();
   const mayWrite = (flags: unknown = "r") => (typeof flags === "number" ? (flags & 3) !== 0 : flags !== "r");
-  const flagsOnLinux = (path: string, flags: unknown) => {
-    if (/[:*?"<>|]/.test(String(path).replace(/^file:/, ""))) note(`fault: the name ${path}`);
+  const flagsOnLinux = (path: string | URL, flags: unknown) => {
+    if (/[:*?"<>|]/.test(String(path).replace(/^file:/, ""))) note(`fault: the name ${String(path)}`);
     return flags === O_RDWR && fs.statSync(path).isDirectory() ? O_RDONLY : flags;
   };
   const checkSync = (descriptor: number) => {
